@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Reading } from "./recording.ts";
 
 /** Offsets of zones change at full quarters of an hour. */
@@ -61,7 +61,7 @@ export function clockOf(file: string, reading: Reading): LocalClock {
 	if (zone === undefined)
 		reading.note(
 			"zone_assumed",
-			`${file} names no time zone: its times were taken as UTC. Import it again with another zone if they are not.`,
+			phrase`${file} names no time zone: its times were taken as UTC. Import it again with another zone if they are not.`,
 		);
 	return new LocalClock(zone ?? "UTC");
 }

@@ -1,3 +1,4 @@
+import { type Phrase, phrase } from "@sensocto/protocol";
 import { readEdf } from "./edf/read-edf.ts";
 import { readFit } from "./fit/read-fit.ts";
 import { readHrm } from "./heart/read-hrm.ts";
@@ -29,13 +30,13 @@ export interface Recording {
 const HEAD_BYTES = 4_096;
 
 /** What is no recording but may hold one, by its first bytes. */
-const WRAPPED: readonly (readonly [begin: string, what: string])[] = [
-	["PK\x03\x04", "a ZIP archive or an Excel workbook"],
-	["\x1f\x8b", "a file compressed with gzip"],
-	["%PDF", "a PDF document"],
-	["\xd0\xcf\x11\xe0", "an old Excel workbook"],
-	["Rar!", "a RAR archive"],
-	["7z\xbc\xaf", "a 7-Zip archive"],
+const WRAPPED: readonly (readonly [begin: string, what: Phrase])[] = [
+	["PK\x03\x04", phrase`the content of a ZIP archive or an Excel workbook`],
+	["\x1f\x8b", phrase`the content of a file compressed with gzip`],
+	["%PDF", phrase`the content of a PDF document`],
+	["\xd0\xcf\x11\xe0", phrase`the content of an old Excel workbook`],
+	["Rar!", phrase`the content of a RAR archive`],
+	["7z\xbc\xaf", phrase`the content of a 7-Zip archive`],
 ];
 
 /**
@@ -68,19 +69,19 @@ export async function openRecordings(files: readonly FileSource[]): Promise<Reco
 
 async function formatOf(file: FileSource): Promise<readonly [format: string, read: ReadFile]> {
 	const head = await headOf(file);
-	if (head === "") throw unreadable(file.name, "no content", "Copy it again.");
+	if (head === "") throw unreadable(file.name, phrase`no content`, phrase`Copy it again.`);
 	if (/^0 {7}/.test(head) && head.length >= 256) return ["EDF", readEdf];
 	if (head.startsWith("\xffBIOSEMI")) return ["BDF", readEdf];
 	if (head.startsWith("XDF:")) return ["XDF", readXdf];
 	if (head.slice(8, 12) === ".FIT") return ["FIT", readFit];
 	const wrapped = WRAPPED.find(([begin]) => head.startsWith(begin));
 	if (wrapped !== undefined)
-		throw unreadable(file.name, `the content of ${wrapped[1]}`, "Unpack it, or save the table as CSV.");
+		throw unreadable(file.name, wrapped[1], phrase`Unpack it, or save the table as CSV.`);
 	if (/\.(dat|atr|qrs)$/i.test(file.name) && head.includes("\0"))
 		throw unreadable(
 			file.name,
-			"data without its header",
-			"Choose the file .hea of the same name together with it.",
+			phrase`data without its header`,
+			phrase`Choose the file .hea of the same name together with it.`,
 		);
 	const lines = await firstLines(file);
 	const text = lines.join("\n");
@@ -99,8 +100,8 @@ function xmlFormat(file: FileSource, text: string): readonly [format: string, re
 	const name = /<([\w:]+)[\s>]/.exec(text.replace(/<[?!][^>]*>/g, ""))?.[1] ?? "?";
 	throw unreadable(
 		file.name,
-		`XML of a kind that is not known here (<${name}>)`,
-		"Export it as GPX, TCX or CSV.",
+		phrase`XML of a kind that is not known here (<${name}>)`,
+		phrase`Export it as GPX, TCX or CSV.`,
 	);
 }
 

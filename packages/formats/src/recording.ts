@@ -1,4 +1,4 @@
-import type { JsonValue } from "@sensocto/protocol";
+import { type JsonValue, type Phrase, type PhraseData, phrase, phraseText } from "@sensocto/protocol";
 
 /** A file to be read: on disk, in a browser or in memory. */
 export interface FileSource {
@@ -71,7 +71,10 @@ export interface ReadNote {
 		| "left_out"
 		| "cut_short"
 		| "already_imported";
+	/** In English. */
 	readonly message: string;
+	/** The message for translation; absent where it was noted as plain text. */
+	readonly phrase?: PhraseData;
 }
 
 /** Notes that one reading keeps. */
@@ -93,10 +96,11 @@ export class Reading {
 	}
 
 	/** Notes something once. */
-	note(reason: ReadNote["reason"], message: string): void {
+	note(reason: ReadNote["reason"], words: Phrase | string): void {
+		const message = typeof words === "string" ? words : phraseText(words);
 		if (this.notes.length >= MAX_NOTES || this.#told.has(message)) return;
 		this.#told.add(message);
-		this.notes.push({ reason, message });
+		this.notes.push({ reason, message, ...(typeof words !== "string" && { phrase: words }) });
 	}
 
 	/** Begin of a recording that names none, in ms since 1970. */
@@ -107,7 +111,7 @@ export class Reading {
 		const start = (Math.floor(this.#nowMs / DAY_MS) - 1) * DAY_MS;
 		this.note(
 			"start_assumed",
-			`${file} does not say when it was recorded: its begin was taken as ${new Date(start).toISOString()}. Import it again with another start if that matters.`,
+			phrase`${file} does not say when it was recorded: its begin was taken as ${new Date(start).toISOString()}. Import it again with another start if that matters.`,
 		);
 		return start;
 	}

@@ -27,6 +27,8 @@ export interface Survey {
 	readonly notes: readonly ReadNote[];
 	/** Why they cannot be read, as somebody would have to change it or say more; null when they can. */
 	readonly problem: string | null;
+	/** The error behind the problem; its detail `needs` names an option that would solve it. */
+	readonly error?: SensoctoError;
 }
 
 /** Bytes of each file that are looked at. */
@@ -59,7 +61,7 @@ export async function surveyFiles(
 		}
 	} catch (error) {
 		if (!(error instanceof SensoctoError)) throw error;
-		return { recordings, notes: reading.notes, problem: error.message };
+		return { recordings, notes: reading.notes, problem: error.message, error };
 	}
 	return { recordings, notes: reading.notes, problem: null };
 }

@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import type { FileSource } from "./recording.ts";
 import { unreadable } from "./unreadable.ts";
 
@@ -34,8 +35,8 @@ export async function* linesOf(pieces: AsyncIterable<string>, file: string): Asy
 		if (tail.length > MAX_LINE)
 			throw unreadable(
 				file,
-				`a line of more than ${MAX_LINE} characters`,
-				"Save it with a line for each sample.",
+				phrase`a line of more than ${MAX_LINE} characters`,
+				phrase`Save it with a line for each sample.`,
 			);
 		if (lines.length === 0) continue;
 		if (end !== "\r") for (let at = 0; at < lines.length; at++) lines[at] = withoutReturn(lines[at]!);
@@ -95,8 +96,8 @@ class Decoding {
 			if (!this.#isPlain)
 				throw unreadable(
 					this.#file,
-					"text of which one part is UTF-8 and another is not",
-					"Save it again as UTF-8.",
+					phrase`text of which one part is UTF-8 and another is not`,
+					phrase`Save it again as UTF-8.`,
 				);
 			this.#decoder = latin();
 			this.#held = new Uint8Array(0);
@@ -113,7 +114,11 @@ class Decoding {
 	}
 
 	#noText(): Error {
-		return unreadable(this.#file, "bytes that are no text of a known encoding", "Save it again as UTF-8.");
+		return unreadable(
+			this.#file,
+			phrase`bytes that are no text of a known encoding`,
+			phrase`Save it again as UTF-8.`,
+		);
 	}
 }
 

@@ -1,4 +1,5 @@
 import { ERRORS, type ErrorCode } from "./error-catalogue.ts";
+import { Phrase, phraseText } from "./phrase.ts";
 
 export { ERRORS, type ErrorCode, type ErrorEntry } from "./error-catalogue.ts";
 
@@ -25,7 +26,9 @@ export class SensoctoError extends Error {
 	readonly closeCode: number | undefined;
 	readonly details: ErrorDetails | undefined;
 
-	constructor(code: ErrorCode, details?: ErrorDetails, options?: { cause?: unknown }) {
+	/** @param given a {@link Phrase} among them becomes its English text, and is kept for translation in `details.phrases` */
+	constructor(code: ErrorCode, given?: ErrorDetails, options?: { cause?: unknown }) {
+		const details = given && withPhraseTexts(given);
 		const entry = ERRORS[code];
 		super(entry.message(details), options);
 		this.name = "SensoctoError";
@@ -62,6 +65,15 @@ export class SensoctoError extends Error {
 		const known = typeof code === "string" && Object.hasOwn(ERRORS, code);
 		return new SensoctoError(known ? (code as ErrorCode) : codeFromReason(reason), { ...details, reason });
 	}
+}
+
+function withPhraseTexts(details: ErrorDetails): ErrorDetails {
+	const phrases = Object.entries(details).filter(
+		(entry): entry is [string, Phrase] => entry[1] instanceof Phrase,
+	);
+	if (phrases.length === 0) return details;
+	const texts = Object.fromEntries(phrases.map(([name, each]) => [name, phraseText(each)]));
+	return { ...details, ...texts, phrases: Object.fromEntries(phrases) };
 }
 
 /** Names the `reason` that channel replies use for a code. */

@@ -37,6 +37,7 @@ export * from "./measurement.ts";
 export * from "./measurement-columns.ts";
 export { parseJson } from "./parse-json.ts";
 export { type PayloadProblem, payloadProblem } from "./payload-size.ts";
+export * from "./phrase.ts";
 export * from "./read-each.ts";
 export { typeByValue, unitByValue } from "./reading/first-value.ts";
 export { isMissing, type NumberText, readNumberText } from "./reading/number-text.ts";

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import { personOf } from "../policy/identity.ts";
 import type { Resources } from "../resource.ts";
 import type { AccessTokens } from "./tokens/access-tokens.ts";
@@ -17,7 +17,7 @@ export function accountResources({ tokens, users }: { tokens: AccessTokens; user
 				const isLockout = change.banned === true || change.role === "user";
 				if (isLockout && personOf(who)?.id === id)
 					throw new SensoctoError("conflict", {
-						received: "this is your own account, and you would lose access; another admin can do it",
+						received: phrase`this is your own account, and you would lose access; another admin can do it`,
 					});
 				await users.change(id, change);
 				tokens.forget();

@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { compileTranslation, isEquivalent } from "wuchale/compiler";
 import { textsOf } from "../../build/texts.ts";
 import german from "./german.json" with { type: "json" };
+import phrases from "./german-phrases.json" with { type: "json" };
 
 const root = path.join(import.meta.dirname, "../../../..");
 const sourcesOf = (pattern: string): string[] =>
@@ -34,6 +35,18 @@ describe("the German pages", () => {
 		expect(untranslated(texts)).toEqual([]);
 		expect(untranslated(shared)).toEqual([]);
 	}, 60_000);
+
+	it("have every phrase of the server and the readers of files, with its values, and no other", () => {
+		const used = sourcesOf("{apps,packages}/*/src/**/*.ts")
+			.flatMap((file) => [...readFileSync(file, "utf8").matchAll(/(?<!`)\bphrase`([^`]*)`/g)])
+			.map(([, text]) => {
+				let index = 0;
+				return text!.replaceAll(/\$\{[^}]*\}/g, () => `{${index++}}`);
+			});
+		expect(Object.keys(phrases).sort()).toEqual(untranslated(new Set(used)).sort());
+		const places = (text: string) => String(text.match(/\{\d+\}/g)?.sort());
+		expect(Object.entries(phrases).filter(([english, text]) => places(english) !== places(text))).toEqual([]);
+	});
 
 	it("have no text that nothing says any more", async () => {
 		const texts = await pages;

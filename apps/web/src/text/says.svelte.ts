@@ -26,6 +26,7 @@ translateBy((text) => (language.locale === "de" ? german?.dictionary[text] : und
 /** Reads the German texts, which only come to those who read German. */
 export async function learnLanguage(): Promise<void> {
 	if (language.locale !== "de" || german !== undefined) return;
-	const { default: dictionary } = await import("./german.json");
+	const [pages, phrases] = await Promise.all([import("./german.json"), import("./german-phrases.json")]);
+	const dictionary = { ...phrases.default, ...pages.default };
 	german = { dictionary, says: speaker("de", dictionary) };
 }

@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import type { ByteStream } from "../byte-stream.ts";
 import { unreadable } from "../unreadable.ts";
 
@@ -40,23 +41,24 @@ const latin = new TextDecoder("latin1");
 /** Reads a header. @throws SensoctoError `unreadable_file` with the field that is wrong */
 export async function readEdfHeader(bytes: ByteStream, file: string): Promise<EdfHeader> {
 	const fixed = await bytes.take(HEADER);
-	if (fixed.length < HEADER) throw unreadable(file, `${fixed.length} bytes where a header has 256`, CUT);
+	if (fixed.length < HEADER)
+		throw unreadable(file, phrase`${fixed.length} bytes where a header has 256`, CUT);
 	const isBdf = fixed[0] === 0xff;
 	const field = (from: number, length: number): string =>
 		latin.decode(fixed.subarray(from, from + length)).trim();
 	const number = (name: string, text: string): number => {
 		const value = Number(text.replace(",", "."));
 		if (text === "" || !Number.isFinite(value))
-			throw unreadable(file, `"${text}" for ${name}`, "Export it again.");
+			throw unreadable(file, phrase`"${text}" in the header field "${name}"`, phrase`Export it again.`);
 		return value;
 	};
 	const recording = field(88, 80);
-	const records = number("the number of records", field(236, 8));
-	const durationMs = number("the duration of a record", field(244, 8)) * 1_000;
-	const count = number("the number of signals", field(252, 4));
-	if (!(count >= 1 && count <= MAX_SIGNALS)) throw unreadable(file, `${count} signals`);
+	const records = number("number of records", field(236, 8));
+	const durationMs = number("duration of a record", field(244, 8)) * 1_000;
+	const count = number("number of signals", field(252, 4));
+	if (!(count >= 1 && count <= MAX_SIGNALS)) throw unreadable(file, phrase`${count} signals`);
 	const table = (await bytes.take(count * SIGNAL_HEADER)).slice();
-	if (table.length < count * SIGNAL_HEADER) throw unreadable(file, "an incomplete header", CUT);
+	if (table.length < count * SIGNAL_HEADER) throw unreadable(file, phrase`an incomplete header`, CUT);
 	let at = 0;
 	const column = (length: number): string[] => {
 		const cells = Array.from({ length: count }, (_, index) =>
@@ -81,7 +83,8 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 		];
 		const from = number(`${label}: physical minimum`, physicalMin[index]!);
 		const to = number(`${label}: physical maximum`, physicalMax[index]!);
-		if (!isAnnotations && low === high) throw unreadable(file, `no range for ${label}`, "Export it again.");
+		if (!isAnnotations && low === high)
+			throw unreadable(file, phrase`no range for ${label}`, phrase`Export it again.`);
 		return {
 			label,
 			unit: units[index] || null,
@@ -93,7 +96,7 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 	});
 	const recordBytes = width * signals.reduce((sum, signal) => sum + signal.samples, 0);
 	if (!(recordBytes > 0 && recordBytes <= MAX_RECORD))
-		throw unreadable(file, `records of ${recordBytes} bytes`);
+		throw unreadable(file, phrase`records of ${recordBytes} bytes`);
 	return {
 		width,
 		recording,
@@ -128,7 +131,7 @@ function rangeOf(
 	return { scale: max - min, offset: min * (high - low) - low * (max - min), divisor: (high - low) * power };
 }
 
-const CUT = "The file is cut short: copy it again.";
+const CUT = phrase`The file is cut short: copy it again.`;
 
 const MONTHS = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
 
@@ -136,14 +139,15 @@ const MONTHS = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "
 function startOf(file: string, date: string, clock: string, recording: string): number {
 	const parts = /^(\d\d)[.:/-](\d\d)[.:/-](\d\d)$/.exec(date);
 	const times = /^(\d\d)[.:/-](\d\d)[.:/-](\d\d)$/.exec(clock);
-	if (times === null) throw unreadable(file, `"${date} ${clock}" for its begin`, "Export it again.");
+	if (times === null)
+		throw unreadable(file, phrase`"${date} ${clock}" for its begin`, phrase`Export it again.`);
 	const [hours, minutes, seconds] = times.slice(1).map(Number) as [number, number, number];
 	const whole = /Startdate (\d\d)-([A-Z]{3})-(\d{4})/i.exec(recording);
 	if (whole !== null) {
 		const month = MONTHS.indexOf(whole[2]!.toUpperCase());
 		return Date.UTC(Number(whole[3]), month, Number(whole[1]), hours, minutes, seconds);
 	}
-	if (parts === null) throw unreadable(file, `"${date}" for its date`, "Export it again.");
+	if (parts === null) throw unreadable(file, phrase`"${date}" for its date`, phrase`Export it again.`);
 	const [day, month, year] = parts.slice(1).map(Number) as [number, number, number];
 	return Date.UTC(year + (year >= 85 ? 1_900 : 2_000), month - 1, day, hours, minutes, seconds);
 }

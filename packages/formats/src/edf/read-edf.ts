@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { ByteStream, viewOf } from "../byte-stream.ts";
 import { clockOf } from "../local-clock.ts";
@@ -76,13 +77,17 @@ async function* readRecords(
 		record += count;
 		if (count < perBatch && record < ends) {
 			if (records >= 0)
-				reading.note("cut_short", `${file} ends after ${record} of its ${records} records; those are there.`);
+				reading.note(
+					"cut_short",
+					phrase`${file} ends after ${record} of its ${records} records; those are there.`,
+				);
 			break;
 		}
 	}
-	if (record === 0) throw unreadable(file, "no whole record", "The file is cut short: copy it again.");
+	if (record === 0)
+		throw unreadable(file, phrase`no whole record`, phrase`The file is cut short: copy it again.`);
 	if (signals.every(({ isAnnotations }) => isAnnotations) && notes.isEmpty)
-		throw unreadable(file, "no signal");
+		throw unreadable(file, phrase`no signal`);
 	yield* lastBlocks([notes]);
 }
 

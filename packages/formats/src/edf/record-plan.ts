@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Exported, ExportedSignal } from "../export/exported-signals.ts";
 import { ScaleFinder, type ValueScale } from "./value-scale.ts";
 
@@ -67,11 +67,13 @@ export async function planRecords({ signals }: Exported): Promise<RecordPlan> {
 			}
 		if (!finder.isEmpty) found.push({ signal, rateHz, finder });
 		if (records.size > MAX_RECORDS)
-			throw new SensoctoError("nothing_to_export", { received: "The recording is too long for one file" });
+			throw new SensoctoError("nothing_to_export", {
+				received: phrase`The recording is too long for one file`,
+			});
 	}
 	if (found.length === 0)
 		throw new SensoctoError("nothing_to_export", {
-			received: "There are no curves of one sample a second and more",
+			received: phrase`There are no curves of one sample a second and more`,
 		});
 	return {
 		signals: found.map(({ finder, rateHz, signal }) => ({

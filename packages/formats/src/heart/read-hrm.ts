@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { clockOf } from "../local-clock.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
@@ -35,7 +36,7 @@ export async function* readHrm(file: FileSource, reading: Reading): AsyncGenerat
 				facts.set(name, value);
 			} else if (section === "[HRData]") yield* run!.take(text);
 		}
-	if (run === undefined) throw unreadable(file.name, "no section [HRData]", "Export it again.");
+	if (run === undefined) throw unreadable(file.name, phrase`no section [HRData]`, phrase`Export it again.`);
 	yield* run.end();
 }
 
@@ -50,7 +51,7 @@ class HrmRun {
 	constructor(facts: ReadonlyMap<string, string>, file: string, reading: Reading) {
 		const interval = Number(facts.get("Interval"));
 		if (!(interval > 0))
-			throw unreadable(file, `the interval "${facts.get("Interval") ?? ""}"`, "Export it again.");
+			throw unreadable(file, phrase`the interval "${facts.get("Interval") ?? ""}"`, phrase`Export it again.`);
 		this.#file = file;
 		this.#isBeats = interval === BEATS;
 		this.#stepMs = interval * 1_000;
@@ -67,7 +68,11 @@ class HrmRun {
 	*take(line: string): Generator<SampleBlock> {
 		const values = line.split(/\s+/).map(Number);
 		if (values.some(Number.isNaN))
-			throw unreadable(this.#file, `"${line.slice(0, 40)}" in place of a sample`, "Export it again.");
+			throw unreadable(
+				this.#file,
+				phrase`"${line.slice(0, 40)}" in place of a sample`,
+				phrase`Export it again.`,
+			);
 		if (this.#isBeats) this.#time += values[0]!;
 		for (const [index, builder] of this.#builders.entries()) {
 			const value = values[index];

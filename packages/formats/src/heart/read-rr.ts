@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { linesOf, textOf } from "../text-stream.ts";
@@ -39,8 +40,8 @@ export async function* readRr(file: FileSource, reading: Reading): AsyncGenerato
 				if (at === 1) continue; // A title.
 				throw unreadable(
 					file.name,
-					`"${line.slice(0, 40)}" in line ${at} in place of an interval`,
-					"Remove the line.",
+					phrase`"${line.slice(0, 40)}" in line ${at} in place of an interval`,
+					phrase`Remove the line.`,
 				);
 			}
 			time += interval;

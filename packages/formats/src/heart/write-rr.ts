@@ -1,4 +1,4 @@
-import { convertUnit, SensoctoError } from "@sensocto/protocol";
+import { convertUnit, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Exported } from "../export/exported-signals.ts";
 import { shortNumber } from "../export/number-text.ts";
 
@@ -11,10 +11,10 @@ export async function* writeRr({ signals }: Exported): AsyncGenerator<string> {
 	const beats = signals.filter(({ attributeType }) => attributeType === "rr");
 	const [signal, another] = beats;
 	if (signal === undefined)
-		throw new SensoctoError("nothing_to_export", { received: "There are no beat-to-beat intervals" });
+		throw new SensoctoError("nothing_to_export", { received: phrase`There are no beat-to-beat intervals` });
 	if (another !== undefined)
 		throw new SensoctoError("nothing_to_export", {
-			received: `Such a file holds the beats of one heart, and ${beats.length} were chosen`,
+			received: phrase`Such a file holds the beats of one heart, and ${beats.length} were chosen`,
 		});
 	for await (const { values } of signal.read()) {
 		let text = "";

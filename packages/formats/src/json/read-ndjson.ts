@@ -1,4 +1,4 @@
-import { isRecord, type JsonRecord, type JsonValue, readTimestamp } from "@sensocto/protocol";
+import { isRecord, type JsonRecord, type JsonValue, phrase, readTimestamp } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
@@ -19,7 +19,7 @@ export async function* readNdjson(file: FileSource, _reading: Reading): AsyncGen
 		const key = `${sensor}\n${name}`;
 		let builder = builders.get(key);
 		if (builder === undefined) {
-			if (builders.size >= MAX_SIGNALS) throw unreadable(file.name, `more than ${MAX_SIGNALS} signals`);
+			if (builders.size >= MAX_SIGNALS) throw unreadable(file.name, phrase`more than ${MAX_SIGNALS} signals`);
 			const origin = origins.find((each) => each.attribute_id === name && each.sensor_id === sensor);
 			const signal: Signal =
 				origin !== undefined
@@ -51,7 +51,11 @@ export async function* readNdjson(file: FileSource, _reading: Reading): AsyncGen
 			const timeName = TIME_NAMES.find((name) => row[name] !== undefined);
 			const time = timeName === undefined ? undefined : timeOf(row[timeName]);
 			if (time === undefined)
-				throw unreadable(file.name, `line ${at} without a time`, 'Each line needs a "timestamp".');
+				throw unreadable(
+					file.name,
+					phrase`line ${at} without a time`,
+					phrase`Each line needs a "timestamp".`,
+				);
 			const sensor = typeof row.sensor_id === "string" ? row.sensor_id : "";
 			const values: [string, unknown][] =
 				typeof row.attribute_id === "string"
@@ -76,8 +80,8 @@ function parse(line: string, file: string, at: number): JsonRecord {
 	}
 	throw unreadable(
 		file,
-		`"${line.slice(0, 40)}" in line ${at} in place of a JSON object`,
-		"Remove the line.",
+		phrase`"${line.slice(0, 40)}" in line ${at} in place of a JSON object`,
+		phrase`Remove the line.`,
 	);
 }
 

@@ -1,7 +1,7 @@
-import { isUnit, readNumberText } from "@sensocto/protocol";
+import { isUnit, phrase, readNumberText } from "@sensocto/protocol";
 import { clockOf, LocalClock } from "../local-clock.ts";
 import type { Reading } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { undecided, unreadable } from "../unreadable.ts";
 import { cellsOf, isOpen, textOfCell } from "./cells.ts";
 import { decimalSign, numberReader, type ReadNumber } from "./number-cells.ts";
 import { isHeadLine, readHead, type TableHead } from "./table-head.ts";
@@ -46,8 +46,8 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 	if (first === -1)
 		throw unreadable(
 			file,
-			"no row of numbers",
-			"A table needs a column of numbers, and one of times or a rate.",
+			phrase`no row of numbers`,
+			phrase`A table needs a column of numbers, and one of times or a rate.`,
 		);
 	const data = rows
 		.slice(first, first + LOOKED_ROWS)
@@ -251,16 +251,18 @@ function findTime(context: TableContext): TableLayout["time"] {
 	const best = found.toSorted((a, b) => a.rank - b.rank || preferFine(a.cells, b.cells))[0];
 	if (best === undefined || (problem !== undefined && best.cells.isRelative)) {
 		if (problem !== undefined)
-			throw unreadable(
+			throw undecided(
+				"date_order",
 				file,
-				`the date ${problem.ambiguous}, which may be of two months`,
-				"Say whether the day or the month comes first.",
+				phrase`the date ${problem.ambiguous}, which may be of two months`,
+				phrase`Say whether the day or the month comes first.`,
 			);
 		if (reading.options.rateHz === undefined && context.head.rateHz === null)
-			throw unreadable(
+			throw undecided(
+				"rate",
 				file,
-				"no column of times and no sampling rate",
-				"Say how many samples a second it has.",
+				phrase`no column of times and no sampling rate`,
+				phrase`Say how many samples a second it has.`,
 			);
 		return null;
 	}

@@ -1,4 +1,4 @@
-import { readNumberText } from "@sensocto/protocol";
+import { phrase, readNumberText } from "@sensocto/protocol";
 import { unreadable } from "../unreadable.ts";
 
 /** Reads a cell: NaN for a missing value, undefined for what is no number. */
@@ -26,8 +26,8 @@ export function decimalSign(cells: readonly string[], file: string): "." | "," {
 	if (either === undefined || commas.some((cell) => !EITHER.test(cell))) return ",";
 	throw unreadable(
 		file,
-		`the number ${either}, whose comma may part thousands or decimals`,
-		"Save the table with points for decimals, or with more or fewer than three digits behind the comma.",
+		phrase`the number ${either}, whose comma may part thousands or decimals`,
+		phrase`Save the table with points for decimals, or with more or fewer than three digits behind the comma.`,
 	);
 }
 

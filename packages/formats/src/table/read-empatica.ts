@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { Device, FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { linesOf, textOf } from "../text-stream.ts";
@@ -61,7 +62,11 @@ export async function* readEmpatica(file: FileSource, _reading: Reading): AsyncG
 				const isBeats = key === "IBI";
 				if (line <= (isBeats ? 1 : 2)) continue;
 				if (cells.some(Number.isNaN))
-					throw unreadable(file.name, `"${text.slice(0, 40)}" in line ${line}`, "Export it again.");
+					throw unreadable(
+						file.name,
+						phrase`"${text.slice(0, 40)}" in line ${line}`,
+						phrase`Export it again.`,
+					);
 				builder ??= new BlockBuilder({ ...signal, rateHz: isBeats ? null : rateHz });
 				if (isBeats) builder.pushNumber(startMs + cells[0]! * 1_000, cells[1]!);
 				else {
@@ -73,6 +78,6 @@ export async function* readEmpatica(file: FileSource, _reading: Reading): AsyncG
 			if (builder.isFull) yield* lastBlocks([builder]);
 		}
 	if (builder === undefined)
-		throw unreadable(file.name, "no samples", "The wristband recorded none of this signal.");
+		throw unreadable(file.name, phrase`no samples`, phrase`The wristband recorded none of this signal.`);
 	yield* lastBlocks([builder]);
 }

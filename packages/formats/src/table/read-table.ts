@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { linesOf, textOf } from "../text-stream.ts";
@@ -37,7 +38,8 @@ export async function* readTable(file: FileSource, reading: Reading): AsyncGener
 		}
 	}
 	if (run === undefined) {
-		if (sample.every((line) => line.trim() === "")) throw unreadable(file.name, "no text", "Save it again.");
+		if (sample.every((line) => line.trim() === ""))
+			throw unreadable(file.name, phrase`no text`, phrase`Save it again.`);
 		run = new TableRun(guessTable(sample, file.name, reading), file.name, reading);
 		yield* run.read(sample);
 	}
@@ -69,7 +71,11 @@ class TableRun {
 		const isDated = time !== null && !time.cells.isRelative;
 		this.#startMs = isDated ? 0 : (reading.options.startMs ?? layout.startMs ?? reading.startOf(file));
 		if (layout.long === null && this.#takers.length === 0)
-			throw unreadable(file, "times but no values", "A table needs a column of values beside its times.");
+			throw unreadable(
+				file,
+				phrase`times but no values`,
+				phrase`A table needs a column of values beside its times.`,
+			);
 	}
 
 	*read(lines: readonly string[]): Generator<SampleBlock> {
@@ -87,16 +93,14 @@ class TableRun {
 			const cells = cellsOf(separator === " " ? tidy(line, separator) : line, separator);
 			const time = this.#timeOf(cells);
 			if (Number.isNaN(time)) {
-				if (cells.some((cell) => cell.trim() !== ""))
-					this.#unreadable(`"${line.slice(0, 60)}" has no time that can be read`);
+				if (cells.some((cell) => cell.trim() !== "")) this.#leaveOut(line);
 				continue;
 			}
 			if (this.#layout.long !== null) yield* this.#takeLong(time, cells);
 			else
 				for (const taker of this.#takers) {
 					const wrong = taker.take(time, cells);
-					if (wrong !== undefined)
-						this.#unreadable(`"${wrong.slice(0, 60)}" is no number (${taker.builder.signal.name})`);
+					if (wrong !== undefined) this.#leaveOut(wrong, taker.builder.signal.name);
 					if (taker.builder.isFull) yield* fullBlock(taker.builder);
 				}
 		}
@@ -108,7 +112,7 @@ class TableRun {
 		if (this.#unread > 1)
 			this.#reading.note(
 				"value_unreadable",
-				`${this.#file}: ${this.#unread} cells could not be read and were left out.`,
+				phrase`${this.#file}: ${this.#unread} cells could not be read and were left out.`,
 			);
 	}
 
@@ -121,8 +125,8 @@ class TableRun {
 			if (this.#open.length > MAX_CELL_LINES)
 				throw unreadable(
 					this.#file,
-					`a quote in line ${this.#line - MAX_CELL_LINES} that nothing ends`,
-					"Remove it, or save the table again.",
+					phrase`a quote in line ${this.#line - MAX_CELL_LINES} that nothing ends`,
+					phrase`Remove it, or save the table again.`,
 				);
 			return undefined;
 		}
@@ -157,7 +161,11 @@ class TableRun {
 		let builder = this.#long.get(key);
 		if (builder === undefined) {
 			if (this.#long.size >= MAX_SIGNALS)
-				throw unreadable(this.#file, `more than ${MAX_SIGNALS} signals`, "Divide it into several files.");
+				throw unreadable(
+					this.#file,
+					phrase`more than ${MAX_SIGNALS} signals`,
+					phrase`Divide it into several files.`,
+				);
 			const origin = origins.find(
 				(each) => each.attribute_id === name && (sensor === null || each.sensor_id === from),
 			);
@@ -179,15 +187,21 @@ class TableRun {
 		if (builder.isJson) builder.pushJson(time, valueOfCell(text));
 		else {
 			const read = number(text);
-			if (read === undefined) this.#unreadable(`"${text.slice(0, 60)}" is no number (${name})`);
+			if (read === undefined) this.#leaveOut(text, name);
 			else if (!Number.isNaN(read) || text === "NaN") builder.pushNumber(time, read);
 		}
 		yield* fullBlock(builder);
 	}
 
-	#unreadable(what: string): void {
-		if (this.#unread === 0)
-			this.#reading.note("value_unreadable", `${this.#file}, line ${this.#line}: ${what}; it was left out.`);
-		this.#unread++;
+	/** Counts a cell of a signal that is no number, or a row without a time; the first one is noted. */
+	#leaveOut(text: string, signal?: string): void {
+		if (this.#unread++ > 0) return;
+		const [file, line, excerpt] = [this.#file, this.#line, text.slice(0, 60)];
+		this.#reading.note(
+			"value_unreadable",
+			signal === undefined
+				? phrase`${file}, line ${line}: "${excerpt}" has no time that can be read; it was left out.`
+				: phrase`${file}, line ${line}: "${excerpt}" is no number (${signal}); it was left out.`,
+		);
 	}
 }

@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { ByteStream } from "../byte-stream.ts";
 import { clockOf } from "../local-clock.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
@@ -31,7 +32,11 @@ export async function* readWfdb(
 	for (const [name, signals] of Map.groupBy(header.signals, (signal) => signal.file)) {
 		const data = others.find((other) => other.name === name);
 		if (data === undefined)
-			throw unreadable(file.name, `signals in ${name}, which was not given`, "Choose both files together.");
+			throw unreadable(
+				file.name,
+				phrase`signals in ${name}, which was not given`,
+				phrase`Choose both files together.`,
+			);
 		yield* readData(data, signals, header, startMs, reading);
 	}
 }
@@ -54,8 +59,8 @@ async function* readData(
 	if (format === undefined)
 		throw unreadable(
 			file.name,
-			`samples in the storage format ${number}; known are ${Object.keys(WFDB_FORMATS).join(", ")}`,
-			"Convert it, e.g. with xform of the WFDB software.",
+			phrase`samples in the storage format ${number}; known are ${Object.keys(WFDB_FORMATS).join(", ")}`,
+			phrase`Convert it, e.g. with xform of the WFDB software.`,
 		);
 	const perFrame = signals.reduce((sum, signal) => sum + signal.perFrame, 0);
 	const named: Signal[] = signals.map((signal) => ({
@@ -92,9 +97,10 @@ async function* readData(
 		if (frames !== null && frame < frames)
 			reading.note(
 				"cut_short",
-				`${file.name} ends after ${frame} of its ${frames} samples; those are there.`,
+				phrase`${file.name} ends after ${frame} of its ${frames} samples; those are there.`,
 			);
-		if (frame === 0) throw unreadable(file.name, "no samples", "The file is cut short: copy it again.");
+		if (frame === 0)
+			throw unreadable(file.name, phrase`no samples`, phrase`The file is cut short: copy it again.`);
 	} finally {
 		await bytes.close();
 	}

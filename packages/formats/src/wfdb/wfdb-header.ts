@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { unreadable } from "../unreadable.ts";
 
 /** One signal of a WFDB record. */
@@ -41,14 +42,14 @@ export function readWfdbHeader(text: string, file: string): WfdbHeader {
 	if (name.includes("/"))
 		throw unreadable(
 			file,
-			"a record of several segments",
-			"Import the headers of its segments, each with its data.",
+			phrase`a record of several segments`,
+			phrase`Import the headers of its segments, each with its data.`,
 		);
 	if (!/^\d+$/.test(count))
-		throw unreadable(file, `"${lines[0]?.slice(0, 60) ?? ""}" in place of a record line`);
+		throw unreadable(file, phrase`"${lines[0]?.slice(0, 60) ?? ""}" in place of a record line`);
 	const signals = lines.slice(1, 1 + Number(count)).map((line, index): WfdbSignal => {
 		const parts = SIGNAL.exec(line.trim());
-		if (parts === null) throw unreadable(file, `"${line.slice(0, 60)}" in place of a signal`);
+		if (parts === null) throw unreadable(file, phrase`"${line.slice(0, 60)}" in place of a signal`);
 		const [
 			,
 			data,
@@ -74,7 +75,11 @@ export function readWfdbHeader(text: string, file: string): WfdbHeader {
 		};
 	});
 	if (signals.length < Number(count) || signals.length === 0)
-		throw unreadable(file, `${signals.length} of ${count} signals`, "The file is cut short: copy it again.");
+		throw unreadable(
+			file,
+			phrase`${signals.length} of ${count} signals`,
+			phrase`The file is cut short: copy it again.`,
+		);
 	return {
 		record: name,
 		rateHz: Number.parseFloat(rate) || DEFAULT_RATE,

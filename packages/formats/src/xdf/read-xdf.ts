@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { ByteStream, viewOf } from "../byte-stream.ts";
 import type { Device, FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
@@ -64,11 +65,16 @@ export async function* readXdf(file: FileSource, reading: Reading): AsyncGenerat
 		else {
 			const stream = streams.get(id);
 			if (stream === undefined)
-				throw unreadable(file.name, "samples of a stream that nothing describes", "Copy it again.");
+				throw unreadable(
+					file.name,
+					phrase`samples of a stream that nothing describes`,
+					phrase`Copy it again.`,
+				);
 			yield* stream.read(content);
 		}
 	}
-	if (streams.size === 0) throw unreadable(file.name, "no streams", "The recorder was connected to none.");
+	if (streams.size === 0)
+		throw unreadable(file.name, phrase`no streams`, phrase`The recorder was connected to none.`);
 	for (const stream of streams.values()) yield* lastBlocks(stream.builders);
 }
 
@@ -76,16 +82,20 @@ async function* chunksOf(file: FileSource, reading: Reading): AsyncGenerator<Chu
 	const bytes = new ByteStream(file.open());
 	try {
 		if (decoder.decode(await bytes.take(4)) !== "XDF:")
-			throw unreadable(file.name, "no begin of an XDF file", "Copy it again.");
+			throw unreadable(file.name, phrase`no begin of an XDF file`, phrase`Copy it again.`);
 		for (;;) {
 			const [width] = await bytes.take(1);
 			if (width === undefined) return;
 			const length = lengthIn(viewOf(await bytes.take(width)), 0, width);
 			if (length === undefined || length < 2 || length > MAX_CHUNK)
-				throw unreadable(file.name, `a damaged chunk at byte ${bytes.position}`, "Copy it again.");
+				throw unreadable(
+					file.name,
+					phrase`a damaged chunk at byte ${bytes.position}`,
+					phrase`Copy it again.`,
+				);
 			const chunk = await bytes.take(length);
 			if (chunk.length < length) {
-				reading.note("cut_short", `${file.name} ends in the middle; what came before is there.`);
+				reading.note("cut_short", phrase`${file.name} ends in the middle; what came before is there.`);
 				return;
 			}
 			yield { tag: viewOf(chunk).getUint16(0, true), content: chunk.subarray(2) };
@@ -160,7 +170,11 @@ class StreamRun {
 			}
 		} catch (error) {
 			if (!(error instanceof RangeError)) throw error;
-			throw unreadable(this.#file, `damaged samples of the stream ${this.#stream.name}`, "Copy it again.");
+			throw unreadable(
+				this.#file,
+				phrase`damaged samples of the stream ${this.#stream.name}`,
+				phrase`Copy it again.`,
+			);
 		}
 	}
 

@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { unreadable } from "../unreadable.ts";
 import { XmlScanner } from "../xml/xml-scanner.ts";
 
@@ -48,7 +49,10 @@ export function readStream(xml: string, file: string): XdfStream {
 	const format = facts.get("channel_format") ?? "";
 	const count = Number(facts.get("channel_count"));
 	if (!(format === "string" || format in XDF_NUMBERS) || !(count >= 1 && count <= MAX_CHANNELS))
-		throw unreadable(file, `a stream of ${facts.get("channel_count")} channels of the format "${format}"`);
+		throw unreadable(
+			file,
+			phrase`a stream of ${facts.get("channel_count") ?? 0} channels of the format "${format}"`,
+		);
 	return {
 		name: facts.get("name") || "Stream",
 		type: facts.get("type") ?? "",

@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { textOf } from "../text-stream.ts";
@@ -33,7 +34,7 @@ export async function* readAppleHealth(file: FileSource, _reading: Reading): Asy
 		const key = `${type}\n${source}`;
 		let builder = builders.get(key);
 		if (builder === undefined) {
-			if (builders.size >= MAX_SIGNALS) throw unreadable(file.name, `more than ${MAX_SIGNALS} signals`);
+			if (builders.size >= MAX_SIGNALS) throw unreadable(file.name, phrase`more than ${MAX_SIGNALS} signals`);
 			const isNumber = !Number.isNaN(numberOf(value));
 			builder = new BlockBuilder(
 				signalOf(type, source, attributeOf(tag, "unit") ?? null),
@@ -61,7 +62,7 @@ export async function* readAppleHealth(file: FileSource, _reading: Reading): Asy
 	}
 	scanner.end();
 	if (builders.size === 0)
-		throw unreadable(file.name, "no health records", "Choose export.xml of the unpacked export.");
+		throw unreadable(file.name, phrase`no health records`, phrase`Choose export.xml of the unpacked export.`);
 	yield* lastBlocks(builders.values());
 }
 

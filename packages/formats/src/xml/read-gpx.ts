@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
@@ -54,7 +55,7 @@ export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerat
 	}
 	scanner.end();
 	if (signals.count === 0)
-		throw unreadable(file.name, "no track", "Export the recorded track, not only places.");
+		throw unreadable(file.name, phrase`no track`, phrase`Export the recorded track, not only places.`);
 	yield* signals.end();
 }
 

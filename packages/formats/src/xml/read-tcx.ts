@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
@@ -45,6 +46,6 @@ export async function* readTcx(file: FileSource, reading: Reading): AsyncGenerat
 	}
 	scanner.end();
 	if (signals.count === 0)
-		throw unreadable(file.name, "no points of a track", "Export an activity with its points.");
+		throw unreadable(file.name, phrase`no points of a track`, phrase`Export an activity with its points.`);
 	yield* signals.end();
 }

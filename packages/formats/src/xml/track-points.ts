@@ -1,3 +1,4 @@
+import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { Reading, SampleBlock, Signal } from "../recording.ts";
 
@@ -105,7 +106,7 @@ export class TrackSignals {
 			this.#untimed = this.#reading.startOf(this.#file) - 1_000;
 			this.#reading.note(
 				"rate_assumed",
-				`${this.#file} has points without a time: they were taken as a second apart.`,
+				phrase`${this.#file} has points without a time: they were taken as a second apart.`,
 			);
 		}
 		this.#untimed += 1_000;

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Exported, ExportedSignal, SamplePage } from "../export/exported-signals.ts";
 import { shortNumber, utcText } from "../export/number-text.ts";
 
@@ -15,7 +15,7 @@ const FIELD: Readonly<Record<string, string>> = { course: "heading" };
 export async function* writeGpx({ nowMs, signals }: Exported): AsyncGenerator<string> {
 	const tracks = signals.filter(({ attributeType }) => attributeType === "geolocation");
 	if (tracks.length === 0)
-		throw new SensoctoError("nothing_to_export", { received: "There are no positions" });
+		throw new SensoctoError("nothing_to_export", { received: phrase`There are no positions` });
 	yield `<?xml version="1.0" encoding="UTF-8"?>
 <gpx version="1.1" creator="Sensocto" xmlns="http://www.topografix.com/GPX/1/1" xmlns:s="urn:sensocto:track">
 <metadata><time>${new Date(nowMs).toISOString()}</time></metadata>

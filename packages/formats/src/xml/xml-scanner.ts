@@ -1,3 +1,4 @@
+import { type Phrase, phrase } from "@sensocto/protocol";
 import { unreadable } from "../unreadable.ts";
 
 /** Told what an XML text consists of, in its order. Names come without their prefixes. */
@@ -40,7 +41,8 @@ export class XmlScanner {
 			if (from === -1) break;
 			const end = endOfMarkup(all, from);
 			if (end === -1) {
-				if (all.length - from > MAX_TOKEN) throw this.#broken(`markup of more than ${MAX_TOKEN} characters`);
+				if (all.length - from > MAX_TOKEN)
+					throw this.#broken(phrase`markup of more than ${MAX_TOKEN} characters`);
 				this.#text += all.slice(at, from);
 				this.#rest = all.slice(from);
 				return;
@@ -51,7 +53,8 @@ export class XmlScanner {
 		}
 		this.#text += all.slice(at);
 		this.#rest = "";
-		if (this.#text.length > MAX_TOKEN) throw this.#broken(`a text of more than ${MAX_TOKEN} characters`);
+		if (this.#text.length > MAX_TOKEN)
+			throw this.#broken(phrase`a text of more than ${MAX_TOKEN} characters`);
 	}
 
 	/** @throws SensoctoError `unreadable_file` for a text that is not whole */
@@ -59,8 +62,8 @@ export class XmlScanner {
 		const open = this.#names.at(-1);
 		if (open !== undefined || this.#rest !== "")
 			throw this.#broken(
-				`no end of <${open ?? this.#rest.slice(1, 40)}>`,
-				"The file is cut short: copy or export it again.",
+				phrase`no end of <${open ?? this.#rest.slice(1, 40)}>`,
+				phrase`The file is cut short: copy or export it again.`,
 			);
 	}
 
@@ -74,7 +77,7 @@ export class XmlScanner {
 		if (second === 63) return;
 		if (second === 47) {
 			const name = localName(all.slice(from + 2, end - 1).trim());
-			if (this.#names.pop() !== name) throw this.#broken(`</${name}> where another element is open`);
+			if (this.#names.pop() !== name) throw this.#broken(phrase`</${name}> where another element is open`);
 			this.#visitor.close(name, unescaped(this.#text));
 		} else {
 			const isEmpty = all.charCodeAt(end - 2) === 47;
@@ -87,7 +90,7 @@ export class XmlScanner {
 		this.#text = "";
 	}
 
-	#broken(received: string, remedy?: string): Error {
+	#broken(received: Phrase, remedy?: Phrase): Error {
 		return unreadable(this.#file, received, remedy);
 	}
 }

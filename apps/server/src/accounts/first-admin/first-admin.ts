@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
@@ -85,7 +85,7 @@ export class FirstAdmin {
 			.executeTakeFirst();
 		if (made === undefined)
 			throw new SensoctoError("conflict", {
-				received: "this address has an account; sign in, then open the link again",
+				received: phrase`this address has an account; sign in, then open the link again`,
 			});
 		await kysely
 			.insertInto("accounts")

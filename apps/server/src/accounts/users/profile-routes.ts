@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	personExportSchema,
@@ -197,7 +197,9 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		async ({ identity }) => {
 			const account = await me.account(identity);
 			if (!(await users.remove(account)))
-				throw new SensoctoError("conflict", { received: "this machine's own account cannot be deleted" });
+				throw new SensoctoError("conflict", {
+					received: phrase`this machine's own account cannot be deleted`,
+				});
 			// Else a device that goes on sending would begin another sensor for somebody who is gone.
 			await endRevoked();
 			ownership.release(account);

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
@@ -86,7 +86,7 @@ export class Connectors {
 		if (carrier === undefined) return;
 		if (this.#view(carrier)?.status !== "offline")
 			throw new SensoctoError("conflict", {
-				received: "the device is connected; switch it off first, or it would be back at once",
+				received: phrase`the device is connected; switch it off first, or it would be back at once`,
 			});
 		await this.#decide(carrier, { forgotten_at: new Date(this.#context.clock.now()) });
 	}

@@ -6,7 +6,7 @@ import {
 	type SamplePage,
 	WRITERS,
 } from "@sensocto/formats";
-import { SensoctoError, typeOfAttribute } from "@sensocto/protocol";
+import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -84,10 +84,10 @@ export class Exports {
 		const missing = attributeIds?.find((id) => found.every(({ signal }) => signal.attribute_id !== id));
 		if (missing !== undefined) throw new SensoctoError("attribute_not_found", { attribute_id: missing });
 		if (found.length === 0)
-			throw new SensoctoError("nothing_to_export", { received: "Nothing is stored of these sensors" });
+			throw new SensoctoError("nothing_to_export", { received: phrase`Nothing is stored of these sensors` });
 		if (found.length > MAX_SIGNALS)
 			throw new SensoctoError("nothing_to_export", {
-				received: `One file holds ${MAX_SIGNALS} signals, and ${found.length} were chosen`,
+				received: phrase`One file holds ${MAX_SIGNALS} signals, and ${found.length} were chosen`,
 			});
 		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
 		const signals = found.map(({ offsetMs, signal }) => this.#exported(signal, offsetMs, range, pageSamples));

@@ -8,7 +8,7 @@ import {
 	type SampleBlock,
 	type Signal,
 } from "@sensocto/formats";
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { StagedSamples, StagedSeries } from "../../storage/history/staging/staged-samples.ts";
 import { type ImportedSignal, importedSignal, type SignalCorrection } from "./imported-signal.ts";
@@ -46,11 +46,12 @@ interface Writer {
 /** Reads recordings into staged samples, in slices between which everything else goes on. */
 export class ImportRun {
 	readonly sensors = new Map<string, StagedSensor>();
+	/** Has the notes on how the files were read. */
+	readonly reading: Reading;
 	readonly #clock: Clock;
 	readonly #staged: StagedSamples;
 	readonly #options: ImportOptions;
 	readonly #writers = new Map<Signal, Writer | null>();
-	readonly #reading: Reading;
 	#sliceBegan: number;
 	samples = 0;
 
@@ -58,18 +59,13 @@ export class ImportRun {
 		this.#clock = clock;
 		this.#staged = staged;
 		this.#options = options;
-		this.#reading = new Reading(clock.now(), options);
+		this.reading = new Reading(clock.now(), options);
 		this.#sliceBegan = clock.monotonic();
-	}
-
-	/** What people should know about how the files were read. */
-	get notes(): Reading["notes"] {
-		return this.#reading.notes;
 	}
 
 	/** @throws SensoctoError `unreadable_file`; or the reason of the signal once it is aborted */
 	async read(recording: Recording, signal: AbortSignal): Promise<void> {
-		for await (const block of recording.read(this.#reading)) {
+		for await (const block of recording.read(this.reading)) {
 			signal.throwIfAborted();
 			const writer = this.#writerOf(block, recording);
 			if (writer !== null && block.times.length > 0) {
@@ -94,7 +90,7 @@ export class ImportRun {
 		if (this.#writers.size >= MAX_SIGNALS)
 			throw new SensoctoError("unreadable_file", {
 				file: recording.name,
-				received: `more than ${MAX_SIGNALS} signals`,
+				received: phrase`more than ${MAX_SIGNALS} signals`,
 			});
 		const correction = this.#options.signals?.[signal.name];
 		const writer = correction?.skip === true ? null : this.#newWriter(block, recording, correction);

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import type { Readable } from "node:stream";
 import { type FileSource, openRecordings, type Recording } from "@sensocto/formats";
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { ImportedSensor, ImportProblem } from "../../infrastructure/database/schema.ts";
@@ -238,7 +238,7 @@ export class Imports implements Worker {
 			if (run.samples === 0)
 				throw new SensoctoError("unreadable_file", {
 					file: fresh[0]!.recording.name,
-					received: "no samples",
+					received: phrase`no samples`,
 				});
 			return await this.#store(active, staged, run, recordings, options);
 		} catch (error) {
@@ -286,10 +286,7 @@ export class Imports implements Worker {
 		const fresh = recordings.filter(({ before }) => before === undefined);
 		for (const { before, recording } of recordings)
 			if (before !== undefined)
-				run.notes.push({
-					reason: "already_imported",
-					message: `${recording.name} was imported before and was left out.`,
-				});
+				run.reading.note("already_imported", phrase`${recording.name} was imported before and was left out.`);
 		const mark = fingerprintOf(
 			fresh.map(({ fingerprint }) => fingerprint),
 			{},
@@ -313,7 +310,7 @@ export class Imports implements Worker {
 				to: new Date(sensor.toMs).toISOString(),
 			})),
 			samples: run.samples,
-			problems: run.notes,
+			problems: run.reading.notes,
 			createdAt: active.createdAt,
 		};
 		active.abort.signal.throwIfAborted();
@@ -339,8 +336,16 @@ function viewOf(active: ActiveImport): ImportView {
 		samples: failure === null ? (run?.samples ?? 0) : 0,
 		progress: total === 0 ? 0 : read / total,
 		problems: [
-			...(failure === null ? [] : [{ reason: failure.code, message: failure.message }]),
-			...(run?.notes ?? []),
+			...(failure === null
+				? []
+				: [
+						{
+							reason: failure.code,
+							message: failure.message,
+							...(failure.details && { details: failure.details }),
+						},
+					]),
+			...(run?.reading.notes ?? []),
 		],
 		createdAt,
 	};

@@ -1,4 +1,4 @@
-import type { JsonValue } from "@sensocto/protocol";
+import type { ErrorDetails, JsonValue, PhraseData } from "@sensocto/protocol";
 import type { QuietHours, RoomTypeSettings } from "@sensocto/protocol/schemas";
 import type { ColumnType, Generated } from "kysely";
 
@@ -149,6 +149,10 @@ export interface ImportedSensor {
 export interface ImportProblem {
 	readonly reason: string;
 	readonly message: string;
+	/** The message of a note, for translation. */
+	readonly phrase?: PhraseData;
+	/** Those of the error by which an import failed. */
+	readonly details?: ErrorDetails;
 }
 
 /** A recording that a person has already, by its content and how it was understood. */

@@ -26,7 +26,20 @@ export const importSchema = z.object({
 	samples: z.int(),
 	progress: z.number().min(0).max(1).describe("Share of the files that was read."),
 	problems: z
-		.array(z.object({ reason: z.string(), message: z.string() }))
+		.array(
+			z.object({
+				reason: z.string(),
+				message: z.string(),
+				phrase: z
+					.object({ pattern: z.string(), values: z.array(z.string()).readonly() })
+					.optional()
+					.describe("The message of a note for translation: {0} in the pattern stands for the first value."),
+				details: z
+					.record(z.string(), z.unknown())
+					.optional()
+					.describe("Details of the error by which the import failed."),
+			}),
+		)
 		.describe("What was assumed, could not be read, or why it failed."),
 	created_at: z.iso.datetime(),
 });

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, linkedSensorSchema } from "@sensocto/protocol/schemas";
 import type { FastifyInstance } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
@@ -59,7 +59,7 @@ export async function linkRoutes(
 		async ({ body, identity, params }) => {
 			const otherId = ownership.meant(identity, params.other);
 			if (otherId === params.id)
-				throw new SensoctoError("bad_request", { received: "the same sensor twice" });
+				throw new SensoctoError("bad_request", { received: phrase`the same sensor twice` });
 			await linked.link(params.id, otherId, body.relation);
 			return { ok: true };
 		},

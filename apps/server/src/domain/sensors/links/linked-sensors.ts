@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Answer, linkedSensorSchema } from "@sensocto/protocol/schemas";
 import { type Kysely, sql } from "kysely";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
@@ -34,7 +34,9 @@ export class LinkedSensors {
 	/** Links two sensors, in the place of how they were linked before. @throws SensoctoError `sensor_not_found` until both are stored */
 	async link(sensorId: string, otherId: string, relation: LinkedSensor["relation"]): Promise<void> {
 		if ((await this.of(sensorId)).length >= MAX_LINKS)
-			throw new SensoctoError("conflict", { received: `a sensor can be linked with ${MAX_LINKS} others` });
+			throw new SensoctoError("conflict", {
+				received: phrase`a sensor can be linked with ${MAX_LINKS} others`,
+			});
 		const [from, to] = relation === "source" ? [otherId, sensorId] : [sensorId, otherId];
 		await this.#kysely.transaction().execute(async (transaction) => {
 			await this.unlink(sensorId, otherId, transaction);

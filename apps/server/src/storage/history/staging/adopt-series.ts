@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
@@ -134,7 +134,7 @@ async function adoptOne(
 	}
 	if (!known.is_same)
 		throw new SensoctoError("conflict", {
-			received: `the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
+			received: phrase`the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
 		});
 	await moveBack(client, { from: series, to: known.series_id }, obtain);
 }

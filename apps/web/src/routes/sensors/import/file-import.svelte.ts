@@ -1,6 +1,7 @@
 import type { FileSource, ReadOptions, Survey } from "@sensocto/formats";
 import { ApiError } from "../../../api/api-error.ts";
 import { type Import, importApi } from "../../../api/import-api.ts";
+import { problemText } from "./problem-text.ts";
 
 /** How often a running import is asked about, ms. */
 const POLL_MS = 400;
@@ -92,7 +93,8 @@ export class FileImport {
 			if (latest.state === "done") this.#step = { kind: "done", result: latest };
 			else {
 				this.#step = step;
-				if (latest.state === "failed") this.#problem = latest.problems[0]?.message ?? "The import failed.";
+				const [failure] = latest.problems;
+				if (latest.state === "failed") this.#problem = failure ? problemText(failure) : "The import failed.";
 			}
 		} catch (error) {
 			this.#step = step;

@@ -3,6 +3,7 @@ import { untrack } from "svelte";
 import { counted } from "../../../text/counted.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import { FileImport } from "./file-import.svelte.ts";
+import { problemText } from "./problem-text.ts";
 import { sensorHref } from "./sensor-href.ts";
 import Understood from "./understood.svelte";
 
@@ -66,8 +67,8 @@ function chosen({ currentTarget }: Event): void {
 			<li><a class="link" href={sensorHref(sensor)}>{sensor.sensor_name}</a></li>
 		{/each}
 	</ul>
-	{#each problems as { message } (message)}
-		<p>{message}</p>
+	{#each problems as note (note.message)}
+		<p>{problemText(note)}</p>
 	{/each}
 {/if}
 

@@ -1,9 +1,11 @@
 <script lang="ts">
 import type { Survey, SurveyedRecording } from "@sensocto/formats";
+import { ApiError } from "../../../api/api-error.ts";
 import { significantText } from "../../../text/number-text.ts";
 import { perLocale } from "../../../text/per-locale.ts";
 import { word } from "../../../text/word.ts";
 import type { FileImport } from "./file-import.svelte.ts";
+import { problemText } from "./problem-text.ts";
 
 const { run, survey }: { run: FileImport; survey: Survey } = $props();
 
@@ -22,11 +24,9 @@ const signals = $derived(survey.recordings.flatMap((recording) => recording.sign
 const has = (reason: string): boolean => survey.notes.some((note) => note.reason === reason);
 const isLocal = $derived(has("zone_assumed") || run.options.zone !== undefined);
 const isUndated = $derived(has("start_assumed") || run.options.startMs !== undefined);
-const needsRate = $derived(
-	survey.problem?.includes("sampling rate") === true || run.options.rateHz !== undefined,
-);
+const needsRate = $derived(survey.error?.details?.needs === "rate" || run.options.rateHz !== undefined);
 const needsOrder = $derived(
-	survey.problem?.includes("two months") === true || run.options.dateOrder !== undefined,
+	survey.error?.details?.needs === "date_order" || run.options.dateOrder !== undefined,
 );
 const others = $derived(survey.notes.filter(({ reason }) => !/^(?:zone|start)_assumed$/.test(reason)));
 
@@ -36,8 +36,8 @@ function say(option: object): void {
 }
 
 function factsOf({ format, fromMs }: SurveyedRecording): string {
-	if (!Number.isFinite(fromMs)) return format;
-	return `${format}, from ${universalTime().format(fromMs)} UTC`;
+	if (!Number.isFinite(fromMs)) return word(format);
+	return `${word(format)}, from ${universalTime().format(fromMs)} UTC`;
 }
 
 /** A time as this device's clock has it. */
@@ -112,11 +112,11 @@ const shown = (value: unknown): string =>
 	</label>
 {/if}
 
-{#if survey.problem}
-	<p class="problem" role="alert">{survey.problem}</p>
+{#if survey.error}
+	<p class="problem" role="alert">{ApiError.from(survey.error).message}</p>
 {/if}
-{#each others as { message } (message)}
-	<p>{message}</p>
+{#each others as note (note.message)}
+	<p>{problemText(note)}</p>
 {/each}
 
 {#if signals.length > 0}

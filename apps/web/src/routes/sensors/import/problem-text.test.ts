@@ -1,0 +1,39 @@
+import { surveyFiles } from "@sensocto/formats";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import german from "../../../text/german.json" with { type: "json" };
+import phrases from "../../../text/german-phrases.json" with { type: "json" };
+import { translateBy } from "../../../text/word.ts";
+import { problemText } from "./problem-text.ts";
+
+const dictionary: Record<string, string> = { ...phrases, ...german };
+beforeAll(() => translateBy((text) => dictionary[text]));
+afterAll(() => translateBy(() => undefined));
+
+/** What is said about a file, after its way through JSON. */
+async function survey(name: string, text: string) {
+	const open = async function* () {
+		yield new TextEncoder().encode(text);
+	};
+	return JSON.parse(JSON.stringify(await surveyFiles([{ name, size: null, open }], {}, 0)));
+}
+
+it("says in German why a file is refused, while programs get plain English details", async () => {
+	const { error } = await survey("a.csv", "time,x\n01/02/2024,1\n");
+	expect(error.details.received).toBe("the date 01/02/2024, which may be of two months");
+	expect(problemText({ ...error, reason: error.error })).toContain(
+		"a.csv hat das Datum 01/02/2024, das in zwei verschiedenen Monaten liegen kann. Gib an, ob der Tag",
+	);
+});
+
+it("leaves names and cells as they are, and cuts no emoji in half", async () => {
+	const cell = `$&{0}${"x".repeat(54)}`;
+	const rows = [1, 2, 3, `${cell}🫀`].map((value, row) => `${1.7e9 + row},${value}`);
+	const { notes } = await survey("Table", `time,{1}\n${rows.join("\n")}`);
+	expect(notes.map(problemText)).toEqual([
+		`Table, Zeile 5: „${cell}\ufffd“ ist keine Zahl ({1}) und wurde ausgelassen.`,
+	]);
+});
+
+it("shows a note that was stored without a phrase", () => {
+	expect(problemText({ reason: "cut_short", message: "a.fit ends early." })).toBe("a.fit ends early.");
+});
