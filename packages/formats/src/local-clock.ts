@@ -1,15 +1,22 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Reading } from "./recording.ts";
 
-/** Offsets of zones change at full quarters of an hour. */
-const SLOT_MS = 900_000;
+const DAY_MS = 86_400_000;
 
-/** Turns the time that a clock on a wall shows into UTC. */
+/** Times beyond this are of no calendar, in ms since 1970. */
+const MAX_MS = 1e15;
+
+/**
+ * Turns the time that a clock on a wall shows into UTC.
+ *
+ * Where summer time ends a clock shows one hour twice: of its two readings the one next to the time asked before counts.
+ */
 export class LocalClock {
 	readonly zone: string;
 	readonly #format: Intl.DateTimeFormat | null;
-	#slot = Number.NaN;
-	#offsetMs = 0;
+	/** The offsets before and after the day that was asked last, and when the one became the other. */
+	#around = { day: Number.NaN, before: 0, after: 0, changeMs: 0 };
+	#lastMs = Number.NaN;
 
 	/** @throws SensoctoError `invalid_zone` */
 	constructor(zone: string) {
@@ -36,14 +43,26 @@ export class LocalClock {
 	/** @param wallMs date and time as shown, as if they were UTC, in ms since 1970 */
 	toUtc(wallMs: number): number {
 		if (this.#format === null) return wallMs;
-		const slot = Math.floor(wallMs / SLOT_MS);
-		if (slot !== this.#slot) {
-			this.#slot = slot;
-			const begin = slot * SLOT_MS;
-			// The offset that holds at the instant itself is found at the second look, also next to a change.
-			this.#offsetMs = this.#offsetAt(this.#format, begin - this.#offsetAt(this.#format, begin));
+		if (!(Math.abs(wallMs) < MAX_MS)) return Number.NaN;
+		const day = Math.floor(wallMs / DAY_MS);
+		if (day !== this.#around.day) this.#lookAround(this.#format, day);
+		const { after, before, changeMs } = this.#around;
+		const early = wallMs - before;
+		const late = wallMs - after;
+		const isNearer = Math.abs(late - this.#lastMs) <= Math.abs(early - this.#lastMs);
+		this.#lastMs = late >= changeMs && (early >= changeMs || isNearer) ? late : early;
+		return this.#lastMs;
+	}
+
+	#lookAround(format: Intl.DateTimeFormat, day: number): void {
+		let [from, to] = [(day - 1) * DAY_MS, (day + 2) * DAY_MS];
+		const [before, after] = [this.#offsetAt(format, from), this.#offsetAt(format, to)];
+		while (before !== after && to - from > 1_000) {
+			const middle = Math.round((from + to) / 2_000) * 1_000;
+			if (this.#offsetAt(format, middle) === before) from = middle;
+			else to = middle;
 		}
-		return wallMs - this.#offsetMs;
+		this.#around = { day, before, after, changeMs: to };
 	}
 
 	#offsetAt(format: Intl.DateTimeFormat, utcMs: number): number {

@@ -49,6 +49,12 @@ export interface SampleBlock {
 /** Reads recordings of one format. Whoever stops asking for blocks stops the reading. */
 export type ReadFile = (file: FileSource, reading: Reading) => AsyncGenerator<SampleBlock>;
 
+/** Units in which the times of a table may count. */
+export const TIME_UNITS = ["ns", "us", "ms", "s", "min", "h", "d"] as const;
+
+/** One of {@link TIME_UNITS}. */
+export type TimeUnit = (typeof TIME_UNITS)[number];
+
 /** What a person may say about a file that the file leaves open. */
 export interface ReadOptions {
 	/** Time zone of times that name none, e.g. `Europe/Berlin`. Default: UTC. */
@@ -59,6 +65,12 @@ export interface ReadOptions {
 	readonly rateHz?: number;
 	/** What stands first in dates such as 01/02/2024. */
 	readonly dateOrder?: "day" | "month";
+	/** What the times of a table count, where its title does not say. */
+	readonly timeUnit?: TimeUnit;
+	/** The decimal sign of a table's numbers. */
+	readonly decimal?: "point" | "comma";
+	/** Only the begin is going to be read: a table hands over its rare signals without waiting for a full block. */
+	readonly isPreview?: boolean;
 }
 
 /** Something a person should know about how a file was read. */
@@ -67,6 +79,8 @@ export interface ReadNote {
 		| "zone_assumed"
 		| "start_assumed"
 		| "rate_assumed"
+		| "time_unit_assumed"
+		| "date_order_assumed"
 		| "value_unreadable"
 		| "left_out"
 		| "cut_short"

@@ -34,13 +34,16 @@ export interface Survey {
 /** Bytes of each file that are looked at. */
 const LOOK_BYTES = 2_000_000;
 
+/** Browsers may hand over more than that at once; readers get it in pieces of this size. */
+const PIECE_BYTES = 262_144;
+
 /** Looks at the beginning of files, so that a person can see and correct how they are understood. */
 export async function surveyFiles(
 	files: readonly FileSource[],
 	options: ReadOptions,
 	nowMs: number,
 ): Promise<Survey> {
-	const reading = new Reading(nowMs, options);
+	const reading = new Reading(nowMs, { ...options, isPreview: true });
 	const recordings: SurveyedRecording[] = [];
 	try {
 		const looked = files.map((file) => new Glance(file));
@@ -49,7 +52,7 @@ export async function surveyFiles(
 			let fromMs = Number.POSITIVE_INFINITY;
 			for await (const { signal, times, values } of recording.read(reading)) {
 				if (!signals.has(signal) && times.length > 0) signals.set(signal, surveyed(signal, times, values[0]));
-				fromMs = Math.min(fromMs, times[0] ?? fromMs);
+				for (const time of times) fromMs = Math.min(fromMs, time);
 				if (recording.files.some((file) => (file as Glance).read > LOOK_BYTES)) break;
 			}
 			recordings.push({
@@ -87,9 +90,11 @@ class Glance implements FileSource {
 
 	async *open(): AsyncGenerator<Uint8Array> {
 		this.read = 0;
-		for await (const piece of this.#file.open()) {
-			this.read += piece.length;
-			yield piece;
-		}
+		for await (const bytes of this.#file.open())
+			for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
+				const piece = bytes.subarray(at, at + PIECE_BYTES);
+				this.read += piece.length;
+				yield piece;
+			}
 	}
 }

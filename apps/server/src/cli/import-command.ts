@@ -7,7 +7,8 @@ import type { Answer, importAnswerSchema } from "@sensocto/protocol/schemas";
 type Import = Answer<typeof importAnswerSchema>["import"];
 
 const USAGE = `Usage: sensocto import FILE... [--url URL] [--token T] [--sensor ID] [--zone Europe/Berlin]
-                       [--start 2026-01-31T09:00:00Z] [--rate HZ] [--date-order day|month]`;
+                       [--start 2026-01-31T09:00:00Z] [--rate HZ] [--date-order day|month]
+                       [--time-unit ns|us|ms|s|min|h|d] [--decimal point|comma]`;
 
 const POLL_MS = 300;
 
@@ -18,6 +19,8 @@ const FIELDS = {
 	start: "start",
 	rate: "rate",
 	"date-order": "date_order",
+	"time-unit": "time_unit",
+	decimal: "decimal",
 } as const;
 
 /** `sensocto import FILE…`: brings recordings into a running platform. Returns the exit code. */
@@ -34,6 +37,8 @@ export async function importCommand(args: readonly string[]): Promise<number> {
 			start: text,
 			rate: text,
 			"date-order": text,
+			"time-unit": text,
+			decimal: text,
 		},
 	});
 	if (files.length === 0) {

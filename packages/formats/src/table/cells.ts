@@ -2,7 +2,6 @@
  * The cells of a line. Quoted ones may hold separators and doubled quotes; a quoted line end must have been joined before.
  */
 export function cellsOf(line: string, separator: string): string[] {
-	if (!line.includes('"')) return line.split(separator);
 	const cells: string[] = [];
 	let at = 0;
 	for (;;) {
@@ -28,11 +27,30 @@ export function cellsOf(line: string, separator: string): string[] {
 	}
 }
 
-/** Whether a quoted cell goes on in the next line. */
-export function isOpen(line: string): boolean {
-	let quotes = 0;
-	for (let at = line.indexOf('"'); at !== -1; at = line.indexOf('"', at + 1)) quotes++;
-	return quotes % 2 === 1;
+/**
+ * Whether a quoted cell goes on in the next line. Only a quote at the begin of a cell opens one: `5" pipe` is a text.
+ *
+ * @param separators signs of which any ends a cell
+ * @param wasOpen whether the line begins within such a cell
+ */
+export function endsInQuotes(line: string, separators: string, wasOpen: boolean): boolean {
+	if (!wasOpen && line.startsWith("#")) return false;
+	let isOpen = wasOpen;
+	for (let at = line.indexOf('"'); at !== -1; at = line.indexOf('"', at + 1)) {
+		if (!isOpen) isOpen = at === 0 || separators.includes(line[at - 1]!);
+		else if (line[at + 1] === '"') at++;
+		else isOpen = false;
+	}
+	return isOpen;
+}
+
+/** Share of a column's cells that decides what it holds; the others are left out and noted. */
+const MOSTLY = 0.75;
+
+/** The cells that pass a test, if most do. */
+export function mostly<T>(cells: readonly T[], test: (cell: T) => boolean): T[] | undefined {
+	const passed = cells.filter(test);
+	return passed.length > 0 && passed.length >= cells.length * MOSTLY ? passed : undefined;
 }
 
 /** What spreadsheets take for the begin of a formula, or for a command to another program. */

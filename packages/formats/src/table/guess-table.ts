@@ -1,20 +1,18 @@
 import { isUnit, phrase, readNumberText } from "@sensocto/protocol";
-import { clockOf, LocalClock } from "../local-clock.ts";
+import { clockOf } from "../local-clock.ts";
 import type { Reading } from "../recording.ts";
-import { undecided, unreadable } from "../unreadable.ts";
-import { cellsOf, isOpen, textOfCell } from "./cells.ts";
-import { decimalSign, numberReader, type ReadNumber } from "./number-cells.ts";
-import { isHeadLine, readHead, type TableHead } from "./table-head.ts";
-import type { TableLayout, ValueColumn } from "./table-layout.ts";
-import { TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
+import { unreadable } from "../unreadable.ts";
+import { cellsOf, endsInQuotes, mostly, textOfCell } from "./cells.ts";
+import { numberReader } from "./number-cells.ts";
+import { isHeadLine, readHead } from "./table-head.ts";
+import type { TableHead, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
+import { TIME_NAME } from "./time-cells.ts";
+import { findTimeColumn } from "./time-column.ts";
 
 /** Rows that the guesses look at. */
 const LOOKED_ROWS = 400;
 
 const SEPARATORS = ["\t", ";", "|", ",", " "] as const;
-
-/** Share of a column's cells that must be numbers; the others are left out and told. */
-const MOSTLY = 0.75;
 
 /** Begin of rows below a table that sum it up. */
 const SUMMARY = /^\s*(?:total|sum|mean|average|min|max|summe|mittelwert|durchschnitt)\b/i;
@@ -22,12 +20,9 @@ const SUMMARY = /^\s*(?:total|sum|mean|average|min|max|summe|mittelwert|durchsch
 /** A title with its unit behind it: `Temp [°C]`, `Temp (°C)`. */
 const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
 
-const DATE_ONLY = /^\s*(?:\d{4}[-/.]\d\d[-/.]\d\d|\d{1,2}[./-]\d{1,2}[./-]\d{2,4})\s*$/;
-const CLOCK_ONLY = /^\s*\d{1,2}:\d\d(?::\d\d(?:[.,]\d+)?)?\s*$/;
-
 /** Titles of columns that name the signal of a row, in tables that have a row for each value. */
 const SIGNAL_TITLE =
-	/^(?:attribute(?:_id)?|signal|channel|variable|parameter|metric|measurement|quantity|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
+	/^(?:attribute(?:_id)?|entity_id|signal|channel|variable|parameter|metric|measurement|quantity|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
 const VALUE_TITLE = /^(?:value|reading|wert|messwert|valeur)$/i;
 
 /**
@@ -39,8 +34,9 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 	const headEnd = sample.findIndex((line) => line.trim() !== "" && !isHeadLine(line));
 	const above = headEnd === -1 ? sample : sample.slice(0, headEnd);
 	const head = readHead(above);
-	const { body, starts } = wholeRows(sample.slice(above.length));
-	const separator = head.separator ?? separatorOf(body);
+	const lines = sample.slice(above.length);
+	const separator = head.separator ?? separatorOf(wholeRows(lines, "\t;|,").body);
+	const { body, starts } = wholeRows(lines, separator);
 	const rows = body.map((line) => cellsOf(tidy(line, separator), separator));
 	const first = firstDataRow(rows);
 	if (first === -1)
@@ -49,21 +45,20 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 			phrase`no row of numbers`,
 			phrase`A table needs a column of numbers, and one of times or a rate.`,
 		);
-	const data = rows
+	const filled = rows
 		.slice(first, first + LOOKED_ROWS)
-		.filter((row) => row.some((cell) => cell.trim() !== "") && !row.some((cell) => SUMMARY.test(cell)));
+		.filter((row) => row.some((cell) => cell.trim() !== "") && !row[0]!.startsWith("#"));
+	// Such a word in a column of words is a name or a unit.
+	const isSummary = (cell: string, index: number): boolean =>
+		SUMMARY.test(cell) && isValue(filled[0]![index] ?? "");
+	const data = filled.filter((row) => !row.some(isSummary));
 	const width = Math.max(...data.map((row) => row.length));
 	const { names, units } = titlesOf(rows.slice(0, first), width, head);
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
-	const clocks = /\d:\d|\d[./-]\d+[./-]\d/;
-	const decimal = decimalSign(
-		data.flat().filter((cell) => !clocks.test(cell)),
-		file,
-	);
-	const number = numberReader(decimal);
-	const context: TableContext = { column, file, head, names, number, reading, units, width };
-	const time = findTime(context);
+	const number = numberReader(data.flat(), file, head.origins.length > 0 ? "point" : reading.options.decimal);
+	const context: TableSample = { column, file, head, names, number, reading, rows: data, units };
+	const time = findTimeColumn(context);
 	const long = longOf(names);
 	const columns = Array.from({ length: width }, (_, index) => index)
 		.filter((index) => !time?.columns.includes(index) && !isTimeTwin(context, index, time !== null))
@@ -82,25 +77,14 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 	};
 }
 
-interface TableContext {
-	readonly column: (index: number) => string[];
-	readonly file: string;
-	readonly head: TableHead;
-	readonly names: readonly string[];
-	readonly number: ReadNumber;
-	readonly reading: Reading;
-	readonly units: readonly (string | null)[];
-	readonly width: number;
-}
-
 /** Rows that were cut by line ends within quotes, put together, with the line in which each begins. */
-function wholeRows(lines: readonly string[]): { body: string[]; starts: number[] } {
+function wholeRows(lines: readonly string[], separators: string): { body: string[]; starts: number[] } {
 	const found = { body: [] as string[], starts: [] as number[] };
 	let open: string[] = [];
 	for (const [index, line] of lines.entries()) {
 		if (open.length === 0) found.starts.push(index);
 		open.push(line);
-		if (isOpen(line) === (open.length === 1)) continue;
+		if (endsInQuotes(line, separators, open.length > 1)) continue;
 		found.body.push(open.join("\n"));
 		open = [];
 	}
@@ -148,6 +132,13 @@ function firstDataRow(rows: readonly (readonly string[])[]): number {
 	const width = mode(rows.map((row) => row.length));
 	return rows.findIndex((row, index) => {
 		if (row.length < width && rows.length > index + 1 && row.every((cell) => !isValue(cell))) return false;
+		if (row[0]!.startsWith("#")) return false;
+		// Titles may be numbers, as of channels or wavelengths.
+		if (
+			!isValue(row[0]!) &&
+			row.some((cell, at) => TIME_NAME.test(cell) && isValue(rows[index + 1]?.[at] ?? ""))
+		)
+			return false;
 		const filled = row.filter((cell) => cell.trim() !== "");
 		const values = filled.filter(isValue).length;
 		return (
@@ -201,81 +192,8 @@ function titlesOf(
 
 const isUnitCell = (cell: string): boolean => isUnit(cell.trim()) || /^no[_ ]?units?$/i.test(cell.trim());
 
-/** The column or columns that tell when each row was taken. */
-function findTime(context: TableContext): TableLayout["time"] {
-	const { column, file, names, number, reading, units, width } = context;
-	const clock = new LocalClock(reading.options.zone ?? "UTC");
-	const found: { columns: readonly number[]; cells: TimeCells; rank: number }[] = [];
-	let problem: TimeProblem | undefined;
-	const look = (
-		columns: readonly number[],
-		cells: readonly string[],
-		name: string,
-		unit: string | null,
-	): void => {
-		const isNamed = TIME_NAME.test(name);
-		const read = timeCellsOf(cells, {
-			clock,
-			dateOrder: reading.options.dateOrder,
-			isNamed,
-			number: (cell) => number(cell) ?? Number.NaN,
-			unit,
-		});
-		if (read === undefined) return;
-		if ("ambiguous" in read) problem = read;
-		// Exact before local, dates before seconds from the begin; a name decides between equals.
-		else
-			found.push({
-				columns,
-				cells: read,
-				rank: (read.isRelative ? 4 : read.isLocal ? 2 : 0) + (isNamed ? 0 : 1),
-			});
-	};
-	for (let index = 0; index < width; index++) {
-		const cells = column(index);
-		if (cells.length === 0) continue;
-		const next = column(index + 1);
-		if (
-			next.length === cells.length &&
-			cells.every((cell) => DATE_ONLY.test(cell)) &&
-			next.every((cell) => CLOCK_ONLY.test(cell))
-		)
-			look(
-				[index, index + 1],
-				cells.map((cell, row) => `${cell.trim()} ${next[row]!.trim()}`),
-				"time",
-				null,
-			);
-		else look([index], cells, names[index]!, units[index]!);
-	}
-	const best = found.toSorted((a, b) => a.rank - b.rank || preferFine(a.cells, b.cells))[0];
-	if (best === undefined || (problem !== undefined && best.cells.isRelative)) {
-		if (problem !== undefined)
-			throw undecided(
-				"date_order",
-				file,
-				phrase`the date ${problem.ambiguous}, which may be of two months`,
-				phrase`Say whether the day or the month comes first.`,
-			);
-		if (reading.options.rateHz === undefined && context.head.rateHz === null)
-			throw undecided(
-				"rate",
-				file,
-				phrase`no column of times and no sampling rate`,
-				phrase`Say how many samples a second it has.`,
-			);
-		return null;
-	}
-	if (best.cells.isLocal) clockOf(file, reading);
-	return { columns: best.columns, cells: best.cells };
-}
-
-/** Numbers tell fractions that dates often leave out. */
-const preferFine = (a: TimeCells, b: TimeCells): number =>
-	Number(b.words.startsWith("milliseconds")) - Number(a.words.startsWith("milliseconds"));
-
 /** Tables often give one time twice, as text and as a number. */
-function isTimeTwin({ column, names }: TableContext, index: number, hasTime: boolean): boolean {
+function isTimeTwin({ column, names }: TableSample, index: number, hasTime: boolean): boolean {
 	if (!hasTime) return false;
 	if (/^time_(utc|ms)$/.test(names[index]!)) return true;
 	const cells = column(index);
@@ -287,25 +205,22 @@ function isTimeTwin({ column, names }: TableContext, index: number, hasTime: boo
 }
 
 function valueColumn(
-	{ column, file, head, names, number, units }: TableContext,
+	{ column, file, head, names, number, units }: TableSample,
 	index: number,
 ): ValueColumn[] {
 	const cells = column(index);
 	const title = names[index]!;
 	if (cells.length === 0 && title === "") return [];
 	const origin = head.origins.find((each) => withoutUnit(each.column) === title);
-	const numbers = cells.filter((cell) => number(cell) !== undefined).length;
-	const isNumber = numbers >= cells.length * MOSTLY;
-	const inCells = isNumber
-		? new Set(cells.filter((cell) => number(cell) !== undefined).map(unitIn))
-		: new Set<undefined>();
+	const numbers = mostly(cells, (cell) => number(cell) !== undefined);
+	const inCells = new Set(numbers?.map(unitIn));
 	const shared = inCells.size === 1 ? [...inCells][0] : undefined;
 	return [
 		{
 			index,
 			name: title || stem(file, index, names.filter(Boolean).length + 1),
 			unit: origin === undefined ? (units[index] ?? shared ?? head.unit) : origin.unit,
-			kind: origin?.kind ?? (isNumber ? "number" : "text"),
+			kind: origin?.kind ?? (cells.length === 0 ? "unknown" : numbers ? "number" : "text"),
 			...(origin !== undefined && { origin }),
 		},
 	];
@@ -325,7 +240,10 @@ function stem(file: string, index: number, columns: number): string {
 
 function longOf(names: readonly string[]): TableLayout["long"] {
 	const signal = names.findIndex((name) => SIGNAL_TITLE.test(name));
-	const value = names.findIndex((name) => VALUE_TITLE.test(name));
+	// Home Assistant calls the values of its entities states.
+	const value = names.findIndex(
+		(name) => VALUE_TITLE.test(name) || (name === "state" && names[signal] === "entity_id"),
+	);
 	if (signal === -1 || value === -1) return null;
 	const optional = (pattern: RegExp): number | null => {
 		const index = names.findIndex((name) => pattern.test(name));

@@ -3,8 +3,9 @@ import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
-import { cellsOf, isOpen, textOfCell } from "./cells.ts";
+import { cellsOf, endsInQuotes, textOfCell } from "./cells.ts";
 import { guessTable, tidy } from "./guess-table.ts";
+import { isHeadLine } from "./table-head.ts";
 import type { TableLayout } from "./table-layout.ts";
 import { fullBlock, originalSignal, type RowTaker, signalsOf, valueOfCell } from "./table-signals.ts";
 
@@ -17,7 +18,8 @@ const MAX_CELL_LINES = 10_000;
 /** Signals of one table. */
 const MAX_SIGNALS = 4_096;
 
-const DAY_MS = 86_400_000;
+/** Characters of the comments above a table that are kept for understanding it; an export has a line for each note. */
+const MAX_HEAD = 32_000_000;
 
 /**
  * Reads a table as people, devices and spreadsheets save it: any separator, decimal commas, titles and units above the
@@ -27,15 +29,24 @@ const DAY_MS = 86_400_000;
  */
 export async function* readTable(file: FileSource, reading: Reading): AsyncGenerator<SampleBlock> {
 	const sample: string[] = [];
+	const head = { lines: 0, length: 0 };
 	let run: TableRun | undefined;
 	for await (const lines of linesOf(textOf(file), file.name)) {
 		if (run !== undefined) yield* run.read(lines);
 		else {
-			for (const line of lines) sample.push(line);
-			if (sample.length < SAMPLE_LINES) continue;
-			run = new TableRun(guessTable(sample.slice(0, SAMPLE_LINES), file.name, reading), file.name, reading);
+			for (const line of lines) {
+				if (head.lines === sample.length && head.length < MAX_HEAD && isHeadLine(line)) {
+					head.lines++;
+					head.length += line.length + 1;
+				}
+				sample.push(line);
+			}
+			const wanted = head.lines + SAMPLE_LINES;
+			if (sample.length < wanted) continue;
+			run = new TableRun(guessTable(sample.slice(0, wanted), file.name, reading), file.name, reading);
 			yield* run.read(sample.splice(0));
 		}
+		if (reading.options.isPreview) yield* run.flush();
 	}
 	if (run === undefined) {
 		if (sample.every((line) => line.trim() === ""))
@@ -58,8 +69,6 @@ class TableRun {
 	#line = 0;
 	#row = 0;
 	#open: string[] = [];
-	#lastRelative = 0;
-	#daysMs = 0;
 	#unread = 0;
 
 	constructor(layout: TableLayout, file: string, reading: Reading) {
@@ -68,7 +77,7 @@ class TableRun {
 		this.#reading = reading;
 		this.#takers = layout.long === null ? signalsOf(layout) : [];
 		const { time } = layout;
-		const isDated = time !== null && !time.cells.isRelative;
+		const isDated = time !== null && time.cells.kind !== "relative";
 		this.#startMs = isDated ? 0 : (reading.options.startMs ?? layout.startMs ?? reading.startOf(file));
 		if (layout.long === null && this.#takers.length === 0)
 			throw unreadable(
@@ -96,8 +105,10 @@ class TableRun {
 				if (cells.some((cell) => cell.trim() !== "")) this.#leaveOut(line);
 				continue;
 			}
-			if (this.#layout.long !== null) yield* this.#takeLong(time, cells);
-			else
+			if (this.#layout.long !== null) {
+				const builder = this.#takeLong(time, cells);
+				if (builder?.isFull) yield* fullBlock(builder);
+			} else
 				for (const taker of this.#takers) {
 					const wrong = taker.take(time, cells);
 					if (wrong !== undefined) this.#leaveOut(wrong, taker.builder.signal.name);
@@ -106,9 +117,15 @@ class TableRun {
 		}
 	}
 
-	*end(): Generator<SampleBlock> {
+	/** What is gathered so far, however little. */
+	*flush(): Generator<SampleBlock> {
 		yield* lastBlocks(this.#takers.map(({ builder }) => builder));
 		yield* lastBlocks(this.#long.values());
+	}
+
+	*end(): Generator<SampleBlock> {
+		if (this.#open.length > 0) throw this.#unclosed();
+		yield* this.flush();
 		if (this.#unread > 1)
 			this.#reading.note(
 				"value_unreadable",
@@ -119,18 +136,19 @@ class TableRun {
 	/** The whole row of a quoted cell that goes on over several lines; undefined while it does. */
 	#joined(line: string): string | undefined {
 		this.#open.push(line);
-		// Only a line with an odd number of quotes opens or closes such a cell.
-		const isClosed = this.#open.length === 1 ? !isOpen(line) : isOpen(line);
-		if (!isClosed) {
-			if (this.#open.length > MAX_CELL_LINES)
-				throw unreadable(
-					this.#file,
-					phrase`a quote in line ${this.#line - MAX_CELL_LINES} that nothing ends`,
-					phrase`Remove it, or save the table again.`,
-				);
-			return undefined;
-		}
-		return this.#open.splice(0).join("\n");
+		if (!endsInQuotes(line, this.#layout.separator, this.#open.length > 1))
+			return this.#open.splice(0).join("\n");
+		if (this.#open.length > MAX_CELL_LINES) throw this.#unclosed();
+		return undefined;
+	}
+
+	#unclosed(): Error {
+		const line = this.#line - this.#open.length + 1;
+		return unreadable(
+			this.#file,
+			phrase`a quote in line ${line} that nothing ends`,
+			phrase`Remove it, or save the table again.`,
+		);
 	}
 
 	#timeOf(cells: readonly string[]): number {
@@ -143,21 +161,18 @@ class TableRun {
 		const read = time.cells.read(
 			second === undefined ? cell : `${cell.trim()} ${(cells[second] ?? "").trim()}`,
 		);
-		if (!time.cells.isRelative) return read;
-		// A clock begins anew at midnight.
-		if (read < this.#lastRelative - DAY_MS / 2 && time.cells.words.startsWith("time")) this.#daysMs += DAY_MS;
-		this.#lastRelative = read;
-		return this.#startMs + this.#daysMs + read;
+		return this.#startMs + read;
 	}
 
-	*#takeLong(time: number, cells: readonly string[]): Generator<SampleBlock> {
+	/** @returns the builder of the row's signal */
+	#takeLong(time: number, cells: readonly string[]): BlockBuilder | undefined {
 		const { device, long, number, origins } = this.#layout;
 		const { sensor, signal, unit, value } = long!;
 		const text = cells[value] ?? "";
-		if (text === "") return;
+		if (text === "") return undefined;
 		const name = textOfCell(cells[signal] ?? "");
 		const from = sensor === null ? "" : textOfCell(cells[sensor] ?? "");
-		const key = `${from} ${name}`;
+		const key = `${from}\0${name}`;
 		let builder = this.#long.get(key);
 		if (builder === undefined) {
 			if (this.#long.size >= MAX_SIGNALS)
@@ -169,6 +184,8 @@ class TableRun {
 			const origin = origins.find(
 				(each) => each.attribute_id === name && (sensor === null || each.sensor_id === from),
 			);
+			// A word such as "unavailable" does not show whether numbers or texts will follow.
+			if (origin === undefined && text !== "NaN" && Number.isNaN(number(text))) return undefined;
 			const isNumber = origin === undefined ? number(text) !== undefined : origin.kind === "number";
 			const owner = sensor === null || from === "" ? device : { key: from, name: from };
 			builder = new BlockBuilder(
@@ -190,7 +207,7 @@ class TableRun {
 			if (read === undefined) this.#leaveOut(text, name);
 			else if (!Number.isNaN(read) || text === "NaN") builder.pushNumber(time, read);
 		}
-		yield* fullBlock(builder);
+		return builder;
 	}
 
 	/** Counts a cell of a signal that is no number, or a row without a time; the first one is noted. */

@@ -1,18 +1,4 @@
-import type { ColumnOrigin } from "./table-layout.ts";
-
-/** What the lines before a table say about it. */
-export interface TableHead {
-	readonly separator: string | null;
-	readonly rateHz: number | null;
-	/** Date and time without a zone, as if they were UTC, in ms since 1970. */
-	readonly startWallMs: number | null;
-	/** Names of the columns, where the head has them in place of the table. */
-	readonly names: readonly string[] | null;
-	/** Unit of values that are a device's plain counts. */
-	readonly unit: string | null;
-	readonly device: string | null;
-	readonly origins: readonly ColumnOrigin[];
-}
+import type { ColumnOrigin, TableHead } from "./table-layout.ts";
 
 /** Lines before a table that belong to its head. */
 export const isHeadLine = (line: string): boolean => /^\s*(?:[#%]|"?sep=)/i.test(line);

@@ -1,4 +1,4 @@
-import type { Device } from "../recording.ts";
+import type { Device, Reading } from "../recording.ts";
 import type { TimeCells } from "./time-cells.ts";
 
 /** A column of a table that holds values. */
@@ -6,7 +6,8 @@ export interface ValueColumn {
 	readonly index: number;
 	readonly name: string;
 	readonly unit: string | null;
-	readonly kind: "number" | "text" | "json";
+	/** Unknown while the column is empty. */
+	readonly kind: "number" | "text" | "json" | "unknown";
 	/** What a file of this platform says about it. */
 	readonly origin?: ColumnOrigin;
 }
@@ -30,6 +31,33 @@ export interface ColumnOrigin {
 	readonly source?: string | null;
 	/** Server time minus device time in ms. */
 	readonly clock_offset_ms?: number | null;
+}
+
+/** What the lines before a table say about it. */
+export interface TableHead {
+	readonly separator: string | null;
+	readonly rateHz: number | null;
+	/** Date and time without a zone, as if they were UTC, in ms since 1970. */
+	readonly startWallMs: number | null;
+	/** Names of the columns, where the head has them in place of the table. */
+	readonly names: readonly string[] | null;
+	/** Unit of values that are a device's plain counts. */
+	readonly unit: string | null;
+	readonly device: string | null;
+	readonly origins: readonly ColumnOrigin[];
+}
+
+/** The begin of a table, by which its columns are understood. */
+export interface TableSample {
+	readonly file: string;
+	readonly head: TableHead;
+	readonly names: readonly string[];
+	readonly units: readonly (string | null)[];
+	readonly rows: readonly (readonly string[])[];
+	/** The cells of a column that are not empty. */
+	readonly column: (index: number) => string[];
+	readonly number: TableLayout["number"];
+	readonly reading: Reading;
 }
 
 /** How a table is written and what its columns mean. */

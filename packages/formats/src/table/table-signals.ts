@@ -56,7 +56,9 @@ export function signalsOf({ columns, device, number, rateHz }: TableLayout): Row
 function placeOf(columns: readonly ValueColumn[]): Map<ValueColumn, string> {
 	const found = new Map<ValueColumn, string>();
 	for (const [field, title] of PLACE) {
-		const column = columns.find(({ kind, name }) => kind === "number" && title.test(name));
+		const column = columns.find(
+			({ kind, name }) => (kind === "number" || kind === "unknown") && title.test(name),
+		);
 		if (column !== undefined) found.set(column, field);
 	}
 	const fields = [...found.values()];
@@ -86,7 +88,24 @@ export function originalSignal(origin: ColumnOrigin): Signal {
 	};
 }
 
-function singleTaker({ index, kind }: ValueColumn, signal: Signal, number: ReadNumber): RowTaker {
+/** A column that begins empty, as one of markers does, holds what its first cell is. */
+function lateTaker(column: ValueColumn, signal: Signal, number: ReadNumber): RowTaker {
+	const taker = {
+		builder: new BlockBuilder(signal, "json"),
+		take: (time: number, cells: readonly string[]): string | undefined => {
+			const cell = cells[column.index] ?? "";
+			const value = cell === "" ? Number.NaN : number(cell);
+			if (Number.isNaN(value)) return undefined;
+			const kind = value === undefined ? "text" : "number";
+			return Object.assign(taker, singleTaker({ ...column, kind }, signal, number)).take(time, cells);
+		},
+	};
+	return taker;
+}
+
+function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): RowTaker {
+	const { index, kind } = column;
+	if (kind === "unknown") return lateTaker(column, signal, number);
 	const builder = new BlockBuilder(signal, kind === "number" ? "numbers" : "json");
 	if (kind !== "number")
 		return {

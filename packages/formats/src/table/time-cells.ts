@@ -1,212 +1,180 @@
-import type { LocalClock } from "../local-clock.ts";
+import { LocalClock } from "../local-clock.ts";
+import type { ReadOptions, TimeUnit } from "../recording.ts";
+import { mostly } from "./cells.ts";
+import {
+	CLOCK,
+	clockReader,
+	NAMED_MONTH,
+	namedMonthReader,
+	type ReadTime,
+	YEAR_FIRST,
+	YEAR_LAST,
+	yearFirstReader,
+	yearLastReader,
+} from "./date-cells.ts";
 
-/** Reads the cells of a time column into ms since 1970, or into ms since the recording began; NaN for none. */
+/** How the cells of a time column are read. */
 export interface TimeCells {
-	readonly read: (cell: string) => number;
-	/** Whether the times count from the begin of the recording. */
-	readonly isRelative: boolean;
-	/** Whether the times name no zone. */
-	readonly isLocal: boolean;
-	/** What is told to people, e.g. `seconds since 1970`. */
-	readonly words: string;
+	/** Into ms since 1970, or since the begin of the recording; to be called row by row. */
+	readonly read: ReadTime;
+	/** Local times name no zone; relative ones count from the begin of the recording. */
+	readonly kind: "exact" | "local" | "relative";
+	/** Of times that are numbers or have no date: what their last whole digit counts. */
+	readonly unit?: TimeUnit;
+	/** What neither the table nor a person has said. */
+	readonly assumed?: "unit" | "month first";
 }
 
 /** Why a column's times cannot be read. */
 export type TimeProblem = { readonly ambiguous: string };
 
-const DAY_MS = 86_400_000;
+/** What is known of a column beside its cells. */
+export interface TimeContext {
+	readonly name: string;
+	readonly unit: string | null;
+	readonly options: ReadOptions;
+	/** Reads a number as this table writes them. */
+	readonly number: (cell: string) => number;
+}
 
-/** Smallest numbers that are a time since 1970 in that unit: each holds the years from 1980 to 2286. */
-const EPOCHS = [
-	{ from: 3.15e17, perMs: 1e6, words: "nanoseconds since 1970" },
-	{ from: 3.15e14, perMs: 1e3, words: "microseconds since 1970" },
-	{ from: 3.15e11, perMs: 1, words: "milliseconds since 1970" },
-	{ from: 3.15e8, perMs: 1e-3, words: "seconds since 1970" },
-] as const;
+/** Units in which a time column may count, with their length in ns and the words for them in titles. */
+const UNITS: Readonly<Record<TimeUnit, { readonly ns: number; readonly word: RegExp }>> = {
+	ns: { ns: 1, word: /^(?:ns|nanos(?:econds)?)$/i },
+	us: { ns: 1e3, word: /^(?:[uµ]s|micros(?:econds)?)$/i },
+	ms: { ns: 1e6, word: /^(?:ms(?:ec)?|millis(?:econds|ekunden)?)$/i },
+	s: { ns: 1e9, word: /^(?:s|secs?|seconds?|sekunden)$/i },
+	min: { ns: 6e10, word: /^(?:min|minute[ns])$/i },
+	h: { ns: 3.6e12, word: /^(?:h|hours|stunden)$/i },
+	d: { ns: 8.64e13, word: /^(?:days|tage)$/i },
+};
+
+/** Numbers count since 1970 when they would be of 1980 or later then, in ms. */
+const MIN_EPOCH_MS = 3.15e11;
+
+/** Below this a number in a column of ms is rather a board's time since its start than seconds since 1970. */
+const MAX_UPTIME_MS = 1e9;
 
 /** Days since 1899-12-30 as spreadsheets count them, of the years 1980 to 2150. */
 const SPREADSHEET = { from: 29_221, to: 91_680, begin: Date.UTC(1899, 11, 30) };
 
-const ISO =
-	/^\s*(\d{4})[-/.]?(\d\d)[-/.]?(\d\d)(?:[T\s]+(\d{1,2}):?(\d\d)(?::?(\d\d)(?:[.,:](\d{1,9}))?)?)?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?\s*$/i;
-const DAY_FIRST =
-	/^\s*(\d{1,2})([./-])(\d{1,2})\2(\d{4}|\d\d)(?:,?[T\s]+(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,:](\d{1,9}))?)?\s*([AP]M)?)?\s*$/i;
-const CLOCK = /^\s*(\d{1,3}):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?\s*([AP]M)?\s*$/i;
-
-/** `13 May 2024 10:00`, `May 13, 2024 10:00 PM`: with an English month. */
-const NAMED_MONTH =
-	/^\s*(?:[a-z]{3,9},?\s+)?(?:\d{1,2}[ -][a-z]{3,9}\.?,?[ -]\d{4}|[a-z]{3,9}\.? \d{1,2},? \d{4})(?:,?\s+\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?\s*(?:[ap]m)?)?\s*$/i;
+/** A date, or date and time, of digits alone. */
+const COMPACT = /^(?:19[7-9]|20\d)\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[0-2]\d(?:[0-5]\d){1,2})?$/;
 
 /** A column's name says that its numbers are times. */
 export const TIME_NAME =
-	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t$|^time|^(seconds?|sekunden|millis(econds)?|ms|s|sec)$/i;
+	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t(_[mun]?s)?$|^time|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
 
-/** Units in which a time column may count, in ms. */
-const UNIT_MS: Readonly<Record<string, number>> = {
-	...{ ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, msec: 1, milliseconds: 1, s: 1e3, sec: 1e3, secs: 1e3 },
-	...{ seconds: 1e3, min: 6e4, minutes: 6e4, h: 3.6e6, hours: 3.6e6 },
-};
+const DATE_NAME = /date|datum|fecha/i;
 
 /**
- * Finds out how a column tells times, by its first cells.
+ * Finds out how a column gives times, by its first cells; a few of them may be none.
  *
- * @param unit of the column, if it names one
- * @param isNamed whether its name says that it tells times: only then are numbers of any size times
- * @returns undefined when it tells none
+ * @returns undefined when it gives no times
  */
 export function timeCellsOf(
-	cells: readonly string[],
-	{ clock, dateOrder, isNamed, number, unit }: TimeContext,
+	column: readonly string[],
+	context: TimeContext,
 ): TimeCells | TimeProblem | undefined {
-	if (cells.length === 0) return undefined;
-	const numbers = cells.map(number);
-	if (numbers.every((value) => !Number.isNaN(value)))
-		return numericTimes(numbers, number, isNamed, unit, clock);
-	if (cells.every((cell) => ISO.test(cell))) {
-		const isLocal = !cells.every((cell) => ISO.exec(cell)?.[8] !== undefined);
-		return { read: isoReader(clock), isRelative: false, isLocal, words: "date and time" };
-	}
-	if (cells.every((cell) => DAY_FIRST.test(cell))) return datesOf(cells, clock, dateOrder);
-	if (cells.every((cell) => !Number.isNaN(readNamedMonth(cell))))
-		return {
-			read: (cell) => clock.toUtc(readNamedMonth(cell)),
-			isRelative: false,
-			isLocal: true,
-			words: "date and time",
-		};
-	if (cells.every((cell) => CLOCK.test(cell)))
-		return { read: readClock, isRelative: true, isLocal: false, words: "time without a date" };
-	return undefined;
+	const { name, number, options } = context;
+	const cells = column.map((cell) => cell.trim());
+	const clock = (): LocalClock => new LocalClock(options.zone ?? "UTC");
+	const matches = (pattern: RegExp) =>
+		mostly(cells, (cell) => pattern.test(cell))?.map((cell) => pattern.exec(cell)!);
+	const isCompact = TIME_NAME.test(name) && unitOf(context) === undefined && matches(COMPACT) !== undefined;
+	const numbers = mostly(cells.map(number), Number.isFinite);
+	if (numbers !== undefined && !isCompact)
+		return epochTimes(numbers, context) ?? countedTimes(numbers, context, clock);
+	const yearFirst = matches(YEAR_FIRST);
+	if (yearFirst !== undefined)
+		return { read: yearFirstReader(clock()), kind: yearFirst.every((parts) => parts[9]) ? "exact" : "local" };
+	const yearLast = matches(YEAR_LAST);
+	if (yearLast !== undefined) return dates(yearLast, clock(), options.dateOrder);
+	if (matches(NAMED_MONTH) !== undefined) return { read: namedMonthReader(clock()), kind: "local" };
+	const clocks = matches(CLOCK);
+	return clocks && clockTimes(clocks, options.timeUnit);
 }
 
-/** What is known of a table beside a column's cells. */
-export interface TimeContext {
-	readonly clock: LocalClock;
-	readonly dateOrder: "day" | "month" | undefined;
-	readonly isNamed: boolean;
-	/** Reads a number as this table writes them. */
-	readonly number: (cell: string) => number;
-	readonly unit: string | null;
+/** The unit that a title names, as `time [ms]`, `time_ms` and `timeMs` do; else the one that was chosen. */
+function unitOf({ name, options, unit }: TimeContext): TimeUnit | undefined {
+	const words = unit === null ? name.split(/\P{L}+|(?<=\p{Ll})(?=\p{Lu})/u) : [unit];
+	const isNamed = (each: TimeUnit): boolean => words.some((word) => UNITS[each].word.test(word));
+	return (Object.keys(UNITS) as TimeUnit[]).find(isNamed) ?? options.timeUnit;
 }
 
-function numericTimes(
+/** Multiplies or divides by whole numbers only, which keeps whole results exact. */
+function toMs(unit: TimeUnit): (count: number) => number {
+	const { ns } = UNITS[unit];
+	return ns < 1e6 ? (count) => count / (1e6 / ns) : (count) => count * (ns / 1e6);
+}
+
+function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells | undefined {
+	const middle = median(numbers);
+	const unit = (["ns", "us", "ms", "s"] as const).find((each) => toMs(each)(middle) >= MIN_EPOCH_MS);
+	if (unit === undefined) return undefined;
+	// Titles say ms of what are seconds since 1970 often enough; a finer unit than that is believed.
+	const stated = unitOf(context) ?? unit;
+	if (UNITS[stated].ns < UNITS[unit].ns && (stated !== "ms" || middle < MAX_UPTIME_MS)) return undefined;
+	const ascends = numbers.length > 1 && steps(numbers).every((step) => step >= 0);
+	if (!ascends && !TIME_NAME.test(context.name)) return undefined;
+	const inMs = toMs(unit);
+	const read: ReadTime = (cell) => {
+		const time = inMs(context.number(cell));
+		// A clock that is not set yet counts from 1970, and two rows that ran together are of no year.
+		return time > MIN_EPOCH_MS / 10 && time < MIN_EPOCH_MS * 100 ? time : Number.NaN;
+	};
+	return { read, kind: "exact", unit };
+}
+
+/** Numbers of any size are times only where the title says so. */
+function countedTimes(
 	numbers: readonly number[],
-	number: (cell: string) => number,
-	isNamed: boolean,
-	unit: string | null,
-	clock: LocalClock,
+	context: TimeContext,
+	clock: () => LocalClock,
 ): TimeCells | undefined {
-	const ascends = numbers.every((value, index) => index === 0 || value >= numbers[index - 1]!);
-	const least = Math.min(...numbers);
-	const epoch = EPOCHS.find(({ from }) => least >= from);
-	if (epoch !== undefined && (isNamed || (ascends && numbers.length > 1))) {
-		const { perMs, words } = epoch;
-		return { read: (cell) => number(cell) / perMs, isRelative: false, isLocal: false, words };
-	}
-	if (!isNamed) return undefined;
-	if (
-		least >= SPREADSHEET.from &&
-		Math.max(...numbers) < SPREADSHEET.to &&
-		!(unit !== null && unit in UNIT_MS)
-	)
-		return {
-			// Spreadsheets round to about a microsecond.
-			read: (cell) => clock.toUtc(Math.round((SPREADSHEET.begin + number(cell) * DAY_MS) * 100) / 100),
-			isRelative: false,
-			isLocal: true,
-			words: "days as spreadsheets count them",
-		};
-	const stepMs = unit === null ? undefined : UNIT_MS[unit.toLowerCase()];
-	const scale = stepMs ?? (numbers.every(Number.isInteger) && medianStep(numbers) > 1 ? 1 : 1_000);
-	return {
-		read: (cell) => number(cell) * scale,
-		isRelative: true,
-		isLocal: false,
-		words: scale === 1 ? "milliseconds from the begin" : "seconds from the begin",
-	};
+	const { name, number } = context;
+	if (!TIME_NAME.test(name)) return undefined;
+	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
+	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
+	// Whole numbers in steps of one count seconds; milliseconds come in greater steps.
+	const isMillis = numbers.every(Number.isInteger) && median(steps(numbers)) > 1;
+	const unit = stated ?? (isMillis ? "ms" : mayBeDays ? "d" : "s");
+	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
+	const inMs = toMs(unit);
+	if (unit !== "d" || !mayBeDays) return { read: (cell) => inMs(number(cell)), kind: "relative", ...facts };
+	const local = clock();
+	// Spreadsheets round to about a microsecond.
+	const read: ReadTime = (cell) =>
+		local.toUtc(Math.round((SPREADSHEET.begin + inMs(number(cell))) * 100) / 100);
+	return { read, kind: "local", ...facts };
 }
 
-/** Whole numbers in steps of one count seconds; milliseconds come in greater steps. */
-function medianStep(numbers: readonly number[]): number {
-	const steps = numbers.slice(1).map((value, index) => value - numbers[index]!);
-	return steps.sort((a, b) => a - b)[Math.floor(steps.length / 2)] ?? 0;
-}
+const steps = (numbers: readonly number[]): number[] =>
+	numbers.slice(1).map((value, index) => value - numbers[index]!);
 
-function datesOf(
-	cells: readonly string[],
+const median = (numbers: readonly number[]): number =>
+	numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
+
+function dates(
+	cells: readonly RegExpExecArray[],
 	clock: LocalClock,
-	dateOrder: "day" | "month" | undefined,
+	chosen: ReadOptions["dateOrder"],
 ): TimeCells | TimeProblem {
-	const parts = cells.map((cell) => DAY_FIRST.exec(cell)!);
-	const isPoint = parts.every(([, , mark]) => mark === ".");
-	const firstIsDay = isPoint || parts.some(([, first]) => Number(first) > 12);
-	const secondIsDay = parts.some(([, , , second]) => Number(second) > 12);
-	const isMorning = parts.some((part) => part[9] !== undefined);
-	const order = firstIsDay ? "day" : secondIsDay || isMorning ? "month" : dateOrder;
-	if (order === undefined) return { ambiguous: cells[0]!.trim() };
-	return { read: dayReader(clock, order), isRelative: false, isLocal: true, words: "date and time" };
+	const firstIsDay =
+		cells.every(([, , mark]) => mark === ".") || cells.some(([, first]) => Number(first) > 12);
+	const secondIsDay = cells.some(([, , , second]) => Number(second) > 12);
+	const order = firstIsDay ? "day" : secondIsDay ? "month" : chosen;
+	if (order !== undefined) return { read: yearLastReader(clock, order), kind: "local" };
+	// Most who write AM and PM put the month first.
+	if (cells.some((parts) => parts[9]))
+		return { read: yearLastReader(clock, "month"), kind: "local", assumed: "month first" };
+	return { ambiguous: cells[0]![0] };
 }
 
-function fractionMs(digits: string | undefined): number {
-	return digits === undefined ? 0 : Number(`0.${digits}`) * 1_000;
-}
-
-/** Most rows of a table are of the same minute: only the seconds are read anew. */
-function isoReader(clock: LocalClock): (cell: string) => number {
-	let head = "";
-	let minute = 0;
-	let tail = "";
-	return (cell) => {
-		// 2026-01-01T12:00:59.123Z
-		if (cell.length >= 20 && cell.charCodeAt(16) === 58 && cell.charCodeAt(cell.length - 1) === 90) {
-			if (!cell.startsWith(head) || head === "") {
-				head = cell.slice(0, 16);
-				minute = Date.parse(`${head}Z`);
-			}
-			tail = cell.slice(17, -1);
-			return minute + Math.round(Number(tail) * 1e7) / 1e4;
-		}
-		const parts = ISO.exec(cell);
-		if (parts === null) return Number.NaN;
-		const [, year, month, day, hour = 0, minutes = 0, seconds = 0, fraction, zone] = parts;
-		const wall =
-			Date.UTC(Number(year), Number(month) - 1, Number(day), Number(hour), Number(minutes), Number(seconds)) +
-			fractionMs(fraction);
-		if (zone === undefined) return clock.toUtc(wall);
-		const offset = /^([+-])(\d\d):?(\d\d)?$/.exec(zone);
-		if (offset === null) return wall;
-		const [, sign, hours, rest = 0] = offset;
-		return wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(rest)) * 60_000;
-	};
-}
-
-function dayReader(clock: LocalClock, order: "day" | "month"): (cell: string) => number {
-	return (cell) => {
-		const parts = DAY_FIRST.exec(cell);
-		if (parts === null) return Number.NaN;
-		const [, a, , b, year, hour = "0", minute = "0", second = "0", fraction, half] = parts;
-		const [day, month] = order === "day" ? [a, b] : [b, a];
-		if (Number(month) > 12 || Number(day) > 31) return Number.NaN;
-		const fullYear = year!.length === 2 ? 2_000 + Number(year) : Number(year);
-		return clock.toUtc(
-			Date.UTC(fullYear, Number(month) - 1, Number(day), hourOf(hour, half), Number(minute), Number(second)) +
-				fractionMs(fraction),
-		);
-	};
-}
-
-function hourOf(hour: string, half: string | undefined): number {
-	if (half === undefined) return Number(hour);
-	return (Number(hour) % 12) + (half.toUpperCase() === "PM" ? 12 : 0);
-}
-
-/** The time as if it were UTC. */
-const readNamedMonth = (cell: string): number =>
-	NAMED_MONTH.test(cell) ? Date.parse(`${cell.trim()} UTC`) : Number.NaN;
-
-function readClock(cell: string): number {
-	const parts = CLOCK.exec(cell);
-	if (parts === null) return Number.NaN;
-	const [, hour, minute, second = 0, fraction, half] = parts;
-	return (hourOf(hour!, half) * 3_600 + Number(minute) * 60 + Number(second)) * 1_000 + fractionMs(fraction);
+/** `12:34` may be hours and minutes, or minutes and seconds; `12:34.5` is the latter. */
+function clockTimes(cells: readonly RegExpExecArray[], chosen: TimeUnit | undefined): TimeCells {
+	if (cells.some(([, , , seconds, , half]) => seconds ?? half))
+		return { read: clockReader(false), kind: "relative" };
+	const stated = cells.some((parts) => parts[4]) ? "s" : chosen;
+	if (stated !== undefined) return { read: clockReader(stated === "s"), kind: "relative" };
+	return { read: clockReader(false), kind: "relative", unit: "min", assumed: "unit" };
 }

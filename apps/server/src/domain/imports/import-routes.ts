@@ -1,4 +1,5 @@
 import type { Readable } from "node:stream";
+import { TIME_UNITS } from "@sensocto/formats";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { importAnswerSchema } from "@sensocto/protocol/schemas";
 import type { FastifyInstance } from "fastify";
@@ -43,6 +44,11 @@ const options = z.object({
 		.optional()
 		.describe("Samples a second of a table without times."),
 	date_order: z.enum(["day", "month"]).optional().describe("What comes first in dates such as 01/02/2024."),
+	time_unit: z
+		.enum(TIME_UNITS)
+		.optional()
+		.describe("What the times of a table count, where its title does not say."),
+	decimal: z.enum(["point", "comma"]).optional().describe("The decimal sign of a table's numbers."),
 	signals: z
 		.string()
 		.max(100_000)
@@ -130,6 +136,8 @@ function readFields(fields: Readonly<Record<string, string>>): z.infer<typeof op
 
 function readOptions({
 	date_order,
+	decimal,
+	time_unit,
 	rate,
 	sensor,
 	signals,
@@ -142,6 +150,8 @@ function readOptions({
 		...(start !== undefined && { startMs: start }),
 		...(rate !== undefined && { rateHz: rate }),
 		...(date_order !== undefined && { dateOrder: date_order }),
+		...(time_unit !== undefined && { timeUnit: time_unit }),
+		...(decimal !== undefined && { decimal }),
 		...(signals !== undefined && { signals: readCorrections(signals) }),
 	};
 }

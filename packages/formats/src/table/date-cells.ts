@@ -1,0 +1,128 @@
+import type { LocalClock } from "../local-clock.ts";
+
+/** Reads a cell into ms; NaN for what is no time. */
+export type ReadTime = (cell: string) => number;
+
+/** `2024-05-13T10:00:00Z`, `2024/5/13 10:00 PM`, `20240513100000`; the ninth group is the zone. */
+export const YEAR_FIRST =
+	/^(\d{4})(?=-\d\d-\d\d|[/.]\d\d?[/.]|-\d\d?-\d\d?\s|\d{4})[-/.]?(\d\d?)[-/.]?(\d\d?)(?:[T_\s]*(\d{1,2}):?(\d\d)(?::?(\d\d)(?:[.,:](\d{1,9}))?)?)?(?:\s*([AP]M))?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$/i;
+
+/** `13.05.2024 10:00`, `5/13/24 10:00 PM`; the ninth group is AM or PM. */
+export const YEAR_LAST =
+	/^(\d{1,2})([./-])(\d{1,2})\2(\d{4}|\d\d)(?:,?[T\s]+(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,:](\d{1,9}))?)?\s*([AP]M)?)?$/i;
+
+/** `13 May 2024 10:00`, `May 13, 2024 10:00 PM`: with an English month. */
+export const NAMED_MONTH =
+	/^(?:[a-z]{3,9},?\s+)?(?:\d{1,2}[ -][a-z]{3,9}\.?,?[ -]\d{4}|[a-z]{3,9}\.? \d{1,2},? \d{4})(?:,?\s+\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?\s*(?:[ap]m)?)?$/i;
+
+/** `10:00`, `10:00:00.250`, `59:30.5`, `10:00 PM`. */
+export const CLOCK = /^(\d{1,3}):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?\s*([AP]M)?$/i;
+
+/** What stands before the seconds of a time, and what behind them. */
+const AROUND_SECONDS = /^([^:]*:\d\d:)[0-5]\d(?:[.,]\d{1,9})?(?![\d.,])(.*)$/;
+
+/** Years of two digits from this one on are of the last century. */
+const CENTURY_TURN = 70;
+
+/** Reads {@link YEAR_FIRST}. */
+export function yearFirstReader(clock: LocalClock): ReadTime {
+	return byMinute((cell) => {
+		const parts = YEAR_FIRST.exec(cell);
+		if (parts === null) return Number.NaN;
+		const wall = dayMs(Number(parts[1]), Number(parts[2]), Number(parts[3])) + clockMs(parts.slice(4), 24);
+		if (parts[9] === undefined) return clock.toUtc(wall);
+		const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(parts[9]) ?? [];
+		return wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+	});
+}
+
+/** Reads {@link YEAR_LAST}; `order` is what comes first. */
+export function yearLastReader(clock: LocalClock, order: "day" | "month"): ReadTime {
+	return byMinute((cell) => {
+		const parts = YEAR_LAST.exec(cell);
+		if (parts === null) return Number.NaN;
+		const [day, month] = order === "day" ? [parts[1], parts[3]] : [parts[3], parts[1]];
+		const year = Number(parts[4]);
+		const century = year >= 100 ? 0 : year >= CENTURY_TURN ? 1_900 : 2_000;
+		return clock.toUtc(dayMs(century + year, Number(month), Number(day)) + clockMs(parts.slice(5), 24));
+	});
+}
+
+/** Reads {@link NAMED_MONTH}. */
+export function namedMonthReader(clock: LocalClock): ReadTime {
+	return byMinute((cell) => (NAMED_MONTH.test(cell) ? clock.toUtc(Date.parse(`${cell} UTC`)) : Number.NaN));
+}
+
+/** Reads {@link CLOCK}, counting on where the clock begins anew. @param isMinutes whether `12:34` is minutes and seconds */
+export function clockReader(isMinutes: boolean): ReadTime {
+	const read = byMinute((cell) => {
+		const parts = CLOCK.exec(cell);
+		if (parts === null) return Number.NaN;
+		const [, first, second, third, fraction] = parts;
+		if (isMinutes && third === undefined)
+			return Number(first) * 60_000 + clockMs(["0", "0", second, fraction]);
+		return clockMs(parts.slice(1));
+	});
+	const turnMs = isMinutes ? 3_600_000 : 86_400_000;
+	let last = 0;
+	let turns = 0;
+	return (cell) => {
+		const time = read(cell);
+		if (time < last - turnMs / 2) turns++;
+		if (!Number.isNaN(time)) last = time;
+		return turns * turnMs + time;
+	};
+}
+
+/** NaN for a day that the calendar does not have: `Date` would make March of 30 February. */
+function dayMs(year: number, month: number, day: number): number {
+	const ms = Date.UTC(year, month - 1, day);
+	return year >= 1_000 && new Date(ms).getUTCMonth() === month - 1 ? ms : Number.NaN;
+}
+
+function clockMs(
+	[hour = "0", minute = "0", second = "0", fraction = "0", half]: readonly (string | undefined)[],
+	maxHours = Number.POSITIVE_INFINITY,
+): number {
+	const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
+	if (hours > maxHours || Number(minute) > 59 || Number(second) > 60) return Number.NaN;
+	return ((hours * 60 + Number(minute)) * 60 + Number(second)) * 1_000 + Number(`0.${fraction}e3`);
+}
+
+/** Most rows of a table are of the minute of the row before: of those only the seconds are read. */
+function byMinute(read: ReadTime): ReadTime {
+	let head = "";
+	let tail = "";
+	let minute = Number.NaN;
+	const withinMinute = (cell: string): number =>
+		minute + secondsMs(cell, head.length, cell.length - tail.length);
+	return (cell) => {
+		if (cell.slice(0, head.length) === head && cell.endsWith(tail)) {
+			const time = withinMinute(cell);
+			if (!Number.isNaN(time)) return time;
+		}
+		const parts = AROUND_SECONDS.exec(cell);
+		if (parts === null) return read(cell.trim());
+		[, head = "", tail = ""] = parts;
+		minute = read(`${head}00${tail}`.trim());
+		return withinMinute(cell);
+	};
+}
+
+/** Reads `07` and `07.250` within a text; NaN for anything else. */
+function secondsMs(text: string, from: number, to: number): number {
+	let digits = 0;
+	let divisor = 1;
+	for (let at = from; at < to; at++) {
+		const code = text.charCodeAt(at);
+		if (at === from + 2) {
+			if (code === 46 || code === 44) continue;
+			return Number.NaN;
+		}
+		if (code < 48 || code > 57) return Number.NaN;
+		digits = digits * 10 + (code - 48);
+		if (at > from + 2) divisor *= 10;
+	}
+	const ms = (digits * 1_000) / divisor;
+	return to - from >= 2 && ms < 60_000 ? ms : Number.NaN;
+}

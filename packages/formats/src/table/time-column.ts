@@ -1,0 +1,77 @@
+import { phrase } from "@sensocto/protocol";
+import { clockOf } from "../local-clock.ts";
+import { undecided } from "../unreadable.ts";
+import { mostly } from "./cells.ts";
+import { CLOCK } from "./date-cells.ts";
+import type { TableLayout, TableSample } from "./table-layout.ts";
+import { TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
+
+const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4})$/;
+
+/** Exact times before local ones, dates before seconds from the begin. */
+const RANKS = { exact: 0, local: 4, relative: 8 } as const;
+
+/**
+ * The column or columns that say when each row was taken; null for a table with a rate instead.
+ *
+ * @throws SensoctoError `unreadable_file` without times and rate, or when dates have two readings
+ */
+export function findTimeColumn(sample: TableSample): TableLayout["time"] {
+	const { file, head, names, number, reading, units } = sample;
+	let best: { columns: readonly number[]; cells: TimeCells; rank: number } | undefined;
+	let problem: TimeProblem | undefined;
+	for (const [index, title] of names.entries()) {
+		const joined = datesWithClocks(sample, index);
+		const name = joined === undefined ? title : "time";
+		const cells = timeCellsOf(joined ?? sample.column(index), {
+			name,
+			unit: units[index]!,
+			options: reading.options,
+			number: (cell) => number(cell) ?? Number.NaN,
+		});
+		if (cells === undefined) continue;
+		if ("ambiguous" in cells) {
+			problem = cells;
+			continue;
+		}
+		// A name decides between equals; then milliseconds, which have the fractions that dates often leave out.
+		const rank = RANKS[cells.kind] + (TIME_NAME.test(name) ? 0 : 2) + (cells.unit === "ms" ? 0 : 1);
+		if (best === undefined || rank < best.rank)
+			best = { columns: joined ? [index, index + 1] : [index], cells, rank };
+	}
+	if (problem !== undefined && (best === undefined || best.cells.kind === "relative"))
+		throw undecided(
+			"date_order",
+			file,
+			phrase`the date ${problem.ambiguous}, which may be of two months`,
+			phrase`Say whether the day or the month comes first.`,
+		);
+	if (best !== undefined) noteAssumptions(best.cells, sample);
+	else if (reading.options.rateHz === undefined && head.rateHz === null)
+		throw undecided(
+			"rate",
+			file,
+			phrase`no column of times and no sampling rate`,
+			phrase`Say how many samples a second it has.`,
+		);
+	return best ?? null;
+}
+
+/** A column of dates joined with the times of day beside it; undefined where the two are not that. */
+function datesWithClocks({ rows }: TableSample, index: number): string[] | undefined {
+	const pairs = rows.map((row) => [row[index]?.trim() ?? "", row[index + 1]?.trim() ?? ""] as const);
+	return mostly(pairs, ([date, clock]) => DATE_ONLY.test(date) && CLOCK.test(clock))?.map((pair) =>
+		pair.join(" "),
+	);
+}
+
+function noteAssumptions({ assumed, kind, unit }: TimeCells, { file, reading }: TableSample): void {
+	if (kind === "local") clockOf(file, reading);
+	if (assumed === "unit")
+		reading.note("time_unit_assumed", phrase`${file} names no unit for its times: "${unit!}" was assumed.`);
+	if (assumed === "month first")
+		reading.note(
+			"date_order_assumed",
+			phrase`${file} has dates with two readings: the month was taken to come first.`,
+		);
+}
