@@ -3,4 +3,4 @@ export { EXPORT_FORMATS, type ExportFormat, type FileWriter, WRITERS } from "./e
 export { openRecordings, type Recording } from "./open-recordings.ts";
 export * from "./recording.ts";
 export { type Survey, type SurveyedRecording, type SurveyedSignal, surveyFiles } from "./survey.ts";
-export { cellOf } from "./table/cells.ts";
+export { cellOf, commentOf } from "./table/cells.ts";

@@ -1,5 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import type { ByteStream } from "../byte-stream.ts";
+import type { Device } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
 
 /** One signal of an EDF or BDF file. */
@@ -14,6 +15,8 @@ export interface EdfSignal {
 	readonly isAnnotations: boolean;
 	/** Digital value that stands for no sample, in files of this platform. */
 	readonly gap: number | null;
+	/** Its sensor, in files that this platform has written. */
+	readonly device: Device | null;
 }
 
 /** The header of an EDF or BDF file. */
@@ -68,15 +71,16 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 		return cells;
 	};
 	const labels = column(16);
-	column(80);
+	const transducers = column(80);
 	const units = column(8);
 	const [physicalMin, physicalMax, digitalMin, digitalMax] = [column(8), column(8), column(8), column(8)];
-	column(80);
+	const filters = column(80);
 	const samples = column(8);
 	const reserved = column(32);
 	const width = isBdf ? 3 : 2;
 	const signals = labels.map((label, index): EdfSignal => {
 		const isAnnotations = /^(?:EDF|BDF) Annotations$/.test(label);
+		const isOwn = reserved[index] === GAP_MARK;
 		const [low, high] = [
 			number(`${label}: digital minimum`, digitalMin[index]!),
 			number(`${label}: digital maximum`, digitalMax[index]!),
@@ -91,7 +95,10 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 			samples: number(`${label}: samples of a record`, samples[index]!),
 			...rangeOf(physicalMin[index]!, physicalMax[index]!, low, high, { from, to }),
 			isAnnotations,
-			gap: reserved[index] === GAP_MARK ? low : null,
+			gap: isOwn ? low : null,
+			device: isOwn
+				? { key: `${file} ${filters[index]!.split(";")[0]} ${transducers[index]}`, name: transducers[index]! }
+				: null,
 		};
 	});
 	const recordBytes = width * signals.reduce((sum, signal) => sum + signal.samples, 0);

@@ -26,7 +26,11 @@ export async function* readEdf(file: FileSource, reading: Reading): AsyncGenerat
 	const bytes = new ByteStream(file.open());
 	try {
 		const header = await readEdfHeader(bytes, file.name);
-		const startMs = reading.options.startMs ?? clockOf(file.name, reading).toUtc(header.startWallMs);
+		// The format has no zone, but this platform writes UTC.
+		const isOwn = header.signals.some(({ device }) => device !== null);
+		const startMs =
+			reading.options.startMs ??
+			(isOwn ? header.startWallMs : clockOf(file.name, reading).toUtc(header.startWallMs));
 		yield* readRecords(bytes, header, startMs, file.name, reading);
 	} finally {
 		await bytes.close();
@@ -41,11 +45,12 @@ async function* readRecords(
 	reading: Reading,
 ): AsyncGenerator<SampleBlock> {
 	const { durationMs, recordBytes, records, signals, width } = header;
+	const parts = placesOf(header);
+	const device = parts[0]?.values?.device;
 	const notes = new BlockBuilder(
-		{ name: "Annotations", unit: null, rateHz: null, type: "structured" },
+		{ name: "Annotations", unit: null, rateHz: null, type: "structured", ...(device && { device }) },
 		"json",
 	);
-	const parts = placesOf(header);
 	const numbers: Float64Array[] = [];
 	const perBatch = Math.max(1, Math.floor(BATCH_BYTES / recordBytes));
 	const ends = records < 0 ? Number.POSITIVE_INFINITY : records;
@@ -102,16 +107,25 @@ interface Place {
 function placesOf({ durationMs, signals, width }: EdfHeader): Place[] {
 	let at = 0;
 	const names = new Map<string, number>();
+	const isGroup = new Set(signals.flatMap(({ device }) => device?.key ?? [])).size > 1;
 	return signals.map((signal) => {
 		const place = at;
 		at += signal.samples * width;
 		if (signal.isAnnotations || signal.samples === 0) return { at: place, signal, values: null };
-		const times = (names.get(signal.label) ?? 0) + 1;
-		names.set(signal.label, times);
+		const device = isGroup ? signal.device : null;
+		const key = `${device?.key} ${signal.label}`;
+		const times = (names.get(key) ?? 0) + 1;
+		names.set(key, times);
 		const name = times === 1 ? signal.label : `${signal.label} ${times}`;
 		const rateHz = durationMs === 0 ? null : (signal.samples * 1_000) / durationMs;
 		const type = TYPES.find(([begin]) => begin.test(name))?.[1];
-		const values = { name: name || "Signal", unit: signal.unit, rateHz, ...(type !== undefined && { type }) };
+		const values = {
+			name: name || "Signal",
+			unit: signal.unit,
+			rateHz,
+			...(type !== undefined && { type }),
+			...(device && { device }),
+		};
 		return { at: place, signal, values };
 	});
 }

@@ -96,17 +96,24 @@ const EVEN = 0.6;
 /** Samples a second of an even signal, by its first ones; 0 for one whose samples come when they come. */
 function rateOf(times: Float64Array, stated: number | null): number {
 	const steps = times.slice(1, 1_000).map((time, index) => time - times[index]!);
-	const isEven = (of: (step: number) => number, usual: number): boolean =>
-		steps.filter((step) => Math.abs(step - of(step)) <= SAME_STEP * usual).length >= EVEN * steps.length;
+	// Times in whole ms make steps of 7 and 8 ms of 130 Hz.
+	const jitter = (usual: number): number => (usual >= 2 && times.every(Number.isInteger) ? 1 : 0);
+	const evenSteps = (of: (step: number) => number, tolerance: number): Float64Array | undefined => {
+		const even = steps.filter((step) => Math.abs(step - of(step)) <= tolerance);
+		return even.length >= EVEN * steps.length ? even : undefined;
+	};
 	if (stated !== null) {
 		// Where samples are missing a step lasts several times as long.
 		const usual = 1_000 / stated;
-		if (isEven((step) => Math.max(1, Math.round(step / usual)) * usual, usual)) return stated;
+		if (evenSteps((step) => Math.max(1, Math.round(step / usual)) * usual, SAME_STEP * usual)) return stated;
 	}
 	const usual = steps.toSorted()[Math.floor(steps.length / 2)] ?? Number.POSITIVE_INFINITY;
-	if (!isEven(() => usual, usual)) return 0;
-	const measured = 1_000 / usual;
-	return Math.abs(measured - Math.round(measured)) < 0.01 * measured ? Math.round(measured) : measured;
+	const even = evenSteps(() => usual, Math.max(SAME_STEP * usual, jitter(usual)));
+	if (even === undefined || even.length === 0) return 0;
+	const measured = (1_000 * even.length) / even.reduce((sum, step) => sum + step);
+	// 1.004 Hz mean 1 Hz, but 51.2 Hz do not mean 51.
+	const doubt = Math.min(0.01 * measured, 0.1 + measured / even.length);
+	return Math.abs(measured - Math.round(measured)) < doubt ? Math.round(measured) : measured;
 }
 
 /** The record of a sample; one that came a little early belongs to its place on the grid. */

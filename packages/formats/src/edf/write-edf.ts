@@ -1,4 +1,4 @@
-import type { Exported, ExportedNote, SamplePage } from "../export/exported-signals.ts";
+import { clockText, type Exported, type ExportedNote, type SamplePage } from "../export/exported-signals.ts";
 import { annotationText } from "./edf-annotations.ts";
 import { GAP_MARK } from "./edf-header.ts";
 import { type PlannedSignal, planRecords, type RecordPlan, recordOf } from "./record-plan.ts";
@@ -128,6 +128,7 @@ function headerOf({ durationMs, records, signals, startMs }: RecordPlan, noteByt
 	const [{ signal: first }] = signals as [PlannedSignal];
 	const isWhole = records.length - 1 === records.at(-1)! - records[0]!;
 	const count = signals.length + 1;
+	const sensors = [...new Set(signals.map(({ signal }) => signal.sensorId))];
 	const column = (width: number, of: (planned: PlannedSignal) => string, notes: string): string =>
 		[...signals.map(of), notes].map((text) => field(text, width)).join("");
 	return encoder.encode(
@@ -149,7 +150,13 @@ function headerOf({ durationMs, records, signals, startMs }: RecordPlan, noteByt
 			column(8, ({ scale }) => scale.physicalMax, "1"),
 			column(8, ({ scale }) => String(scale.digitalMin), "-32768"),
 			column(8, ({ scale }) => String(scale.digitalMax), "32767"),
-			column(80, () => "", ""),
+			// The field for filters is the only free text that is left. Sensors have numbers, since two may have one name.
+			column(
+				80,
+				({ signal }) =>
+					`sensor ${sensors.indexOf(signal.sensorId) + 1}; ${signal.provenance}; ${clockText(signal)}`,
+				"",
+			),
 			column(8, ({ samples }) => String(samples), String(noteBytes / 2)),
 			column(32, () => GAP_MARK, ""),
 		].join(""),

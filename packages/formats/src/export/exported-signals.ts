@@ -69,3 +69,9 @@ export function originOf(signal: ExportedSignal, column: string, field?: string)
 		clock_offset_ms: signal.clockOffsetMs,
 	};
 }
+
+/** Which clock a signal's times are of, for formats that have only free text for that. */
+export function clockText({ clockOffsetMs }: ExportedSignal): string {
+	const offset = clockOffsetMs === null ? "unknown" : `${Number(clockOffsetMs.toFixed(1))} ms`;
+	return `UTC; server minus device clock: ${offset}`;
+}

@@ -1,6 +1,7 @@
 import { typeOfAttribute } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { cellsOf } from "../table/cells.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 import type { ExportedNote, ExportedSignal } from "./exported-signals.ts";
 import { type ExportFormat, WRITERS } from "./writers.ts";
@@ -155,6 +156,53 @@ it("no cell is run by a spreadsheet", async () => {
 		.map((line) => line.split(",").slice(2).join(",").replace(/^"/, ""));
 	expect(cells.filter((cell) => /^[=+\-@\t]/.test(cell))).toEqual([]);
 	expect(cells).toHaveLength(texts.length);
+});
+
+it.each(["csv", "csv-long"] as const)(
+	"nor is one of %s that names and notes make, whatever parts its cells",
+	async (format) => {
+		const texts = fc.string({ unit: fc.constantFrom(...",;\t\n \"'=+@x"), minLength: 1 });
+		await fc.assert(
+			fc.asyncProperty(texts, async (text) => {
+				const signals = [signalOf("structured", [text], { sensorName: text, source: text })];
+				const notes = [{ atMs: START, untilMs: null, text, author: text }];
+				const file = (await write(format, signals, notes)).toString();
+				for (const separator of ",;\t") {
+					const cells = file.split("\r\n").flatMap((line) => cellsOf(line, separator));
+					expect(cells.filter((cell) => /^[=+@]/.test(cell))).toEqual([]);
+				}
+				expect(await again(format, signals, notes)).toMatchObject([
+					{ signal: { device: { name: text } }, values: [text] },
+				]);
+			}),
+			{ numRuns: 200, examples: [["x,=1+1"], ["x;=1+1"]] },
+		);
+	},
+);
+
+it.each([
+	["edf", "ecg", [0.5, 0.25], [START, START + 4]],
+	["gpx", "geolocation", [47, 8, 3, 402, 1, 180, 2], [START]],
+] as const)(
+	"%s names its clocks, and keeps two sensors of one name apart",
+	async (format, type, values, times) => {
+		const group = ["a", "b"].map((sensorId) => signalOf(type, values, { sensorId, times, rateHz: 250 }));
+		const content = await write(format, group);
+		expect(content.toString()).toContain("UTC; server minus device clock: 12.5 ms");
+		const { signals } = await readAll([fileOf("group", content)], { zone: "Asia/Tokyo" });
+		expect(signals.map((each) => each.times)).toEqual([times, times]);
+		expect(new Set(signals.map(({ signal }) => signal.device!.key)).size).toBe(2);
+	},
+);
+
+it.each([51.2, 130, 256, 360])("edf has every sample of %d Hz whose times are whole ms", async (rate) => {
+	const values = Array.from({ length: 3_000 }, (_, k) => k);
+	const times = values.map((k) => START + Math.round((k * 1_000) / rate));
+	const read = async function* () {
+		yield { times: Float64Array.from(times), values: Float64Array.from(values) };
+	};
+	const [back] = await again("edf", [{ ...signalOf("ecg", [], { rateHz: null }), read }]);
+	expect([back!.signal.rateHz, back!.values]).toEqual([rate, values]);
 });
 
 describe("edf", () => {

@@ -57,13 +57,32 @@ export function mostly<T>(cells: readonly T[], test: (cell: T) => boolean): T[] 
 const RUNS = /^[=+\-@\t\r]/;
 const PLAIN_NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 
+/** Where a spreadsheet that parts cells by semicolons or tabs, and so overlooks the quotes, would find a formula within a text. */
+const RUNS_WITHIN = /[;\t\r\n](?=[ "]*[=+\-@'])/g;
+
 /** Writes a text as a cell that no spreadsheet runs: an apostrophe goes before what would be a formula. */
 export function cellOf(text: string): string {
-	const safe = (RUNS.test(text) && !PLAIN_NUMBER.test(text)) || text.startsWith("'") ? `'${text}` : text;
+	const runs = (RUNS.test(text) && !PLAIN_NUMBER.test(text)) || text.startsWith("'");
+	const safe = `${runs ? "'" : ""}${text.replace(RUNS_WITHIN, "$&'")}`;
 	return /[",;\t\r\n]/.test(safe) || safe !== safe.trim() ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 /** The text of a cell that {@link cellOf} wrote. */
 export function textOfCell(cell: string): string {
-	return /^'[=+\-@\t\r']/.test(cell) ? cell.slice(1) : cell;
+	if (!cell.includes("'")) return cell;
+	return cell.replace(/^'(?=[=+\-@\t\r'])|(?<=[;\t\r\n])'(?=[ "]*[=+\-@'])/g, "");
+}
+
+/** Writes a comment line. Spreadsheets cut it into cells like any other: none of those begins a formula or opens a quote. */
+export function commentOf(text: string): string {
+	return `# ${text.replace(/[\r\n]+/g, " ").replace(/[,;\t] *(?=[=+\-@"])/g, "$&'")}`;
+}
+
+/** Writes a comment line with a flat JSON object, whose texts have JSON's own escapes where {@link commentOf} has apostrophes. */
+export function jsonCommentOf(name: string, value: object): string {
+	const escaped = (sign: string): string => `\\u00${sign.charCodeAt(0).toString(16)}`;
+	const json = JSON.stringify(value).replace(/"(?:[^"\\]|\\.)*"/g, (text) =>
+		text.replace(/[,;](?= *[=+\-@"])/g, escaped),
+	);
+	return `# ${name}: ${json}`;
 }

@@ -22,7 +22,7 @@ export function readHead(lines: readonly string[]): TableHead {
 }
 
 function originOf(line: string): ColumnOrigin[] {
-	const json = /^# column: (\{.*\})$/.exec(line)?.[1];
+	const json = /^# column: (\{.*\})$/s.exec(line)?.[1];
 	if (json === undefined) return [];
 	try {
 		return [JSON.parse(json) as ColumnOrigin];

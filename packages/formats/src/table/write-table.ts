@@ -2,7 +2,7 @@ import { type JsonValue, present, typeOfAttribute } from "@sensocto/protocol";
 import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
 import { type Cursor, mergeRows } from "../export/merged-rows.ts";
 import { shortNumber, utcText } from "../export/number-text.ts";
-import { cellOf } from "./cells.ts";
+import { cellOf, commentOf, jsonCommentOf } from "./cells.ts";
 import type { ColumnOrigin } from "./table-layout.ts";
 
 const LINE_END = "\r\n";
@@ -134,15 +134,15 @@ function cellOfValue(value: JsonValue): string {
 /** Lines that say what a table cannot. */
 function headOf({ notes, nowMs }: Exported, origins: readonly ColumnOrigin[]): string {
 	const lines = [
-		`exported: ${new Date(nowMs).toISOString()}`,
-		"time: clock of each device, UTC; clock_offset_ms is server time minus device time",
-		...origins.map((origin) => `column: ${JSON.stringify(origin)}`),
+		commentOf(`exported: ${new Date(nowMs).toISOString()}`),
+		commentOf("time: clock of each device, UTC; clock_offset_ms is server time minus device time"),
+		...origins.map((origin) => jsonCommentOf("column", origin)),
 		...notes.map(({ atMs, author, text, untilMs }) => {
 			const times = [atMs, untilMs].flatMap((ms) => (ms === null ? [] : utcText(ms)));
-			return `note: ${times.join(" to ")}, ${author}: ${text.replace(/[\r\n]+/g, " ")}`;
+			return commentOf(`note: ${times.join(" to ")}, ${author}: ${text}`);
 		}),
 	];
-	return lines.map((text) => `# ${text}${LINE_END}`).join("");
+	return lines.map((text) => `${text}${LINE_END}`).join("");
 }
 
 const line = (cells: readonly string[]): string => `${cells.join(",")}${LINE_END}`;

@@ -23,20 +23,31 @@ const POINTS: ReadonlySet<string> = new Set(["trkpt", "rtept"]);
 
 /** Reads the tracks of a GPX file of version 1.0 or 1.1; routes count where there is no track. */
 export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerator<SampleBlock> {
-	const signals = new TrackSignals(file.name, reading);
-	const points: TrackPoint[] = [];
+	let signals = new TrackSignals(file.name, reading);
+	const blocks: SampleBlock[] = [];
+	let count = 0;
+	let isOwn = false;
+	let trackName = "";
 	let point: TrackPoint | undefined;
 	const scanner = new XmlScanner(file.name, {
 		open: (name, tag) => {
+			if (name === "gpx") isOwn = attributeOf(tag, "creator") === "Sensocto";
 			if (!POINTS.has(name)) return;
 			point = emptyPoint();
 			point.latitude = Number(attributeOf(tag, "lat") ?? Number.NaN);
 			point.longitude = Number(attributeOf(tag, "lon") ?? Number.NaN);
 		},
 		close: (name, text) => {
+			if (name === "name") trackName = text;
+			// Tracks that this platform has numbered are of several sensors; those of others are parts of one way.
+			if (name === "number" && isOwn) {
+				blocks.push(...signals.end());
+				signals = new TrackSignals(file.name, reading, { key: `${file.name} ${text}`, name: trackName });
+			}
 			if (point === undefined) return;
 			if (POINTS.has(name)) {
-				points.push(point);
+				blocks.push(...signals.take(point));
+				count++;
 				point = undefined;
 			} else if (name === "time") point.time = readTime(text);
 			else if (name === "ele") point.altitude = numberOf(text);
@@ -51,10 +62,10 @@ export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerat
 	});
 	for await (const text of textOf(file)) {
 		scanner.write(text);
-		for (const each of points.splice(0)) yield* signals.take(each);
+		yield* blocks.splice(0);
 	}
 	scanner.end();
-	if (signals.count === 0)
+	if (count === 0)
 		throw unreadable(file.name, phrase`no track`, phrase`Export the recorded track, not only places.`);
 	yield* signals.end();
 }

@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import type { Reading, SampleBlock, Signal } from "../recording.ts";
+import type { Device, Reading, SampleBlock, Signal } from "../recording.ts";
 
 /** Signals that points of tracks carry beside their place. */
 const SIGNALS = {
@@ -55,13 +55,15 @@ const PLACE: Signal = {
 export class TrackSignals {
 	readonly #file: string;
 	readonly #reading: Reading;
-	readonly #place = new BlockBuilder(PLACE);
+	readonly #place: BlockBuilder;
 	readonly #others = new Map<TrackSignal, BlockBuilder>();
 	#untimed = Number.NaN;
 	/** Points taken so far. */
 	count = 0;
 
-	constructor(file: string, reading: Reading) {
+	/** @param device whose places they are, in a file with those of several */
+	constructor(file: string, reading: Reading, device?: Device) {
+		this.#place = new BlockBuilder({ ...PLACE, ...(device && { device }) });
 		this.#file = file;
 		this.#reading = reading;
 	}

@@ -1,5 +1,10 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
-import type { Exported, ExportedSignal, SamplePage } from "../export/exported-signals.ts";
+import {
+	clockText,
+	type Exported,
+	type ExportedSignal,
+	type SamplePage,
+} from "../export/exported-signals.ts";
 import { shortNumber, utcText } from "../export/number-text.ts";
 
 /** After a pause of so many ms the track goes on in another segment, so that no line is drawn across it. */
@@ -20,9 +25,11 @@ export async function* writeGpx({ nowMs, signals }: Exported): AsyncGenerator<st
 <gpx version="1.1" creator="Sensocto" xmlns="http://www.topografix.com/GPX/1/1" xmlns:s="urn:sensocto:track">
 <metadata><time>${new Date(nowMs).toISOString()}</time></metadata>
 `;
-	for (const track of tracks) {
+	for (const [place, track] of tracks.entries()) {
+		// By it the tracks of a group come back as a sensor each.
+		const number = tracks.length > 1 ? `<number>${place + 1}</number>` : "";
 		const { attributeId, provenance, sensorName, source } = track;
-		yield `<trk><name>${escaped(`${sensorName} ${attributeId}`)}</name><src>${escaped([provenance, source ?? ""].filter(Boolean).join(": "))}</src><trkseg>
+		yield `<trk><name>${escaped(`${sensorName} ${attributeId}`)}</name><desc>${clockText(track)}</desc><src>${escaped([provenance, source ?? ""].filter(Boolean).join(": "))}</src>${number}<trkseg>
 `;
 		let before = Number.NaN;
 		for await (const page of track.read()) {

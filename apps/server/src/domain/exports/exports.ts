@@ -68,7 +68,7 @@ export class Exports {
 	): Promise<AsyncGenerator<string | Uint8Array>> {
 		const { clock } = this.#context;
 		const found: { signal: StoredSignal; offsetMs: number | null }[] = [];
-		const notes: ExportedNote[] = [];
+		const offsets = new Map<string, number>();
 		// A database that is away refuses here; what was just taken in would wait for it.
 		await this.#context.stored.find(sensorIds.slice(0, 1));
 		await this.#context.settled();
@@ -79,7 +79,7 @@ export class Exports {
 			const [sensor] = await this.#context.stored.find([first.sensor_id]);
 			const offsetMs = sensor?.clockOffsetMs ?? null;
 			found.push(...signals.map((signal) => ({ signal, offsetMs })));
-			notes.push(...(await this.#notesOf(who, first.sensor_id, range, offsetMs ?? 0)));
+			offsets.set(first.sensor_id, offsetMs ?? 0);
 		}
 		const missing = attributeIds?.find((id) => found.every(({ signal }) => signal.attribute_id !== id));
 		if (missing !== undefined) throw new SensoctoError("attribute_not_found", { attribute_id: missing });
@@ -91,6 +91,7 @@ export class Exports {
 			});
 		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
 		const signals = found.map(({ offsetMs, signal }) => this.#exported(signal, offsetMs, range, pageSamples));
+		const notes = await this.#notesOf(who, offsets, range);
 		const pieces = WRITERS[format].write({ signals, notes, nowMs: clock.now() });
 		// What is refused is so before the answer has begun.
 		const first = await pieces.next();
@@ -116,28 +117,44 @@ export class Exports {
 		return signals;
 	}
 
-	/** What people noted about a sensor, in rooms that this person sees; their times are the server's. */
+	/**
+	 * What people noted about sensors, in rooms that this person sees. Each note comes once, by the clock of the first sensor
+	 * that it is about.
+	 *
+	 * @param offsets server time minus device time in ms, by sensor id
+	 */
 	async #notesOf(
 		who: Identity,
-		sensorId: string,
+		offsets: ReadonlyMap<string, number>,
 		{ from, to }: Stretch,
-		offset: number,
 	): Promise<ExportedNote[]> {
 		const { annotations, rooms } = this.#context;
-		const seen = rooms.with(sensorId).filter((room) => may(who, "see", room));
-		const read = await Promise.all(
-			seen.map(({ id }) => annotations.read(id, { from: Math.max(0, from + offset), to: to + offset })),
+		const stretch = {
+			from: Math.max(0, from + Math.min(...offsets.values())),
+			to: to + Math.max(...offsets.values()),
+		};
+		const places = [...offsets.keys()].flatMap((sensorId) =>
+			rooms.with(sensorId).map((room) => ({ room, sensorId })),
 		);
-		return read
-			.flat()
-			.filter(({ sensor_id }) => sensor_id === null || sensor_id === sensorId)
-			.sort((a, b) => a.at - b.at)
-			.map(({ at, author, data }) => ({
-				atMs: at - offset,
-				untilMs: data.until === undefined ? null : data.until - offset,
-				text: data.text ?? "marked",
-				author: author.name,
-			}));
+		const notes: ExportedNote[] = [];
+		for (const [room, sensors] of Map.groupBy(places, (place) => place.room)) {
+			if (!may(who, "see", room)) continue;
+			for (const { at, author, data, sensor_id } of await annotations.read(room.id, stretch)) {
+				const about = sensors.find(({ sensorId }) => {
+					const atMs = at - offsets.get(sensorId)!;
+					return (sensor_id ?? sensorId) === sensorId && atMs >= from && atMs <= to;
+				});
+				if (about === undefined) continue;
+				const offset = offsets.get(about.sensorId)!;
+				notes.push({
+					atMs: at - offset,
+					untilMs: data.until === undefined ? null : data.until - offset,
+					text: data.text ?? "marked",
+					author: author.name,
+				});
+			}
+		}
+		return notes.sort((a, b) => a.atMs - b.atMs);
 	}
 
 	#exported(

@@ -1,4 +1,4 @@
-import { cellOf } from "@sensocto/formats";
+import { cellOf, commentOf } from "@sensocto/formats";
 import type { JsonValue } from "@sensocto/protocol";
 import type { HistoryAnswer } from "../../api/history-api.ts";
 
@@ -73,7 +73,7 @@ function comments(head: CsvHead, samples: number): string[] {
 		const times = [atMs, untilMs].flatMap((ms) => (ms === null ? [] : new Date(ms).toISOString()));
 		facts.push(["note", `${times.join(" to ")}, ${author}: ${text}`]);
 	}
-	return facts.map(([name, value]) => `# ${name}: ${value.replace(/[\r\n]+/g, " ")}`);
+	return facts.map(([name, value]) => commentOf(`${name}: ${value}`));
 }
 
 function row(piece: HistoryAnswer, index: number, stride: number): string {
