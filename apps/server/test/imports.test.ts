@@ -80,6 +80,17 @@ describe("importing files", () => {
 		expect([refused.status, refused.error.error]).toEqual([409, "sensor_not_imported"]);
 	});
 
+	it("finds begin and end of rows in any order, and says which samples it cannot keep", async () => {
+		const options = { start: "2024-01-01T00:00:00Z", time_unit: "min", decimal: "comma" };
+		const done = (await send({ "mixed.csv": "time;x\n1;1,250\n9;2\n1e30;3\n0;4\n5;5\n" }, options)).import;
+		expect(done).toMatchObject({
+			samples: 4,
+			sensors: [{ from: "2024-01-01T00:00:00.000Z", to: "2024-01-01T00:09:00.000Z" }],
+			problems: [{ reason: "left_out", phrase: { values: ["mixed.csv"] } }, { reason: "unordered" }],
+		});
+		expect((await server.history(done.sensors[0]!.sensor_id, "x"))!.v).toEqual([4, 1.25, 5, 2]);
+	});
+
 	it("stores nothing of what cannot be read to its end, and names the cause", async () => {
 		const before = await sensors();
 		const broken = `${'<gpx><trk><trkseg><trkpt lat="1" lon="2"><time>2024-01-01T00:00:00Z</time></trkpt>'.repeat(1)}${'<trkpt lat="1" lon="2"/>'.repeat(20_000)}`;

@@ -83,6 +83,7 @@ export interface ReadNote {
 		| "date_order_assumed"
 		| "value_unreadable"
 		| "left_out"
+		| "unordered"
 		| "cut_short"
 		| "already_imported";
 	/** In English. */

@@ -70,7 +70,7 @@ export async function surveyFiles(
 }
 
 function surveyed({ name, rateHz, unit }: Signal, times: Float64Array, first: unknown): SurveyedSignal {
-	const steps = times.slice(1).map((time, index) => time - times[index]!);
+	const steps = times.slice(1).map((time, index) => Math.abs(time - times[index]!));
 	const usual = steps.sort()[Math.floor(steps.length / 2)] ?? 0;
 	return { name, unit, rateHz: rateHz ?? (usual > 0 ? Number((1_000 / usual).toPrecision(3)) : null), first };
 }

@@ -2,7 +2,8 @@ import { phrase } from "@sensocto/protocol";
 import type { FileSource } from "./recording.ts";
 import { unreadable } from "./unreadable.ts";
 
-const BEYOND_ASCII = /[^\0-\x7f]/;
+/** Bytes that are decoded at once: the lines of so few are done with before the garbage collector would have to copy them. */
+const PIECE_BYTES = 65_536;
 
 /** Longest line that is read, in characters: a longer one is no text that people have saved. */
 const MAX_LINE = 4_000_000;
@@ -18,7 +19,8 @@ export async function* textOf(file: FileSource): AsyncGenerator<string> {
 	for await (const piece of file.open()) {
 		if (piece.length === 0) continue;
 		decoding ??= new Decoding(file.name, piece);
-		yield decoding.decode(piece);
+		for (let at = 0; at < piece.length; at += PIECE_BYTES)
+			yield decoding.decode(piece.subarray(at, at + PIECE_BYTES));
 	}
 	if (decoding !== undefined) yield decoding.end();
 }
@@ -90,7 +92,7 @@ class Decoding {
 		this.#held = bytes.slice(whole);
 		try {
 			const text = this.#decoder.decode(bytes.subarray(0, whole), { stream: true });
-			this.#isPlain &&= !BEYOND_ASCII.test(text);
+			this.#isPlain &&= text.length === whole;
 			return text;
 		} catch {
 			if (!this.#isPlain)

@@ -12,11 +12,16 @@ const USUAL = { min: 200, max: 3_000 };
 
 const LINE = /^\s*[\d.,]+\s*$/;
 
+/** A title above intervals: `RR`, `RR interval (ms)`, `IBI`. */
+const TITLE = /^\s*"?(?:r-?ri?|ibi|nn)(?![a-z])[^,;\t]*$/i;
+
 /** Whether lines are beat-to-beat intervals: one number each, in ms or s. */
 export function isRr(lines: readonly string[]): boolean {
 	// Curves in counts may look like intervals; their rate tells them apart.
 	if (lines.some((line) => /^#.*sampl/i.test(line))) return false;
-	const values = lines.filter((line) => line.trim() !== "" && !line.startsWith("#"));
+	const values = lines
+		.slice(TITLE.test(lines[0] ?? "") ? 1 : 0)
+		.filter((line) => line.trim() !== "" && !line.startsWith("#"));
 	if (values.length < 2 || !values.every((line) => LINE.test(line))) return false;
 	const numbers = values.map(numberOf);
 	const scale = scaleOf(numbers);

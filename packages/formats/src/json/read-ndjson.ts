@@ -1,6 +1,7 @@
 import { isRecord, type JsonRecord, type JsonValue, phrase, readTimestamp } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
+import { isOrigin } from "../table/table-head.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { originalSignal } from "../table/table-signals.ts";
 import { linesOf, textOf } from "../text-stream.ts";
@@ -45,7 +46,7 @@ export async function* readNdjson(file: FileSource, _reading: Reading): AsyncGen
 			if (line.trim() === "") continue;
 			const row = parse(line, file.name, at);
 			if (at === 1 && Array.isArray(row.signals)) {
-				origins = row.signals as unknown as readonly ColumnOrigin[];
+				origins = (row.signals as unknown[]).filter(isOrigin);
 				continue;
 			}
 			const timeName = TIME_NAMES.find((name) => row[name] !== undefined);

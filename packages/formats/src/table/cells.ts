@@ -5,7 +5,7 @@ export function cellsOf(line: string, separator: string): string[] {
 	const cells: string[] = [];
 	let at = 0;
 	for (;;) {
-		if (line.charCodeAt(at) === 34) {
+		if (at < line.length && line.charCodeAt(at) === 34) {
 			let cell = "";
 			let from = at + 1;
 			let to = line.indexOf('"', from);

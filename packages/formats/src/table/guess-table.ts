@@ -12,10 +12,16 @@ import { findTimeColumn } from "./time-column.ts";
 /** Rows that the guesses look at. */
 const LOOKED_ROWS = 400;
 
+/** Columns of one table, as many as spreadsheets have. */
+const MAX_COLUMNS = 16_384;
+
 const SEPARATORS = ["\t", ";", "|", ",", " "] as const;
 
 /** Begin of rows below a table that sum it up. */
 const SUMMARY = /^\s*(?:total|sum|mean|average|min|max|summe|mittelwert|durchschnitt)\b/i;
+
+/** What stands in a row of units below a column that has none. */
+const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
 
 /** A title with its unit behind it: `Temp [°C]`, `Temp (°C)`. */
 const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
@@ -24,6 +30,9 @@ const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
 const SIGNAL_TITLE =
 	/^(?:attribute(?:_id)?|entity_id|signal|channel|variable|parameter|metric|measurement|quantity|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
 const VALUE_TITLE = /^(?:value|reading|wert|messwert|valeur)$/i;
+
+/** Titles of columns that say whose row it is. */
+const PERSON_TITLE = /^(?:subject|participant|patient|proband|teilnehmer|versuchsperson)(?:[_ ]?id)?$/i;
 
 /**
  * Finds out how a table is written and what its columns mean, by its first lines.
@@ -53,12 +62,19 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 		SUMMARY.test(cell) && isValue(filled[0]![index] ?? "");
 	const data = filled.filter((row) => !row.some(isSummary));
 	const width = Math.max(...data.map((row) => row.length));
+	if (width > MAX_COLUMNS)
+		throw unreadable(
+			file,
+			phrase`more than ${MAX_COLUMNS} columns`,
+			phrase`Save it with a line for each sample.`,
+		);
 	const { names, units } = titlesOf(rows.slice(0, first), width, head);
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
 	const number = numberReader(data.flat(), file, head.origins.length > 0 ? "point" : reading.options.decimal);
 	const context: TableSample = { column, file, head, names, number, reading, rows: data, units };
 	const time = findTimeColumn(context);
+	const person = names.findIndex((name) => PERSON_TITLE.test(name));
 	const long = longOf(names);
 	const columns = Array.from({ length: width }, (_, index) => index)
 		.filter((index) => !time?.columns.includes(index) && !isTimeTwin(context, index, time !== null))
@@ -72,6 +88,7 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 		rateHz: time === null ? (reading.options.rateHz ?? head.rateHz) : null,
 		startMs: startOf(head, file, reading),
 		device: head.device === null ? null : { key: head.device, name: head.device },
+		person: person === -1 || time === null || head.origins.length > 0 ? null : person,
 		long,
 		origins: head.origins,
 	};
@@ -182,15 +199,15 @@ function titlesOf(
 		const times = (seen.get(name) ?? 0) + 1;
 		seen.set(name, times);
 		result.names.push(name !== "" && times > 1 ? `${name} ${times}` : name);
-		const below = units[index]?.trim();
-		result.units.push(
-			unit ?? (below !== undefined && below !== "" && !/^no[_ ]?units?$/i.test(below) ? below : null),
-		);
+		const below = unbracketed(units[index] ?? "");
+		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) ? null : below));
 	}
 	return result;
 }
 
-const isUnitCell = (cell: string): boolean => isUnit(cell.trim()) || /^no[_ ]?units?$/i.test(cell.trim());
+const unbracketed = (cell: string): string => cell.trim().replace(/^[[(](.*)[\])]$/, "$1");
+
+const isUnitCell = (cell: string): boolean => isUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell));
 
 /** Tables often give one time twice, as text and as a number. */
 function isTimeTwin({ column, names }: TableSample, index: number, hasTime: boolean): boolean {
@@ -252,7 +269,7 @@ function longOf(names: readonly string[]): TableLayout["long"] {
 	return {
 		signal,
 		value,
-		sensor: optional(/^(?:sensor|device)(?:_id)?$/i),
+		sensor: optional(/^(?:sensor|device)(?:_id)?$/i) ?? optional(PERSON_TITLE),
 		unit: optional(/^(?:unit|einheit)$/i),
 	};
 }

@@ -55,6 +55,10 @@ describe("a table means the same however it was saved", () => {
 		["below a title", `Greenhouse, north side\n\n${table(",")}`],
 		["below comments", `# exported by hand\n${table(",")}`],
 		["with units in a row of their own", table(";", [["", "°C", "%"], ...ROWS], ["Time", "Temp", "Feuchte"])],
+		[
+			"with a row of units in brackets",
+			table(";", [["-", "[°C]", "[%]"], ...ROWS], ["Time", "Temp", "Feuchte"]),
+		],
 		["with units in round brackets", table(";", ROWS, ["Time", "Temp (°C)", "Feuchte (%)"])],
 		["with every cell in quotes", table(",").replace(/[^,\n]+/g, '"$&"')],
 		["in German", table(";", german, ["Zeit", "Temp [°C]", "Feuchte [%]"])],

@@ -7,7 +7,7 @@ import { cellsOf, endsInQuotes, textOfCell } from "./cells.ts";
 import { guessTable, tidy } from "./guess-table.ts";
 import { isHeadLine } from "./table-head.ts";
 import type { TableLayout } from "./table-layout.ts";
-import { fullBlock, originalSignal, type RowTaker, signalsOf, valueOfCell } from "./table-signals.ts";
+import { originalSignal, type RowTaker, signalsOf, valueOfCell } from "./table-signals.ts";
 
 /** Lines by which a table is understood. */
 const SAMPLE_LINES = 1_000;
@@ -65,7 +65,10 @@ class TableRun {
 	readonly #takers: readonly RowTaker[];
 	/** Signals of a table with a row for each value, by their names. */
 	readonly #long = new Map<string, BlockBuilder>();
+	/** Signals of a table with the rows of several people, by what it calls those. */
+	readonly #people = new Map<string, readonly RowTaker[]>();
 	readonly #startMs: number;
+	readonly #full: SampleBlock[] = [];
 	#line = 0;
 	#row = 0;
 	#open: string[] = [];
@@ -87,39 +90,15 @@ class TableRun {
 			);
 	}
 
-	*read(lines: readonly string[]): Generator<SampleBlock> {
-		const { headLines, separator } = this.#layout;
-		for (const each of lines) {
-			this.#line++;
-			if (this.#line <= headLines) continue;
-			let line = each;
-			if (this.#open.length > 0 || line.includes('"')) {
-				const joined = this.#joined(line);
-				if (joined === undefined) continue;
-				line = joined;
-			}
-			if (line === "" || line.charCodeAt(0) === 35) continue;
-			const cells = cellsOf(separator === " " ? tidy(line, separator) : line, separator);
-			const time = this.#timeOf(cells);
-			if (Number.isNaN(time)) {
-				if (cells.some((cell) => cell.trim() !== "")) this.#leaveOut(line);
-				continue;
-			}
-			if (this.#layout.long !== null) {
-				const builder = this.#takeLong(time, cells);
-				if (builder?.isFull) yield* fullBlock(builder);
-			} else
-				for (const taker of this.#takers) {
-					const wrong = taker.take(time, cells);
-					if (wrong !== undefined) this.#leaveOut(wrong, taker.builder.signal.name);
-					if (taker.builder.isFull) yield* fullBlock(taker.builder);
-				}
-		}
+	/** @returns the blocks that have become full */
+	read(lines: readonly string[]): SampleBlock[] {
+		for (const line of lines) if (++this.#line > this.#layout.headLines) this.#take(line);
+		return this.#full.splice(0);
 	}
 
 	/** What is gathered so far, however little. */
 	*flush(): Generator<SampleBlock> {
-		yield* lastBlocks(this.#takers.map(({ builder }) => builder));
+		yield* lastBlocks([this.#takers, ...this.#people.values()].flat().map(({ builder }) => builder));
 		yield* lastBlocks(this.#long.values());
 	}
 
@@ -131,6 +110,27 @@ class TableRun {
 				"value_unreadable",
 				phrase`${this.#file}: ${this.#unread} cells could not be read and were left out.`,
 			);
+	}
+
+	#take(line: string): void {
+		const { long, separator } = this.#layout;
+		const row = this.#open.length > 0 || line.includes('"') ? this.#joined(line) : line;
+		if (row === undefined || row === "" || row.charCodeAt(0) === 35) return;
+		const cells = cellsOf(tidy(row, separator), separator);
+		const time = this.#timeOf(cells);
+		if (Number.isNaN(time)) {
+			if (cells.some((cell) => cell.trim() !== "")) this.#leaveOut(row);
+		} else if (long !== null) this.#takeLong(time, cells);
+		else
+			for (const taker of this.#takersOf(cells)) {
+				const wrong = taker.take(time, cells);
+				if (wrong !== undefined) this.#leaveOut(wrong, taker.builder.signal.name);
+				this.#collect(taker.builder);
+			}
+	}
+
+	#collect(builder: BlockBuilder): void {
+		if (builder.isFull) this.#full.push(builder.take()!);
 	}
 
 	/** The whole row of a quoted cell that goes on over several lines; undefined while it does. */
@@ -151,12 +151,36 @@ class TableRun {
 		);
 	}
 
+	/** Each person becomes a sensor: their times overlap, and would replace each other in one signal. */
+	#takersOf(cells: readonly string[]): readonly RowTaker[] {
+		const { person } = this.#layout;
+		if (person === null) return this.#takers;
+		const who = cells[person]?.trim() ?? "";
+		let takers = this.#people.get(who);
+		if (takers === undefined) {
+			this.#allow((this.#people.size + 1) * this.#takers.length);
+			const name = `${this.#file.replace(/\.[^.]*$/, "")} ${who}`.trim();
+			takers = signalsOf({ ...this.#layout, device: { key: name, name } });
+			this.#people.set(who, takers);
+		}
+		return takers;
+	}
+
+	#allow(signals: number): void {
+		if (signals > MAX_SIGNALS)
+			throw unreadable(
+				this.#file,
+				phrase`more than ${MAX_SIGNALS} signals`,
+				phrase`Divide it into several files.`,
+			);
+	}
+
 	#timeOf(cells: readonly string[]): number {
 		const { rateHz, time } = this.#layout;
 		this.#row++;
 		if (time === null) return this.#startMs + ((this.#row - 1) * 1_000) / (rateHz ?? 1);
-		const [column, second] = time.columns;
-		const cell = cells[column!] ?? "";
+		const second = time.columns[1];
+		const cell = cells[time.columns[0]!] ?? "";
 		if (cell === "") return Number.NaN;
 		const read = time.cells.read(
 			second === undefined ? cell : `${cell.trim()} ${(cells[second] ?? "").trim()}`,
@@ -164,28 +188,22 @@ class TableRun {
 		return this.#startMs + read;
 	}
 
-	/** @returns the builder of the row's signal */
-	#takeLong(time: number, cells: readonly string[]): BlockBuilder | undefined {
+	#takeLong(time: number, cells: readonly string[]): void {
 		const { device, long, number, origins } = this.#layout;
 		const { sensor, signal, unit, value } = long!;
 		const text = cells[value] ?? "";
-		if (text === "") return undefined;
+		if (text === "") return;
 		const name = textOfCell(cells[signal] ?? "");
 		const from = sensor === null ? "" : textOfCell(cells[sensor] ?? "");
 		const key = `${from}\0${name}`;
 		let builder = this.#long.get(key);
 		if (builder === undefined) {
-			if (this.#long.size >= MAX_SIGNALS)
-				throw unreadable(
-					this.#file,
-					phrase`more than ${MAX_SIGNALS} signals`,
-					phrase`Divide it into several files.`,
-				);
+			this.#allow(this.#long.size + 1);
 			const origin = origins.find(
 				(each) => each.attribute_id === name && (sensor === null || each.sensor_id === from),
 			);
 			// A word such as "unavailable" does not show whether numbers or texts will follow.
-			if (origin === undefined && text !== "NaN" && Number.isNaN(number(text))) return undefined;
+			if (origin === undefined && text !== "NaN" && Number.isNaN(number(text))) return;
 			const isNumber = origin === undefined ? number(text) !== undefined : origin.kind === "number";
 			const owner = sensor === null || from === "" ? device : { key: from, name: from };
 			builder = new BlockBuilder(
@@ -207,7 +225,7 @@ class TableRun {
 			if (read === undefined) this.#leaveOut(text, name);
 			else if (!Number.isNaN(read) || text === "NaN") builder.pushNumber(time, read);
 		}
-		return builder;
+		this.#collect(builder);
 	}
 
 	/** Counts a cell of a signal that is no number, or a row without a time; the first one is noted. */

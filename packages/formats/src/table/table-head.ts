@@ -1,3 +1,4 @@
+import { isRecord } from "@sensocto/protocol";
 import type { ColumnOrigin, TableHead } from "./table-layout.ts";
 
 /** Lines before a table that belong to its head. */
@@ -21,11 +22,21 @@ export function readHead(lines: readonly string[]): TableHead {
 	};
 }
 
+/** Whether a value describes a column as this platform does; others use the same words for other things. */
+export function isOrigin(value: unknown): value is ColumnOrigin {
+	const texts = ["column", "sensor_id", "sensor_name", "attribute_id", "attribute_type"];
+	return (
+		isRecord(value) &&
+		texts.every((name) => typeof value[name] === "string") &&
+		(value.unit === null || typeof value.unit === "string")
+	);
+}
+
 function originOf(line: string): ColumnOrigin[] {
 	const json = /^# column: (\{.*\})$/s.exec(line)?.[1];
 	if (json === undefined) return [];
 	try {
-		return [JSON.parse(json) as ColumnOrigin];
+		return [JSON.parse(json)].filter(isOrigin);
 	} catch {
 		return []; // Somebody has edited the comment: the table is read as any other.
 	}

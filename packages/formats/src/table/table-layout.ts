@@ -74,6 +74,8 @@ export interface TableLayout {
 	/** Begin as its head states it, in ms since 1970. */
 	readonly startMs: number | null;
 	readonly device: Device | null;
+	/** The column that says whose row it is, in the table of a study. */
+	readonly person: number | null;
 	/** Columns of a table that has a row for each value of any signal. */
 	readonly long: {
 		readonly signal: number;

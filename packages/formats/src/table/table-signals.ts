@@ -1,6 +1,6 @@
 import type { JsonValue } from "@sensocto/protocol";
 import { BlockBuilder } from "../block-builder.ts";
-import type { Device, SampleBlock, Signal } from "../recording.ts";
+import type { Device, Signal } from "../recording.ts";
 import { textOfCell } from "./cells.ts";
 import { knownColumn } from "./known-devices.ts";
 import type { ReadNumber } from "./number-cells.ts";
@@ -161,11 +161,4 @@ export function valueOfCell(cell: string): JsonValue {
 	} catch {
 		return text; // `12:30` begins like JSON.
 	}
-}
-
-/** The block of a builder that has no room left. */
-export function* fullBlock(builder: BlockBuilder): Generator<SampleBlock> {
-	if (!builder.isFull) return;
-	const block = builder.take();
-	if (block !== undefined) yield block;
 }

@@ -1,4 +1,4 @@
-import { LocalClock } from "../local-clock.ts";
+import type { LocalClock } from "../local-clock.ts";
 import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { mostly } from "./cells.ts";
 import {
@@ -30,6 +30,7 @@ export type TimeProblem = { readonly ambiguous: string };
 
 /** What is known of a column beside its cells. */
 export interface TimeContext {
+	readonly clock: LocalClock;
 	readonly name: string;
 	readonly unit: string | null;
 	readonly options: ReadOptions;
@@ -75,21 +76,20 @@ export function timeCellsOf(
 	column: readonly string[],
 	context: TimeContext,
 ): TimeCells | TimeProblem | undefined {
-	const { name, number, options } = context;
+	const { clock, name, number, options } = context;
 	const cells = column.map((cell) => cell.trim());
-	const clock = (): LocalClock => new LocalClock(options.zone ?? "UTC");
 	const matches = (pattern: RegExp) =>
 		mostly(cells, (cell) => pattern.test(cell))?.map((cell) => pattern.exec(cell)!);
 	const isCompact = TIME_NAME.test(name) && unitOf(context) === undefined && matches(COMPACT) !== undefined;
 	const numbers = mostly(cells.map(number), Number.isFinite);
 	if (numbers !== undefined && !isCompact)
-		return epochTimes(numbers, context) ?? countedTimes(numbers, context, clock);
+		return epochTimes(numbers, context) ?? countedTimes(numbers, context);
 	const yearFirst = matches(YEAR_FIRST);
 	if (yearFirst !== undefined)
-		return { read: yearFirstReader(clock()), kind: yearFirst.every((parts) => parts[9]) ? "exact" : "local" };
+		return { read: yearFirstReader(clock), kind: yearFirst.every((parts) => parts[9]) ? "exact" : "local" };
 	const yearLast = matches(YEAR_LAST);
-	if (yearLast !== undefined) return dates(yearLast, clock(), options.dateOrder);
-	if (matches(NAMED_MONTH) !== undefined) return { read: namedMonthReader(clock()), kind: "local" };
+	if (yearLast !== undefined) return dates(yearLast, clock, options.dateOrder);
+	if (matches(NAMED_MONTH) !== undefined) return { read: namedMonthReader(clock), kind: "local" };
 	const clocks = matches(CLOCK);
 	return clocks && clockTimes(clocks, options.timeUnit);
 }
@@ -126,12 +126,8 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 }
 
 /** Numbers of any size are times only where the title says so. */
-function countedTimes(
-	numbers: readonly number[],
-	context: TimeContext,
-	clock: () => LocalClock,
-): TimeCells | undefined {
-	const { name, number } = context;
+function countedTimes(numbers: readonly number[], context: TimeContext): TimeCells | undefined {
+	const { clock, name, number } = context;
 	if (!TIME_NAME.test(name)) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
@@ -141,10 +137,9 @@ function countedTimes(
 	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
 	const inMs = toMs(unit);
 	if (unit !== "d" || !mayBeDays) return { read: (cell) => inMs(number(cell)), kind: "relative", ...facts };
-	const local = clock();
 	// Spreadsheets round to about a microsecond.
 	const read: ReadTime = (cell) =>
-		local.toUtc(Math.round((SPREADSHEET.begin + inMs(number(cell))) * 100) / 100);
+		clock.toUtc(Math.round((SPREADSHEET.begin + inMs(number(cell))) * 100) / 100);
 	return { read, kind: "local", ...facts };
 }
 

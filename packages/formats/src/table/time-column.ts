@@ -1,5 +1,5 @@
 import { phrase } from "@sensocto/protocol";
-import { clockOf } from "../local-clock.ts";
+import { clockOf, LocalClock } from "../local-clock.ts";
 import { undecided } from "../unreadable.ts";
 import { mostly } from "./cells.ts";
 import { CLOCK } from "./date-cells.ts";
@@ -18,6 +18,7 @@ const RANKS = { exact: 0, local: 4, relative: 8 } as const;
  */
 export function findTimeColumn(sample: TableSample): TableLayout["time"] {
 	const { file, head, names, number, reading, units } = sample;
+	const clock = new LocalClock(reading.options.zone ?? "UTC");
 	let best: { columns: readonly number[]; cells: TimeCells; rank: number } | undefined;
 	let problem: TimeProblem | undefined;
 	for (const [index, title] of names.entries()) {
@@ -25,6 +26,7 @@ export function findTimeColumn(sample: TableSample): TableLayout["time"] {
 		const name = joined === undefined ? title : "time";
 		const cells = timeCellsOf(joined ?? sample.column(index), {
 			name,
+			clock,
 			unit: units[index]!,
 			options: reading.options,
 			number: (cell) => number(cell) ?? Number.NaN,

@@ -148,6 +148,22 @@ describe("rows", () => {
 		]);
 	});
 
+	it("of a study's participants are a sensor for each", async () => {
+		const { signals } = await read(["participant;time_s;hr", "P1;0;60", "P1;1;61", "P2;0;80", "P2;1;81"]);
+		expect(signals.filter(({ signal }) => signal.name === "hr")).toMatchObject([
+			{ signal: { device: { name: "t P1" } }, times: [0, 1_000], values: [60, 61] },
+			{ signal: { device: { name: "t P2" } }, times: [0, 1_000], values: [80, 81] },
+		]);
+	});
+
+	it("below the title RR are beat-to-beat intervals", async () => {
+		expect((await read(["RR (ms)", "800", "810"])).signals).toMatchObject([{ times: [800, 1_610] }]);
+	});
+
+	it("of more columns than a spreadsheet has are refused", async () => {
+		await expect(read([`1${";1".repeat(20_000)}`])).rejects.toThrow("more than 16384 columns");
+	});
+
 	it("may have numbers as titles", async () => {
 		const { notes, signals } = await read(["time;660;940", ...rows(["1;2", "3;4"])]);
 		expect([notes, signals.map(({ signal }) => signal.name)]).toEqual([[], ["660", "940"]]);

@@ -10,6 +10,7 @@ import {
 } from "@sensocto/formats";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import { HISTORY } from "../../storage/history/history-limits.ts";
 import type { StagedSamples, StagedSeries } from "../../storage/history/staging/staged-samples.ts";
 import { type ImportedSignal, importedSignal, type SignalCorrection } from "./imported-signal.ts";
 
@@ -41,6 +42,9 @@ interface Writer {
 	readonly imported: ImportedSignal;
 	readonly sensor: StagedSensor;
 	readonly series: StagedSeries;
+	/** Time of its sample before, and the sign of the step to that. */
+	lastMs: number;
+	direction: number;
 }
 
 /** Reads recordings into staged samples, in slices between which everything else goes on. */
@@ -69,11 +73,9 @@ export class ImportRun {
 			signal.throwIfAborted();
 			const writer = this.#writerOf(block, recording);
 			if (writer !== null && block.times.length > 0) {
-				const { imported, sensor, series } = writer;
-				const count = imported.append(series.handle, block);
+				const timed = this.#checkTimes(writer, block.times, recording.name);
+				const count = Math.min(timed, writer.imported.append(writer.series.handle, block));
 				this.samples += count;
-				sensor.fromMs = Math.min(sensor.fromMs, block.times[0]!);
-				sensor.toMs = Math.max(sensor.toMs, block.times.at(-1)!);
 				await this.#staged.room(count);
 			}
 			if (this.#clock.monotonic() - this.#sliceBegan > SLICE_MS) {
@@ -81,6 +83,41 @@ export class ImportRun {
 				this.#sliceBegan = this.#clock.monotonic();
 			}
 		}
+	}
+
+	/**
+	 * Finds begin and end of a sensor's samples in whatever order they come, and notes where some may be lost.
+	 * @returns how many of the times the history can hold
+	 */
+	#checkTimes(writer: Writer, times: Float64Array, file: string): number {
+		let { fromMs, toMs } = writer.sensor;
+		let { direction, lastMs } = writer;
+		let count = 0;
+		let isUnordered = false;
+		for (let at = 0; at < times.length; at++) {
+			const time = times[at]!;
+			if (!(time >= HISTORY.time.min && time <= HISTORY.time.max)) continue;
+			count++;
+			if (time < fromMs) fromMs = time;
+			if (time > toMs) toMs = time;
+			const step = time > lastMs ? 1 : time < lastMs ? -1 : 0;
+			if (step * direction < 0) isUnordered = true;
+			direction = step;
+			lastMs = time;
+		}
+		if (count < times.length)
+			this.reading.note(
+				"left_out",
+				phrase`${file} has times outside the years 1 to 9999; their samples were left out.`,
+			);
+		if (isUnordered)
+			this.reading.note(
+				"unordered",
+				phrase`${file} has times that go back and forth. They were sorted; a signal that has a time twice keeps one value for it.`,
+			);
+		Object.assign(writer.sensor, { fromMs, toMs });
+		Object.assign(writer, { direction, lastMs });
+		return count;
 	}
 
 	#writerOf(block: SampleBlock, recording: Recording): Writer | null {
@@ -106,7 +143,7 @@ export class ImportRun {
 		for (let count = 2; sensor.attributes.has(attributeId); count++)
 			attributeId = `${imported.attributeId}_${count}`;
 		sensor.attributes.set(attributeId, series);
-		return { imported, sensor, series };
+		return { imported, sensor, series, lastMs: Number.NaN, direction: 0 };
 	}
 
 	#sensorOf(device: Device | undefined, recording: Recording): StagedSensor {

@@ -4,6 +4,7 @@ import {
 	findAttributeType,
 	inferAttributeType,
 	type JsonValue,
+	LIMITS,
 	normalise,
 	OTHER_NUMBER,
 	readAttributeName,
@@ -49,7 +50,7 @@ export function importedSignal(
 			attributeType: type.type,
 			unit: unitOf(signal, type, unit),
 			samplingRateHz: signal.rateHz ?? rateOf(first.times, type),
-			displayName: shown === read.id ? null : shown,
+			displayName: shown === read.id ? null : shown.slice(0, LIMITS.nameLength).toWellFormed(),
 			provenance: "replayed",
 			precision: storageKind(type),
 			stride: strideOf(type),
@@ -70,7 +71,7 @@ function typeOf({ fields, type: named }: Signal, id: string, isJson: boolean): A
 /** A curve without a unit is in that of its device, whatever is usual for its kind. */
 function unitOf(signal: Signal, type: AttributeType, corrected: string | undefined): string | null {
 	const unit = corrected ?? signal.unit;
-	if (unit !== null) return unitSymbol(unit);
+	if (unit !== null) return unitSymbol(unit.slice(0, LIMITS.unitLength).toWellFormed());
 	if (signal.attributeId !== undefined) return null;
 	return type.waveform === true && type.unit !== null ? "a.u." : type.unit;
 }
@@ -80,7 +81,7 @@ function rateOf(times: Float64Array, { delivery }: AttributeType): number | null
 	if (delivery === "event" || times.length < 3) return null;
 	const steps = times
 		.slice(1)
-		.map((time, index) => time - times[index]!)
+		.map((time, index) => Math.abs(time - times[index]!))
 		.sort();
 	const usual = steps[Math.floor(steps.length / 2)]!;
 	return usual > 0 ? 1_000 / usual : null;

@@ -292,11 +292,13 @@ export class Imports implements Worker {
 			{},
 		).slice(0, 8);
 		const sensors = await Promise.all(
-			[...run.sensors.values()].map(async (sensor, index) => {
-				const own = `${slugOf(sensor.name)}-${mark}${index === 0 ? "" : `-${index + 1}`}`;
-				const sensorId = await targets.find(active.who, options.sensor ?? own);
-				return { sensor, adopted: targets.describe(active.who, sensorId, sensor, options.sensor) };
-			}),
+			[...run.sensors.values()]
+				.filter(({ fromMs, toMs }) => fromMs <= toMs)
+				.map(async (sensor, index) => {
+					const own = `${slugOf(sensor.name)}-${mark}${index === 0 ? "" : `-${index + 1}`}`;
+					const sensorId = await targets.find(active.who, options.sensor ?? own);
+					return { sensor, adopted: targets.describe(active.who, sensorId, sensor, options.sensor) };
+				}),
 		);
 		const done: StoredImport = {
 			id: active.id,
