@@ -106,7 +106,10 @@ export class KeptStates implements Worker {
 			insert into playlist_items (room_id, id, surface, position, kind, title, source)
 			select room_id, id, surface, place, kind, title, source from entries
 			on conflict (room_id, surface, id) do update
-				set position = excluded.position, title = excluded.title`.execute(this.#database.get().kysely);
+				set position = excluded.position, title = excluded.title
+				where (playlist_items.position, playlist_items.title) <> (excluded.position, excluded.title)`.execute(
+			this.#database.get().kysely,
+		);
 	}
 }
 
