@@ -60,11 +60,34 @@ export async function openRecordings(files: readonly FileSource[]): Promise<Reco
 			read: (reading) => readWfdb(header, own, reading),
 		});
 	}
-	for (const file of others.filter((each) => !parts.has(each))) {
+	const open = async (file: FileSource): Promise<void> => {
 		const [format, read] = await formatOf(file);
 		recordings.push({ name: file.name, format, files: [file], read: (reading) => read(file, reading) });
+	};
+	const rest = others.filter((file) => !parts.has(file));
+	for (const file of rest) if (accompanied(file) === undefined) await open(file);
+	for (const file of rest.filter(accompanied)) {
+		const at = recordings.findIndex(({ format }) => format === accompanied(file));
+		if (at === -1) await open(file);
+		else recordings[at] = leavingOut(file, recordings[at]!);
 	}
 	return recordings;
+}
+
+/** The format in whose folders such a file lies without samples to read: people choose all files of a folder. */
+function accompanied({ name, size }: FileSource): string | undefined {
+	if (/\.(?:atr|qrs|xws)$/i.test(name)) return "WFDB";
+	return name === "info.txt" || (size === 0 && /(?:tags|IBI)\.csv$/.test(name)) ? "Empatica E4" : undefined;
+}
+
+function leavingOut({ name }: FileSource, recording: Recording): Recording {
+	return {
+		...recording,
+		read: (reading) => {
+			reading.note("left_out", phrase`${name} holds no samples and was left out.`);
+			return recording.read(reading);
+		},
+	};
 }
 
 async function formatOf(file: FileSource): Promise<readonly [format: string, read: ReadFile]> {

@@ -112,7 +112,7 @@ describe.skipIf(!hasSamples)(
 		});
 
 		it("Empatica E4: a file for each signal", async () => {
-			const names = ["ACC", "BVP", "EDA", "TEMP", "HR", "IBI"];
+			const names = ["ACC", "BVP", "EDA", "TEMP", "HR", "IBI", "tags"];
 			const { signals } = await read(...names.map((name) => `csv/empatica-e4/${name}.csv`));
 			expect(signals.map(({ signal, times }) => [signal.rateHz, times.length])).toEqual([
 				...[
@@ -122,6 +122,7 @@ describe.skipIf(!hasSamples)(
 					[4, 103],
 					[1, 28],
 					[null, 49],
+					[null, 4],
 				],
 			]);
 			const [acceleration, , , temperature, heart, beats] = signals;

@@ -59,7 +59,8 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 	const records = number("number of records", field(236, 8));
 	const durationMs = number("duration of a record", field(244, 8)) * 1_000;
 	const count = number("number of signals", field(252, 4));
-	if (!(count >= 1 && count <= MAX_SIGNALS)) throw unreadable(file, phrase`${count} signals`);
+	if (!(Number.isInteger(count) && count >= 1 && count <= MAX_SIGNALS))
+		throw unreadable(file, phrase`${count} signals`);
 	const table = (await bytes.take(count * SIGNAL_HEADER)).slice();
 	if (table.length < count * SIGNAL_HEADER) throw unreadable(file, phrase`an incomplete header`, CUT);
 	let at = 0;
@@ -102,7 +103,8 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 		};
 	});
 	const recordBytes = width * signals.reduce((sum, signal) => sum + signal.samples, 0);
-	if (!(recordBytes > 0 && recordBytes <= MAX_RECORD))
+	const isCounted = signals.every((signal) => Number.isInteger(signal.samples) && signal.samples >= 0);
+	if (!(isCounted && recordBytes > 0 && recordBytes <= MAX_RECORD))
 		throw unreadable(file, phrase`records of ${recordBytes} bytes`);
 	return {
 		width,

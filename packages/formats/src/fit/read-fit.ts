@@ -68,7 +68,7 @@ class FitRun {
 	readonly #definitions = new Map<number, FitDefinition>();
 	readonly #signals: TrackSignals;
 	readonly #beats = new BlockBuilder(RR);
-	#points: TrackPoint[] = [];
+	readonly #full: SampleBlock[] = [];
 	/** Seconds of the newest message that told its time. */
 	#seconds = 0;
 	/** Time of the newest beat in ms since 1970. */
@@ -80,7 +80,7 @@ class FitRun {
 	}
 
 	get isEmpty(): boolean {
-		return this.#signals.count === 0 && this.#points.length === 0 && this.#beats.isEmpty;
+		return this.#signals.count === 0 && this.#beatMs === 0;
 	}
 
 	/** Reads one message; false when the file ends in it. */
@@ -101,15 +101,14 @@ class FitRun {
 		}
 		const values = readFields(definition, message);
 		this.#seconds = values.get(TIMESTAMP)?.[0] ?? this.#seconds;
-		if (definition.global === RECORD) this.#points.push(this.#pointOf(values));
+		if (definition.global === RECORD) this.#full.push(...this.#signals.take(this.#pointOf(values)));
 		else if (definition.global === HRV) this.#takeBeats(values.get(0) ?? []);
 		return true;
 	}
 
-	*take(): Generator<SampleBlock> {
-		for (const point of this.#points) yield* this.#signals.take(point);
-		this.#points = [];
-		if (this.#beats.isFull) yield* lastBlocks([this.#beats]);
+	/** The blocks that have become full. */
+	take(): SampleBlock[] {
+		return this.#full.splice(0);
 	}
 
 	*end(): Generator<SampleBlock> {
@@ -160,7 +159,8 @@ class FitRun {
 		if (Math.abs(this.#beatMs - now) > 5_000) this.#beatMs = now;
 		for (const interval of intervals) {
 			this.#beatMs += interval;
-			if (!this.#beats.isFull) this.#beats.pushNumber(this.#beatMs, interval);
+			this.#beats.pushNumber(this.#beatMs, interval);
+			if (this.#beats.isFull) this.#full.push(this.#beats.take()!);
 		}
 	}
 }

@@ -91,7 +91,7 @@ class HrmRun {
 
 function startOf(facts: ReadonlyMap<string, string>, file: string, reading: Reading): number {
 	const date = /^(\d{4})(\d\d)(\d\d)$/.exec(facts.get("Date") ?? "");
-	const clock = /^(\d\d):(\d\d):(\d\d(?:\.\d+)?)$/.exec(facts.get("StartTime") ?? "");
+	const clock = /^(\d\d?):(\d\d):(\d\d(?:\.\d+)?)$/.exec(facts.get("StartTime") ?? "");
 	if (date === null || clock === null) return reading.startOf(file);
 	const [year, month, day] = date.slice(1).map(Number) as [number, number, number];
 	const [hours, minutes, seconds] = clock.slice(1).map(Number) as [number, number, number];

@@ -13,6 +13,9 @@ const TAGS = { fileHeader: 1, streamHeader: 2, samples: 3, clockOffset: 4 } as c
 /** Largest chunk that is read, in bytes: recorders write one every half second. */
 const MAX_CHUNK = 256_000_000;
 
+/** Bytes of a tag, a stream's id and the begin of its content: a shorter chunk holds nothing that is read. */
+const MIN_CHUNK = 7;
+
 const DAY_S = 86_400;
 
 const decoder = new TextDecoder();
@@ -31,6 +34,7 @@ interface Chunk {
 export async function* readXdf(file: FileSource, reading: Reading): AsyncGenerator<SampleBlock> {
 	const offsets = new Map<number, ClockOffsets>();
 	let [date, firstS] = [Number.NaN, Number.POSITIVE_INFINITY];
+	let firstStream = 0;
 	for await (const { content, tag } of chunksOf(file, reading)) {
 		const view = viewOf(content);
 		if (tag === TAGS.fileHeader)
@@ -40,9 +44,13 @@ export async function* readXdf(file: FileSource, reading: Reading): AsyncGenerat
 			const own = offsets.get(id) ?? new ClockOffsets();
 			own.add(view.getFloat64(4, true), view.getFloat64(12, true));
 			offsets.set(id, own);
-		} else if (tag === TAGS.samples && firstS === Number.POSITIVE_INFINITY)
+		} else if (tag === TAGS.samples && firstS === Number.POSITIVE_INFINITY) {
 			firstS = firstTime(content) ?? firstS;
+			firstStream = view.getUint32(0, true);
+		}
 	}
+	// That stream may come from another computer, whose clock is days apart from the recorder's.
+	firstS = offsets.get(firstStream)?.correct(firstS) ?? firstS;
 	const start = reading.options.startMs ?? (Number.isNaN(date) ? reading.startOf(file.name) : date);
 	// The clock counts from when its computer was started. Where nothing says when that was, the time of day is kept.
 	const isDated = reading.options.startMs !== undefined || !Number.isNaN(date) || firstS > DAY_S;
@@ -98,7 +106,7 @@ async function* chunksOf(file: FileSource, reading: Reading): AsyncGenerator<Chu
 				reading.note("cut_short", phrase`${file.name} ends in the middle; what came before is there.`);
 				return;
 			}
-			yield { tag: viewOf(chunk).getUint16(0, true), content: chunk.subarray(2) };
+			if (length >= MIN_CHUNK) yield { tag: viewOf(chunk).getUint16(0, true), content: chunk.subarray(2) };
 		}
 	} finally {
 		await bytes.close();
@@ -137,7 +145,7 @@ class StreamRun {
 		this.#file = file;
 		const { channels, format, name, rateHz, type } = stream;
 		const device: Device = {
-			key: `${id}`,
+			key: `${file} ${id}`,
 			name,
 			source: `Lab Streaming Layer${type === "" ? "" : `, ${type}`}`,
 		};

@@ -19,10 +19,19 @@ const VALUES: Readonly<Record<string, TrackSignal>> = {
 	speed: "speed",
 };
 
-const POINTS: ReadonlySet<string> = new Set(["trkpt", "rtept"]);
-
 /** Reads the tracks of a GPX file of version 1.0 or 1.1; routes count where there is no track. */
 export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerator<SampleBlock> {
+	const count = (yield* readPoints(file, reading, "trkpt")) || (yield* readPoints(file, reading, "rtept"));
+	if (count === 0)
+		throw unreadable(file.name, phrase`no track`, phrase`Export the recorded track, not only places.`);
+}
+
+/** @returns how many such elements the file has */
+async function* readPoints(
+	file: FileSource,
+	reading: Reading,
+	element: string,
+): AsyncGenerator<SampleBlock, number> {
 	let signals = new TrackSignals(file.name, reading);
 	const blocks: SampleBlock[] = [];
 	let count = 0;
@@ -32,7 +41,7 @@ export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerat
 	const scanner = new XmlScanner(file.name, {
 		open: (name, tag) => {
 			if (name === "gpx") isOwn = attributeOf(tag, "creator") === "Sensocto";
-			if (!POINTS.has(name)) return;
+			if (name !== element) return;
 			point = emptyPoint();
 			point.latitude = Number(attributeOf(tag, "lat") ?? Number.NaN);
 			point.longitude = Number(attributeOf(tag, "lon") ?? Number.NaN);
@@ -45,7 +54,7 @@ export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerat
 				signals = new TrackSignals(file.name, reading, { key: `${file.name} ${text}`, name: trackName });
 			}
 			if (point === undefined) return;
-			if (POINTS.has(name)) {
+			if (name === element) {
 				blocks.push(...signals.take(point));
 				count++;
 				point = undefined;
@@ -65,9 +74,8 @@ export async function* readGpx(file: FileSource, reading: Reading): AsyncGenerat
 		yield* blocks.splice(0);
 	}
 	scanner.end();
-	if (count === 0)
-		throw unreadable(file.name, phrase`no track`, phrase`Export the recorded track, not only places.`);
 	yield* signals.end();
+	return count;
 }
 
 /** The number of an element; NaN for an empty one. */

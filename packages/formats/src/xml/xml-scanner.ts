@@ -127,19 +127,14 @@ function endOfMarkup(all: string, from: number): number {
 		if (end === -1) return -1;
 		return inner === -1 || inner > end ? end + 1 : after("]>", inner);
 	}
-	let end = all.indexOf(">", from);
-	// A bracket in an attribute ends nothing.
-	while (end !== -1 && isQuoted(all, from, end)) end = all.indexOf(">", end + 1);
-	return end === -1 ? -1 : end + 1;
-}
-
-function isQuoted(all: string, from: number, end: number): boolean {
-	let quote = 0;
-	for (let at = from; at < end; at++) {
-		const code = all.charCodeAt(at);
-		if (quote === 0 ? code === 34 || code === 39 : code === quote) quote = quote === 0 ? code : 0;
+	for (let at = from; at < all.length; at++) {
+		const sign = all[at]!;
+		if (sign === ">") return at + 1;
+		// A bracket in an attribute ends nothing.
+		if (sign === '"' || sign === "'") at = all.indexOf(sign, at + 1);
+		if (at === -1) break;
 	}
-	return quote !== 0;
+	return -1;
 }
 
 function unescaped(text: string): string {
