@@ -1,3 +1,4 @@
+import { CATALOGUE } from "@sensocto/protocol";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { TestServer } from "./launch-server.ts";
 
@@ -59,6 +60,54 @@ it.each(["csv", "csv-long", "ndjson"])("%s of a sensor comes back by import as i
 	for (const attribute of ["temp", "step", "state"])
 		expect(await samples(copy, attribute)).toEqual(await samples("attic", attribute));
 	expect(await server.sensor(copy)).toMatchObject({ provenance: "replayed", sensor_name: "attic" });
+});
+
+it("brings back every type of the catalogue in each format that holds them all", async () => {
+	const rows = CATALOGUE.flatMap(({ fields, shape, type }) =>
+		[0, 1].map((k) => {
+			const vector = Object.fromEntries(fields.map(({ name }, place) => [name, place === 0 ? k / 3 : k]));
+			const payload = shape === "scalar" ? k / 3 : shape === "vector" ? vector : { state: [k, "a;=b"] };
+			return {
+				attribute_id: type,
+				payload: type === "imu" ? { accelerometer: { x: k / 3, y: 1, z: 2 } } : payload,
+				timestamp: T0 + k * 1_000,
+			};
+		}),
+	);
+	await server.request("/api/sensors/all/data", { method: "POST", body: JSON.stringify(rows) });
+	const stored = async (id: string) => {
+		const lines = (await get(`sensors=${id}&format=ndjson`)).content.toString().trim().split("\n");
+		const [head, ...values] = lines.map((line) => JSON.parse(line));
+		return [...head.signals, ...values]
+			.sort((a, b) => a.attribute_id.localeCompare(b.attribute_id))
+			.map(
+				({ clock_offset_ms, display_name, provenance, sampling_rate_hz, sensor_id, source, ...rest }) => rest,
+			);
+	};
+	const original = await stored("all");
+	expect(original.map(({ attribute_type }) => attribute_type)).toEqual(
+		expect.arrayContaining(CATALOGUE.map(({ type }) => type)),
+	);
+	for (const format of ["csv", "csv-long", "ndjson"]) {
+		const copy = await importAgain(`all-${format}`, (await get(`sensors=all&format=${format}`)).content);
+		expect(await stored(copy), format).toEqual(original);
+	}
+});
+
+it("has what was noted in a room once, however many of its sensors are in the file", async () => {
+	const post = async (path: string, body: object) =>
+		(
+			await server.request(path, {
+				method: "POST",
+				headers: { "content-type": "application/json" },
+				body: JSON.stringify(body),
+			})
+		).body;
+	const { room } = (await post("/api/rooms", { name: "Study" })) as { room: { id: string } };
+	for (const id of ["attic", "walk"]) await post(`/api/rooms/${room.id}/sensors/${id}`, {});
+	await post(`/api/rooms/${room.id}/annotations`, { type: "note", at: T0, data: { text: "eyes closed" } });
+	const { content } = await get("sensors=attic,walk");
+	expect(content.toString().match(/^# note: .*eyes closed/gm)).toHaveLength(1);
 });
 
 it("gpx and edf come back, too", async () => {

@@ -147,6 +147,11 @@ it("tables of several sensors keep them apart, with empty cells where one has no
 	]);
 });
 
+it("signals called signal and value do not make a wide table a long one", async () => {
+	const signals = ["signal", "value"].map((attributeId) => signalOf("numeric", [1, 2], { attributeId }));
+	expect((await again("csv", signals)).map(({ signal }) => signal.attributeId)).toEqual(["signal", "value"]);
+});
+
 it("no cell is run by a spreadsheet", async () => {
 	const texts = ["=cmd|' /C calc'!A0", "+1+1", "-1+1", "@SUM(A1)", "\t=1"];
 	const text = (await write("csv", [signalOf("structured", texts)])).toString();

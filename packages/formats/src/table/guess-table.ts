@@ -75,7 +75,8 @@ export function guessTable(sample: readonly string[], file: string, reading: Rea
 	const context: TableSample = { column, file, head, names, number, reading, rows: data, units };
 	const time = findTimeColumn(context);
 	const person = names.findIndex((name) => PERSON_TITLE.test(name));
-	const long = longOf(names);
+	// In a wide table of this platform "signal" and "value" are names like any other.
+	const long = head.origins.length > 0 && !names.includes("attribute_id") ? null : longOf(names);
 	const columns = Array.from({ length: width }, (_, index) => index)
 		.filter((index) => !time?.columns.includes(index) && !isTimeTwin(context, index, time !== null))
 		.flatMap((index) => valueColumn(context, index));

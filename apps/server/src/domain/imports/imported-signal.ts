@@ -70,9 +70,13 @@ function typeOf({ fields, type: named }: Signal, id: string, isJson: boolean): A
 
 /** A curve without a unit is in that of its device, whatever is usual for its kind. */
 function unitOf(signal: Signal, type: AttributeType, corrected: string | undefined): string | null {
-	const unit = corrected ?? signal.unit;
-	if (unit !== null) return unitSymbol(unit.slice(0, LIMITS.unitLength).toWellFormed());
-	if (signal.attributeId !== undefined) return null;
+	const unit = (corrected ?? signal.unit)?.slice(0, LIMITS.unitLength).toWellFormed() ?? null;
+	if (signal.attributeId !== undefined && corrected === undefined) return unit;
+	if (unit !== null) {
+		// "/min" and "bpm" are one unit, but breaths are no beats.
+		const symbol = unitSymbol(unit);
+		return type.unit !== null && unitSymbol(type.unit) === symbol ? type.unit : symbol;
+	}
 	return type.waveform === true && type.unit !== null ? "a.u." : type.unit;
 }
 

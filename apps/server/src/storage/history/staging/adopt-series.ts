@@ -1,4 +1,4 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError, unitSymbol } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
@@ -117,8 +117,9 @@ async function adoptOne(
 	client: pg.ClientBase,
 	{ attributeId, obtain, rowId, series }: Adoption,
 ): Promise<void> {
-	const { rows } = await client.query<{ series_id: number; is_same: boolean }>(
-		`select a.series_id, (a.value_kind, a.stride, a.unit) is not distinct from (n.value_kind, n.stride, n.unit) as is_same
+	const { rows } = await client.query<{ series_id: number; is_same: boolean; units: (string | null)[] }>(
+		`select a.series_id, (a.value_kind, a.stride) is not distinct from (n.value_kind, n.stride) as is_same,
+			array[a.unit, n.unit] as units
 		from sensor_attributes a, sensor_attributes n
 		where a.sensor_id = $1 and a.attribute_id = $2 and n.series_id = $3`,
 		[rowId, attributeId, series],
@@ -132,7 +133,8 @@ async function adoptOne(
 		);
 		return;
 	}
-	if (!known.is_same)
+	const [before, next] = known.units.map((unit) => unit && unitSymbol(unit));
+	if (!known.is_same || before !== next)
 		throw new SensoctoError("conflict", {
 			received: phrase`the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
 		});
