@@ -51,7 +51,8 @@ export class BlockBuilder {
 	}
 
 	pushJson(time: number, value: JsonValue): void {
-		this.#values.push(value);
+		// A text that was cut out of a file keeps all of its piece in memory; a copy does not.
+		this.#values.push(typeof value === "string" ? (JSON.parse(JSON.stringify(value)) as string) : value);
 		this.#pushTime(time);
 	}
 

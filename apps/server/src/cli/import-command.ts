@@ -1,8 +1,8 @@
-import { openAsBlob } from "node:fs";
-import path from "node:path";
+import { access, constants, stat } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import type { Answer, importAnswerSchema } from "@sensocto/protocol/schemas";
+import { postFiles } from "./post-files.ts";
 
 type Import = Answer<typeof importAnswerSchema>["import"];
 
@@ -45,14 +45,18 @@ export async function importCommand(args: readonly string[]): Promise<number> {
 		console.error(USAGE);
 		return 64;
 	}
-	const form = new FormData();
+	const fields = new Map<string, string>();
 	for (const [option, field] of Object.entries(FIELDS)) {
 		const value = values[option as keyof typeof FIELDS];
-		if (value !== undefined) form.append(field, value);
+		if (value !== undefined) fields.set(field, value);
 	}
 	for (const file of files) {
 		try {
-			form.append("file", await openAsBlob(file), path.basename(file));
+			await access(file, constants.R_OK);
+			if ((await stat(file)).isDirectory()) {
+				console.error(`${file} is a folder: name the files in it.`);
+				return 1;
+			}
 		} catch {
 			console.error(`${file} cannot be read: check its name, and whether you may open it.`);
 			return 1;
@@ -61,14 +65,11 @@ export async function importCommand(args: readonly string[]): Promise<number> {
 	const url = (values.url ?? `http://127.0.0.1:${process.env.PORT || 4000}`).replace(/\/+$/, "");
 	const headers: Record<string, string> =
 		values.token === undefined ? {} : { authorization: `Bearer ${values.token}` };
-	const ask = async (method: string, at: string, body?: FormData): Promise<Import> => {
-		const response = await fetch(`${url}/api/imports${at}`, { method, headers, ...(body && { body }) });
-		const answer = (await response.json()) as { import: Import; message: string };
-		if (!response.ok) throw new Error(answer.message);
-		return answer.import;
-	};
+	const ask: Ask = async (method, at) =>
+		importOf(await fetch(`${url}/api/imports${at}`, { method, headers }));
 	try {
-		return await follow(ask, await ask("POST", "?wait=0", form), url);
+		const response = await postFiles(`${url}/api/imports?wait=0`, headers, { fields, files });
+		return await follow(ask, await importOf(response), url);
 	} catch (error) {
 		const { cause, message } = error as Error;
 		console.error(
@@ -78,6 +79,12 @@ export async function importCommand(args: readonly string[]): Promise<number> {
 		);
 		return 1;
 	}
+}
+
+async function importOf(response: Response): Promise<Import> {
+	const answer = (await response.json()) as { import: Import; message: string };
+	if (!response.ok) throw new Error(answer.message);
+	return answer.import;
 }
 
 type Ask = (method: string, at: string) => Promise<Import>;

@@ -1,0 +1,53 @@
+import { randomUUID } from "node:crypto";
+import { createReadStream } from "node:fs";
+import path from "node:path";
+import { blob } from "node:stream/consumers";
+
+/** What a form consists of: texts by their names, and the paths of files. */
+export interface FileForm {
+	readonly fields: ReadonlyMap<string, string>;
+	readonly files: readonly string[];
+}
+
+/**
+ * Posts files as a form, reading them only as fast as they leave.
+ *
+ * Node's `FormData` reads ahead without a limit, and `fetch` keeps all that it has sent while it may have to follow a redirect.
+ */
+export async function postFiles(
+	url: string,
+	headers: Readonly<Record<string, string>>,
+	form: FileForm,
+): Promise<Response> {
+	const boundary = randomUUID();
+	const request = {
+		method: "POST",
+		headers: { ...headers, "content-type": `multipart/form-data; boundary=${boundary}` },
+	};
+	const { redirected } = await fetch(url, { method: "HEAD" });
+	const body = partsOf(form, boundary);
+	if (redirected) return fetch(url, { ...request, body: (await blob(body)) as Blob });
+	// The types are those of browsers, which take no such body.
+	return fetch(url, {
+		...request,
+		body,
+		duplex: "half",
+		redirect: "error",
+		window: null,
+	} as unknown as RequestInit);
+}
+
+/** The body of a form (RFC 7578). */
+async function* partsOf({ fields, files }: FileForm, boundary: string): AsyncGenerator<Uint8Array> {
+	const head = (name: string): string => `--${boundary}\r\nContent-Disposition: form-data; name="${name}"`;
+	for (const [name, value] of fields) yield Buffer.from(`${head(name)}\r\n\r\n${value}\r\n`);
+	for (const file of files) {
+		const name = path.basename(file).replace(/["\\\r\n]/g, (sign) => encodeURIComponent(sign));
+		yield Buffer.from(
+			`${head("file")}; filename="${name}"\r\nContent-Type: application/octet-stream\r\n\r\n`,
+		);
+		yield* createReadStream(file);
+		yield Buffer.from("\r\n");
+	}
+	yield Buffer.from(`--${boundary}--\r\n`);
+}
