@@ -4,7 +4,7 @@ import {
 	Color,
 	HemisphereLight,
 	Mesh,
-	type MeshStandardMaterial,
+	MeshStandardMaterial,
 	type Object3D,
 	Scene,
 	Vector3,
@@ -29,6 +29,9 @@ export function makePainter(again: () => void): Painter {
 	}
 }
 
+/** Pure metal, which is glTF's default, only mirrors its surroundings; there are none here, so it would be black. */
+const MAX_METALNESS = 0.3;
+
 /** Draws surfaces and splats with the graphics processor. */
 class GpuPainter implements Painter {
 	readonly #renderer = new WebGLRenderer({ antialias: false, alpha: true });
@@ -47,6 +50,10 @@ class GpuPainter implements Painter {
 	show(content: Object3D): void {
 		this.#drop();
 		this.#content = content;
+		content.traverse((part) => {
+			if (part instanceof Mesh && part.material instanceof MeshStandardMaterial)
+				part.material.metalness = Math.min(part.material.metalness, MAX_METALNESS);
+		});
 		this.#scene.add(content);
 	}
 

@@ -25,20 +25,24 @@ let progress = $state(0);
 let problem = $state("");
 /** Turned by hand while somebody else steers: the page stays with its own view. */
 let isAway = $state(false);
+let width = $state(0);
+/** A phone that shows another part of the room loads neither the scene nor three.js. */
+let wasShown = $state(false);
+
+$effect(() => {
+	if (width > 0) wasShown = true;
+});
 
 $effect(() => {
 	const at = place;
-	if (at === undefined) return;
+	if (at === undefined || !wasShown) return;
 	const ending = new AbortController();
 	let made: SceneView | undefined;
 	const open = async (): Promise<void> => {
 		// three.js is larger than all pages together: it comes with the first scene.
 		const { SceneView } = await import("./scene-view.ts");
 		if (ending.signal.aborted) return;
-		made = new SceneView(at, (look) => {
-			if (isMine) turned(look);
-			else isAway = true;
-		});
+		made = new SceneView(at, turn);
 		await made.show(
 			untrack(() => item),
 			{
@@ -72,12 +76,22 @@ function lookFrom(side: (typeof SIDES)[number]): void {
 	const look = view?.lookFrom(side);
 	if (look === undefined) return;
 	view?.glide(look);
+	turn(look);
+}
+
+function turn(look: Camera): void {
+	isAway = !isMine;
 	if (isMine) turned(look);
-	else isAway = true;
 }
 </script>
 
-<div class="screen" bind:this={place} data-testid="scene" data-loaded={view !== undefined}>
+<div
+	class="screen"
+	bind:this={place}
+	bind:clientWidth={width}
+	data-testid="scene"
+	data-loaded={view !== undefined}
+>
 	{#if problem}
 		<p role="alert">{problem}</p>
 	{:else if view === undefined}

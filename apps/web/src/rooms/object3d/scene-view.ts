@@ -2,8 +2,9 @@ import type { Camera as Look, Object3DItem, Point } from "@sensocto/protocol";
 import { SplatMesh } from "@sparkjsdev/spark";
 import { Box3, type Object3D, PerspectiveCamera, Sphere, Vector3 } from "three";
 import { OrbitControls } from "three/addons/controls/OrbitControls.js";
-import { loadScene, type SceneLoading } from "./load-scene.ts";
+import { loadScene } from "./load-scene.ts";
 import { makePainter } from "./painter.ts";
+import type { SceneLoading } from "./read-scene-file.ts";
 
 /** A camera that was told of is reached in this time, in ms: as often as it is told. */
 const GLIDE_MS = 220;
@@ -13,7 +14,7 @@ export const SIDES = { front: [0, 0.25, 1], side: [1, 0.25, 0], top: [0, 1, 0.01
 
 /** Shows a scene in an element, turned by hand or by what others see. It draws only when something has changed. */
 export class SceneView {
-	readonly #camera = new PerspectiveCamera(50, 1, 0.01, 10_000);
+	readonly #camera = new PerspectiveCamera(50);
 	readonly #controls: OrbitControls;
 	readonly #painter = makePainter(() => this.#draw());
 	readonly #size: ResizeObserver;
@@ -99,8 +100,17 @@ export class SceneView {
 		this.#frame = requestAnimationFrame((now) => {
 			this.#frame = 0;
 			if (this.#glide !== undefined) this.#move(this.#glide, now);
+			this.#fitDepth();
 			this.#painter.draw(this.#camera);
 		});
+	}
+
+	/** Scenes come in any unit, a house in millimetres too: what the camera sees follows from where it stands. */
+	#fitDepth(): void {
+		const { position } = this.#camera;
+		this.#camera.near = position.distanceTo(this.#controls.target) / 100;
+		this.#camera.far = 2 * (position.distanceTo(this.#whole.center) + this.#whole.radius);
+		this.#camera.updateProjectionMatrix();
 	}
 
 	#move({ begin, from, to }: { from: Look; to: Look; begin: number }, now: number): void {

@@ -1,0 +1,42 @@
+/** A phone's browser ends pages that hold much more, in bytes. */
+const MOST_BYTES = 256 * 1024 * 1024;
+
+/** What the loading of a scene works with. */
+export interface SceneLoading {
+	/** How much has come, from 0 to 1. */
+	readonly onProgress: (part: number) => void;
+	readonly signal: AbortSignal;
+}
+
+/** Downloads a scene's file. @throws Error with a message for a person, when it is gone or too large */
+export async function readSceneFile(
+	source: string,
+	{ onProgress, signal }: SceneLoading,
+): Promise<Uint8Array<ArrayBuffer>> {
+	const response = await fetch(source, { signal });
+	if (!response.ok || response.body === null)
+		throw new Error("The file of this scene is gone. Remove the scene and add it again.");
+	// Behind a proxy that compresses, the length is missing or too small.
+	const announced = Number(response.headers.get("content-length"));
+	let bytes = new Uint8Array(0);
+	let at = 0;
+	for (const reader = response.body.getReader(); ; ) {
+		const { done, value } = await reader.read();
+		if (done) return at === bytes.length ? bytes : bytes.slice(0, at);
+		const size = Math.max(announced, at + value.length);
+		if (size > MOST_BYTES) {
+			await reader.cancel();
+			throw new Error(
+				`This scene has ${Math.round(size / 1e6)} MB; browsers hold ${Math.round(MOST_BYTES / 1e6)} MB. Save it as .spz, which is ten times smaller.`,
+			);
+		}
+		if (size > bytes.length) {
+			const larger = new Uint8Array(Math.min(MOST_BYTES, Math.max(size, 2 * bytes.length)));
+			larger.set(bytes);
+			bytes = larger;
+		}
+		bytes.set(value, at);
+		at += value.length;
+		if (announced > 0) onProgress(at / size);
+	}
+}
