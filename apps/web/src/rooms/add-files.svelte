@@ -1,6 +1,7 @@
 <script lang="ts">
 import Upload from "@lucide/svelte/icons/upload";
 import { Attempt } from "../api/attempt.svelte.ts";
+import { linkTitle } from "./link-title.ts";
 import { uploadFile } from "./upload.ts";
 
 interface Props {
@@ -22,13 +23,16 @@ let sending = $state.raw<{ name: string; part: number; stop: AbortController }>(
 const paste = (event: SubmitEvent) => {
 	event.preventDefault();
 	return attempt.run(async () => {
-		await add(address.trim(), "");
+		await add(address.trim(), linkTitle(address.trim()));
 		address = "";
 	});
 };
 
-async function send(files: FileList | null): Promise<void> {
-	for (const file of files ?? []) {
+async function send(input: HTMLInputElement): Promise<void> {
+	const files = [...(input.files ?? [])];
+	// Else choosing the same file again, after a failure say, is no change.
+	input.value = "";
+	for (const file of files) {
 		const stop = new AbortController();
 		const { name } = file;
 		const onProgress = (part: number): void => {
@@ -74,7 +78,7 @@ async function send(files: FileList | null): Promise<void> {
 			{accept}
 			multiple
 			data-testid={testid}
-			onchange={(event) => send(event.currentTarget.files)}
+			onchange={(event) => send(event.currentTarget)}
 		>
 	</label>
 </div>

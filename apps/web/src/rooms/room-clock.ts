@@ -19,6 +19,11 @@ export class RoomClock {
 		return this.#localTime() + this.#offsetMs;
 	}
 
+	/** Whether the server has answered yet; until then {@link now} is this device's time. */
+	get isKnown(): boolean {
+		return Number.isFinite(this.#wayMs);
+	}
+
 	/** The time is known to within this, in ms; infinite before it was asked. */
 	get uncertaintyMs(): number {
 		return this.#wayMs;

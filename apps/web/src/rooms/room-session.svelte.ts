@@ -37,6 +37,7 @@ export class RoomSession {
 	#end = $state.raw<RoomEnd | undefined>(undefined);
 	#surfaces = $state.raw<Readonly<Record<string, object>>>({});
 	#kindsRevision = $state(0);
+	#joins = $state(0);
 	/** Where this page looks: a view or another part of the room; null for all signals. */
 	#panel: string | null = null;
 	readonly #channel: Channel;
@@ -55,6 +56,7 @@ export class RoomSession {
 			this.sensorIds.clear();
 			for (const { sensor_id } of sensors) this.sensorIds.add(sensor_id);
 			this.#kindsRevision++;
+			this.#joins++;
 			// A new connection knows nothing of it.
 			if (this.#panel !== null) this.look({ panel: this.#panel });
 		});
@@ -69,6 +71,9 @@ export class RoomSession {
 		);
 		on<{ sensor_id: string }>("sensor_removed", ({ sensor_id }) => this.sensorIds.delete(sensor_id));
 		on<PresenceUpdate>("people", (update) => this.#takePeople(update));
+		on("access_ended", () => {
+			this.#end = "refused";
+		});
 		on("room_closed", () => {
 			this.#end = "closed";
 		});
@@ -85,6 +90,11 @@ export class RoomSession {
 	/** Undefined until the server has told it. */
 	get room(): RoomView | undefined {
 		return this.#room;
+	}
+
+	/** How often this page has come in: once more after each lost connection. */
+	get joins(): number {
+		return this.#joins;
 	}
 
 	/** Rises with whatever may have changed how the room shows kinds of sensors; 0 until the page is in. */

@@ -1,7 +1,7 @@
 import type { PlayerState } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Follower } from "./follower.ts";
+import { Follower, isOverdue } from "./follower.ts";
 import type { Player } from "./player.ts";
 
 const LOOK_MS = 250;
@@ -60,6 +60,14 @@ const playing: PlayerState = {
 	revision: 1,
 };
 
+it("a file is overdue two seconds after its end, while it plays", () => {
+	const song = { kind: "audio", duration_ms: 6_000 } as const;
+	expect([103_000, 103_001].map((now) => isOverdue(song, playing, now))).toEqual([false, true]);
+	expect(isOverdue(song, { ...playing, state: "paused" }, 200_000)).toBe(false);
+	expect(isOverdue({ ...song, duration_ms: null }, playing, 200_000)).toBe(false);
+	expect(isOverdue({ ...song, kind: "youtube" }, playing, 200_000)).toBe(false);
+});
+
 describe("Follower", () => {
 	it("brings any player within 300 ms of the room in 10 s, and keeps it there without further jumps", () => {
 		fc.assert(
@@ -87,6 +95,21 @@ describe("Follower", () => {
 				},
 			),
 		);
+	});
+
+	it.each([true, false])("catches up after a stall by one jump (bends: %s)", (bends) => {
+		let now = playing.server_time_ms;
+		const player = Object.assign(new SlowPlayer(0, 1), { bends });
+		const follower = new Follower(player, () => now);
+		for (const stallMs of [0, 3_000, 1_500]) {
+			player.jumps = 0;
+			now += stallMs;
+			for (const end = now + 10_000; now < end; now += LOOK_MS) {
+				follower.follow(playing);
+				player.pass(LOOK_MS);
+			}
+			expect([player.jumps, follower.driftMs]).toEqual([1, 0]);
+		}
 	});
 
 	it("stands still where the room does", () => {

@@ -1,4 +1,4 @@
-import type { PlayerState } from "@sensocto/protocol";
+import type { MediaItem, PlayerState } from "@sensocto/protocol";
 import type { Player } from "./player.ts";
 
 /** Within this there is nothing to mend, in ms: nobody hears it. */
@@ -29,6 +29,19 @@ export function expectedPosition(state: PlayerState, serverNow: number): number 
 		: state.position_ms;
 }
 
+/** Players have this long after the end of an entry to report it, in ms. */
+const END_GRACE_MS = 2_000;
+
+/** Whether a file should have ended by now. Never true of YouTube, whose live streams outlast the length they report. */
+export function isOverdue(
+	{ duration_ms, kind }: Pick<MediaItem, "duration_ms" | "kind">,
+	state: PlayerState,
+	serverNow: number,
+): boolean {
+	if (kind === "youtube" || duration_ms === null || state.state !== "playing") return false;
+	return expectedPosition(state, serverNow) > duration_ms + END_GRACE_MS;
+}
+
 /**
  * Keeps a player where the room is.
  *
@@ -40,6 +53,7 @@ export class Follower {
 	readonly #now: () => number;
 	#revision = -1;
 	#jumps = 0;
+	#hasLanded = false;
 	#restsUntil = 0;
 	/** How long this device takes from a jump to sound. */
 	#leadMs = 0;
@@ -84,12 +98,16 @@ export class Follower {
 			return this.#jump(expected, drift, now);
 		// It has landed: from here on it is bent.
 		this.#jumps = FIRST_JUMPS;
+		this.#hasLanded = true;
 		if (!this.#player.bends) return;
 		const bend = Math.max(-MOST_BEND, Math.min(MOST_BEND, -drift / MEND_MS));
 		this.#player.setRate(off < GOOD_MS ? 1 : 1 + bend);
 	}
 
 	#jump(expected: number, drift: number, now: number): void {
+		// It was in step and has stalled, which says nothing about how long a jump takes.
+		if (this.#hasLanded) this.#jumps = 0;
+		this.#hasLanded = false;
 		// What the last jump missed is what this device takes longer, or less.
 		if (this.#jumps > 0)
 			this.#leadMs = Math.max(0, Math.min(MOST_LEAD_MS, this.#leadMs - Math.max(-MOST_LEAD_MS, drift)));

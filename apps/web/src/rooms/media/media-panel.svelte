@@ -10,7 +10,7 @@ import PlaylistCard from "../playlist-card.svelte";
 import type { RoomClock } from "../room-clock.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 import { SharedPlaylist } from "../shared-playlist.svelte.ts";
-import { expectedPosition } from "./follower.ts";
+import { expectedPosition, isOverdue } from "./follower.ts";
 import MediaScreen from "./media-screen.svelte";
 import type { PlayerNews } from "./player.ts";
 
@@ -28,7 +28,8 @@ const playlist = new SharedPlaylist<SharedMedia>(() => live, "media");
 const { act, ask, attempt } = playlist;
 
 let volume = $state(0.8);
-let isSolo = $state(false);
+/** The entry that this page stays with while it plays on its own. */
+let soloId = $state<string>();
 let drift = $state<number>();
 /** Whose files this page may load, since somebody here said so; "" is this server. */
 const agreed = new SvelteSet<string>();
@@ -37,7 +38,27 @@ const player = $derived(playlist.shared?.player);
 const { isMine, item } = $derived(playlist);
 const isPlaying = $derived(player?.state === "playing");
 const position = $derived(player === undefined ? 0 : expectedPosition(player, now));
-const host = $derived(item === undefined ? "" : hostOf(item));
+const solo = $derived(playlist.shared?.items.find(({ id }) => id === soloId));
+const isSolo = $derived(solo !== undefined);
+const shown = $derived(solo ?? item);
+const host = $derived(shown === undefined ? "" : hostOf(shown));
+
+// The playlist goes on also when only those listen who may not report an end, or nobody does.
+$effect(() => {
+	if (
+		item &&
+		player &&
+		playlist.takesPart &&
+		isOverdue(item, player, Math.min(now, clock.now())) &&
+		clock.isKnown
+	)
+		reportEnd(item.id);
+});
+
+function reportEnd(id: string): void {
+	// What gets lost is reported again when it is overdue.
+	ask({ do: "ended", item_id: id, revision: player?.revision }).catch(() => {});
+}
 
 /** Who learns of this device when it plays; empty for this server. */
 function hostOf({ kind, source }: MediaItem): string {
@@ -53,7 +74,7 @@ function toggle(): Promise<void> {
 /** What the player of this page tells the room. */
 const newsOf = (id: string): PlayerNews => ({
 	ended: () => {
-		if (!isSolo) void ask({ do: "ended", item_id: id, revision: player?.revision }).catch(() => {});
+		if (!isSolo) reportEnd(id);
 	},
 	described: (facts) => void ask({ do: "describe", item_id: id, ...facts }).catch(() => {}),
 	failed: (reason) =>
@@ -77,19 +98,19 @@ const newsOf = (id: string): PlayerNews => ({
 	placeholder="YouTube or file link"
 	testid="media-file"
 >
-	{#if item && player}
-		{#if item.title !== ""}
-			<p class="piece">{item.title}</p>
+	{#if item && shown && player}
+		{#if shown.title !== ""}
+			<p class="piece">{shown.title}</p>
 		{/if}
 		{#if agreed.has(host)}
-			{#key item.id}
+			{#key shown.id}
 				<MediaScreen
-					{item}
+					item={shown}
 					state={player}
 					{clock}
 					{volume}
 					{isSolo}
-					news={newsOf(item.id)}
+					news={newsOf(shown.id)}
 					onDrift={(ms) => (drift = ms)}
 				/>
 			{/key}
@@ -139,10 +160,15 @@ const newsOf = (id: string): PlayerNews => ({
 		<div class="own">
 			<label>Volume <input type="range" min="0" max="1" step="0.05" bind:value={volume}></label>
 			<label class="solo">
-				<input type="checkbox" class="toggle toggle-sm" bind:checked={isSolo}>
+				<input
+					type="checkbox"
+					class="toggle toggle-sm"
+					checked={isSolo}
+					onchange={() => (soloId = isSolo ? undefined : item.id)}
+				>
 				On my own
 			</label>
-			{#if drift !== undefined}
+			{#if drift !== undefined && agreed.has(host) && clock.isKnown}
 				<span data-testid="in-sync" data-drift={Math.round(drift)}>
 					in sync ± {Math.max(10, Math.ceil((Math.abs(drift) + clock.uncertaintyMs) / 10) * 10)} ms
 				</span>

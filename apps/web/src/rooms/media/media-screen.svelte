@@ -45,21 +45,18 @@ $effect(() => {
 	if (player === undefined || isSolo) return onDrift(undefined);
 	const follower = new Follower(player, () => clock.now());
 	const look = (): void => {
-		follower.follow(untrack(() => room));
+		const state = room;
+		// By a phone's own clock the entry might be over, which would end it for everybody.
+		if (clock.isKnown) follower.follow(state);
 		onDrift(follower.driftMs);
 	};
-	looking = look;
+	// A change is followed at once.
+	$effect(look);
 	const timer = setInterval(look, LOOK_MS);
 	return () => {
 		clearInterval(timer);
 		player?.setRate(1);
 	};
-});
-
-let looking: () => void = () => {};
-// A change is followed at once.
-$effect(() => {
-	if (room.revision >= 0) untrack(looking);
 });
 </script>
 

@@ -38,6 +38,8 @@ export class YouTubePlayer implements Player {
 	readonly #listening = new AbortController();
 	readonly #calling: ReturnType<typeof setInterval>;
 	#state = -1;
+	#volume: number | undefined;
+	#described: "nothing" | "length" | "all" = "nothing";
 	#told: { readonly positionMs: number; readonly at: number } | undefined;
 
 	constructor(frame: HTMLIFrameElement, news: PlayerNews) {
@@ -67,6 +69,7 @@ export class YouTubePlayer implements Player {
 	setRate(): void {}
 
 	setVolume(volume: number): void {
+		this.#volume = volume;
 		this.#command("setVolume", volume * 100);
 	}
 
@@ -87,17 +90,23 @@ export class YouTubePlayer implements Player {
 		if (source !== this.#frame.contentWindow || typeof data !== "string") return;
 		const { event, info } = JSON.parse(data) as { event: string; info?: Info | number };
 		clearInterval(this.#calling);
+		// Commands before this were not heard.
+		if (event === "onReady" && this.#volume !== undefined) this.setVolume(this.#volume);
 		if (event === "onError") this.#news.failed(FAULTS[info as number] ?? "YouTube does not play this video.");
 		if (typeof info === "object" && info !== null) this.#take(info);
 	}
 
 	#take({ currentTime, duration, playerState, videoData }: Info): void {
 		if (currentTime !== undefined) this.#told = { positionMs: currentTime * 1_000, at: performance.now() };
-		if (duration !== undefined && duration > 0)
+		// It repeats these while it plays; the room needs them once.
+		const known = videoData?.title ? "all" : "length";
+		if (duration !== undefined && duration > 0 && this.#described !== known && this.#described !== "all") {
+			this.#described = known;
 			this.#news.described({
 				duration_ms: duration * 1_000,
 				...(videoData?.title && { title: videoData.title }),
 			});
+		}
 		if (playerState === undefined || playerState === this.#state) return;
 		this.#state = playerState;
 		if (playerState === ENDED) this.#news.ended();

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { on } from "svelte/events";
 import { localTime } from "../../stores/local-time.ts";
 import MarksPanel from "../marks/marks-panel.svelte";
 import MediaPanel from "../media/media-panel.svelte";
@@ -20,14 +21,17 @@ const clock = $derived(
 	}, localTime),
 );
 let now = $state(localTime());
-const isIn = $derived(live.room !== undefined);
 $effect(() => {
-	if (!isIn) return;
 	// While the connection is lost the old estimate holds.
 	const measure = (): void => void clock.measure().catch(() => {});
-	measure();
+	// A page's clock stands still while its phone sleeps.
+	const stopListening = on(document, "visibilitychange", measure);
+	if (live.joins > 0) measure();
 	const timers = [setInterval(measure, CLOCK_MS), setInterval(() => (now = clock.now()), TICK_MS)];
-	return () => timers.forEach(clearInterval);
+	return () => {
+		stopListening();
+		timers.forEach(clearInterval);
+	};
 });
 </script>
 
