@@ -4,6 +4,7 @@ import type { Lens } from "../../lenses/registry.ts";
 import Divider from "../../shell/divider.svelte";
 import { router } from "../../shell/router.svelte.ts";
 import { KeptNumber } from "../../stores/kept-number.svelte.ts";
+import HeldControl from "../control/held-control.svelte";
 import { shareMarks } from "../marks/share-marks.svelte.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 
@@ -53,6 +54,10 @@ const side = new KeptNumber("room-side", 340);
 		{/each}
 	</nav>
 {/if}
+
+{#each ["media", "object3d"] as surface (surface)}
+	<HeldControl {live} {surface} hidden={isFolded ? "everywhere" : panel === surface ? "nowhere" : "phones"} />
+{/each}
 
 <div
 	class="room"

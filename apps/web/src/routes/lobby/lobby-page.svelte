@@ -36,6 +36,9 @@ $effect(() => (directory.known ? live.open() : undefined));
 
 /** People and content are folded away until somebody wants them; then they stay, whichever part a phone shows. */
 let isOpen = $state(router.query.has("panel"));
+$effect(() => {
+	if (router.query.has("panel")) isOpen = true;
+});
 
 function toggle(): void {
 	isOpen = !isOpen;

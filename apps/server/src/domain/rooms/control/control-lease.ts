@@ -22,6 +22,7 @@ export const RELEASE_MS = 20_000;
  * 2. A request is answered in {@link CONSENT_MS}: by the holder, or by control passing on.
  * 3. A holder who is gone for {@link RELEASE_MS} holds nothing any more; who waits and leaves waits no longer.
  * 4. Nobody waits twice, and the holder never waits.
+ * 5. A holder who has renewed once loses control {@link RELEASE_MS} after the last renewal.
  */
 export class ControlLease {
 	readonly #context: ControlLeaseContext;
@@ -32,6 +33,8 @@ export class ControlLease {
 	#freeAt: number | null = null;
 	#consent: unknown;
 	#release: unknown;
+	/** When the last renewal runs out. */
+	#expiresAt: number | null = null;
 
 	constructor(context: ControlLeaseContext) {
 		this.#context = context;
@@ -93,13 +96,22 @@ export class ControlLease {
 		if (this.#holder?.id !== by.id) this.#handTo(by);
 	}
 
+	/** The holder is still there. A phone that sleeps or is out of reach closes no connection: only its silence shows it. */
+	renew(by: Controller): void {
+		if (this.#holder?.id !== by.id || this.#freeAt !== null) return;
+		const { clock } = this.#context;
+		clock.clearTimeout(this.#release);
+		this.#expiresAt = clock.now() + RELEASE_MS;
+		this.#release = clock.setTimeout(() => this.#pass(), RELEASE_MS);
+	}
+
 	/** The last connection of somebody ended. */
 	gone(id: string): void {
 		this.#leaveQueue(id);
 		if (this.#holder?.id !== id || this.#freeAt !== null) return;
 		const { clock } = this.#context;
-		this.#freeAt = clock.now() + RELEASE_MS;
-		this.#release = clock.setTimeout(() => this.#pass(), RELEASE_MS);
+		this.#freeAt = this.#expiresAt ?? clock.now() + RELEASE_MS;
+		if (this.#expiresAt === null) this.#release = clock.setTimeout(() => this.#pass(), RELEASE_MS);
 		this.#tell();
 	}
 
@@ -157,6 +169,7 @@ export class ControlLease {
 	#stay(): void {
 		this.#context.clock.clearTimeout(this.#release);
 		this.#freeAt = null;
+		this.#expiresAt = null;
 	}
 
 	#tell(): void {

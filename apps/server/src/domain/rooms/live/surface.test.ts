@@ -117,6 +117,33 @@ describe.each(["media", "object3d"] as const)("the surface %s", (name) => {
 			expect(again.player.item_id).toBe(shown(surface).player.item_id);
 		}));
 
+	it.each([false, true])(
+		"is free 20 s after the holder's last renewal (connection closed: %s)",
+		async (closes) => {
+			const { clock, surface } = rig(name);
+			const holder = () => surface.control.state.holder?.id;
+			surface.receive({ do: "request control" }, ANN);
+			for (let n = 0; n < 5; n++) {
+				surface.receive({ do: "renew control" }, ANN);
+				await clock.advance(19_999);
+			}
+			surface.receive({ do: "renew control" }, BOB);
+			if (closes) surface.control.gone(ANN.id);
+			expect(holder()).toBe("ann");
+			await clock.advance(1);
+			surface.receive({ do: "renew control" }, ANN);
+			expect(holder()).toBeUndefined();
+		},
+	);
+
+	it("stays with a program that never renews, whatever the holder before it did", async () => {
+		const { clock, surface } = rig(name);
+		for (const what of ["request control", "renew control"]) surface.receive({ do: what }, BOB);
+		force(surface);
+		await clock.advance(600_000);
+		expect(surface.control.state.holder?.id).toBe("ann");
+	});
+
 	it("obeys one person at a time, lets everybody add, and drops a file with its last entry", () => {
 		const { add, dropped, surface } = rig(name);
 		for (const n of [1, 1, 2]) add(n);

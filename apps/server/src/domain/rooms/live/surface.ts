@@ -78,6 +78,9 @@ export abstract class Surface {
 			case "cancel request":
 				control.cancel(by);
 				return {};
+			case "renew control":
+				control.renew(by);
+				return {};
 			case "keep control":
 				return { kept: control.keep(by) };
 			case "release control":

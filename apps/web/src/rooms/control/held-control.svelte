@@ -1,0 +1,64 @@
+<script lang="ts">
+import { person as self } from "../../account/me.svelte.ts";
+import { router } from "../../shell/router.svelte.ts";
+import type { RoomSession } from "../room-session.svelte.ts";
+import type { Shared } from "../shared-playlist.svelte.ts";
+
+interface Props {
+	live: RoomSession;
+	/** Name of what is steered, which is that of its panel too. */
+	surface: string;
+	/** Where its panel is out of sight. */
+	hidden: "nowhere" | "phones" | "everywhere";
+}
+
+const { live, surface, hidden }: Props = $props();
+
+/** Control is renewed this often, in ms; the server frees it after 20 s without. */
+const RENEW_MS = 5_000;
+
+const RENEW = "renew control";
+
+const control = $derived(live.surface<Shared>(surface)?.control);
+const isHeld = $derived(self.me !== undefined && control?.holder?.id === self.me.id);
+const next = $derived(control?.queue[0]);
+
+$effect(() => {
+	if (!isHeld) return;
+	// Without a connection control is meant to run out.
+	const renew = (): void => void live.ask(surface, { do: RENEW }).catch(() => {});
+	renew();
+	const timer = setInterval(renew, RENEW_MS);
+	return () => clearInterval(timer);
+});
+</script>
+
+{#if isHeld && next && hidden !== "nowhere"}
+	<div class="asked" class:phones={hidden === "phones"} role="status" data-testid="asked-to-steer">
+		<span>{next.name} asks to steer.</span>
+		<button type="button" class="btn btn-primary" onclick={() => router.setQuery({ panel: surface })}>
+			Reply
+		</button>
+	</div>
+{/if}
+
+<style>
+.asked {
+	display: flex;
+	align-items: center;
+	justify-content: space-between;
+	gap: 12px;
+	padding: 12px 14px 0;
+	overflow-wrap: anywhere;
+}
+
+.btn {
+	min-height: 44px;
+}
+
+@media (min-width: 1101px) {
+	.phones {
+		display: none;
+	}
+}
+</style>
