@@ -135,6 +135,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	await ask("GET", "/api/sensors/there/annotations");
 	await ask("DELETE", `${at}/annotations/${annotation.id}`);
 	await ask("DELETE", `${at}/sensors/there`);
+	await ask("DELETE", `${at.replace("/api", "/api/me")}/sensors`);
 	const { encoded } = await ask("GET", `${at}/ticket?include_secret=true&expires_in=3600`);
 	await ask("POST", "/api/rooms/verify-ticket", { body: { ticket: encoded } });
 	await ask("POST", "/api/rooms/join-ticket", { ...ann, body: { ticket: encoded } });

@@ -125,6 +125,29 @@ export async function memberRoutes(plain: FastifyInstance, context: MemberRoutes
 	);
 
 	app.delete(
+		"/api/me/rooms/:id/sensors",
+		{
+			config: { about: "self", needs: "see", noted: "take own sensors out of a room" },
+			schema: {
+				summary: "Take one's own sensors out of a room",
+				description:
+					"Also for who has left, was sent away or only looks on. The answer is the same for any id.",
+				tags,
+				params: roomParams,
+				response: done,
+			},
+		},
+		async ({ identity, params }) => {
+			const { id } = await me.view(identity);
+			const room = store.find(params.id);
+			if (room !== undefined)
+				for (const sensorId of [...room.sensors])
+					if (ownership.thing(sensorId).owner === id) await store.removeSensor(room, sensorId);
+			return { ok: true };
+		},
+	);
+
+	app.delete(
 		"/api/rooms/:id/sensors/:sensor",
 		{
 			config: { ...ROOM, needs: "share", noted: "take a sensor out" },

@@ -70,7 +70,11 @@ export class RoomChannel implements Channel, Attendee {
 			this.#socket.push("room_closed", { room_id });
 			return this.#end();
 		}
-		if (!may(identity, "see", this.#room)) return this.#end();
+		if (!may(identity, "see", this.#room)) {
+			// Else a page shows the room until its next join is refused.
+			if (this.#context.isLive) this.#socket.push("access_ended", { room_id });
+			return this.#end();
+		}
 		if (event.kind === "sensor added") {
 			const sensor = views.sensor(event.sensorId, identity);
 			if (sensor !== undefined) this.#socket.push("sensor_added", { room_id, sensor });

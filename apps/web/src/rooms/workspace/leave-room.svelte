@@ -1,11 +1,21 @@
 <script lang="ts">
 import LogOut from "@lucide/svelte/icons/log-out";
+import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import DialogButton from "../../shell/dialog-button.svelte";
 import { router } from "../../shell/router.svelte.ts";
 import { roomApi } from "../room-api.ts";
+import TakeSensorsOut from "./take-sensors-out.svelte";
 
-const { id, name, isPublic }: { id: string; name: string; isPublic: boolean } = $props();
+interface Props {
+	id: string;
+	name: string;
+	isPublic: boolean;
+	/** Those in the room. */
+	sensors: readonly SensorSummary[];
+}
+
+const { id, name, isPublic, sensors }: Props = $props();
 
 const attempt = new Attempt();
 const leave = () =>
@@ -24,6 +34,7 @@ const leave = () =>
 			{isPublic ? "You can come in again at any time." : "To come in again you need its code or link."}
 			What you brought in stays until you take it out.
 		</p>
+		<TakeSensorsOut roomId={id} among={sensors} />
 		{#if attempt.problem}
 			<p class="problem" role="alert">{attempt.problem}</p>
 		{/if}

@@ -7,6 +7,7 @@ import { avatarText } from "../../tiles/series-color.ts";
 import { roomHref } from "../room-api.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 import LeaveRoom from "./leave-room.svelte";
+import TakeSensorsOut from "./take-sensors-out.svelte";
 
 const { live }: { live: RoomSession } = $props();
 
@@ -21,13 +22,15 @@ const PARTS: Readonly<Record<string, string>> = { media: "Watch", object3d: "3D"
 function lookOf(panel: string | null, server?: string): string {
 	if (server !== undefined) return "";
 	if (panel === null) return "all signals";
-	return word(PARTS[panel] ?? "") || (findLens(panel)?.title ?? "");
+	return Object.hasOwn(PARTS, panel) ? word(PARTS[panel]!) : (findLens(panel)?.title ?? "");
 }
 
 /** Page that shows the same. */
 function hrefOf(panel: string | null): string {
 	const id = live.room?.id ?? "";
-	return panel !== null && panel in PARTS ? `${roomHref(id)}?panel=${panel}` : roomHref(id, panel ?? "");
+	return panel !== null && Object.hasOwn(PARTS, panel)
+		? `${roomHref(id)}?panel=${panel}`
+		: roomHref(id, panel ?? "");
 }
 </script>
 
@@ -39,7 +42,12 @@ function hrefOf(panel: string | null): string {
 				<a href="{roomHref(live.room.id)}/settings" data-testid="room-settings">Settings</a>
 			{/if}
 			{#if live.room.my_role && live.room.my_role !== "owner"}
-				<LeaveRoom id={live.room.id} name={live.room.name} isPublic={live.room.is_public} />
+				<LeaveRoom
+					id={live.room.id}
+					name={live.room.name}
+					isPublic={live.room.is_public}
+					sensors={live.sensors}
+				/>
 			{/if}
 		{/if}
 	</header>
@@ -78,6 +86,8 @@ function hrefOf(panel: string | null): string {
 		>
 			Share signals of this device
 		</a>
+	{:else if live.room && !live.isLobby}
+		<TakeSensorsOut roomId={live.room.id} among={live.sensors} />
 	{/if}
 </section>
 

@@ -25,8 +25,11 @@ const attempt = new Attempt();
 let search = $state("");
 const matching = $derived(directory.sensors.filter((sensor) => matchesSearch(sensor, search)));
 
-const toggle = (sensorId: string, isIn: boolean) =>
-	attempt.run(() => roomApi[isIn ? "takeOut" : "bring"](live.room?.id ?? "", sensorId));
+async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
+	await attempt.run(() => roomApi[box.checked ? "bring" : "takeOut"](live.room?.id ?? "", sensorId));
+	// A box that stayed empty after a refusal would say that the room no longer sees the sensor.
+	if (attempt.problem !== "") box.checked = live.sensorIds.has(sensorId);
+}
 </script>
 
 <DialogButton label="Sensors of this room" icon={Plus} text="Sensors" testid="bring" bind:isOpen>
@@ -43,7 +46,12 @@ const toggle = (sensorId: string, isIn: boolean) =>
 				{@const isIn = live.sensorIds.has(sensor_id)}
 				<li>
 					<label>
-						<input type="checkbox" class="checkbox" checked={isIn} onchange={() => toggle(sensor_id, isIn)}>
+						<input
+							type="checkbox"
+							class="checkbox"
+							checked={isIn}
+							onchange={(event) => toggle(event.currentTarget, sensor_id)}
+						>
 						<span
 							>{sensor_name}<small
 								>{status === "online" ? word("live") : "not there at the moment"}</small

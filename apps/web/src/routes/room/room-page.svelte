@@ -10,11 +10,13 @@ import { RoomKinds } from "../../rooms/kinds/room-kinds.svelte.ts";
 import MarkMoment from "../../rooms/marks/mark-moment.svelte";
 import { roomApi, roomHref } from "../../rooms/room-api.ts";
 import { RoomSession } from "../../rooms/room-session.svelte.ts";
+import TakeSensorsOut from "../../rooms/workspace/take-sensors-out.svelte";
 import Workspace from "../../rooms/workspace/workspace.svelte";
 import EmptyState from "../../shell/empty-state.svelte";
 import PageHeader from "../../shell/page-header.svelte";
 import type { PageProps } from "../../shell/pages.ts";
 import { router } from "../../shell/router.svelte.ts";
+import { directory } from "../../stores/directory.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.svelte.ts";
@@ -57,6 +59,9 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 			: "Ask for its code or link to come in."}
 		{#snippet actions()}
 			<a class="btn btn-primary" href="/rooms">Your rooms</a>
+			{#if live.end === "refused"}
+				<TakeSensorsOut {roomId} among={directory.sensors} />
+			{/if}
 		{/snippet}
 	</EmptyState>
 {:else if room === undefined}
