@@ -1,5 +1,5 @@
 import { type Channel, SensoctoSocket } from "@sensocto/client";
-import { LOBBY_ROOM_ID, type PresenceUpdate, type RoomView } from "@sensocto/protocol";
+import { type Annotation, LOBBY_ROOM_ID, type PresenceUpdate, type RoomView } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { BrowserSession, deviceToken, register } from "./harness/browser-session.ts";
@@ -43,6 +43,7 @@ class RoomPage {
 		this.socket = new SensoctoSocket(server.url, { params: { token } });
 		this.channel = this.socket.channel(topic, params);
 		const events = [
+			"access_ended",
 			"annotation_added",
 			"annotation_removed",
 			"room_state",
@@ -194,6 +195,7 @@ describe("a room", () => {
 		const { id: evaId } = (await eva.get("/api/me")).body.user;
 		expect((await finn.send("DELETE", `/api/rooms/${room.id}/members/${evaId}`)).status).toBe(403);
 		expect((await eva.send("DELETE", `/api/rooms/${room.id}/members/${finnId}`)).status).toBe(200);
+		expect(await finnPage.heard("access_ended")).toEqual([{ room_id: room.id }]);
 		await waitUntil(() => finnPage.channel.state !== "joined", { what: "the end of finn's channel" });
 		expect(await lobby.heard("membership_changed")).toMatchObject([{ action: "kicked", user_id: finnId }]);
 		expect((await finn.get(`/api/rooms/${room.id}`)).status).toBe(404);
@@ -238,6 +240,7 @@ describe("a room", () => {
 		await guss.channel.push("media", { do: "take control" });
 		await Promise.all([guss, hanas].map(({ socket }) => socket.close()));
 
+		await gus.post(`/api/rooms/${room.id}/simulations`, { scenario: "small-group" });
 		await server.process.stop(60_000);
 		server = await TestServer.launch({ ...SETTINGS, DATA_DIR: server.dataDir, PORT: String(server.port) });
 		const again = await open(hana);
@@ -245,6 +248,13 @@ describe("a room", () => {
 		expect(media).toMatchObject({ items: [{ kind: "youtube", source: "dQw4w9WgXcQ" }] });
 		expect((await hana.get("/api/rooms")).body.rooms).toMatchObject([{ id: room.id, my_role: "member" }]);
 		await again.socket.close();
+
+		// What was simulated for it alone goes on, and ends with it.
+		const isSimulating = async (): Promise<boolean> =>
+			(await gus.get("/api/simulator")).body.scenarios.some(({ running }: { running: boolean }) => running);
+		await waitUntil(isSimulating, { what: "the scenario" });
+		await gus.send("DELETE", `/api/rooms/${room.id}`);
+		await waitUntil(async () => !(await isSimulating()), { what: "the end of the scenario" });
 	});
 
 	it("takes files in for its people, whole and only of kinds that it can play", async () => {
@@ -316,6 +326,39 @@ describe("a room", () => {
 		expect(await page.heard("annotation_removed")).toEqual([{ id }]);
 		expect((await (await person("max")).get(notes)).status).toBe(404);
 		await page.socket.close();
+	});
+
+	it("leaves a sensor the marks of its time there, and lets who was sent away take theirs out", async () => {
+		const [wim, xia] = [await person("wim"), await person("xia")];
+		const room = await makeRoom(wim);
+		const path = `/api/rooms/${room.id}`;
+		await xia.post("/api/rooms/join", { code: room.join_code });
+		await feed("wims-belt", await deviceToken(wim));
+		await feed("xias-belt", await deviceToken(xia));
+		const at = Date.now();
+		const mark = (text: string, ms: number) =>
+			wim.post(`${path}/annotations`, { at: at + ms, data: { text, until: at + ms + 500 } });
+		const marks = async (query = "") =>
+			(await xia.get(`/api/sensors/xias-belt/annotations${query}`)).body.annotations.map(
+				({ data }: Annotation) => data.text,
+			);
+		await wim.post(`${path}/sensors/wims-belt`);
+		await mark("before", -3_000);
+		await xia.post(`${path}/sensors/xias-belt`);
+		await Promise.all([mark("first", -2_000), mark("second", -1_000)]);
+		await xia.send("DELETE", `${path}/sensors/xias-belt`);
+		await mark("after", 0);
+		expect(await marks(`?to=${at}`)).toEqual(["first", "second"]);
+		expect(await marks(`?from=${at - 700}`), "a stretch that began earlier").toEqual(["second"]);
+
+		await xia.post(`${path}/sensors/xias-belt`);
+		await wim.send("DELETE", `${path}/members/${(await xia.get("/api/me")).body.user.id}`);
+		expect(await marks()).toEqual([]);
+		expect((await wim.get("/api/sensors/xias-belt")).status).toBe(200);
+		for (const id of [room.id, "0192d3f0-0000-7000-8000-000000000000"])
+			expect((await xia.send("DELETE", `/api/me/rooms/${id}/sensors`)).body).toEqual({ ok: true });
+		expect((await wim.get("/api/sensors/xias-belt")).status).toBe(404);
+		expect((await wim.get(path)).body.room.sensor_count).toBe(1);
 	});
 
 	it("is filled with simulated people by who runs it, and emptied again", async () => {

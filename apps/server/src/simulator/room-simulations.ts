@@ -3,8 +3,10 @@ import { doneSchema } from "@sensocto/protocol/schemas";
 import { loadScenario } from "@sensocto/simulator";
 import type { FastifyInstance } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { Logger } from "pino";
 import { z } from "zod";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
+import type { DatabaseAccess } from "../infrastructure/database/database.ts";
 import type { SimulatorControl } from "./simulator-control.ts";
 
 /** More simulated sensors than this are for operators to start. */
@@ -16,18 +18,40 @@ const name = z.string().min(1).max(64).describe("Name of a scenario.");
 
 /** What the routes work with. */
 export interface RoomSimulationsContext {
-	readonly store: Pick<RoomStore, "get" | "addSensor" | "removeSensor">;
+	readonly database: { get(): DatabaseAccess };
+	readonly log: Logger;
+	readonly store: Pick<RoomStore, "get" | "onChange" | "addSensor" | "removeSensor">;
 	readonly simulator: () => SimulatorControl;
 }
 
 /** Simulated people and devices in a room: whoever may simulate there starts a scenario, and its sensors come in. */
 export async function roomSimulations(
 	plain: FastifyInstance,
-	{ simulator, store }: RoomSimulationsContext,
+	{ database, log, simulator, store }: RoomSimulationsContext,
 ): Promise<void> {
 	const app = plain.withTypeProvider<ZodTypeProvider>();
-	/** Scenarios that run only because somebody wanted them in a room, with the rooms they are in. */
-	const started = new Map<string, Set<string>>();
+
+	/** Whether a scenario runs only because somebody wanted it in a room. */
+	const runsForRooms = async (scenario: string): Promise<boolean> => {
+		const rooms = database.get().kysely.selectFrom("room_simulations").select("room_id");
+		return (await rooms.where("scenario", "=", scenario).executeTakeFirst()) !== undefined;
+	};
+
+	/** A room no longer wants one scenario, or any: each ends with its last room. */
+	const release = async (roomId: string, only?: string): Promise<void> => {
+		const all = database.get().kysely.deleteFrom("room_simulations").where("room_id", "=", roomId);
+		const released = only === undefined ? all : all.where("scenario", "=", only);
+		for (const { scenario } of await released.returning("scenario").execute())
+			if (!(await runsForRooms(scenario))) await simulator().stopScenario(scenario);
+	};
+
+	const unsubscribe = store.onChange(({ id }, { kind }) => {
+		if (kind === "closed")
+			release(id).catch((error) =>
+				log.warn({ err: error, room: id }, "a deleted room's scenarios still run"),
+			);
+	});
+	app.addHook("onClose", async () => unsubscribe());
 
 	const sensorsOf = async (scenario: string): Promise<string[]> => {
 		const { connectors } = loadScenario((await simulator().get(scenario)).yaml);
@@ -52,11 +76,15 @@ export async function roomSimulations(
 			if (sensors.length > MOST_SENSORS)
 				throw new SensoctoError("room_full", { limit: MOST_SENSORS, of: "simulated sensors" });
 			const status = (await simulator().list()).find((each) => each.name === scenario);
-			if (status?.running !== true) {
-				await simulator().startScenario(scenario);
-				started.set(scenario, new Set());
-			}
-			started.get(scenario)?.add(id);
+			const wasRunning = status?.running === true;
+			if (!wasRunning) await simulator().startScenario(scenario);
+			if (!wasRunning || (await runsForRooms(scenario)))
+				await database
+					.get()
+					.kysely.insertInto("room_simulations")
+					.values({ room_id: id, scenario })
+					.onConflict((conflict) => conflict.doNothing())
+					.execute();
 			for (const sensor of sensors) await store.addSensor(room, sensor);
 			return { sensors };
 		},
@@ -77,11 +105,7 @@ export async function roomSimulations(
 		async ({ params: { id, scenario } }) => {
 			const room = store.get(id);
 			for (const sensor of await sensorsOf(scenario)) await store.removeSensor(room, sensor);
-			const rooms = started.get(scenario);
-			if (rooms?.delete(id) === true && rooms.size === 0) {
-				started.delete(scenario);
-				await simulator().stopScenario(scenario);
-			}
+			await release(id, scenario);
 			return { ok: true };
 		},
 	);

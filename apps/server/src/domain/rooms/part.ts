@@ -89,7 +89,13 @@ export function roomsPart(
 		documents: documents.registry,
 		phase: ROOM_STATE,
 	});
-	const annotations = new Annotations(clock, database.ref, (...call) => phase.ask(...call));
+	const annotations = new Annotations(
+		clock,
+		database.ref,
+		(...call) => phase.ask(...call),
+		store,
+		names.ownership,
+	);
 	const kept = new KeptStates(database.ref, log);
 	const supervisor = new Ref<Supervisor>("the rooms' supervisor");
 	const shared = { bus, owners, clock, documents: documents.registry, files, kept };

@@ -58,6 +58,16 @@ export function roomResources(store: RoomStore): Resources {
 			label: "type",
 			canRemove: true,
 		},
+		room_marked_sensors: {
+			title: "Marked sensors",
+			about: "A sensor that was in a room when moments were marked",
+			label: "sensor_id",
+		},
+		room_simulations: {
+			title: "Scenarios in rooms",
+			about: "A scenario that runs for a room",
+			label: "scenario",
+		},
 		room_sensors: {
 			title: "Sensors in rooms",
 			about: "A sensor that was brought into a room",

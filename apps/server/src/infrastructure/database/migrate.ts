@@ -37,6 +37,7 @@ import { roomFilesMigration } from "./migrations/0046-room-files.ts";
 import { importsMigration } from "./migrations/0050-imports.ts";
 import { thresholdsMigration } from "./migrations/0055-thresholds.ts";
 import { recordingsMigration } from "./migrations/0056-recordings.ts";
+import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-and-simulations.ts";
 import type { Schema } from "./schema.ts";
 
 /** All migrations by name, in the order of their names. A released one is never changed. */
@@ -78,6 +79,7 @@ export const MIGRATIONS: Record<string, Migration> = {
 	"0050-imports": importsMigration,
 	"0055-thresholds": thresholdsMigration,
 	"0056-recordings": recordingsMigration,
+	"0057-room-marks-and-simulations": roomMarksAndSimulationsMigration,
 };
 
 /**

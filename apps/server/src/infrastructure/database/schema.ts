@@ -425,6 +425,20 @@ export interface RoomAnnotationsTable {
 	created_at: Date;
 }
 
+/** The first and the last moment that were marked in a room while a sensor was in it. */
+export interface RoomMarkedSensorsTable {
+	room_id: string;
+	sensor_id: string;
+	first_at: Date;
+	last_at: Date;
+}
+
+/** A scenario that runs only because rooms want it, and one of these. */
+export interface RoomSimulationsTable {
+	room_id: string;
+	scenario: string;
+}
+
 /** How a room shows a kind of sensor. */
 export interface RoomSensorTypesTable extends Stamped {
 	room_id: string;
@@ -656,6 +670,8 @@ export interface Schema {
 	room_states: RoomStatesTable;
 	playlist_items: PlaylistItemsTable;
 	room_annotations: RoomAnnotationsTable;
+	room_marked_sensors: RoomMarkedSensorsTable;
+	room_simulations: RoomSimulationsTable;
 	room_docs: RoomDocsTable;
 	room_doc_changes: RoomDocChangesTable;
 	blobs: BlobsTable;

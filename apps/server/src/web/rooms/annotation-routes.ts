@@ -4,13 +4,11 @@ import type { FastifyInstance } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { instant } from "../../domain/sensors/instant.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
 import { may } from "../../policy/may.ts";
-import type { RoomThing } from "../../policy/rooms.ts";
 import { roomParams } from "./room-routes.ts";
 import type { RoomViews } from "./room-views.ts";
 
@@ -18,7 +16,6 @@ import type { RoomViews } from "./room-views.ts";
 export interface AnnotationRoutesContext {
 	readonly annotations: Annotations;
 	readonly me: Me;
-	readonly ownership: Pick<Ownership, "thing">;
 	readonly store: RoomStore;
 	readonly views: Pick<RoomViews, "seesNote">;
 }
@@ -49,7 +46,7 @@ const stretchOf = ({ from = 0, to = LIMITS.timestampMs }: z.infer<typeof stretch
 /** What people note about moments, shown on the plots of everybody in the room. */
 export async function annotationRoutes(
 	plain: FastifyInstance,
-	{ annotations, me, ownership, store, views }: AnnotationRoutesContext,
+	{ annotations, me, store, views }: AnnotationRoutesContext,
 ): Promise<void> {
 	const app = plain.withTypeProvider<ZodTypeProvider>();
 
@@ -84,18 +81,9 @@ export async function annotationRoutes(
 				response: listed,
 			},
 		},
-		async ({ identity, params, query }) => {
-			// What is computed of a room is in none, and about that one.
-			const all = new Set<RoomThing>([...store.with(params.id), ...ownership.thing(params.id).rooms]);
-			const rooms = [...all].filter((room) => may(identity, "see", room));
-			const read = await Promise.all(rooms.map(({ id }) => annotations.read(id, stretchOf(query))));
-			return {
-				annotations: read
-					.flat()
-					.filter(({ sensor_id }) => sensor_id === null || sensor_id === params.id)
-					.sort((a, b) => a.at - b.at),
-			};
-		},
+		async ({ identity, params, query }) => ({
+			annotations: await annotations.ofSensor(identity, params.id, stretchOf(query)),
+		}),
 	);
 
 	app.post(

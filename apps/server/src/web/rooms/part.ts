@@ -161,7 +161,7 @@ export function roomDoorsPart(
 		},
 		routes: async (app) => {
 			await roomRoutes(app, { guard, me, rows, store, views });
-			await annotationRoutes(app, { annotations, me, ownership, store, views });
+			await annotationRoutes(app, { annotations, me, store, views });
 			await app.register((own) => fileRoutes(own, { files, store, stored: blobs.files }));
 			await app.register((own) => ticketRoutes(own, ticketContext));
 			await memberRoutes(app, { guests, me, ownership, rows, store });

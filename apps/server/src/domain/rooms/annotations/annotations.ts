@@ -1,12 +1,16 @@
 import { type Annotation, type AnnotationData, LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type { Selectable } from "kysely";
+import { type Selectable, sql } from "kysely";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import type { RoomAnnotationsTable } from "../../../infrastructure/database/schema.ts";
 import { isStorable } from "../../../infrastructure/database/storable-json.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import { may } from "../../../policy/may.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
+import type { Ownership } from "../../names/ownership.ts";
 import type { Attending } from "../live/presence.ts";
+import type { RoomStore } from "../room-store.ts";
 
 /** What somebody notes; the rest of an {@link Annotation} is known. */
 export type NewAnnotation = Pick<Annotation, "type" | "at" | "sensor_id" | "data">;
@@ -21,6 +25,8 @@ export interface Stretch {
 export type AnnotationEvent =
 	| { readonly kind: "added"; readonly annotation: Annotation }
 	| { readonly kind: "removed"; readonly id: string };
+
+type Rooms = Pick<RoomStore, "find" | "with">;
 
 type Listener = (roomId: string, event: AnnotationEvent) => void;
 
@@ -50,13 +56,23 @@ export class Annotations {
 	readonly #clock: Clock;
 	readonly #database: { get(): DatabaseAccess };
 	readonly #document: DocumentRegistry["call"];
+	readonly #rooms: Rooms;
+	readonly #ownership: Pick<Ownership, "thing">;
 	readonly #listeners = new Set<Listener>();
 
 	/** @param document asks a room's document, which has them first */
-	constructor(clock: Clock, database: { get(): DatabaseAccess }, document: DocumentRegistry["call"]) {
+	constructor(
+		clock: Clock,
+		database: { get(): DatabaseAccess },
+		document: DocumentRegistry["call"],
+		rooms: Rooms,
+		ownership: Pick<Ownership, "thing">,
+	) {
 		this.#clock = clock;
 		this.#database = database;
 		this.#document = document;
+		this.#rooms = rooms;
+		this.#ownership = ownership;
 	}
 
 	/** Calls `listener` with everything that is added or removed; the answer ends that. */
@@ -78,6 +94,49 @@ export class Annotations {
 			.limit(MOST_SHOWN)
 			.execute();
 		return rows.reverse().map(viewOf);
+	}
+
+	/**
+	 * All that are about a sensor and reach into the stretch, in the order of their moments.
+	 *
+	 * They come from rooms that somebody sees: those that it is in, and those that it was in when they were made.
+	 */
+	async ofSensor(who: Identity, sensorId: string, { from, to }: Stretch): Promise<Annotation[]> {
+		// What is computed of a room is in none, and about that one.
+		const present = [...this.#rooms.with(sensorId), ...this.#ownership.thing(sensorId).rooms].map(
+			({ id }) => id,
+		);
+		const { kysely } = this.#database.get();
+		const earlier = await kysely
+			.selectFrom("room_marked_sensors")
+			.selectAll()
+			.where("sensor_id", "=", sensorId)
+			.execute();
+		const isSeen = (roomId: string): boolean => {
+			const room = this.#rooms.find(roomId);
+			return room !== undefined && may(who, "see", room);
+		};
+		const rows = await kysely
+			.selectFrom("room_annotations")
+			.selectAll()
+			.where((is) =>
+				is.or([
+					...present.filter(isSeen).map((id) => is("room_id", "=", id)),
+					...earlier
+						.filter(({ room_id }) => isSeen(room_id))
+						.map(({ first_at, last_at, room_id }) =>
+							is("room_id", "=", room_id).and(is.between("at", first_at, last_at)),
+						),
+				]),
+			)
+			.where((is) => is("sensor_id", "is", null).or("sensor_id", "=", sensorId))
+			.where("at", "<=", new Date(to))
+			.where((is) =>
+				is("at", ">=", new Date(from)).or(sql<boolean>`data -> 'until' >= to_jsonb(${from}::numeric)`),
+			)
+			.orderBy("at")
+			.execute();
+		return rows.map(viewOf);
 	}
 
 	/** @throws SensoctoError `room_full` when the room has too many. */
@@ -162,6 +221,7 @@ export class Annotations {
 			author_name: author.name,
 			created_at: new Date(created_at),
 		};
+		await this.#markSensors(roomId, values.at);
 		await kysely
 			.insertInto("room_annotations")
 			.values({ id, ...values })
@@ -169,6 +229,19 @@ export class Annotations {
 			.execute();
 		this.#tell(roomId, { kind: "added", annotation });
 		return true;
+	}
+
+	/** Phones leave a room with the evening: their histories are to keep its marks. */
+	async #markSensors(roomId: string, at: Date): Promise<void> {
+		// Sorted, so that two marks at once lock the rows in the same order.
+		const sensors = [...(this.#rooms.find(roomId)?.sensors ?? [])].sort();
+		if (sensors.length === 0) return;
+		await sql`
+			insert into room_marked_sensors as known (room_id, sensor_id, first_at, last_at)
+			select ${roomId}::uuid, unnest(${sensors}::text[]), ${at}::timestamptz, ${at}::timestamptz
+			on conflict (room_id, sensor_id) do update
+			set first_at = least(known.first_at, excluded.first_at), last_at = greatest(known.last_at, excluded.last_at)
+		`.execute(this.#database.get().kysely);
 	}
 
 	#tell(roomId: string, event: AnnotationEvent): void {

@@ -205,7 +205,7 @@ export class Removals implements Worker {
 				client,
 				series.map(({ series_id }) => series_id),
 			);
-			for (const table of ["given_names", "sensor_offers", "room_sensors"])
+			for (const table of ["given_names", "sensor_offers", "room_sensors", "room_marked_sensors"])
 				await client.query(`delete from ${table} where sensor_id = any($1::text[])`, [gone]);
 			await client.query("delete from sensors where id = any($1::uuid[])", [ids]);
 		});
