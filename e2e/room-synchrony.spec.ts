@@ -9,11 +9,17 @@ test("how much a room breathes together is taken along as a file, with what peop
 	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Choir" });
 	await platform.api(`/api/rooms/${room.id}/simulations`, "POST", { scenario: "small-group" });
 	await page.goto(`/rooms/${room.id}/lens/respiration`);
+	// While the first value is computed: many marks are listed page by page.
+	for (let at = 1; at <= 51; at++) await platform.api(`/api/rooms/${room.id}/annotations`, "POST", { at });
+	await expect(page.getByTestId("marked")).toHaveCount(50);
+	await page.getByRole("button", { name: "Show earlier marks" }).click();
+	await expect(page.getByTestId("marked")).toHaveCount(51);
+	await expect(page.getByTestId("plot-mark"), "marks that no plot reaches").toHaveCount(0);
 	await expect(page.getByTestId("sync-index")).toHaveText(/\d/, { timeout: 90_000 });
 	await page.getByTestId("mark").click();
 	await page.getByTestId("mark-text").fill("all breathe out");
 	await page.getByTestId("mark-save").click();
-	await expect(page.getByTestId("marked")).toBeVisible();
+	await expect(page.getByTestId("marked").first()).toContainText("all breathe out");
 
 	// There is a file once the first value is stored.
 	let file = "";

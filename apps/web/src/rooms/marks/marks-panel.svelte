@@ -17,6 +17,10 @@ const { live, mayChange, now }: { live: RoomSession; mayChange: boolean; now: nu
 /** How much is shown before and after a moment, ms. */
 const AROUND_MS = 30_000;
 
+/** Marks are listed so many at a time: a thousand rows keep a phone busy. */
+const PAGE_SIZE = 50;
+
+let listed = $state(PAGE_SIZE);
 const attempt = new Attempt();
 const { isSaved } = $derived(live.annotations);
 const newest = $derived([...live.annotations.values()].toSorted((a, b) => b.at - a.at));
@@ -59,7 +63,7 @@ const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 			{/if}
 		</header>
 		<ul>
-			{#each newest as { id, at, author, data, sensor_id } (id)}
+			{#each newest.slice(0, listed) as { id, at, author, data, sensor_id } (id)}
 				<li data-testid="marked">
 					{#if now - at > MEMORY_MS}
 						<a class="moment" href={pageOf(at, sensor_id)}>{@render words(data, at, author.name)}</a>
@@ -75,6 +79,9 @@ const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 					{/if}
 				</li>
 			{/each}
+			{#if newest.length > listed}
+				<li><button type="button" onclick={() => (listed += PAGE_SIZE)}>Show earlier marks</button></li>
+			{/if}
 		</ul>
 		{#if attempt.problem}
 			<p role="alert">{attempt.problem}</p>

@@ -1,6 +1,8 @@
 import { person as self } from "../../account/me.svelte.ts";
 import { cursor } from "../../stores/cursor.svelte.ts";
 import { plotMarks } from "../../stores/plot-marks.svelte.ts";
+import { session } from "../../stores/session.svelte.ts";
+import { REACH_MS, viewClock } from "../../stores/view-clock.svelte.ts";
 import { groupColors } from "../../tiles/group-colors.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 import { tellLatest } from "../tell-latest.ts";
@@ -15,7 +17,10 @@ export function shareMarks(live: () => RoomSession): void {
 		const { annotations, people } = live();
 		const colors = groupColors([...people.keys()]);
 		const others = [...people.values()].filter(({ id }) => id !== self.me?.id);
-		plotMarks.show(roomMarks(annotations.values(), others, (id) => colors.get(id) ?? "--text-1"));
+		// Each mark costs every plot an element, and a room collects them for months.
+		const oldest = (viewClock.heldAt ?? session.serverNow()) - viewClock.windowMs - REACH_MS;
+		const inReach = [...annotations.values()].filter(({ at, data }) => (data.until ?? at) >= oldest);
+		plotMarks.show(roomMarks(inReach, others, (id) => colors.get(id) ?? "--text-1"));
 	});
 	$effect(() => () => plotMarks.show([]));
 
