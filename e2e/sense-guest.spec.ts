@@ -29,6 +29,14 @@ test("a guest comes into a room by its code, and the room sees their breath", as
 
 	const phone = await browser.newContext({ baseURL: platform.url, viewport: { width: 390, height: 844 } });
 	await emulatePhone(phone);
+	await phone.addInitScript(() => {
+		const keepAwake = (isOn: boolean) => document.documentElement.setAttribute("data-awake", String(isOn));
+		const request = async () => {
+			keepAwake(true);
+			return Object.assign(new EventTarget(), { release: async () => keepAwake(false) });
+		};
+		Object.defineProperty(navigator, "wakeLock", { value: { request } });
+	});
 	const guest = await phone.newPage();
 	await guest.goto(`/R/${room.join_code}`);
 	await guest.getByTestId("guest-name").fill("Bo of the House on the Hill beyond the Seven Rivers");
@@ -48,5 +56,12 @@ test("a guest comes into a room by its code, and the room sees their breath", as
 	expect(await isWide(), "a long name makes the page wider than the phone").toBe(false);
 	await guest.getByTestId("stop-all").click();
 	await expect(guest.getByTestId("sharing")).toBeHidden();
+
+	// A guest whom the server has forgotten is measured no longer.
+	await breath.getByRole("button", { name: "Feel it" }).click();
+	await expect(guest.locator("html")).toHaveAttribute("data-awake", "true");
+	await guest.request.post("/api/auth/leave", { headers: { origin: platform.url } });
+	await expect(guest).toHaveURL(/sign-in/);
+	await expect(guest.locator("html")).toHaveAttribute("data-awake", "false");
 	await phone.close();
 });

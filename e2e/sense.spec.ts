@@ -101,9 +101,17 @@ test("19 what a phone measures while the server is away waits there, and arrives
 	await breath.getByRole("button", { name: "Share", exact: true }).click();
 	const { sensor_id } = await sensorOf(platform, "Traveller", "respiration");
 
+	// Its code cannot be loaded while the server is away.
+	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await expect(page.locator("h1")).toHaveText("Lobby");
+	await page.goBack();
 	await platform.halt();
 	const lost = Date.now();
 	await expect(page.getByTestId("sharing")).toContainText(/No connection: [1-9]\d* values wait here/);
+	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await expect(page.getByTestId("sharing-note")).toContainText(/[1-9]\d* values wait here/);
+	await page.goBack();
+	await expect(page.getByTestId("sensor-name")).toBeDisabled();
 	await platform.launch();
 	await expect(page.getByTestId("sharing")).toContainText("Live");
 	const back = Date.now();

@@ -1,4 +1,5 @@
 import { systemClock } from "@sensocto/client";
+import { untrack } from "svelte";
 import { createSubscriber } from "svelte/reactivity";
 import { person } from "../account/me.svelte.ts";
 import { roomApi } from "../rooms/room-api.ts";
@@ -65,6 +66,12 @@ class DeviceSensor {
 		this.#sensing = new Sensing(sources, this.#share, () => this.#changed());
 		watchDevice(browser.navigator, ({ batteryCharging: charging, batteryLevel: level }) => {
 			if (level !== undefined && charging !== undefined) this.#share.setCharge({ level, charging });
+		});
+		// The sign-in page has no button that stops camera and microphone.
+		$effect.root(() => {
+			$effect(() => {
+				if (person.isUnknown) untrack(this.stop);
+			});
 		});
 		void deviceKind(navigator).then((kind) => {
 			this.#kind = kind;
@@ -186,6 +193,7 @@ class DeviceSensor {
 		const { stream } = this.#share;
 		if (stream === undefined) return;
 		const { attention_level, paused } = stream.config;
+		sharingNow.pending = stream.pendingSamples;
 		this.#figures = {
 			sentBytes: stream.channel.sentLength,
 			pending: stream.pendingSamples,

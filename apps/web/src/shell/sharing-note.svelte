@@ -1,10 +1,16 @@
 <script lang="ts">
+import { session } from "../stores/session.svelte.ts";
+import { numberText } from "../text/number-text.ts";
 import { sharingNow } from "./sharing-now.svelte.ts";
 </script>
 
 {#if sharingNow.stop}
 	<div class="note" role="status" data-testid="sharing-note">
-		<span>This device is <a href="/sense">sharing its signals</a>.</span>
+		{#if session.announced}
+			<span>No connection: {numberText(sharingNow.pending, 0)} values wait here</span>
+		{:else}
+			<span>This device is <a href="/sense">sharing its signals</a>.</span>
+		{/if}
 		<button type="button" class="btn btn-sm" onclick={sharingNow.stop}>Stop</button>
 	</div>
 {/if}

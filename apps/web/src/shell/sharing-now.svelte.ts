@@ -2,6 +2,8 @@
 class SharingNow {
 	/** Ends it; undefined while nothing is shared. */
 	stop = $state.raw<() => void>();
+	/** Samples that the server has not stored yet. */
+	pending = $state(0);
 }
 
 /** The one state of sharing. */

@@ -5,6 +5,7 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { roomApi, roomHref } from "../../rooms/room-api.ts";
 import { deviceSensor } from "../../sensing/device-sensor.svelte.ts";
 import { router } from "../../shell/router.svelte.ts";
+import { session } from "../../stores/session.svelte.ts";
 
 const reading = new Attempt();
 let rooms = $state.raw<readonly RoomView[]>();
@@ -21,6 +22,8 @@ const room = $derived(rooms?.find(({ id }) => id === deviceSensor.roomId));
 /** On a server without accounts everybody sees every sensor. */
 const isNamed = $derived(person.me?.is_guest === true || typeof person.me?.email === "string");
 const isElsewhere = $derived(rooms !== undefined && deviceSensor.roomId !== undefined && room === undefined);
+/** Another name or room begins a new stream, without what waits for a connection. */
+const isBuffering = $derived(deviceSensor.isSharing && session.announced);
 
 function visit(id: string): void {
 	deviceSensor.visit(id === "" ? undefined : id);
@@ -40,6 +43,7 @@ function visit(id: string): void {
 				deviceSensor.rename(currentTarget.value);
 				currentTarget.value = deviceSensor.name;
 			}}
+			disabled={isBuffering}
 			data-testid="sensor-name"
 		>
 	</label>
@@ -50,6 +54,7 @@ function visit(id: string): void {
 				class="select"
 				value={room?.id ?? ""}
 				onchange={({ currentTarget }) => visit(currentTarget.value)}
+				disabled={isBuffering}
 				data-testid="sensor-room"
 			>
 				<option value="">None</option>
