@@ -1,5 +1,6 @@
 import type { APIRequestContext, Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/grave-findings.ts";
+import type { Platform } from "./fixtures/platform.ts";
 import { DEMO, ROUTES } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -42,6 +43,8 @@ async function expectToFit(page: Page, width: number): Promise<void> {
 			nodes
 				.filter((node) => node.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
 				.filter((node) => node.closest(".skip") === null)
+				// A switch is hit by its label, too.
+				.map((node) => (node.matches(".toggle") ? (node.closest("label") ?? node) : node))
 				.map((node) => ({ node, box: node.getBoundingClientRect() }))
 				.filter(({ box }) => box.height > 0 && (box.height < least - 0.5 || box.width < least - 0.5))
 				.map(
@@ -57,12 +60,23 @@ async function expectToFit(page: Page, width: number): Promise<void> {
 	await expect(bar).toBeInViewport();
 }
 
-for (const path of ROUTES) {
+const ROOM_ROUTES = ["/rooms", "/rooms/new", "/rooms/:id", "/rooms/:id/settings"];
+
+/** The path with the id of a new room, where it needs one. */
+async function withRoom(platform: Platform, path: string): Promise<string> {
+	if (!path.includes(":id")) return path;
+	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Choir" });
+	return path.replace(":id", room.id);
+}
+
+for (const route of [...ROUTES, ...ROOM_ROUTES]) {
 	// That it asks nobody else and keeps to its policy is checked in every test.
-	test(`20, 21 ${path} is open to everybody, in both themes and on phones, and comes with a strict policy`, async ({
+	test(`20, 21 ${route} is open to everybody, in both themes and on phones, and comes with a strict policy`, async ({
 		page,
+		platform,
 		request,
 	}) => {
+		const path = await withRoom(platform, route);
 		await expectStrictPolicy(request, path);
 		await page.addInitScript(() => localStorage.setItem("sensocto:theme", "dark"));
 		await openSettled(page, path);

@@ -139,6 +139,8 @@ test("people go on marking while the server is dead, see each other's marks, and
 			if (String(payload).includes('"look"')) looks.push(String(payload));
 		}),
 	);
+	// A page whose WebSocket failed just before the server was back may go on by requests.
+	bob.on("request", (request) => looks.push(request.postData() ?? ""));
 	await platform.launch();
 	await expect.poll(() => stored(platform, shared)).toEqual([...more, "by Ann", "by Bob"]);
 	// The server that is back learns again where he looks.

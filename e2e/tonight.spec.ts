@@ -1,10 +1,14 @@
+import { join } from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { beatOn, emulatePhone } from "./fixtures/emulated-phone.ts";
-import { driftOf, silence } from "./fixtures/listening.ts";
+import { driftOf } from "./fixtures/listening.ts";
 import { refuseWebSockets } from "./fixtures/refuse-web-sockets.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: { SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_PORT: "0" } });
+
+/** Made by `ffmpeg -f lavfi -i color=0x885522:s=64x36:r=1:d=600 -c:v libvpx -g 10`. */
+const VIDEO = join(import.meta.dirname, "fixtures", "ten-minutes.webm");
 
 const FRIENDS = ["Ada", "Bo", "Cem", "Dora"];
 
@@ -39,7 +43,7 @@ async function shareBody(page: Page, rate: number): Promise<void> {
 	await expect(page.getByRole("heading", { name: "Tonight" })).toBeVisible();
 }
 
-test("four friends breathe, listen and steer together on their phones", async ({ browser, page }) => {
+test("four friends breathe, watch and steer together on their phones", async ({ browser, page }) => {
 	test.setTimeout(600_000);
 	await page.goto("/rooms/new");
 	await page.getByLabel("Name").fill("Tonight");
@@ -58,8 +62,7 @@ test("four friends breathe, listen and steer together on their phones", async ({
 	await page.getByRole("link", { name: /^Breathing/ }).click();
 	await expect(page).toHaveURL(/\/lens\/respiration$/);
 
-	const wav = { name: "Song.wav", mimeType: "audio/wav", buffer: silence(600) };
-	await page.getByTestId("media-file").setInputFiles(wav);
+	await page.getByTestId("media-file").setInputFiles(VIDEO);
 	await page.getByTestId("play").click();
 	for (const phone of phones) {
 		await phone.getByRole("button", { name: "Watch" }).tap();
@@ -68,15 +71,32 @@ test("four friends breathe, listen and steer together on their phones", async ({
 	for (const each of [page, ...phones]) await expect.poll(() => driftOf(each)).toBeLessThan(300);
 
 	const [ada, bo] = phones as [Page, Page];
-	await ada.getByRole("button", { name: "Ask to steer" }).tap();
+	for (const phone of [bo, ada]) {
+		await phone.getByRole("button", { name: "Ask to steer" }).tap();
+		await expect(phone.getByText("You asked")).toBeVisible();
+	}
+	await page.getByRole("button", { name: "Keep it" }).click();
+	await expect(bo.getByRole("button", { name: "Ask to steer" })).toBeVisible();
 	await page.getByRole("button", { name: "Hand over" }).click();
 	await expect(ada.getByText("You steer.")).toBeVisible();
 	await expect(bo.getByText("Ada steers.")).toBeVisible();
+	await page.getByRole("button", { name: "Take over" }).click();
+	await expect(bo.getByText("Host steers.")).toBeVisible();
+
 	// They have breathed together for long enough by now.
 	await expect(page.getByTestId("sync-index")).toHaveText(/\d/, { timeout: 120_000 });
+	const breathing = new URL(`${new URL(page.url()).pathname}?panel=media`, link).href;
+	await page.close();
+	for (const phone of phones) {
+		// Within the page: loading it anew would end what the phone shares.
+		await phone.evaluate((address) => {
+			history.pushState(null, "", address);
+			dispatchEvent(new PopStateEvent("popstate"));
+		}, breathing);
+		await expect(phone.getByRole("heading", { name: "Breathing together" })).toBeVisible();
+		await expect(phone.getByTestId("sync-index")).toHaveText(/\d/);
+	}
 	// Whoever steers and is gone steers no more.
-	await ada.context().close();
-	await expect(bo.getByText("Ada steers.")).toHaveCount(0);
 	await expect(bo.getByTestId("play")).toBeEnabled();
-	for (const phone of phones.slice(1)) await phone.context().close();
+	for (const phone of phones) await phone.context().close();
 });

@@ -1,7 +1,9 @@
+import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import { driftOf, silence } from "./fixtures/listening.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { texturedModel } from "./fixtures/textured-model.ts";
 
 test.use({ settings: { AUTH_MODE: "required" } });
 
@@ -21,6 +23,18 @@ function ring(count: number): Buffer {
 		splats.set([...color, 242, 255, 128, 128, 128], 32 * i + 24);
 	}
 	return splats;
+}
+
+/** Whether the middle of the scene is green on the screen. */
+async function showsGreen(page: Page): Promise<boolean> {
+	const picture = await page.getByTestId("scene").screenshot();
+	return page.evaluate(async (base64) => {
+		const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${base64}`)).blob());
+		const context = new OffscreenCanvas(1, 1).getContext("2d")!;
+		context.drawImage(image, -image.width / 2, -image.height / 2);
+		const [red, green] = context.getImageData(0, 0, 1, 1).data;
+		return green! > red! + 80;
+	}, picture.toString("base64"));
 }
 
 test("18 two people hear the same at the same time, and hand control over", async ({
@@ -57,6 +71,17 @@ test("18 two people hear the same at the same time, and hand control over", asyn
 	await phone.getByRole("button", { name: "Watch" }).click();
 	await phone.getByTestId("watch").click();
 	for (const each of [page, phone]) await expect.poll(() => driftOf(each)).toBeLessThan(300);
+	// A phone that has slept for a minute: its page's clock stood still meanwhile.
+	const positionOf = (each: Page) =>
+		each.getByTestId("media").evaluate((player: HTMLMediaElement) => player.currentTime);
+	await phone.getByTestId("media").evaluate((player: HTMLMediaElement) => {
+		Object.defineProperty(performance, "timeOrigin", { value: performance.timeOrigin - 60_000 });
+		player.currentTime = 300;
+		document.dispatchEvent(new Event("visibilitychange"));
+	});
+	await expect
+		.poll(async () => Math.abs((await positionOf(phone)) - (await positionOf(page))))
+		.toBeLessThan(1);
 	expect(await graveFindings(phone)).toEqual([]);
 	const follow = page
 		.getByTestId("person-here")
@@ -69,6 +94,9 @@ test("18 two people hear the same at the same time, and hand control over", asyn
 		mimeType: "application/octet-stream",
 		buffer: ring(3_000),
 	});
+	await expect(page.getByTestId("scene")).toHaveAttribute("data-loaded", "true");
+	await expect(phone.getByTestId("scene").locator("canvas"), "loaded out of sight").toHaveCount(0);
+	await expect(page.getByTestId("scene-file"), "ready for the same file again").toHaveValue("");
 	await phone.getByRole("button", { name: "3D" }).click();
 	for (const each of [page, phone])
 		await expect(each.getByTestId("scene")).toHaveAttribute("data-loaded", "true");
@@ -97,5 +125,31 @@ test("18 two people hear the same at the same time, and hand control over", asyn
 	const entries = together.getByTestId("entry");
 	await expect(entries).toHaveText(["Short silence", "Long silence"]);
 	await expect(entries.first(), "the list folds itself with a change").toBeVisible();
+
+	// On one's own, neither the room's pause nor its next entry has an effect.
+	const heard = () =>
+		page.getByTestId("media").evaluate(({ duration, paused }: HTMLMediaElement) => ({ duration, paused }));
+	await phone.getByTestId("play").click();
+	await expect.poll(heard).toEqual({ duration: 600, paused: false });
+	await page.getByLabel("On my own").check();
+	await phone.getByTestId("play").click();
+	await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+	await entries.first().click();
+	await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+	expect(await heard()).toEqual({ duration: 600, paused: false });
+
+	// Who steers is asked in whatever part of the room they are.
+	await phone.getByRole("button", { name: "Signals", exact: true }).click();
+	await page.getByRole("button", { name: "Ask to steer" }).click();
+	await phone.getByTestId("asked-to-steer").getByRole("button").click();
+	await expect(phone.getByRole("button", { name: "Hand over" })).toBeVisible();
 	await friend.close();
+
+	// A textured model of metal, measured in millimetres.
+	await page
+		.getByTestId("scene-file")
+		.setInputFiles({ name: "house.glb", mimeType: "model/gltf-binary", buffer: texturedModel(20_000, 1) });
+	await page.getByText("Scenes", { exact: true }).click();
+	await page.getByRole("button", { name: "house", exact: true }).click();
+	await expect.poll(() => showsGreen(page)).toBe(true);
 });
