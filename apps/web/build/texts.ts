@@ -8,7 +8,7 @@ import { adapter as plain } from "wuchale/adapter-vanilla";
 /** Texts that are no words for people although they look like them. */
 const NO_WORDS = [
 	// Names in the protocol; where they are shown they go through `word`.
-	/^(heart rate|in sync|too few|not distinguishable from chance|you chose|tab hidden|your connection|too short|not rhythmic)$|^(keep|release|request|take) control$|^cancel request$|^theme /,
+	/^(heart rate|in sync|too few|not distinguishable from chance|you chose|tab hidden|your connection|too short|not rhythmic)$|^(keep|release|renew|request|take) control$|^cancel request$|^theme /,
 	// Classes and errors of browsers, such as `NotFoundError`, and what a browser is recognised by.
 	/^[A-Z][a-z]+[A-Z]\w*$|^RTC|^Notification$|^Macintosh$|^Android$|^Mobile$/,
 	// Alphabets, of which ids are made.

@@ -17,8 +17,6 @@ const { live, surface, hidden }: Props = $props();
 /** Control is renewed this often, in ms; the server frees it after 20 s without. */
 const RENEW_MS = 5_000;
 
-const RENEW = "renew control";
-
 const control = $derived(live.surface<Shared>(surface)?.control);
 const isHeld = $derived(self.me !== undefined && control?.holder?.id === self.me.id);
 const next = $derived(control?.queue[0]);
@@ -26,7 +24,7 @@ const next = $derived(control?.queue[0]);
 $effect(() => {
 	if (!isHeld) return;
 	// Without a connection control is meant to run out.
-	const renew = (): void => void live.ask(surface, { do: RENEW }).catch(() => {});
+	const renew = (): void => void live.ask(surface, { do: "renew control" }).catch(() => {});
 	renew();
 	const timer = setInterval(renew, RENEW_MS);
 	return () => clearInterval(timer);
