@@ -17,7 +17,6 @@ import { findSignals, readSignal, type StoredSignal } from "../../storage/histor
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
-import type { RoomStore } from "../rooms/room-store.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 /** Signals of one file: each is a column that is read at the same time as all others. */
@@ -46,8 +45,7 @@ export interface ExportsContext {
 	readonly stored: Pick<SensorStore, "find">;
 	/** Resolves once everything that was taken in so far is stored. */
 	readonly settled: () => Promise<void>;
-	readonly annotations: Pick<Annotations, "read">;
-	readonly rooms: Pick<RoomStore, "with">;
+	readonly annotations: Pick<Annotations, "ofSensor">;
 }
 
 /** Writes stored signals into files for those who may see them. */
@@ -128,33 +126,19 @@ export class Exports {
 		offsets: ReadonlyMap<string, number>,
 		{ from, to }: Stretch,
 	): Promise<ExportedNote[]> {
-		const { annotations, rooms } = this.#context;
-		const stretch = {
-			from: Math.max(0, from + Math.min(...offsets.values())),
-			to: to + Math.max(...offsets.values()),
-		};
-		const places = [...offsets.keys()].flatMap((sensorId) =>
-			rooms.with(sensorId).map((room) => ({ room, sensorId })),
-		);
-		const notes: ExportedNote[] = [];
-		for (const [room, sensors] of Map.groupBy(places, (place) => place.room)) {
-			if (!may(who, "see", room)) continue;
-			for (const { at, author, data, sensor_id } of await annotations.read(room.id, stretch)) {
-				const about = sensors.find(({ sensorId }) => {
-					const atMs = at - offsets.get(sensorId)!;
-					return (sensor_id ?? sensorId) === sensorId && atMs >= from && atMs <= to;
-				});
-				if (about === undefined) continue;
-				const offset = offsets.get(about.sensorId)!;
-				notes.push({
-					atMs: at - offset,
-					untilMs: data.until === undefined ? null : data.until - offset,
-					text: data.text ?? "marked",
-					author: author.name,
-				});
-			}
+		const notes = new Map<string, ExportedNote>();
+		for (const [sensorId, offset] of offsets) {
+			const stretch = { from: Math.max(0, from + offset), to: to + offset };
+			for (const { at, author, data, id } of await this.#context.annotations.ofSensor(who, sensorId, stretch))
+				if (!notes.has(id))
+					notes.set(id, {
+						atMs: at - offset,
+						untilMs: data.until === undefined ? null : data.until - offset,
+						text: data.text ?? "marked",
+						author: author.name,
+					});
 		}
-		return notes.sort((a, b) => a.atMs - b.atMs);
+		return [...notes.values()].sort((a, b) => a.atMs - b.atMs);
 	}
 
 	#exported(

@@ -21,7 +21,6 @@ export function exportsPart({ clock, parts }: Base, { history, names, rooms }: G
 		stored: names.stored,
 		settled: () => history.pool.drain(),
 		annotations: rooms.annotations,
-		rooms: rooms.store,
 	});
 	return parts.make({ routes: (app) => exportRoutes(app, exports) });
 }
