@@ -6,6 +6,9 @@ import { expect, test } from "./fixtures/test.ts";
 
 test.use({ viewport: { width: 390, height: 844 } });
 
+/** For how long the server stays away, in s: hardly at all, or as the environment variable says. */
+const ALONE_SECONDS = Number(process.env.ALONE_SECONDS ?? 0);
+
 /** The sensor of a name, once the server has it with these attributes. */
 async function sensorOf(platform: Platform, name: string, ...attributes: string[]): Promise<SensorSummary> {
 	const find = async () => (await platform.sensors()).find(({ sensor_name }) => sensor_name === name);
@@ -112,6 +115,7 @@ test("19 what a phone measures while the server is away waits there, and arrives
 	await expect(page.getByTestId("sharing-note")).toContainText(/[1-9]\d* values wait here/);
 	await page.goBack();
 	await expect(page.getByTestId("sensor-name")).toBeDisabled();
+	await page.waitForTimeout(ALONE_SECONDS * 1_000);
 	await platform.launch();
 	await expect(page.getByTestId("sharing")).toContainText("Live");
 	const back = Date.now();

@@ -90,6 +90,23 @@ describe("SensorShare", () => {
 		expect(share.stream!.pendingSamples).toBe(0);
 	});
 
+	it("has sent a minute at 100 Hz within 5 s of the network's return, which nothing announces", async () => {
+		const { clock, network, server, share } = await setUp();
+		share.add(["respiration"]);
+		await clock.advance(0);
+		network.accepts = false;
+		server.drop();
+		const samples = Array.from({ length: 6_000 }, (_, index) => index);
+		for (const sample of samples) {
+			share.record("respiration", sample, sample * 10);
+			await clock.advance(10);
+			if (network.socket.readyState === 0) network.socket.drop(1006);
+		}
+		network.accepts = true;
+		await clock.advance(5_000);
+		expect(server.payloads("respiration")).toEqual(samples);
+	});
+
 	it("sends more of its movement the closer somebody looks, less on a low battery, and says how much", async () => {
 		const { clock, configure, got, server, share } = await setUp();
 		share.add(["accelerometer"]);

@@ -12,6 +12,9 @@ import { DESCRIPTIONS, type SharedAttribute, THINNED } from "./shared-attributes
 /** Samples kept while there is no connection: ten minutes of all of a phone's movement at a calm rate, and more. */
 const BUFFER_SAMPLES = 60_000;
 
+/** How often a lost connection is tried while samples pile up, in ms; by itself the socket waits for up to 15 s. */
+const RETRY_MS = 3_000;
+
 /** Who the sensor is for others. */
 export interface ShareIdentity {
 	readonly id: string;
@@ -36,6 +39,7 @@ export class SensorShare {
 	#stream: DurableStream | undefined;
 	#charge: Charge | undefined;
 	#rateHz = 10;
+	#retry: unknown;
 	/** Leaving and coming back follow one another. */
 	#turn: Promise<unknown> = Promise.resolve();
 
@@ -123,6 +127,7 @@ export class SensorShare {
 		};
 		const stream = new DurableStream(this.#socket, identity, { bufferSamples: BUFFER_SAMPLES });
 		this.#stream = stream;
+		this.#keepTrying();
 		stream.onConfig(() => this.#pace());
 		stream.onProblem((error) => stream.failure && failed(error));
 		const failed = (error: unknown): void => {
@@ -136,7 +141,13 @@ export class SensorShare {
 		});
 	}
 
+	#keepTrying(): void {
+		if (this.#socket.state === "waiting") this.#socket.connect();
+		this.#retry = this.#socket.clock.setTimeout(() => this.#keepTrying(), RETRY_MS);
+	}
+
 	#close(): void {
+		this.#socket.clock.clearTimeout(this.#retry);
 		const stream = this.#stream;
 		this.#stream = undefined;
 		if (stream !== undefined) this.#turn = this.#turn.then(() => stream.close());
