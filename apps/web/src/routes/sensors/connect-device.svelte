@@ -1,6 +1,7 @@
 <script lang="ts">
 import Check from "@lucide/svelte/icons/check";
 import Copy from "@lucide/svelte/icons/copy";
+import { copyText } from "../../shell/copy-text.ts";
 import ScrollRegion from "../../shell/scroll-region.svelte";
 import { connectSnippets, isOwnAddress } from "./connect-snippets.ts";
 
@@ -9,8 +10,8 @@ let chosen = $state(snippets[0]?.id ?? "");
 let copied = $state(false);
 const snippet = $derived(snippets.find((each) => each.id === chosen));
 
-async function copy(): Promise<void> {
-	await navigator.clipboard.writeText(snippet?.code ?? "");
+async function copy(button: HTMLElement): Promise<void> {
+	await copyText(snippet?.code ?? "", button);
 	copied = true;
 }
 </script>
@@ -45,15 +46,14 @@ async function copy(): Promise<void> {
 				</button>
 			{/each}
 		</fieldset>
-		{#if navigator.clipboard}
-			<button type="button" class="btn copy" onclick={copy}>
-				{#if copied}
-					<Check size={16} aria-hidden="true" />Copied
-				{:else}
-					<Copy size={16} aria-hidden="true" />Copy
-				{/if}
-			</button>
-		{/if}
+
+		<button type="button" class="btn copy" onclick={(event) => copy(event.currentTarget)}>
+			{#if copied}
+				<Check size={16} aria-hidden="true" />Copied
+			{:else}
+				<Copy size={16} aria-hidden="true" />Copy
+			{/if}
+		</button>
 	</div>
 	<p class="run">{snippet?.run}</p>
 	<ScrollRegion label="Program" maxHeight={420}
