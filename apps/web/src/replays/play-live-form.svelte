@@ -4,7 +4,7 @@ import { Attempt } from "../api/attempt.svelte.ts";
 import { replayApi } from "../api/replay-api.ts";
 import { sensorApi } from "../api/sensor-api.ts";
 import { roomApi } from "../rooms/room-api.ts";
-import { REPLAY_SPEEDS } from "../stores/view-clock.svelte.ts";
+import { SPEEDS } from "../stores/speeds.ts";
 import { playingSpeed } from "../text/playing-time.ts";
 import { presentReplays } from "./present-replays.svelte.ts";
 
@@ -122,7 +122,7 @@ async function play(): Promise<void> {
 	<label class="field">
 		Speed
 		<select class="select" data-testid="play-live-speed" bind:value={speed}>
-			{#each REPLAY_SPEEDS as each (each)}
+			{#each SPEEDS as each (each)}
 				<option value={each}>{playingSpeed(each)}</option>
 			{/each}
 		</select>

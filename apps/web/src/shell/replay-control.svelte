@@ -2,7 +2,8 @@
 import Pause from "@lucide/svelte/icons/pause";
 import Play from "@lucide/svelte/icons/play";
 import { pulse } from "../stores/pulse.svelte.ts";
-import { REPLAY_SPEEDS, viewClock } from "../stores/view-clock.svelte.ts";
+import { SPEEDS } from "../stores/speeds.ts";
+import { viewClock } from "../stores/view-clock.svelte.ts";
 import { playingSpeed } from "../text/playing-time.ts";
 
 let speed = $state(1);
@@ -39,7 +40,7 @@ function choose(chosen: number): void {
 	value={speed}
 	onchange={(event) => choose(Number(event.currentTarget.value))}
 >
-	{#each REPLAY_SPEEDS as each (each)}
+	{#each SPEEDS as each (each)}
 		<option value={each}>{playingSpeed(each)}</option>
 	{/each}
 </select>

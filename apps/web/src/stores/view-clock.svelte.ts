@@ -13,9 +13,6 @@ export const MEMORY_MS = 300_000;
 /** How far back the server's memory reaches, which live plots are filled from, in milliseconds. */
 export const REACH_MS = 3_600_000;
 
-/** How many times as fast as it was the past can be played. */
-export const REPLAY_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16];
-
 /** Controls that use the space bar themselves. */
 const OWN_SPACE = "input, textarea, select, button, summary, [contenteditable], dialog";
 

@@ -1,11 +1,12 @@
 <script lang="ts">
 import type { ConnectorAction, SimulatorScenario } from "../../api/simulator-api.ts";
+import { SPEEDS } from "../../stores/speeds.ts";
 import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 import ConnectorRow from "./connector-row.svelte";
 import { connectorWords, exceptions } from "./connector-words.ts";
 import type { SimulatorBoard } from "./simulator-board.svelte.ts";
-import { SPEEDS, speedText, speedWords } from "./speed-words.ts";
+import { speedText, speedWords } from "./speed-words.ts";
 
 interface Props {
 	/** A scenario that runs. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { SPEEDS, speedText, speedWords } from "./speed-words.ts";
+import { SPEEDS } from "../../stores/speeds.ts";
+import { speedText, speedWords } from "./speed-words.ts";
 
 describe("speedText", () => {
 	it("writes speeds without digits that say nothing", () => {

@@ -1,8 +1,5 @@
 import { significantText } from "../../text/number-text.ts";
 
-/** Speeds a person can choose: how many times as fast as in life the signals run. */
-export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16];
-
 /** A speed as it is written: "0.25×", "4×". */
 export function speedText(speed: number): string {
 	return `${significantText(speed, 3)}×`;
