@@ -2,7 +2,11 @@ import { expect, test } from "./fixtures/test.ts";
 
 const WARMTH = { temperature: { attribute_type: "temperature", sampling_rate: 2, unit: "°C" } };
 
-test("13 a threshold is set in three steps, its alarm is seen, shown and muted", async ({ page, device }) => {
+test("13 a threshold is set in three steps, its alarm is seen, shown and muted", async ({
+	page,
+	device,
+	platform,
+}) => {
 	const oven = await device({ id: "oven", name: "Oven", attributes: WARMTH });
 	let value = 20;
 	oven.play("temperature", () => value);
@@ -13,6 +17,13 @@ test("13 a threshold is set in three steps, its alarm is seen, shown and muted",
 	await page.keyboard.type("212");
 	await page.keyboard.press("Enter");
 	await expect(page.getByRole("dialog")).toHaveCount(0);
+	// The ends of the plot are typed in the same unit.
+	await page.getByTestId("attribute-care").click();
+	await page.getByLabel("and end at (°F)").fill("302");
+	await page.keyboard.press("Enter");
+	await expect
+		.poll(() => platform.api("/api/sensors/oven"))
+		.toMatchObject({ sensor: { attributes: [{ max: 150 }] } });
 
 	await page.goto("/settings");
 	value = 120;

@@ -5,6 +5,7 @@ import AlertTag from "../alerts/alert-tag.svelte";
 import { viewClock } from "../stores/view-clock.svelte.ts";
 import { word } from "../text/word.ts";
 import { LOW_BATTERY } from "./attention-list.ts";
+import { storedUnit } from "./field-unit.ts";
 import PinToggle from "./pin-toggle.svelte";
 import { batteryLevel } from "./principal.ts";
 import StateMark from "./state-mark.svelte";
@@ -36,7 +37,9 @@ const beyond = $derived.by(() => {
 	const { attribute, buffer, sensor, type } = subject;
 	const limits = facts.state === "live" ? limitsOf(sensor.sensor_id, attribute.attribute_id) : undefined;
 	if (limits === undefined || buffer === undefined || buffer.length === 0) return undefined;
-	return beyondWords(buffer.valueAt(buffer.lastTime, shownFields(type)[0] ?? 0), attribute.unit, limits);
+	const [field = 0] = shownFields(type);
+	const unit = storedUnit(type, field, attribute.unit) || null;
+	return beyondWords(buffer.valueAt(buffer.lastTime, field), unit, limits);
 });
 const reduced = $derived(facts.reduced && facts.state === "live");
 </script>

@@ -3,11 +3,13 @@ import type { SensorSummary } from "@sensocto/protocol";
 import type { RoomTypeSettings } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { entriesByLens } from "../../lenses/lens-entries.ts";
 import { LENSES } from "../../lenses/registry.ts";
 import { kindName, sentenceCase } from "../../text/readable-name.ts";
 import { word } from "../../text/word.ts";
 import { catalogued } from "../../tiles/principal.ts";
 import { kindApi } from "./kind-api.ts";
+import { savedLimits, tileUnits, typedLimits } from "./typed-limits.ts";
 
 interface Props {
 	roomId: string;
@@ -25,8 +27,15 @@ const USUAL: RoomTypeSettings = { lens: null, low: null, high: null, unit: null 
 const attempt = new Attempt();
 const name = $derived(sentenceCase(kindName(type)));
 // What somebody is writing stays while the sensors change.
-const before = untrack(() => settings ?? USUAL);
-let lens = $state(before.lens);
+let lens = $state(untrack(() => settings?.lens ?? null));
+/** Of the signal that stands for these sensors. */
+const units = $derived.by(() => {
+	const byLens = entriesByLens(sensors, LENSES);
+	const entry = byLens.get(lens ?? "")?.[0] ?? byLens.get("")?.[0];
+	const sensor = sensors.find(({ sensor_id }) => sensor_id === entry?.sensorId);
+	return tileUnits(sensor?.attributes.find(({ attribute_id }) => attribute_id === entry?.attributeId));
+});
+const before = untrack(() => typedLimits(settings ?? USUAL, units));
 let low = $state(before.low);
 let high = $state(before.high);
 let unit = $state(before.unit ?? "");
@@ -44,7 +53,8 @@ const save = (event: SubmitEvent) => {
 	saved = false;
 	return attempt.run(async () => {
 		// An emptied number field has no value at all.
-		const decided = { lens, low: low ?? null, high: high ?? null, unit: unit.trim() || null };
+		const typed = { low: low ?? null, high: high ?? null, unit: unit.trim() || null };
+		const decided = { lens, ...savedLimits(typed, units) };
 		const isUsual = Object.values(decided).every((value) => value === null);
 		await (isUsual ? kindApi.forget(roomId, type) : kindApi.set(roomId, type, decided));
 		saved = true;
@@ -65,7 +75,15 @@ const save = (event: SubmitEvent) => {
 	</label>
 	<label>Lowest <input class="input" type="number" step="any" bind:value={low}></label>
 	<label>Highest <input class="input" type="number" step="any" bind:value={high}></label>
-	<label>Unit <input class="input" maxlength="32" placeholder="as its device says" bind:value={unit}></label>
+	<label
+		>Unit
+		<input
+			class="input"
+			maxlength="32"
+			placeholder={units.shown || "as its device says"}
+			bind:value={unit}
+		></label
+	>
 	<button type="submit" class="btn" aria-label="Save {name}">{saved ? "Saved" : "Save"}</button>
 	{#if attempt.problem}
 		<p class="problem" role="alert">{attempt.problem}</p>

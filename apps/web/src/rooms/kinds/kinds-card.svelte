@@ -32,7 +32,7 @@ $effect(() => void attempt.run(read));
 
 <SettingsCard title="Kinds of sensors" problem={attempt.problem}>
 	<p>Which signal stands for a sensor in this room, and between which values that is as usual.</p>
-	{#if isRead}
+	{#if isRead && directory.known}
 		{#each types as type (type)}
 			<KindForm
 				{roomId}

@@ -3,7 +3,10 @@ import type { AttributeSummary, SensorSummary } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type AttributeChange, sensorApi } from "../../../api/sensor-api.ts";
+import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
+import { fieldUnit } from "../../../tiles/field-unit.ts";
 import { catalogued } from "../../../tiles/principal.ts";
+import { shownFields } from "../../../tiles/value-text.ts";
 import CareForm from "./care-form.svelte";
 import ColorField from "./color-field.svelte";
 
@@ -22,21 +25,24 @@ const before = untrack(() => ({ ...attribute, label }));
 const attempt = new Attempt();
 let name = $state(before.label);
 let unit = $state(before.unit ?? "");
-let low = $state<number | null>(before.min ?? null);
-let high = $state<number | null>(before.max ?? null);
-/** The ends are in the unit of the samples, which may be shown in another one. */
-const ends = $derived.by(() => {
-	const own = unit.trim() || catalogued(before).unit;
-	return own ? `(${own})` : "";
+/** The ends are typed as the signal is shown, and kept in the unit of its samples. */
+const shown = $derived.by(() => {
+	const type = catalogued(before);
+	return fieldUnit(type, shownFields(type)[0] ?? 0, unit.trim() || null);
 });
+const typed = (end: number | null = null): number | null => (end === null ? null : asTyped(shown, end));
+const kept = (end: number | null = null): number | null => (end === null ? null : fromTyped(shown, end));
+let low = $state(typed(before.min));
+let high = $state(typed(before.max));
+const ends = $derived(shown.unit && `(${shown.unit})`);
 let color = $state(before.color ?? null);
 
 function save(): Promise<SensorSummary> {
 	const change: AttributeChange = {
 		...(name.trim() !== before.label && { display_name: name.trim() || null }),
 		...(unit.trim() !== (before.unit ?? "") && { unit: unit.trim() || null }),
-		min: low ?? null,
-		max: high ?? null,
+		min: kept(low),
+		max: kept(high),
 		color,
 	};
 	return sensorApi.changeAttribute(sensorId, before.attribute_id, change);

@@ -1,0 +1,32 @@
+import type { AttributeSummary } from "@sensocto/protocol";
+import { afterEach, expect, it } from "vitest";
+import { EUROPEAN, writeFor } from "../../text/reader.ts";
+import { beyondWords } from "../../tiles/view-limits.ts";
+import { savedLimits, tileUnits, typedLimits } from "./typed-limits.ts";
+
+afterEach(() => writeFor(EUROPEAN));
+
+const unitsOf = (type: string, unit: string | null = null) =>
+	tileUnits({ attribute_id: type, attribute_type: type, unit } as AttributeSummary);
+const upTo = (high: number | null, unit: string | null = null) => ({ low: null, high, unit });
+
+it("takes limits in the unit on the page, and shows them to the next reader in theirs", () => {
+	writeFor({ ...EUROPEAN, temperature: "°F" });
+	expect(typedLimits(upTo(25), unitsOf("temperature"))).toEqual(upTo(77));
+	const saved = savedLimits(upTo(77), unitsOf("temperature"));
+	expect(saved).toEqual(upTo(77, "°F"));
+	writeFor(EUROPEAN);
+	expect(typedLimits(saved, unitsOf("temperature"))).toEqual(upTo(25));
+});
+
+it("compares speeds on a map, and units that only a device knows", () => {
+	const speed = unitsOf("geolocation");
+	expect(beyondWords(3, speed.stored, savedLimits(upTo(10), speed))).toBe("above 10 km/h");
+	expect(beyondWords(11, "eggs", savedLimits(upTo(10), unitsOf("numeric", "eggs")))).toBe("above 10 eggs");
+});
+
+it("keeps a unit that fits no signal here, and saves none without limits", () => {
+	expect(typedLimits(upTo(77, "°F"), tileUnits(undefined))).toEqual(upTo(77, "°F"));
+	expect(typedLimits(upTo(77, "°F"), unitsOf("heartrate"))).toEqual(upTo(77, "°F"));
+	expect(savedLimits(upTo(null), unitsOf("temperature"))).toEqual(upTo(null));
+});

@@ -1,0 +1,37 @@
+import { type AttributeSummary, relateUnits } from "@sensocto/protocol";
+import { asTyped } from "../../text/shown-unit.ts";
+import { fieldUnit, storedUnit } from "../../tiles/field-unit.ts";
+import { catalogued } from "../../tiles/principal.ts";
+import { shownFields } from "../../tiles/value-text.ts";
+import type { Limits } from "../../tiles/view-limits.ts";
+
+/** The unit of a signal's samples, and the one its tile shows; empty where there is none. */
+export interface TileUnits {
+	readonly stored: string;
+	readonly shown: string;
+}
+
+/** The units of the value that a signal's tile compares with limits. */
+export function tileUnits(attribute: AttributeSummary | undefined): TileUnits {
+	if (attribute === undefined) return { stored: "", shown: "" };
+	const type = catalogued(attribute);
+	const [field = 0] = shownFields(type);
+	return {
+		stored: storedUnit(type, field, attribute.unit),
+		shown: fieldUnit(type, field, attribute.unit).unit,
+	};
+}
+
+/** Limits as their form shows them: in the tile's unit, which is then null, wherever they can be converted to it. */
+export function typedLimits({ high, low, unit }: Limits, { shown, stored }: TileUnits): Limits {
+	if (unit === shown) return { low, high, unit: null };
+	const relation = relateUnits(unit ?? stored, shown);
+	if (shown === "" || typeof relation !== "object") return { low, high, unit };
+	const typed = (limit: number | null): number | null => (limit === null ? null : asTyped(relation, limit));
+	return { low: typed(low), high: typed(high), unit: null };
+}
+
+/** Typed limits as they are saved: with their unit, since other readers and other devices may have another. */
+export function savedLimits({ high, low, unit }: Limits, { shown }: TileUnits): Limits {
+	return { low, high, unit: low === null && high === null ? null : (unit ?? (shown || null)) };
+}
