@@ -1,6 +1,7 @@
 <script lang="ts">
 import Activity from "@lucide/svelte/icons/activity";
 import { momentHref } from "../shell/route-match.ts";
+import { directory } from "../stores/directory.svelte.ts";
 import { agoText } from "../text/ago-text.ts";
 import type { AlertGroup } from "./alert-list.ts";
 import { alertWords } from "./alert-words.ts";
@@ -22,7 +23,7 @@ const when = $derived(`${agoText(now - alert.at)}${also}`);
 	data-testid="alert"
 	data-attribute={alert.attribute_id}
 >
-	{alert.sensor_name}, {alertWords(alert)}
+	{directory.get(alert.sensor_id)?.sensor_name ?? alert.sensor_name}, {alertWords(alert)}
 	<small>{when}</small>
 </NoticeRow>
 

@@ -1,7 +1,7 @@
 import { applySensorChange, type DirectoryUpdate, type SensorSummary } from "@sensocto/protocol";
 import { SvelteMap } from "svelte/reactivity";
-import { withConnectorName } from "./connector-name.ts";
 import { session } from "./session.svelte.ts";
+import { withShownNames } from "./shown-names.ts";
 
 /** The directory changes at most this often on screen, in milliseconds. */
 const APPLY_EVERY_MS = 250;
@@ -14,6 +14,8 @@ const APPLY_EVERY_MS = 250;
  */
 class Directory {
 	readonly #sensors = new SvelteMap<string, SensorSummary>();
+	/** Each sensor as the server sent it, by the one that is shown: changes apply to that. */
+	readonly #sent = new WeakMap<SensorSummary, SensorSummary>();
 	#ids = $state.raw<readonly string[]>([]);
 	#known = $state(false);
 	#pending: DirectoryUpdate[] = [];
@@ -89,19 +91,22 @@ class Directory {
 			}
 		}
 		for (const id of update.removed ?? []) reordered = this.#sensors.delete(id) || reordered;
-		for (const sensor of update.sensors) {
-			const before = this.#sensors.get(sensor.sensor_id);
-			if (before?.sensor_name !== sensor.sensor_name) reordered = true;
-			this.#sensors.set(sensor.sensor_id, withConnectorName(sensor));
-		}
+		for (const sensor of update.sensors) reordered = this.#put(sensor) || reordered;
 		for (const change of update.changes ?? []) {
-			const before = this.#sensors.get(change.sensor_id);
-			if (before === undefined) continue;
-			const after = applySensorChange(before, change);
-			if (after.sensor_name !== before.sensor_name) reordered = true;
-			this.#sensors.set(change.sensor_id, after);
+			const shown = this.#sensors.get(change.sensor_id);
+			if (shown === undefined) continue;
+			reordered = this.#put(applySensorChange(this.#sent.get(shown) ?? shown, change)) || reordered;
 		}
 		return reordered;
+	}
+
+	/** Returns whether the sensor is new or was renamed. */
+	#put(sensor: SensorSummary): boolean {
+		const before = this.#sensors.get(sensor.sensor_id);
+		const shown = withShownNames(sensor);
+		if (shown !== sensor) this.#sent.set(shown, sensor);
+		this.#sensors.set(sensor.sensor_id, shown);
+		return before?.sensor_name !== shown.sensor_name;
 	}
 }
 

@@ -82,9 +82,9 @@ export function sampleText(
 /** A structured value in a few words: its title where it has one, else shortened JSON. */
 export function structuredText(value: JsonValue | undefined): string {
 	if (value === undefined || value === null) return "—";
-	if (typeof value === "boolean") return value ? "on" : "off";
+	if (typeof value === "boolean") return word(value ? "on" : "off");
 	// Makers shout: ON is a state like any other.
-	if (typeof value === "string" && /^(ON|OFF|OPEN|CLOSED)$/.test(value)) return value.toLowerCase();
+	if (typeof value === "string" && /^(ON|OFF|OPEN|CLOSED)$/.test(value)) return word(value.toLowerCase());
 	if (typeof value !== "object") return String(value);
 	if (!Array.isArray(value)) {
 		const { title, artist, description } = value as Record<string, JsonValue | undefined>;

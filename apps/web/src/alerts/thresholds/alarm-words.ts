@@ -21,7 +21,7 @@ export function alarmWords(threshold: Threshold, sensor: SensorSummary | undefin
 	const shown = attribute ? fieldUnit(catalogued(attribute), 0, attribute.unit) : shownUnit("");
 	const value = alarm?.value ?? Number.NaN;
 	const crossed = above !== null && value > above ? { above, below: null } : { above: null, below };
-	const what = `${label.charAt(0).toUpperCase()}${label.slice(1)} of ${sensor_name}`;
+	const what = `${label.charAt(0).toUpperCase()}${label.slice(1)} of ${sensor?.sensor_name ?? sensor_name}`;
 	const is = word(alarm?.ended_at ? "was" : "is");
 	// Samples of 32 bits have more digits than were measured.
 	const measured = `${significantText(toShown(shown, value), 6)} ${shown.unit}`.trim();

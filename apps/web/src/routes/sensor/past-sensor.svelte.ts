@@ -1,7 +1,7 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
-import { withConnectorName } from "../../stores/connector-name.ts";
+import { withShownNames } from "../../stores/shown-names.ts";
 
 /** Time until a server that could not answer is asked again, milliseconds. */
 const RETRY_MS = 5_000;
@@ -29,7 +29,7 @@ export class PastSensor {
 				const path = `/api/sensors/${encodeURIComponent(id)}`;
 				const { signal } = abort;
 				const { sensor } = await rest.request<{ sensor: SensorSummary }>(path, { signal });
-				answered(withConnectorName(sensor));
+				answered(withShownNames(sensor));
 			} catch (error) {
 				if (abort.signal.aborted) return;
 				if (error instanceof ApiError && error.status === 404) answered(null);

@@ -5,6 +5,7 @@ import { LiveSignal } from "../../lenses/people/live-signal.svelte.ts";
 import type { LensEntry } from "../../lenses/registry.ts";
 import { attend } from "../../stores/attention.ts";
 import { directory } from "../../stores/directory.svelte.ts";
+import { word } from "../../text/word.ts";
 import Avatar from "../avatar.svelte";
 import { attributeLabel, catalogued, secondaryAttribute } from "../principal.ts";
 import StateMark from "../state-mark.svelte";
@@ -61,7 +62,7 @@ const origins = $derived(
 					<StateMark state={facts.state} />
 					·
 				{/if}
-				{[attributeLabel(subject.attribute), ...origins].join(" · ")}
+				{[attributeLabel(subject.attribute), ...origins.map(word)].join(" · ")}
 			</small>
 		</div>
 		{@render handle()}

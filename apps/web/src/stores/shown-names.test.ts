@@ -1,0 +1,30 @@
+import type { SensorSummary } from "@sensocto/protocol";
+import { expect, it, onTestFinished } from "vitest";
+import { translateBy } from "../text/word.ts";
+import { withShownNames } from "./shown-names.ts";
+
+it("calls a connector without a name by its id, where that says something", () => {
+	const nameOf = (connector_id: string, connector_name = "Unknown"): string =>
+		withShownNames({ sensor_id: "bed-1", connector_id, connector_name } as SensorSummary).connector_name;
+	expect(nameOf("greenhouse_gateway")).toBe("Greenhouse gateway");
+	expect(nameOf("greenhouse_gateway", "Bed 1 to 4")).toBe("Bed 1 to 4");
+	expect(nameOf("bed-1")).toBe("its own connection");
+	expect(nameOf("0b5f3a9c-1b7e-4c55-9d7d-3a0d3c1f0e11")).toBe("its own connection");
+});
+
+it("shows built-in names in the language of the moment, and leaves people's own alone", () => {
+	const named = (sensor_name: string, sensor_type: string) =>
+		withShownNames({
+			sensor_name,
+			sensor_type,
+			connector_name: sensor_name,
+			provenance: "real",
+		} as SensorSummary);
+	const host = named("This machine", "host");
+	expect(host.sensor_name).toBe("This machine");
+	onTestFinished(() => translateBy(() => undefined));
+	translateBy(() => "übersetzt");
+	expect([host.sensor_name, host.connector_name]).toEqual(["übersetzt", "übersetzt"]);
+	expect(named("Home", "host").sensor_name).toBe("Home");
+	expect(named("Weather station", "generic").sensor_name).toBe("Weather station");
+});
