@@ -81,6 +81,12 @@ test("time is chosen by date, by dragging over a plot, and by keyboard", async (
 	await page.getByTestId("time-show").click();
 	await expect(page).toHaveURL(/window=604800000/);
 	await expect(page).toHaveURL(new RegExp(`at=${Date.UTC(2026, 0, 9, 3, 4, 5)}`));
-	await page.getByTestId("time-live").click();
+	// Imported files can be this old.
+	await page.getByTestId("time-choose").click();
+	await page.getByTestId("time-from").fill("1989-04-24T16:13:05");
+	await page.getByTestId("time-to").fill("1989-04-25T16:13:05");
+	await page.getByTestId("time-show").click();
+	await expect(page).toHaveURL(new RegExp(`at=${Date.UTC(1989, 3, 25, 16, 13, 5)}`));
+	await page.getByTestId("time-freeze").press("Space");
 	await expect(page).not.toHaveURL(/at=/);
 });

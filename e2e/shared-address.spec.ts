@@ -43,6 +43,28 @@ test("a link to an instant that the lobby's plots do not reach leads to what was
 	await expect(page.getByTestId("compared")).toContainText("long-ago");
 });
 
+test("23 a replay goes on after a reload, and stays behind on the way to another place", async ({
+	page,
+	device,
+}) => {
+	await device({ id: "played", attributes: TEMPERATURE });
+	const at = (): number => Number(new URL(page.url()).searchParams.get("at"));
+	const start = Date.now() - 1_800_000;
+	await page.goto(`${lobby("played")}&window=10000&at=${start}`);
+	await page.getByRole("button", { name: /^Scroll back/ }).click();
+	await expect.poll(at).toBe(start - 5_000);
+	await page.getByTestId("replay-speed").selectOption("8");
+	await page.getByTestId("replay").click();
+	await expect.poll(at).toBeGreaterThan(start);
+	await page.reload();
+	await expect(page.getByTestId("replay")).toHaveAccessibleName("Pause");
+	await expect(page.getByTestId("replay-speed")).toHaveValue("8");
+	await page.getByRole("link", { name: "Home", exact: true }).first().click();
+	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
+	await page.goBack();
+	await expect(page.getByTestId("replay")).toHaveAccessibleName("Pause");
+});
+
 test("going back returns to the place in the list", async ({ page, device }) => {
 	await page.setViewportSize({ width: 390, height: 600 });
 	for (let n = 10; n < 24; n++) await device({ id: `place-${n}`, attributes: TEMPERATURE });

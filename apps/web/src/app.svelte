@@ -1,5 +1,6 @@
 <script lang="ts">
 // Pages come when they are opened; alerts are listened to from the first.
+import { goLiveOnArrival } from "./stores/clock-address.svelte.ts";
 import { pageReader } from "./text/page-reader.ts";
 import { writeFor } from "./text/reader.ts";
 import "./alerts/alerts.svelte.ts";
@@ -31,6 +32,7 @@ $effect(() => {
 });
 $effect(() => session.start());
 $effect(() => reportHealth());
+goLiveOnArrival();
 </script>
 
 <svelte:window onclick={router.intercept} onkeydown={viewClock.onKey} />

@@ -10,6 +10,11 @@ let speed = $state(1);
 
 const isPlaying = $derived(viewClock.replaySpeed > 0);
 
+// An address, or the page before this one, may have set it.
+$effect(() => {
+	if (isPlaying) speed = viewClock.replaySpeed;
+});
+
 // What is played faster than it was reaches the present.
 $effect(() => {
 	pulse.tick;

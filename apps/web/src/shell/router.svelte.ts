@@ -1,3 +1,4 @@
+import { untrack } from "svelte";
 import { isPlaygroundHref } from "../playground/playground-clock.ts";
 import { matchRoute, type RouteMatch } from "./route-match.ts";
 import { ScrollPlace } from "./scroll-place.ts";
@@ -11,10 +12,12 @@ class Router {
 	#location = $state.raw({ path: location.pathname, search: location.search });
 
 	#arrivals = $state(0);
+	#cameFrom: RouteMatch | undefined;
 	readonly #place = new ScrollPlace();
 
 	constructor() {
 		addEventListener("popstate", () => {
+			this.#cameFrom = undefined;
 			this.#read();
 			this.#arrivals++;
 			this.#place.restore();
@@ -24,6 +27,11 @@ class Router {
 	/** Changes with every address a person comes to, by a link or by going back, and not with `setQuery`. */
 	get arrivals(): number {
 		return this.#arrivals;
+	}
+
+	/** The page whose link led here; undefined after a load, back or forward. */
+	get cameFrom(): RouteMatch | undefined {
+		return this.#cameFrom;
 	}
 
 	/** Path without query, still percent-encoded, for example `/sensors/a%3Ab`. */
@@ -54,6 +62,7 @@ class Router {
 			this.#place.keep();
 			history.pushState(null, "", href);
 		}
+		this.#cameFrom = untrack(() => this.match);
 		this.#read();
 		this.#arrivals++;
 		this.#place.toTop();

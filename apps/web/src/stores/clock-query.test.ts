@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { readClockQuery, writeClockQuery } from "./clock-query.ts";
+import { matchRoute } from "../shell/route-match.ts";
+import { carriesInstant, readClockQuery, writeClockQuery } from "./clock-query.ts";
 
 const NOW = 1_700_000_000_000;
 const WINDOWS = [10_000, 60_000];
@@ -10,12 +11,16 @@ function read(search: string): ReturnType<typeof readClockQuery> {
 
 it("reads back what it wrote", () => {
 	const written = writeClockQuery(NOW - 5000.4, { windowMs: 60_000, isUsual: false });
-	expect(written).toEqual({ at: "1699999995000", window: "60000" });
+	expect(written).toEqual({ at: "1699999995000", window: "60000", speed: null });
 	expect(read("at=1699999995000&window=60000")).toEqual({ windowMs: 60_000, heldAt: NOW - 5000 });
 });
 
 it("leaves a live page with its usual window without parameters", () => {
-	expect(writeClockQuery(undefined, { windowMs: 10_000, isUsual: true })).toEqual({ at: null, window: null });
+	expect(writeClockQuery(undefined, { windowMs: 10_000, isUsual: true })).toEqual({
+		at: null,
+		window: null,
+		speed: null,
+	});
 	expect(read("")).toEqual({ windowMs: undefined, heldAt: undefined });
 });
 
@@ -34,4 +39,27 @@ it("ignores what is no window and no instant of the past", () => {
 	]) {
 		expect(read(search)).toEqual(nothing);
 	}
+});
+
+it("names the speed of a replay, and reads only those that can be chosen", () => {
+	expect(writeClockQuery(NOW, { windowMs: 10_000, isUsual: true }, 0.25).speed).toBe("0.25");
+	expect(["0.25", "-1", "1000"].map((speed) => read(`speed=${speed}`).speed)).toEqual([
+		0.25,
+		undefined,
+		undefined,
+	]);
+});
+
+it.each([
+	["/lobby", "/lobby/ecg", true],
+	["/rooms/a", "/rooms/a/lens/ecg", true],
+	["/rooms/a", "/sensors/belt", true],
+	["/sensors/belt", "/compare", true],
+	["/lobby", "/rooms/a", false],
+	["/rooms/a", "/rooms/b", false],
+	["/compare", "/lobby", false],
+	["/lobby", "/sensors/belt?window=60000", false],
+])("carries a held instant from %s to %s: %s", (from, to, isCarried) => {
+	const [path = "", search] = to.split("?");
+	expect(carriesInstant(matchRoute(from), matchRoute(path), new URLSearchParams(search))).toBe(isCarried);
 });

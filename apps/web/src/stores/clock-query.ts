@@ -1,3 +1,6 @@
+import type { RouteMatch } from "../shell/route-match.ts";
+import { SPEEDS } from "./speeds.ts";
+
 /** An instant this far ahead of the server comes from no link of these pages, ms. */
 const AHEAD_MS = 60_000;
 
@@ -7,9 +10,11 @@ export interface ClockQuery {
 	readonly windowMs: number | undefined;
 	/** The held instant, server time in epoch ms. */
 	readonly heldAt: number | undefined;
+	/** How fast the past is played on from that instant. */
+	readonly speed: number | undefined;
 }
 
-/** Reads `window` and `at` of an address; what is no window of the page or no instant of the past is left out. */
+/** Reads `window`, `at` and `speed` of an address; what is no window of the page or no instant of the past is left out. */
 export function readClockQuery(
 	query: URLSearchParams,
 	isWindow: (ms: number) => boolean,
@@ -20,6 +25,7 @@ export function readClockQuery(
 	return {
 		windowMs: isWindow(windowMs) ? windowMs : undefined,
 		heldAt: Number.isSafeInteger(heldAt) && heldAt > 0 && heldAt < serverNow + AHEAD_MS ? heldAt : undefined,
+		speed: SPEEDS.find((speed) => speed === Number(query.get("speed"))),
 	};
 }
 
@@ -32,7 +38,30 @@ export function readClockQuery(
 export function writeClockQuery(
 	heldAt: number | undefined,
 	window: { readonly windowMs: number; readonly isUsual: boolean },
+	speed = 0,
 ): Record<string, string | null> {
 	const at = heldAt === undefined ? null : String(Math.round(heldAt));
-	return { at, window: at === null && window.isUsual ? null : String(window.windowMs) };
+	return {
+		at,
+		window: at === null && window.isUsual ? null : String(window.windowMs),
+		speed: speed === 0 ? null : String(speed),
+	};
+}
+
+/**
+ * Whether a held instant comes along with a link that names none: to another lens, or to a closer look at the same signals.
+ *
+ * Anywhere else people expect the present, and what they mark there would land in the past.
+ *
+ * @param from the page with the link; undefined after back or forward, where the address says it all
+ */
+export function carriesInstant(
+	from: RouteMatch | undefined,
+	to: RouteMatch | undefined,
+	query: URLSearchParams,
+): boolean {
+	// A link with a window says what to show, as that of an alarm which has just begun.
+	if (from === undefined || to === undefined || query.has("window")) return false;
+	if (to.page === "sensor" || to.page === "compare") return true;
+	return from.page === to.page && from.params.id === to.params.id;
 }

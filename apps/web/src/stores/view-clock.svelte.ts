@@ -55,7 +55,7 @@ class ViewClock {
 
 	/** How many times as fast as it was the past is being played; 0 while it is not. */
 	get replaySpeed(): number {
-		return this.#mode === "live" ? 0 : (this.#replay?.speed ?? 0);
+		return this.#replay?.speed ?? 0;
 	}
 
 	/** Plays on from the held instant; 0 holds where that has come to. */
@@ -79,19 +79,21 @@ class ViewClock {
 	freeze(): void {
 		if (this.#mode === "frozen") return;
 		this.#frozenAt = session.serverNow();
-		this.#replay = undefined;
 		this.#mode = "frozen";
 	}
 
 	/** Every panel follows the newest values again. */
 	goLive(): void {
 		this.#mode = "live";
+		this.#replay = undefined;
 	}
 
-	/** Moves the held instant by some milliseconds, freezing first; stops at now and at the end of memory. */
+	/** Moves the held instant by some milliseconds, freezing first; stops at now and where plots end. */
 	scroll(deltaMs: number): void {
 		this.freeze();
-		this.seek(this.end() + deltaMs);
+		const end = this.end();
+		// An address may have named an instant beyond their reach.
+		this.seek(end + deltaMs, Math.min(end, session.serverNow() - REACH_MS));
 	}
 
 	/** Holds every panel at an instant (server time); `oldest` allows more than the memory, for pages with history. */

@@ -14,5 +14,6 @@ describe("time text", () => {
 	it("adds the date to an instant of another day", () => {
 		expect(instantText(noon, noon + 1000)).toBe("12:03:04.250");
 		expect(instantText(noon, noon + 86_400_000)).toBe("5 Mar 12:03:04.250");
+		expect(instantText(noon, noon + 365 * 86_400_000)).toBe("5 Mar 2026 12:03:04.250");
 	});
 });

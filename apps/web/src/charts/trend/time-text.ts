@@ -1,3 +1,4 @@
+import { dateText } from "../../text/date-text.ts";
 import { perLocale } from "../../text/per-locale.ts";
 
 const toMinute = perLocale((locale) => new Intl.DateTimeFormat(locale, { timeStyle: "short" }));
@@ -26,6 +27,7 @@ export function momentText(timeMs: number, nowMs: number): string {
 }
 
 function withDay(time: string, timeMs: number, nowMs: number): string {
+	if (new Date(timeMs).getFullYear() !== new Date(nowMs).getFullYear()) return `${dateText(timeMs)} ${time}`;
 	const date = day().format(timeMs);
 	return date === day().format(nowMs) ? time : `${date} ${time}`;
 }

@@ -2,8 +2,8 @@ import { session } from "../../stores/session.svelte.ts";
 import { viewClock } from "../../stores/view-clock.svelte.ts";
 import { LONGEST_MS, SHORTEST_MS } from "./trend-window.ts";
 
-/** How far back history pages scroll, ms: as long as anything could have been stored. */
-const OLDEST_MS = 10 * 365 * 86_400_000;
+/** The earliest instant that history pages scroll to and an address holds, epoch ms: imported files can be decades old. */
+const EARLIEST_MS = 1;
 
 /** Played samples are read so long before they are shown, ms. */
 const PLAYED_AHEAD_MS = 3_000;
@@ -98,6 +98,6 @@ export class TrendAxis {
 
 	#endAt(target: number): void {
 		if (target >= session.serverNow()) viewClock.goLive();
-		else viewClock.seek(target, session.serverNow() - OLDEST_MS);
+		else viewClock.seek(target, EARLIEST_MS);
 	}
 }

@@ -21,8 +21,7 @@ interface Props {
 
 const { axis, ownMs }: Props = $props();
 
-// svelte-ignore state_referenced_locally
-keepClockInAddress({ isWindow: isTrendWindow, ownMs });
+keepClockInAddress({ isWindow: isTrendWindow, ownMs: () => ownMs });
 
 const behind = $derived.by(() => {
 	pulse.tick;
@@ -50,7 +49,7 @@ const windowText = (ms: number): string => (duration(ms) === "1 d" ? "24 h" : du
 			type="button"
 			aria-pressed={!axis.live}
 			data-testid="time-freeze"
-			onclick={() => viewClock.freeze()}
+			onclick={() => (axis.live ? viewClock.freeze() : viewClock.goLive())}
 		>
 			{axis.live ? "Freeze" : "Frozen"}
 		</button>
