@@ -51,3 +51,30 @@ test("12 what was recorded is found under its name, played as live sensors, open
 	// Played four times as fast, the past ends in the present.
 	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
 });
+
+test("a recording plays without a sensor that was removed, and one that was removed lets the next begin", async ({
+	page,
+	platform,
+}) => {
+	const send = (id: string) => platform.api(`/api/sensors/${id}/data`, "POST", { heartrate: 70 });
+	for (const id of ["twice-stays", "twice-goes"]) await send(id);
+	await page.goto(lobby("twice-"));
+	await expect(page.getByTestId("tile")).toHaveCount(2);
+	await page.getByTestId("time-freeze").click();
+	await page.getByTestId("record").click();
+	await expect(page.getByTestId("record-stop")).toBeVisible();
+	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
+	await send("twice-stays");
+	await platform.api("/api/sensors/twice-goes", "DELETE");
+
+	const other = await page.context().newPage();
+	await other.goto("/recordings?q=Lobby");
+	await other.getByTestId("play-live").click();
+	await other.getByTestId("play-live-loop").check();
+	await other.getByTestId("play-live-start").click();
+	await other.getByTestId("replaying-stop").click();
+	await other.getByRole("button", { name: /^Forget/ }).click();
+	await expect(other.getByTestId("recording")).toHaveCount(0);
+	await page.getByTestId("record-stop").click();
+	await expect(page.getByTestId("record")).toBeVisible();
+});

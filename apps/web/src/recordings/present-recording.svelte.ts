@@ -1,3 +1,5 @@
+import { untrack } from "svelte";
+import { ApiError } from "../api/api-error.ts";
 import { type Recording, recordingApi } from "../api/recording-api.ts";
 
 /** The recording that goes on, wherever on these pages it was begun. */
@@ -11,18 +13,20 @@ class PresentRecording {
 		return this.#now;
 	}
 
-	/** Finds one that was begun earlier, or on another page. */
+	/** Asks the server which one goes on: other pages begin, end and remove them too. */
 	load(): Promise<void> {
-		this.#asked ??= recordingApi.list().then(
-			(all) => {
-				this.#now = all.find(({ to }) => to === null) ?? null;
-			},
-			// Guests have none; without a connection the page says so itself.
-			() => {
-				this.#asked = undefined;
-			},
-		);
+		this.#asked ??= this.#read().finally(() => {
+			this.#asked = undefined;
+		});
 		return this.#asked;
+	}
+
+	async #read(): Promise<void> {
+		const before = untrack(() => this.#now);
+		// Guests have none; without a connection the page says so itself.
+		const all = await recordingApi.list().catch(() => undefined);
+		// What was begun or ended here meanwhile is newer than the answer.
+		if (all !== undefined && this.#now === before) this.#now = all.find(({ to }) => to === null) ?? null;
 	}
 
 	/** Begins one; asked again before the server has answered, it is still the same. */
@@ -41,7 +45,11 @@ class PresentRecording {
 	/** Ends it; answers what was recorded. */
 	async end(): Promise<Recording | null> {
 		if (this.#now === null) return null;
-		const ended = await recordingApi.change(this.#now.id, { ended: true });
+		const ended = await recordingApi.change(this.#now.id, { ended: true }).catch((error: unknown) => {
+			// It was removed on another page: there is nothing left to end.
+			if (error instanceof ApiError && error.status === 404) return null;
+			throw error;
+		});
 		this.#now = null;
 		return ended;
 	}

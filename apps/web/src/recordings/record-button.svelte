@@ -7,6 +7,7 @@ import type { Recording } from "../api/recording-api.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { pulse } from "../stores/pulse.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
+import { viewClock } from "../stores/view-clock.svelte.ts";
 import { dateTimeText } from "../text/date-text.ts";
 import { duration } from "../text/duration.ts";
 import { presentRecording } from "./present-recording.svelte.ts";
@@ -37,8 +38,11 @@ const length = $derived.by(() => {
 	pulse.tick;
 	return now === null ? "" : duration(session.serverNow() - Date.parse(now.from));
 });
-const begin = () =>
-	attempt.run(() => presentRecording.begin(`${name}, ${dateTimeText(session.serverNow())}`, sensors));
+function begin(): Promise<void> {
+	// What is marked from now on belongs into the recording.
+	viewClock.goLive();
+	return attempt.run(() => presentRecording.begin(`${name}, ${dateTimeText(session.serverNow())}`, sensors));
+}
 </script>
 
 {#if now}

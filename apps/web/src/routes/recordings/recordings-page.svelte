@@ -73,6 +73,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 		>
 		<ul>
 			{#each shown as recording (recording.id)}
+				{@const sensors = recording.sensors.flatMap((id) => directory.get(id) ?? [])}
 				<li class="card-surface" data-testid="recording">
 					<input
 						class="name"
@@ -86,18 +87,22 @@ const lengthOf = ({ from, to }: Recording): number =>
 						· {duration(lengthOf(recording))} ·
 						{counted(recording.sensors.length, "sensor")}{recording.to === null ? word(" · recording") : ""}
 					</small>
-					<a
-						class="btn btn-sm btn-primary"
-						href={stretchHref(recording, (id) => directory.get(id), session.serverNow())}
-					>
-						Open
-					</a>
-					<PlayLive name={recording.name} sensors={recording.sensors} span={spanOf(recording)} />
-					<ExportSignals
-						sensors={recording.sensors.flatMap((id) => directory.get(id) ?? [])}
-						shown={() => spanOf(recording)}
-						stretch="shown"
-					/>
+					{#if sensors.length > 0}
+						<a
+							class="btn btn-sm btn-primary"
+							href={stretchHref(recording, (id) => directory.get(id), session.serverNow())}
+						>
+							Open
+						</a>
+						<PlayLive
+							name={recording.name}
+							sensors={sensors.map(({ sensor_id }) => sensor_id)}
+							span={spanOf(recording)}
+						/>
+						<ExportSignals {sensors} shown={() => spanOf(recording)} stretch="shown" />
+					{:else if directory.known}
+						<small>Its sensors were removed, or you may no longer see them.</small>
+					{/if}
 					<button
 						type="button"
 						class="btn btn-sm btn-ghost"
