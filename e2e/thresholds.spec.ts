@@ -42,4 +42,12 @@ test("13 a threshold is set in three steps, its alarm is seen, shown and muted",
 	await page.getByTestId("alarm-temperature").click();
 	await page.getByRole("button", { name: "Remove above 100 °C" }).click();
 	await expect(page.getByTestId("threshold")).toHaveCount(0);
+
+	await page.getByTestId("threshold-below").fill("0");
+	await page.getByText("How to tell me").click();
+	await page.getByLabel("Over once it is back by").fill("0.5");
+	await page.getByTestId("threshold-save").click();
+	await expect
+		.poll(() => platform.api("/api/me/thresholds"))
+		.toMatchObject({ thresholds: [{ below: 0, margin: 0.5 }] });
 });

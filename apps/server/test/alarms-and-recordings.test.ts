@@ -124,6 +124,18 @@ it("names a stretch of the past, and refuses what is none", async () => {
 	expect(known.thresholds).toMatchObject([{ ...signal, above: 100 }]);
 });
 
+it("keeps a bound in a threshold, and lets go of what an operator removes", async () => {
+	const { threshold } = (await call("POST", "/api/me/thresholds", { ...signal, above: 300 })).body;
+	expect((await call("PATCH", `/api/me/thresholds/${threshold.id}`, { above: null })).status).toBe(400);
+	await call("DELETE", `/api/admin/resources/thresholds/${threshold.id}`);
+	expect((await call("GET", "/api/me/thresholds")).body.thresholds).toHaveLength(1);
+
+	const { recording } = (await call("POST", "/api/recordings", { name: "Left on", sensors: ["belt"] })).body;
+	expect(await attention()).toBe("medium");
+	await call("DELETE", `/api/admin/resources/recordings/${recording.id}`);
+	expect(await attention()).toBe("none");
+});
+
 it("names what there are too many of when an account has all the thresholds or recordings it can have", async () => {
 	for (;;) {
 		const { body, status } = await call("POST", "/api/me/thresholds", { ...signal, above: 500 });

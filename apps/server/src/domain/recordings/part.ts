@@ -28,6 +28,7 @@ export function recordingsPart(
 				about: "Stretches of time that people gave a name",
 				label: "name",
 				canRemove: true,
+				remove: ({ id, owner_id }) => recordings.remove(owner_id, id),
 			},
 		},
 	});

@@ -33,3 +33,12 @@ it("knows bounds between which nothing fits", () => {
 	expect(isPossible({ above: 53, below: 50, margin: 2 })).toBe(false);
 	expect(usualMargin({ above: 100, below: null })).toBe(2);
 });
+
+it.each([
+	[36.5, 37.5, 0.1],
+	[1000, 1030, 3],
+	[50, 120, 1],
+])("leaves room between %d and %d", (below, above, margin) => {
+	expect(usualMargin({ above, below })).toBeCloseTo(margin);
+	expect(isPossible({ above, below, margin })).toBe(true);
+});

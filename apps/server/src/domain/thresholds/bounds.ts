@@ -9,12 +9,14 @@ export interface Bounds {
 /** Share of a bound that its margin is where nobody chose one. */
 const USUAL_MARGIN = 0.02;
 
+/** It takes at most this share of the room between two bounds, which is small for a body temperature or air pressure. */
+const MAX_SHARE_BETWEEN = 0.1;
+
 /** The margin of bounds for which nobody chose one. */
 export function usualMargin({ above, below }: Pick<Bounds, "above" | "below">): number {
-	return (
-		USUAL_MARGIN *
-		Math.min(Math.abs(above ?? Number.POSITIVE_INFINITY), Math.abs(below ?? Number.POSITIVE_INFINITY))
-	);
+	if (above === null || below === null) return USUAL_MARGIN * Math.abs(above ?? below ?? 0);
+	const ofBound = USUAL_MARGIN * Math.min(Math.abs(above), Math.abs(below));
+	return Math.min(ofBound, MAX_SHARE_BETWEEN * Math.abs(above - below));
 }
 
 /** Whether an alarm begins with a value, or goes on with it. */

@@ -69,6 +69,7 @@ export function thresholdsPart(
 				about: "Bounds that people set for signals",
 				label: "attribute_id",
 				canRemove: true,
+				remove: ({ id, owner_id }) => thresholds.remove(owner_id, id),
 			},
 		},
 	});

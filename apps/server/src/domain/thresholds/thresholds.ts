@@ -187,6 +187,8 @@ export class Thresholds {
 	}
 
 	async #write(threshold: Threshold): Promise<void> {
+		if (threshold.above === null && threshold.below === null)
+			throw new SensoctoError("bad_request", { received: "a threshold without a bound" });
 		if (!isPossible(threshold))
 			throw new SensoctoError("bad_request", {
 				received: "bounds between which no value fits: `above` has to exceed `below` by twice the margin",

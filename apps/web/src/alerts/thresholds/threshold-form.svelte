@@ -27,6 +27,7 @@ const limit = (typed: number | null | undefined): number | null =>
 
 let above = $state<number | null>();
 let below = $state<number | null>();
+let margin = $state<number | null>();
 let sound = $state(true);
 let mail = $state(false);
 let webhook = $state("");
@@ -54,6 +55,8 @@ const save = (event: SubmitEvent) => {
 			mail,
 			above: limit(above),
 			below: limit(below),
+			// A distance has no offset: 9 °F more are 5 °C more.
+			...(typeof margin === "number" && { margin: fromTyped({ ...shown, offset: 0 }, margin) }),
 			webhook: webhook.trim() || null,
 			quiet: from && to ? { from, to, time_zone } : null,
 		});
@@ -84,7 +87,14 @@ const allow = async () => {
 	<div class="pair">
 		<label class="field">
 			Above {shown.unit && `(${shown.unit})`}
-			<input class="input" type="number" step="any" bind:value={above} data-testid="threshold-above">
+			<input
+				class="input"
+				type="number"
+				step="any"
+				required={limit(below) === null}
+				bind:value={above}
+				data-testid="threshold-above"
+			>
 		</label>
 		<label class="field">
 			Below {shown.unit && `(${shown.unit})`}
@@ -108,9 +118,24 @@ const allow = async () => {
 			<input class="input" type="url" placeholder="https://…" bind:value={webhook}>
 		</label>
 		<div class="pair">
-			<label class="field">Quiet from <input class="input" type="time" bind:value={from}></label>
-			<label class="field">until <input class="input" type="time" bind:value={to}></label>
+			<label class="field"
+				>Quiet from <input class="input" type="time" required={to !== ""} bind:value={from}></label
+			>
+			<label class="field"
+				>until <input class="input" type="time" required={from !== ""} bind:value={to}></label
+			>
 		</div>
+		<label class="field">
+			Over once it is back by {shown.unit && `(${shown.unit})`}
+			<input
+				class="input"
+				type="number"
+				step="any"
+				min="0"
+				placeholder="up to 2 % of the limit"
+				bind:value={margin}
+			>
+		</label>
 	</details>
 	{#if attempt.problem}
 		<p class="problem" role="alert">{attempt.problem}</p>

@@ -52,7 +52,7 @@ const settable = z
 	.object({
 		above: bound,
 		below: bound,
-		margin: z.number().min(0).describe("Two hundredths of the bound when left out."),
+		margin: z.number().min(0).describe("When left out, 2 % of the bound and at most 10 % of the range."),
 		sound: z.boolean(),
 		mail: z.boolean(),
 		quiet: quietHours.nullable(),
