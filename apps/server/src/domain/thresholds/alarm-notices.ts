@@ -1,4 +1,4 @@
-import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { InEachLanguage, MailLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
@@ -6,6 +6,7 @@ import { postJson } from "../../infrastructure/outbound/post-json.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Ownership } from "../names/ownership.ts";
+import { NoticePacer } from "./notice-pacer.ts";
 import { thresholdView } from "./threshold-view.ts";
 import type { Threshold, ThresholdListener, Thresholds } from "./thresholds.ts";
 
@@ -21,7 +22,6 @@ export interface Notified {
 
 /** What {@link AlarmNotices} works with. */
 export interface AlarmNoticesContext {
-	readonly clock: Clock;
 	readonly log: Logger;
 	readonly thresholds: Thresholds;
 	readonly ownership: Pick<Ownership, "thing">;
@@ -32,9 +32,6 @@ export interface AlarmNoticesContext {
 	readonly publicUrl: () => string;
 }
 
-/** A threshold tells by mail and webhook at most once in so many ms. */
-const PAUSE_MS = 60_000;
-
 /**
  * Tells people of alarms where no page of theirs is open: by mail, and to a program of theirs.
  *
@@ -42,26 +39,20 @@ const PAUSE_MS = 60_000;
  */
 export class AlarmNotices implements Worker {
 	readonly #context: AlarmNoticesContext;
-	/** When a threshold's alarm was told last, by its id. */
-	readonly #toldAt = new Map<string, number>();
 
 	constructor(context: AlarmNoticesContext) {
 		this.#context = context;
 	}
 
 	start(scope: Scope): void {
-		const { clock, log, thresholds } = this.#context;
-		const listener: ThresholdListener = scope.bind((threshold: Threshold, is: string) => {
-			const { alarm, id, mail, webhook } = threshold;
-			if (is === "gone") this.#toldAt.delete(id);
-			if ((is !== "raised" && is !== "ended") || (!mail && webhook === null) || alarm?.isSilent) return;
-			const toldAt = this.#toldAt.get(id) ?? Number.NEGATIVE_INFINITY;
-			if (is === "raised" && clock.monotonic() - toldAt < PAUSE_MS) return;
-			if (is === "raised") this.#toldAt.set(id, clock.monotonic());
+		const { log, thresholds } = this.#context;
+		const pacer = new NoticePacer(scope, thresholds.all(), (threshold, is) => {
+			if (!threshold.mail && threshold.webhook === null) return;
 			this.#tell(threshold, is).catch((error: Error) =>
-				log.warn({ threshold: id, problem: error.message }, "an alarm could not be told"),
+				log.warn({ threshold: threshold.id, problem: error.message }, "an alarm could not be told"),
 			);
 		});
+		const listener: ThresholdListener = scope.bind(pacer.take);
 		thresholds.listeners.add(listener);
 		scope.defer(() => thresholds.listeners.delete(listener));
 	}

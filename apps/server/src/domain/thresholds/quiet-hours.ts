@@ -11,3 +11,11 @@ export function isQuiet({ from, time_zone, to }: QuietHours, nowMs: number): boo
 	}
 	return from <= to ? time >= from && time < to : time >= from || time < to;
 }
+
+/** Whether a threshold notifies nobody at an instant: it is muted, or in its quiet hours. */
+export function isSilenced(
+	{ mutedUntil, quiet }: { readonly mutedUntil: number | null; readonly quiet: QuietHours | null },
+	nowMs: number,
+): boolean {
+	return (mutedUntil ?? 0) > nowMs || (quiet !== null && isQuiet(quiet, nowMs));
+}

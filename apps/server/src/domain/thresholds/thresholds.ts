@@ -7,7 +7,7 @@ import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { ThresholdsTable } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Bounds, isPossible, usualMargin } from "./bounds.ts";
-import { isQuiet } from "./quiet-hours.ts";
+import { isSilenced } from "./quiet-hours.ts";
 
 /** A time when a signal was beyond its bounds; all times in ms. */
 export interface Alarm {
@@ -144,8 +144,7 @@ export class Thresholds {
 	raise(id: string, value: number, at: number): void {
 		const threshold = this.#byId.get(id);
 		if (threshold === undefined) return;
-		const { mutedUntil, quiet } = threshold;
-		const isSilent = (mutedUntil ?? 0) > at || (quiet !== null && isQuiet(quiet, at));
+		const isSilent = isSilenced(threshold, at);
 		const alarm = { at, value, endedAt: null, isAcknowledged: false, isSilent };
 		this.#take({ ...threshold, alarm }, "raised");
 		this.#saveLater(id);
