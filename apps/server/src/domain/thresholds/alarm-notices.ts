@@ -1,11 +1,12 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import type { InEachLanguage, MailLanguage } from "../../infrastructure/mail/mail-language.ts";
+import type { MailLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { postJson } from "../../infrastructure/outbound/post-json.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Ownership } from "../names/ownership.ts";
+import { alarmMail } from "./alarm-mail.ts";
 import { NoticePacer } from "./notice-pacer.ts";
 import { thresholdView } from "./threshold-view.ts";
 import type { Threshold, ThresholdListener, Thresholds } from "./thresholds.ts";
@@ -26,6 +27,8 @@ export interface AlarmNoticesContext {
 	readonly thresholds: Thresholds;
 	readonly ownership: Pick<Ownership, "thing">;
 	readonly nameOf: (sensorId: string) => string;
+	/** The unit of a threshold's signal; empty without one. */
+	readonly unitOf: (threshold: Threshold) => string;
 	readonly profile: (personId: string) => Promise<Notified | undefined>;
 	readonly post: (mail: Mail) => void;
 	/** Address that the pages have for people. */
@@ -58,7 +61,7 @@ export class AlarmNotices implements Worker {
 	}
 
 	async #tell(threshold: Threshold, is: "raised" | "ended"): Promise<void> {
-		const { nameOf, ownership, post, profile } = this.#context;
+		const { nameOf, ownership, post, profile, publicUrl, unitOf } = this.#context;
 		const { mail, owner, sensorId, webhook } = threshold;
 		const person = await profile(owner);
 		if (person === undefined) return;
@@ -66,57 +69,13 @@ export class AlarmNotices implements Worker {
 		if (!may(who, "see", ownership.thing(sensorId))) return;
 		const name = nameOf(sensorId);
 		if (mail && is === "raised" && !person.is_local)
-			post({ to: person.email, ...this.#words(threshold, name, person) });
+			post({
+				to: person.email,
+				...alarmMail(threshold, { name, unit: unitOf(threshold), url: publicUrl() }, person),
+			});
 		if (webhook === null) return;
 		const json = JSON.stringify({ event: is, threshold: thresholdView(threshold, name) });
 		// Whoever runs the platform may address what stands beside it; others reach only what anybody can.
 		await postJson(webhook, json, person.role === "admin" || person.is_local ? "anywhere" : "public");
 	}
-
-	#words(threshold: Threshold, name: string, { language, time_zone }: Notified): Omit<Mail, "to"> {
-		const { above, alarm, attributeId, below, sensorId } = threshold;
-		if (alarm === null) throw new Error("a threshold without an alarm has nothing to tell");
-		const isAbove = above !== null && alarm.value > above;
-		const timeZone = time_zone ?? "UTC";
-		const told = {
-			signal: attributeId,
-			sensor: name,
-			value: alarm.value,
-			isAbove,
-			bound: isAbove ? above : below,
-			since: `${new Date(alarm.at).toLocaleString(LOCALES[language], { timeZone })} (${timeZone})`,
-			page: `${this.#context.publicUrl()}/sensors/${encodeURIComponent(sensorId)}`,
-		};
-		return MAIL[language](told);
-	}
 }
-
-const LOCALES: Readonly<Record<MailLanguage, string>> = { en: "en-GB", de: "de" };
-
-/** What a mail tells of an alarm. */
-interface ToldAlarm {
-	readonly signal: string;
-	readonly sensor: string;
-	readonly value: number;
-	readonly isAbove: boolean;
-	readonly bound: number | null;
-	readonly since: string;
-	readonly page: string;
-}
-
-const MAIL: InEachLanguage<[ToldAlarm]> = {
-	en: ({ bound, isAbove, page, sensor, signal, since, value }) => {
-		const beyond = `${isAbove ? "above" : "below"} ${bound}`;
-		return {
-			subject: `${sensor}: ${signal} ${beyond}`,
-			text: `${signal} of ${sensor} is ${value}, ${beyond}, since ${since}.\n\n${page}\n`,
-		};
-	},
-	de: ({ bound, isAbove, page, sensor, signal, since, value }) => {
-		const beyond = `${isAbove ? "über" : "unter"} ${bound}`;
-		return {
-			subject: `${sensor}: ${signal} ${beyond}`,
-			text: `${signal} von ${sensor} ist ${value}, ${beyond}, seit ${since}.\n\n${page}\n`,
-		};
-	},
-};

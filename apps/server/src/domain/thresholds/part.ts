@@ -8,7 +8,7 @@ import { AlarmNotices, type Notified } from "./alarm-notices.ts";
 import { feedAlarms } from "./threshold-feed.ts";
 import { thresholdRoutes } from "./threshold-routes.ts";
 import { ThresholdWatch } from "./threshold-watch.ts";
-import { Thresholds } from "./thresholds.ts";
+import { type Threshold, Thresholds } from "./thresholds.ts";
 
 interface Ground {
 	readonly attention: AttentionPart;
@@ -35,6 +35,13 @@ export function thresholdsPart(
 	const { ownership, registry } = names;
 	const thresholds = new Thresholds(database.ref, clock, log);
 	const nameOf = (sensorId: string): string => registry.lookup(sensorId)?.name ?? sensorId;
+	const unitOf = ({ attributeId, sensorId }: Threshold): string => {
+		const record = registry.lookup(sensorId);
+		const attribute = record?.store?.get(attributeId);
+		return (
+			record?.given?.attributes.get(attributeId)?.unit ?? attribute?.meta.unit ?? attribute?.type.unit ?? ""
+		);
+	};
 	onGone((personId) => thresholds.release(personId));
 	ownership.onGone((sensorId) => {
 		thresholds
@@ -54,7 +61,13 @@ export function thresholdsPart(
 			worker(
 				"AlarmNotices",
 				() =>
-					new AlarmNotices({ ...shared, post: mail.post, profile: (id) => users.notified(id), publicUrl }),
+					new AlarmNotices({
+						...shared,
+						post: mail.post,
+						profile: (id) => users.notified(id),
+						publicUrl,
+						unitOf,
+					}),
 			),
 		],
 		routes: (app) => thresholdRoutes(app, { ...shared, account: (who) => me.account(who) }),

@@ -1,0 +1,60 @@
+import type { InEachLanguage, MailLanguage } from "../../infrastructure/mail/mail-language.ts";
+import type { Mail } from "../../infrastructure/mail/mailbox.ts";
+import type { Threshold } from "./thresholds.ts";
+
+/** How much the linked page shows around the alarm, ms. */
+const AROUND_MS = 60_000;
+
+/** The mail about an alarm, from the sensor's name, the signal's unit and the address of the pages. */
+export function alarmMail(
+	{ above, alarm, attributeId, below, sensorId }: Threshold,
+	{ name, unit, url }: Readonly<Record<"name" | "unit" | "url", string>>,
+	{ language, time_zone }: { readonly language: MailLanguage; readonly time_zone: string | null },
+): Omit<Mail, "to"> {
+	if (alarm === null) throw new Error("a threshold without an alarm has nothing to tell");
+	const isAbove = above !== null && alarm.value > above;
+	const timeZone = time_zone ?? "UTC";
+	// Samples of 32 bits have more digits than were measured.
+	const number = new Intl.NumberFormat(LOCALES[language], { maximumSignificantDigits: 7 });
+	const measure = (value: number): string => `${number.format(value)} ${unit}`.trim();
+	const moment = `window=${AROUND_MS}&at=${Math.round(alarm.at + AROUND_MS / 2)}`;
+	return MAIL[language]({
+		signal: attributeId,
+		sensor: name,
+		value: measure(alarm.value),
+		isAbove,
+		bound: measure((isAbove ? above : below) ?? Number.NaN),
+		since: `${new Date(alarm.at).toLocaleString(LOCALES[language], { timeZone })} (${timeZone})`,
+		page: `${url}/sensors/${encodeURIComponent(sensorId)}?${moment}&signal=${encodeURIComponent(attributeId)}`,
+	});
+}
+
+const LOCALES: Readonly<Record<MailLanguage, string>> = { en: "en-GB", de: "de" };
+
+/** What a mail tells of an alarm. */
+interface ToldAlarm {
+	readonly signal: string;
+	readonly sensor: string;
+	readonly value: string;
+	readonly isAbove: boolean;
+	readonly bound: string;
+	readonly since: string;
+	readonly page: string;
+}
+
+const MAIL: InEachLanguage<[ToldAlarm]> = {
+	en: ({ bound, isAbove, page, sensor, signal, since, value }) => {
+		const beyond = `${isAbove ? "above" : "below"} ${bound}`;
+		return {
+			subject: `${sensor}: ${signal} ${beyond}`,
+			text: `${signal} of ${sensor} is ${value}, ${beyond}, since ${since}.\n\n${page}\n`,
+		};
+	},
+	de: ({ bound, isAbove, page, sensor, signal, since, value }) => {
+		const beyond = `${isAbove ? "über" : "unter"} ${bound}`;
+		return {
+			subject: `${sensor}: ${signal} ${beyond}`,
+			text: `${signal} von ${sensor} ist ${value}, ${beyond}, seit ${since}.\n\n${page}\n`,
+		};
+	},
+};
