@@ -51,3 +51,30 @@ test("13 a threshold is set in three steps, its alarm is seen, shown and muted",
 		.poll(() => platform.api("/api/me/thresholds"))
 		.toMatchObject({ thresholds: [{ below: 0, margin: 0.5 }] });
 });
+
+test("an alarm that was dealt with while a page had no connection leaves that page", async ({
+	page,
+	platform,
+}) => {
+	await platform.api("/api/sensors/kiln/data", "POST", { temperature: 80 });
+	const set = (above: number) =>
+		platform.api<{ threshold: { id: string } }>("/api/me/thresholds", "POST", {
+			sensor_id: "kiln",
+			attribute_id: "temperature",
+			above,
+		});
+	const { threshold } = await set(50);
+	let cut = async (_meanwhile: () => Promise<unknown>): Promise<void> => {};
+	await page.routeWebSocket(/socket/, (socket) => {
+		const server = socket.connectToServer();
+		cut = async (meanwhile) => {
+			server.onMessage(() => {});
+			await meanwhile();
+			await socket.close({ code: 4000 });
+		};
+	});
+	await page.goto("/settings");
+	await expect(page.getByTestId("alarm")).toContainText("above 50");
+	await cut(() => platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE"));
+	await expect(page.getByTestId("alarm")).toHaveCount(0);
+});
