@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { readPlots } from "./fixtures/chart-probe.ts";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -29,14 +30,20 @@ test("a copied link shows the held instant, the window and the search", async ({
 	await expect(other).not.toHaveURL(/at=/);
 });
 
-test("a link to an instant that the lobby's plots do not reach leads to what was stored", async ({
+test("11 a link to an instant of long ago fills the tiles from history, and leads to a comparison", async ({
 	page,
 	device,
+	platform,
 }) => {
 	const sensor = await device({ id: "long-ago", attributes: TEMPERATURE });
-	sensor.play("temperature", () => 21.5);
 	const at = Date.now() - 7_200_000;
+	sensor.play("temperature", (second) => (second < 600 ? 12.5 : 21.5), at - 300_000);
+	const history = `/api/sensors/long-ago/attributes/temperature/history?from=${at}`;
+	const stored = async () => (await platform.api<{ samples: number }>(history)).samples;
+	await expect.poll(() => stored().catch(() => 0)).toBeGreaterThan(7_000);
 	await page.goto(`${lobby("long-ago")}&window=60000&at=${at}`);
+	await expect(tileOf(page, "long-ago")).toContainText("12.5");
+	await expect.poll(async () => (await readPlots(page)).get("long-ago")?.points).toBeGreaterThan(55);
 	await page.getByTestId("long-past").getByRole("link").click();
 	await expect(page.locator("h1")).toHaveText("Compare");
 	await expect(page).toHaveURL(new RegExp(`at=${at}`));

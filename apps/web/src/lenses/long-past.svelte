@@ -9,7 +9,7 @@ import { REACH_MS, viewClock } from "../stores/view-clock.svelte.ts";
 
 const { sensors }: { sensors: readonly SensorSummary[] } = $props();
 
-/** The held instant, where it is longer ago than these plots reach. */
+/** The held instant, where it is so long ago that the time control no longer says when. */
 const at = $derived.by(() => {
 	pulse.tick;
 	return viewClock.behindMs() > REACH_MS ? viewClock.end() : undefined;
@@ -24,8 +24,8 @@ const href = $derived.by(() => {
 
 {#if at !== undefined}
 	<p class="card-surface" role="status" data-testid="long-past">
-		These plots reach back an hour. What was stored of {momentText(at, session.serverNow())} is elsewhere:
-		<a class="btn btn-sm" {href}>Show it there</a>
+		You see what was stored of {momentText(at, session.serverNow())}.
+		<a class="btn btn-sm" {href}>Compare signals</a>
 	</p>
 {/if}
 

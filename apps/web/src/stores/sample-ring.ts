@@ -19,13 +19,18 @@ export const RATE_SPAN_MS = 5000;
 export class SampleRing {
 	readonly stride: number;
 	readonly #wide: boolean;
+	readonly #spanMs: number;
 	#times: Float64Array;
 	#values: Float32Array | Float64Array;
 	#start = 0;
 	#length = 0;
 
-	/** @param wide keeps numbers in 64 bits, for positions on Earth. */
-	constructor(stride: number, wide: boolean) {
+	/**
+	 * @param wide keeps numbers in 64 bits, for positions on Earth.
+	 * @param spanMs how much time it grows to hold.
+	 */
+	constructor(stride: number, wide: boolean, spanMs = SPAN_MS) {
+		this.#spanMs = spanMs;
 		this.stride = stride;
 		this.#wide = wide;
 		this.#times = new Float64Array(FIRST_CAPACITY);
@@ -154,7 +159,7 @@ export class SampleRing {
 
 	#makeRoom(now: number): void {
 		const full = this.#times.length >= RING_LIMIT;
-		if (full || this.time(0) < now - SPAN_MS) {
+		if (full || this.time(0) < now - this.#spanMs) {
 			this.#start = (this.#start + 1) & this.mask;
 			this.#length--;
 			return;

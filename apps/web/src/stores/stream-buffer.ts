@@ -74,11 +74,16 @@ export class StreamBuffer {
 	#nextSeq = -1;
 	readonly #listeners = new Set<() => void>();
 
-	constructor(sensorId: string, attributeId: string, type: AttributeType) {
+	/** @param spanMs how much time it has to hold, where that is not the usual few minutes. */
+	constructor(sensorId: string, attributeId: string, type: AttributeType, spanMs?: number) {
 		this.sensorId = sensorId;
 		this.attributeId = attributeId;
 		this.type = type;
-		this.ring = new SampleRing(type.shape === "structured" ? 1 : type.fields.length, type.precision === 64);
+		this.ring = new SampleRing(
+			type.shape === "structured" ? 1 : type.fields.length,
+			type.precision === 64,
+			spanMs,
+		);
 	}
 
 	/** Number of samples. */

@@ -88,17 +88,15 @@ class ViewClock {
 		this.#replay = undefined;
 	}
 
-	/** Moves the held instant by some milliseconds, freezing first; stops at now and where plots end. */
+	/** Moves the held instant by some milliseconds, freezing first; stops at now. */
 	scroll(deltaMs: number): void {
 		this.freeze();
-		const end = this.end();
-		// An address may have named an instant beyond their reach.
-		this.seek(end + deltaMs, Math.min(end, session.serverNow() - REACH_MS));
+		this.seek(this.end() + deltaMs);
 	}
 
-	/** Holds every panel at an instant (server time); `oldest` allows more than the memory, for pages with history. */
-	seek(instant: number, oldest: number = session.serverNow() - MEMORY_MS): void {
-		this.hold(Math.min(session.serverNow(), Math.max(oldest, instant)));
+	/** Holds every panel at an instant (server time) between 1970 and now. */
+	seek(instant: number): void {
+		this.hold(Math.min(session.serverNow(), Math.max(1, instant)));
 	}
 
 	/** Holds every panel at the instant an address names, however long ago (server time); what is played goes on from there. */

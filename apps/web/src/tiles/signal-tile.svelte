@@ -1,15 +1,17 @@
 <script lang="ts">
 import { type Snippet, tick, untrack } from "svelte";
+import { PAPER_PX_PER_MS } from "../charts/sweep/plot-view.ts";
 import Sweep from "../charts/sweep/sweep.svelte";
 import type { LensEntry } from "../lenses/registry.ts";
 import { attend } from "../stores/attention.ts";
 import { delivery } from "../stores/delivery.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { streams } from "../stores/live-streams.ts";
+import { FilledStream } from "../stores/past/filled-stream.svelte.ts";
 import { pulse } from "../stores/pulse.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
 import type { StreamHandle } from "../stores/streams.ts";
-import { REACH_MS, viewClock } from "../stores/view-clock.svelte.ts";
+import { MEMORY_MS, REACH_MS, viewClock } from "../stores/view-clock.svelte.ts";
 import { tellsAttitude } from "./attitude.ts";
 import AttitudeView from "./attitude-view.svelte";
 import EventStrip from "./event-strip.svelte";
@@ -60,6 +62,13 @@ const sending = new SendingWindow();
 let visible = $state(false);
 let width = $state(0);
 let handle = $state.raw<StreamHandle>();
+/** Time that the plot shows, ms; on paper that follows from its width, in steps. */
+const spanMs = $derived(paper ? Math.ceil(width / PAPER_PX_PER_MS / 1_000) * 1_000 : viewClock.windowMs);
+const stream = new FilledStream(
+	() => handle?.buffer,
+	() => spanMs,
+);
+const buffer = $derived(stream.buffer);
 
 // Lists rebuild their entries now and then; only another signal may start things anew.
 const sensorKey = $derived(sensorId);
@@ -75,7 +84,7 @@ const deliveryMs = $derived(delivery.notice.interval_ms);
 const subject = $derived(
 	sensor &&
 		attribute &&
-		type && { sensor, attribute, type, buffer: handle?.buffer, connected: !session.announced, deliveryMs },
+		type && { sensor, attribute, type, buffer, connected: !session.announced, deliveryMs },
 );
 const drawable = $derived(type !== undefined && type.shape !== "structured" && type.tile !== "event");
 const facts = $derived.by(() => {
@@ -90,15 +99,17 @@ const summary = $derived.by(() => {
 	return untrack(() => {
 		const now = factsNow();
 		return subject && now
-			? plotSummary(subject, now, attributeLabel(subject.attribute), viewClock.windowMs)
+			? plotSummary(subject, now, attributeLabel(subject.attribute), spanMs, viewClock.end())
 			: "";
 	});
 });
 // Scrolled back beyond what is here, the tile asks for more; in steps, so that it asks seldom.
-const scrolledMs = $derived(Math.ceil(viewClock.behindMs() / SCROLL_STEP_MS) * SCROLL_STEP_MS);
+const scrolledMs = $derived(
+	Math.ceil(Math.min(MEMORY_MS, viewClock.behindMs()) / SCROLL_STEP_MS) * SCROLL_STEP_MS,
+);
 const seedMs = $derived(
 	// Slow signals need a longer past to have a line at all.
-	Math.min(REACH_MS, Math.max(viewClock.windowMs + scrolledMs, 3 * (attribute?.interval_ms ?? 0))),
+	Math.min(REACH_MS, Math.max(spanMs + scrolledMs, 3 * (attribute?.interval_ms ?? 0))),
 );
 /** Device pixels of the plot: waveforms need no more detail than these show. */
 const widthPx = $derived(Math.round(Math.max(0, width - PLOT_INSET) * devicePixelRatio));
@@ -161,18 +172,11 @@ function readout(deviceTime: number): string {
 >
 	{#if subject && facts}
 		<TileHead {subject} {facts} {also} />
-		{#if !handle}
+		{#if !buffer}
 			<div style:height="{plotHeight}px"></div>
 		{:else if subject.type.type === "skeleton"}
-			<PoseView
-				buffer={handle.buffer}
-				{token}
-				delayMs={transitMs}
-				height={plotHeight}
-				name={subject.sensor.sensor_name}
-			/>
+			<PoseView {buffer} {token} delayMs={transitMs} height={plotHeight} name={subject.sensor.sensor_name} />
 		{:else if subject.type.tile === "event" && subject.type.shape !== "structured"}
-			{@const { buffer } = handle}
 			<EventStrip
 				sources={() => [buffer.ring]}
 				offsetMs={buffer.offsetMs}
@@ -186,7 +190,7 @@ function readout(deviceTime: number): string {
 			<div class="plot">
 				{#if subject.type.type === "eye_gaze"}
 					<GazeView
-						buffer={handle.buffer}
+						{buffer}
 						{token}
 						delayMs={transitMs}
 						height={plotHeight}
@@ -194,7 +198,7 @@ function readout(deviceTime: number): string {
 					/>
 				{:else if detailed && tellsAttitude(subject.type)}
 					<AttitudeView
-						buffer={handle.buffer}
+						{buffer}
 						{token}
 						delayMs={transitMs}
 						height={plotHeight}
@@ -203,7 +207,7 @@ function readout(deviceTime: number): string {
 				{/if}
 				<div class="sweep">
 					<Sweep
-						buffer={handle.buffer}
+						{buffer}
 						{fields}
 						{tokens}
 						intervalMs={lineIntervalMs(subject)}

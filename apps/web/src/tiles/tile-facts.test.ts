@@ -1,6 +1,7 @@
 import { type AttributeSummary, attributeType, type SensorSummary } from "@sensocto/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { StreamBuffer } from "../stores/stream-buffer.ts";
+import { EUROPEAN, writeFor } from "../text/reader.ts";
 import { lineIntervalMs, plotSummary, tileFacts } from "./tile-facts.ts";
 
 const NOW = 1_000_000;
@@ -167,6 +168,23 @@ describe("plotSummary", () => {
 		);
 		expect(plotSummary(subject(), tileFacts(subject(), NOW, true), "heart rate", 10_000)).toBe(
 			"heart rate of Person 2, last 10 s: no values yet.",
+		);
+	});
+});
+
+describe("a held instant", () => {
+	it("shows no value that came after it", () => {
+		const later = subject({ last_value: { payload: 72, timestamp: NOW } });
+		expect(tileFacts(later, NOW - 60_000, false)).toMatchObject({ state: "unknown", value: { text: "—" } });
+	});
+
+	it("is summarised by its own window, in the reader's unit", () => {
+		writeFor({ ...EUROPEAN, temperature: "°F" });
+		onTestFinished(() => writeFor(EUROPEAN));
+		const held = subject({ attribute_type: "temperature", unit: "°C" });
+		held.buffer = filled("temperature", NOW - 1000, [10, 20, 90], 1000);
+		expect(plotSummary(held, tileFacts(held, NOW, false), "temperature", 5_000, NOW)).toContain(
+			"Between 50.0 and 68.0.",
 		);
 	});
 });

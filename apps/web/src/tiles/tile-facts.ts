@@ -3,7 +3,9 @@ import { expectedMs, type Freshness, type HonestState, honestState } from "../st
 import type { StreamBuffer } from "../stores/stream-buffer.ts";
 import { duration } from "../text/duration.ts";
 import { numberText } from "../text/number-text.ts";
+import { toShown } from "../text/shown-unit.ts";
 import { word } from "../text/word.ts";
+import { fieldUnit } from "./field-unit.ts";
 import { isReduced, rateText } from "./rate-text.ts";
 import { unknownReason } from "./unknown-reason.ts";
 import { sampleText, shownFields, structuredText, type ValueText } from "./value-text.ts";
@@ -79,16 +81,25 @@ export function tileFacts(subject: TileSubject, at: number, live: boolean): Tile
 	};
 }
 
-/** What a plot shows, for those who cannot see it. */
-export function plotSummary(subject: TileSubject, facts: TileFacts, label: string, windowMs: number): string {
+/** What a plot shows, for those who cannot see it; `at` is its right edge in server time. */
+export function plotSummary(
+	subject: TileSubject,
+	facts: TileFacts,
+	label: string,
+	windowMs: number,
+	at = Number.POSITIVE_INFINITY,
+): string {
 	const { buffer, type } = subject;
 	const start = `${label} of ${subject.sensor.sensor_name}, last ${duration(windowMs)}`;
 	const field = shownFields(type)[0];
 	if (buffer === undefined || field === undefined || buffer.length === 0) return `${start}: no values yet.`;
 	let low = Number.POSITIVE_INFINITY;
 	let high = Number.NEGATIVE_INFINITY;
-	for (let i = buffer.ring.indexAfter(buffer.lastTime - windowMs); i < buffer.ring.length; i++) {
-		const value = buffer.ring.value(i, field);
+	const shown = fieldUnit(type, field, subject.attribute.unit);
+	const until = Math.min(buffer.lastTime, at - buffer.offsetMs);
+	const end = buffer.ring.indexAfter(until);
+	for (let i = buffer.ring.indexAfter(until - windowMs); i < end; i++) {
+		const value = toShown(shown, buffer.ring.value(i, field));
 		if (value < low) low = value;
 		if (value > high) high = value;
 	}
@@ -99,20 +110,25 @@ export function plotSummary(subject: TileSubject, facts: TileFacts, label: strin
 		: now;
 }
 
+/** The directory's newest value, unless it came after a held instant. */
+function lastValue({ last_value }: AttributeSummary, deviceTime: number): AttributeSummary["last_value"] {
+	return last_value && last_value.timestamp <= deviceTime ? last_value : null;
+}
+
 function sampleTime({ buffer, attribute }: TileSubject, deviceTime: number): number | undefined {
 	const time = buffer?.timeAt(deviceTime) ?? Number.NaN;
-	return Number.isNaN(time) ? attribute.last_value?.timestamp : time;
+	return Number.isNaN(time) ? lastValue(attribute, deviceTime)?.timestamp : time;
 }
 
 function valueText({ buffer, attribute, type }: TileSubject, deviceTime: number): ValueText {
 	if (type.shape === "structured") {
 		const entry = buffer?.structured.findLast((candidate) => candidate.t <= deviceTime);
-		return { text: structuredText(entry?.value ?? attribute.last_value?.payload), unit: "" };
+		return { text: structuredText(entry?.value ?? lastValue(attribute, deviceTime)?.payload), unit: "" };
 	}
 	if (buffer !== undefined && buffer.length > 0) {
 		return sampleText(type, (index) => buffer.valueAt(deviceTime, index), attribute.unit);
 	}
-	const payload = attribute.last_value?.payload;
+	const payload = lastValue(attribute, deviceTime)?.payload;
 	return sampleText(type, (index) => payloadNumber(type, payload, index), attribute.unit);
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { LiveSignal } from "../lenses/people/live-signal.svelte.ts";
 import type { LensEntry } from "../lenses/registry.ts";
 import { sensorHref } from "../shell/route-match.ts";
 import { cursor } from "../stores/cursor.svelte.ts";
@@ -36,10 +37,21 @@ const source = $derived(
 				? word("device: ")
 				: `${secondary.derived_from}: `,
 );
+const isHeldInSight = $derived(viewClock.mode === "frozen" && subject.buffer !== undefined);
+/** The directory has only its newest value; a held instant needs its samples. */
+const heldSecondary = new LiveSignal(
+	() =>
+		secondary &&
+		(sensor.attributes.includes(secondary)
+			? { sensorId: sensor.sensor_id, attributeId: secondary.attribute_id }
+			: also),
+	() => isHeldInSight,
+);
 const secondaryText = $derived.by(() => {
 	// Where the tile's own source knows nothing, the other one may.
 	const isNow = facts.state === "live" || (source !== "" && facts.state === "unknown");
 	if (secondary === undefined || !isNow) return undefined;
+	if (viewClock.mode === "frozen") return heldSecondary.facts?.value;
 	const payload = secondary.last_value?.payload;
 	const value = typeof payload === "number" ? payload : Number.NaN;
 	return sampleText(catalogued(secondary), () => value, secondary.unit);

@@ -107,7 +107,13 @@ $effect(() => {
 		buffer: stream,
 		fields: shown,
 		clock,
-		intervalMs: () => Math.max(intervalMs, stream.columnMsSince(stream.lastTime - viewClock.windowMs)),
+		intervalMs: () =>
+			Math.max(
+				intervalMs,
+				stream.columnMsSince(
+					Math.min(stream.lastTime, viewClock.end() - stream.offsetMs) - viewClock.windowMs,
+				),
+			),
 		transitMs: () => transitMs + stream.columnMs,
 		silence: () => silence,
 		leastSpan: leastSpan(stream.type, signalUnit),

@@ -2,9 +2,6 @@ import { session } from "../../stores/session.svelte.ts";
 import { viewClock } from "../../stores/view-clock.svelte.ts";
 import { LONGEST_MS, SHORTEST_MS } from "./trend-window.ts";
 
-/** The earliest instant that history pages scroll to and an address holds, epoch ms: imported files can be decades old. */
-const EARLIEST_MS = 1;
-
 /** Played samples are read so long before they are shown, ms. */
 const PLAYED_AHEAD_MS = 3_000;
 
@@ -98,6 +95,6 @@ export class TrendAxis {
 
 	#endAt(target: number): void {
 		if (target >= session.serverNow()) viewClock.goLive();
-		else viewClock.seek(target, EARLIEST_MS);
+		else viewClock.seek(target);
 	}
 }

@@ -9,6 +9,7 @@ export const TRAIL_MS = 3_600_000;
 <script lang="ts">
 import { untrack } from "svelte";
 import { AttributeTrack } from "../../charts/trend/attribute-track.svelte.ts";
+import { stepSample } from "../../charts/trend/nearest-sample.ts";
 import { delivery } from "../../stores/delivery.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
@@ -67,7 +68,8 @@ function trackOf(entry: LensEntry): AttributeTrack | undefined {
 /** Twice a second is enough for positions that come once a second. */
 const beat = $derived(Math.floor(pulse.tick / 2));
 const listed = $derived.by((): ListedTrack[] => {
-	if (viewClock.mode === "live") beat;
+	// Also while held: history comes later, and the past may be played.
+	beat;
 	const end = viewClock.end();
 	return shown.flatMap((entry) => untrack(() => read(entry, end)) ?? []);
 });
@@ -79,10 +81,14 @@ function read(entry: LensEntry, end: number): ListedTrack | undefined {
 	if (!track || !sensor || !attribute) return undefined;
 	track.ensure(end - TRAIL_MS, end, 700);
 	const { type, buffer } = track;
+	// A held instant may lie before the live samples; its age is then that of a stored one.
+	const heldMs = viewClock.mode === "live" ? undefined : stepSample(track.segments(), end + 1, -1);
+	const last_value =
+		heldMs === undefined ? attribute.last_value : { payload: null, timestamp: heldMs - buffer.offsetMs };
 	const facts = tileFacts(
 		{
 			sensor,
-			attribute,
+			attribute: { ...attribute, last_value },
 			type,
 			buffer,
 			connected: session.state === "open",

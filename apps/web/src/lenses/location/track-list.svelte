@@ -1,5 +1,6 @@
 <script lang="ts" module>
 import type { HonestState } from "../../stores/honest-state.ts";
+import { viewClock } from "../../stores/view-clock.svelte.ts";
 import { shownUnit, toShown } from "../../text/shown-unit.ts";
 import type { MapTrack } from "./map-track.ts";
 
@@ -65,7 +66,7 @@ const course = (track: MapTrack): string => {
 				</span>
 			</button>
 			<span class="line foot">
-				<StateMark {state} />
+				<StateMark {state} held={viewClock.mode === "frozen" && state === "live"} />
 				{#if provenance !== "real"}
 					<span class="tag">{word(provenance)}</span>
 				{/if}

@@ -2,6 +2,7 @@ import { untrack } from "svelte";
 import { delivery } from "../../stores/delivery.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { streams } from "../../stores/live-streams.ts";
+import { FilledStream } from "../../stores/past/filled-stream.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import type { StreamHandle } from "../../stores/streams.ts";
@@ -18,6 +19,10 @@ export class LiveSignal {
 	readonly #sensorId: string | undefined;
 	readonly #attributeId: string | undefined;
 	#handle = $state.raw<StreamHandle>();
+	readonly #stream = new FilledStream(
+		() => this.#handle?.buffer,
+		() => viewClock.windowMs,
+	);
 
 	constructor(entry: () => LensEntry | undefined, isInSight: () => boolean) {
 		// Lists rebuild their entries now and then; only another signal may start things anew.
@@ -48,7 +53,7 @@ export class LiveSignal {
 			sensor,
 			attribute,
 			type: catalogued(attribute),
-			buffer: this.#handle?.buffer,
+			buffer: this.#stream.buffer,
 			connected: !session.announced,
 			deliveryMs: delivery.notice.interval_ms,
 		};

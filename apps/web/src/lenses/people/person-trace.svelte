@@ -32,7 +32,7 @@ $effect.pre(() => {
 const summary = $derived.by(() => {
 	slow;
 	return subject && facts
-		? plotSummary(subject, facts, attributeLabel(subject.attribute), viewClock.windowMs)
+		? plotSummary(subject, facts, attributeLabel(subject.attribute), viewClock.windowMs, viewClock.end())
 		: "";
 });
 

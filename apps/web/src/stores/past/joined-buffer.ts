@@ -1,0 +1,79 @@
+import type { HistoryAnswer } from "../../api/history-api.ts";
+import { type Gap, StreamBuffer } from "../stream-buffer.ts";
+
+/** Stored samples, and the length in ms of the slices they were reduced to; 0 when they are all. */
+export interface StoredSamples extends Pick<HistoryAnswer, "t0" | "dt" | "v" | "gaps"> {
+	readonly sliceMs: number;
+}
+
+/** Stored samples up to where a live stream's memory begins, and from there that stream's: none twice. */
+export class JoinedBuffer extends StreamBuffer {
+	readonly #stored: StoredSamples;
+	readonly #storedGaps: readonly Gap[];
+	readonly #live: StreamBuffer;
+	readonly #untilMs: number;
+	#liveEpoch = -1;
+	#storedUntilMs = Number.NEGATIVE_INFINITY;
+	#count = 0;
+
+	/** @param untilMs device time after which live samples are left out; infinite to follow them for good. */
+	constructor(stored: StoredSamples, live: StreamBuffer, untilMs: number) {
+		super(
+			live.sensorId,
+			live.attributeId,
+			live.type,
+			Number.isFinite(untilMs) ? Number.POSITIVE_INFINITY : undefined,
+		);
+		this.#stored = stored;
+		this.#storedGaps = stored.gaps.flatMap(({ from, reason, to }) => (reason ? [{ from, to, reason }] : []));
+		this.#live = live;
+		this.#untilMs = untilMs;
+		this.catchUp();
+	}
+
+	override get gaps(): readonly Gap[] {
+		return [...this.#storedGaps, ...this.#live.gaps];
+	}
+
+	override get columnMs(): number {
+		return this.columnMsSince(this.lastTime);
+	}
+
+	override columnMsSince(deviceTime: number): number {
+		const ofStored = deviceTime <= this.#storedUntilMs ? this.#stored.sliceMs : 0;
+		const ofLive = this.lastTime > this.#storedUntilMs ? this.#live.columnMsSince(deviceTime) : 0;
+		return Math.max(ofStored, ofLive);
+	}
+
+	/** Takes over what is new in the live stream. */
+	catchUp(): void {
+		const { epoch, offsetMs, ring } = this.#live;
+		this.offsetMs = offsetMs;
+		if (epoch !== this.#liveEpoch) this.#restart();
+		const times: number[] = [];
+		const values: number[] = [];
+		const end = ring.indexAfter(this.#untilMs);
+		for (let index = this.length === 0 ? 0 : ring.indexAfter(this.lastTime); index < end; index++) {
+			times.push(ring.time(index));
+			for (let field = 0; field < ring.stride; field++) values.push(ring.value(index, field));
+		}
+		this.#add(0, times, values);
+	}
+
+	/** Begins with the stored samples, and again whenever the live stream's past has changed. */
+	#restart(): void {
+		const { dt, t0, v } = this.#stored;
+		const { epoch, ring } = this.#live;
+		this.#liveEpoch = epoch;
+		this.epoch++;
+		this.ring.clear();
+		const earlier = dt.filter((ms) => ring.length === 0 || t0 + ms < ring.time(0));
+		this.#storedUntilMs = t0 + (earlier.at(-1) ?? Number.NEGATIVE_INFINITY);
+		this.#add(t0, earlier, v);
+	}
+
+	#add(t0: number, dt: readonly number[], v: readonly unknown[]): void {
+		this.append({ seq: this.#count, t0, dt, v }, true);
+		this.#count += dt.length;
+	}
+}

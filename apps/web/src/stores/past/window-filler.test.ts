@@ -1,0 +1,82 @@
+import { attributeType } from "@sensocto/protocol";
+import { expect, it, vi } from "vitest";
+import type { HistoryAnswer, HistoryQuery } from "../../api/history-api.ts";
+import { StreamBuffer } from "../stream-buffer.ts";
+import { WindowFiller } from "./window-filler.ts";
+
+const seconds = (from: number, to: number): number[] =>
+	Array.from({ length: to - from + 1 }, (_, n) => from + n);
+const samples = (v: number[]) => ({ t0: 0, dt: v.map((second) => second * 1_000), v });
+
+/** A signal that is n at the n-th second, of which the seconds 9 940 to 10 000 are in memory. */
+function start() {
+	const live = new StreamBuffer("s", "a", attributeType("temperature"));
+	const arrive = (from: number, to: number): void =>
+		live.append({ seq: from, ...samples(seconds(from, to)) }, true);
+	arrive(9_940, 10_000);
+	const read = vi.fn(async ({ fromMs, toMs }: HistoryQuery) => {
+		const stored = samples(seconds(Math.ceil(fromMs / 1_000), Math.floor(toMs / 1_000)));
+		return { ...stored, fields: ["value"], gaps: [], decimated: false } as unknown as HistoryAnswer;
+	});
+	const now = vi.fn(() => 0);
+	const show = vi.fn<(buffer: StreamBuffer | undefined) => void>();
+	const filler = new WindowFiller(live, { read, now, show });
+	const fill = (end: number, span: number, speed?: number) =>
+		filler.fill({ endMs: end * 1_000, spanMs: span * 1_000, intervalMs: 1_000, speed });
+	const shown = (): number[] => {
+		const { ring } = show.mock.lastCall?.[0] ?? live;
+		return Array.from({ length: ring.length }, (_, index) => ring.value(index));
+	};
+	return { arrive, fill, now, read, shown };
+}
+
+it("reads nothing while memory covers the window", async () => {
+	const { fill, read } = start();
+	await fill(10_000, 60);
+	await fill(9_970, 10, 0);
+	expect(read).not.toHaveBeenCalled();
+});
+
+it("joins history and the live stream without a seam, also when a longer seed comes", async () => {
+	const { arrive, fill, read, shown } = start();
+	await fill(10_000, 300);
+	arrive(10_001, 10_005);
+	expect(shown()).toEqual(seconds(9_697, 10_005));
+	arrive(9_900, 10_006);
+	await fill(10_006, 300);
+	expect(shown()).toEqual(seconds(9_697, 10_006));
+	expect(read).toHaveBeenCalledOnce();
+});
+
+it("holds a window of long ago whatever arrives, and leaves it at once for the present", async () => {
+	const { arrive, fill, shown } = start();
+	await fill(1_000, 300, 0);
+	arrive(10_001, 10_005);
+	expect(shown()).toEqual(seconds(547, 1_150));
+	const going = fill(10_005, 300);
+	expect(shown().at(-1)).toBe(10_005);
+	await going;
+});
+
+it("reads ahead of what is played, and seldom", async () => {
+	const { fill, read, shown } = start();
+	await fill(1_000, 10, 16);
+	for (let end = 1_004; end < 1_160; end += 4) {
+		expect(shown()).toContain(end);
+		await fill(end, 10, 16);
+	}
+	expect(read).toHaveBeenCalledTimes(3);
+});
+
+it("drops an answer that comes after going live, and waits before it repeats a failed reading", async () => {
+	const { fill, now, read, shown } = start();
+	await Promise.all([fill(1_000, 10, 0), fill(10_000, 10)]);
+	expect(shown()[0]).toBe(9_940);
+	read.mockRejectedValueOnce(new Error("away"));
+	await fill(1_000, 10, 0);
+	await fill(1_000, 10, 0);
+	expect(read).toHaveBeenCalledTimes(2);
+	now.mockReturnValue(5_000);
+	await fill(1_000, 10, 0);
+	expect(shown()).toContain(1_000);
+});
