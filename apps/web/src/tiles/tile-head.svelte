@@ -2,11 +2,11 @@
 import { LiveSignal } from "../lenses/people/live-signal.svelte.ts";
 import type { LensEntry } from "../lenses/registry.ts";
 import { sensorHref } from "../shell/route-match.ts";
-import { cursor } from "../stores/cursor.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { viewClock } from "../stores/view-clock.svelte.ts";
 import { word } from "../text/word.ts";
 import Avatar from "./avatar.svelte";
+import { cursorKeys } from "./cursor-keys.ts";
 import { attributeLabel, catalogued, secondaryAttribute } from "./principal.ts";
 import type { TileFacts, TileSubject } from "./tile-facts.ts";
 import { sampleText, shownFields } from "./value-text.ts";
@@ -56,28 +56,12 @@ const secondaryText = $derived.by(() => {
 	const value = typeof payload === "number" ? payload : Number.NaN;
 	return sampleText(catalogued(secondary), () => value, secondary.unit);
 });
-
-/** Arrow keys step the common cursor through the window; Escape puts it away. */
-function stepCursor(event: KeyboardEvent): void {
-	if (event.key === "Escape") cursor.point(undefined);
-	const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-	if (direction === undefined) return;
-	event.preventDefault();
-	const end = viewClock.end();
-	const at = (cursor.at ?? end) + (direction * viewClock.windowMs) / (event.shiftKey ? 10 : 100);
-	cursor.point(Math.min(end, Math.max(end - viewClock.windowMs, at)));
-}
 </script>
 
 <div class="top">
 	<Avatar id={sensor.sensor_id} name={sensor.sensor_name} />
 	<div class="who">
-		<a
-			href={sensorHref(sensor.sensor_id)}
-			onclick={() => cursor.point(undefined)}
-			onkeydown={stepCursor}
-			onblur={() => cursor.point(undefined)}
-		>
+		<a href={sensorHref(sensor.sensor_id)} {...cursorKeys}>
 			{sensor.sensor_name}
 		</a>
 		<small>

@@ -10,6 +10,7 @@ import { pulse } from "../../stores/pulse.svelte.ts";
 import { viewClock } from "../../stores/view-clock.svelte.ts";
 import { word } from "../../text/word.ts";
 import { LOW_BATTERY } from "../../tiles/attention-list.ts";
+import { cursorKeys } from "../../tiles/cursor-keys.ts";
 import { heartRates } from "../../tiles/principal.ts";
 import { avatarText } from "../../tiles/series-color.ts";
 import StateMark from "../../tiles/state-mark.svelte";
@@ -72,7 +73,7 @@ const isLow = $derived(charge <= LOW_BATTERY);
 >
 	<header>
 		<span class="face" style:background="var({token})" aria-hidden="true">{avatarText(name)}</span>
-		<a href={sensorHref(leadId)}>{name}</a>
+		<a href={sensorHref(leadId)} {...cursorKeys}>{name}</a>
 		{#if person.sensors.some(({ provenance }) => provenance === "replayed")}
 			<span class="tag">replayed</span>
 		{/if}
