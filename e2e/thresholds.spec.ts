@@ -63,7 +63,7 @@ test("an alarm that was dealt with while a page had no connection leaves that pa
 			attribute_id: "temperature",
 			above,
 		});
-	const { threshold } = await set(50);
+	const both = [await set(50), await set(60)];
 	let cut = async (_meanwhile: () => Promise<unknown>): Promise<void> => {};
 	await page.routeWebSocket(/socket/, (socket) => {
 		const server = socket.connectToServer();
@@ -74,7 +74,12 @@ test("an alarm that was dealt with while a page had no connection leaves that pa
 		};
 	});
 	await page.goto("/settings");
-	await expect(page.getByTestId("alarm")).toContainText("above 50");
-	await cut(() => platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE"));
+	await expect(page.getByTestId("alarm")).toHaveCount(2);
+	// Several would cover a small screen.
+	await page.setViewportSize({ width: 640, height: 360 });
+	await expect(page.getByTestId("alarm")).toHaveCount(1);
+	await cut(() =>
+		Promise.all(both.map(({ threshold }) => platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE"))),
+	);
 	await expect(page.getByTestId("alarm")).toHaveCount(0);
 });

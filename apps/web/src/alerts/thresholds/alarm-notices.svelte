@@ -1,4 +1,5 @@
 <script lang="ts">
+import { MediaQuery } from "svelte/reactivity";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type ThresholdChange, thresholdApi } from "../../api/threshold-api.ts";
 import { momentHref } from "../../shell/route-match.ts";
@@ -9,22 +10,23 @@ import { agoText } from "../../text/ago-text.ts";
 import { alarmWords } from "./alarm-words.ts";
 import { alarms } from "./alarms.svelte.ts";
 
+const isSmall = new MediaQuery("(max-width: 760px), (max-height: 600px)");
 /** More would cover the page; the next ones come as these are seen. */
-const MOST_SHOWN = 3;
+const maxShown = $derived(isSmall.current ? 1 : 3);
 
 const attempt = new Attempt();
 const now = $derived.by(() => {
 	pulse.tick;
 	return session.serverNow();
 });
-const others = $derived(alarms.unseen.length - MOST_SHOWN);
+const others = $derived(alarms.unseen.length - maxShown);
 const seen = (id: string, more: ThresholdChange = {}) =>
 	attempt.run(() => thresholdApi.change(id, { acknowledged: true, ...more }));
 </script>
 
 {#if alarms.unseen.length > 0}
 	<section class="alarms" aria-label="Alarms">
-		{#each alarms.unseen.slice(0, MOST_SHOWN) as threshold (threshold.id)}
+		{#each alarms.unseen.slice(0, maxShown) as threshold (threshold.id)}
 			{@const at = Date.parse(threshold.alarm!.at)}
 			<article class="card-surface" class:over={threshold.alarm!.ended_at !== null} data-testid="alarm">
 				<p role="alert">{alarmWords(threshold, directory.get(threshold.sensor_id))}</p>

@@ -102,6 +102,10 @@ form label {
 	min-width: 100px;
 }
 
+form label:has(.select) {
+	min-width: 130px;
+}
+
 .select {
 	min-height: 44px;
 }
