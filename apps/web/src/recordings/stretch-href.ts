@@ -2,6 +2,7 @@ import type { SensorSummary } from "@sensocto/protocol";
 import { isTrendWindow } from "../charts/trend/trend-window.ts";
 import { compareHref, MOST_SIGNALS } from "../routes/compare/compare-query.ts";
 import { principalAttribute } from "../tiles/principal.ts";
+import { recordedSensors } from "./recorded-sensors.ts";
 
 /** Address that shows a stretch of time of some sensors: the telling signal of each, as many as fit on one page. */
 export function stretchHref(
@@ -9,10 +10,9 @@ export function stretchHref(
 	find: (sensorId: string) => SensorSummary | undefined,
 	nowMs: number,
 ): string {
-	const signals = sensors.flatMap((sensorId) => {
-		const sensor = find(sensorId);
-		const attribute = sensor && principalAttribute(sensor);
-		return attribute ? [{ sensorId, attributeId: attribute.attribute_id }] : [];
+	const signals = recordedSensors({ from, sensors }, find).flatMap((sensor) => {
+		const attribute = principalAttribute(sensor);
+		return attribute ? [{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }] : [];
 	});
 	const end = to === null ? Math.round(nowMs) : Date.parse(to);
 	const windowMs = Math.max(1_000, end - Date.parse(from));

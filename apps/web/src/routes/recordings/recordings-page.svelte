@@ -3,6 +3,7 @@ import Trash2 from "@lucide/svelte/icons/trash-2";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Recording, recordingApi } from "../../api/recording-api.ts";
 import { presentRecording } from "../../recordings/present-recording.svelte.ts";
+import { recordedSensors } from "../../recordings/recorded-sensors.ts";
 import { stretchHref } from "../../recordings/stretch-href.ts";
 import PlayLive from "../../replays/play-live.svelte";
 import PlayingNow from "../../replays/playing-now.svelte";
@@ -96,7 +97,9 @@ const lengthOf = ({ from, to }: Recording): number =>
 						</a>
 						<PlayLive
 							name={recording.name}
-							sensors={sensors.map(({ sensor_id }) => sensor_id)}
+							sensors={recordedSensors(recording, (id) => directory.get(id)).map(
+								({ sensor_id }) => sensor_id,
+							)}
 							span={spanOf(recording)}
 						/>
 						<ExportSignals {sensors} shown={() => spanOf(recording)} stretch="shown" />
