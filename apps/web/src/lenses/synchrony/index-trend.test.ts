@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { extendTrend, joinTrend, TREND_MS, trendPaths } from "./index-trend.ts";
+import { extendTrend, joinTrend, TREND_MS, trendAt, trendPaths } from "./index-trend.ts";
 
 const FIELD = { width: 300, height: 100 };
 
@@ -56,4 +56,13 @@ describe("trendPaths", () => {
 		const { line } = trendPaths([{ at: 10_000, index: 1 }], 10_000, FIELD);
 		expect(line.startsWith("M300.0 ")).toBe(true);
 	});
+});
+
+it("has the index of a past instant, and none in a gap", () => {
+	const points = [
+		{ at: 1_000, index: 0.2 },
+		{ at: 60_000, index: 0.9 },
+	];
+	expect(trendAt(points, 1_500)).toEqual({ trend: [points[0]], index: 0.2 });
+	expect(trendAt(points, 30_000).index).toBeNull();
 });

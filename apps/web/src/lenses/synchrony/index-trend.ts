@@ -29,6 +29,15 @@ export function joinTrend(past: readonly TrendPoint[], since: readonly TrendPoin
 	return [...past.filter(({ at }) => at < first), ...since];
 }
 
+/** The trend as it was at an instant, and the index then; null where none is known of that time. */
+export function trendAt(
+	points: readonly TrendPoint[],
+	end: number,
+): { trend: readonly TrendPoint[]; index: number | null } {
+	const trend = points.filter(({ at }) => at <= end && at > end - TREND_MS);
+	return { trend, index: trend.findLast(({ at }) => end - at <= GAP_MS)?.index ?? null };
+}
+
 /** Room above the highest index there can be, as a share of the range. */
 const HEADROOM = 0.08;
 

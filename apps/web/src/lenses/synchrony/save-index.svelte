@@ -3,6 +3,7 @@ import Download from "@lucide/svelte/icons/download";
 import { type SynchronyKind, typeOfAttribute } from "@sensocto/protocol";
 import { downloadCsv } from "../../routes/sensor/download-csv.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { indexSeries } from "./stored-index.svelte.ts";
 
 interface Props {
 	kind: SynchronyKind;
@@ -17,22 +18,16 @@ const { kind, roomId, title }: Props = $props();
 /** What an evening needs, and a file that opens at once. */
 const DAY_MS = 86_400_000;
 
-/** Under these names the index is kept in the history. */
-const ATTRIBUTES: Readonly<Record<SynchronyKind, string>> = {
-	respiration: "breathing_sync",
-	"heart rate": "hrv_sync",
-};
-
 let said = $state("");
 let isSaving = $state(false);
 
 async function save(): Promise<void> {
 	isSaving = true;
 	said = "Reading the index …";
-	const id = ATTRIBUTES[kind];
+	const { attributeId: id, sensorId } = indexSeries(kind, roomId);
 	const now = session.serverNow();
 	said = await downloadCsv(
-		{ sensor_id: `sync:${roomId ?? "lobby"}`, sensor_name: title, clock_offset_ms: 0, source: null },
+		{ sensor_id: sensorId, sensor_name: title, clock_offset_ms: 0, source: null },
 		{ attribute_id: id, unit: null, derived_from: null, provenance: "derived" },
 		typeOfAttribute({ attribute_id: id, attribute_type: id }),
 		now - DAY_MS,

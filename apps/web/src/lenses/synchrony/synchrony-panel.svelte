@@ -9,10 +9,12 @@ import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import SignalWatch from "../location/signal-watch.svelte";
 import { watchedGroup } from "./group-sensors.ts";
+import { trendAt } from "./index-trend.ts";
 import MemberTable from "./member-table.svelte";
 import PairList from "./pair-list.svelte";
 import PhaseCircle from "./phase-circle.svelte";
 import SaveIndex from "./save-index.svelte";
+import { indexSeries, StoredIndex } from "./stored-index.svelte.ts";
 import { MEANING, memberWords, scopeWords, verdictWords } from "./sync-words.ts";
 import { SynchronyFeed } from "./synchrony-feed.svelte.ts";
 import TrendStrip from "./trend-strip.svelte";
@@ -32,13 +34,36 @@ const { kind, sensors, roomId, title, children }: Props = $props();
 
 /** News older than this are not shown as present, ms. */
 const OLD_MS = 5_000;
+/** An instant this close to the last update is shown by that, ms. */
+const NEAR_MS = 2_000;
 
 const feed = new SynchronyFeed();
 const group = $derived(sensors?.join("\n"));
 
 $effect(() => feed.watch(kind, watchedGroup(group, roomId)));
 
-const update = $derived(feed.latest && { ...feed.latest, members: byName(feed.latest.members) });
+let heardAt = $state(0);
+$effect(() => {
+	heardAt = feed.latest === undefined ? 0 : session.serverNow();
+});
+const held = $derived(viewClock.mode !== "live");
+/** The instant on show, where the last update is not of it. */
+const pastAt = $derived.by(() => {
+	pulse.tick;
+	return held && Math.abs(viewClock.end() - heardAt) > NEAR_MS ? viewClock.end() : undefined;
+});
+const stored = new StoredIndex(
+	() => indexSeries(kind, roomId),
+	() => (sensors === undefined ? pastAt : undefined),
+);
+const past = $derived(
+	pastAt === undefined ? undefined : trendAt(stored.points.length > 0 ? stored.points : feed.trend, pastAt),
+);
+
+const update = $derived(
+	feed.latest && !past ? { ...feed.latest, members: byName(feed.latest.members) } : undefined,
+);
+const index = $derived((past ?? update)?.index ?? null);
 const verdict = $derived(update && verdictWords(update));
 const counted = $derived(update?.members.filter(({ accepted }) => accepted).length ?? 0);
 const left = $derived(update?.members.filter(({ accepted }) => !accepted) ?? []);
@@ -51,16 +76,11 @@ function byName(members: readonly SynchronyMember[]): SynchronyMember[] {
 
 const name = (sensorId: string): string => directory.get(sensorId)?.sensor_name ?? sensorId;
 
-let heardAt = $state(0);
-$effect(() => {
-	update;
-	heardAt = session.serverNow();
-});
 const now = $derived.by(() => {
 	pulse.tick;
 	return session.serverNow();
 });
-const held = $derived(viewClock.mode !== "live");
+
 const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 </script>
 
@@ -76,11 +96,11 @@ const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 		<h2>{title}</h2>
 		<p
 			class="index"
-			class:unknown={update?.index == null}
+			class:unknown={index === null}
 			class:tentative={update?.p_value == null}
 			data-testid="sync-index"
 		>
-			{update?.index == null ? "—" : numberText(update.index, 2)}
+			{index === null ? "—" : numberText(index, 2)}
 			<small>group index</small>
 		</p>
 		<p class="verdict" data-testid="sync-verdict">
@@ -98,13 +118,15 @@ const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 				listening
 			{/if}
 		</p>
-		<p class="dim">{update ? scopeWords(update) : "asking the server"}</p>
+		<p class="dim">
+			{update ? scopeWords(update) : past ? "Of the past only the group index is kept." : "asking the server"}
+		</p>
 		<p class="meaning">
 			{word(MEANING[kind])}
 			“In sync” is said only when the same rhythms, shifted in time against each other, hardly ever agree as
 			well.
 		</p>
-		<TrendStrip trend={feed.trend} end={feed.trend.at(-1)?.at ?? 0} />
+		<TrendStrip trend={past?.trend ?? feed.trend} end={pastAt ?? feed.trend.at(-1)?.at ?? 0} />
 		{#if left.length > 0}
 			<p class="dim">
 				Left out:
@@ -115,7 +137,9 @@ const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 			</p>
 		{/if}
 	</div>
-	<PairList pairs={update?.pairs ?? []} people={counted} {name} />
+	{#if !past}
+		<PairList pairs={update?.pairs ?? []} people={counted} {name} />
+	{/if}
 	<div class="more">
 		{#if update}
 			<details>
