@@ -165,4 +165,8 @@ test("tiles are arranged by keys, taps and drags, and a link shows others the sa
 
 	await page.getByTestId("restore").click();
 	await expect.poll(() => arrangement(page)).toBe("1t 2t 3t 4t");
+
+	await page.getByTestId("wall").click();
+	await expect(page.getByRole("link", { name: "Home", exact: true })).toHaveCount(0);
+	await expect(tileOf(page, "own-1")).toBeVisible();
 });
