@@ -20,7 +20,7 @@ export interface AttentionOptions {
 	sensorId: string;
 	/** Every attribute when absent. */
 	attributeId?: string;
-	/** Called when the panel comes into sight or leaves it, after 300 ms of rest. */
+	/** Called when the panel comes into sight or leaves it, once that has come to rest. */
 	onVisible?: (visible: boolean) => void;
 }
 

@@ -4,10 +4,22 @@ const REST_MS = 300;
 interface Watch {
 	tell: (visible: boolean) => void;
 	visible: boolean;
+	/** Whether it has not been observed yet. */
+	isNew: boolean;
 	timer: ReturnType<typeof setTimeout> | undefined;
 }
 
 const watches = new Map<Element, Watch>();
+
+let scrolledAt = Number.NEGATIVE_INFINITY;
+// The jump to the top of a new page passes nothing by.
+addEventListener(
+	"scroll",
+	() => {
+		if (scrollY > 0) scrolledAt = performance.now();
+	},
+	{ passive: true },
+);
 
 // One observer for all panels: a tenth of a panel within 50 px of the screen is in sight.
 const observer = new IntersectionObserver(
@@ -19,7 +31,7 @@ const observer = new IntersectionObserver(
 
 /** Calls back when an element comes into sight or leaves it; the answer ends that. */
 export function onSight(node: Element, tell: (visible: boolean) => void): () => void {
-	watches.set(node, { tell, visible: false, timer: undefined });
+	watches.set(node, { tell, visible: false, isNew: true, timer: undefined });
 	observer.observe(node);
 	return () => {
 		observer.unobserve(node);
@@ -32,9 +44,12 @@ function settle(node: Element, visible: boolean): void {
 	const watch = watches.get(node);
 	if (watch === undefined) return;
 	clearTimeout(watch.timer);
+	// What appears on a page that stands still is at rest already: a lens need not wait to be filled.
+	const restMs = watch.isNew && performance.now() - scrolledAt > REST_MS ? 0 : REST_MS;
+	watch.isNew = false;
 	if (watch.visible === visible) return;
 	watch.timer = setTimeout(() => {
 		watch.visible = visible;
 		watch.tell(visible);
-	}, REST_MS);
+	}, restMs);
 }
