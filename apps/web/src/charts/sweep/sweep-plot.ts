@@ -65,6 +65,7 @@ export class SweepPlot implements Animated {
 	#scale = 0;
 	#version = -1;
 	#epoch = -1;
+	#offsetMs = Number.NaN;
 	/** Whether a sample beyond the edge is known, so that new ones change nothing on show. */
 	#closed = false;
 	#drawnUntil = Number.NaN;
@@ -187,9 +188,14 @@ export class SweepPlot implements Animated {
 
 	/** Whether newly arrived samples change what is on show; a changed past draws everything anew. */
 	#takeChange(): boolean {
-		const { version, epoch } = this.#source.buffer;
+		const { version, epoch, offsetMs } = this.#source.buffer;
 		const changed = version !== this.#version && !this.#closed;
 		if (epoch !== this.#epoch) this.#edge = Number.NaN;
+		// A held picture would keep an early guess of the device's clock for good; a running one moves it out by itself.
+		if (offsetMs !== this.#offsetMs && !this.#source.clock.live) {
+			this.#offsetMs = offsetMs;
+			this.#edge = Number.NaN;
+		}
 		this.#version = version;
 		this.#epoch = epoch;
 		return changed;
