@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { readPlots } from "./fixtures/chart-probe.ts";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -29,18 +30,46 @@ test("a copied link shows the held instant, the window and the search", async ({
 	await expect(other).not.toHaveURL(/at=/);
 });
 
-test("a link to an instant that the lobby's plots do not reach leads to what was stored", async ({
+test("11 a link to an instant of long ago fills the tiles from history, and leads to a comparison", async ({
 	page,
 	device,
+	platform,
 }) => {
 	const sensor = await device({ id: "long-ago", attributes: TEMPERATURE });
-	sensor.play("temperature", () => 21.5);
 	const at = Date.now() - 7_200_000;
+	sensor.play("temperature", (second) => (second < 600 ? 12.5 : 21.5), at - 300_000);
+	const history = `/api/sensors/long-ago/attributes/temperature/history?from=${at}`;
+	const stored = async () => (await platform.api<{ samples: number }>(history)).samples;
+	await expect.poll(() => stored().catch(() => 0)).toBeGreaterThan(7_000);
 	await page.goto(`${lobby("long-ago")}&window=60000&at=${at}`);
+	await expect(tileOf(page, "long-ago")).toContainText("12.5");
+	await expect.poll(async () => (await readPlots(page)).get("long-ago")?.points).toBeGreaterThan(55);
 	await page.getByTestId("long-past").getByRole("link").click();
 	await expect(page.locator("h1")).toHaveText("Compare");
 	await expect(page).toHaveURL(new RegExp(`at=${at}`));
 	await expect(page.getByTestId("compared")).toContainText("long-ago");
+});
+
+test("23 a replay goes on after a reload, and stays behind on the way to another place", async ({
+	page,
+	device,
+}) => {
+	await device({ id: "played", attributes: TEMPERATURE });
+	const at = (): number => Number(new URL(page.url()).searchParams.get("at"));
+	const start = Date.now() - 1_800_000;
+	await page.goto(`${lobby("played")}&window=10000&at=${start}`);
+	await page.getByRole("button", { name: /^Scroll back/ }).click();
+	await expect.poll(at).toBe(start - 5_000);
+	await page.getByTestId("replay-speed").selectOption("8");
+	await page.getByTestId("replay").click();
+	await expect.poll(at).toBeGreaterThan(start);
+	await page.reload();
+	await expect(page.getByTestId("replay")).toHaveAccessibleName("Pause");
+	await expect(page.getByTestId("replay-speed")).toHaveValue("8");
+	await page.getByRole("link", { name: "Home", exact: true }).first().click();
+	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
+	await page.goBack();
+	await expect(page.getByTestId("replay")).toHaveAccessibleName("Pause");
 });
 
 test("going back returns to the place in the list", async ({ page, device }) => {
@@ -136,4 +165,8 @@ test("tiles are arranged by keys, taps and drags, and a link shows others the sa
 
 	await page.getByTestId("restore").click();
 	await expect.poll(() => arrangement(page)).toBe("1t 2t 3t 4t");
+
+	await page.getByTestId("wall").click();
+	await expect(page.getByRole("link", { name: "Home", exact: true })).toHaveCount(0);
+	await expect(tileOf(page, "own-1")).toBeVisible();
 });

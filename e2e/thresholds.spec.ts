@@ -2,7 +2,11 @@ import { expect, test } from "./fixtures/test.ts";
 
 const WARMTH = { temperature: { attribute_type: "temperature", sampling_rate: 2, unit: "°C" } };
 
-test("13 a threshold is set in three steps, its alarm is seen, shown and muted", async ({ page, device }) => {
+test("13 a threshold is set in three steps, its alarm is seen, shown and muted", async ({
+	page,
+	device,
+	platform,
+}) => {
 	const oven = await device({ id: "oven", name: "Oven", attributes: WARMTH });
 	let value = 20;
 	oven.play("temperature", () => value);
@@ -13,6 +17,13 @@ test("13 a threshold is set in three steps, its alarm is seen, shown and muted",
 	await page.keyboard.type("212");
 	await page.keyboard.press("Enter");
 	await expect(page.getByRole("dialog")).toHaveCount(0);
+	// The ends of the plot are typed in the same unit.
+	await page.getByTestId("attribute-care").click();
+	await page.getByLabel("and end at (°F)").fill("302");
+	await page.keyboard.press("Enter");
+	await expect
+		.poll(() => platform.api("/api/sensors/oven"))
+		.toMatchObject({ sensor: { attributes: [{ max: 150 }] } });
 
 	await page.goto("/settings");
 	value = 120;
@@ -31,4 +42,44 @@ test("13 a threshold is set in three steps, its alarm is seen, shown and muted",
 	await page.getByTestId("alarm-temperature").click();
 	await page.getByRole("button", { name: "Remove above 100 °C" }).click();
 	await expect(page.getByTestId("threshold")).toHaveCount(0);
+
+	await page.getByTestId("threshold-below").fill("0");
+	await page.getByText("How to tell me").click();
+	await page.getByLabel("Over once it is back by").fill("0.5");
+	await page.getByTestId("threshold-save").click();
+	await expect
+		.poll(() => platform.api("/api/me/thresholds"))
+		.toMatchObject({ thresholds: [{ below: 0, margin: 0.5 }] });
+});
+
+test("an alarm that was dealt with while a page had no connection leaves that page", async ({
+	page,
+	platform,
+}) => {
+	await platform.api("/api/sensors/kiln/data", "POST", { temperature: 80 });
+	const set = (above: number) =>
+		platform.api<{ threshold: { id: string } }>("/api/me/thresholds", "POST", {
+			sensor_id: "kiln",
+			attribute_id: "temperature",
+			above,
+		});
+	const both = [await set(50), await set(60)];
+	let cut = async (_meanwhile: () => Promise<unknown>): Promise<void> => {};
+	await page.routeWebSocket(/socket/, (socket) => {
+		const server = socket.connectToServer();
+		cut = async (meanwhile) => {
+			server.onMessage(() => {});
+			await meanwhile();
+			await socket.close({ code: 4000 });
+		};
+	});
+	await page.goto("/settings");
+	await expect(page.getByTestId("alarm")).toHaveCount(2);
+	// Several would cover a small screen.
+	await page.setViewportSize({ width: 640, height: 360 });
+	await expect(page.getByTestId("alarm")).toHaveCount(1);
+	await cut(() =>
+		Promise.all(both.map(({ threshold }) => platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE"))),
+	);
+	await expect(page.getByTestId("alarm")).toHaveCount(0);
 });

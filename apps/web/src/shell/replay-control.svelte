@@ -2,12 +2,18 @@
 import Pause from "@lucide/svelte/icons/pause";
 import Play from "@lucide/svelte/icons/play";
 import { pulse } from "../stores/pulse.svelte.ts";
-import { REPLAY_SPEEDS, viewClock } from "../stores/view-clock.svelte.ts";
+import { SPEEDS } from "../stores/speeds.ts";
+import { viewClock } from "../stores/view-clock.svelte.ts";
 import { playingSpeed } from "../text/playing-time.ts";
 
 let speed = $state(1);
 
 const isPlaying = $derived(viewClock.replaySpeed > 0);
+
+// An address, or the page before this one, may have set it.
+$effect(() => {
+	if (isPlaying) speed = viewClock.replaySpeed;
+});
 
 // What is played faster than it was reaches the present.
 $effect(() => {
@@ -39,7 +45,7 @@ function choose(chosen: number): void {
 	value={speed}
 	onchange={(event) => choose(Number(event.currentTarget.value))}
 >
-	{#each REPLAY_SPEEDS as each (each)}
+	{#each SPEEDS as each (each)}
 		<option value={each}>{playingSpeed(each)}</option>
 	{/each}
 </select>

@@ -13,9 +13,6 @@ export const MEMORY_MS = 300_000;
 /** How far back the server's memory reaches, which live plots are filled from, in milliseconds. */
 export const REACH_MS = 3_600_000;
 
-/** How many times as fast as it was the past can be played. */
-export const REPLAY_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16];
-
 /** Controls that use the space bar themselves. */
 const OWN_SPACE = "input, textarea, select, button, summary, [contenteditable], dialog";
 
@@ -58,7 +55,7 @@ class ViewClock {
 
 	/** How many times as fast as it was the past is being played; 0 while it is not. */
 	get replaySpeed(): number {
-		return this.#mode === "live" ? 0 : (this.#replay?.speed ?? 0);
+		return this.#replay?.speed ?? 0;
 	}
 
 	/** Plays on from the held instant; 0 holds where that has come to. */
@@ -82,24 +79,24 @@ class ViewClock {
 	freeze(): void {
 		if (this.#mode === "frozen") return;
 		this.#frozenAt = session.serverNow();
-		this.#replay = undefined;
 		this.#mode = "frozen";
 	}
 
 	/** Every panel follows the newest values again. */
 	goLive(): void {
 		this.#mode = "live";
+		this.#replay = undefined;
 	}
 
-	/** Moves the held instant by some milliseconds, freezing first; stops at now and at the end of memory. */
+	/** Moves the held instant by some milliseconds, freezing first; stops at now. */
 	scroll(deltaMs: number): void {
 		this.freeze();
 		this.seek(this.end() + deltaMs);
 	}
 
-	/** Holds every panel at an instant (server time); `oldest` allows more than the memory, for pages with history. */
-	seek(instant: number, oldest: number = session.serverNow() - MEMORY_MS): void {
-		this.hold(Math.min(session.serverNow(), Math.max(oldest, instant)));
+	/** Holds every panel at an instant (server time) between 1970 and now. */
+	seek(instant: number): void {
+		this.hold(Math.min(session.serverNow(), Math.max(1, instant)));
 	}
 
 	/** Holds every panel at the instant an address names, however long ago (server time); what is played goes on from there. */
