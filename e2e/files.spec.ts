@@ -75,3 +75,27 @@ test("a dropped file is looked at by keyboard on a phone, and says what it lacks
 	await page.keyboard.press("Escape");
 	await expect(page.getByRole("dialog")).toHaveCount(0);
 });
+
+test.describe("in German", () => {
+	test.use({ locale: "de-DE", viewport: { width: 360, height: 740 } });
+
+	test("a table's decimal sign and unit of time are asked for, and what was left out is said", async ({
+		page,
+	}) => {
+		await page.goto("/sensors");
+		await page.getByTestId("import").click();
+		const buffer = Buffer.from("Zeit;Kraft\n0;1,250\n10;2,500\n20;kaputt\n30;3,750\n40;4,125\n");
+		await page.getByTestId("import-files").setInputFiles({ ...TABLE, name: "Griff.csv", buffer });
+		const dialog = page.getByRole("dialog");
+		await expect(dialog.getByRole("alert")).toContainText("Griff.csv hat die Zahl 1,250, deren Komma");
+		await page.getByLabel("Dezimalzeichen").selectOption("comma");
+		await expect(dialog).toContainText("100 Hz · 1,25");
+		await page.getByLabel("Einheit der Zeiten").selectOption("s");
+		await expect(dialog).toContainText("0,1 Hz · 1,25");
+		expect(await isWide(page)).toBe(false);
+		await page.getByTestId("import-start").click();
+		await expect(page.getByTestId("import-done")).toContainText("4 Messwerte");
+		await expect(dialog).toContainText("Griff.csv, Zeile 4: „kaputt“ ist keine Zahl (Kraft)");
+		await expect(dialog).not.toContainText("nennt keine Einheit");
+	});
+});

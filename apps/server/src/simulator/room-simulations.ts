@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
 import { loadScenario } from "@sensocto/simulator";
 import type { FastifyInstance } from "fastify";
@@ -74,7 +74,7 @@ export async function roomSimulations(
 			const room = store.get(id);
 			const sensors = await sensorsOf(scenario);
 			if (sensors.length > MOST_SENSORS)
-				throw new SensoctoError("room_full", { limit: MOST_SENSORS, of: "simulated sensors" });
+				throw new SensoctoError("room_full", { limit: MOST_SENSORS, of: phrase`simulated sensors` });
 			const status = (await simulator().list()).find((each) => each.name === scenario);
 			const wasRunning = status?.running === true;
 			if (!wasRunning) await simulator().startScenario(scenario);

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { ListState } from "../../storage/documents/document-messages.ts";
 import type { ListSurface } from "./documents/shared-list.ts";
 import { invalid, isTexts, missing } from "./live/read-request.ts";
@@ -73,7 +73,8 @@ export abstract class PlaylistSurface<Item extends Entry, P extends Player<Item>
 	}
 
 	protected add(item: Item): Answer {
-		if (!this.player.add(item)) return new SensoctoError("room_full", { limit: MAX_ITEMS, of: "entries" });
+		if (!this.player.add(item))
+			return new SensoctoError("room_full", { limit: MAX_ITEMS, of: phrase`entries` });
 		this.tellItems();
 		return { item };
 	}

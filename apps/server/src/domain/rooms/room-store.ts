@@ -1,4 +1,4 @@
-import { LOBBY_ROOM_ID, type RoomRole, SensoctoError } from "@sensocto/protocol";
+import { LOBBY_ROOM_ID, type Phrase, phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -137,7 +137,7 @@ export class RoomStore implements Worker {
 	/** @throws SensoctoError `room_full` when the person has too many. */
 	async make(ownerId: string, details: RoomDetails): Promise<Room> {
 		const owned = [...this.#rooms.values()].filter((room) => room.ownerId === ownerId).length;
-		if (owned >= MAX_OWNED) throw full(MAX_OWNED, "rooms of one person");
+		if (owned >= MAX_OWNED) throw full(MAX_OWNED, phrase`rooms of one person`);
 		const createdAt = this.#now;
 		const id = uuidV7(createdAt.getTime());
 		const event: RoomEvent = { kind: "made" };
@@ -230,7 +230,7 @@ export class RoomStore implements Worker {
 		return this.#inTurn(room, async () => {
 			const known = room.members.get(id);
 			if (known !== undefined) return known;
-			if (room.members.size >= MAX_MEMBERS) throw full(MAX_MEMBERS, "people in a room");
+			if (room.members.size >= MAX_MEMBERS) throw full(MAX_MEMBERS, phrase`people in a room`);
 			const event: RoomEvent = { kind: "joined", personId: id };
 			if (isGuest) room.guests.add(id);
 			else await this.#context.rows.setMember(room.id, id, { role, now: this.#now, event });
@@ -289,7 +289,7 @@ export class RoomStore implements Worker {
 	addSensor(room: Room, sensorId: string, isKept = true): Promise<void> {
 		return this.#inTurn(room, async () => {
 			if (!room.sensors.has(sensorId) && room.sensors.size >= MAX_SENSORS)
-				throw full(MAX_SENSORS, "sensors in a room");
+				throw full(MAX_SENSORS, phrase`sensors in a room`);
 			const event: RoomEvent = { kind: "sensor added", sensorId };
 			if (isKept) {
 				await this.#context.rows.addSensor(room.id, sensorId, this.#now, event);
@@ -433,6 +433,6 @@ export class RoomStore implements Worker {
 	}
 }
 
-const full = (limit: number, of: string): SensoctoError => new SensoctoError("room_full", { limit, of });
+const full = (limit: number, of: Phrase): SensoctoError => new SensoctoError("room_full", { limit, of });
 
 const newestFirst = (a: Room, b: Room): number => b.createdAt.getTime() - a.createdAt.getTime();

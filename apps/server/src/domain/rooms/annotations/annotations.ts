@@ -1,4 +1,4 @@
-import { type Annotation, type AnnotationData, LIMITS, SensoctoError } from "@sensocto/protocol";
+import { type Annotation, type AnnotationData, LIMITS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
@@ -151,7 +151,7 @@ export class Annotations {
 			.select(({ fn }) => fn.countAll<string>().as("count"))
 			.where("room_id", "=", roomId)
 			.executeTakeFirstOrThrow();
-		if (Number(count) >= MOST) throw new SensoctoError("room_full", { limit: MOST, of: "annotations" });
+		if (Number(count) >= MOST) throw new SensoctoError("room_full", { limit: MOST, of: phrase`annotations` });
 		const now = this.#clock.now();
 		const annotation: Annotation = {
 			id: uuidV7(now),

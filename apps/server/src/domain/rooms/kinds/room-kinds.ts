@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { RoomSensorType, RoomTypeSettings } from "@sensocto/protocol/schemas";
 import { sql } from "kysely";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
@@ -40,7 +40,10 @@ export class RoomKinds {
 		return store.changeSensorTypes(room, async (event) => {
 			const known = await this.of(room.id);
 			if (known.length >= MAX_KINDS && !known.some(({ sensor_type }) => sensor_type === sensorType))
-				throw new SensoctoError("room_full", { limit: MAX_KINDS, of: "kinds of sensors with settings" });
+				throw new SensoctoError("room_full", {
+					limit: MAX_KINDS,
+					of: phrase`kinds of sensors with settings`,
+				});
 			const json = JSON.stringify(settings);
 			await rows
 				.with(room.id, event)

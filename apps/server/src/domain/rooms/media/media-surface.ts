@@ -1,4 +1,4 @@
-import type { MediaItem } from "@sensocto/protocol";
+import { type MediaItem, phrase, SensoctoError } from "@sensocto/protocol";
 import { invalid, isTime, missing, readTitle } from "../live/read-request.ts";
 import type { Answer, Request, SurfaceContext } from "../live/surface.ts";
 import { type KeptPlaylist, PlaylistSurface } from "../playlist-surface.ts";
@@ -70,7 +70,9 @@ export class MediaSurface extends PlaylistSurface<MediaItem, MediaPlayer> {
 	#add({ title, url }: Request): Answer {
 		const source = typeof url === "string" ? readMediaAddress(url) : null;
 		if (source === null)
-			return invalid("url", "the address of a YouTube video, or of an audio or video file");
+			return new SensoctoError("validation_failed", {
+				received: phrase`url must be the address of a YouTube video, or of an audio or video file`,
+			});
 		const isVideo = source.kind === "youtube";
 		return this.add({
 			id: this.context.id(),

@@ -1,4 +1,4 @@
-import type { FileSource, ReadOptions, Survey } from "@sensocto/formats";
+import type { FileSource, ReadOptions, Survey, SurveyedSignal } from "@sensocto/formats";
 import { ApiError } from "../../../api/api-error.ts";
 import { type Import, importApi } from "../../../api/import-api.ts";
 import { problemText } from "./problem-text.ts";
@@ -21,6 +21,14 @@ export type Step =
 	| { readonly kind: "sending"; readonly share: number; readonly doing: "Sending" | "Reading" }
 	| { readonly kind: "done"; readonly result: Import };
 
+/** The first signal of each name: a correction counts for all that have it. */
+export function signalsOf({ recordings }: Survey): SurveyedSignal[] {
+	const first = new Map<string, SurveyedSignal>();
+	for (const signal of recordings.flatMap(({ signals }) => signals))
+		if (!first.has(signal.name)) first.set(signal.name, signal);
+	return [...first.values()];
+}
+
 /** Files on their way from this device into the history, as the dialog leads through it. */
 export class FileImport {
 	#step = $state.raw<Step>({ kind: "choose" });
@@ -33,7 +41,9 @@ export class FileImport {
 	/** What the person says about the files. */
 	options = $state<ReadOptions>({});
 	/** By the names of the signals. */
-	readonly corrections = $state<Record<string, Correction>>({});
+	readonly corrections = new Map<string, Correction>();
+	/** The option for want of which the files were refused, here or far into them by the server. */
+	needs = $state.raw<unknown>();
 
 	get step(): Step {
 		return this.#step;
@@ -49,7 +59,7 @@ export class FileImport {
 		if (files.length === 0) return;
 		this.#files = files;
 		this.options = {};
-		for (const name of Object.keys(this.corrections)) delete this.corrections[name];
+		this.corrections.clear();
 		this.#step = { kind: "looking" };
 		await this.look();
 	}
@@ -63,8 +73,11 @@ export class FileImport {
 			const { surveyFiles } = await import("@sensocto/formats");
 			const survey = await surveyFiles(this.#files.map(sourceOf), $state.snapshot(this.options), Date.now());
 			if (look !== this.#look) return;
-			for (const { name, unit } of survey.recordings.flatMap(({ signals }) => signals))
-				this.corrections[name] ??= { name, unit: unit ?? "", skip: false };
+			for (const { name, unit } of signalsOf(survey)) {
+				const unchanged = $state({ name, unit: unit ?? "", skip: false });
+				if (!this.corrections.has(name)) this.corrections.set(name, unchanged);
+			}
+			this.needs = survey.error?.details?.needs;
 			this.#step = { kind: "understood", survey };
 		} catch (error) {
 			this.#fail(error);
@@ -94,6 +107,7 @@ export class FileImport {
 			else {
 				this.#step = step;
 				const [failure] = latest.problems;
+				this.needs = failure?.details?.needs;
 				if (latest.state === "failed") this.#problem = failure ? problemText(failure) : "The import failed.";
 			}
 		} catch (error) {
@@ -117,23 +131,28 @@ export class FileImport {
 	}
 
 	#form(survey: Survey): FormData {
-		const { dateOrder, rateHz, startMs, zone } = this.options;
+		const { dateOrder, decimal, rateHz, startMs, timeUnit, zone } = this.options;
 		const form = new FormData();
-		const fields = { zone, start: startMs, rate: rateHz, date_order: dateOrder };
+		const fields = {
+			zone,
+			start: startMs,
+			rate: rateHz,
+			date_order: dateOrder,
+			time_unit: timeUnit,
+			decimal,
+		};
 		for (const [name, value] of Object.entries(fields))
 			if (value !== undefined) form.append(name, String(value));
-		const changed = survey.recordings
-			.flatMap(({ signals }) => signals)
-			.flatMap(({ name, unit }) => {
-				const own = this.corrections[name];
-				if (own === undefined) return [];
-				const change = {
-					...(own.skip && { skip: true }),
-					...(own.name.trim() !== "" && own.name !== name && { name: own.name.trim() }),
-					...(own.unit.trim() !== "" && own.unit !== (unit ?? "") && { unit: own.unit.trim() }),
-				};
-				return Object.keys(change).length === 0 ? [] : [[name, change] as const];
-			});
+		const changed = signalsOf(survey).flatMap(({ name, unit }) => {
+			const own = this.corrections.get(name);
+			if (own === undefined) return [];
+			const change = {
+				...(own.skip && { skip: true }),
+				...(own.name.trim() !== "" && own.name !== name && { name: own.name.trim() }),
+				...(own.unit.trim() !== "" && own.unit !== (unit ?? "") && { unit: own.unit.trim() }),
+			};
+			return Object.keys(change).length === 0 ? [] : [[name, change] as const];
+		});
 		if (changed.length > 0) form.append("signals", JSON.stringify(Object.fromEntries(changed)));
 		for (const file of this.#files) form.append("file", file, file.name);
 		return form;

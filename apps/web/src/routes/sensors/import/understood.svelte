@@ -4,7 +4,8 @@ import { ApiError } from "../../../api/api-error.ts";
 import { significantText } from "../../../text/number-text.ts";
 import { perLocale } from "../../../text/per-locale.ts";
 import { word } from "../../../text/word.ts";
-import type { FileImport } from "./file-import.svelte.ts";
+import { type FileImport, signalsOf } from "./file-import.svelte.ts";
+import OptionChoice from "./option-choice.svelte";
 import { problemText } from "./problem-text.ts";
 
 const { run, survey }: { run: FileImport; survey: Survey } = $props();
@@ -20,13 +21,13 @@ const universalTime = perLocale(
 	(locale) => new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "medium", timeZone: "UTC" }),
 );
 
-const signals = $derived(survey.recordings.flatMap((recording) => recording.signals));
+const signals = $derived(signalsOf(survey));
 const has = (reason: string): boolean => survey.notes.some((note) => note.reason === reason);
 const isLocal = $derived(has("zone_assumed") || run.options.zone !== undefined);
 const isUndated = $derived(has("start_assumed") || run.options.startMs !== undefined);
-const needsRate = $derived(survey.error?.details?.needs === "rate" || run.options.rateHz !== undefined);
+const needsRate = $derived(run.needs === "rate" || run.options.rateHz !== undefined);
 const needsOrder = $derived(
-	survey.error?.details?.needs === "date_order" || run.options.dateOrder !== undefined,
+	run.needs === "date_order" || has("date_order_assumed") || run.options.dateOrder !== undefined,
 );
 const others = $derived(survey.notes.filter(({ reason }) => !/^(?:zone|start)_assumed$/.test(reason)));
 
@@ -70,19 +71,31 @@ const shown = (value: unknown): string =>
 	</label>
 {/if}
 {#if needsOrder}
-	<label class="field">
-		<span>Dates begin with</span>
-		<select
-			class="select"
-			data-testid="import-order"
-			value={run.options.dateOrder ?? ""}
-			onchange={(event) => say({ dateOrder: event.currentTarget.value || undefined })}
-		>
-			<option value="">please choose</option>
-			<option value="day">the day</option>
-			<option value="month">the month</option>
-		</select>
-	</label>
+	<OptionChoice
+		label="Dates begin with"
+		testid="import-order"
+		choices={{ day: word("the day"), month: word("the month") }}
+		value={run.options.dateOrder}
+		choose={(dateOrder) => say({ dateOrder })}
+	/>
+{/if}
+{#if run.needs === "decimal" || run.options.decimal !== undefined}
+	<OptionChoice
+		label="Decimal sign"
+		testid="import-decimal"
+		choices={{ comma: word("Comma (1,5)"), point: word("Point (1.5)") }}
+		value={run.options.decimal}
+		choose={(decimal) => say({ decimal })}
+	/>
+{/if}
+{#if has("time_unit_assumed") || run.options.timeUnit !== undefined}
+	<OptionChoice
+		label="Unit of its times"
+		testid="import-time-unit"
+		choices={{ ns: "ns", us: "µs", ms: "ms", s: "s", min: "min", h: "h", d: "d" }}
+		value={run.options.timeUnit}
+		choose={(timeUnit) => say({ timeUnit })}
+	/>
 {/if}
 {#if isLocal}
 	<label class="field">
@@ -122,7 +135,7 @@ const shown = (value: unknown): string =>
 {#if signals.length > 0}
 	<ul aria-label="Signals">
 		{#each signals.slice(0, SHOWN) as { first, name, rateHz }, index (index)}
-			{@const own = run.corrections[name]}
+			{@const own = run.corrections.get(name)}
 			{#if own}
 				<li class:skip={own.skip}>
 					<input
