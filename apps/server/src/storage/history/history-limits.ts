@@ -68,6 +68,8 @@ export const HISTORY = {
 	upkeepBytes: 32 * 1024 * 1024,
 	/** Samples waiting to be written above which nothing else touches the database. */
 	upkeepDepth: 200_000,
+	/** Time after the last samples of an import until upkeep goes on, in ms: the next file often follows. */
+	upkeepAfterImportMs: 10_000,
 	/** Longest time upkeep waits for a quiet part of the day, in ms; then it works until nothing is left. */
 	upkeepDeferMs: 6 * 3_600_000,
 	/** Time between two looks for expired samples, in ms. */

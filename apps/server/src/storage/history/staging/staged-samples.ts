@@ -28,6 +28,8 @@ export interface StagingContext {
 	readonly database: { get(): DatabaseAccess };
 	/** Gets files with the samples of old days, see `DayMover`. */
 	readonly obtain: ObtainFile;
+	/** Called while many samples are being staged. */
+	readonly onStaged?: () => void;
 	/** Told what is stored, for reads from a replica. */
 	readonly written: Pick<WrittenPositions, "changed"> | undefined;
 }
@@ -86,6 +88,7 @@ export class StagedSamples {
 		this.#appended += count;
 		if (this.#appended < MAX_WAITING) return;
 		this.#appended = 0;
+		this.#context.onStaged?.();
 		const before = this.#waiting;
 		this.#waiting = this.#stored();
 		// Whoever waits for the next one learns of its failure.

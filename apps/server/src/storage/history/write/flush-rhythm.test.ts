@@ -114,6 +114,18 @@ describe("the rhythm of flushes", () => {
 		expect(begun).toHaveLength(1);
 	});
 
+	it("goes on at once for an import that asked while a flush was running", async () => {
+		let isStored = false;
+		append();
+		pool.barrier(sensor, "session", 1, async () => {
+			append();
+			await pool.stored(sensor);
+			isStored = true;
+		});
+		await pass(4 * STEP_MS);
+		expect(isStored).toBe(true);
+	});
+
 	it("lets many who wait share a flush", async () => {
 		let confirmed = 0;
 		for (let seq = 1; seq <= 100; seq++) {

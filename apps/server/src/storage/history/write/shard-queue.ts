@@ -36,6 +36,8 @@ export class ShardQueue {
 	readonly #others = new RowFifo();
 	#dirty: SeriesHandle[] = [];
 	#barriers: Barrier[] = [];
+	/** Barriers that must not wait for the flush interval, also when they came while a flush was running. */
+	readonly #urgent = new Set<Barrier>();
 	/** Sensors of which rows were given up since the last flush was made. */
 	readonly #losers = new Set<SensorHandle>();
 	#presence: PresenceEvent[] = [];
@@ -94,9 +96,10 @@ export class ShardQueue {
 		);
 	}
 
-	/** Whether enough waits to write it before the flush interval is over. */
+	/** Whether enough waits, or somebody in a hurry, to write before the flush interval is over. */
 	get isUrgent(): boolean {
 		return (
+			this.#urgent.size > 0 ||
 			this.#waveforms.length + this.#others.length >= HISTORY.flushRows ||
 			this.#openSamples >= HISTORY.flushSamples ||
 			this.#sealedBytes >= HISTORY.flushBytes
@@ -174,6 +177,7 @@ export class ShardQueue {
 			return;
 		}
 		this.#barriers.push(barrier);
+		if (urgent) this.#urgent.add(barrier);
 		this.wake(urgent);
 	}
 
@@ -292,6 +296,7 @@ export class ShardQueue {
 	}
 
 	#finish(barrier: Barrier, error?: Error): void {
+		this.#urgent.delete(barrier);
 		try {
 			barrier.done(error);
 		} catch (thrown) {
