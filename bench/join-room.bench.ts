@@ -7,7 +7,7 @@ import { median, significant } from "./statistics.ts";
 
 export const name = "join-room";
 export const description =
-	"Coming into a room by its code, in headless Chromium with nothing cached: from opening the code's address, through the page that asks who comes in, until a sensor in the room shows a live number; and all that is loaded for it after gzip";
+	"Coming into a room by its code, in headless Chromium with nothing cached: from opening the code's address, through the page that asks who comes in, until a sensor in the room shows a live number; and all that the server sends for it, with gzip where it compresses";
 export const target = "≤ 1.5 s, ≤ 300 kB";
 
 const TARGET_MS = 1_500;
@@ -63,8 +63,16 @@ interface Visit {
 /** Comes into the room as its visitors do. */
 async function comeIn(page: Page, address: string): Promise<Visit> {
 	const bodies: Promise<number>[] = [];
+	const cached = new Set<string>();
 	page.on("response", (response) => {
-		const sizeOf = async (): Promise<number> => gzipSync(await response.body()).length;
+		const headers = response.headers();
+		// The room is a second page: what the browser takes from its cache is reported as a response again.
+		if (cached.has(response.url())) return;
+		if (headers["cache-control"]?.includes("immutable")) cached.add(response.url());
+		const sizeOf = async (): Promise<number> => {
+			const body = await response.body();
+			return headers["content-encoding"] === undefined ? body.length : gzipSync(body).length;
+		};
 		// A redirect has no body, and one of a page that was left cannot be read any more.
 		bodies.push(sizeOf().catch(() => 0));
 	});

@@ -79,3 +79,10 @@ test("4 of 1 000 sensors only visible tiles exist and are subscribed", async ({ 
 	expect(await heapBytes(page)).toBeLessThan(HEAP_BYTES);
 	await platform.api("/api/simulator/scenarios/thousand/stop", "POST");
 });
+
+test("scripts and styles come compressed", async ({ page }) => {
+	const responses = [/assets\/.*\.js$/, /assets\/.*\.css$/].map((name) => page.waitForResponse(name));
+	await page.goto("/rooms");
+	for (const response of await Promise.all(responses))
+		expect(response.headers()["content-encoding"]).toMatch(/^(br|gzip)$/);
+});

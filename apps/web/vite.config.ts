@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import tailwind from "@tailwindcss/vite";
@@ -6,16 +8,20 @@ import { texts } from "./build/texts.ts";
 
 const backend = process.env.SENSOCTO_URL ?? "http://127.0.0.1:4000";
 
-/** Compresses WebAssembly beside itself, to a quarter; the server sends what a browser takes. */
-const compressWasm: Plugin = {
-	name: "compress-wasm",
-	generateBundle(_options, bundle) {
-		for (const file of Object.values(bundle)) {
-			if (file.type !== "asset" || !file.fileName.endsWith(".wasm")) continue;
+/** Compresses code and styles beside themselves, to about a third; the server sends what a browser takes. */
+const compress: Plugin = {
+	name: "compress",
+	// Only once they are written: until then Vite changes scripts.
+	writeBundle({ dir = "" }, bundle) {
+		for (const name of Object.keys(bundle).filter((each) => /\.(?:css|js|wasm)$/.test(each))) {
+			const file = path.join(dir, name);
+			const content = readFileSync(file);
 			// Higher qualities take half a minute for another tenth.
-			const brotli = brotliCompressSync(file.source, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } });
-			this.emitFile({ type: "asset", fileName: `${file.fileName}.br`, source: brotli });
-			this.emitFile({ type: "asset", fileName: `${file.fileName}.gz`, source: gzipSync(file.source) });
+			writeFileSync(
+				`${file}.br`,
+				brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
+			);
+			writeFileSync(`${file}.gz`, gzipSync(content));
 		}
 	},
 };
@@ -23,7 +29,7 @@ const compressWasm: Plugin = {
 /** Build of the web UI; `vite dev` forwards API and socket to the server named by `SENSOCTO_URL`. */
 export default defineConfig({
 	root: import.meta.dirname,
-	plugins: [texts, svelte(), tailwind(), compressWasm],
+	plugins: [texts, svelte(), tailwind(), compress],
 	build: {
 		outDir: "dist",
 		target: "es2023",
