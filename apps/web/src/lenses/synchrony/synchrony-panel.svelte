@@ -126,7 +126,11 @@ const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 			“In sync” is said only when the same rhythms, shifted in time against each other, hardly ever agree as
 			well.
 		</p>
-		<TrendStrip trend={past?.trend ?? feed.trend} end={pastAt ?? feed.trend.at(-1)?.at ?? 0} />
+		<TrendStrip
+			trend={past?.trend ?? feed.trend}
+			end={pastAt ?? feed.trend.at(-1)?.at ?? 0}
+			isPast={pastAt !== undefined}
+		/>
 		{#if left.length > 0}
 			<p class="dim">
 				Left out:

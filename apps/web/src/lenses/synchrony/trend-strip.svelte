@@ -1,9 +1,10 @@
 <script lang="ts">
 import { agoText } from "../../text/ago-text.ts";
+import { clockTime } from "../../text/clock-time.ts";
 import { numberText } from "../../text/number-text.ts";
 import { TREND_MS, type TrendPoint, trendPaths } from "./index-trend.ts";
 
-const { trend, end }: { trend: readonly TrendPoint[]; end: number } = $props();
+const { trend, end, isPast }: { trend: readonly TrendPoint[]; end: number; isPast: boolean } = $props();
 
 const FIELD = { width: 300, height: 90 };
 
@@ -27,7 +28,13 @@ const summary = $derived(
 		<span class="mark" style:top="0">1 in step</span>
 		<span class="mark" style:top="{(100 * zero) / FIELD.height}%">0 strangers</span>
 	</div>
-	<div class="axis" aria-hidden="true"><span>{agoText(TREND_MS)}</span><span>now</span></div>
+	<div class="axis" aria-hidden="true">
+		{#if isPast}
+			<span>{clockTime(end - TREND_MS)}</span><span>{clockTime(end)}</span>
+		{:else}
+			<span>{agoText(TREND_MS)}</span><span>now</span>
+		{/if}
+	</div>
 </div>
 
 <style>

@@ -103,7 +103,7 @@ form label {
 }
 
 form label:has(.select) {
-	min-width: 130px;
+	min-width: 180px;
 }
 
 .select {
