@@ -88,8 +88,8 @@ export const HEADLINES: readonly Headline[] = [
 	},
 	{
 		of: "import",
-		what: "samples imported per CPU second, from tables",
-		figure: "CSV, samples per CPU second",
+		what: "samples imported a second, from tables",
+		figure: "CSV, samples/s",
 		target: { atLeast: 1_000_000 },
 	},
 	{

@@ -9,8 +9,8 @@ import { median, significant } from "./statistics.ts";
 
 export const name = "import";
 export const description =
-	"files sent to the running server, read and stored durably: 20 million samples of 8 curves as EDF, 5 million as CSV; and 1 GB of EDF, of which one of 64 curves is stored, for the server's memory";
-export const target = "≥ 1 M samples per CPU second of the server; a file of 1 GB takes ≤ 300 MB of memory";
+	"files sent to the running server, read and stored durably: 20 million samples of 8 curves as EDF, 5 million as CSV, and as many as a German spreadsheet saves them, with local dates and decimal commas; and 1 GB of EDF, of which one of 64 curves is stored, for the server's memory";
+export const target = "≥ 1 M samples a second until all is durable; a file of 1 GB takes ≤ 300 MB of memory";
 
 const RATE = 500;
 const GIGABYTE = 1_000_000_000;
@@ -36,16 +36,18 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		const large = await send(server, writeEdf(folder, 64, GIGABYTE, "28"), JSON.stringify(skipped));
 		const edf: Imported[] = [];
 		const csv: Imported[] = [];
+		const german: Imported[] = [];
 		for (let turn = 0; turn < repeats; turn++) {
 			// Another begin makes another recording: the same one twice would be one import.
 			const day = String(1 + turn).padStart(2, "0");
 			edf.push(await send(server, writeEdf(folder, 8, 20_000_000 * 2, day)));
-			csv.push(await send(server, writeCsv(folder, 5_000_000, turn)));
+			csv.push(await send(server, writeCsv(folder, 5_000_000, turn, plainRow)));
+			german.push(await send(server, writeCsv(folder, 5_000_000, turn, germanRow)));
 			log(
-				`${Math.round(edf.at(-1)!.samplesPerSecond)} samples/s as EDF, ${Math.round(csv.at(-1)!.samplesPerSecond)} as CSV`,
+				`${Math.round(edf.at(-1)!.samplesPerSecond)} samples/s as EDF, ${Math.round(csv.at(-1)!.samplesPerSecond)} as CSV, ${Math.round(german.at(-1)!.samplesPerSecond)} as German CSV`,
 			);
 		}
-		return summarise(edf, csv, large);
+		return summarise({ EDF: edf, CSV: csv, "German CSV": german }, large);
 	} finally {
 		await server.stop();
 		rmSync(folder, { recursive: true, force: true });
@@ -70,7 +72,7 @@ async function send(server: SensoctoServer, file: string, signals?: string): Pro
 	const began = performance.now();
 	type Answer = { import: { id: string; state: string; samples: number; problems: unknown } };
 	let { import: latest } = (await (
-		await fetch(`${url}?wait=0`, { method: "POST", body: form })
+		await fetch(`${url}?wait=0&zone=Europe/Berlin`, { method: "POST", body: form })
 	).json()) as Answer;
 	while (latest.state === "waiting" || latest.state === "running") {
 		await sleep(POLL_MS);
@@ -128,16 +130,31 @@ function writeEdf(folder: string, curves: number, bytes: number, day: string): s
 	return file;
 }
 
+const plainRow = (time: number | string, cells: readonly string[]): string => `${time},${cells.join(",")}\n`;
+
+function germanRow(time: number | string, cells: readonly string[]): string {
+	const date =
+		typeof time === "string"
+			? time
+			: new Date(time).toISOString().replace(/(\d+)-(\d+)-(\d+)T(.*)\.(\d+)Z/, "$3.$2.$1 $4,$5");
+	return `${date};${cells.join(";").replaceAll(".", ",")}\r\n`;
+}
+
 /** A table of four signals. */
-function writeCsv(folder: string, samples: number, turn: number): string {
+function writeCsv(folder: string, samples: number, turn: number, rowOf: typeof plainRow): string {
 	const file = path.join(folder, `table-${turn}.csv`);
 	const out = openSync(file, "w");
-	writeSync(out, "time_ms,a,b,c,d\n");
+	writeSync(out, rowOf("time", ["a", "b", "c", "d"]));
 	const begin = Date.UTC(2021, turn, 1);
 	let text = "";
 	for (let row = 0; row < samples / 4; row++) {
 		const value = Math.sin(row / 31);
-		text += `${begin + row * 4},${value.toFixed(4)},${(value * 7).toFixed(3)},${row % 1_000},${(value * 90).toFixed(2)}\n`;
+		text += rowOf(begin + row * 4, [
+			value.toFixed(4),
+			(value * 7).toFixed(3),
+			`${row % 1_000}`,
+			(value * 90).toFixed(2),
+		]);
 		if (text.length < MB) continue;
 		writeSync(out, text);
 		text = "";
@@ -147,21 +164,23 @@ function writeCsv(folder: string, samples: number, turn: number): string {
 	return file;
 }
 
-function summarise(edf: readonly Imported[], csv: readonly Imported[], large: Imported): Result {
+function summarise(formats: Readonly<Record<string, readonly Imported[]>>, large: Imported): Result {
 	const of = (all: readonly Imported[], figure: keyof Imported) => median(all.map((each) => each[figure]));
-	const [curves, table] = [of(edf, "samplesPerCpuSecond"), of(csv, "samplesPerCpuSecond")];
+	const slowest = Math.min(...Object.values(formats).map((all) => of(all, "samplesPerSecond")));
 	const memory = large.grownBytes / MB;
 	const rate = (value: number) => ({ value: significant(value, 3), unit: "1/s" });
 	return {
 		figures: {
-			"EDF, samples per CPU second": rate(curves),
-			"CSV, samples per CPU second": rate(table),
-			"EDF, samples/s": rate(of(edf, "samplesPerSecond")),
-			"CSV, samples/s": rate(of(csv, "samplesPerSecond")),
+			...Object.fromEntries(
+				Object.entries(formats).flatMap(([format, all]) => [
+					[`${format}, samples/s`, rate(of(all, "samplesPerSecond"))],
+					[`${format}, samples per CPU second`, rate(of(all, "samplesPerCpuSecond"))],
+				]),
+			),
 			"memory for 1 GB": { value: significant(memory, 3), unit: "MB" },
 		},
-		met: Math.min(curves, table) >= 1e6 && memory <= 300,
-		acceptable: Math.min(curves, table) >= 0.6e6 && memory <= 300 / 0.6,
+		met: slowest >= 1e6 && memory <= 300,
+		acceptable: slowest >= 0.6e6 && memory <= 300 / 0.6,
 		notes: [
 			"Samples a second count from the first byte sent until all is durable, and depend on what else the machine does.",
 			"Memory is what the server's process takes beyond what it held before, without PostgreSQL.",
