@@ -4,6 +4,8 @@ import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 /** Tests that measure time as people feel it: nothing else may run beside them. */
 const ALONE = /(attention|plots|sense|sensor-care|simulator-runs|tonight|watch-together)\.spec/;
 
+const PICTURES = /pictures\.spec/;
+
 /** Tests in a real browser against the real server. */
 export default defineConfig({
 	testDir: ".",
@@ -11,8 +13,10 @@ export default defineConfig({
 	globalSetup: "./global-setup.ts",
 	workers: 1,
 	projects: [
-		{ name: "side by side", testIgnore: ALONE },
+		{ name: "side by side", testIgnore: [ALONE, PICTURES] },
 		{ name: "alone", testMatch: ALONE },
+		// Fonts differ between machines, so each has pictures of its own.
+		{ name: "pictures", testMatch: PICTURES, snapshotPathTemplate: "../.pictures/{arg}{ext}" },
 	],
 	fullyParallel: false,
 	forbidOnly: process.env.CI !== undefined,
