@@ -149,11 +149,13 @@ export class RepoReplicator implements Worker {
 		this.#timer?.();
 		this.#dueAt = dueAt;
 		this.#timer = this.#scope?.after(Math.max(0, dueAt - this.#options.clock.monotonic()), () => {
-			this.#timer = undefined;
 			this.#running = this.#flush().finally(() => {
 				this.#running = undefined;
 				this.#evaluate(false);
 			});
+			// Sealing its rows wakes this worker before the flush counts as running: no second one may follow from that.
+			this.#timer?.();
+			this.#timer = undefined;
 			return this.#running;
 		});
 	}
