@@ -3,6 +3,7 @@ import { expect, test } from "./fixtures/test.ts";
 test("people read and try the API, and look an error up", async ({ page }) => {
 	await page.goto("/swaggerui");
 	await expect(page).toHaveURL(/\/api\/docs/);
+	await page.getByPlaceholder("Filter by tag").fill("sensors");
 	await page.getByRole("button", { name: "get /api/search", exact: false }).first().click();
 	await page.getByPlaceholder("q", { exact: true }).fill("nothing at all");
 	await page.getByRole("button", { name: "Execute" }).click();

@@ -41,7 +41,8 @@ export async function describeApi(app: FastifyInstance): Promise<void> {
 			"object-src": ["'none'"],
 			"frame-ancestors": ["'self'"],
 		},
-		uiConfig: { layout: "BaseLayout", docExpansion: "list", tryItOutEnabled: true },
+		// Of a list this long only what is in sight is drawn, so that the browser's own search finds little.
+		uiConfig: { layout: "BaseLayout", filter: true, docExpansion: "list", tryItOutEnabled: true },
 		theme: { title: "Sensocto API" },
 	});
 	app.get("/swaggerui", { schema: { hide: true } }, (_request, reply) => reply.redirect(PAGE));
