@@ -8,9 +8,10 @@ const NAMELESS = "Unknown";
 /** Ids that programs make up say nothing to people: hexadecimal ones, and those with a long number. */
 const MADE_UP = /^[0-9a-f]{8}|\d{5}/i;
 
-/** Names that the platform gives: to its machine, to what plays recordings, and in the demo. */
+/** Names that the platform gives: to its machine, to what imports and plays recordings, and in the demo. */
 const BUILT_IN: ReadonlySet<string> = new Set([
 	"This machine",
+	"Imported files",
 	"Replay",
 	"Recordings",
 	"Breathing circle",

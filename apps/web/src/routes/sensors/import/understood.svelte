@@ -149,7 +149,7 @@ const shown = (value: unknown): string =>
 					<input
 						class="input unit"
 						aria-label="Unit of {name}"
-						placeholder="unit"
+						placeholder="Unit"
 						disabled={own.skip}
 						bind:value={own.unit}
 					>
