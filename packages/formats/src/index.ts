@@ -4,3 +4,4 @@ export { openRecordings, type Recording } from "./open-recordings.ts";
 export * from "./recording.ts";
 export { type Survey, type SurveyedRecording, type SurveyedSignal, surveyFiles } from "./survey.ts";
 export { cellOf, commentOf } from "./table/cells.ts";
+export { usualRateHz } from "./usual-rate.ts";

@@ -1,6 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { openRecordings } from "./open-recordings.ts";
 import { type FileSource, Reading, type ReadNote, type ReadOptions, type Signal } from "./recording.ts";
+import { usualRateHz } from "./usual-rate.ts";
 
 /** What was understood of a signal by its first samples. */
 export interface SurveyedSignal {
@@ -70,9 +71,8 @@ export async function surveyFiles(
 }
 
 function surveyed({ name, rateHz, unit }: Signal, times: Float64Array, first: unknown): SurveyedSignal {
-	const steps = times.slice(1).map((time, index) => Math.abs(time - times[index]!));
-	const usual = steps.sort()[Math.floor(steps.length / 2)] ?? 0;
-	return { name, unit, rateHz: rateHz ?? (usual > 0 ? Number((1_000 / usual).toPrecision(3)) : null), first };
+	const usual = usualRateHz(times);
+	return { name, unit, rateHz: rateHz ?? (usual === null ? null : Number(usual.toPrecision(3))), first };
 }
 
 /** A file that tells how far it was read. */

@@ -1,4 +1,4 @@
-import type { SampleBlock, Signal } from "@sensocto/formats";
+import { type SampleBlock, type Signal, usualRateHz } from "@sensocto/formats";
 import {
 	type AttributeType,
 	findAttributeType,
@@ -82,13 +82,7 @@ function unitOf(signal: Signal, type: AttributeType, corrected: string | undefin
 
 /** The usual number of samples a second; null for what comes when it comes. */
 function rateOf(times: Float64Array, { delivery }: AttributeType): number | null {
-	if (delivery === "event" || times.length < 3) return null;
-	const steps = times
-		.slice(1)
-		.map((time, index) => Math.abs(time - times[index]!))
-		.sort();
-	const usual = steps[Math.floor(steps.length / 2)]!;
-	return usual > 0 ? 1_000 / usual : null;
+	return delivery === "event" || times.length < 3 ? null : usualRateHz(times);
 }
 
 const placeOf = (type: AttributeType, field: string): number =>
