@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { sql } from "kysely";
 import pino from "pino";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import {
@@ -69,4 +70,21 @@ it("lets a file go with the last entry that plays it", async () => {
 	expect(await needed("b")).toEqual(names);
 	expect(await needed("c")).toEqual(names);
 	expect(await needed()).toEqual(["/not played yet"]);
+});
+
+it("gives a room that starts during a write what is being written", async () => {
+	const states = new KeptStates(database, pino({ level: "silent" }));
+	const room = rooms[2]!;
+	const slow = await database.get().kysely.startTransaction().execute();
+	await sql`lock table room_states in share mode`.execute(slow);
+	states.keep(room, "media", () => ({ title: "new" }));
+	const writing = states.stop();
+	const read = await states.read(room);
+	states.keep(room, "media", () => ({ title: "newer" }));
+	await slow.commit().execute();
+	await writing;
+	expect(read.media).toEqual({ title: "new" });
+	await states.stop();
+	const next = new KeptStates(database, pino({ level: "silent" }));
+	expect((await next.read(room)).media).toEqual({ title: "newer" });
 });

@@ -19,8 +19,8 @@ interface Unwritten {
 export class KeptStates implements Worker {
 	readonly #database: { get(): DatabaseAccess };
 	readonly #log: Logger;
-	/** What is to be written, by room and surface. */
-	readonly #unwritten = new Map<string, Map<string, () => object>>();
+	/** What is not known to be stored, by room and surface. */
+	readonly #unwritten = new Map<string, Map<string, Unwritten>>();
 
 	constructor(database: { get(): DatabaseAccess }, log: Logger) {
 		this.#database = database;
@@ -37,6 +37,8 @@ export class KeptStates implements Worker {
 
 	/** What is kept of a room, by surface. */
 	async read(roomId: string): Promise<Readonly<Record<string, object>>> {
+		// A write may end during the query, too late for it to be seen there.
+		const before = [...(this.#unwritten.get(roomId)?.values() ?? [])];
 		const rows = await this.#database
 			.get()
 			.kysely.selectFrom("room_states")
@@ -44,31 +46,36 @@ export class KeptStates implements Worker {
 			.where("room_id", "=", roomId)
 			.execute();
 		const states = Object.fromEntries(rows.map(({ state, surface }) => [surface, state as object]));
-		for (const [surface, state] of this.#unwritten.get(roomId) ?? []) states[surface] = state();
+		for (const { state, surface } of [...before, ...(this.#unwritten.get(roomId)?.values() ?? [])])
+			states[surface] = state();
 		return states;
 	}
 
 	/** Keeps what `state` answers when it is written. */
 	keep(roomId: string, surface: string, state: () => object): void {
-		const unwritten = this.#unwritten.get(roomId) ?? new Map<string, () => object>();
-		this.#unwritten.set(roomId, unwritten.set(surface, state));
+		const unwritten = this.#unwritten.get(roomId) ?? new Map<string, Unwritten>();
+		this.#unwritten.set(roomId, unwritten.set(surface, { room: roomId, surface, state }));
 	}
 
 	async #write(): Promise<void> {
-		const states = [...this.#unwritten].flatMap(([room, surfaces]) =>
-			Array.from(surfaces, ([surface, state]) => ({ room, surface, state })),
-		);
-		this.#unwritten.clear();
+		const states = [...this.#unwritten.values()].flatMap((surfaces) => [...surfaces.values()]);
 		for (let start = 0; start < states.length; start += BATCH) {
 			const batch = states.slice(start, start + BATCH);
 			try {
 				await this.#store(batch);
+				for (const written of batch) this.#forget(written);
 			} catch (error) {
 				this.#log.warn({ err: error, states: batch.length }, "what rooms share is not stored yet");
-				for (const { room, state, surface } of batch)
-					if (!this.#unwritten.get(room)?.has(surface)) this.keep(room, surface, state);
 			}
 		}
+	}
+
+	/** What has changed again during its write stays for the next one. */
+	#forget(written: Unwritten): void {
+		const surfaces = this.#unwritten.get(written.room);
+		if (surfaces?.get(written.surface) !== written) return;
+		surfaces.delete(written.surface);
+		if (surfaces.size === 0) this.#unwritten.delete(written.room);
 	}
 
 	async #store(batch: readonly Unwritten[]): Promise<void> {
