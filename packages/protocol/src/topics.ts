@@ -35,7 +35,7 @@ export function parseTopic(topic: string): Topic {
 	for (const [prefix, kind, canonical] of PREFIXES) {
 		if (topic.startsWith(prefix)) {
 			const id = topic.slice(prefix.length);
-			return { kind, id, canonical: canonical + id };
+			return { kind, id, canonical: prefix === canonical ? topic : canonical + id };
 		}
 	}
 	return { kind: "unknown", id: "", canonical: topic };

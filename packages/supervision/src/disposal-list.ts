@@ -32,6 +32,9 @@ export class DisposalList {
 		if (entry.before !== undefined) entry.before.after = entry.after;
 		if (entry.after !== undefined) entry.after.before = entry.before;
 		else this.#last = entry.before;
+		// Who keeps a release that has run must not keep its neighbours, and theirs, with it.
+		entry.before = undefined;
+		entry.after = undefined;
 		return true;
 	}
 

@@ -23,6 +23,7 @@ interface Entry {
 }
 
 const NOWHERE: Look = { panel: null, cursor: null };
+const NOBODY: ReadonlyMap<string, PresentPerson> = new Map();
 
 /** Names of panels and lenses are short. */
 const MAX_PANEL = 64;
@@ -34,8 +35,8 @@ export const MAX_SHOWN = 500;
 export class Presence {
 	readonly #people = new Map<string, Entry>();
 	/** Those who are in the room on other servers. */
-	#elsewhere: ReadonlyMap<string, PresentPerson> = new Map();
-	readonly #changed = new Set<string>();
+	#elsewhere: ReadonlyMap<string, PresentPerson> = NOBODY;
+	#changed = new Set<string>();
 	#shown = 0;
 	readonly #roleOf: (personId: string) => RoomRole | null;
 
@@ -115,7 +116,7 @@ export class Presence {
 			if (person === undefined) update.gone.push(id);
 			else update.people.push(person);
 		}
-		this.#changed.clear();
+		this.#changed = new Set();
 		return update;
 	}
 

@@ -66,7 +66,7 @@ export class RoomServer implements Worker {
 		const document = new RoomDocument(this.#room.id, this.#context);
 		this.#document = document;
 		const states = await document.read();
-		const own = boundClock(clock, scope);
+		const own = new BoundClock(clock, scope);
 		for (const [name, { open }] of Object.entries(surfaces)) {
 			const surface: Surface = open(
 				{
@@ -127,6 +127,7 @@ export class RoomServer implements Worker {
 
 	#enter(page: string, person: Attending): undefined {
 		this.#idle?.();
+		this.#idle = undefined;
 		this.#pages.set(page, person);
 		const isFirst = this.#presence.enter(person, page);
 		this.#tellPresence();
@@ -206,13 +207,36 @@ export class RoomServer implements Worker {
 }
 
 /** A clock whose timers belong to a worker: what fails in one is that worker's crash. */
-function boundClock(clock: Clock, scope: Scope): Clock {
-	return {
-		now: () => clock.now(),
-		monotonic: () => clock.monotonic(),
-		setTimeout: (callback, ms) => clock.setTimeout(scope.bind(callback), ms),
-		clearTimeout: (timer) => clock.clearTimeout(timer),
-		setInterval: (callback, ms) => clock.setInterval(scope.bind(callback), ms),
-		clearInterval: (timer) => clock.clearInterval(timer),
-	};
+class BoundClock implements Clock {
+	readonly #clock: Clock;
+	readonly #scope: Scope;
+
+	constructor(clock: Clock, scope: Scope) {
+		this.#clock = clock;
+		this.#scope = scope;
+	}
+
+	now(): number {
+		return this.#clock.now();
+	}
+
+	monotonic(): number {
+		return this.#clock.monotonic();
+	}
+
+	setTimeout(callback: () => void, ms: number): unknown {
+		return this.#clock.setTimeout(this.#scope.bind(callback), ms);
+	}
+
+	clearTimeout(timer: unknown): void {
+		this.#clock.clearTimeout(timer);
+	}
+
+	setInterval(callback: () => void, ms: number): unknown {
+		return this.#clock.setInterval(this.#scope.bind(callback), ms);
+	}
+
+	clearInterval(timer: unknown): void {
+		this.#clock.clearInterval(timer);
+	}
 }

@@ -30,7 +30,7 @@ function take(bytes: number): Promise<{ text: string; buffers: Set<Buffer> }> {
 	return new Promise((resolve) => {
 		let text = "";
 		const buffers = new Set<Buffer>();
-		readShared(accepted, (buffer, count) => {
+		readShared(accepted, (count, buffer) => {
 			buffers.add(buffer);
 			text += buffer.toString("latin1", 0, count);
 			if (text.length >= bytes) resolve({ text, buffers });
@@ -73,7 +73,7 @@ describe("readShared", () => {
 	it("reads nothing while paused, and the rest after", async () => {
 		const seen: string[] = [];
 		const reads = new Promise<void>((resolve) => {
-			readShared(accepted, (buffer, count) => {
+			readShared(accepted, (count, buffer) => {
 				seen.push(buffer.toString("latin1", 0, count));
 				accepted.pause();
 				if (seen.length === 1) client.write("second", "latin1", () => setImmediate(() => accepted.resume()));
@@ -90,7 +90,7 @@ describe("readShared", () => {
 	it("stops when told to, until the socket is resumed", async () => {
 		const seen: string[] = [];
 		const reads = new Promise<void>((resolve) => {
-			readShared(accepted, (buffer, count) => {
+			readShared(accepted, (count, buffer) => {
 				seen.push(buffer.toString("latin1", 0, count));
 				if (seen.length === 2) resolve();
 				else client.write("second", () => setImmediate(() => accepted.resume()));

@@ -27,16 +27,16 @@ interface UserBufferHandle {
  * fields and no way to set them. Where they are not as expected (another version of Node, a TLS socket, a stream that
  * is no socket), nothing is changed. On Windows a read is under way while others finish, so that nothing can be shared.
  *
- * @param take gets the buffer and how many bytes of it were read, which are valid during the call only; when it returns
+ * @param take gets how many bytes were read and the buffer, in which they are valid during the call only; when it returns
  * false reading stops until the socket's `resume` or `read`.
  * @returns whether the socket was switched; `data` events go on as before for what was buffered until now, and for all
  * bytes when it was not.
  */
-export function readShared(socket: Socket, take: (buffer: Buffer, count: number) => boolean): boolean {
+export function readShared(socket: Socket, take: (count: number, buffer: Buffer) => boolean): boolean {
 	const fields = readFields(socket);
 	const handle: unknown = Reflect.get(socket, "_handle");
 	if (fields === null || !hasUserBuffer(handle)) return false;
-	Reflect.set(socket, fields.callback, (count: number) => take(shared, count));
+	Reflect.set(socket, fields.callback, take);
 	Reflect.set(socket, fields.buffer, shared);
 	handle.useUserBuffer(shared);
 	return true;
@@ -44,10 +44,9 @@ export function readShared(socket: Socket, take: (buffer: Buffer, count: number)
 
 function readFields(socket: Socket): ReadFields | null {
 	if (process.platform === "win32" || socket.constructor !== Socket) return null;
+	const symbols = Object.getOwnPropertySymbols(socket);
 	const unused = (name: string): symbol | undefined =>
-		Object.getOwnPropertySymbols(socket).find(
-			(field) => field.description === name && Reflect.get(socket, field) === null,
-		);
+		symbols.find((field) => field.description === name && Reflect.get(socket, field) === null);
 	const buffer = unused(FIELDS.buffer);
 	const callback = unused(FIELDS.callback);
 	const generator = unused(FIELDS.generator);

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 /** Bytes that wait for the end of a turn at most; with more the socket writes at once what it has. */
 const HELD_BYTES = 65_536;
 
-const held = new Set<Socket>();
+let held = new Set<Socket>();
 
 /**
  * Lets a socket gather what is written to it until the present turn of the event loop is over, and write it with one
@@ -29,5 +29,6 @@ export function writeNow(socket: Socket): void {
 
 function writeHeld(): void {
 	for (const socket of held) socket.uncork();
-	held.clear();
+	// A set that has grown old leaves old garbage each time it is cleared, which only a full collection takes away.
+	held = new Set();
 }

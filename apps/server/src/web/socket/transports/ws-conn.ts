@@ -28,7 +28,10 @@ export class WsConn implements Conn, TextFrameSinks {
 	readonly carriesBinary = true;
 	readonly #ws: WebSocket;
 	readonly #socket: Socket;
-	readonly #roundTrips: RoundTrips;
+	readonly #clock: Clock;
+	readonly #reader = new TextFrameReader(this);
+	/** Made with the first ping: most connections never get one. */
+	#roundTrips: RoundTrips | undefined;
 	#listener!: ConnListener;
 	/** What the library does with bytes from the socket. */
 	#toLibrary!: (this: Socket, chunk: Buffer) => void;
@@ -38,7 +41,7 @@ export class WsConn implements Conn, TextFrameSinks {
 	constructor(ws: WebSocket, socket: Socket, clock: Clock) {
 		this.#ws = ws;
 		this.#socket = socket;
-		this.#roundTrips = new RoundTrips(clock, () => ws.ping());
+		this.#clock = clock;
 	}
 
 	/** Routes what comes in to `listener`. */
@@ -50,7 +53,6 @@ export class WsConn implements Conn, TextFrameSinks {
 			else listener.text(bytes);
 		});
 		this.#readTexts();
-		this.#ws.on("pong", () => this.#roundTrips.answered());
 		this.#ws.on("close", (code) => listener.closed(code));
 		this.#ws.on("error", leaveToClose);
 	}
@@ -74,27 +76,32 @@ export class WsConn implements Conn, TextFrameSinks {
 		const [toLibrary] = socket.listeners("data") as ((this: Socket, chunk: Buffer) => void)[];
 		if (toLibrary === undefined) throw new Error("the WebSocket library does not listen to its socket");
 		this.#toLibrary = toLibrary;
-		const reader = new TextFrameReader(this);
-		const read = (chunk: Buffer, length = chunk.length): void => {
-			this.#listener.activity();
-			reader.read(chunk, length);
-		};
 		socket.off("data", toLibrary);
-		socket.on("data", (chunk: Buffer) => read(chunk));
-		// What comes while nothing is paused need not pass through the stream's buffer and its bookkeeping.
-		const flows = (): boolean => socket.readableFlowing === true && socket.readableLength === 0;
-		this.#readsShared = readShared(socket, (buffer, count) => {
-			if (!flows()) return socket.push(Buffer.from(buffer.subarray(0, count)));
-			read(buffer, count);
-			return true;
-		});
+		socket.on("data", this.#read.bind(this));
+		this.#readsShared = readShared(socket, this.#readShared.bind(this));
 		if (this.#readsShared) return;
 		const { push } = socket;
 		socket.push = (chunk: Buffer | null, encoding) => {
-			if (chunk === null || !flows()) return push.call(socket, chunk, encoding);
-			read(chunk);
+			if (chunk === null || !this.#flows) return push.call(socket, chunk, encoding);
+			this.#read(chunk);
 			return true;
 		};
+	}
+
+	/** What comes while nothing is paused need not pass through the stream's buffer and its bookkeeping. */
+	get #flows(): boolean {
+		return this.#socket.readableFlowing === true && this.#socket.readableLength === 0;
+	}
+
+	#read(chunk: Buffer, length = chunk.length): void {
+		this.#listener.activity();
+		this.#reader.read(chunk, length);
+	}
+
+	#readShared(count: number, buffer: Buffer): boolean {
+		if (!this.#flows) return this.#socket.push(Buffer.from(buffer.subarray(0, count)));
+		this.#read(buffer, count);
+		return true;
 	}
 
 	get bufferedBytes(): number {
@@ -171,6 +178,11 @@ export class WsConn implements Conn, TextFrameSinks {
 	}
 
 	ping(done: (rttMs: number) => void): void {
-		if (this.#ws.readyState === this.#ws.OPEN) this.#roundTrips.measure(done);
+		if (this.#ws.readyState !== this.#ws.OPEN) return;
+		if (this.#roundTrips === undefined) {
+			this.#roundTrips = new RoundTrips(this.#clock, () => this.#ws.ping());
+			this.#ws.on("pong", () => this.#roundTrips?.answered());
+		}
+		this.#roundTrips.measure(done);
 	}
 }
