@@ -6,6 +6,14 @@ export const CLIENT_LIMITS = {
 	heartbeatMs: HEARTBEAT_INTERVAL_MS,
 	/** Longest wait for the answer to a heartbeat that was sent to check the connection, ms. */
 	checkMs: 3_000,
+	/** A watched connection is asked for a sign of life after this long without a message, ms. */
+	quietMs: 1_000,
+	/** It counts as silent after this long, ms. */
+	silentMs: 2_500,
+	/** It is replaced after this long, ms; the next one after twice as long. */
+	silencePatienceMs: 6_000,
+	/** While it is lost, attempts begin about this often, ms. */
+	watchedRetryMs: 3_000,
 	/** Interval between a viewer's lease heartbeats, ms. The server lets its leases lapse after 45 s of silence. */
 	leaseHeartbeatMs: 20_000,
 	/** Longest wait for the WebSocket handshake, ms. */

@@ -14,8 +14,11 @@ const [CONNECTING, OPEN, CLOSING, CLOSED] = [0, 1, 2, 3];
 const ABNORMAL = 1006;
 const TOO_LARGE = 1009;
 
-/** Length of frames that travel in one request; a longer frame travels alone. The server takes 4 MiB. */
-const REQUEST_LENGTH = 1_048_576;
+/**
+ * Length of frames that travel in one request; a longer frame travels alone. The server takes 4 MiB, but answers no frame before
+ * the request is whole: on a slow line a long one looks like silence.
+ */
+const REQUEST_LENGTH = 65_536;
 
 type Listener = (event: never) => void;
 

@@ -9,6 +9,7 @@ import { Heartbeat } from "./heartbeat.ts";
 import { withResolvers } from "./language.ts";
 import { Listeners } from "./listeners.ts";
 import { SharedWindows } from "./shared-windows.ts";
+import { SilenceWatch } from "./silence-watch.ts";
 import { socketUrl } from "./socket-url.ts";
 import { TransportChoice } from "./transport-choice.ts";
 
@@ -42,7 +43,7 @@ export interface SocketOptions {
  *
  * 1. Lost connections come back with a growing, spread wait, and every wanted channel joins again.
  * 2. Only `close()` and a normal closure (code 1000) by the server end it.
- * 3. A heartbeat without an answer within 30 s counts as a lost connection.
+ * 3. A heartbeat without an answer within 30 s counts as a lost connection; one that is watched is given up sooner.
  * 4. Where WebSockets are refused, server-sent events and requests carry the same frames.
  */
 export class SensoctoSocket {
@@ -59,11 +60,15 @@ export class SensoctoSocket {
 	readonly #states: Listeners<[state: SocketState, detail: SocketStateDetail]>;
 	readonly #channels = new Map<string, Set<Channel>>();
 	readonly #heartbeat: Heartbeat;
+	readonly #silence: SilenceWatch;
+	readonly #silences: Listeners<[isSilent: boolean]>;
+	readonly #watchers = new Set<symbol>();
 	#connection: Connection | undefined;
 	#state: SocketState = "closed";
 	#closing: PromiseWithResolvers<void> | undefined;
 	#ref = 0;
 	#attempt = 0;
+	#attemptedAt = 0;
 	#retry: unknown;
 	#stable: unknown;
 
@@ -86,10 +91,21 @@ export class SensoctoSocket {
 			() => this.#sendHeartbeat(),
 			() => this.#connection?.abandon(4000, "heartbeat timeout"),
 		);
+		this.#silences = new Listeners(this.#report);
+		this.#silence = new SilenceWatch(this.clock, {
+			ask: () => this.#sendHeartbeat(),
+			changed: (isSilent) => this.#silences.emit(isSilent),
+			giveUp: () => this.#connection?.abandon(4000, "silence"),
+		});
 	}
 
 	get state(): SocketState {
 		return this.#state;
+	}
+
+	/** Whether the connection is open and watched, and nothing has come over it for 2.5 s; see {@link watch}. */
+	get isSilent(): boolean {
+		return this.#state === "open" && this.#silence.isSilent;
 	}
 
 	/** Bytes handed to the WebSocket that the network has not taken yet. */
@@ -116,6 +132,7 @@ export class SensoctoSocket {
 	connect(): void {
 		if (this.#state === "open" || this.#state === "connecting") return;
 		this.clock.clearTimeout(this.#retry);
+		this.#attemptedAt = this.clock.now();
 		this.#enter("connecting", {});
 		this.#connection = new Connection(this.#newSocket(), this.clock, {
 			open: () => this.#opened(),
@@ -131,6 +148,32 @@ export class SensoctoSocket {
 	 */
 	check(): void {
 		this.#heartbeat.check();
+	}
+
+	/** Gives up the present connection, or the attempt at one, and tries anew at once. */
+	reconnect(): void {
+		this.#connection?.abandon(4000, "reconnecting");
+		this.connect();
+	}
+
+	/**
+	 * Watches the connection closely, for devices whose samples pile up without one. Returns a function that ends that.
+	 *
+	 * A connection that falls silent is reported within 2.5 s ({@link onSilence}) and replaced after 6 s; a lost one is tried
+	 * every 3 s in place of up to 15 s. That costs a heartbeat a second while the server sends nothing else.
+	 */
+	watch(): () => void {
+		const watcher = Symbol();
+		this.#watchers.add(watcher);
+		if (this.#state === "open") this.#silence.start();
+		else if (this.#state === "waiting") this.connect();
+		return () => {
+			this.#watchers.delete(watcher);
+			if (this.#watchers.size > 0) return;
+			// Nobody would find out soon whether it comes back.
+			if (this.isSilent) this.#connection?.abandon(4000, "silence");
+			this.#silence.stop();
+		};
 	}
 
 	/** Ends the connection for good, after what was sent; resolves when it is over. */
@@ -176,6 +219,11 @@ export class SensoctoSocket {
 		return this.#states.add(callback);
 	}
 
+	/** Calls back at each change of {@link isSilent}. Returns an unsubscribe function. */
+	onSilence(callback: (isSilent: boolean) => void): () => void {
+		return this.#silences.add(callback);
+	}
+
 	#newSocket(): WebSocketLike {
 		return this.#EventSource !== undefined && this.#transport.next === "eventStream"
 			? new EventStreamSocket(this.#url, this.#EventSource)
@@ -216,6 +264,7 @@ export class SensoctoSocket {
 	}
 
 	#received(message: Message): void {
+		this.#silence.heard();
 		if (message.topic === "phoenix") {
 			this.#heartbeat.answered(message.ref);
 			return;
@@ -234,10 +283,18 @@ export class SensoctoSocket {
 			this.#end({ code, reason });
 			return;
 		}
-		const retryInMs = reconnectDelay(this.#attempt++, this.#random);
+		const retryInMs = this.#retryDelay();
 		this.#retry = this.clock.setTimeout(() => this.connect(), retryInMs);
 		this.#enter("waiting", { code, reason, retryInMs });
 		this.#eachChannel((channel) => channel.socketClosed(false));
+	}
+
+	#retryDelay(): number {
+		const delay = reconnectDelay(this.#attempt++, this.#random);
+		if (this.#watchers.size === 0) return delay;
+		// An attempt that got no answer has done its waiting.
+		const tookMs = this.#state === "connecting" ? Math.max(0, this.clock.now() - this.#attemptedAt) : 0;
+		return Math.min(delay, Math.max(0, CLIENT_LIMITS.watchedRetryMs - tookMs));
 	}
 
 	#end(detail: SocketStateDetail): void {
@@ -254,6 +311,8 @@ export class SensoctoSocket {
 	#enter(state: SocketState, detail: SocketStateDetail): void {
 		if (state === this.#state) return;
 		this.#state = state;
+		if (state === "open" && this.#watchers.size > 0) this.#silence.start();
+		else this.#silence.stop();
 		this.#states.emit(state, detail);
 	}
 }
