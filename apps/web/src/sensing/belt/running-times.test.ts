@@ -17,3 +17,19 @@ describe("RunningTimes", () => {
 		expect(times.place([1_000], 5_010)[0]).toBeGreaterThan(5_000);
 	});
 });
+
+it.each([
+	["a resting heart, sent once a second", 1_300, 1_000, 1],
+	["a belt that repeats each interval", 800, 1_000, 3],
+])("dates nothing far ahead of its arrival: %s", (_, beatMs, everyMs, repeats) => {
+	const running = new RunningTimes();
+	let last = -Infinity;
+	for (let arrival = everyMs; arrival < 120_000; arrival += everyMs) {
+		const beats = Math.floor(arrival / beatMs) - Math.floor((arrival - everyMs) / beatMs);
+		for (const time of running.place(new Array(beats * repeats).fill(beatMs), arrival)) {
+			expect(time).toBeGreaterThan(last);
+			expect(time - arrival).toBeLessThan(101);
+			last = time;
+		}
+	}
+});
