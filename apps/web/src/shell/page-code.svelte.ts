@@ -1,14 +1,21 @@
+import { untrack } from "svelte";
 import { session } from "../stores/session.svelte.ts";
 import { Loaded } from "./loaded.svelte.ts";
 import { type PageModule, pageLoader } from "./pages.ts";
 import type { PageName } from "./route-match.ts";
+import { sharingNow } from "./sharing-now.svelte.ts";
 
 /**
  * Loads the code of pages. What could not be had during an outage comes with a reload once the server is back: browsers
  * remember for good that a module failed.
+ *
+ * A reload would end what this device shares, and lose the samples that wait in it. So a sharing device is never reloaded, and
+ * asks for no code during an outage.
  */
 class PageCode {
 	readonly #pages = new Map<PageName, Loaded<PageModule> | undefined>();
+	/** Loads that begin when the server is back. */
+	readonly #postponed: (() => void)[] = [];
 	#isMissing = false;
 	#wasOpen = false;
 
@@ -16,8 +23,9 @@ class PageCode {
 		$effect.root(() => {
 			$effect(() => {
 				if (session.state !== "open") return;
+				for (const begin of this.#postponed.splice(0)) begin();
 				// Without an outage in between it would only fail again.
-				if (this.#isMissing && this.#wasOpen) location.reload();
+				if (this.#isMissing && this.#wasOpen && !untrack(() => sharingNow.stop)) location.reload();
 				this.#wasOpen = true;
 			});
 		});
@@ -30,11 +38,15 @@ class PageCode {
 	}
 
 	#load(page: PageName): Loaded<PageModule> | undefined {
-		const loading = pageLoader(page)?.();
-		loading?.catch(() => {
+		const load = pageLoader(page);
+		if (load === undefined) return undefined;
+		const loading = untrack(() => sharingNow.stop && session.state !== "open")
+			? new Promise<void>((begin) => this.#postponed.push(begin)).then(load)
+			: load();
+		loading.catch(() => {
 			this.#isMissing = true;
 		});
-		return loading && new Loaded(loading);
+		return new Loaded(loading);
 	}
 }
 

@@ -1,14 +1,28 @@
 <script lang="ts">
 import EmptyState from "./empty-state.svelte";
 import PageHeader from "./page-header.svelte";
+import { sharingNow } from "./sharing-now.svelte.ts";
+
+/** `hasFailed`: only a reload brings the page; else its code is still to come. */
+const { hasFailed }: { hasFailed: boolean } = $props();
 </script>
 
 <PageHeader title="Waiting for the server" />
 <EmptyState title="This page could not be loaded">
-	<span role="status"
-		>The server cannot be reached at the moment. The page opens by itself once it is back.</span
-	>
+	{#if hasFailed && sharingNow.stop}
+		<span role="status"
+			>Trying again ends what this device shares. Values that still wait here would be lost.</span
+		>
+	{:else}
+		<span role="status"
+			>The server cannot be reached at the moment. The page opens by itself once it is back.</span
+		>
+	{/if}
 	{#snippet actions()}
-		<button type="button" class="btn btn-primary" onclick={() => location.reload()}>Try again</button>
+		{#if hasFailed}
+			<button type="button" class="btn btn-primary" onclick={() => location.reload()}>Try again</button>
+		{:else}
+			<button type="button" class="btn btn-primary" onclick={() => history.back()}>Go back</button>
+		{/if}
 	{/snippet}
 </EmptyState>

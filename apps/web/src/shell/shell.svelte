@@ -1,6 +1,7 @@
 <script lang="ts">
 import AlarmNotices from "../alerts/thresholds/alarm-notices.svelte";
 import { noteSensorSeen } from "../routes/home/first-steps.svelte.ts";
+import { session } from "../stores/session.svelte.ts";
 import AccessGate from "./access-gate.svelte";
 import BottomBar from "./bottom-bar.svelte";
 import ConnectionBanner from "./connection-banner.svelte";
@@ -55,8 +56,8 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page));
 			<NotFound />
 		{:else if code.value}
 			<code.value.default params={match.params} />
-		{:else if code.error}
-			<PageWaits />
+		{:else if code.error || session.announced}
+			<PageWaits hasFailed={code.error !== undefined} />
 		{:else}
 			<p class="hint" role="status">Loading</p>
 		{/if}
