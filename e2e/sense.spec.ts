@@ -6,7 +6,7 @@ import { expect, test } from "./fixtures/test.ts";
 
 test.use({ viewport: { width: 390, height: 844 } });
 
-/** For how long the server stays away, in s: hardly at all, or as the environment variable says. */
+/** For how long the server stays silent, in s: hardly at all, or as the environment variable says. */
 const ALONE_SECONDS = Number(process.env.ALONE_SECONDS ?? 0);
 
 /** The sensor of a name, once the server has it with these attributes. */
@@ -91,7 +91,7 @@ test("a fingertip on the camera shows the pulse", async ({ context, page, platfo
 	expect(types).toEqual(expect.arrayContaining(["ppg", "heartrate", "rr"]));
 });
 
-test("19 what a phone measures while the server is away waits there, and arrives whole", async ({
+test("19 what a phone measures while the server is silent or away waits there, and arrives whole", async ({
 	context,
 	page,
 	platform,
@@ -104,19 +104,25 @@ test("19 what a phone measures while the server is away waits there, and arrives
 	await breath.getByRole("button", { name: "Share", exact: true }).click();
 	const { sensor_id } = await sensorOf(platform, "Traveller", "respiration");
 
-	// Its code cannot be loaded while the server is away.
+	const waiting = /No connection: [1-9]\d* values wait here/;
+	const lost = Date.now();
+	await platform.whileSilent(async () => {
+		await expect(page.getByTestId("connection-banner")).toBeVisible();
+		await expect(page.getByTestId("sharing")).toContainText(waiting);
+		await page.waitForTimeout(ALONE_SECONDS * 1_000);
+	});
+	await expect(page.getByTestId("connection-banner")).toBeHidden();
+
+	await platform.halt();
+	await expect(page.getByTestId("sharing")).toContainText(waiting);
+	await expect(page.getByTestId("sensor-name")).toBeDisabled();
+	// Its code is not here yet, and has to come without a reload.
 	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await expect(page.getByText("The page opens by itself once it is back")).toBeVisible();
+	await expect(page.getByTestId("sharing-note")).toContainText(waiting);
+	await platform.launch();
 	await expect(page.locator("h1")).toHaveText("Lobby");
 	await page.goBack();
-	await platform.halt();
-	const lost = Date.now();
-	await expect(page.getByTestId("sharing")).toContainText(/No connection: [1-9]\d* values wait here/);
-	await page.getByRole("link", { name: "Lobby" }).first().click();
-	await expect(page.getByTestId("sharing-note")).toContainText(/[1-9]\d* values wait here/);
-	await page.goBack();
-	await expect(page.getByTestId("sensor-name")).toBeDisabled();
-	await page.waitForTimeout(ALONE_SECONDS * 1_000);
-	await platform.launch();
 	await expect(page.getByTestId("sharing")).toContainText("Live");
 	const back = Date.now();
 	const path = `/api/sensors/${sensor_id}/attributes/respiration/history?from=${lost}&to=${back}&max_points=2000`;

@@ -12,9 +12,20 @@ const { children }: { children: Snippet } = $props();
 const isOpen = $derived(
 	!person.isUnknown || isEntrance(router.match?.page) || router.match?.page === "mailbox",
 );
-// Where a session has ended, so has the connection.
+// Where a session has ended, so has the connection. One question at a time: in a network that is cut each holds one of the
+// browser's six connections to the server, which an event stream needs to come back.
+let isDue = $state(false);
+let isAsking = $state(false);
 $effect(() => {
-	if (session.state === "waiting") void person.refresh();
+	if (session.state === "waiting") isDue = true;
+});
+$effect(() => {
+	if (!isDue || isAsking) return;
+	isDue = false;
+	isAsking = true;
+	void person.refresh().finally(() => {
+		isAsking = false;
+	});
 });
 $effect(() => {
 	if (isOpen) return;

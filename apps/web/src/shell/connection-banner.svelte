@@ -2,12 +2,10 @@
 import CloudOff from "@lucide/svelte/icons/cloud-off";
 import { offlineWork } from "../stores/offline-work.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
-
-const down = $derived(session.state === "waiting" || session.state === "closed");
 </script>
 
 <div role="status" aria-live="polite">
-	{#if down && session.announced}
+	{#if session.announced}
 		<div class="banner" data-testid="connection-banner">
 			<CloudOff size={18} strokeWidth={1.7} aria-hidden="true" />
 			<span>

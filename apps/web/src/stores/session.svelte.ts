@@ -40,7 +40,7 @@ class Session {
 		});
 	}
 
-	/** State of the connection. */
+	/** State of the connection; one that has fallen silent is waited for. */
 	get state(): SocketState {
 		return this.#state;
 	}
@@ -76,6 +76,10 @@ class Session {
 		const stops = [
 			() => ending.abort(),
 			this.socket.onState((state) => this.#enter(state)),
+			this.socket.onSilence((isSilent) => {
+				this.#enter(isSilent ? "waiting" : this.socket.state);
+				if (isSilent) this.#announced = true;
+			}),
 			this.viewer.onBatch((batch) => this.#stamp(batch.seq, batch.serverTime)),
 		];
 		this.socket.connect();
@@ -88,13 +92,13 @@ class Session {
 
 	/** A phone that wakes up, or changes its network, may have lost its connection without knowing. */
 	#check(): void {
-		if (this.#state === "waiting") this.socket.connect();
+		if (this.#state === "waiting" || this.#announced) this.socket.reconnect();
 		else this.socket.check();
 	}
 
 	/** Tries to connect at once instead of waiting for the next attempt. */
 	retry(): void {
-		this.socket.connect();
+		if (this.#state !== "open") this.socket.reconnect();
 		if (this.#refusal !== undefined) this.#open();
 	}
 

@@ -13,7 +13,6 @@ const LOOKING = {
 } as const;
 
 const figures = $derived(deviceSensor.figures);
-const isCut = $derived(session.state === "waiting" || session.state === "closed");
 
 function sizeText(bytes: number): string {
 	return bytes < 1e6 ? `${numberText(bytes / 1e3, 0)} kB` : `${numberText(bytes / 1e6, 1)} MB`;
@@ -27,7 +26,7 @@ function sizeText(bytes: number): string {
 			<small role="status">
 				{#if deviceSensor.problem}
 					<span class="problem">{deviceSensor.problem}</span>
-				{:else if isCut}
+				{:else if session.announced}
 					<span class="cut">No connection: {numberText(figures?.pending ?? 0, 0)} values wait here</span>
 				{:else if figures === undefined}
 					Going live …

@@ -12,9 +12,6 @@ import { DESCRIPTIONS, type SharedAttribute, THINNED } from "./shared-attributes
 /** Samples kept while there is no connection: ten minutes of all of a phone's movement at a calm rate, and more. */
 const BUFFER_SAMPLES = 60_000;
 
-/** How often a lost connection is tried while samples pile up, in ms; by itself the socket waits for up to 15 s. */
-const RETRY_MS = 3_000;
-
 /** Who the sensor is for others. */
 export interface ShareIdentity {
 	readonly id: string;
@@ -39,7 +36,7 @@ export class SensorShare {
 	#stream: DurableStream | undefined;
 	#charge: Charge | undefined;
 	#rateHz = 10;
-	#retry: unknown;
+	#unwatch: (() => void) | undefined;
 	/** Leaving and coming back follow one another. */
 	#turn: Promise<unknown> = Promise.resolve();
 
@@ -127,7 +124,7 @@ export class SensorShare {
 		};
 		const stream = new DurableStream(this.#socket, identity, { bufferSamples: BUFFER_SAMPLES });
 		this.#stream = stream;
-		this.#keepTrying();
+		this.#unwatch = this.#socket.watch();
 		stream.onConfig(() => this.#pace());
 		stream.onProblem((error) => stream.failure && failed(error));
 		const failed = (error: unknown): void => {
@@ -141,16 +138,10 @@ export class SensorShare {
 		});
 	}
 
-	#keepTrying(): void {
-		if (this.#socket.state === "waiting") this.#socket.connect();
-		this.#retry = this.#socket.clock.setTimeout(() => this.#keepTrying(), RETRY_MS);
-	}
-
 	#close(): void {
-		this.#socket.clock.clearTimeout(this.#retry);
 		const stream = this.#stream;
 		this.#stream = undefined;
-		if (stream !== undefined) this.#turn = this.#turn.then(() => stream.close());
+		if (stream !== undefined) this.#turn = this.#turn.then(() => stream.close()).finally(this.#unwatch);
 	}
 
 	/** Sends as much as is wanted now, and tells how much that is: else silence would be taken for a fault, or none. */
