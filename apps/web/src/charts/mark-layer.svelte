@@ -1,9 +1,19 @@
 <script lang="ts">
+import { untrack } from "svelte";
 import type { PlotMark } from "../stores/plot-marks.svelte.ts";
 
 const { marks }: { marks: readonly PlotMark[] } = $props();
 
-const elements: Record<string, HTMLElement | null> = $state({});
+/** Only marks in sight have an element. */
+let shown = $state.raw<readonly PlotMark[]>([]);
+const elements: (HTMLElement | null)[] = $state([]);
+let move = (): void => {};
+
+// A plot that stands still has no next frame to place new elements with.
+$effect(() => {
+	shown;
+	untrack(move);
+});
 
 /**
  * Puts each mark where it belongs; a plot calls this with each frame.
@@ -11,14 +21,20 @@ const elements: Record<string, HTMLElement | null> = $state({});
  * @param xOf distance of an instant of server time from the left edge, in CSS pixels
  */
 export function place(xOf: (at: number) => number, left: number, right: number): void {
-	for (const { at, id, until } of marks) {
-		const element = elements[id];
+	const inSight = marks.filter(({ at, until }) => xOf(until ?? at) >= left && xOf(at) <= right);
+	move = () => moveElements(xOf, left, right);
+	untrack(() => {
+		if (inSight.length === shown.length && inSight.every((mark, index) => mark === shown[index])) move();
+		else shown = inSight;
+	});
+}
+
+function moveElements(xOf: (at: number) => number, left: number, right: number): void {
+	for (const [index, { at, until }] of shown.entries()) {
+		const element = elements[index];
 		if (!element) continue;
-		const from = xOf(at);
-		const to = until === null ? from : xOf(until);
-		element.hidden = !(to >= left && from <= right);
-		if (element.hidden) continue;
-		const x = Math.max(left, from);
+		const to = xOf(until ?? at);
+		const x = Math.max(left, xOf(at));
 		element.style.transform = `translateX(${Math.round(x)}px)`;
 		element.style.width = `${Math.max(0, Math.min(right, to) - x)}px`;
 		element.classList.toggle("left", x > (left + right) / 2);
@@ -26,15 +42,14 @@ export function place(xOf: (at: number) => number, left: number, right: number):
 }
 </script>
 
-{#each marks as { id, text, token, until, isCursor } (id)}
+{#each shown as { text, token, until, isCursor }, index (index)}
 	<div
 		class="mark"
 		class:stretch={until !== null}
 		class:cursor={isCursor}
 		style:--ink="var({token})"
-		bind:this={elements[id]}
+		bind:this={elements[index]}
 		aria-hidden="true"
-		hidden
 		data-testid="plot-mark"
 	>
 		{#if text}
@@ -51,10 +66,6 @@ export function place(xOf: (at: number) => number, left: number, right: number):
 	z-index: 1;
 	border-left: 2px solid var(--ink);
 	pointer-events: none;
-}
-
-.mark[hidden] {
-	display: none;
 }
 
 .stretch {

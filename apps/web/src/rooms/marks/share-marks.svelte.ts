@@ -17,7 +17,7 @@ export function shareMarks(live: () => RoomSession): void {
 		const { annotations, people } = live();
 		const colors = groupColors([...people.keys()]);
 		const others = [...people.values()].filter(({ id }) => id !== self.me?.id);
-		// Each mark costs every plot an element, and a room collects them for months.
+		// Every plot goes through them with each frame, and a room collects them for months.
 		const oldest = (viewClock.heldAt ?? session.serverNow()) - viewClock.windowMs - REACH_MS;
 		const inReach = [...annotations.values()].filter(({ at, data }) => (data.until ?? at) >= oldest);
 		plotMarks.show(roomMarks(inReach, others, (id) => colors.get(id) ?? "--text-1"));
