@@ -6,6 +6,9 @@ import { type Bluetooth, type BluetoothDevice, type BluetoothServer, onValue } f
 import { readHeartRate } from "./heart-rate-measurement.ts";
 import { RunningTimes } from "./running-times.ts";
 
+/** A beat is dated at most this far after its arrival, in ms: the server takes more for a clock that is ahead. */
+const BEAT_LEAD_MS = 100;
+
 /** Wait before a lost belt is tried again, in milliseconds; doubles up to the longest. */
 const RETRY_MS = { first: 1_000, longest: 15_000 } as const;
 
@@ -118,7 +121,7 @@ class BeltLine {
 		const server = await this.#device.gatt?.connect();
 		if (server === undefined) throw new Error("the device has no GATT server");
 		if (this.#isClosed) return server.disconnect();
-		const beats = new RunningTimes();
+		const beats = new RunningTimes(BEAT_LEAD_MS);
 		await onValue(await server.getPrimaryService("heart_rate"), "heart_rate_measurement", (value) =>
 			this.#takeHeartRate(value, beats),
 		);

@@ -22,7 +22,7 @@ it.each([
 	["a resting heart, sent once a second", 1_300, 1_000, 1],
 	["a belt that repeats each interval", 800, 1_000, 3],
 ])("dates nothing far ahead of its arrival: %s", (_, beatMs, everyMs, repeats) => {
-	const running = new RunningTimes();
+	const running = new RunningTimes(100);
 	let last = -Infinity;
 	for (let arrival = everyMs; arrival < 120_000; arrival += everyMs) {
 		const beats = Math.floor(arrival / beatMs) - Math.floor((arrival - everyMs) / beatMs);
@@ -32,4 +32,12 @@ it.each([
 			last = time;
 		}
 	}
+});
+
+it("keeps the shape of a waveform whose first message was late", () => {
+	const running = new RunningTimes();
+	const lengths = new Array(70).fill(8);
+	running.place(lengths, 560 + 400);
+	const [first, second] = running.place(lengths, 1_120);
+	expect(second! - first!).toBeCloseTo(8, 0);
 });

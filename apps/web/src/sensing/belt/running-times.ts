@@ -1,9 +1,6 @@
 /** Between what was counted and the arrival there may be this much, in milliseconds, before counting begins anew. */
 const GREATEST_LAG_MS = 1_500;
 
-/** A sample is dated at most this far after its arrival, in milliseconds: the server takes more for a clock that is ahead. */
-const MAX_LEAD_MS = 100;
-
 /** Part of the lag that each message makes up for: clocks of belts drift, and the radio is late at times. */
 const CORRECTION = 0.05;
 
@@ -13,7 +10,16 @@ const CORRECTION = 0.05;
  * The end of a message lies where the one before it and the lengths say, drawn gently towards the arrival.
  */
 export class RunningTimes {
+	readonly #maxLeadMs: number;
 	#end = Number.NaN;
+
+	/**
+	 * @param maxLeadMs how far after its arrival a sample is dated at most. Messages are squeezed to keep to it, so that it is
+	 * not for waveforms.
+	 */
+	constructor(maxLeadMs = Number.POSITIVE_INFINITY) {
+		this.#maxLeadMs = maxLeadMs;
+	}
 
 	/**
 	 * Times of the samples of one message, which end with these lengths; all in milliseconds.
@@ -22,15 +28,14 @@ export class RunningTimes {
 	 */
 	place(lengths: readonly number[], arrivalMs: number): number[] {
 		const total = lengths.reduce((sum, length) => sum + length, 0);
-		if (total === 0) return lengths.map(() => arrivalMs);
 		const lag = arrivalMs - (this.#end + total);
-		// The second fails when the clock was set back.
-		const isKnown = lag <= GREATEST_LAG_MS && this.#end - arrivalMs <= GREATEST_LAG_MS;
+		const shift = Math.min(CORRECTION * lag, lag + this.#maxLeadMs);
+		const isKnown = Math.abs(lag - shift) <= GREATEST_LAG_MS && total + shift >= -GREATEST_LAG_MS;
 		const begin = isKnown ? this.#end : arrivalMs - total;
-		const shift = isKnown ? Math.min(CORRECTION * lag, lag + MAX_LEAD_MS) : 0;
+		const stretch = isKnown && total > 0 ? 1 + shift / total : 1;
 		let at = begin;
 		const times = lengths.map((length) => {
-			at += Math.max(1, length * (1 + shift / total));
+			at += Math.max(1, length * stretch);
 			return at;
 		});
 		this.#end = at;
