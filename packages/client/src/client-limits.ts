@@ -12,7 +12,7 @@ export const CLIENT_LIMITS = {
 	silentMs: 2_500,
 	/** It is replaced after this long, ms; the next one after twice as long. */
 	silencePatienceMs: 6_000,
-	/** While it is lost, attempts begin about this often, ms. */
+	/** Longest pause between two attempts to get it back, ms; the time that an attempt took counts. */
 	watchedRetryMs: 3_000,
 	/** Interval between a viewer's lease heartbeats, ms. The server lets its leases lapse after 45 s of silence. */
 	leaseHeartbeatMs: 20_000,

@@ -86,6 +86,28 @@ describe("a watched connection", () => {
 		expect(waits).toEqual([0, 0, 0, 0, 0, 0, 3_000]);
 	});
 
+	it("is replaced as soon after the third outage in a row as after the first", async () => {
+		const { clock, delay, network, socket } = await watched();
+		delay(NEVER);
+		for (let outage = 0; outage < 3; outage++) {
+			network.accepts = false;
+			await clock.advance(6_000);
+			expect(socket.state).toBe("waiting");
+			await clock.advance(15_000);
+			network.socket.accept();
+		}
+	});
+
+	it("leaves no listener believing in a silence that another one has ended", async () => {
+		const { clock, delay, socket } = await watched();
+		const later: boolean[] = [];
+		socket.onSilence((isSilent) => isSilent && socket.reconnect());
+		socket.onSilence((isSilent) => later.push(isSilent));
+		delay(NEVER);
+		await clock.advance(2_600);
+		expect([socket.state, later.at(-1)]).toEqual(["open", false]);
+	});
+
 	it("is watched until the last watcher has gone", async () => {
 		const { clock, network, socket, unwatch } = await watched();
 		const unwatchOther = socket.watch();

@@ -6,7 +6,7 @@ export interface SilenceEvents {
 	/** Sends something that the server answers at once. */
 	ask(): void;
 	/** The connection has fallen silent, or is heard again. */
-	changed(isSilent: boolean): void;
+	changed(): void;
 	/** The connection is to be replaced. */
 	giveUp(): void;
 }
@@ -20,8 +20,8 @@ const STEP_MS = 250;
  * 1. Any message is a sign of life; only a connection that is quiet is asked for one.
  * 2. Silence is reported first, and the connection given up later: after a long outage TCP waits up to minutes before it
  *    tries again, and a new connection does not.
- * 3. Each connection that is given up doubles the patience with the next one, until half a minute passes without silence.
- *    On a slow line the question waits behind a backlog, which would never get through otherwise.
+ * 3. Each connection that is given up doubles the patience with the next one: on a slow line the question waits behind a
+ *    backlog, which would never get through otherwise. A failed attempt, or half a minute without silence, undoes that.
  */
 export class SilenceWatch {
 	readonly #clock: ClientClock;
@@ -54,7 +54,12 @@ export class SilenceWatch {
 	heard(): void {
 		const wasSilent = this.isSilent;
 		this.#quietMs = 0;
-		if (wasSilent) this.#events.changed(false);
+		if (wasSilent) this.#events.changed();
+	}
+
+	/** No new connection could be made either: the line is cut, not slow. */
+	unreachable(): void {
+		this.#patienceMs = CLIENT_LIMITS.silencePatienceMs;
 	}
 
 	#step(): void {
@@ -65,7 +70,7 @@ export class SilenceWatch {
 		this.#soundMs = this.isSilent ? 0 : this.#soundMs + STEP_MS;
 		if (this.#soundMs >= heartbeatMs) this.#patienceMs = silencePatienceMs;
 		if (this.#quietMs === quietMs) this.#events.ask();
-		else if (this.#quietMs === silentMs) this.#events.changed(true);
+		else if (this.#quietMs === silentMs) this.#events.changed();
 		else if (this.#quietMs >= this.#patienceMs) {
 			this.#patienceMs *= 2;
 			this.#events.giveUp();

@@ -38,6 +38,9 @@ export interface SocketOptions {
 	onError?: (error: unknown) => void;
 }
 
+/** Reason of an end that was asked for, and says nothing about the network. */
+const RECONNECTING = "reconnecting";
+
 /**
  * A connection to a Sensocto server that heals itself.
  *
@@ -61,7 +64,7 @@ export class SensoctoSocket {
 	readonly #channels = new Map<string, Set<Channel>>();
 	readonly #heartbeat: Heartbeat;
 	readonly #silence: SilenceWatch;
-	readonly #silences: Listeners<[isSilent: boolean]>;
+	readonly #silences: Listeners<[]>;
 	readonly #watchers = new Set<symbol>();
 	#connection: Connection | undefined;
 	#state: SocketState = "closed";
@@ -94,7 +97,7 @@ export class SensoctoSocket {
 		this.#silences = new Listeners(this.#report);
 		this.#silence = new SilenceWatch(this.clock, {
 			ask: () => this.#sendHeartbeat(),
-			changed: (isSilent) => this.#silences.emit(isSilent),
+			changed: () => this.#silences.emit(),
 			giveUp: () => this.#connection?.abandon(4000, "silence"),
 		});
 	}
@@ -152,15 +155,16 @@ export class SensoctoSocket {
 
 	/** Gives up the present connection, or the attempt at one, and tries anew at once. */
 	reconnect(): void {
-		this.#connection?.abandon(4000, "reconnecting");
-		this.connect();
+		if (this.#connection === undefined) return this.connect();
+		this.#connection.abandon(4000, RECONNECTING);
+		if (this.#state === "waiting") this.connect();
 	}
 
 	/**
 	 * Watches the connection closely, for devices whose samples pile up without one. Returns a function that ends that.
 	 *
-	 * A connection that falls silent is reported within 2.5 s ({@link onSilence}) and replaced after 6 s; a lost one is tried
-	 * every 3 s in place of up to 15 s. That costs a heartbeat a second while the server sends nothing else.
+	 * A connection that falls silent is reported within 2.5 s ({@link onSilence}) and replaced after 6 s; attempts pause for
+	 * 3 s at most in place of 15. That costs a heartbeat a second while the server sends nothing else.
 	 */
 	watch(): () => void {
 		const watcher = Symbol();
@@ -221,7 +225,8 @@ export class SensoctoSocket {
 
 	/** Calls back at each change of {@link isSilent}. Returns an unsubscribe function. */
 	onSilence(callback: (isSilent: boolean) => void): () => void {
-		return this.#silences.add(callback);
+		// Read for each, since an earlier callback may have replaced the connection.
+		return this.#silences.add(() => callback(this.isSilent));
 	}
 
 	#newSocket(): WebSocketLike {
@@ -276,7 +281,10 @@ export class SensoctoSocket {
 
 	#closed(code: number, reason: string): void {
 		this.#connection = undefined;
-		if (this.#state === "connecting") this.#transport.failed();
+		if (this.#state === "connecting" && reason !== RECONNECTING) {
+			this.#transport.failed();
+			this.#silence.unreachable();
+		}
 		this.#heartbeat.stop();
 		this.clock.clearTimeout(this.#stable);
 		if (this.#closing || code === 1000) {
@@ -311,9 +319,9 @@ export class SensoctoSocket {
 	#enter(state: SocketState, detail: SocketStateDetail): void {
 		if (state === this.#state) return;
 		this.#state = state;
-		if (state === "open" && this.#watchers.size > 0) this.#silence.start();
-		else this.#silence.stop();
 		this.#states.emit(state, detail);
+		if (this.#state === "open" && this.#watchers.size > 0) this.#silence.start();
+		else this.#silence.stop();
 	}
 }
 
