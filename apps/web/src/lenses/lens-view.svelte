@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 import EmptyState from "../shell/empty-state.svelte";
 import { Loaded } from "../shell/loaded.svelte.ts";
+import { pageCode } from "../shell/page-code.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { inLine, word } from "../text/word.ts";
 import SharedNote from "../tiles/layout/shared-note.svelte";
@@ -39,7 +40,9 @@ const colors = $derived.by(() => {
 	return untrack(() => sensorColors(sensors));
 });
 shareColors((sensorId) => colors.get(sensorId));
-const own = $derived(lens?.layout === "own" && lens.load ? new Loaded(lens.load()) : undefined);
+const own = $derived(
+	lens?.layout === "own" && lens.load ? new Loaded(pageCode.whenSafe(lens.load)) : undefined,
+);
 </script>
 
 <LongPast {sensors} />

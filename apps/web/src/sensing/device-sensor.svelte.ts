@@ -23,6 +23,8 @@ export interface ShareFigures {
 	readonly sentBytes: number;
 	/** Samples that wait for a connection, or for the server to store them. */
 	readonly pending: number;
+	/** Whether some of them are from an outage. */
+	readonly isCatchingUp: boolean;
 	readonly lost: number;
 	/** How closely somebody looks. */
 	readonly attention: "high" | "medium" | "low" | "none";
@@ -44,6 +46,8 @@ class DeviceSensor {
 	#isFreeToMove = $state(false);
 	#chosenName = $state(remembered("name"));
 	#roomId = $state<string>();
+	/** Of each stream, the samples it had taken by the end of its last outage. */
+	readonly #backlogEnds = new WeakMap<object, number>();
 	#timer: ReturnType<typeof setInterval> | undefined;
 
 	constructor() {
@@ -194,7 +198,10 @@ class DeviceSensor {
 		if (stream === undefined) return;
 		const { attention_level, paused } = stream.config;
 		sharingNow.pending = stream.pendingSamples;
+		const settled = stream.storedSamples + stream.lostSamples;
+		if (session.announced) this.#backlogEnds.set(stream, settled + stream.pendingSamples);
 		this.#figures = {
+			isCatchingUp: settled < (this.#backlogEnds.get(stream) ?? 0),
 			sentBytes: stream.channel.sentLength,
 			pending: stream.pendingSamples,
 			lost: stream.lostSamples,

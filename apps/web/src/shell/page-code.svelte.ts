@@ -10,7 +10,7 @@ import { sharingNow } from "./sharing-now.svelte.ts";
  * remember for good that a module failed.
  *
  * A reload would end what this device shares, and lose the samples that wait in it. So a sharing device is never reloaded, and
- * asks for no code during an outage.
+ * asks for no page or lens during an outage.
  */
 class PageCode {
 	readonly #pages = new Map<PageName, Loaded<PageModule> | undefined>();
@@ -37,12 +37,17 @@ class PageCode {
 		return this.#pages.get(page);
 	}
 
+	/** Loads code: at once, or on a sharing device without a connection when the server is back. */
+	whenSafe<Code>(load: () => Promise<Code>): Promise<Code> {
+		return untrack(() => sharingNow.stop && session.state !== "open")
+			? new Promise<void>((begin) => this.#postponed.push(begin)).then(load)
+			: load();
+	}
+
 	#load(page: PageName): Loaded<PageModule> | undefined {
 		const load = pageLoader(page);
 		if (load === undefined) return undefined;
-		const loading = untrack(() => sharingNow.stop && session.state !== "open")
-			? new Promise<void>((begin) => this.#postponed.push(begin)).then(load)
-			: load();
+		const loading = this.whenSafe(load);
 		loading.catch(() => {
 			this.#isMissing = true;
 		});

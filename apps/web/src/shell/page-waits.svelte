@@ -1,4 +1,5 @@
 <script lang="ts">
+import { session } from "../stores/session.svelte.ts";
 import EmptyState from "./empty-state.svelte";
 import PageHeader from "./page-header.svelte";
 import { sharingNow } from "./sharing-now.svelte.ts";
@@ -13,7 +14,7 @@ const { hasFailed }: { hasFailed: boolean } = $props();
 		<span role="status"
 			>Trying again ends what this device shares. Values that still wait here would be lost.</span
 		>
-	{:else}
+	{:else if session.state !== "open"}
 		<span role="status"
 			>The server cannot be reached at the moment. The page opens by itself once it is back.</span
 		>

@@ -23,7 +23,9 @@ const room = $derived(rooms?.find(({ id }) => id === deviceSensor.roomId));
 const isNamed = $derived(person.me?.is_guest === true || typeof person.me?.email === "string");
 const isElsewhere = $derived(rooms !== undefined && deviceSensor.roomId !== undefined && room === undefined);
 /** Another name or room begins a new stream, without what waits for a connection. */
-const isBuffering = $derived(deviceSensor.isSharing && session.announced);
+const isBuffering = $derived(
+	deviceSensor.isSharing && (session.announced || deviceSensor.figures?.isCatchingUp === true),
+);
 
 function visit(id: string): void {
 	deviceSensor.visit(id === "" ? undefined : id);
