@@ -14,7 +14,8 @@ const NOISE = 15;
  * @param random makes a version 4 UUID; Node draws the randomness of many at once, which costs less than bytes for each
  */
 export function uuidV7(nowMs: number, random: () => string = randomUUID): string {
-	const time = Math.floor(nowMs).toString(16).padStart(12, "0");
 	// Joined, it is one piece of text; a template keeps all of its parts, which take four times the memory.
-	return [time.slice(0, 8), time.slice(8), `7${random().slice(NOISE)}`].join("-");
+	return [hex(nowMs / 0x1_0000, 8), hex(nowMs % 0x1_0000, 4), `7${random().slice(NOISE)}`].join("-");
 }
+
+const hex = (value: number, digits: number): string => (value >>> 0).toString(16).padStart(digits, "0");

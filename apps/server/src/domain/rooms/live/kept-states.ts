@@ -79,17 +79,16 @@ export class KeptStates implements Worker {
 	}
 
 	async #store(batch: readonly Unwritten[]): Promise<void> {
+		const given = storableJson(
+			batch.map(({ room, state, surface }) => ({ room_id: room, surface, state: state() })),
+		);
 		// A room that was deleted meanwhile has nothing to keep. Entries of playlists stand in rows of
 		// their own, too; with the last one that plays an uploaded file the room needs that no more.
 		await sql`
 			with kept as (
 				insert into room_states (room_id, surface, state)
-				select rooms.id, given.surface, given.state::jsonb
-				from unnest(
-					${batch.map(({ room }) => room)}::uuid[],
-					${batch.map(({ surface }) => surface)}::text[],
-					${batch.map(({ state }) => JSON.stringify(state(), storable))}::text[]
-				) as given (room_id, surface, state)
+				select rooms.id, given.surface, given.state
+				from jsonb_to_recordset(${given}::jsonb) as given (room_id uuid, surface text, state jsonb)
 				join rooms on rooms.id = given.room_id
 				on conflict (room_id, surface) do update set state = excluded.state, updated_at = now()
 				returning room_id, surface, state
@@ -121,5 +120,11 @@ export class KeptStates implements Worker {
 }
 
 /** Leaves out of texts what the database refuses, since one title must not keep a whole batch from being stored. */
-const storable = (_key: string, value: unknown): unknown =>
-	typeof value === "string" ? value.toWellFormed().replaceAll("\0", "") : value;
+function storableJson(states: object): string {
+	const json = JSON.stringify(states);
+	// All that it refuses is written as such an escape, and hardly anything else is.
+	if (!json.includes("\\u")) return json;
+	return JSON.stringify(states, (_key, value: unknown) =>
+		typeof value === "string" ? value.toWellFormed().replaceAll("\0", "") : value,
+	);
+}

@@ -28,20 +28,22 @@ export function readMediaAddress(text: string): MediaSource | null {
 }
 
 /** Null when it is YouTube's, but no video's; undefined when it is somebody else's. */
-function youTubeVideo({ hostname, pathname, searchParams }: URL): MediaSource | null | undefined {
+function youTubeVideo({ hostname, pathname, search }: URL): MediaSource | null | undefined {
 	const [, first = "", second = ""] = pathname.split("/");
+	const query = search === "" ? undefined : new URLSearchParams(search);
 	let videoId: string | null;
 	if (hostname === "youtu.be") videoId = first;
 	else if (!YOUTUBE.test(hostname)) return undefined;
 	else if (["embed", "shorts", "live", "v"].includes(first)) videoId = second;
-	else videoId = searchParams.get("v");
+	else videoId = query?.get("v") ?? null;
 	if (videoId === null || !VIDEO_ID.test(videoId)) return null;
-	return { kind: "youtube", videoId, startMs: startOf(searchParams.get("t") ?? searchParams.get("start")) };
+	const start = query?.get("t") ?? query?.get("start");
+	return { kind: "youtube", videoId, startMs: start ? startOf(start) : 0 };
 }
 
 /** Reads `90`, `90s` and `1h2m3s`. */
-function startOf(text: string | null): number {
-	const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s?)?$/.exec(text ?? "");
+function startOf(text: string): number {
+	const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s?)?$/.exec(text);
 	const [hours, minutes, seconds] = [1, 2, 3].map((k) => Number(parts?.[k] ?? 0)) as [number, number, number];
 	return ((hours * 60 + minutes) * 60 + seconds) * 1_000;
 }
