@@ -7,7 +7,7 @@ import { CrashRig } from "./harness/crash-rig.ts";
 import { DurableWriter } from "./harness/durable-writer.ts";
 import { Observer, type SeenSample } from "./harness/observer.ts";
 import { PlainWriter } from "./harness/plain-writer.ts";
-import { BATCH_SAMPLES } from "./harness/sample-plan.ts";
+import { BATCH_SAMPLES, temperatureOf } from "./harness/sample-plan.ts";
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 
 const BATCHES = 30;
@@ -67,7 +67,7 @@ describe("a database that is killed while devices send", () => {
 			const first = seen[0]!.seq;
 			expect(seen.map(({ seq }) => seq - first)).toEqual(seen.map((_, index) => index));
 			expect(seen.map(({ value }) => value)).toEqual(
-				Array.from({ length: lastSeq * BATCH_SAMPLES }, (_, n) => n),
+				Array.from({ length: lastSeq * BATCH_SAMPLES }, (_, n) => temperatureOf(n)),
 			);
 		}
 		const gaps = observer.batches.all.flatMap(({ columns }) =>

@@ -9,7 +9,7 @@ import { CrashRig } from "./harness/crash-rig.ts";
 import { DurableWriter } from "./harness/durable-writer.ts";
 import { Observer } from "./harness/observer.ts";
 import { PlainWriter } from "./harness/plain-writer.ts";
-import { BATCH_SAMPLES } from "./harness/sample-plan.ts";
+import { BATCH_SAMPLES, temperatureOf } from "./harness/sample-plan.ts";
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 
 const LOCK_MS = 30_000;
@@ -126,7 +126,7 @@ describe("C10: the history while the database is away", () => {
 		const samples = () => observer.samples(SENSORS[0]!, "temperature");
 		const seen = () => {
 			const last = durable[0]!.lastSeq * BATCH_SAMPLES - 1;
-			return waitUntil(() => samples().at(-1)?.value === last, {
+			return waitUntil(() => samples().at(-1)?.value === temperatureOf(last), {
 				timeoutMs: LONGEST_MS,
 				what: `sample ${last}`,
 			});

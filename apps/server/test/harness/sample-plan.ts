@@ -15,9 +15,19 @@ export interface PlannedAttribute {
 	readonly stored: (n: number) => Readonly<Record<string, unknown>>;
 }
 
+/** The temperature of sample n. Never a whole number: 32 767 and 65 535 are how devices say "no value". */
+export function temperatureOf(n: number): number {
+	return n + 0.5;
+}
+
 /** Numbers, vectors and structured values: each sample tells its own number. */
 export const PLAN: readonly PlannedAttribute[] = [
-	{ id: "temperature", type: "temperature", payload: (n) => n, stored: (n) => ({ value: n }) },
+	{
+		id: "temperature",
+		type: "temperature",
+		payload: temperatureOf,
+		stored: (n) => ({ value: temperatureOf(n) }),
+	},
 	{
 		id: "geolocation",
 		type: "geolocation",
