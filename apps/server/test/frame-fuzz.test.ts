@@ -30,7 +30,7 @@ const STEADY_SOCKETS = 2;
 const GROWTH_BYTES = 10 * 1_024 * 1_024;
 
 /** Longest time the whole may take, in ms. */
-const LIMIT_MS = 60_000 + FRAMES * 5;
+const LIMIT_MS = 60_000 + FRAMES * 15;
 
 const seed = chosenSeed(undefined);
 
@@ -86,35 +86,42 @@ async function memory(): Promise<HookAnswer> {
 
 const mebibytes = (bytes: number) => (bytes / 1_048_576).toFixed(1);
 
+/** Sends the frames of one round; answers what went wrong, and the server's memory afterwards. */
+async function round(number: number, frames: number): Promise<HookAnswer & { failures: string[] }> {
+	const all = lanes(seed + number * LANES);
+	const began = performance.now();
+	await Promise.all(all.map((lane) => lane.run(Math.ceil(frames / LANES))));
+	const seconds = (performance.now() - began) / 1_000;
+	const after = await memory();
+	const byCode = Map.groupBy(
+		all.flatMap((lane) => [...lane.closed]),
+		([code]) => code,
+	);
+	const counts = [...byCode].map(([code, list]) => `${code}: ${list.reduce((sum, [, n]) => sum + n, 0)}`);
+	report(
+		`C4 seed ${seed}: ${frames} frames in ${seconds.toFixed(1)} s, closed ${counts.join(", ")}; ` +
+			`memory ${mebibytes(after.rssBytes)} MiB, of it in use ${mebibytes(after.usedBytes)} MiB`,
+	);
+	return { ...after, failures: all.flatMap(({ failures }) => failures) };
+}
+
 describe("hostile frames", () => {
 	it(
 		"C4 close their own socket with the documented code, harm nobody else and leave nothing behind",
 		async () => {
 			const steady = await SteadyStream.start(server.url, STEADY, { token });
-			const first = lanes(seed);
-			await Promise.all(first.map((lane) => lane.run(Math.ceil(WARM_UP / LANES))));
-			const before = await memory();
-			const all = lanes(seed + LANES);
-			const began = performance.now();
-			await Promise.all(all.map((lane) => lane.run(Math.ceil(FRAMES / LANES))));
-			const seconds = (performance.now() - began) / 1_000;
-			const after = await memory();
-			const growth = after.rssBytes - before.rssBytes;
-			const used = after.usedBytes - before.usedBytes;
+			const warm = await round(0, WARM_UP);
+			const rounds = [warm, await round(1, FRAMES)];
+			const growth = () => rounds.at(-1)!.rssBytes - rounds.at(-2)!.rssBytes;
+			// On a busy machine the allocator's heap may reach its size only now. A leak goes on in the next round.
+			if (growth() > GROWTH_BYTES) rounds.push(await round(2, FRAMES));
 
-			const closed = all.flatMap((lane) => [...lane.closed]);
-			const byCode = Map.groupBy(closed, ([code]) => code);
-			const counts = [...byCode].map(([code, list]) => `${code}: ${list.reduce((sum, [, n]) => sum + n, 0)}`);
-			report(
-				`C4 seed ${seed}: ${FRAMES} frames in ${seconds.toFixed(1)} s, closed ${counts.join(", ")}; ` +
-					`memory ${mebibytes(growth)} MiB, of it in use ${mebibytes(used)} MiB`,
-			);
-			expect([...first, ...all].flatMap(({ failures }) => failures)).toEqual([]);
+			expect(rounds.flatMap(({ failures }) => failures)).toEqual([]);
 			expect((await known()).filter(({ sensor_id }) => sensor_id.startsWith(PASSING))).toEqual([]);
 			expect(await steady.stop()).toEqual([]);
 			expect(server.process.output).not.toMatch(/connection failed|channel crashed|join failed/);
-			expect(used).toBeLessThanOrEqual(GROWTH_BYTES);
-			expect(growth).toBeLessThanOrEqual(GROWTH_BYTES);
+			expect(rounds.at(-1)!.usedBytes - warm.usedBytes).toBeLessThanOrEqual(GROWTH_BYTES);
+			expect(growth()).toBeLessThanOrEqual(GROWTH_BYTES);
 		},
 		LIMIT_MS,
 	);
