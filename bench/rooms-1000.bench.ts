@@ -120,7 +120,9 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		await makeRooms(root, dataDir);
 		const measured = async (label: string, rooms: number): Promise<Sample> => {
 			const sample = await measure(root, dataDir, rooms);
-			log(`${label}: ${Math.round(sample.cpuUs / 1_000)} ms, ${sample.delivered} deliveries`);
+			log(
+				`${label}: ${Math.round(sample.cpuUs / 1_000)} ms, ${sample.delivered} deliveries, ${significant(sample.bytes / 1e6, 3)} MB`,
+			);
 			return sample;
 		};
 		const samples = await interleave(
