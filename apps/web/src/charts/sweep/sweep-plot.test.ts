@@ -108,6 +108,19 @@ describe("SweepPlot", () => {
 		expect(texts).toEqual(["gap: no data", "gap: connection lost"]);
 	});
 
+	it("draws a running trace anew once its device's clock is known better by a pixel", () => {
+		const { plot, feed, painted, now, buffer } = setup({ intervalMs: 1000 });
+		feed(5, T0 - 4000);
+		plot.frame(0);
+		const paintedFrom = [60, 120, 120].map((offsetMs) => {
+			buffer.offsetMs = offsetMs;
+			now.at += 100;
+			plot.frame(now.at - T0);
+			return painted.at(-1);
+		});
+		expect(paintedFrom.map((x) => x === 0)).toEqual([false, true, false]);
+	});
+
 	it("maps time to the screen and back, by the device's clock", () => {
 		const { plot, feed, buffer, now } = setup({ intervalMs: 1000, live: false });
 		buffer.offsetMs = 500;

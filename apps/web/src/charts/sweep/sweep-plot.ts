@@ -191,8 +191,9 @@ export class SweepPlot implements Animated {
 		const { version, epoch, offsetMs } = this.#source.buffer;
 		const changed = version !== this.#version && !this.#closed;
 		if (epoch !== this.#epoch) this.#edge = Number.NaN;
-		// A held picture would keep an early guess of the device's clock for good; a running one moves it out by itself.
-		if (offsetMs !== this.#offsetMs && !this.#source.clock.live) {
+		// What was drawn by an earlier guess of the device's clock would meet the rest in a seam, which changes an interval.
+		const shiftPx = Math.abs(offsetMs - this.#offsetMs) * this.#scale;
+		if (offsetMs !== this.#offsetMs && !(this.#source.clock.live && shiftPx < 1)) {
 			this.#offsetMs = offsetMs;
 			this.#edge = Number.NaN;
 		}
