@@ -43,7 +43,10 @@ async function shareBody(page: Page, rate: number): Promise<void> {
 	await expect(page.getByRole("heading", { name: "Tonight" })).toBeVisible();
 }
 
-test("four friends breathe, watch and steer together on their phones", async ({ browser, page }) => {
+test("16, 17, 18 four friends breathe, watch and steer together on their phones", async ({
+	browser,
+	page,
+}) => {
 	test.setTimeout(600_000);
 	await page.goto("/rooms/new");
 	await page.getByLabel("Name").fill("Tonight");
@@ -70,16 +73,22 @@ test("four friends breathe, watch and steer together on their phones", async ({ 
 	}
 	for (const each of [page, ...phones]) await expect.poll(() => driftOf(each)).toBeLessThan(300);
 
-	const [ada, bo] = phones as [Page, Page];
+	const [ada, bo, cem] = phones as [Page, Page, Page];
 	for (const phone of [bo, ada]) {
 		await phone.getByRole("button", { name: "Ask to steer" }).tap();
 		await expect(phone.getByText("You asked")).toBeVisible();
 	}
 	await page.getByRole("button", { name: "Keep it" }).click();
-	await expect(bo.getByRole("button", { name: "Ask to steer" })).toBeVisible();
+	await expect(bo.getByText("The answer was: not now.")).toBeVisible();
 	await page.getByRole("button", { name: "Hand over" }).click();
 	await expect(ada.getByText("You steer.")).toBeVisible();
 	await expect(bo.getByText("Ada steers.")).toBeVisible();
+	// Who does not answer has agreed after half a minute.
+	const askedAt = performance.now();
+	await cem.getByRole("button", { name: "Ask to steer" }).tap();
+	await expect(ada.getByText("Cem would like to steer")).toBeVisible();
+	await expect(cem.getByText("You steer.")).toBeVisible({ timeout: 60_000 });
+	expect(performance.now() - askedAt).toBeGreaterThan(29_000);
 	await page.getByRole("button", { name: "Take over" }).click();
 	await expect(bo.getByText("Host steers.")).toBeVisible();
 

@@ -12,7 +12,7 @@ interface Props {
 	/** Whether this person may steer at all. */
 	takesPart: boolean;
 	/** Asks the room for something. */
-	ask: (request: { do: string }) => Promise<unknown>;
+	ask: (request: { do: string; revision?: number }) => Promise<unknown>;
 }
 
 const { control, now, mayForce, takesPart, ask }: Props = $props();
@@ -23,15 +23,30 @@ const isMine = $derived(control.holder?.id === me);
 const isWaiting = $derived(control.queue.some(({ id }) => id === me));
 const next = $derived(control.queue[0]);
 const seconds = $derived(Math.max(0, Math.ceil(((control.passes_at ?? now) - now) / 1_000)));
+/** The holder whom this page has asked; cleared when the request is taken back, or control changes hands. */
+let asked = $state<string>();
+$effect(() => {
+	const holder = control.holder?.id;
+	if (isWaiting) asked = holder;
+	else if (asked !== holder) asked = undefined;
+});
+
 const request = (what: string) => attempt.run(() => ask({ do: what }));
+/** Answers the request that is shown, which on a slow line may not be the open one any more. */
+const answer = (what: string) => attempt.run(() => ask({ do: what, revision: control.revision }));
+
+function cancel(): Promise<void> {
+	asked = undefined;
+	return request("cancel request");
+}
 </script>
 
 {#if control.holder !== null}
 	<div class="control" data-testid="control">
 		{#if isMine && next}
 			<span role="status">{next.name} would like to steer. In {seconds} s it passes on.</span>
-			<button type="button" class="btn btn-sm" onclick={() => request("keep control")}>Keep it</button>
-			<button type="button" class="btn btn-sm btn-primary" onclick={() => request("release control")}>
+			<button type="button" class="btn btn-sm" onclick={() => answer("keep control")}>Keep it</button>
+			<button type="button" class="btn btn-sm btn-primary" onclick={() => answer("release control")}>
 				Hand over
 			</button>
 		{:else if isMine}
@@ -49,10 +64,11 @@ const request = (what: string) => attempt.run(() => ask({ do: what }));
 				<span role="status"
 					>{next?.id === me ? `You asked: yours in ${seconds} s at the latest.` : "You asked."}</span
 				>
-				<button type="button" class="btn btn-sm btn-ghost" onclick={() => request("cancel request")}>
-					Never mind
-				</button>
+				<button type="button" class="btn btn-sm btn-ghost" onclick={cancel}>Never mind</button>
 			{:else if takesPart}
+				{#if asked === control.holder.id}
+					<span role="status">The answer was: not now.</span>
+				{/if}
 				<button type="button" class="btn btn-sm" onclick={() => request("request control")}>
 					Ask to steer
 				</button>

@@ -43,6 +43,24 @@ describe("control of something shared", () => {
 		expect(holder()).toBe("cat");
 	});
 
+	it("takes an answer only for the request that the holder saw", () => {
+		const { control, holder } = lease();
+		for (const each of [ann, bob]) control.request(each);
+		const bobAsked = control.state.revision;
+		control.request(cat);
+		expect(control.keep(ann, bobAsked)).toBe(true);
+		expect(control.keep(ann, bobAsked), "a second tap").toBe(false);
+		expect(control.release(ann, bobAsked)).toBe(false);
+		expect([holder(), control.state.queue]).toEqual(["ann", [cat]]);
+
+		const catAsked = control.state.revision;
+		control.cancel(cat);
+		expect(control.release(ann, catAsked), "to somebody who no longer asks").toBe(false);
+		control.request(bob);
+		expect(control.release(ann, control.state.revision)).toBe(true);
+		expect(holder()).toBe("bob");
+	});
+
 	it("is free 20 s after its holder has gone, unless the page was only loaded again", async () => {
 		const { clock, control, holder } = lease();
 		control.request(ann);

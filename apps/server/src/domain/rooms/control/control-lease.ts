@@ -23,6 +23,7 @@ export const RELEASE_MS = 20_000;
  * 3. A holder who is gone for {@link RELEASE_MS} holds nothing any more; who waits and leaves waits no longer.
  * 4. Nobody waits twice, and the holder never waits.
  * 5. A holder who has renewed once loses control {@link RELEASE_MS} after the last renewal.
+ * 6. An answer that names a revision counts only for the request that was open in it.
  */
 export class ControlLease {
 	readonly #context: ControlLeaseContext;
@@ -31,6 +32,8 @@ export class ControlLease {
 	#queue: Controller[] = [];
 	#passesAt: number | null = null;
 	#freeAt: number | null = null;
+	/** Revision since which the same person has been first in the queue, or nobody. */
+	#askedIn = 0;
 	#consent: unknown;
 	#release: unknown;
 	/** When the last renewal runs out. */
@@ -71,16 +74,16 @@ export class ControlLease {
 	}
 
 	/** The holder keeps control: whoever asked first is refused, and the next one is asked about. */
-	keep(by: Controller): boolean {
-		if (this.#holder?.id !== by.id) return false;
+	keep(by: Controller, revision = this.#revision): boolean {
+		if (!this.#mayAnswer(by, revision)) return false;
 		const [first] = this.#queue;
 		if (first !== undefined) this.#leaveQueue(first.id);
 		return true;
 	}
 
 	/** The holder gives control to whoever waits first, or leaves it free. */
-	release(by: Controller): boolean {
-		if (this.#holder?.id !== by.id) return false;
+	release(by: Controller, revision = this.#revision): boolean {
+		if (!this.#mayAnswer(by, revision)) return false;
 		this.#pass();
 		return true;
 	}
@@ -128,6 +131,10 @@ export class ControlLease {
 		this.#stopAsking();
 	}
 
+	#mayAnswer(by: Controller, revision: number): boolean {
+		return this.#holder?.id === by.id && revision >= this.#askedIn;
+	}
+
 	#leaveQueue(id: string): void {
 		const place = this.#queue.findIndex((waiting) => waiting.id === id);
 		if (place < 0) return;
@@ -155,6 +162,7 @@ export class ControlLease {
 	/** Gives the holder time to answer whoever waits first. */
 	#ask(): void {
 		this.#stopAsking();
+		this.#askedIn = this.#revision + 1;
 		if (this.#queue.length === 0) return;
 		const { clock } = this.#context;
 		this.#passesAt = clock.now() + CONSENT_MS;

@@ -58,7 +58,7 @@ export abstract class Surface {
 
 	receive(payload: unknown, by: Actor): Answer {
 		if (!isRecord(payload) || typeof payload.do !== "string") return undefined;
-		const known = this.#controlled(payload.do, by) ?? this.note(payload.do, payload);
+		const known = this.#controlled(payload.do, payload, by) ?? this.note(payload.do, payload);
 		if (known !== undefined) return known;
 		if (!this.control.acts(by))
 			return new SensoctoError("not_in_control", { holder: this.control.state.holder?.name });
@@ -69,8 +69,9 @@ export abstract class Surface {
 		this.control.close();
 	}
 
-	#controlled(what: string, by: Actor): Answer {
+	#controlled(what: string, request: Request, by: Actor): Answer {
 		const { control } = this;
+		const revision = typeof request.revision === "number" ? request.revision : undefined;
 		switch (what) {
 			case "request control":
 				control.request(by);
@@ -82,9 +83,9 @@ export abstract class Surface {
 				control.renew(by);
 				return {};
 			case "keep control":
-				return { kept: control.keep(by) };
+				return { kept: control.keep(by, revision) };
 			case "release control":
-				return { released: control.release(by) };
+				return { released: control.release(by, revision) };
 			case "take control":
 				if (!by.mayForce) return new SensoctoError("forbidden");
 				control.force(by);
