@@ -11,7 +11,7 @@ import TileGrid from "../tiles/tile-grid.svelte";
 import { shareColors } from "../tiles/view-colors.ts";
 import type { EntriesByLens } from "./lens-entries.ts";
 import LongPast from "./long-past.svelte";
-import { sensorColors } from "./people/sensor-colors.ts";
+import { colorsKey, sensorColors } from "./people/sensor-colors.ts";
 import type { Lens } from "./registry.ts";
 
 interface Props {
@@ -33,8 +33,7 @@ const found = $derived(byLens.get(lens?.id ?? "") ?? []);
 // The tiles of all sensors are arranged in their grid.
 const entries = $derived(lens === undefined ? found : (layout?.order(found) ?? found));
 const sensors = $derived((byLens.get("") ?? []).flatMap(({ sensorId }) => directory.get(sensorId) ?? []));
-// Values change all the time; who there is, and in which colour, seldom.
-const members = $derived(sensors.map(({ color, sensor_id }) => `${sensor_id} ${color}`).join("\n"));
+const members = $derived(colorsKey(sensors));
 const colors = $derived.by(() => {
 	members;
 	return untrack(() => sensorColors(sensors));

@@ -9,7 +9,9 @@ import {
 	type SensorSummary,
 	type SharedCursor,
 } from "@sensocto/protocol";
+import { untrack } from "svelte";
 import { SvelteMap, SvelteSet } from "svelte/reactivity";
+import { colorsKey, personColors } from "../lenses/people/sensor-colors.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { lastKnown } from "../stores/last-known.ts";
 import { session } from "../stores/session.svelte.ts";
@@ -41,6 +43,11 @@ export class RoomSession {
 	/** Where this page looks: a view or another part of the room; null for all signals. */
 	#panel: string | null = null;
 	readonly #channel: Channel;
+	readonly #colorsKey = $derived(`${[...this.people.keys()]}\n${colorsKey(this.sensors)}`);
+	readonly #colors = $derived.by(() => {
+		this.#colorsKey;
+		return untrack(() => personColors([...this.people.keys()], this.sensors));
+	});
 
 	constructor(roomId: string) {
 		this.isLobby = roomId === LOBBY_ROOM_ID;
@@ -124,6 +131,11 @@ export class RoomSession {
 
 	get end(): RoomEnd | undefined {
 		return this.#end;
+	}
+
+	/** Colour token of somebody, which is that of their signals too; a neutral one for who is not here. */
+	colorOf(personId: string): string {
+		return this.#colors.get(personId) ?? "--text-1";
 	}
 
 	/** What the server last told of something that is shared. */

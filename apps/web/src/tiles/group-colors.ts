@@ -7,17 +7,19 @@ import { seriesLook } from "./series-color.ts";
  * Whoever comes first keeps the usual colour; who comes later and would have the same gets the next free one.
  *
  * @param chosen colour `#rrggbb` that somebody gave to one of them, which it keeps in any case.
+ * @param reserved tokens that others in the same view have.
  */
 export function groupColors(
 	ids: readonly string[],
 	chosen: (id: string) => string | null | undefined = () => undefined,
+	reserved: readonly string[] = [],
 ): ReadonlyMap<string, string> {
 	const tokens = new Map<string, string>();
 	for (const id of ids) {
 		const color = chosen(id);
 		if (color) tokens.set(id, seriesLook(id, color).token);
 	}
-	const taken = new Set(tokens.values());
+	const taken = new Set([...reserved, ...tokens.values()]);
 	for (const id of ids) {
 		if (tokens.has(id)) continue;
 		const usual = seriesLook(id).token;

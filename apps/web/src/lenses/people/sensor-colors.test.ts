@@ -1,6 +1,6 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
-import { sensorColors } from "./sensor-colors.ts";
+import { personColors, sensorColors } from "./sensor-colors.ts";
 
 const sensor = (id: string, connector: string, type: string): SensorSummary =>
 	({
@@ -19,5 +19,20 @@ describe("sensorColors", () => {
 		expect(new Set(belts.map(({ sensor_id }) => colors.get(sensor_id))).size).toBe(10);
 		expect(colors.get("phone")).toBe(colors.get("belt-3"));
 		expect(colors.size).toBe(16);
+	});
+});
+
+describe("personColors", () => {
+	it("gives people the colour of their signals, and those without any a colour of their own", () => {
+		const sensors = [
+			...Array.from({ length: 6 }, (_, n) => ({ ...sensor(`belt-${n}`, `c${n}`, "ecg"), owner_id: `p${n}` })),
+			{ ...sensor("phone", "c6", "accelerometer"), owner_id: "p6" },
+		];
+		const people = Array.from({ length: 10 }, (_, n) => `p${9 - n}`);
+		const colors = personColors(people, sensors);
+		const ofSensors = sensorColors(sensors);
+		for (const { owner_id, sensor_id } of sensors)
+			expect(colors.get(owner_id)).toBe(ofSensors.get(sensor_id));
+		expect(new Set(colors.values()).size).toBe(10);
 	});
 });

@@ -15,3 +15,33 @@ export function sensorColors(sensors: readonly SensorSummary[]): ReadonlyMap<str
 	const colors = groupColors([...new Set(people.values()), ...others], (id) => byId.get(id)?.color);
 	return new Map(sensors.map(({ sensor_id: id }) => [id, colors.get(people.get(id) ?? id)!]));
 }
+
+/** Colour tokens of the people who look at these sensors: that of their own signals, else one that nobody's signals have. */
+export function personColors(
+	personIds: readonly string[],
+	sensors: readonly SensorSummary[],
+): ReadonlyMap<string, string> {
+	const ofSensors = sensorColors(sensors);
+	const measured = peopleOf(sensors);
+	const owned = Map.groupBy(sensors, ({ owner_id }) => owner_id);
+	const colors = new Map<string, string>();
+	for (const id of personIds) {
+		const [only, ...more] = owned.get(id) ?? [];
+		const lead = measured.find(({ ownerId }) => ownerId === id)?.lead.sensorId;
+		const sensorId = lead ?? (more.length === 0 ? only?.sensor_id : undefined);
+		if (sensorId !== undefined) colors.set(id, ofSensors.get(sensorId)!);
+	}
+	const reserved = [...colors.values(), ...measured.map(({ lead }) => ofSensors.get(lead.sensorId)!)];
+	const others = personIds.filter((id) => !colors.has(id));
+	return new Map([...colors, ...groupColors(others, undefined, reserved)]);
+}
+
+/** A text that changes when the colours of these sensors may: their values change all the time, this seldom. */
+export function colorsKey(sensors: readonly SensorSummary[]): string {
+	return sensors
+		.map(
+			({ attributes, color, owner_id, sensor_id }) =>
+				`${sensor_id} ${color} ${owner_id} ${attributes.length}`,
+		)
+		.join("\n");
+}

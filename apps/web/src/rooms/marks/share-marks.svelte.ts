@@ -3,7 +3,6 @@ import { cursor } from "../../stores/cursor.svelte.ts";
 import { plotMarks } from "../../stores/plot-marks.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { REACH_MS, viewClock } from "../../stores/view-clock.svelte.ts";
-import { groupColors } from "../../tiles/group-colors.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 import { tellLatest } from "../tell-latest.ts";
 import { roomMarks } from "./room-marks.ts";
@@ -15,12 +14,11 @@ const TELL_MS = 100;
 export function shareMarks(live: () => RoomSession): void {
 	$effect(() => {
 		const { annotations, people } = live();
-		const colors = groupColors([...people.keys()]);
 		const others = [...people.values()].filter(({ id }) => id !== self.me?.id);
 		// Every plot goes through them with each frame, and a room collects them for months.
 		const oldest = (viewClock.heldAt ?? session.serverNow()) - viewClock.windowMs - REACH_MS;
 		const inReach = [...annotations.values()].filter(({ at, data }) => (data.until ?? at) >= oldest);
-		plotMarks.show(roomMarks(inReach, others, (id) => colors.get(id) ?? "--text-1"));
+		plotMarks.show(roomMarks(inReach, others, (id) => live().colorOf(id)));
 	});
 	$effect(() => () => plotMarks.show([]));
 

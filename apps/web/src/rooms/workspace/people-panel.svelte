@@ -2,7 +2,6 @@
 import { person as self } from "../../account/me.svelte.ts";
 import { findLens } from "../../lenses/registry.ts";
 import { word } from "../../text/word.ts";
-import { groupColors } from "../../tiles/group-colors.ts";
 import { avatarText } from "../../tiles/series-color.ts";
 import { roomHref } from "../room-api.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
@@ -12,7 +11,6 @@ import TakeSensorsOut from "./take-sensors-out.svelte";
 const { live }: { live: RoomSession } = $props();
 
 const people = $derived([...live.people.values()]);
-const colors = $derived(groupColors(people.map(({ id }) => id)));
 const ROLES: Readonly<Record<string, string>> = { owner: "owner", admin: "admin", viewer: "looks on" };
 
 /** Parts of the room that are no view of its signals. */
@@ -55,7 +53,7 @@ function hrefOf(panel: string | null): string {
 		{#each people as { id, name, panel, role, server, sessions } (id)}
 			{@const look = lookOf(panel, server)}
 			<li data-testid="person-here">
-				<span class="avatar" style:background="var({colors.get(id)})" aria-hidden="true">
+				<span class="avatar" style:background="var({live.colorOf(id)})" aria-hidden="true">
 					{avatarText(name)}
 				</span>
 				<span class="who">
