@@ -43,6 +43,7 @@ $effect(() => {
 				class="chip"
 				href={hrefOf(chip.id)}
 				aria-current={chip.id === current ? "page" : undefined}
+				onclick={() => (isOpen = false)}
 				data-testid="lens-{chip.id || "all"}"
 			>
 				{word(chip.label)}

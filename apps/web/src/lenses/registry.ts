@@ -85,11 +85,25 @@ function principals(sensors: readonly SensorSummary[]): LensEntry[] {
 	});
 }
 
-/** Every lens of lobby and rooms, in the order of their chips. */
+/** Every lens of lobby and rooms, in the order of their chips; phones show the first two. */
 export const LENSES: readonly Lens[] = [
 	sensorLens("people", "People", "No sensor measures a heart or a breath at present.", (sensors) =>
 		peopleOf(sensors).map(({ lead }) => lead),
 	),
+	catalogueLens("respiration", "Breathing", "Breathing", {
+		aliases: ["breathing"],
+		...ownLayout("respiration", "No sensor sends breathing at present."),
+	}),
+	catalogueLens("heartrate", "Heart rate", "Heart"),
+	catalogueLens("ecg", "ECG", "ECG", {
+		layout: "strips",
+		note: NOT_MEDICAL,
+		empty: "No sensor sends an ECG at present.",
+	}),
+	catalogueLens("hrv", "Heart rate variability", "HRV", {
+		note: NOT_MEDICAL,
+		...ownLayout("hrv", "No sensor sends heart rate variability at present."),
+	}),
 	sensorLens(
 		"graph",
 		"Graph",
@@ -98,20 +112,6 @@ export const LENSES: readonly Lens[] = [
 		true,
 	),
 	sensorLens("favorites", "Favourites", "There are no sensors to star yet.", principals, true),
-	catalogueLens("heartrate", "Heart rate", "Heart"),
-	catalogueLens("ecg", "ECG", "ECG", {
-		layout: "strips",
-		note: NOT_MEDICAL,
-		empty: "No sensor sends an ECG at present.",
-	}),
-	catalogueLens("respiration", "Breathing", "Breathing", {
-		aliases: ["breathing"],
-		...ownLayout("respiration", "No sensor sends breathing at present."),
-	}),
-	catalogueLens("hrv", "Heart rate variability", "HRV", {
-		note: NOT_MEDICAL,
-		...ownLayout("hrv", "No sensor sends heart rate variability at present."),
-	}),
 	catalogueLens("spo2", "Blood oxygen", "SpO₂", { note: NOT_MEDICAL }),
 	catalogueLens("motion", "Motion", "Motion", { aliases: ["imu"] }),
 	catalogueLens("skeleton", "Body pose", "Pose", { aliases: ["pose"], plotHeight: 220 }),

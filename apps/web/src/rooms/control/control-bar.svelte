@@ -31,6 +31,13 @@ $effect(() => {
 	else if (asked !== holder) asked = undefined;
 });
 
+let bar = $state<HTMLElement>();
+const asker = $derived(isMine ? next?.id : undefined);
+// On a small screen it stands below a video, and control would pass on unseen.
+$effect(() => {
+	if (asker !== undefined) bar?.scrollIntoView({ block: "nearest" });
+});
+
 const request = (what: string) => attempt.run(() => ask({ do: what }));
 /** Answers the request that is shown, which on a slow line may not be the open one any more. */
 const answer = (what: string) => attempt.run(() => ask({ do: what, revision: control.revision }));
@@ -42,7 +49,7 @@ function cancel(): Promise<void> {
 </script>
 
 {#if control.holder !== null}
-	<div class="control" data-testid="control">
+	<div class="control" bind:this={bar} data-testid="control">
 		{#if isMine && next}
 			<span role="status">{next.name} would like to steer. In {seconds} s it passes on.</span>
 			<button type="button" class="btn btn-sm" onclick={() => answer("keep control")}>Keep it</button>
@@ -99,6 +106,11 @@ function cancel(): Promise<void> {
 }
 
 @media (max-width: 760px) {
+	.control {
+		/* Clear of the bottom bar. */
+		scroll-margin-bottom: calc(76px + env(safe-area-inset-bottom));
+	}
+
 	.btn {
 		min-height: 44px;
 	}
