@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Browser, Page } from "@playwright/test";
+import type { Browser, Locator, Page } from "@playwright/test";
 import { beatOn, emulatePhone } from "./fixtures/emulated-phone.ts";
 import { driftOf } from "./fixtures/listening.ts";
 import { refuseWebSockets } from "./fixtures/refuse-web-sockets.ts";
@@ -10,13 +10,15 @@ test.use({ settings: { SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_POR
 /** Made by `ffmpeg -f lavfi -i color=0x885522:s=64x36:r=1:d=600 -c:v libvpx -g 10`. */
 const VIDEO = join(import.meta.dirname, "fixtures", "ten-minutes.webm");
 
+const IN_SYNC = /●\s*in sync/;
+
 const FRIENDS = ["Ada", "Bo", "Cem", "Dora"];
 
 /** A friend's phone that comes into the room by its link; every other one refuses WebSockets. */
 async function comeIn(browser: Browser, link: string, name: string, place: number): Promise<Page> {
 	const phone = await browser.newContext({
 		...{ ignoreHTTPSErrors: true, isMobile: true, hasTouch: true },
-		viewport: { width: 390, height: 844 },
+		viewport: { width: 390, height: 664 },
 	});
 	await emulatePhone(phone);
 	if (place % 2 === 1) await phone.addInitScript(refuseWebSockets);
@@ -62,6 +64,14 @@ test("16, 17, 18 four friends breathe, watch and steer together on their phones"
 	for (const [place, phone] of phones.entries()) await shareBody(phone, 60 + 5 * place);
 	await expect(page.getByTestId("person-here")).toHaveCount(5);
 
+	const colorOf = (within: Locator) =>
+		within.locator(".avatar").evaluate((avatar) => getComputedStyle(avatar).backgroundColor);
+	for (const hasText of FRIENDS)
+		await expect(async () => {
+			const inList = await colorOf(page.getByTestId("person-here").filter({ hasText }));
+			expect(await colorOf(page.getByTestId("tile").filter({ hasText }))).toBe(inList);
+		}).toPass({ timeout: 30_000 });
+
 	await page.getByRole("link", { name: /^Breathing/ }).click();
 	await expect(page).toHaveURL(/\/lens\/respiration$/);
 
@@ -86,14 +96,14 @@ test("16, 17, 18 four friends breathe, watch and steer together on their phones"
 	// Who does not answer has agreed after half a minute.
 	const askedAt = performance.now();
 	await cem.getByRole("button", { name: "Ask to steer" }).tap();
-	await expect(ada.getByText("Cem would like to steer")).toBeVisible();
+	await expect(ada.getByRole("button", { name: "Keep it" })).toBeInViewport({ ratio: 1 });
 	await expect(cem.getByText("You steer.")).toBeVisible({ timeout: 60_000 });
 	expect(performance.now() - askedAt).toBeGreaterThan(29_000);
 	await page.getByRole("button", { name: "Take over" }).click();
 	await expect(bo.getByText("Host steers.")).toBeVisible();
 
 	// They have breathed together for long enough by now.
-	await expect(page.getByTestId("sync-index")).toHaveText(/\d/, { timeout: 120_000 });
+	await expect(page.getByTestId("sync-verdict")).toContainText(IN_SYNC, { timeout: 180_000 });
 	const breathing = new URL(`${new URL(page.url()).pathname}?panel=media`, link).href;
 	await page.close();
 	for (const phone of phones) {
@@ -103,7 +113,7 @@ test("16, 17, 18 four friends breathe, watch and steer together on their phones"
 			dispatchEvent(new PopStateEvent("popstate"));
 		}, breathing);
 		await expect(phone.getByRole("heading", { name: "Breathing together" })).toBeVisible();
-		await expect(phone.getByTestId("sync-index")).toHaveText(/\d/);
+		await expect(phone.getByTestId("sync-verdict")).toContainText(IN_SYNC);
 	}
 	// Whoever steers and is gone steers no more.
 	await expect(bo.getByTestId("play")).toBeEnabled();
