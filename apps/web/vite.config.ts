@@ -37,11 +37,17 @@ export default defineConfig({
 		assetsInlineLimit: 0,
 		// The largest part draws 3D scenes, and comes with the first one.
 		chunkSizeWarningLimit: 4_000,
+		// The styles of all pages are twice those that every page needs, and a room alone would ask for twenty files.
+		cssCodeSplit: false,
 		modulePreload: { polyfill: false },
 		// What the page contains of others comes with their licences.
 		license: { fileName: "licenses.md" },
-		// How long plugins take says nothing to who starts the server for the first time.
-		rolldownOptions: { checks: { bundlerTimings: false } },
+		rolldownOptions: {
+			// How long plugins take says nothing to who starts the server for the first time.
+			checks: { bundlerTimings: false },
+			// What every page needs comes as one file: by itself it falls into fifty, of which browsers get six at a time.
+			output: { codeSplitting: { groups: [{ name: "shell", tags: ["$initial"] }] } },
+		},
 	},
 	server: {
 		proxy: {
