@@ -63,17 +63,13 @@ interface Visit {
 /** Comes into the room as its visitors do. */
 async function comeIn(page: Page, address: string): Promise<Visit> {
 	const bodies: Promise<number>[] = [];
-	const cached = new Set<string>();
 	page.on("response", (response) => {
 		const headers = response.headers();
-		// The room is a second page: what the browser takes from its cache is reported as a response again.
-		if (cached.has(response.url())) return;
-		if (headers["cache-control"]?.includes("immutable")) cached.add(response.url());
 		const sizeOf = async (): Promise<number> => {
 			const body = await response.body();
 			return headers["content-encoding"] === undefined ? body.length : gzipSync(body).length;
 		};
-		// A redirect has no body, and one of a page that was left cannot be read any more.
+		// A redirect has no body.
 		bodies.push(sizeOf().catch(() => 0));
 	});
 	const started = performance.now();

@@ -139,3 +139,17 @@ describe("a watched connection", () => {
 		expect(network.sockets.map(({ readyState }) => readyState)).toEqual([3, 3, 1]);
 	});
 });
+
+it("pauses no longer after a restart than after its first failure", async () => {
+	const { clock, network, socket, unwatch } = await watched();
+	unwatch();
+	network.accepts = false;
+	network.socket.drop(1006);
+	await clock.advance(120_000);
+	const waits: unknown[] = [];
+	socket.restart();
+	socket.onState((state, { retryInMs }) => state === "waiting" && waits.push(retryInMs));
+	network.socket.drop(1006);
+	expect(waits).toHaveLength(1);
+	expect(waits[0]).toBeLessThanOrEqual(200);
+});

@@ -57,7 +57,7 @@ export class SensoctoSocket {
 	readonly #random: () => number;
 	readonly #WebSocket: WebSocketConstructor;
 	readonly #EventSource: EventSourceConstructor | undefined;
-	readonly #transport = new TransportChoice();
+	#transport = new TransportChoice();
 	readonly #report: (error: unknown) => void;
 	readonly #notice: ((error: unknown) => void) | undefined;
 	readonly #states: Listeners<[state: SocketState, detail: SocketStateDetail]>;
@@ -158,6 +158,13 @@ export class SensoctoSocket {
 		if (this.#connection === undefined) return this.connect();
 		this.#connection.abandon(4000, RECONNECTING);
 		if (this.#state === "waiting") this.connect();
+	}
+
+	/** Like {@link reconnect}, for when the server no longer has a reason to refuse: earlier failures decide neither pause nor transport. */
+	restart(): void {
+		this.#attempt = 0;
+		this.#transport = new TransportChoice();
+		this.reconnect();
 	}
 
 	/**

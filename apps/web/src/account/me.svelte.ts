@@ -8,6 +8,7 @@ class Person {
 	/** Who it was when this tab last had an answer: pages are built before the next one comes. */
 	readonly #before = lastKnown.read<Me>("me");
 	#isUnknown = $state(false);
+	#questions = 0;
 
 	constructor() {
 		void this.refresh();
@@ -31,11 +32,14 @@ class Person {
 
 	/** Asks the server anew. */
 	async refresh(): Promise<void> {
+		const question = ++this.#questions;
 		try {
 			this.#me = await accountApi.me();
 			this.#isUnknown = false;
 			lastKnown.keep("me", this.#me);
 		} catch (error) {
+			// Somebody may have come in since it was asked.
+			if (question !== this.#questions) return;
 			// Anything else than a refusal is the connection banner's business.
 			this.#isUnknown = error instanceof ApiError && error.status === 401;
 			if (this.#isUnknown) lastKnown.forget();

@@ -102,6 +102,13 @@ class Session {
 		if (this.#refusal !== undefined) this.#open();
 	}
 
+	/** Begins the connection anew, for a page that was nobody's until now; what was refused before is no outage. */
+	renew(): void {
+		this.socket.restart();
+		this.#endOutage();
+		this.#open();
+	}
+
 	#open(): void {
 		this.viewer.open().then(
 			(reply) => {
@@ -116,15 +123,18 @@ class Session {
 
 	#enter(state: SocketState): void {
 		this.#state = state;
-		if (state === "open") {
-			clearTimeout(this.#announcement);
-			this.#announcement = undefined;
-			this.#announced = false;
-		} else if (state !== "connecting") {
+		if (state === "open") this.#endOutage();
+		else if (state !== "connecting") {
 			this.#announcement ??= setTimeout(() => {
 				this.#announced = true;
 			}, ANNOUNCE_AFTER_MS);
 		}
+	}
+
+	#endOutage(): void {
+		clearTimeout(this.#announcement);
+		this.#announcement = undefined;
+		this.#announced = false;
 	}
 
 	#stamp(seq: number | undefined, serverTime: number | undefined): void {

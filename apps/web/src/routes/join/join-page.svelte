@@ -5,21 +5,36 @@ import { person } from "../../account/me.svelte.ts";
 import { signInHref } from "../../account/return-path.ts";
 import { ApiError } from "../../api/api-error.ts";
 import { roomApi, roomHref } from "../../rooms/room-api.ts";
+import { pageCode } from "../../shell/page-code.svelte.ts";
 import type { PageProps } from "../../shell/pages.ts";
+import { router } from "../../shell/router.svelte.ts";
+import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 
 const { params }: PageProps = $props();
+
+const PRELOAD_AFTER_MS = 50;
 
 const code = $derived(params.code ?? "");
 const invitation = $derived(roomApi.invitation(code));
 let name = $state("");
 
+// The room's page loads while people type their name, and does not hold up the question for it.
+$effect(() => {
+	const load = () => setTimeout(() => pageCode.of("room"), PRELOAD_AFTER_MS);
+	// A wrong code is reported below.
+	invitation.then(load, () => {});
+});
+
 async function send(): Promise<void> {
-	const isNew = person.me === undefined;
-	if (isNew) await accountApi.guest(name.trim());
-	const { id } = await roomApi.join(code);
-	// The page's own connection was opened as nobody: it begins anew.
-	location.replace(roomHref(id));
+	if (person.me === undefined) {
+		await accountApi.guest(name.trim());
+		// The page's own connection was opened as nobody.
+		session.renew();
+	}
+	const [{ id }] = await Promise.all([roomApi.join(code), person.refresh()]);
+	// Within the page: with a self-made certificate browsers cache nothing, and would load everything again.
+	router.navigate(roomHref(id), { replace: true });
 }
 </script>
 
