@@ -63,5 +63,12 @@ test("a guest comes into a room by its code, and the room sees their breath", as
 	await guest.request.post("/api/auth/leave", { headers: { origin: platform.url } });
 	await expect(guest).toHaveURL(/sign-in/);
 	await expect(guest.locator("html")).toHaveAttribute("data-awake", "false");
+
+	// With the code they come in again.
+	await guest.getByTestId("room-code").fill(room.join_code);
+	await guest.getByTestId("room-code").press("Enter");
+	await guest.getByTestId("guest-name").fill("Bo");
+	await guest.getByTestId("send").click();
+	await expect(guest.getByRole("heading", { name: "Circle", level: 1 })).toBeVisible();
 	await phone.close();
 });

@@ -17,6 +17,8 @@ const PRELOAD_AFTER_MS = 50;
 
 const code = $derived(params.code ?? "");
 const invitation = $derived(roomApi.invitation(code));
+/** Nobody also when the server has forgotten who this page was, as it does with guests when it restarts. */
+const me = $derived(person.isUnknown ? undefined : person.me);
 let name = $state("");
 
 // The room's page loads while people type their name, and does not hold up the question for it.
@@ -27,8 +29,10 @@ $effect(() => {
 });
 
 async function send(): Promise<void> {
-	if (person.me === undefined) {
+	if (me === undefined) {
 		await accountApi.guest(name.trim());
+		// Nothing is to stay of who this page was before.
+		if (person.me !== undefined) return location.replace(roomHref((await roomApi.join(code)).id));
 		// The page's own connection was opened as nobody.
 		session.renew();
 	}
@@ -46,8 +50,8 @@ async function send(): Promise<void> {
 			{room.description ?? "See and feel each other's signals."}
 			<small>{counted(room.member_count, "person", "people")} so far</small>
 		</p>
-		{#if person.me}
-			<p>You come in as {person.me.display_name}.</p>
+		{#if me}
+			<p>You come in as {me.display_name}.</p>
 		{:else}
 			<label>
 				Your name
@@ -62,7 +66,7 @@ async function send(): Promise<void> {
 			</label>
 		{/if}
 		{#snippet foot()}
-			{#if !person.me}
+			{#if !me}
 				<p><a href={signInHref(location.pathname)}>I have an account here</a></p>
 			{/if}
 		{/snippet}
