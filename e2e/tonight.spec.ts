@@ -89,7 +89,7 @@ test("16, 17, 18 four friends breathe, watch and steer together on their phones"
 		await expect(phone.getByText("You asked")).toBeVisible();
 	}
 	await page.getByRole("button", { name: "Keep it" }).click();
-	await expect(bo.getByText("The answer was: not now.")).toBeVisible();
+	await expect(bo.getByText("Your request was not granted.")).toBeVisible();
 	await page.getByRole("button", { name: "Hand over" }).click();
 	await expect(ada.getByText("You steer.")).toBeVisible();
 	await expect(bo.getByText("Ada steers.")).toBeVisible();

@@ -74,7 +74,7 @@ function cancel(): Promise<void> {
 				<button type="button" class="btn btn-sm btn-ghost" onclick={cancel}>Never mind</button>
 			{:else if takesPart}
 				{#if asked === control.holder.id}
-					<span role="status">The answer was: not now.</span>
+					<span role="status">Your request was not granted.</span>
 				{/if}
 				<button type="button" class="btn btn-sm" onclick={() => request("request control")}>
 					Ask to steer
