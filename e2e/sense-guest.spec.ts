@@ -65,7 +65,7 @@ test("a guest comes into a room by its code, and the room sees their breath", as
 	await expect(guest.locator("html")).toHaveAttribute("data-awake", "false");
 
 	// With the code they come in again.
-	await guest.getByTestId("room-code").fill(room.join_code);
+	await guest.getByTestId("room-code").fill(room.join_code!);
 	await guest.getByTestId("room-code").press("Enter");
 	await guest.getByTestId("guest-name").fill("Bo");
 	await guest.getByTestId("send").click();
