@@ -23,12 +23,12 @@ export function personColors(
 ): ReadonlyMap<string, string> {
 	const ofSensors = sensorColors(sensors);
 	const measured = peopleOf(sensors);
+	const leads = new Map(measured.map(({ lead, ownerId }) => [ownerId, lead.sensorId]));
 	const owned = Map.groupBy(sensors, ({ owner_id }) => owner_id);
 	const colors = new Map<string, string>();
 	for (const id of personIds) {
 		const [only, ...more] = owned.get(id) ?? [];
-		const lead = measured.find(({ ownerId }) => ownerId === id)?.lead.sensorId;
-		const sensorId = lead ?? (more.length === 0 ? only?.sensor_id : undefined);
+		const sensorId = leads.get(id) ?? (more.length === 0 ? only?.sensor_id : undefined);
 		if (sensorId !== undefined) colors.set(id, ofSensors.get(sensorId)!);
 	}
 	const reserved = [...colors.values(), ...measured.map(({ lead }) => ofSensors.get(lead.sensorId)!)];
