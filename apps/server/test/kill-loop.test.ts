@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SensoctoSocket } from "@sensocto/client";
 import { BUSY, type SeededRng, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { MIGRATIONS } from "../src/infrastructure/database/migrate.ts";
+import { MIGRATIONS } from "../src/infrastructure/database/all-migrations.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 import { DurableWriter } from "./harness/durable-writer.ts";
 import { unlisted } from "./harness/listed-sensors.ts";

@@ -4,10 +4,11 @@ import { waitUntil } from "@sensocto/testkit";
 import { sql } from "kysely";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { MIGRATIONS } from "./all-migrations.ts";
 import { Database } from "./database.ts";
 import { EmbeddedPostgres } from "./embedded/embedded-postgres.ts";
 import { isAlive } from "./embedded/postmaster-pid.ts";
-import { MIGRATIONS, migrate } from "./migrate.ts";
+import { migrate } from "./migrate.ts";
 import { silentLogger, startTemporaryDatabase, type TemporaryDatabase } from "./temporary-database.ts";
 
 const scope = { every: () => () => {} } as unknown as Scope;

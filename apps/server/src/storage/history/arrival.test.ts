@@ -1,7 +1,8 @@
 import { Kysely, PostgresDialect } from "kysely";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { MIGRATIONS, migrate } from "../../infrastructure/database/migrate.ts";
+import { MIGRATIONS } from "../../infrastructure/database/all-migrations.ts";
+import { migrate } from "../../infrastructure/database/migrate.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { TemporaryDatabase } from "../../infrastructure/database/temporary-database.ts";
 import { HistoryReader } from "./read/history-reader.ts";

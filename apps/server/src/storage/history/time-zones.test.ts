@@ -2,8 +2,9 @@ import { Supervisor, systemClock } from "@sensocto/supervision";
 import { Kysely, PostgresDialect } from "kysely";
 import pg from "pg";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { MIGRATIONS } from "../../infrastructure/database/all-migrations.ts";
 import { Database } from "../../infrastructure/database/database.ts";
-import { MIGRATIONS, migrate } from "../../infrastructure/database/migrate.ts";
+import { migrate } from "../../infrastructure/database/migrate.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import {
 	silentLogger,

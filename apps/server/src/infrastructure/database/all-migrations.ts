@@ -1,0 +1,81 @@
+import type { Migration } from "kysely/migration";
+import { sensorsMigration } from "./migrations/0001-sensors.ts";
+import { historyMigration } from "./migrations/0002-history.ts";
+import { tokensMigration } from "./migrations/0003-tokens.ts";
+import { simulatorMigration } from "./migrations/0004-simulator.ts";
+import { arrivalMigration } from "./migrations/0005-arrival.ts";
+import { spillsMigration } from "./migrations/0006-spills.ts";
+import { hoursMigration } from "./migrations/0007-hours.ts";
+import { bioMigration } from "./migrations/0008-bio.ts";
+import { absencesMigration } from "./migrations/0009-absences.ts";
+import { timeZonesMigration } from "./migrations/0010-time-zones.ts";
+import { dueHoursMigration } from "./migrations/0011-due-hours.ts";
+import { fineTimesMigration } from "./migrations/0013-fine-times.ts";
+import { withdrawnMigration } from "./migrations/0014-withdrawn.ts";
+import { connectorNamesMigration } from "./migrations/0015-connector-names.ts";
+import { peopleMigration } from "./migrations/0016-people.ts";
+import { givenNamesMigration } from "./migrations/0017-given-names.ts";
+import { ownershipMigration } from "./migrations/0018-ownership.ts";
+import { careMigration } from "./migrations/0019-care.ts";
+import { offersMigration } from "./migrations/0020-offers.ts";
+import { connectorsMigration } from "./migrations/0021-connectors.ts";
+import { removedSensorsMigration } from "./migrations/0022-removed-sensors.ts";
+import { firstAdminMigration } from "./migrations/0023-first-admin.ts";
+import { roomsMigration } from "./migrations/0030-rooms.ts";
+import { annotationsMigration } from "./migrations/0032-annotations.ts";
+import { sensorKindsMigration } from "./migrations/0033-sensor-kinds.ts";
+import { linkedSensorsMigration } from "./migrations/0034-linked-sensors.ts";
+import { outboxMigration } from "./migrations/0038-outbox.ts";
+import { lobbyMigration } from "./migrations/0039-lobby.ts";
+import { blobsMigration } from "./migrations/0041-blobs.ts";
+import { documentsMigration } from "./migrations/0042-documents.ts";
+import { ticketsMigration } from "./migrations/0043-tickets.ts";
+import { historyFilesMigration } from "./migrations/0044-history-files.ts";
+import { playlistItemsMigration } from "./migrations/0045-playlist-items.ts";
+import { roomFilesMigration } from "./migrations/0046-room-files.ts";
+import { importsMigration } from "./migrations/0050-imports.ts";
+import { thresholdsMigration } from "./migrations/0055-thresholds.ts";
+import { recordingsMigration } from "./migrations/0056-recordings.ts";
+import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-and-simulations.ts";
+
+/** All migrations by name, in the order of their names. A released one is never changed. */
+export const MIGRATIONS: Record<string, Migration> = {
+	"0001-sensors": sensorsMigration,
+	"0002-history": historyMigration,
+	"0003-tokens": tokensMigration,
+	"0004-simulator": simulatorMigration,
+	"0005-arrival": arrivalMigration,
+	"0006-spills": spillsMigration,
+	"0007-hours": hoursMigration,
+	"0008-bio": bioMigration,
+	"0009-absences": absencesMigration,
+	"0010-time-zones": timeZonesMigration,
+	"0011-due-hours": dueHoursMigration,
+	"0013-fine-times": fineTimesMigration,
+	"0014-withdrawn": withdrawnMigration,
+	"0015-connector-names": connectorNamesMigration,
+	"0016-people": peopleMigration,
+	"0017-given-names": givenNamesMigration,
+	"0018-ownership": ownershipMigration,
+	"0019-care": careMigration,
+	"0020-offers": offersMigration,
+	"0021-connectors": connectorsMigration,
+	"0022-removed-sensors": removedSensorsMigration,
+	"0023-first-admin": firstAdminMigration,
+	"0030-rooms": roomsMigration,
+	"0032-annotations": annotationsMigration,
+	"0033-sensor-kinds": sensorKindsMigration,
+	"0034-linked-sensors": linkedSensorsMigration,
+	"0038-outbox": outboxMigration,
+	"0039-lobby": lobbyMigration,
+	"0041-blobs": blobsMigration,
+	"0042-documents": documentsMigration,
+	"0043-tickets": ticketsMigration,
+	"0044-history-files": historyFilesMigration,
+	"0045-playlist-items": playlistItemsMigration,
+	"0046-room-files": roomFilesMigration,
+	"0050-imports": importsMigration,
+	"0055-thresholds": thresholdsMigration,
+	"0056-recordings": recordingsMigration,
+	"0057-room-marks-and-simulations": roomMarksAndSimulationsMigration,
+};
