@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { platformNode } from "../package/platform-node.mjs";
 import { isInstalled } from "./is-installed.mjs";
+import { isWebBuildCurrent } from "./web-inputs.mjs";
 
 /** The project's folder. */
 export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..");
@@ -13,13 +14,19 @@ export const COMPILE_CACHE = path.join(ROOT, "node_modules", ".cache", "sensocto
 
 const OLDEST_NODE = 20;
 
-/** Runs a command in the project's folder, its output shown; ends this process when it fails. */
+/**
+ * Runs a program in the project's folder with its output shown, and exits this process if it fails.
+ *
+ * No shell is involved, so paths and arguments may contain spaces.
+ *
+ * @param {string} command
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} [env] additional environment variables
+ */
 export function run(command, args, env = {}) {
-	const shell = process.platform === "win32";
 	const { status, error } = spawnSync(command, args, {
 		cwd: ROOT,
 		stdio: "inherit",
-		shell,
 		env: { ...process.env, ...env },
 	});
 	if (error !== undefined) throw error;
@@ -37,9 +44,24 @@ export function install() {
 	}
 	const installed = path.join(ROOT, "node_modules", ".package-lock.json");
 	const wanted = readFileSync(path.join(ROOT, "package-lock.json"), "utf8");
-	if (existsSync(installed) && isInstalled(wanted, readFileSync(installed, "utf8"))) return;
-	console.log("Installing dependencies …");
-	run("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"]);
+	if (!existsSync(installed) || !isInstalled(wanted, readFileSync(installed, "utf8"))) {
+		console.log("Installing dependencies …");
+		const npm = ["npm", "ci", "--no-audit", "--no-fund", "--loglevel=error"];
+		// On Windows npm is a batch file, which only the command interpreter can run.
+		const [command, ...args] = process.platform === "win32" ? ["cmd.exe", "/d", "/c", ...npm] : npm;
+		run(command, args);
+	}
+	requirePlatformNode();
+}
+
+/** Exits with installation instructions, and without a stack trace, if no suitable Node is available. */
+export function requirePlatformNode() {
+	try {
+		platformNode();
+	} catch (error) {
+		console.error(error.message);
+		process.exit(1);
+	}
 }
 
 /** Runs an installed tool by its script, on the platform's Node. */
@@ -47,32 +69,9 @@ export function runTool(script, args, env) {
 	run(platformNode(), [path.join(ROOT, "node_modules", script), ...args], env);
 }
 
-/** Builds the web UI unless the built one is newer than its sources. */
+/** Builds the web UI unless the existing build was made from the current sources. */
 export function buildWeb() {
-	const built = path.join(ROOT, "apps", "web", "dist", "index.html");
-	const sources = [
-		"apps/web/src",
-		"apps/web/index.html",
-		"apps/web/vite.config.ts",
-		"examples",
-		"packages/protocol/src",
-		"packages/client/src",
-		"packages/signals/src",
-		"package-lock.json",
-	];
-	const newest = Math.max(...sources.map((source) => newestIn(path.join(ROOT, source))));
-	if (existsSync(built) && changedAt(built) > newest) return;
+	if (isWebBuildCurrent(ROOT)) return;
 	console.log("Building the web UI …");
 	runTool("vite/bin/vite.js", ["build", "apps/web", "--logLevel", "warn"]);
-}
-
-function newestIn(place) {
-	if (!existsSync(place)) return 0;
-	const stat = statSync(place);
-	if (!stat.isDirectory()) return stat.mtimeMs;
-	return Math.max(stat.mtimeMs, ...readdirSync(place).map((name) => newestIn(path.join(place, name))));
-}
-
-function changedAt(file) {
-	return statSync(file).mtimeMs;
 }

@@ -4,6 +4,7 @@ import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import tailwind from "@tailwindcss/vite";
 import { defineConfig, type Plugin } from "vite";
+import { recordInputs } from "./build/record-inputs.ts";
 import { texts } from "./build/texts.ts";
 
 const backend = process.env.SENSOCTO_URL ?? "http://127.0.0.1:4000";
@@ -29,7 +30,7 @@ const compress: Plugin = {
 /** Build of the web UI; `vite dev` forwards API and socket to the server named by `SENSOCTO_URL`. */
 export default defineConfig({
 	root: import.meta.dirname,
-	plugins: [texts, svelte(), tailwind(), compress],
+	plugins: [texts, svelte(), tailwind(), compress, recordInputs(path.join(import.meta.dirname, "../.."))],
 	build: {
 		outDir: "dist",
 		target: "es2023",
@@ -50,8 +51,12 @@ export default defineConfig({
 		},
 	},
 	server: {
+		// By default Vite serves the whole repository, including the secrets in `.data`.
+		fs: { allow: [".", "../../packages", "../../examples", "../../node_modules"] },
 		proxy: {
 			"/api": backend,
+			"/auth/": backend,
+			"/lvn-auth": backend,
 			"/health": backend,
 			"/metrics": backend,
 			"/socket": { target: backend, ws: true },
