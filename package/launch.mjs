@@ -13,13 +13,20 @@ import { platformNode } from "./platform-node.mjs";
  */
 export function launch(script, args, env = process.env) {
 	const { config } = JSON.parse(readFileSync(new URL("../../package.json", script), "utf8"));
-	const command = spawn(platformNode(), [...config.nodeFlags, fileURLToPath(script), ...args], {
-		stdio: "inherit",
-		env,
-	});
-	for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
+	launchNode([...config.nodeFlags, fileURLToPath(script), ...args], env);
+}
+
+/**
+ * Runs the platform's Node, forwards termination signals to it, and exits when it does.
+ *
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} [env]
+ */
+export function launchNode(args, env = process.env) {
+	const command = spawn(platformNode(), args, { stdio: "inherit", env });
+	for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) {
 		process.on(signal, () => {
-			// A console of Windows tells the command itself, and `kill` would end it there on the spot.
+			// A Windows console signals the child directly, and `kill` would terminate it before it has shut down.
 			if (process.platform !== "win32") command.kill(signal);
 		});
 	}

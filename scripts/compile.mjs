@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
+import { isExternal } from "./is-external.mjs";
 
 // Compiles the command and the client for the package, since Node strips no types under `node_modules`. Every module stays
 // a file in its place, so that it finds what it reads beside itself; other packages stay dependencies, which npm installs.
@@ -31,7 +32,7 @@ const program = await rolldown({
 		"packages/client/src/index.ts",
 	],
 	platform: "node",
-	external: /^(?!@sensocto\/)[^./]/,
+	external: isExternal,
 });
 const { output } = await program.write({
 	dir: "dist",

@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { platformNode } from "../package/platform-node.mjs";
-import { buildWeb, ROOT, run, runTool } from "./prepare.mjs";
+import { buildWeb, ROOT, requirePlatformNode, run, runTool } from "./prepare.mjs";
 
 const DIST = path.join(ROOT, "dist");
 
@@ -26,6 +26,7 @@ const STYLES = ["daisyui", "tailwindcss"];
 
 /** Makes `dist`: the server, the web UI and the client as the installed package has them. */
 function build() {
+	requirePlatformNode();
 	buildWeb();
 	rmSync(DIST, { recursive: true, force: true });
 	run(platformNode(), ["scripts/compile.mjs"]);

@@ -62,7 +62,8 @@ async function runTests(env: Record<string, string>, journal: string): Promise<v
 		detached: true,
 	});
 	os.setPriority(child.pid!, 15);
-	const end = () => process.kill(-child.pid!, "SIGKILL");
+	// Windows has no process groups to signal; there, the workers exit with their parent's job object.
+	const end = () => process.kill(process.platform === "win32" ? child.pid! : -child.pid!, "SIGKILL");
 	process.once("exit", end);
 	const watch = setInterval(() => {
 		const newsAt = statSync(journal, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
@@ -78,9 +79,9 @@ async function runTests(env: Record<string, string>, journal: string): Promise<v
 
 /** Stops the databases that a fault has kept tests from stopping. */
 function stopDatabases(folder: string): void {
-	for (const file of globSync(`${folder}/*/**/postmaster.pid`)) {
+	for (const file of globSync("*/**/postmaster.pid", { cwd: folder })) {
 		try {
-			process.kill(Number.parseInt(readFileSync(file, "utf8"), 10), "SIGQUIT");
+			process.kill(Number.parseInt(readFileSync(path.join(folder, file), "utf8"), 10), "SIGQUIT");
 		} catch {
 			// It has ended meanwhile.
 		}
@@ -109,6 +110,7 @@ async function measure(area: string): Promise<boolean> {
 		FAULT_TESTS: JSON.stringify([`${code}/**/*.test.ts`, ...tests]),
 		FAULT_JOURNAL: file,
 		TMPDIR: folder,
+		TEMP: folder, // Windows ignores TMPDIR.
 	};
 	let journal = new Journal(file);
 	for (let before = -1; before !== setbacks(journal); journal = new Journal(file)) {

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { adapter as svelte } from "@wuchale/svelte";
-import type { Plugin } from "vite";
+import { normalizePath, type Plugin } from "vite";
 import type { Adapter, HeuristicFunc, Message } from "wuchale";
 import { adapter as plain } from "wuchale/adapter-vanilla";
 
@@ -82,7 +82,7 @@ function read(content: string, filename: string, [components, modules]: [Adapter
 
 /** Every text of a source file that is shown to people, in English; `{0}` and `<0>` stand for values and elements. */
 export async function textsOf(file: string): Promise<string[]> {
-	if (!hasTexts(file)) return [];
+	if (!hasTexts(file.replaceAll("\\", "/"))) return [];
 	const { msgs } = await read(await readFile(file, "utf8"), file, LISTERS);
 	return msgs.map(({ msgStr }) => msgStr.join("\n"));
 }
@@ -99,7 +99,7 @@ export const texts: Plugin = {
 			throw new Error(
 				`A text must not begin or end with a space, but in ${id} one does: "${cut.msgStr}". Write the whole sentence in one piece, or use word().`,
 			);
-		const says = path.join(import.meta.dirname, "../src/text/says.svelte.ts");
+		const says = normalizePath(path.join(import.meta.dirname, "../src/text/says.svelte.ts"));
 		return msgs.length === 0 ? null : output(`import { says as says_ } from ${JSON.stringify(says)};`);
 	},
 };

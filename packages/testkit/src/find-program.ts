@@ -2,12 +2,13 @@ import { accessSync, constants } from "node:fs";
 import path from "node:path";
 
 /** Where servers are installed that are not for everyday use. */
-const FURTHER = ["/usr/sbin", "/usr/local/sbin"];
+const FURTHER = ["/usr/sbin", "/usr/local/sbin", "/opt/homebrew/sbin"];
 
 /** Full path of an installed program, or undefined when there is none of that name. */
 export function findProgram(name: string): string | undefined {
 	const directories = [...(process.env.PATH ?? "").split(path.delimiter), ...FURTHER];
-	return directories.map((directory) => path.join(directory, name)).find(isExecutable);
+	const file = process.platform === "win32" ? `${name}.exe` : name;
+	return directories.map((directory) => path.join(directory, file)).find(isExecutable);
 }
 
 function isExecutable(file: string): boolean {

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { closeSync, constants, fstatSync, openSync, statSync } from "node:fs";
+import { closeSync, constants, fstatSync, openSync, rmSync, statSync } from "node:fs";
 
 /** Opens a file and locks it in one step: `O_EXLOCK` of macOS and the BSDs, and libuv's flag for Windows. */
 const OPEN_LOCKED: Partial<Record<NodeJS.Platform, number>> = {
@@ -51,6 +51,32 @@ export async function lockFile(file: string, onUnlockable: OnUnlockable): Promis
 		}
 		release();
 	}
+}
+
+/**
+ * Like {@link lockFile}, for a file that the caller also reads, writes, moves or deletes while it holds the lock.
+ *
+ * On Windows a lock denies all other access, even to its holder, so a separate file `<file>.lock` is locked there.
+ */
+export async function lockDataFile(file: string, onUnlockable: OnUnlockable): Promise<FileLock | undefined> {
+	if (process.platform !== "win32") return lockFile(file, onUnlockable);
+	const lock = await lockFile(`${file}.lock`, onUnlockable);
+	if (lock === undefined) return undefined;
+	const release = () => {
+		lock.release();
+		try {
+			rmSync(`${file}.lock`, { force: true });
+		} catch {
+			// Another process has locked it in the meantime, and will delete it.
+		}
+	};
+	try {
+		closeSync(openSync(file, "a", 0o600));
+	} catch (error) {
+		release();
+		throw error;
+	}
+	return { fd: lock.fd, release };
 }
 
 function openLocked(file: string, onUnlockable: OnUnlockable): number | undefined {

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { createWriteStream, type Stats } from "node:fs";
-import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, rename, rm, stat, utimes } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createBLAKE3 } from "hash-wasm";
@@ -65,9 +65,9 @@ export class BlobFiles {
 		}
 	}
 
-	/** Where a file is, below the folder. */
+	/** Returns a file's path relative to the folder, with a forward slash: `sendFile` rejects backslashes. */
 	place(hash: string): string {
-		return path.join(hash.slice(0, 2), hash);
+		return `${hash.slice(0, 2)}/${hash}`;
 	}
 
 	async has(hash: string): Promise<boolean> {
@@ -100,7 +100,13 @@ export class BlobFiles {
 			await mkdir(folder, { recursive: true });
 			const before = await this.#sizeOf(hash);
 			// Also where it is there already: a file's age says how long nobody has wanted it.
-			await rename(unfinished, path.join(folder, hash));
+			await rename(unfinished, path.join(folder, hash)).catch(async (error: NodeJS.ErrnoException) => {
+				// Windows cannot replace a file that is open, for example for a download. The content is the same.
+				if (before === undefined || error.code !== "EPERM") throw error;
+				const { mtime } = await stat(unfinished);
+				await utimes(path.join(folder, hash), mtime, mtime);
+				await rm(unfinished);
+			});
 			await syncDirectory(folder);
 			await syncDirectory(this.#folder);
 			this.#bytes += size - (before ?? 0);
@@ -123,8 +129,10 @@ export class BlobFiles {
 	/** Every file, with the time at which it was last taken in, in ms since 1970. */
 	async *list(): AsyncGenerator<Blob & { readonly at: number }> {
 		for (const part of await readdir(this.#folder)) {
-			if (part === UNFINISHED) continue;
+			// Finder leaves `.DS_Store` in the folders that it displays.
+			if (part === UNFINISHED || part.startsWith(".")) continue;
 			for (const hash of await readdir(path.join(this.#folder, part))) {
+				if (hash.startsWith(".")) continue;
 				const entry = await statOf(path.join(this.#folder, part, hash));
 				if (entry !== undefined) yield { hash, size: entry.size, at: entry.mtimeMs };
 			}

@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 import { SensoctoError } from "@sensocto/protocol";
 import type { DocChange } from "@sensocto/room-doc";
 import type { Logger } from "pino";
-import { type FileLock, lockFile } from "../../infrastructure/file-lock.ts";
+import { type FileLock, lockDataFile } from "../../infrastructure/file-lock.ts";
 import { type SpillFiles, spillFiles } from "../history/spill/spill-files.ts";
 
 /** A change of one room's document. */
@@ -119,7 +119,7 @@ export class ChangeJournal {
 	}
 
 	#lockFile(file: string): Promise<FileLock | undefined> {
-		return lockFile(file, (reason) =>
+		return lockDataFile(file, (reason) =>
 			this.#log.warn({ reason }, "the journal of documents cannot be locked"),
 		);
 	}

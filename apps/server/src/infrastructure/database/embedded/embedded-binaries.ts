@@ -56,6 +56,13 @@ function binariesFromNpm(root: string, account: RunAs | undefined, native = inst
 
 /** The `native` directory of the platform's package. */
 export function installedNative(platform: string = process.platform, arch: string = process.arch): string {
+	// npm installs the glibc build on musl too, where starting it fails with a misleading ENOENT.
+	if (platform === "linux" && !hasGlibc()) {
+		throw new Error(
+			"The PostgreSQL from npm does not run on musl systems such as Alpine. " +
+				`Run \`apk add postgresql${POSTGRES_MAJOR}\`, or set DATABASE_URL to a PostgreSQL 16 or newer.`,
+		);
+	}
 	const name = `${platform === "win32" ? "windows" : platform}-${arch}`;
 	if (PLATFORMS.has(name)) {
 		try {
@@ -69,6 +76,11 @@ export function installedNative(platform: string = process.platform, arch: strin
 		`There is no PostgreSQL ${POSTGRES_MAJOR} on this machine, and none from npm for ${name}. Install it and, if it is not found, ` +
 			"set POSTGRES_BIN to the folder of its programs; or set DATABASE_URL to a PostgreSQL 16 or newer.",
 	);
+}
+
+function hasGlibc(): boolean {
+	const report = Object.assign(process.report, { excludeNetwork: true }); // Skips reverse DNS lookups.
+	return "glibcVersionRuntime" in (report.getReport() as { header: object }).header;
 }
 
 /** Makes the missing library links; false when the directory cannot be written. */

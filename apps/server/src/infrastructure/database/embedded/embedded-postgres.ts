@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { execFile } from "node:child_process";
 import { readFileSync, realpathSync, renameSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Clock } from "@sensocto/supervision";
@@ -119,13 +119,26 @@ export class EmbeddedPostgres {
 	async stop(): Promise<void> {
 		const pid = this.pid();
 		if (pid === undefined || !this.#location) return;
-		if (process.platform === "win32") {
-			const { pgCtl } = this.#binaries(this.#location);
-			spawn(pgCtl, ["stop", "-D", this.#location.cluster, "-m", "fast"], { stdio: "ignore" });
-		} else process.kill(pid, "SIGINT");
+		const location = this.#location;
+		this.#signal(location, pid, "INT");
 		if (await pollUntil(this.#clock, () => !isAlive(pid), STOP_TIMEOUT_MS)) return;
-		process.kill(pid, "SIGQUIT");
+		this.#signal(location, pid, "QUIT");
 		await pollUntil(this.#clock, () => !isAlive(pid), STOP_TIMEOUT_MS);
+	}
+
+	/**
+	 * On Windows, `process.kill` terminates whichever process has the ID. `pg_ctl kill` uses PostgreSQL's signal
+	 * emulation, which other programs do not receive. The caller detects a failure by polling.
+	 */
+	#signal(location: ClusterLocation, pid: number, signal: "INT" | "QUIT"): void {
+		if (process.platform !== "win32") process.kill(pid, `SIG${signal}`);
+		else
+			execFile(
+				this.#binaries(location).pgCtl,
+				["kill", signal, String(pid)],
+				{ windowsHide: true },
+				() => {},
+			);
 	}
 
 	/** The port of the server that runs here, or the lock of a directory that no server uses anywhere. */

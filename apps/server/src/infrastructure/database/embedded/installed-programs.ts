@@ -13,6 +13,8 @@ const USUAL_FOLDERS = [
 	`/opt/homebrew/opt/postgresql@${POSTGRES_MAJOR}/bin`,
 	`/usr/local/opt/postgresql@${POSTGRES_MAJOR}/bin`, // Homebrew on Intel
 	`/Applications/Postgres.app/Contents/Versions/${POSTGRES_MAJOR}/bin`,
+	`/Library/PostgreSQL/${POSTGRES_MAJOR}/bin`, // EDB's installer for macOS
+	...(process.env.ProgramFiles ? [`${process.env.ProgramFiles}\\PostgreSQL\\${POSTGRES_MAJOR}\\bin`] : []),
 ];
 
 /** Where to look; tests have places of their own. */

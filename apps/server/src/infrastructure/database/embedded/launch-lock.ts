@@ -64,8 +64,10 @@ async function acquire(address: string): Promise<Server | undefined> {
 		server.listen(address, () => resolve(false));
 	});
 	if (!taken) return server.unref();
-	if (path.isAbsolute(address) && process.platform !== "win32" && (await isAbandoned(address)))
+	if (path.isAbsolute(address) && process.platform !== "win32" && (await isAbandoned(address))) {
 		rmSync(address, { force: true });
+		return acquire(address);
+	}
 	return undefined;
 }
 

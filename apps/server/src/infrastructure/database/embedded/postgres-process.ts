@@ -1,5 +1,8 @@
 import type { ChildProcess } from "node:child_process";
 
+/** Windows exit code STATUS_DLL_NOT_FOUND. The programs from npm need VCRUNTIME140.dll and do not include it. */
+const DLL_NOT_FOUND = 0xc000_0135;
+
 /** The environment of PostgreSQL's programs: none of the server's own settings and secrets. */
 export function postgresEnvironment(): NodeJS.ProcessEnv {
 	if (process.platform === "win32") return process.env; // Programs there do not start without the system's own variables.
@@ -11,6 +14,8 @@ export function whenEnded(child: ChildProcess, callback: (reason: string | undef
 	child.once("error", (error) => callback(`did not start (${error.message}); set DATABASE_URL instead`));
 	child.once("close", (code, signal) => {
 		if (code === 0) callback(undefined);
+		else if (code === DLL_NOT_FOUND)
+			callback("could not load a DLL; install the Microsoft Visual C++ Redistributable (x64)");
 		else callback(signal ? `was ended by ${signal}` : `exited with code ${code}`);
 	});
 }

@@ -67,6 +67,8 @@ function commandLine(pid: number): string[] | undefined {
 		if (process.platform === "win32") return undefined;
 		const line = execFileSync("ps", ["-ww", "-o", "command=", "-p", String(pid)], {
 			encoding: "utf8",
+			// In the C locale, `ps` escapes non-ASCII characters and the path would not match.
+			env: { ...process.env, LC_ALL: "en_US.UTF-8" },
 		}).trim();
 		const [program = "", rest = ""] = line.split(/ -D (.*)/s);
 		return [program, rest.split(/ -p \d/)[0] ?? ""];

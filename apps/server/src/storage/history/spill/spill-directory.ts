@@ -78,8 +78,14 @@ export class SpillDirectory {
 			const releaseName = await claimPath(folder);
 			if (!releaseName) continue;
 			const lock = await this.#lock(folder);
-			if (lock) await this.#adopt(folder, shards);
-			lock?.release();
+			if (lock) {
+				await this.#adopt(folder, shards);
+				// Windows cannot delete a locked file. There, the claim on the name protects the folder until it is removed.
+				const isReleasedFirst = process.platform === "win32";
+				if (isReleasedFirst) lock.release();
+				await this.#files.removeDirectory(folder);
+				if (!isReleasedFirst) lock.release();
+			}
 			releaseName();
 		}
 	}
@@ -113,6 +119,5 @@ export class SpillDirectory {
 				await this.#files.move(path.join(folder, shard, name), target, name);
 			}
 		}
-		await this.#files.removeDirectory(folder);
 	}
 }

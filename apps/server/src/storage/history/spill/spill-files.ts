@@ -69,7 +69,8 @@ export const spillFiles: SpillFiles = {
 	},
 	async list(directory) {
 		try {
-			return (await fs.readdir(directory)).sort();
+			// Finder leaves `.DS_Store` in the folders that it displays.
+			return (await fs.readdir(directory)).filter((name) => !name.startsWith(".")).sort();
 		} catch (error) {
 			if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
 			throw error;

@@ -34,7 +34,8 @@ export type LaunchProgram = (program: string, keptOpen: number) => ChildProcess;
 
 export const launchProgram: LaunchProgram = (program, keptOpen) =>
 	spawn(process.execPath, [program], {
-		stdio: ["ignore", "ignore", "pipe", "pipe", keptOpen],
+		// On Windows, a pending read blocks writes on a plain pipe. Elsewhere, "overlapped" is the same as "pipe".
+		stdio: ["ignore", "ignore", "pipe", "overlapped", keptOpen],
 		// None of the server's settings and secrets; Windows starts no program without its own variables.
 		env: process.platform === "win32" ? process.env : {},
 	});
