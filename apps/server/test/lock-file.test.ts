@@ -29,6 +29,8 @@ it("locks every optional dependency of every locked package", () => {
 });
 
 it("records no download URLs, so that the lock file works with any registry", () => {
-	const withUrl = Object.entries(packages).filter(([, { link, resolved }]) => !link && resolved !== undefined);
+	const withUrl = Object.entries(packages).filter(
+		([, { link, resolved }]) => !link && resolved !== undefined,
+	);
 	expect(withUrl.map(([name]) => name)).toEqual([]);
 });
