@@ -1,6 +1,7 @@
 #!/usr/bin/env -S node --max-semi-space-size=16
 import path from "node:path";
 import { simulateCommand } from "@sensocto/simulator";
+import { configWarnings } from "../config.ts";
 import { adminCommand } from "./admin-command.ts";
 import { configurationTable } from "./configuration-table.ts";
 import { importCommand } from "./import-command.ts";
@@ -9,6 +10,7 @@ import { relayCommand } from "./relay-command.ts";
 import { takeSettings } from "./settings-file.ts";
 import { tokenCommand } from "./token-command.ts";
 import { usualDataFolder } from "./usual-data-folder.ts";
+import { version } from "./version.ts";
 
 const USAGE = `Usage:
   sensocto start [--demo] [--share]                run the platform; --demo with simulated devices, --share with
@@ -24,6 +26,7 @@ const USAGE = `Usage:
   sensocto peer TICKET [--note TEXT] [--json]      show what a room on another machine shares, as it changes; --note
                                                    writes something there; --json prints lines for programs
   sensocto settings                                print the table of settings
+  sensocto --version                               print the version
 
 Settings are environment variables, or lines NAME=value in a file .env in the current folder.`;
 
@@ -61,6 +64,8 @@ const [name, ...args] = process.argv.slice(2);
 const command = name !== undefined && Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
 if (command !== undefined && (command === simulateCommand || !args.some(isHelp))) {
 	takeSettings(path.resolve(".env"), process.env);
+	// Not sent to the log: LOG_LEVEL must not hide these warnings, and most commands have no log.
+	for (const warning of configWarnings(process.env)) console.error(`Warning: ${warning}`);
 	process.env.DATA_DIR ||= usualDataFolder();
 	try {
 		process.exitCode = await command(args);
@@ -69,6 +74,8 @@ if (command !== undefined && (command === simulateCommand || !args.some(isHelp))
 		console.error(`${error.message}\n\n${USAGE}`);
 		process.exitCode = 64;
 	}
+} else if (name === "--version") {
+	console.log(version());
 } else if (command !== undefined || name === undefined || name === "help" || isHelp(name)) {
 	console.log(USAGE);
 } else {

@@ -25,6 +25,14 @@ describe("takeSettings", () => {
 		expect(env).toEqual({ PORT: "4001", HOST: "127.0.0.1", AUTH_MODE: "" });
 	});
 
+	it("prefers the file to a Kubernetes service link of the same name", () => {
+		const file = path.join(folder, ".env");
+		writeFileSync(file, "MQTT_PORT=1884\n");
+		const env = { MQTT_PORT: "tcp://10.0.0.7:1883" };
+		takeSettings(file, env);
+		expect(env).toEqual({ MQTT_PORT: "1884" });
+	});
+
 	it("leaves everything as it is without a file, and where .env is a folder", () => {
 		const env = {};
 		takeSettings(path.join(folder, ".env"), env);

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { parseEnv } from "node:util";
+import { isServiceLink } from "../setting-names.ts";
 
 /**
  * Takes settings from a file of lines `NAME=value`; what the environment has already stays.
@@ -11,6 +12,7 @@ export function takeSettings(file: string, env: Record<string, string | undefine
 	const bytes = readFileSync(file);
 	const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8";
 	for (const [name, value] of Object.entries(parseEnv(new TextDecoder(encoding).decode(bytes)))) {
-		env[name] ??= value;
+		// A Kubernetes service link is not a setting, so it does not take precedence over the file.
+		if (env[name] === undefined || isServiceLink(name, env[name])) env[name] = value;
 	}
 }
