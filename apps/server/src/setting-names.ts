@@ -60,7 +60,10 @@ function isNearMiss(name: string, setting: string): boolean {
 	if (!setting.includes("_"))
 		return editDistance(name, setting) <= 1 && [...name].sort().join() === [...setting].sort().join();
 	const expected = stem(setting);
-	return editDistance(stem(name), expected) <= (expected.length < 12 ? 1 : 2);
+	return (
+		Math.min(editDistance(name, setting), editDistance(stem(name), expected)) <=
+		(expected.length < 12 ? 1 : 2)
+	);
 }
 
 /** Removes separators and plural endings: `TRUSTED_PROXIES` becomes `TRUSTEDPROXY`. */
