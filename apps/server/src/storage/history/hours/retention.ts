@@ -5,6 +5,8 @@ import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 
 const DAY_MS = 86_400_000;
+/** SQLSTATE of a lock timeout. */
+const LOCK_NOT_AVAILABLE = "55P03";
 const PARTITION = /^sensor_attribute_chunks_p(\d{4})(\d{2})(\d{2})$/;
 
 /** How long samples are kept, in days; 0 keeps them for ever. */
@@ -79,16 +81,25 @@ async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLog
 		const isOfDay = "hour >= $1::timestamptz and hour < $2::timestamptz";
 		const kept = `select from history_hours where ${isOfDay} and expired_at is null limit 1`;
 		const known = await pool.query(`select from history_hours where ${isOfDay} limit 1`, range);
-		if (known.rowCount === 0 || (await pool.query(kept, range)).rowCount !== 0) continue;
+		// The marks of a postponed partition may have expired since. Without marks, only an empty partition is dropped.
+		const isInUse =
+			known.rowCount === 0
+				? `select from ${name} where t0 >= $1::timestamptz and t0 < $2::timestamptz limit 1`
+				: kept;
+		if ((await pool.query(isInUse, range)).rowCount !== 0) continue;
 		await inTransaction(pool, async (client) => {
-			// Readers that hold it make this wait; it is tried again at the next look.
 			await client.query("set local lock_timeout = '2s'");
-			await client.query("lock table sensor_attribute_chunks in access exclusive mode");
-			if ((await client.query(kept, range)).rowCount !== 0) return;
+			// ONLY: locking the parent stops all writers. Locking every partition would also wait for autovacuum on other days.
+			await client.query("lock table only sensor_attribute_chunks in access exclusive mode");
+			if ((await client.query(isInUse, range)).rowCount !== 0) return;
 			await client.query(`drop table ${name}`);
 			await client.query("delete from history_files where day = $1::timestamptz", [range[0]]);
 			await client.query(`update history_hours set dirty = false where ${isOfDay}`, range);
 			logger.info({ partition: name }, "a day of samples has expired");
+		}).catch((error: unknown) => {
+			if ((error as { code?: unknown }).code !== LOCK_NOT_AVAILABLE) throw error;
+			// A backup or autovacuum can hold the lock for long. Failing here would also stop merging and the remaining retention steps.
+			logger.warn({ partition: name }, "an expired partition is locked; the next retention run will drop it");
 		});
 	}
 }

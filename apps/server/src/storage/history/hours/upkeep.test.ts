@@ -1,9 +1,11 @@
 import { type Clock, systemClock } from "@sensocto/supervision";
+import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { silentLogger, type TemporaryDatabase } from "../../../infrastructure/database/temporary-database.ts";
 import { HOUR_MS } from "../history-limits.ts";
 import { type HistoryAnswer, HistoryReader } from "../read/history-reader.ts";
 import { RunningHistory } from "../testing/running-history.ts";
+import { partitionName } from "../write/chunk-partitions.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { RepoReplicatorPool } from "../write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
@@ -34,6 +36,9 @@ describe("HistoryUpkeep", () => {
 		history = await RunningHistory.start();
 		({ pool, temporary } = history);
 		reader = new HistoryReader(temporary);
+		// Autovacuum can postpone the drop of a partition. The last test takes its lock at a defined moment instead.
+		await history.rows("alter system set autovacuum = off");
+		await history.rows("select pg_reload_conf()");
 	});
 	afterAll(() => history.stop());
 
@@ -172,14 +177,18 @@ describe("HistoryUpkeep", () => {
 			"insert into sensor_attribute_chunks (series_id, t0, dt, v) values ($1, $2, '{0,null}', '{1,2}')",
 			[broken, new Date(T + 200_000)],
 		);
-		await upkeep().runOnce();
-		expect(await chunkCount(sensor)).toBe(4 + 101);
+		// A failed batch holds its row locks until its backend has exited, and a run skips locked rows.
+		const mergeUntil = (chunks: number): Promise<boolean> =>
+			waitUntil(async () => {
+				await upkeep().runOnce();
+				return (await chunkCount(sensor)) === chunks;
+			});
+		await mergeUntil(4 + 101);
 		await connections.query(
 			"delete from sensor_attribute_chunks where series_id = $1 and cardinality(dt) = 2",
 			[broken],
 		);
-		await upkeep().runOnce();
-		expect(await chunkCount(sensor)).toBe(5);
+		await mergeUntil(5);
 	});
 
 	it("leaves hours alone that are not over", async () => {
@@ -275,5 +284,32 @@ describe("HistoryUpkeep", () => {
 		expect(Math.max(...(await read(sensor, T, T + 300_000, 1_000, "w")).v.map(Number))).toBeLessThan(1e6);
 		await upkeep({ waveform: 2, scalar: 3, rollup: 3 }, now).runOnce();
 		expect((await read(sensor, T, T + 4 * DAY_MS, 1_000, "w")).samples).toBe(360);
+	});
+
+	it("postpones only the drop of a partition that vacuum has locked, and finishes the other retention steps", async () => {
+		const sensor = history.newSensor();
+		const [locked, free] = [T - 3 * DAY_MS, T - 2 * DAY_MS];
+		for (const day of [locked, free]) fill(sensor, day, 10);
+		await pool.drain();
+		const exists = async (day: number): Promise<boolean> =>
+			(await history.rows("select from pg_class where relname = $1", [partitionName(day / DAY_MS)])).length >
+			0;
+		const expire = (): Promise<void> => upkeep({ waveform: 1, scalar: 1, rollup: 1 }, T).runOnce();
+		const vacuum = await temporary.database.pool.connect();
+		try {
+			await vacuum.query(
+				`begin; lock table ${partitionName(locked / DAY_MS)} in share update exclusive mode`,
+			);
+			await expire();
+			expect([await exists(locked), await exists(free)]).toEqual([true, false]);
+			expect(await history.rows("select from sensor_attribute_rollups where t0 < $1", [new Date(T)])).toEqual(
+				[],
+			);
+		} finally {
+			await vacuum.query("rollback");
+			vacuum.release();
+		}
+		await expire();
+		expect(await exists(locked)).toBe(false);
 	});
 });
