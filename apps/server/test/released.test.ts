@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { loadAutomerge } from "@sensocto/room-doc";
 import { waitUntil } from "@sensocto/testkit";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -8,7 +9,10 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../src/infrastructure/database/temporary-database.ts";
+import { BrowserSession, register } from "./harness/browser-session.ts";
+import { DocumentPage } from "./harness/document-page.ts";
 import { answersOf } from "./harness/released-answers.ts";
+import { recordedResponse } from "./harness/released-responses.ts";
 import { missingFrom, type Surface, surfaceOf } from "./harness/released-surface.ts";
 import { TestServer, temporaryDirectory } from "./launch-server.ts";
 
@@ -21,35 +25,125 @@ const withData = existsSync(DIRECTORIES)
 	? readdirSync(DIRECTORIES).filter((name) => existsSync(path.join(DIRECTORIES, name, "data.tar.xz")))
 	: [];
 
-describe.each(readdirSync(FIXTURES))("C25: what %s has stored and offered", (release) => {
-	let temporary: TemporaryDatabase;
+let temporary: TemporaryDatabase;
+beforeAll(async () => {
+	temporary = await startTemporaryDatabase();
+});
+afterAll(() => temporary?.stop());
+
+/** Starts a server on the SQL dump of a release and on a copy of its `data` directory, if it has one. */
+async function launchOn(release: string, settings: Readonly<Record<string, string>>): Promise<TestServer> {
+	const { pool } = temporary.database;
+	await pool.query(`create database released_${release}`);
+	const { password, port, user } = pool.options;
+	const databaseUrl = `postgres://${user}:${password}@127.0.0.1:${port}/released_${release}`;
+	const client = new pg.Client(databaseUrl);
+	await client.connect();
+	await client.query(read(FIXTURES, release, "database.sql"));
+	await client.end();
+	const dataDir = temporaryDirectory();
+	const files = path.join(FIXTURES, release, "data");
+	if (existsSync(files)) cpSync(files, dataDir, { recursive: true });
+	return TestServer.launch({
+		DATABASE_URL: databaseUrl,
+		DATA_DIR: dataDir,
+		SIMULATOR_ENABLED: "true",
+		...settings,
+	});
+}
+
+async function missingSurface(server: TestServer, release: string): Promise<string[]> {
+	return missingFrom(await surfaceOf(server), JSON.parse(read(FIXTURES, release, "surface.json")) as Surface);
+}
+
+describe("C25: release 9d9743a", () => {
 	let server: TestServer;
 
 	beforeAll(async () => {
-		temporary = await startTemporaryDatabase();
-		const { pool } = temporary.database;
-		await pool.query("create database released");
-		const { password, port, user } = pool.options;
-		const databaseUrl = `postgres://${user}:${password}@127.0.0.1:${port}/released`;
-		const client = new pg.Client(databaseUrl);
-		await client.connect();
-		await client.query(read(FIXTURES, release, "database.sql"));
-		await client.end();
-		server = await TestServer.launch({ DATABASE_URL: databaseUrl, SIMULATOR_ENABLED: "true" });
+		server = await launchOn("9d9743a", {});
 	});
-	afterAll(async () => {
-		await server?.stop();
-		await temporary?.stop();
-	});
+	afterAll(() => server?.stop());
 
-	it("is answered as that release did", async () => {
-		const { answers, baseMs } = JSON.parse(read(FIXTURES, release, "answers.json"));
+	it("returns the stored data as that release did", async () => {
+		const { answers, baseMs } = JSON.parse(read(FIXTURES, "9d9743a", "answers.json"));
 		expect(await answersOf(server, baseMs)).toEqual(answers);
 	});
 
-	it("is still there for programs", async () => {
-		const released = JSON.parse(read(FIXTURES, release, "surface.json")) as Surface;
-		expect(missingFrom(await surfaceOf(server), released)).toEqual([]);
+	it("still has its exports, routes, settings and commands", async () => {
+		expect(await missingSurface(server, "9d9743a")).toEqual([]);
+	});
+});
+
+describe("C25: release 3c44080", () => {
+	/** The password and the token are valid for this sample data only. */
+	const keys = JSON.parse(read(FIXTURES, "3c44080", "keys.json"));
+	const answers = JSON.parse(read(FIXTURES, "3c44080", "answers.json"));
+	const room = `/api/rooms/${keys.room}`;
+	const callers: Record<string, Record<string, string>> = {
+		anonymous: {},
+		token: { authorization: `Bearer ${keys.access_token}` },
+	};
+	let server: TestServer;
+
+	beforeAll(async () => {
+		server = await launchOn("3c44080", { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
+		for (const name of ["owner", "member"]) {
+			const browser = new BrowserSession(server);
+			const credentials = { email: `${name}@example.org`, password: keys.password };
+			expect((await browser.post("/api/auth/sign-in/email", credentials)).status).toBe(200);
+			callers[name] = { cookie: browser.cookie };
+		}
+		callers.stranger = { cookie: (await register(server, "stranger@example.org")).cookie };
+	});
+	afterAll(() => server?.stop());
+
+	it.each(["owner", "member"])("returns the accounts, samples, room and files of the %s", async (name) => {
+		for (const [route, expected] of Object.entries<object>(answers[name]))
+			expect(await recordedResponse(server, route, callers[name]!), route).toMatchObject(expected);
+	});
+
+	it("accepts the stored access token", async () => {
+		expect(await recordedResponse(server, "/api/sensors/belt", callers.token!)).toMatchObject(answers.token);
+	});
+
+	it("loads the stored room document", async () => {
+		await loadAutomerge();
+		const page = new DocumentPage(`${server.url}?token=${keys.access_token}`, keys.room);
+		try {
+			await page.join();
+			await expect.poll(() => page.notes, { timeout: 20_000 }).toEqual(["highlight ü", "marker ü", "note ü"]);
+			expect(JSON.stringify(page.doc.state)).toContain(keys.media);
+		} finally {
+			await page.close();
+		}
+	});
+
+	const sensorRoutes = (id: string, attribute: string): string[] => [
+		`/api/sensors/${id}`,
+		`/api/sensors/${id}/attributes/${attribute}/history?from=0&to=4102444800000`,
+		`/api/export?sensors=${id}&format=ndjson`,
+	];
+	const inRoom = ["member", "owner", "token"];
+
+	it.each([
+		["the owner's sensor in the room", sensorRoutes("belt", "heartrate"), inRoom],
+		["the member's sensor in the room", sensorRoutes("phone", "geolocation"), inRoom],
+		["the owner's imported sensor", sensorRoutes(keys.imported, "temperature"), ["owner", "token"]],
+		["the private room", [room, `${room}/members`, `${room}/annotations`, keys.media], inRoom],
+	])("grants read access to %s to exactly the same callers", async (_, routes, allowed) => {
+		for (const route of routes) {
+			const readers: string[] = [];
+			for (const [name, headers] of Object.entries(callers)) {
+				const { http_status: status } = await recordedResponse(server, route, headers);
+				if (status === undefined) readers.push(name);
+				else expect([401, 403, 404], `${name}: ${route}`).toContain(status);
+			}
+			expect.soft(readers.sort(), route).toEqual(allowed);
+		}
+	});
+
+	it("still has its exports, routes, settings and commands", async () => {
+		expect(await missingSurface(server, "3c44080")).toEqual([]);
 	});
 });
 

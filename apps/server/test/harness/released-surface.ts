@@ -1,6 +1,6 @@
 import type { TestServer } from "../launch-server.ts";
 
-const PACKAGES = ["client", "protocol", "signals", "simulator", "supervision"];
+const PACKAGES = ["client", "formats", "protocol", "room-doc", "signals", "simulator", "supervision"];
 
 /** What the platform offers to programs. */
 export interface Surface {
