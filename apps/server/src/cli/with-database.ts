@@ -4,7 +4,7 @@ import { Database } from "../infrastructure/database/database.ts";
 
 const quiet = {
 	info() {},
-	warn() {},
+	warn: (fields: object, message: string) => console.error(message, fields),
 	error: (fields: object, message: string) => console.error(message, fields),
 };
 

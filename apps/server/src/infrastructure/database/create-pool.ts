@@ -43,9 +43,10 @@ const getTypeParser = ((oid: number, format?: "text" | "binary") =>
 		: pg.types.getTypeParser(oid, format as "text")) as typeof pg.types.getTypeParser;
 
 /**
- * Makes every connection speak of times in one way, whatever the server, the database or the role is set to.
+ * Overrides the time zone and date style of the server, the database and the role.
  *
- * Sent once connected and not as start parameters, which connection poolers of hosted databases refuse.
+ * These are the only session-level settings, and no others may be added. PostgreSQL reports both to its client, so
+ * PgBouncer tracks them per client and restores them on whichever server connection runs the next transaction.
  */
 async function prepareSession(client: ClientBase): Promise<void> {
 	await client.query("set timezone to 'UTC'; set datestyle to 'ISO'");

@@ -2,6 +2,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { Kysely, PostgresDialect } from "kysely";
 import type pg from "pg";
 import type { CircuitBreaker } from "../circuit-breaker.ts";
+import { MIGRATIONS } from "./all-migrations.ts";
 import { APPLICATION, applicationName, createPool } from "./create-pool.ts";
 import { DiskRoom } from "./embedded/disk-room.ts";
 import { EmbeddedPostgres } from "./embedded/embedded-postgres.ts";
@@ -11,6 +12,7 @@ import { GuardedPool } from "./guarded-pool.ts";
 import { type LogEnd, logEnd } from "./log-end.ts";
 import { migrate } from "./migrate.ts";
 import { type PoolView, poolView } from "./pool-view.ts";
+import { requireSearchPath } from "./require-search-path.ts";
 import type { Schema } from "./schema.ts";
 
 const WATCH_MS = 1_000;
@@ -125,9 +127,11 @@ export class Database implements Worker, GuardedAccess {
 		this.#kysely = new Kysely<Schema>({ dialect: new PostgresDialect({ pool: guarded }) });
 		try {
 			await this.#requireVersion(pool);
+			if (!launch) await requireSearchPath(pool);
 			if (launch?.attached) await endOrphans(pool, APPLICATION);
 			// Migrations take the time they need.
-			const applied = await migrate(new Kysely<Schema>({ dialect: new PostgresDialect({ pool }) }));
+			const unguarded = new Kysely<Schema>({ dialect: new PostgresDialect({ pool }) });
+			const applied = await migrate(unguarded, MIGRATIONS, { clock, logger });
 			logger.info(
 				{
 					database: launch ? "embedded" : "given",
@@ -252,7 +256,11 @@ export class Database implements Worker, GuardedAccess {
 			version = rows[0]?.version ?? 0;
 		} catch (cause) {
 			const where = this.#embedded ? "embedded database" : "database of DATABASE_URL";
-			throw new Error(`The ${where} cannot be reached: ${(cause as Error).message}.`, { cause });
+			const { message } = cause as Error;
+			const hint = message.includes("unsupported startup parameter")
+				? " The connection pooler rejects this parameter. Remove it and use ALTER ROLE ... SET; see docs/hosted-postgresql.md."
+				: "";
+			throw new Error(`The ${where} cannot be reached: ${message}.${hint}`, { cause });
 		}
 		if (version < OLDEST_VERSION)
 			throw new Error(

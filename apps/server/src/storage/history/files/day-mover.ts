@@ -1,6 +1,7 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseAccess, DatabaseLogger } from "../../../infrastructure/database/database.ts";
+import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
 import { HISTORY, HOUR_MS, SECTION_MS } from "../history-limits.ts";
@@ -131,18 +132,22 @@ export class DayMover implements Worker {
 	/** Gives the disk back what the rows of a day took; without this the database keeps it for new rows of that day. */
 	async #freeSpace(day: number): Promise<void> {
 		const { database, log } = this.#options;
-		const client = await database.get().pool.connect();
 		try {
-			const name = partitionName(day / DAY_MS);
-			const { rows } = await client.query("select from pg_class where oid = to_regclass($1)", [name]);
-			if (rows.length === 0) return;
-			// Readers that hold it make this wait.
-			await client.query("set lock_timeout = '2s'");
-			await client.query(`vacuum full ${name}`);
+			await inTransaction(database.get().pool, async (client) => {
+				const { rows } = await client.query<{ name: string; index: string }>(
+					`select x.indrelid::regclass::text as name, quote_ident(c.relname) as index
+					from pg_inherits i join pg_index x on x.indexrelid = i.inhrelid join pg_class c on c.oid = i.inhrelid
+					where i.inhparent = 'sensor_attribute_chunks_series'::regclass and x.indrelid = to_regclass($1)`,
+					[partitionName(day / DAY_MS)],
+				);
+				const [partition] = rows;
+				if (partition === undefined) return;
+				// CLUSTER rewrites the table as VACUUM FULL does, but can run in a transaction, which limits the timeout to it.
+				await client.query("set local lock_timeout = '2s'");
+				await client.query(`cluster ${partition.name} using ${partition.index}`);
+			});
 		} catch (error) {
 			log.warn({ day: timestamp(day), error: (error as Error).message }, "space was not given back");
-		} finally {
-			client.release(true);
 		}
 	}
 }

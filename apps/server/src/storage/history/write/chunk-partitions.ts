@@ -3,7 +3,7 @@ import type pg from "pg";
 import { HISTORY } from "../history-limits.ts";
 
 const DAY_MS = 86_400_000;
-/** Serialises creation between servers; any constant of our own. */
+/** First key of the advisory lock that serializes creation. The second key, the table's OID, separates installations. */
 const LOCK = 7_351_018;
 
 /**
@@ -52,10 +52,15 @@ async function create(client: pg.ClientBase, day: number): Promise<void> {
 	const from = `'${new Date(day * DAY_MS).toISOString()}'`;
 	const to = `'${new Date((day + 1) * DAY_MS).toISOString()}'`;
 	await client.query("begin");
-	await client.query("select pg_advisory_xact_lock($1)", [LOCK]);
-	const { rows } = await client.query<{ exists: boolean }>("select to_regclass($1) is not null as exists", [
-		name,
+	await client.query("select pg_advisory_xact_lock($1, 'sensor_attribute_chunks'::regclass::oid::int)", [
+		LOCK,
 	]);
+	// The name alone could resolve to the partition of another installation later in search_path.
+	const { rows } = await client.query<{ exists: boolean }>(
+		`select exists (select from pg_inherits i join pg_class c on c.oid = i.inhrelid
+			where i.inhparent = 'sensor_attribute_chunks'::regclass and c.relname = $1)`,
+		[name],
+	);
 	if (!rows[0]?.exists)
 		// Attaching (instead of creating in place) lets others write to the other partitions meanwhile.
 		await client.query(`
