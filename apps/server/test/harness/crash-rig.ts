@@ -118,7 +118,13 @@ export class CrashRig {
 
 	/** Waits until the server says that everything, the database included, is healthy. */
 	async healthy(): Promise<void> {
-		const check = async () => (await fetch(`${this.url}/health/ready`)).status === 200;
+		const check = async () => {
+			const response = await fetch(`${this.url}/health/ready`);
+			if (response.status === 200) return true;
+			throw new Error(
+				`${await response.text()}\nServer output:\n${this.server.process.output.slice(-4_000)}`,
+			);
+		};
 		await waitUntil(check, { timeoutMs: RECOVERY_MS, intervalMs: 25, what: "a healthy server" });
 	}
 

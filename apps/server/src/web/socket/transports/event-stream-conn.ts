@@ -2,6 +2,7 @@ import type { ServerResponse } from "node:http";
 import type { Clock } from "@sensocto/supervision";
 import type { Conn } from "./conn.ts";
 import { RoundTrips } from "./round-trips.ts";
+import { writeIfFull } from "./write-together.ts";
 
 /** How long a client may take to read what was sent before the end, in ms. */
 const CLOSING_MS = 2_000;
@@ -76,6 +77,8 @@ export class EventStreamConn implements Conn {
 		this.#response.write(`data: ${head}`);
 		this.#response.write(body);
 		this.#response.write(`${tail}\n\n`);
+		// Node corks an HTTP response until the next tick.
+		if (this.#response.socket !== null) writeIfFull(this.#response.socket);
 	}
 
 	pushBinary(head: Uint8Array, body: Buffer): void {

@@ -12,14 +12,22 @@ let held = new Set<Socket>();
  * To be called before each write.
  */
 export function writeTogether(socket: Socket): void {
-	if (!held.has(socket)) {
-		if (held.size === 0) setImmediate(writeHeld);
-		held.add(socket);
-		socket.cork();
-	} else if (socket.writableLength > HELD_BYTES) {
-		socket.uncork();
-		socket.cork();
-	}
+	if (held.has(socket)) return;
+	if (held.size === 0) setImmediate(writeHeld);
+	held.add(socket);
+	socket.cork();
+}
+
+/**
+ * Passes a corked socket's data to the operating system if it exceeds {@link HELD_BYTES}. Call this after each frame.
+ *
+ * Delivery treats `writableLength` as the client's backlog. A large frame that stayed corked would make a fast client
+ * look slow, and the server would skip samples for it.
+ */
+export function writeIfFull(socket: Socket): void {
+	if (socket.writableLength <= HELD_BYTES || socket.writableCorked === 0) return;
+	socket.uncork();
+	socket.cork();
 }
 
 /** Writes what a socket has gathered without waiting for the end of the turn. */

@@ -213,3 +213,15 @@ describe("WsConn", () => {
 		expect(heard[0]!.messages).toEqual(["text last", "closed 1006"]);
 	});
 });
+
+describe("backlog of a WebSocket connection", () => {
+	it.each([
+		["text", (conn: WsConn, body: Buffer) => conn.sendText(body.toString())],
+		["shared text", (conn: WsConn, body: Buffer) => conn.push("[", body, "]")],
+		["binary", (conn: WsConn, body: Buffer) => conn.pushBinary(new Uint8Array(4), body)],
+	])("excludes a large %s frame that the operating system accepts", async (_, send) => {
+		await open();
+		send(conns[0]!, Buffer.alloc(70_000, "1"));
+		expect(conns[0]!.bufferedBytes).toBe(0);
+	});
+});

@@ -5,7 +5,7 @@ import { readShared } from "../fast-path/shared-reads.ts";
 import { TextFrameReader, type TextFrameSinks } from "../fast-path/text-frame-reader.ts";
 import type { Conn, ConnListener } from "./conn.ts";
 import { RoundTrips } from "./round-trips.ts";
-import { writeNow, writeTogether } from "./write-together.ts";
+import { writeIfFull, writeNow, writeTogether } from "./write-together.ts";
 
 /** A frame of up to so many bytes is copied into one piece: that takes less than handing the system several. */
 const COPIED_BYTES = 1_024;
@@ -114,6 +114,7 @@ export class WsConn implements Conn, TextFrameSinks {
 		if (frame === null) return;
 		frame.write(text, frame.length - bytes);
 		this.#socket.write(frame);
+		writeIfFull(this.#socket);
 	}
 
 	push(head: string, body: Buffer, tail: string): void {
@@ -127,12 +128,13 @@ export class WsConn implements Conn, TextFrameSinks {
 			body.copy(start, first + headBytes);
 			start.write(tail, start.length - tail.length, "latin1");
 			this.#socket.write(start);
-			return;
+		} else {
+			start.write(head, start.length - headBytes);
+			this.#socket.write(start);
+			this.#socket.write(body);
+			this.#socket.write(tail, "latin1");
 		}
-		start.write(head, start.length - headBytes);
-		this.#socket.write(start);
-		this.#socket.write(body);
-		this.#socket.write(tail, "latin1");
+		writeIfFull(this.#socket);
 	}
 
 	pushBinary(head: Uint8Array, body: Buffer): void {
@@ -141,6 +143,7 @@ export class WsConn implements Conn, TextFrameSinks {
 		start.set(head, start.length - head.length);
 		this.#socket.write(start);
 		this.#socket.write(body);
+		writeIfFull(this.#socket);
 	}
 
 	/** A frame's header (RFC 6455, 5.2) with room for the head behind it; null when the connection is not open. */
