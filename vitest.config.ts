@@ -1,6 +1,29 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 
+/** Server tests that `npm run test:long` runs: kill loops, outages, fuzzing, load and the installed package. */
+const LONG = [
+	"*kill-loop",
+	"*-outage",
+	"history-half-open",
+	"full-disk",
+	"replica",
+	"two-servers",
+	"hosted-postgresql",
+	"rooms-of-other-servers",
+	"frame-fuzz",
+	"ingest",
+	"large-texts",
+	"reconnect-storm",
+	"slow-viewer",
+	"installed-package",
+	"adaptive/scenario-10-blocked-loop",
+	"adaptive/scenario-15",
+	"adaptive/scenario-17-database",
+].map((name) => `apps/server/test/${name}.test.ts`);
+
+const DATABASE_TEMPLATE = "packages/testkit/src/database-template.ts";
+
 export default defineConfig({
 	test: {
 		projects: [
@@ -18,16 +41,18 @@ export default defineConfig({
 				test: {
 					name: "servers",
 					include: ["apps/server/test/**/*.test.ts"],
-					globalSetup: "packages/testkit/src/database-template.ts",
+					exclude: LONG,
+					globalSetup: DATABASE_TEMPLATE,
 				},
 			},
+			{ extends: true, test: { name: "long", include: LONG, globalSetup: DATABASE_TEMPLATE } },
 		],
+		globalSetup: "packages/testkit/src/run-seed.ts",
+		setupFiles: "packages/testkit/src/seed-fast-check.ts",
 		// Many tests wait for processes of their own: as many workers as cores would leave a fifth of a small machine idle.
 		maxWorkers: Math.ceil(1.5 * availableParallelism()),
 		// Only failures reach these: a busy machine is slow, not wrong.
 		testTimeout: 90_000,
 		hookTimeout: 120_000,
-		// As in the browser tests: a second try on a shared machine, told as such.
-		retry: process.env.CI === undefined ? 0 : 1,
 	},
 });

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { BUSY } from "@sensocto/testkit";
+import { BUSY, CHECKS_PERFORMANCE } from "@sensocto/testkit";
 import { firstLook } from "./fixtures/first-look.ts";
 import { tileOf } from "./fixtures/lobby.ts";
 import type { Platform } from "./fixtures/platform.ts";
@@ -35,8 +35,8 @@ test("1 the lobby with 100 sensors shows a live reading, takes a click, and load
 	const look = await firstLook(page, "/lobby", 60_000);
 	await platform.api("/api/simulator/scenarios/hundred/stop", "POST");
 	expect(look.scriptBytes).toBeLessThanOrEqual(SCRIPT_BYTES);
-	expect(look.readingMs).toBeLessThanOrEqual(BUSY * READING_MS);
-	expect(look.interactiveMs).toBeLessThanOrEqual(BUSY * INTERACTIVE_MS);
+	if (CHECKS_PERFORMANCE) expect(look.readingMs).toBeLessThanOrEqual(BUSY * READING_MS);
+	if (CHECKS_PERFORMANCE) expect(look.interactiveMs).toBeLessThanOrEqual(BUSY * INTERACTIVE_MS);
 });
 
 test("4 of 1 000 sensors only visible tiles exist and are subscribed", async ({ page, platform }) => {

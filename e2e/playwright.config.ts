@@ -4,6 +4,9 @@ import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 /** Tests that measure time as people feel it: nothing else may run beside them. */
 const ALONE = /(attention|plots|sense|sensor-care|simulator-runs|tonight|watch-together)\.spec/;
 
+/** The main paths through the product, which `npm test` runs. `npm run test:long` runs the other tests. */
+const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
+
 const PICTURES = /pictures\.spec/;
 
 /** Tests in a real browser against the real server. */
@@ -13,13 +16,15 @@ export default defineConfig({
 	globalSetup: "./global-setup.ts",
 	workers: 1,
 	projects: [
-		{ name: "side by side", testIgnore: [ALONE, PICTURES] },
+		{ name: "smoke", testMatch: SMOKE },
+		{ name: "side by side", testIgnore: [SMOKE, ALONE, PICTURES] },
 		{ name: "alone", testMatch: ALONE },
 		// Fonts differ between machines, so each has pictures of its own.
 		{ name: "pictures", testMatch: PICTURES, snapshotPathTemplate: "../.pictures/{arg}{ext}" },
 	],
 	fullyParallel: false,
 	forbidOnly: process.env.CI !== undefined,
+	// The summary of `npm test` lists every retried test and does not count it as passed.
 	retries: process.env.CI === undefined ? 0 : 1,
 	// Only failures reach these: a busy machine is slow, not wrong.
 	timeout: 120_000,

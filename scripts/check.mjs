@@ -23,6 +23,6 @@ const statuses = await sideBySide([
 		"apps/web/src",
 	),
 	tool("knip/bin/knip.js", "--no-progress"),
-	tool("@typescript/native/bin/tsc", "-p", "."),
+	tool("@typescript/native/bin/tsc", "-p", path.join("scripts", "source-types.json")),
 ]);
 process.exit(statuses.every((status) => status === 0) ? 0 : 1);

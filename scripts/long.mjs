@@ -3,7 +3,7 @@ import path from "node:path";
 import { platformNode } from "../package/platform-node.mjs";
 import { install, ROOT } from "./prepare.mjs";
 
-/** The long forms of tests that also run, shorter, in `npm test`: their files and how long they go. */
+/** The long forms of tests that also run, shorter, in CI: their files and how long they go. */
 const FORMS = {
 	fuzz: {
 		files: [
@@ -31,8 +31,13 @@ const FORMS = {
 			"apps/server/test/document-kill-loop.test.ts",
 			"apps/server/test/two-servers.test.ts",
 			"apps/server/test/large-texts.test.ts",
+			"apps/server/test/frame-fuzz.test.ts",
+			"apps/server/test/reconnect-storm.test.ts",
+			"apps/server/test/adaptive/memory-store.test.ts",
+			"apps/server/test/adaptive/scenario-15.test.ts",
 		],
 		env: {
+			TEST_PERFORMANCE: "1",
 			...{ LARGE_TEXTS_SECONDS: "600", SLOW_VIEWER_SECONDS: "60", INGEST_SECONDS: "1800" },
 			...{ C9_CYCLES: "500", C9_DOCUMENT_CYCLES: "100", C26_ROUNDS: "50" },
 		},

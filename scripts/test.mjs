@@ -1,173 +1,123 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync } from "node:fs";
+import { randomInt } from "node:crypto";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { platformNode } from "../package/platform-node.mjs";
+import { findChromium } from "./find-chromium.mjs";
 import { buildWeb, COMPILE_CACHE, install, ROOT } from "./prepare.mjs";
 import { sideBySide } from "./side-by-side.mjs";
+import { benchmarkOutcome, playwrightOutcome, summarize, vitestOutcome } from "./test-results.mjs";
 
-const PARTS = { check: staticChecks, unit: unitTests, browser: browserTests, bench: benchmarks };
-const chosen = process.argv.slice(2);
-const usage = `Usage: npm test [-- ${Object.keys(PARTS).join(" | ")}]`;
+/** The steps of `npm test` (quick) and `npm run test:long`. Each returns the outcomes of its runners. */
+const SUITES = {
+	quick: {
+		check: () => [tool("scripts/check.mjs", []) === 0 ? { passed: 1 } : { failures: ["static checks"] }],
+		unit: () => [vitest("--project", "units", "--project", "servers")],
+		browser: () => [playwright("smoke", 2)],
+		bench: () => [vitest("--root", "bench")],
+	},
+	long: {
+		unit: () => [vitest("--project", "long")],
+		browser: () => [playwright("side by side", 2), playwright("alone", 1)],
+		bench: benchmarkGates,
+	},
+};
+
+/** Benchmarks that compare CPU time within one run and need the machine to themselves. */
+const EXCLUSIVE_GATES = ["wire-ecg", "signals", "history-write", "fan-1-100", "pipe-1-1"];
+/** Groups of benchmarks whose results do not depend on timing, so they can run in parallel. */
+const PARALLEL_GATES = [["controller", "predictor"], ["novelty"]];
+/** Comparing with all peers would take several times as long. */
+const PEERS = "Socket.IO,Mosquitto";
+
+const args = process.argv.slice(2);
+const suites = args.includes("--all") ? ["quick", "long"] : [args.includes("--long") ? "long" : "quick"];
+const chosen = args.filter((arg) => arg !== "--all" && arg !== "--long");
+const usage = `Usage: npm test [-- [--long | --all] [${Object.keys(SUITES.quick).join(" | ")}]]`;
 if (chosen.includes("--help")) {
 	console.log(usage);
 	process.exit();
 }
-if (chosen.some((name) => !(name in PARTS))) {
+if (chosen.some((name) => !suites.some((suite) => name in SUITES[suite]))) {
 	console.error(usage);
 	process.exit(64);
 }
 
-// Installs what is missing, then: static checks, unit and integration tests, tests in a real browser, and those
-// benchmarks that are quick and do not depend on the machine, against 60 % of their targets.
 install();
 buildWeb();
 
-const results = mkdtempSync(path.join(tmpdir(), "sensocto-test-"));
-const total = { passed: 0, failed: 0, skipped: 0 };
-/** What failed, by name: repeated at the end, since the output above it is long. */
-const failures = [];
+process.env.TEST_SEED ||= String(randomInt(2 ** 31));
+console.log(`TEST_SEED=${process.env.TEST_SEED}`);
 
-function count(name, outcome) {
-	for (const key of Object.keys(total)) total[key] += outcome[key] ?? 0;
-	if (outcome.failed > 0) failures.push(...(outcome.failures ?? [name]));
+const reports = mkdtempSync(path.join(tmpdir(), "sensocto-test-"));
+let reportCount = 0;
+const outcomes = [];
+const durations = [];
+for (const suite of suites) {
+	for (const [name, step] of Object.entries(SUITES[suite])) {
+		if (chosen.length > 0 && !chosen.includes(name)) continue;
+		const started = performance.now();
+		outcomes.push(...(await step()));
+		durations.push(`${suite} ${name} ${Math.round((performance.now() - started) / 1_000)} s`);
+	}
 }
+rmSync(reports, { recursive: true, force: true });
 
+const { ok, text } = summarize(outcomes);
+console.log(
+	`\nDurations: ${durations.join(", ")}\nRepeat this run with TEST_SEED=${process.env.TEST_SEED}\n\n${text}`,
+);
+process.exitCode = ok ? 0 : 1;
+
+/** Runs a script of the project and returns its exit status. */
 function tool(script, args, env = {}) {
-	const cache = { NODE_COMPILE_CACHE: COMPILE_CACHE };
-	const options = { cwd: ROOT, stdio: "inherit", env: { ...process.env, ...cache, ...env } };
-	const { status } = spawnSync(
-		platformNode(),
-		[path.isAbsolute(script) ? script : path.join(ROOT, script), ...args],
-		options,
-	);
+	const { status } = spawnSync(platformNode(), [path.join(ROOT, script), ...args], {
+		cwd: ROOT,
+		stdio: "inherit",
+		env: { ...process.env, NODE_COMPILE_CACHE: COMPILE_CACHE, ...env },
+	});
 	return status ?? 1;
 }
 
-/** A run that leaves no results counts as one failure: a runner that crashed must not look like success. */
-function readResults(file, read, status) {
-	if (!existsSync(file)) return { failed: 1 };
-	const outcome = read(JSON.parse(readFileSync(file, "utf8")));
-	return status !== 0 && outcome.failed === 0 ? { ...outcome, failed: 1, failures: undefined } : outcome;
+function newReportFile() {
+	return path.join(reports, `${++reportCount}.json`);
 }
 
-function staticChecks() {
-	const status = tool("scripts/check.mjs", []);
-	count("static checks", status === 0 ? { passed: 1 } : { failed: 1 });
+/** Reads a runner's report. A runner that crashed, or exited with an error but reported no failure, counts as one. */
+function readReport(runner, file, status, convert) {
+	if (!existsSync(file)) return { failures: [`${runner} exited with status ${status} and wrote no report`] };
+	const outcome = convert(JSON.parse(readFileSync(file, "utf8")), ROOT);
+	if (status === 0 || outcome.failures.length > 0) return outcome;
+	return { ...outcome, failures: [`${runner} exited with status ${status}; see its output above`] };
 }
 
-function vitestOutcome({ numFailedTests, numPassedTests, numPendingTests, testResults }) {
-	const failures = testResults
-		.filter(({ status }) => status === "failed")
-		.flatMap(({ name, message, assertionResults }) => {
-			const file = path.relative(ROOT, name);
-			const failed = assertionResults.filter(({ status }) => status === "failed");
-			// A file that could not be loaded has no tests, only a message.
-			if (failed.length === 0) return [`${file}: ${message}`];
-			return failed.map(({ fullName, failureMessages }) => `${file} > ${fullName}\n  ${failureMessages[0]}`);
-		});
-	return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests, failures };
+function vitest(...selection) {
+	const file = newReportFile();
+	const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+	const status = tool("node_modules/vitest/vitest.mjs", ["run", ...selection, ...reporters]);
+	return readReport(`vitest ${selection.join(" ")}`, file, status, vitestOutcome);
 }
 
-function unitTests() {
-	const file = path.join(results, "vitest.json");
-	const status = tool("node_modules/vitest/vitest.mjs", [
-		"run",
-		"--reporter=default",
-		"--reporter=json",
-		`--outputFile.json=${file}`,
-	]);
-	count("vitest", readResults(file, vitestOutcome, status));
-}
-
-/** Tests of the benchmarks' own parts, among them whether docs/benchmarks.md holds the results on file. */
-function benchmarkTests() {
-	const file = path.join(results, "vitest-bench.json");
-	const args = [
-		"run",
-		"--root",
-		"bench",
-		"--reporter=default",
-		"--reporter=json",
-		`--outputFile.json=${file}`,
-	];
-	const status = tool("node_modules/vitest/vitest.mjs", args);
-	count("vitest bench", readResults(file, vitestOutcome, status));
-}
-
-function browserTests() {
-	// The headless shell draws the same pages for half the processor time.
-	const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
-	const chromium = names.map((name) => `/usr/bin/${name}`).find((place) => existsSync(place));
-	const executable = process.env.CHROMIUM ?? chromium;
-	if (executable === undefined) {
+function playwright(project, workers) {
+	const runner = `browser tests (${project})`;
+	if (findChromium() === undefined) {
 		console.error("\nThe browser tests need Chromium: install it, or set CHROMIUM to its path.\n");
-		count("browser tests", process.env.CI ? { failed: 1 } : { skipped: 1 });
-		return;
+		return process.env.CI ? { failures: [`${runner}: Chromium not found`] } : { skipped: 1 };
 	}
-	const failed = ({ specs = [], suites = [] }) => [
-		...specs.filter(({ ok }) => !ok).map(({ file, title }) => `e2e/${file} > ${title}`),
-		...suites.flatMap(failed),
-	];
-	const read = ({ stats, suites }) => ({
-		passed: stats.expected + stats.flaky,
-		failed: stats.unexpected,
-		skipped: stats.skipped,
-		failures: failed({ suites }),
+	const file = newReportFile();
+	const args = ["test", "--config", "e2e/playwright.config.ts", "--project", project, `--workers=${workers}`];
+	const status = tool("node_modules/@playwright/test/cli.js", args, { PLAYWRIGHT_JSON_OUTPUT_NAME: file });
+	return readReport(runner, file, status, playwrightOutcome);
+}
+
+async function benchmarkGates() {
+	const jobs = [EXCLUSIVE_GATES, ...PARALLEL_GATES].map((names) => {
+		const report = newReportFile();
+		const options = ["--gate", "--repeats", "1", "--no-write", "--peers", PEERS, "--report", report];
+		return { script: "bench/run.ts", args: [...options, ...names], report };
 	});
-	for (const [project, workers] of Object.entries({ "side by side": 2, alone: 1 })) {
-		const file = path.join(results, `playwright ${project}.json`);
-		const args = ["test", "--config", "e2e/playwright.config.ts", "--project", project, "--workers", workers];
-		const status = tool("node_modules/@playwright/test/cli.js", args.map(String), {
-			CHROMIUM: executable,
-			PLAYWRIGHT_JSON_OUTPUT_NAME: file,
-		});
-		count(`browser tests, ${project}`, readResults(file, read, status));
-	}
+	const [exclusive, ...parallel] = jobs;
+	const statuses = [tool(exclusive.script, exclusive.args), ...(await sideBySide(parallel))];
+	return jobs.map(({ report }, index) => readReport("benchmarks", report, statuses[index], benchmarkOutcome));
 }
-
-/**
- * Benchmarks whose figures are ratios of processor time within one run, which need the machine for themselves; and those whose
- * figures are exact, whatever runs beside them.
- */
-const GATED = {
-	alone: [["wire-ecg", "signals", "history-write", "fan-1-100", "pipe-1-1"]],
-	together: [["controller", "predictor"], ["novelty"]],
-};
-/** Peers of these runs; comparing with all would take several times as long. */
-const PEERS = "Socket.IO,Mosquitto";
-
-async function benchmarks() {
-	benchmarkTests();
-	const jobs = (group) =>
-		GATED[group].map((names, index) => {
-			const report = path.join(results, `benchmarks ${group} ${index}.json`);
-			const options = ["--gate", "--repeats", "1", "--no-write", "--peers", PEERS, "--report", report];
-			return { script: "bench/run.ts", args: [...options, ...names], report };
-		});
-	const read = (verdicts) => {
-		const outcome = { passed: 0, failed: 0, skipped: 0, failures: [] };
-		for (const { name, reason, verdict } of verdicts) {
-			const line = `${name}${reason === undefined ? "" : `: ${reason}`}`;
-			outcome[verdict] += 1;
-			if (verdict === "failed") outcome.failures.push(`benchmark ${line}`);
-			console.log(`${verdict} ${line}`);
-		}
-		return outcome;
-	};
-	for (const { args, report, script } of jobs("alone"))
-		count("benchmarks", readResults(report, read, tool(script, args)));
-	const together = jobs("together");
-	const statuses = await sideBySide(together);
-	for (const [index, { report }] of together.entries())
-		count("benchmarks", readResults(report, read, statuses[index]));
-}
-
-for (const [name, run] of Object.entries(PARTS))
-	if (chosen.length === 0 || chosen.includes(name)) await run();
-
-if (failures.length > 0) console.error(`\nFailed:\n${failures.join("\n")}`);
-console.log(
-	`\n${total.passed} passed, ${total.failed} failed${total.skipped > 0 ? `, ${total.skipped} skipped` : ""}`,
-);
-process.exit(total.failed === 0 && total.passed > 0 ? 0 : 1);

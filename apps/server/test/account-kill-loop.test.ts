@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type SeededRng, withSeed } from "@sensocto/testkit";
+import { chosenSeed, type SeededRng, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { BrowserSession, register } from "./harness/browser-session.ts";
 import { ChangingAccount } from "./harness/changing-account.ts";
@@ -7,7 +7,7 @@ import { CrashRig } from "./harness/crash-rig.ts";
 
 const CYCLES = Number(process.env.C9_CYCLES ?? 4);
 /** Decides the moments; in the title, so that it is always shown. */
-const SEED = Number(process.env.TEST_SEED ?? crypto.getRandomValues(new Uint32Array(1))[0]);
+const SEED = chosenSeed();
 const ACCOUNTS = 4;
 const LONGEST_CYCLE_MS = 120_000;
 const PASSWORD = "good password";

@@ -1,11 +1,11 @@
-import { type SeededRng, withSeed } from "@sensocto/testkit";
+import { chosenSeed, type SeededRng, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { register } from "./harness/browser-session.ts";
 import { ChangingAccount } from "./harness/changing-account.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
 /** Decides what is changed; in the title, so that it is always shown. */
-const SEED = Number(process.env.TEST_SEED ?? crypto.getRandomValues(new Uint32Array(1))[0]);
+const SEED = chosenSeed();
 
 describe(`C10: a database that ends while accounts and rooms are written (TEST_SEED=${SEED})`, () => {
 	let rig: CrashRig;

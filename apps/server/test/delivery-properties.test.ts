@@ -1,4 +1,4 @@
-import { type SeededRng, withSeed } from "@sensocto/testkit";
+import { chosenSeed, type SeededRng, withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { DeliveryWorld, SENSOR, SIGNALS } from "./delivery/delivery-world.ts";
 import { SeenStream, timeOf } from "./delivery/seen-stream.ts";
@@ -128,5 +128,6 @@ it("C6 a page that was hidden and is shown again at once is served, however its 
 it(`C6 every viewer gets each sample once, in order, with gaps told, all events, and in the end the newest (${RUNS} × ${STEPS})`, {
 	timeout: 60_000 + RUNS * 400,
 }, async () => {
-	for (let run = 0; run < RUNS; run++) await withSeed(live);
+	const first = chosenSeed();
+	for (let run = 0; run < RUNS; run++) await withSeed(live, first + run);
 });

@@ -1,12 +1,12 @@
 import { loadAutomerge } from "@sensocto/room-doc";
-import { type SeededRng, waitUntil, withSeed } from "@sensocto/testkit";
+import { chosenSeed, type SeededRng, waitUntil, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { BusyDocument } from "./harness/busy-document.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
 /** Thirty are the long form. */
 const CYCLES = Number(process.env.C9_DOCUMENT_CYCLES ?? 4);
-const SEED = Number(process.env.TEST_SEED ?? crypto.getRandomValues(new Uint32Array(1))[0]);
+const SEED = chosenSeed();
 const LONGEST_CYCLE_MS = 60_000;
 
 describe(`C9: ${CYCLES} crashes while people and a program change a room's document (TEST_SEED=${SEED})`, () => {

@@ -1,5 +1,12 @@
 import type { SensorSummary } from "@sensocto/protocol";
-import { chosenSeed, FaultHook, type HookAnswer, SeededRng, waitUntil } from "@sensocto/testkit";
+import {
+	CHECKS_PERFORMANCE,
+	chosenSeed,
+	FaultHook,
+	type HookAnswer,
+	SeededRng,
+	waitUntil,
+} from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { FuzzLane } from "./harness/fuzz-lane.ts";
 import { PASSING } from "./harness/hostile-message.ts";
@@ -32,7 +39,7 @@ const GROWTH_BYTES = 10 * 1_024 * 1_024;
 /** Longest time the whole may take, in ms. */
 const LIMIT_MS = 60_000 + FRAMES * 15;
 
-const seed = chosenSeed(undefined);
+const seed = chosenSeed();
 
 let server: TestServer;
 let hook: FaultHook;
@@ -114,14 +121,14 @@ describe("hostile frames", () => {
 			const rounds = [warm, await round(1, FRAMES)];
 			const growth = () => rounds.at(-1)!.rssBytes - rounds.at(-2)!.rssBytes;
 			// On a busy machine the allocator's heap may reach its size only now. A leak goes on in the next round.
-			if (growth() > GROWTH_BYTES) rounds.push(await round(2, FRAMES));
+			if (CHECKS_PERFORMANCE && growth() > GROWTH_BYTES) rounds.push(await round(2, FRAMES));
 
 			expect(rounds.flatMap(({ failures }) => failures)).toEqual([]);
 			expect((await known()).filter(({ sensor_id }) => sensor_id.startsWith(PASSING))).toEqual([]);
 			expect(await steady.stop()).toEqual([]);
 			expect(server.process.output).not.toMatch(/connection failed|channel crashed|join failed/);
 			expect(rounds.at(-1)!.usedBytes - warm.usedBytes).toBeLessThanOrEqual(GROWTH_BYTES);
-			expect(growth()).toBeLessThanOrEqual(GROWTH_BYTES);
+			if (CHECKS_PERFORMANCE) expect(growth()).toBeLessThanOrEqual(GROWTH_BYTES);
 		},
 		LIMIT_MS,
 	);

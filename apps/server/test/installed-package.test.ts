@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type LaunchedProcess, launchProcess } from "@sensocto/testkit";
@@ -103,6 +103,11 @@ describe("the package, installed into an empty folder", () => {
 		expect(device.output).toBe("1 sent\n");
 		const { sensor } = (await (await fetch(`${url}/api/sensors/porch`)).json()) as { sensor: object };
 		expect(sensor).toMatchObject({ sensor_name: "Porch" });
+	});
+
+	it("prints its version", async () => {
+		const { version } = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8"));
+		expect(await sensocto("--version")).toMatchObject({ code: 0, output: `${version}\n` });
 	});
 
 	it("IP3 simulates and makes tokens", async () => {

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { SensoctoSocket } from "@sensocto/client";
-import { BUSY, type SeededRng, withSeed } from "@sensocto/testkit";
+import { BUSY, CHECKS_PERFORMANCE, chosenSeed, type SeededRng, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { MIGRATIONS } from "../src/infrastructure/database/all-migrations.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
@@ -8,17 +8,20 @@ import { DurableWriter } from "./harness/durable-writer.ts";
 import { unlisted } from "./harness/listed-sensors.ts";
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 
-const CYCLES = Number(process.env.C9_CYCLES ?? 30);
+const CYCLES = Number(process.env.C9_CYCLES ?? 6);
 /** Longest a start after a crash may take, in ms. */
 const READY_LIMIT_MS = 5_000;
-/** Decides the moments and the victims; in the title, so that it is always shown. */
-const SEED = Number(process.env.TEST_SEED ?? crypto.getRandomValues(new Uint32Array(1))[0]);
+/** Decides the moments of the crashes; in the title, so that it is always shown. */
+const SEED = chosenSeed();
 const WRITERS = 6;
 const WRITE_INTERVAL_MS = 10;
 const LONGEST_CYCLE_MS = 60_000;
 
 /** What a cycle kills. */
 type Victim = "server" | "database" | "both";
+
+/** The victims of consecutive cycles, so that a short run covers every kind. */
+const VICTIMS: readonly Victim[] = ["server", "server", "database", "server", "server", "both"];
 
 /** Writers on two connections that go on through every crash, and sensors that came and went. */
 class Load {
@@ -114,7 +117,7 @@ describe(`C9: ${CYCLES} crashes of server and database on one data directory (TE
 	}
 
 	async function cycle(load: Load, number: number, rng: SeededRng): Promise<void> {
-		const victim: Victim = number % 3 !== 2 ? "server" : rng.pick(["database", "both"]);
+		const victim = VICTIMS[number % VICTIMS.length]!;
 		load.begin();
 		const creating = load.create(`created:${number}`).catch((error: Error) => error);
 		await sleep(rng.int(20, 700)); // The moment of the crash, not a wait for something.
@@ -146,7 +149,7 @@ describe(`C9: ${CYCLES} crashes of server and database on one data directory (TE
 		expect(applied.map(({ name }) => name)).toEqual(Object.keys(MIGRATIONS));
 	});
 
-	it(`C9.3 leave the server ready again within ${READY_LIMIT_MS} ms`, () => {
+	it.runIf(CHECKS_PERFORMANCE)(`C9.3 leave the server ready again within ${READY_LIMIT_MS} ms`, () => {
 		// The median: a single start may share the processor with anything.
 		const sorted = rig.readyMs.toSorted((a, b) => a - b);
 		expect(sorted.length).toBeGreaterThan(0);

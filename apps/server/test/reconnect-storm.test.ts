@@ -1,4 +1,11 @@
-import { BUSY, FaultHook, freePort, temporaryDataDirectory, waitUntil } from "@sensocto/testkit";
+import {
+	BUSY,
+	CHECKS_PERFORMANCE,
+	FaultHook,
+	freePort,
+	temporaryDataDirectory,
+	waitUntil,
+} from "@sensocto/testkit";
 import { afterAll, describe, expect, it } from "vitest";
 import { report } from "./harness/report.ts";
 import { StormClient } from "./harness/storm-client.ts";
@@ -74,7 +81,7 @@ describe("a reconnect storm", () => {
 				`longest stall ${stallMs.toFixed(0)} ms`,
 		);
 		expect(clients.reduce((sum, { refused }) => sum + refused, 0)).toBe(0);
-		expect(backMs).toBeLessThanOrEqual(BUSY * BACK_MS);
-		expect(stallMs).toBeLessThanOrEqual(BUSY * STALL_MS);
+		if (CHECKS_PERFORMANCE) expect(backMs).toBeLessThanOrEqual(BUSY * BACK_MS);
+		if (CHECKS_PERFORMANCE) expect(stallMs).toBeLessThanOrEqual(BUSY * STALL_MS);
 	});
 });

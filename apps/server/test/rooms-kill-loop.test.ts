@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { RoomRole } from "@sensocto/protocol";
-import { type SeededRng, waitUntil, withSeed } from "@sensocto/testkit";
+import { chosenSeed, type SeededRng, waitUntil, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Answer, type BrowserSession, register } from "./harness/browser-session.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
 const CYCLES = Number(process.env.C9_CYCLES ?? 4);
 /** Decides the moments and the changes; in the title, so that it is always shown. */
-const SEED = Number(process.env.TEST_SEED ?? crypto.getRandomValues(new Uint32Array(1))[0]);
+const SEED = chosenSeed();
 const ROOMS = 4;
 const LONGEST_CYCLE_MS = 60_000;
 const SENSORS = ["belt", "lamp", "clock"];

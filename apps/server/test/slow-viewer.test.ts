@@ -1,4 +1,4 @@
-import { BUSY, FaultHook, FaultProxy, waitUntil } from "@sensocto/testkit";
+import { BUSY, CHECKS_PERFORMANCE, FaultHook, FaultProxy, waitUntil } from "@sensocto/testkit";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { Crowd } from "./harness/crowd.ts";
 import { Metronome } from "./harness/metronome.ts";
@@ -12,6 +12,9 @@ import { TestServer } from "./launch-server.ts";
  */
 const SECONDS = Number(process.env.SLOW_VIEWER_SECONDS ?? 4);
 const IS_LONG = SECONDS >= 30;
+
+/** Resident memory depends on the allocator and the machine; memory in use does not. */
+const MEMORY = CHECKS_PERFORMANCE ? "rssBytes" : "usedBytes";
 
 const RATE_HZ = 100;
 const ATTRIBUTES = Array.from({ length: 20 }, (_, k) => `lead-${k}`);
@@ -103,7 +106,7 @@ describe("slow viewers", () => {
 		viewer.stopReading();
 		for (let k = 0; k < QUESTIONS; k++) viewer.askForMore();
 		await unheard(viewer);
-		const growth = (await hook.collectGarbage()).rssBytes - before.rssBytes;
+		const growth = (await hook.collectGarbage())[MEMORY] - before[MEMORY];
 		expect(viewer.echoes).toBe(0);
 		expect(growth).toBeLessThanOrEqual(GROWTH_BYTES);
 		viewer.startReading();
@@ -142,7 +145,7 @@ describe("slow viewers", () => {
 		crowd.ages.reset();
 		await metronome.beat(SECONDS * RATE_HZ);
 		const beside = crowd.ages.quantile(0.99);
-		const growth = (await hook.collectGarbage()).rssBytes - before.rssBytes;
+		const growth = (await hook.collectGarbage())[MEMORY] - before[MEMORY];
 		expect(await stalledViewers()).toBe(2);
 
 		deaf.startReading();
@@ -160,6 +163,7 @@ describe("slow viewers", () => {
 		expect(deaf.parts.size).toBe(ATTRIBUTES.length);
 		expect([...deaf.parts].flatMap(([key, parts]) => faults(key, parts))).toEqual([]);
 		expect(growth).toBeLessThanOrEqual(GROWTH_BYTES);
-		expect(beside).toBeLessThanOrEqual((IS_LONG ? 1 : BUSY) * (alone * AGE_RATIO + AGE_SLACK_MS));
+		if (CHECKS_PERFORMANCE)
+			expect(beside).toBeLessThanOrEqual((IS_LONG ? 1 : BUSY) * (alone * AGE_RATIO + AGE_SLACK_MS));
 	});
 });

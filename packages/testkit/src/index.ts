@@ -1,4 +1,4 @@
-export { BUSY } from "./busy.ts";
+export { BUSY, CHECKS_PERFORMANCE } from "./busy.ts";
 export { TestEventSource } from "./event-source.ts";
 export { FakeClock, type FakeClockOptions } from "./fake-clock.ts";
 export { FaultHook, type HookAnswer } from "./fault-hook.ts";

@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SeededRng } from "./seeded-rng.ts";
 import { withSeed } from "./with-seed.ts";
@@ -58,6 +59,13 @@ describe("withSeed", () => {
 			throw cause;
 		}, 42);
 		await expect(failing).rejects.toMatchObject({ message: expect.stringContaining("TEST_SEED="), cause });
+	});
+
+	it("uses the run's seed, for fast-check too, unless the test pins one", async () => {
+		const seed = Number(process.env.TEST_SEED);
+		expect(await withSeed((rng) => rng.seed)).toBe(seed >>> 0);
+		expect(fc.readConfigureGlobal().seed).toBe(seed);
+		expect(await withSeed((rng) => rng.seed, 42)).toBe(42);
 	});
 
 	it("passes the result on", async () => {

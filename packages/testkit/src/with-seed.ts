@@ -1,10 +1,9 @@
 import { SeededRng } from "./seeded-rng.ts";
 
 /**
- * Runs a random test and names its seed when it fails.
+ * Runs a randomized test and adds its seed to the message of a failure. The original error becomes the `cause`.
  *
- * The seed is the `TEST_SEED` of the environment, the one given, or a random one, in this order. A failure's
- * message ends with it; the original error is its `cause`.
+ * @param seed a fixed seed, such as that of a past failure. Default: the seed of the test run.
  */
 export async function withSeed<T>(test: (rng: SeededRng) => T | Promise<T>, seed?: number): Promise<T> {
 	const rng = new SeededRng(chosenSeed(seed));
@@ -16,13 +15,12 @@ export async function withSeed<T>(test: (rng: SeededRng) => T | Promise<T>, seed
 	}
 }
 
-/** The `TEST_SEED` of the environment, the one given, or a random one, in this order. */
-export function chosenSeed(seed: number | undefined): number {
+/** Returns `seed` if given, else `TEST_SEED` from the environment, else a random seed. */
+export function chosenSeed(seed?: number): number {
+	if (seed !== undefined) return seed;
 	const given = process.env.TEST_SEED;
-	if (given !== undefined && given !== "") {
-		const parsed = Number(given);
-		if (!Number.isInteger(parsed)) throw new Error(`TEST_SEED is to be an integer, got ${given}`);
-		return parsed;
-	}
-	return seed ?? (crypto.getRandomValues(new Uint32Array(1))[0] as number);
+	if (given === undefined || given === "") return crypto.getRandomValues(new Uint32Array(1))[0] as number;
+	const parsed = Number(given);
+	if (!Number.isInteger(parsed)) throw new Error(`TEST_SEED must be an integer, got ${given}`);
+	return parsed;
 }

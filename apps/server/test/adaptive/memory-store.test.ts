@@ -1,6 +1,6 @@
 import { SensoctoSocket, ViewerSession } from "@sensocto/client";
 import { typeOfAttribute } from "@sensocto/protocol";
-import { BUSY, waitUntil } from "@sensocto/testkit";
+import { BUSY, CHECKS_PERFORMANCE, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Attribute } from "../../src/domain/samples/attribute.ts";
 import { RawSocket } from "../harness/raw-socket.ts";
@@ -38,7 +38,7 @@ describe("samples in memory", () => {
 		report(
 			`${id}: ${Math.round(perSecond / 1_000)} thousand appends/s, ${(byteLength / length).toFixed(2)} B`,
 		);
-		expect(perSecond).toBeGreaterThanOrEqual(APPENDS_PER_SECOND / BUSY);
+		if (CHECKS_PERFORMANCE) expect(perSecond).toBeGreaterThanOrEqual(APPENDS_PER_SECOND / BUSY);
 		const chunks = Math.ceil(length / CHUNK_OVERHEAD.samples) + 1;
 		const room = chunks * CHUNK_OVERHEAD.samples * BYTES_PER_SAMPLE;
 		expect(byteLength).toBeLessThanOrEqual(room + chunks * CHUNK_OVERHEAD.bytes);
@@ -98,6 +98,6 @@ describe("seeds on a real socket", () => {
 		tookMs.sort((a, b) => a - b);
 		const [median, p95] = [tookMs[Math.floor(OPENED / 2)]!, tookMs[Math.ceil(0.95 * OPENED) - 1]!];
 		report(`seeds of ${STREAMS} streams: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms`);
-		expect(p95).toBeLessThanOrEqual(BUSY * SEEDS_MS);
+		if (CHECKS_PERFORMANCE) expect(p95).toBeLessThanOrEqual(BUSY * SEEDS_MS);
 	});
 });

@@ -116,13 +116,15 @@ export class CrashRig {
 		await waitUntil(() => !isPostmasterOf(pid, this.cluster), { what: "the end of the killed database" });
 	}
 
-	/** Waits until the server says that everything, the database included, is healthy. */
+	/** Waits until all readiness checks pass, except for the load, which depends on what else the machine runs. */
 	async healthy(): Promise<void> {
 		const check = async () => {
 			const response = await fetch(`${this.url}/health/ready`);
-			if (response.status === 200) return true;
+			const { checks } = (await response.json()) as { checks: Record<string, { healthy: boolean }> };
+			if (Object.entries(checks).every(([name, { healthy }]) => healthy || name === "system_load"))
+				return true;
 			throw new Error(
-				`${await response.text()}\nServer output:\n${this.server.process.output.slice(-4_000)}`,
+				`${JSON.stringify(checks)}\nServer output:\n${this.server.process.output.slice(-4_000)}`,
 			);
 		};
 		await waitUntil(check, { timeoutMs: RECOVERY_MS, intervalMs: 25, what: "a healthy server" });

@@ -1,0 +1,32 @@
+import { describe, expect, it } from "vitest";
+import { playwrightOutcome, summarize, vitestOutcome } from "../../../scripts/test-results.mjs";
+
+const spec = (title: string, status: string) => ({ file: "a.spec.ts", title, tests: [{ status }] });
+
+describe("the summary of a test run", () => {
+	it("lists a retried browser test and does not count it as passed", () => {
+		const suites = [{ specs: [spec("steady", "expected")], suites: [{ specs: [spec("shaky", "flaky")] }] }];
+		const { ok, text } = summarize([playwrightOutcome({ stats: { expected: 1, skipped: 0 }, suites })]);
+		expect(text).toMatch(/on a retry.*\ne2e\/a.spec.ts > shaky\n\n1 passed, 0 failed$/);
+		expect(ok).toBe(true);
+	});
+
+	it("fails for a failed browser test and for a file that could not be loaded", () => {
+		const suites = [{ specs: [spec("broken", "unexpected")] }];
+		const testResults = [
+			{ status: "failed", name: "/p/b.test.ts", message: "no module", assertionResults: [] },
+		];
+		const { ok, text } = summarize([
+			playwrightOutcome({ stats: { expected: 0, skipped: 1 }, suites }),
+			vitestOutcome({ numPassedTests: 3, numPendingTests: 0, testResults }, "/p"),
+		]);
+		expect(text).toBe(
+			"Failed:\ne2e/a.spec.ts > broken\nb.test.ts: no module\n\n3 passed, 2 failed, 1 skipped",
+		);
+		expect(ok).toBe(false);
+	});
+
+	it("fails if no test ran", () => {
+		expect(summarize([{ skipped: 1 }]).ok).toBe(false);
+	});
+});

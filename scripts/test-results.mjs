@@ -1,0 +1,89 @@
+import path from "node:path";
+
+/**
+ * The result of one test runner.
+ *
+ * @typedef {object} Outcome
+ * @property {number} [passed] tests that passed at the first attempt
+ * @property {number} [skipped]
+ * @property {string[]} [failures] one description for each failure
+ * @property {string[]} [retried] names of browser tests that failed and then passed on a retry
+ */
+
+/**
+ * Converts Vitest's JSON report.
+ *
+ * @param {any} report
+ * @param {string} root folder that file names are shown relative to
+ * @returns {Outcome}
+ */
+export function vitestOutcome({ numPassedTests, numPendingTests, testResults }, root) {
+	const failures = testResults
+		.filter(({ status }) => status === "failed")
+		.flatMap(({ name, message, assertionResults }) => {
+			const file = path.relative(root, name);
+			const failed = assertionResults.filter(({ status }) => status === "failed");
+			// A file that could not be loaded, or whose hook failed, has no failed test.
+			if (failed.length === 0) return [`${file}: ${message}`];
+			return failed.map(({ fullName, failureMessages }) => `${file} > ${fullName}\n  ${failureMessages[0]}`);
+		});
+	return { passed: numPassedTests, skipped: numPendingTests, failures };
+}
+
+/**
+ * Converts Playwright's JSON report.
+ *
+ * @param {any} report
+ * @returns {Outcome}
+ */
+export function playwrightOutcome({ stats, suites }) {
+	const specsOf = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(specsOf)];
+	const named = (status) =>
+		specsOf({ suites })
+			.filter(({ tests }) => tests.some((test) => test.status === status))
+			.map(({ file, title }) => `e2e/${file} > ${title}`);
+	return {
+		passed: stats.expected,
+		skipped: stats.skipped,
+		failures: named("unexpected"),
+		retried: named("flaky"),
+	};
+}
+
+/**
+ * Converts the report of `bench/run.ts --gate`.
+ *
+ * @param {{ name: string, verdict: string, reason?: string }[]} verdicts
+ * @returns {Outcome}
+ */
+export function benchmarkOutcome(verdicts) {
+	const having = (wanted) => verdicts.filter(({ verdict }) => verdict === wanted);
+	return {
+		passed: having("passed").length,
+		skipped: having("skipped").length,
+		failures: having("failed").map(({ name, reason }) => `benchmark ${name}: ${reason}`),
+	};
+}
+
+/**
+ * Builds the summary of a run. Its last line is `N passed, N failed`, which counts no retried test as passed.
+ *
+ * @param {Outcome[]} outcomes
+ * @returns {{ text: string, ok: boolean }}
+ */
+export function summarize(outcomes) {
+	const sum = (key) => outcomes.reduce((total, outcome) => total + (outcome[key] ?? 0), 0);
+	const all = (key) => outcomes.flatMap((outcome) => outcome[key] ?? []);
+	const [passed, skipped, failures, retried] = [
+		sum("passed"),
+		sum("skipped"),
+		all("failures"),
+		all("retried"),
+	];
+	const sections = [];
+	if (retried.length > 0)
+		sections.push(`Failed, then passed on a retry (not counted as passed):\n${retried.join("\n")}`);
+	if (failures.length > 0) sections.push(`Failed:\n${failures.join("\n")}`);
+	sections.push(`${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`);
+	return { text: sections.join("\n\n"), ok: failures.length === 0 && passed > 0 };
+}
