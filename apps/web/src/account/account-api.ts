@@ -6,6 +6,7 @@ import type {
 	preferencesSchema,
 	receivedOfferSchema,
 	sessionSchema,
+	signInOptionsSchema,
 } from "@sensocto/protocol/schemas";
 import { rest } from "../api/rest-client.ts";
 
@@ -27,7 +28,7 @@ const post = <T>(path: string, body: unknown = {}): Promise<T> =>
 /** What the account pages ask of the server. */
 export const accountApi = {
 	me: async (): Promise<Me> => (await rest.request<{ user: Me }>("/api/me")).user,
-	providers: async () => (await rest.request<{ providers: string[] }>("/api/auth/providers")).providers,
+	signInOptions: () => rest.request<Answer<typeof signInOptionsSchema>>("/api/auth/providers"),
 	signIn: (email: string, password: string) => post("/api/auth/sign-in/email", { email, password }),
 	mailLink: (email: string, callbackURL: string) =>
 		post("/api/auth/sign-in/magic-link", { email, callbackURL }),

@@ -28,4 +28,9 @@ export const ACCOUNT_ERRORS = defineErrors({
 		received: "The limit of {limit} is reached.",
 		advice: "Try again later, or sign in.",
 	},
+	mail_unavailable: {
+		status: 409,
+		expected: "This server cannot send email.",
+		advice: "Ask an admin to configure a mail server (SMTP_URL).",
+	},
 });

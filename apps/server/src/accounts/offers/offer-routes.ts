@@ -6,7 +6,7 @@ import { z } from "zod";
 import type { NamesPart } from "../../domain/names/part.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
 import { type InEachLanguage, languageOf } from "../../infrastructure/mail/mail-language.ts";
-import type { Mail } from "../../infrastructure/mail/mailbox.ts";
+import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { may } from "../../policy/may.ts";
 import type { Me } from "../me.ts";
 import type { Offers } from "./offers.ts";
@@ -16,7 +16,7 @@ export interface OfferRoutesContext {
 	readonly me: Me;
 	readonly names: Pick<NamesPart, "ownership" | "registry">;
 	readonly offers: Offers;
-	readonly post: (mail: Mail) => void;
+	readonly mail: Pick<MailPart, "delivery" | "post">;
 	/** Address that links in mail begin with. */
 	readonly publicUrl: () => string;
 }
@@ -39,7 +39,7 @@ const SELF = { about: "self" } as const;
 
 /** Giving a sensor away: its owner offers it, the other person takes or declines it. */
 export async function offerRoutes(plain: FastifyInstance, context: OfferRoutesContext): Promise<void> {
-	const { me, names, offers, post, publicUrl } = context;
+	const { mail, me, names, offers, publicUrl } = context;
 	const app = plain.withTypeProvider<ZodTypeProvider>();
 	const nameOf = (sensorId: string): string => names.registry.lookup(sensorId)?.name ?? sensorId;
 
@@ -80,7 +80,9 @@ export async function offerRoutes(plain: FastifyInstance, context: OfferRoutesCo
 			// Whom it is for may have no account yet; the language of who gives is the best guess.
 			const language = languageOf(headers["accept-language"]);
 			const page = new URL("/settings", publicUrl()).href;
-			post({ to: email, ...OFFER_MAIL[language](from.display_name, nameOf(id), page) });
+			// Without mail, the recipient still finds the offer in the settings.
+			if (mail.delivery !== "none")
+				mail.post({ to: email, ...OFFER_MAIL[language](from.display_name, nameOf(id), page) });
 			return { offer };
 		},
 	);

@@ -1,5 +1,5 @@
 import { type ErrorCode, SensoctoError } from "@sensocto/protocol";
-import { doneSchema } from "@sensocto/protocol/schemas";
+import { doneSchema, type MailDelivery, signInOptionsSchema } from "@sensocto/protocol/schemas";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
@@ -18,6 +18,7 @@ export interface AuthRoutesContext {
 	readonly publicUrl: () => string;
 	/** Ways to sign in besides mail and password. */
 	readonly providers: readonly string[];
+	readonly mail: MailDelivery;
 }
 
 /** Addresses in mail that would act when a scanner opens them; pages with a button take their place. */
@@ -27,6 +28,14 @@ const MAILED_PATHS = [
 	"/api/auth/reset-password/:token",
 ];
 
+/** Library routes whose purpose is to send mail. */
+const MAIL_PATHS: ReadonlySet<string> = new Set([
+	"/api/auth/sign-up/email",
+	"/api/auth/sign-in/magic-link",
+	"/api/auth/request-password-reset",
+	"/api/auth/send-verification-email",
+]);
+
 const tags = ["accounts"];
 const done = { 200: doneSchema };
 const confirmation = z.object({
@@ -35,7 +44,7 @@ const confirmation = z.object({
 
 /** Signing in and out: the library's own routes, and those that take the place of links in mail. */
 export async function authRoutes(app: FastifyInstance, context: AuthRoutesContext): Promise<void> {
-	const { auth, guests, providers, publicUrl } = context;
+	const { auth, guests, mail, providers, publicUrl } = context;
 
 	/** Hands a request to the library, as another one where a path or body is given. */
 	const ask = (request: FastifyRequest, path = request.url, body = request.body as Buffer | undefined) => {
@@ -64,10 +73,10 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 			schema: {
 				summary: "List other ways to sign in",
 				tags,
-				response: { 200: z.object({ providers: z.array(z.string()) }) },
+				response: { 200: signInOptionsSchema },
 			},
 		},
-		() => ({ providers }),
+		() => ({ providers, mail }),
 	);
 
 	await app.register(async (scope) => {
@@ -75,8 +84,11 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 		scope.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) =>
 			isStorable(body.toString("latin1")) ? done(null, body) : done(nulRefusal()),
 		);
-		const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> =>
-			pass(request, reply, await ask(request));
+		const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
+			if (mail === "none" && MAIL_PATHS.has(new URL(request.url, publicUrl()).pathname))
+				throw new SensoctoError("mail_unavailable");
+			return pass(request, reply, await ask(request));
+		};
 		for (const path of MAILED_PATHS) {
 			scope.get(path, { schema: { hide: true } }, (request) => {
 				throw new SensoctoError("not_found", { path: request.url.split("?")[0] });

@@ -5,6 +5,8 @@ export const mailSettings = {
 	SMTP_URL: z
 		.url({ protocol: /^smtps?$/, error: "expected smtp://user:password@host:port" })
 		.optional()
-		.describe("Server that sends mail. Without it, mail can be read at `/dev/mailbox` on this machine only."),
+		.describe(
+			"SMTP server for outgoing mail. Without it, production sends no mail and development stores it at `/dev/mailbox`.",
+		),
 	MAIL_FROM: z.string().min(3).default("Sensocto <sensocto@localhost>").describe("Sender of mail."),
 };

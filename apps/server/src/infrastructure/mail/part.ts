@@ -1,19 +1,28 @@
+import { SensoctoError } from "@sensocto/protocol";
+import type { MailDelivery } from "@sensocto/protocol/schemas";
 import { Ref } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
 import { type Mail, Mailbox } from "./mailbox.ts";
 import { mailboxRoutes } from "./mailbox-routes.ts";
 import { Mailer, type Transport } from "./mailer.ts";
 
-/** Mail to people: by SMTP, or into a mailbox that only this machine can read. */
+/** Sends mail by SMTP. Without a mail server, development stores it in a mailbox and production sends none. */
 export function mailPart({ clock, config, log, parts }: Base) {
 	const { MAIL_FROM, SMTP_URL } = config.settings;
 	const ref = new Ref<Mailer>("the mail");
 	const mailbox = new Mailbox();
 	const transport = SMTP_URL === undefined ? undefined : smtp(SMTP_URL, MAIL_FROM);
+	// The mailbox contains sign-in links, and behind a reverse proxy every visitor has a loopback address.
+	const fallback = config.environment === "production" ? "none" : "mailbox";
+	const delivery: MailDelivery = SMTP_URL === undefined ? fallback : "smtp";
+	if (delivery === "mailbox" && config.authMode === "required")
+		log.warn(
+			"the development mailbox is enabled: behind a reverse proxy, any visitor can read sign-in links. Set SMTP_URL or NODE_ENV=production",
+		);
 	return parts.make(
 		{
 			workers: [worker("Mailer", () => new Mailer({ clock, log, mailbox, transport }), ref)],
-			openRoutes: (app) => SMTP_URL === undefined && mailboxRoutes(app, { mailbox }),
+			openRoutes: (app) => delivery === "mailbox" && mailboxRoutes(app, { mailbox }),
 			figures: {
 				title: "Mail",
 				read: () => {
@@ -43,7 +52,15 @@ export function mailPart({ clock, config, log, parts }: Base) {
 				);
 			},
 		},
-		{ ref, post: (mail: Mail): void => ref.get().post(mail) },
+		{
+			ref,
+			delivery,
+			/** Queues a message. @throws SensoctoError `mail_unavailable` */
+			post: (mail: Mail): void => {
+				if (delivery === "none") throw new SensoctoError("mail_unavailable");
+				ref.get().post(mail);
+			},
+		},
 	);
 }
 

@@ -1,7 +1,12 @@
-import { list } from "../../setting-kinds.ts";
+import { flag, list } from "../../setting-kinds.ts";
 
 /** What stands before the server. */
 export const httpSettings = {
+	METRICS_LOCAL: flag
+		.optional()
+		.describe(
+			"Whether `/metrics` accepts loopback requests without a token. Unsafe behind a reverse proxy on the same machine. Default: true, in production false.",
+		),
 	TRUSTED_PROXIES: list.describe(
 		"Addresses or networks of proxies whose `X-Forwarded-For` and `X-Forwarded-Proto` are believed, comma separated.",
 	),

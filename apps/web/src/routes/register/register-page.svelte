@@ -1,7 +1,10 @@
 <script lang="ts">
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
+import MailSent from "../../account/mail-sent.svelte";
+import NoMail from "../../account/no-mail.svelte";
 import { returnPath } from "../../account/return-path.ts";
+import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import { router } from "../../shell/router.svelte.ts";
 
 let name = $state("");
@@ -15,9 +18,11 @@ async function send(): Promise<void> {
 }
 </script>
 
-{#if mailed}
+{#if signInOptions.current.mail === "none"}
+	<NoMail title="Register" />
+{:else if mailed}
 	<AccountForm title="Look into your mail" action="Send it again" {send}>
-		<p role="status">Open the link that is on its way to {email} to finish. It works once, for an hour.</p>
+		<MailSent>Open the link that is on its way to {email} to finish. It works once, for an hour.</MailSent>
 	</AccountForm>
 {:else}
 	<AccountForm title="Register" action="Register" {send}>

@@ -1,6 +1,9 @@
 <script lang="ts">
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
+import MailSent from "../../account/mail-sent.svelte";
+import NoMail from "../../account/no-mail.svelte";
+import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import type { PageProps } from "../../shell/pages.ts";
 import { router } from "../../shell/router.svelte.ts";
 
@@ -41,9 +44,11 @@ async function choose(): Promise<void> {
 			<a href="/reset">Get a new link</a>
 		{/snippet}
 	</AccountForm>
+{:else if signInOptions.current.mail === "none"}
+	<NoMail title="Forgot the password?" />
 {:else if mailed}
 	<AccountForm title="Look into your mail" action="Send it again" send={ask}>
-		<p role="status">If {email} is known here, a link to choose a new password is on its way.</p>
+		<MailSent>If {email} is known here, a link to choose a new password is on its way.</MailSent>
 	</AccountForm>
 {:else}
 	<AccountForm title="Forgot the password?" action="Mail me a link" send={ask}>

@@ -1,7 +1,9 @@
 <script lang="ts">
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
+import MailSent from "../../account/mail-sent.svelte";
 import { returnPath } from "../../account/return-path.ts";
+import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import { ApiError } from "../../api/api-error.ts";
 import { joinPath } from "../../rooms/room-api.ts";
 import { router } from "../../shell/router.svelte.ts";
@@ -15,6 +17,7 @@ let name = $state("");
 let token = $state("");
 let code = $state("");
 
+const hasMail = $derived(signInOptions.current.mail !== "none");
 const back = $derived(returnPath(router.query));
 /** The page's own connection was opened as nobody: it begins anew. */
 const enter = (): void => location.assign(back);
@@ -63,7 +66,7 @@ const useToken = (event: SubmitEvent) => {
 		action="Send it again"
 		send={() => accountApi.mailLink(email, back)}
 	>
-		<p role="status">If {email} can sign in here, a link is on its way. It works once, for an hour.</p>
+		<MailSent>If {email} can sign in here, a link is on its way. It works once, for an hour.</MailSent>
 		{#snippet foot()}
 			<button type="button" class="btn btn-ghost" onclick={() => (mailed = false)}>
 				Use another address
@@ -71,7 +74,7 @@ const useToken = (event: SubmitEvent) => {
 		{/snippet}
 	</AccountForm>
 {:else}
-	<AccountForm title="Sign in" action={password === "" ? "Mail me a link" : "Sign in"} {send}>
+	<AccountForm title="Sign in" action={password === "" && hasMail ? "Mail me a link" : "Sign in"} {send}>
 		{#if router.query.get("password") === "new"}
 			<p role="status">Your new password is saved. Sign in with it.</p>
 		{/if}
@@ -80,19 +83,27 @@ const useToken = (event: SubmitEvent) => {
 			<input class="input" type="email" autocomplete="username" required bind:value={email}>
 		</label>
 		<label>
-			Password, if you have one
-			<input class="input" type="password" autocomplete="current-password" bind:value={password}>
+			{hasMail ? "Password, if you have one" : "Password"}
+			<input
+				required={!hasMail}
+				class="input"
+				type="password"
+				autocomplete="current-password"
+				bind:value={password}
+			>
 		</label>
 		{#snippet foot()}
-			{#await accountApi.providers() then providers}
-				{#if providers.includes("google")}
-					<button type="button" class="btn" onclick={google}>Continue with Google</button>
-				{/if}
-			{/await}
+			{#if signInOptions.current.providers.includes("google")}
+				<button type="button" class="btn" onclick={google}>Continue with Google</button>
+			{/if}
 			{#if problem}
 				<p class="problem" role="alert">{problem}</p>
 			{/if}
-			<p><a href="/register{location.search}">Register</a> · <a href="/reset">Forgot the password?</a></p>
+			{#if hasMail}
+				<p><a href="/register{location.search}">Register</a> · <a href="/reset">Forgot the password?</a></p>
+			{:else}
+				<p>This server cannot send email. Ask an admin for an account or a new password.</p>
+			{/if}
 		{/snippet}
 		{#snippet after()}
 			<div class="others">

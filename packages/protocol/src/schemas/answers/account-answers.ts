@@ -115,3 +115,14 @@ export const publicPersonSchema = named.extend({
 	sensors: z.array(named).describe("Those of their sensors that the asking person sees."),
 	rooms: z.array(named).describe("Rooms they are in that the asking person sees."),
 });
+
+/** Sign-in methods that a server offers. */
+export const signInOptionsSchema = z.object({
+	providers: z.array(z.string()),
+	mail: z
+		.enum(["smtp", "mailbox", "none"])
+		.describe("Where mail goes: to a mail server, to the development mailbox, or nowhere."),
+});
+
+/** Destination of a server's outgoing mail. */
+export type MailDelivery = z.infer<typeof signInOptionsSchema>["mail"];

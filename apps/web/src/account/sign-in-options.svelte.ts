@@ -1,0 +1,21 @@
+import type { Answer, signInOptionsSchema } from "@sensocto/protocol/schemas";
+import { accountApi } from "./account-api.ts";
+
+/** Sign-in methods of the server, requested once per tab. */
+class SignInOptions {
+	/** The server's defaults apply until it responds; it rejects a method that it does not offer. */
+	current = $state.raw<Answer<typeof signInOptionsSchema>>({ providers: [], mail: "smtp" });
+
+	constructor() {
+		accountApi.signInOptions().then(
+			(options) => {
+				this.current = options;
+			},
+			// The connection banner reports an unreachable server.
+			() => {},
+		);
+	}
+}
+
+/** Sign-in methods of the server. */
+export const signInOptions = new SignInOptions();
