@@ -11,6 +11,8 @@ export type Identity =
 			readonly person?: Person;
 			/** By which that person finds the token among theirs. */
 			readonly tokenId?: string;
+			/** True for the simulator and the host sensor, which run inside the server. */
+			readonly isInternal?: true;
 	  }
 	/** Holder of a viewer token: may see these sensors, or all, as far as the person may who made it. */
 	| { readonly kind: "view"; readonly sensors: ReadonlySet<string> | null; readonly person?: Person }

@@ -11,36 +11,36 @@ let made = 0;
  * Invariant: {@link sees} answers as `may` would at that moment, by a look into a set.
  */
 export class Sight {
-	readonly #hidden: Set<string>;
+	readonly #visible: Set<string>;
 	readonly #listeners = new Set<SightListener>();
 	readonly #release: (sight: Sight) => void;
 	#key: string | null = null;
 	/** A number that no other one has. */
 	readonly serial = ++made;
 
-	/** @param hidden what is not to be seen; everything else is. */
-	constructor(hidden: Iterable<string>, release: (sight: Sight) => void) {
-		this.#hidden = new Set(hidden);
+	/** @param visible Sensors that the viewer may see. Unknown sensors are hidden. */
+	constructor(visible: Iterable<string>, release: (sight: Sight) => void) {
+		this.#visible = new Set(visible);
 		this.#release = release;
 	}
 
 	/** The same for all who see the same, so that lists are written once for them. */
 	get key(): string {
 		this.#key ??= createHash("sha256")
-			.update(JSON.stringify([...this.#hidden].sort()))
+			.update(JSON.stringify([...this.#visible].sort()))
 			.digest("base64");
 		return this.#key;
 	}
 
 	sees(sensorId: string): boolean {
-		return !this.#hidden.has(sensorId);
+		return this.#visible.has(sensorId);
 	}
 
 	/** Notes whether a sensor is to be seen from now on. */
 	set(sensorId: string, isSeen: boolean): void {
 		if (isSeen === this.sees(sensorId)) return;
-		if (isSeen) this.#hidden.delete(sensorId);
-		else this.#hidden.add(sensorId);
+		if (isSeen) this.#visible.add(sensorId);
+		else this.#visible.delete(sensorId);
 		this.#key = null;
 		for (const listener of this.#listeners) listener(sensorId, isSeen);
 	}

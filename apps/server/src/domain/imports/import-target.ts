@@ -17,6 +17,8 @@ export interface ImportTargetsContext {
 	readonly given: Pick<GivenNames, "apply">;
 	readonly newId: () => string;
 	readonly ownership: Ownership;
+	/** Visibility of a sensor that is imported without a personal owner. */
+	readonly unownedVisibility: AdoptedSensor["visibility"];
 	readonly registry: Registry<SensorRecord>;
 	readonly sensors: { get(): Pick<Sensors, "returned"> };
 	readonly stored: Pick<SensorStore, "find">;
@@ -59,7 +61,7 @@ export class ImportTargets {
 			type: SENSOR_TYPE,
 			source: staged.source.slice(0, LIMITS.sourceLength),
 			ownerId: person?.id ?? null,
-			visibility: person === null ? "public" : "room",
+			visibility: person === null ? this.#context.unownedVisibility : "room",
 			lastMs: staged.toMs,
 			newId: this.#context.newId,
 			attributes: Array.from(staged.attributes, ([attributeId, { key }]) => ({ attributeId, key })),
@@ -69,8 +71,7 @@ export class ImportTargets {
 	/** Makes a sensor known that has new samples, as that of who imported them. */
 	async reveal(who: Identity, { name, sensorId: id, type }: AdoptedSensor): Promise<void> {
 		const { given, ownership, registry, sensors, stored } = this.#context;
-		const person = personOf(who);
-		if (person !== null) await ownership.claim({ id, name, type, provenance: "replayed" }, person);
+		await ownership.claim({ id, name, type, provenance: "replayed" }, who);
 		const [sensor] = await stored.find([id]);
 		if (sensor !== undefined) sensors.get().returned(registerStored(sensor, registry, given));
 	}

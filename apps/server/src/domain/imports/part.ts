@@ -30,7 +30,12 @@ export function importsPart(
 		newId,
 		stage: history.stage,
 		store: new ImportStore(database.ref),
-		targets: new ImportTargets({ ...names, newId, sensors: sensors.ref }),
+		targets: new ImportTargets({
+			...names,
+			newId,
+			sensors: sensors.ref,
+			unownedVisibility: config.settings.SENSOR_UNOWNED_VISIBILITY,
+		}),
 		uploads: new UploadedFiles(
 			path.join(config.dataDir, "imports"),
 			config.settings.IMPORT_LIMIT_MB * 1_048_576,

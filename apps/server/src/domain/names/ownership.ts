@@ -8,10 +8,11 @@ import { type Identity, type Person, personOf } from "../../policy/identity.ts";
 import { may, seesEverything } from "../../policy/may.ts";
 import type { RoomThing } from "../../policy/rooms.ts";
 import { Sight } from "../../policy/sight.ts";
-import { PUBLIC, type SensorThing, type Visibility } from "../../policy/things.ts";
+import type { SensorThing, Visibility } from "../../policy/things.ts";
+import type { SensorDescriptor } from "../../storage/history/write/descriptors.ts";
 import { GivenIds, ownId } from "./own-id.ts";
 
-/** A sensor that belongs to somebody, or that not everybody may see. */
+/** Owner and sharing state of one sensor. */
 interface Owned extends SensorThing {
 	owner: string | null;
 	visibility: Visibility;
@@ -19,6 +20,10 @@ interface Owned extends SensorThing {
 	original?: SensorThing;
 	/** Ends following who sees the original. */
 	unfollow?: () => void;
+	/** True while only a room or a replay refers to the id, and no device has claimed it. */
+	isUnclaimed: boolean;
+	/** Values for inserting the row; null once the row is known to exist. */
+	introduced: Introduced | null;
 }
 
 /** What is written of a sensor whose device may not have sent anything yet. */
@@ -38,6 +43,8 @@ export interface OwnershipContext {
 	readonly isKnown: (sensorId: string) => boolean;
 	/** Whether nobody may learn which ids are in use: each new sensor of a person then gets an id of its own. */
 	readonly areIdsSecret?: boolean;
+	/** Initial visibility of a sensor without a personal owner. */
+	readonly unownedVisibility: Visibility;
 }
 
 /** What did not reach the database is written again after this long, in ms. */
@@ -47,28 +54,31 @@ const RETRY_MS = 5_000;
  * Whose each sensor is and who may see it.
  *
  * Invariants:
- * 1. A sensor that is not in here belongs to the platform and is public.
+ * 1. A sensor that is not in here is hidden from everyone except admins and operators.
  * 2. What a person feeds first is theirs and seen by the people of rooms it is brought into; a guest's stays hidden when the
  *    guest is gone.
  * 3. An id names the sensor of who fed it first; whoever else sends by it has one of their own, see {@link fedBy}.
- * 4. What stands here is stored before the device is answered, or as soon as the database can.
+ * 4. The owner is stored before the device gets its reply, and also travels with the samples; see {@link accessOf}.
+ * 5. A change of owner or visibility is stored before it takes effect.
  */
 export class Ownership implements Worker {
 	readonly #database: { get(): DatabaseAccess };
 	readonly #clock: Clock;
 	readonly #owned = new Map<string, Owned>();
 	readonly #given = new GivenIds();
-	readonly #unsaved = new Map<string, Introduced | null>();
+	readonly #unsaved = new Set<string>();
 	readonly #sights = new Map<Sight, Identity>();
 	readonly #listeners = new Map<string, Set<() => void>>();
 	readonly #goneListeners = new Set<(sensorId: string) => void>();
 	readonly #ownerListeners = new Set<(sensorId: string) => void>();
 	readonly #isKnown: (sensorId: string) => boolean;
 	readonly #areIdsSecret: boolean;
+	readonly #unownedVisibility: Visibility;
 	#computed: (sensorId: string) => SensorThing | undefined = () => undefined;
 	readonly #log: Logger;
 
-	constructor({ areIdsSecret = false, clock, database, isKnown, log }: OwnershipContext) {
+	constructor({ areIdsSecret = false, clock, database, isKnown, log, unownedVisibility }: OwnershipContext) {
+		this.#unownedVisibility = unownedVisibility;
 		this.#database = database;
 		this.#clock = clock;
 		this.#isKnown = isKnown;
@@ -82,17 +92,35 @@ export class Ownership implements Worker {
 			.get()
 			.kysely.selectFrom("sensors")
 			.select(["external_id", "owner_id", "visibility"])
-			.where((where) => where.or([where("owner_id", "is not", null), where("visibility", "<>", "public")]))
 			.execute();
-		for (const { external_id, owner_id, visibility } of rows) {
-			const owned = this.#entry(external_id);
-			this.#own(owned, owner_id);
-			owned.visibility = visibility;
-		}
+		for (const { external_id, owner_id, visibility } of rows) this.#assign(external_id, owner_id, visibility);
+	}
+
+	/** Restores the owners of sensors whose first samples are still in spill files, so that no other user can claim their ids. */
+	recover(sensors: Iterable<SensorDescriptor>): void {
+		for (const { name, ownerId = null, provenance, sensorId: id, type, visibility = "room" } of sensors)
+			if (provenance !== "derived" && (this.#owned.get(id)?.isUnclaimed ?? true))
+				this.#assign(id, ownerId, visibility).introduced = { id, name, type, provenance };
+	}
+
+	/** Returns the owner and visibility to store with a sensor's first sample. */
+	accessOf(id: string): Pick<SensorDescriptor, "ownerId" | "visibility"> {
+		const sensor = this.#owned.get(id);
+		// The link from a replay to its original is lost in a crash, so the row of a replay is never public.
+		const visibility = sensor === undefined || sensor.original !== undefined ? "room" : sensor.visibility;
+		return { ownerId: sensor?.owner ?? null, visibility };
+	}
+
+	/** Handles a sensor's eviction from the registry. An unowned sensor that was never stored or shared releases its id. */
+	evicted(id: string, isStored: boolean): void {
+		const sensor = this.#owned.get(id);
+		if (sensor === undefined || sensor.introduced === null) return;
+		if (isStored) sensor.introduced = null;
+		else if (sensor.owner === null && sensor.rooms.size === 0) this.#drop(sensor);
 	}
 
 	start(scope: Scope): void {
-		scope.every(RETRY_MS, () => this.#unsaved.size > 0 && this.#save());
+		scope.every(RETRY_MS, () => this.#unsaved.size > 0 && this.#save([...this.#unsaved]));
 	}
 
 	/** Takes what knows who sees sensors that the server computes of others; it answers undefined for any other. */
@@ -102,9 +130,9 @@ export class Ownership implements Worker {
 
 	/** A sensor as permissions see it. */
 	thing(id: string): SensorThing {
-		const owned = this.#owned.get(id) ?? this.#computed(id);
+		const owned = this.#computed(id) ?? this.#owned.get(id);
 		if (owned !== undefined) return owned;
-		return { ...PUBLIC, id, ...(!this.#isKnown(id) && { isNew: true }) };
+		return { kind: "sensor", id, owner: null, visibility: "private", rooms: [], isNew: !this.#isKnown(id) };
 	}
 
 	/**
@@ -141,22 +169,32 @@ export class Ownership implements Worker {
 	/** What somebody sees, to be closed when they no longer look; null for who sees everything, now and later. */
 	sightOf(who: Identity): Sight | null {
 		if (seesEverything(who)) return null;
-		const hidden = [...this.#owned.values()].filter((sensor) => !may(who, "see", sensor));
 		const sight = new Sight(
-			hidden.map(({ id }) => id),
+			[...this.#owned.keys()].filter((id) => may(who, "see", this.thing(id))),
 			(closed) => this.#sights.delete(closed),
 		);
 		this.#sights.set(sight, who);
 		return sight;
 	}
 
-	/** A person feeds a sensor: if nobody has before, it is theirs from now on. */
-	async claim(sensor: Introduced, person: Person): Promise<void> {
-		if (this.thing(sensor.id).isNew !== true) return;
-		const owned = this.#entry(sensor.id);
-		this.#own(owned, person.id);
-		owned.visibility = "room";
-		await this.#changed(sensor.id, sensor);
+	/** Assigns a new sensor to the caller that feeds it. Does nothing for a sensor that has been claimed. */
+	async claim(sensor: Introduced, who: Identity): Promise<void> {
+		const person = personOf(who);
+		const isReserved = person === null && this.#owned.get(sensor.id)?.isUnclaimed === true;
+		if (this.thing(sensor.id).isNew !== true && !isReserved) return;
+		this.#assign(sensor.id, person?.id ?? null, this.#initialVisibility(sensor, who)).introduced = sensor;
+		this.#tell(sensor.id);
+		// The row of an unowned sensor is inserted with its first sample, so a device that only joins leaves no trace.
+		if (person === null) return;
+		this.#unsaved.add(sensor.id);
+		await this.#save([sensor.id]);
+	}
+
+	#initialVisibility({ provenance }: Introduced, who: Identity): Visibility {
+		if (personOf(who) !== null) return "room";
+		// The built-in simulator also plays the public recordings that ship with it.
+		const isBuiltIn = who.kind === "token" && who.isInternal === true && provenance === "replayed";
+		return provenance === "simulated" || isBuiltIn ? "public" : this.#unownedVisibility;
 	}
 
 	/**
@@ -170,22 +208,30 @@ export class Ownership implements Worker {
 		const sensor = this.#entry(id);
 		sensor.original = this.#computed(originalId) ?? this.#entry(originalId);
 		sensor.unfollow = this.onChange(originalId, () => this.#tell(id));
-		if (isForAll) sensor.visibility = "public";
+		sensor.visibility = isForAll ? "public" : "room";
 		this.#tell(id);
 	}
 
-	/** Hands a sensor to somebody else, or to the platform, or changes who may see it. */
+	/** Changes a sensor's owner (null for none) or visibility. @throws SensoctoError `storage_unavailable` */
 	async change(
 		id: string,
 		{ owner, visibility }: { owner?: string | null; visibility?: Visibility },
 	): Promise<void> {
 		const owned = this.#entry(id);
-		if (visibility !== undefined) owned.visibility = visibility;
-		if (owner !== undefined) {
-			this.#own(owned, owner);
-			this.#tellOwner(id);
-		}
-		await this.#changed(id, null);
+		await this.#insert(owned);
+		await this.#database
+			.get()
+			.kysely.updateTable("sensors")
+			.set({
+				...(owner !== undefined && { owner_id: accountId(owner) }),
+				...(visibility !== undefined && { visibility }),
+				updated_at: new Date(this.#clock.now()),
+			})
+			.where("external_id", "=", id)
+			.execute();
+		this.#assign(id, owner === undefined ? owned.owner : owner, visibility ?? owned.visibility);
+		if (owner !== undefined) this.#tellOwner(id);
+		this.#tell(id);
 	}
 
 	/** A sensor was brought into a room, or out of it; rooms store that themselves. */
@@ -216,11 +262,15 @@ export class Ownership implements Worker {
 		const owned = this.#owned.get(id);
 		if (owned === undefined || this.#isKnown(id)) return;
 		for (const listener of [...this.#goneListeners]) listener(id);
-		owned.unfollow?.();
-		this.#given.changed(id, owned.owner, null);
+		this.#drop(owned);
+	}
+
+	#drop({ id, owner, unfollow }: Owned): void {
+		unfollow?.();
+		this.#given.changed(id, owner, null);
 		this.#owned.delete(id);
 		this.#unsaved.delete(id);
-		for (const sight of this.#sights.keys()) sight.set(id, true);
+		for (const sight of this.#sights.keys()) sight.set(id, false);
 	}
 
 	/** Calls `listener` with each sensor of which nothing is left; the answer ends that. */
@@ -246,6 +296,14 @@ export class Ownership implements Worker {
 		return () => this.#ownerListeners.delete(listener);
 	}
 
+	#assign(id: string, owner: string | null, visibility: Visibility): Owned {
+		const sensor = this.#entry(id);
+		this.#own(sensor, owner);
+		sensor.visibility = visibility;
+		sensor.isUnclaimed = false;
+		return sensor;
+	}
+
 	#own(sensor: Owned, owner: string | null): void {
 		this.#given.changed(sensor.id, sensor.owner, owner);
 		sensor.owner = owner;
@@ -264,65 +322,61 @@ export class Ownership implements Worker {
 	#entry(id: string): Owned {
 		let owned = this.#owned.get(id);
 		if (owned === undefined) {
-			owned = { kind: "sensor", id, owner: null, visibility: "public", rooms: new Set() };
+			owned = {
+				kind: "sensor",
+				id,
+				owner: null,
+				visibility: "room",
+				rooms: new Set(),
+				isUnclaimed: true,
+				introduced: null,
+			};
 			this.#owned.set(id, owned);
 		}
 		return owned;
 	}
 
-	async #changed(id: string, introduced: Introduced | null): Promise<void> {
-		this.#unsaved.set(id, introduced ?? this.#unsaved.get(id) ?? null);
-		this.#tell(id);
-		await this.#save();
-	}
-
 	#tell(id: string): void {
-		const sensor = this.#entry(id);
+		const sensor = this.thing(id);
 		for (const [sight, who] of this.#sights) sight.set(id, may(who, "see", sensor));
 		for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
 	}
 
-	/** Writes what is not stored yet; what the database does not take stays for the next time. */
-	async #save(): Promise<void> {
-		const batch = [...this.#unsaved];
-		this.#unsaved.clear();
+	/** Inserts the rows of claimed sensors. After a failure, the remaining ones are retried later. */
+	async #save(ids: readonly string[]): Promise<void> {
 		try {
-			for (const [id, introduced] of batch) await this.#write(id, introduced);
+			for (const id of ids) {
+				const sensor = this.#owned.get(id);
+				if (sensor !== undefined) await this.#insert(sensor);
+				this.#unsaved.delete(id);
+			}
 		} catch (error) {
-			this.#log.warn({ err: error, sensors: batch.length }, "who owns sensors is not stored yet");
-			for (const [id, introduced] of batch) if (!this.#unsaved.has(id)) this.#unsaved.set(id, introduced);
+			this.#log.warn({ err: error, sensors: this.#unsaved.size }, "failed to store sensor owners; retrying");
 		}
 	}
 
-	async #write(id: string, introduced: Introduced | null): Promise<void> {
-		const { owner, visibility } = this.#entry(id);
-		const { kysely } = this.#database.get();
-		const now = new Date(this.#clock.now());
-		// A guest has no account, and one may have been deleted since.
-		const owner_id = sql<string | null>`(select id from users where id::text = ${owner})`;
-		if (introduced === null) {
-			await kysely
-				.updateTable("sensors")
-				.set({ owner_id, visibility, updated_at: now })
-				.where("external_id", "=", id)
-				.execute();
-			return;
-		}
-		const { name, provenance, type } = introduced;
-		await kysely
-			.insertInto("sensors")
+	/** Inserts a sensor's row unless it exists. A claim never overwrites a stored owner. */
+	async #insert(sensor: Owned): Promise<void> {
+		if (sensor.introduced === null) return;
+		const { id, name, provenance, type } = sensor.introduced;
+		await this.#database
+			.get()
+			.kysely.insertInto("sensors")
 			.values({
-				id: uuidV7(now.getTime()),
+				id: uuidV7(this.#clock.now()),
 				external_id: id,
 				name,
 				sensor_type: type,
 				provenance,
-				owner_id,
-				visibility,
+				owner_id: accountId(sensor.owner),
+				visibility: this.accessOf(id).visibility,
 			})
-			.onConflict((conflict) =>
-				conflict.column("external_id").doUpdateSet({ owner_id, visibility, updated_at: now }),
-			)
+			.onConflict((conflict) => conflict.column("external_id").doNothing())
 			.execute();
+		sensor.introduced = null;
 	}
 }
+
+/** SQL for the `owner_id` of a person: null for a guest or a deleted account. */
+const accountId = (personId: string | null) =>
+	sql<string | null>`(select id from users where id::text = ${personId})`;

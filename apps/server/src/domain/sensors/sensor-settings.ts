@@ -1,3 +1,4 @@
+import { z } from "zod";
 import { flag, wholeNumber } from "../../setting-kinds.ts";
 
 /** How sensors are known, and how long they stay. */
@@ -5,6 +6,12 @@ export const sensorSettings = {
 	SENSOR_GRACE_MS: wholeNumber(0, 86_400_000)
 		.default(120_000)
 		.describe("How long a sensor without a connection stays online, in ms."),
+	SENSOR_UNOWNED_VISIBILITY: z
+		.enum(["room", "public"])
+		.default("room")
+		.describe(
+			"Who sees a new sensor that is fed or imported with an operator token or in open mode: `room`, admins and the rooms it is added to; `public`, every user and guest. Simulated sensors are always public.",
+		),
 	SENSOR_IDS_SECRET: flag
 		.default(false)
 		.describe(

@@ -37,6 +37,7 @@ import { importsMigration } from "./migrations/0050-imports.ts";
 import { thresholdsMigration } from "./migrations/0055-thresholds.ts";
 import { recordingsMigration } from "./migrations/0056-recordings.ts";
 import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-and-simulations.ts";
+import { privateByDefaultMigration } from "./migrations/0058-private-by-default.ts";
 
 /** All migrations by name, in the order of their names. A released one is never changed. */
 export const MIGRATIONS: Record<string, Migration> = {
@@ -78,4 +79,5 @@ export const MIGRATIONS: Record<string, Migration> = {
 	"0055-thresholds": thresholdsMigration,
 	"0056-recordings": recordingsMigration,
 	"0057-room-marks-and-simulations": roomMarksAndSimulationsMigration,
+	"0058-private-by-default": privateByDefaultMigration,
 };

@@ -2,7 +2,7 @@ import { LIMITS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Room } from "../../domain/rooms/room.ts";
-import { type Identity, personOf } from "../../policy/identity.ts";
+import type { Identity } from "../../policy/identity.ts";
 import { SensorLine } from "../devices/sensor-line.ts";
 import type { JoinHandler } from "../socket/channels/channel.ts";
 import type { Original, Originals } from "./originals.ts";
@@ -107,9 +107,8 @@ async function claim(
 	id: string,
 	original: Original,
 ): Promise<void> {
-	const person = personOf(who);
 	const introduced = { id, name: nameOf(original), type: original.type, provenance: "replayed" } as const;
-	if (person !== null) await ownership.claim(introduced, person);
+	await ownership.claim(introduced, who);
 }
 
 /** What a live sensor says of itself when it joins. */

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { personOf } from "../../policy/identity.ts";
 import { PUBLIC, type SensorThing } from "../../policy/things.ts";
 import { Registry } from "../../registry/registry.ts";
 import type { StoredPage, StoredSignal } from "../../storage/history/read/stored-signals.ts";
@@ -102,8 +103,8 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 			},
 		},
 		ownership: {
-			claim: async ({ id }, { id: owner }) =>
-				void things.set(id, { ...PUBLIC, id, owner, visibility: "room" }),
+			claim: async ({ id }, who) =>
+				void things.set(id, { ...PUBLIC, id, owner: personOf(who)?.id ?? null, visibility: "room" }),
 			replays: () => {},
 			thing: (id) => things.get(id) ?? { ...PUBLIC, id },
 		},

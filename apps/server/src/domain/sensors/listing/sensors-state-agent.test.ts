@@ -208,7 +208,7 @@ describe("SensorsStateAgent", () => {
 		const { add, agent, clock } = await start();
 		const record = add("mine");
 		add("public");
-		const sight = new Sight(["mine"], () => {});
+		const sight = new Sight(["public"], () => {});
 		const [some, whole] = [
 			new Follower("changes", sight).join(agent),
 			new Follower("whole", sight).join(agent),
@@ -233,7 +233,7 @@ describe("SensorsStateAgent", () => {
 
 	it("tells a new sensor to all as a whole, also when it came into somebody's sight first", async () => {
 		const { add, agent, clock } = await start();
-		const sight = new Sight(["shared"], () => {});
+		const sight = new Sight([], () => {});
 		const some = new Follower("changes", sight).join(agent);
 		const all = new Follower("changes").join(agent);
 		const record = add("shared");

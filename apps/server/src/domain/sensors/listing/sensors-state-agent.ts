@@ -230,9 +230,9 @@ export class SensorsStateAgent implements Worker {
 
 	/** A sensor came into a listener's sight, or went out of it. */
 	#sighted(listener: DirectoryListener, sensorId: string, isSeen: boolean): void {
+		if (!isSeen) return listener.tell(fields({ sensors: [], removed: [sensorId] })());
 		const record = this.#registry.lookup(sensorId);
 		if (record === undefined) return;
-		if (!isSeen) return listener.tell(fields({ sensors: [], removed: [sensorId] })());
 		// Not noted as told: the others may not know it yet.
 		const sensor = this.#told.get(record) ?? summarise(record, this.#attention);
 		listener.tell(fields({ sensors: [sensor], removed: [] })());

@@ -1,6 +1,7 @@
 import type { SensorDescriptor } from "../../../storage/history/write/descriptors.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../../../storage/history/write/sensor-handle.ts";
+import type { Ownership } from "../../names/ownership.ts";
 import { type Attribute, type Sample, storageKind, strideOf } from "../../samples/attribute.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
@@ -11,8 +12,10 @@ const SAME_RATE = 0.2;
 /** Keeps sensors' samples in the history through the replicator pool. */
 export class HistoryRecorder implements SensorHistory {
 	readonly #pool: RepoReplicatorPool;
+	readonly #ownership: Pick<Ownership, "accessOf" | "evicted">;
 
-	constructor(pool: RepoReplicatorPool) {
+	constructor(pool: RepoReplicatorPool, ownership: Pick<Ownership, "accessOf" | "evicted">) {
+		this.#ownership = ownership;
 		this.#pool = pool;
 	}
 
@@ -58,6 +61,7 @@ export class HistoryRecorder implements SensorHistory {
 
 	forget(record: SensorRecord): void {
 		this.#pool.forget(record.id);
+		this.#ownership.evicted(record.id, record.isStored);
 	}
 
 	/** Calls `done` once everything appended so far for the sensor is stored for good. */
@@ -72,7 +76,7 @@ export class HistoryRecorder implements SensorHistory {
 
 	/** What the pool keeps of the sensor; both know then whether it is stored. */
 	#handle(record: SensorRecord): SensorHandle {
-		const handle = this.#pool.sensor(describe(record));
+		const handle = this.#pool.sensor({ ...describe(record), ...this.#ownership.accessOf(record.id) });
 		if (record.isStored) handle.keep();
 		record.isStored = handle.isKept;
 		return handle;

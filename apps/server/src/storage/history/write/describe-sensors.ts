@@ -1,4 +1,5 @@
 import type pg from "pg";
+import { UUID } from "../../../infrastructure/database/uuid-v7.ts";
 import type { SensorHandle } from "./sensor-handle.ts";
 
 /** Ids given to sensors and series; they become valid when the transaction commits. */
@@ -87,10 +88,13 @@ async function upsertSensors(client: pg.ClientBase, sensors: readonly SensorHand
 	const last = new Map(sensors.map(({ descriptor }) => [storable(descriptor.sensorId), descriptor]));
 	const all = [...last];
 	await client.query(
-		`insert into sensors as s (id, external_id, connector_id, name, sensor_type, provenance, source)
-		select n.id, n.external_id, c.id, n.name, n.sensor_type, n.provenance, n.source
-		from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[])
-			as n (id, external_id, connector, connector_name, name, sensor_type, provenance, source)
+		`insert into sensors as s (id, external_id, connector_id, name, sensor_type, provenance, source, owner_id,
+			visibility)
+		select n.id, n.external_id, c.id, n.name, n.sensor_type, n.provenance, n.source, u.id, n.visibility
+		from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
+				$9::uuid[], $10::text[])
+			as n (id, external_id, connector, connector_name, name, sensor_type, provenance, source, owner_id, visibility)
+		left join users u on u.id = n.owner_id
 		join connectors c on c.external_id = n.connector and c.name = n.connector_name
 		order by n.external_id
 		on conflict (external_id) do update set connector_id = excluded.connector_id, name = excluded.name,
@@ -107,6 +111,9 @@ async function upsertSensors(client: pg.ClientBase, sensors: readonly SensorHand
 			all.map(([, d]) => storable(d.type)),
 			all.map(([, d]) => d.provenance),
 			all.map(([, d]) => (d.source ? storable(d.source) : null)),
+			// A guest's id is not a UUID.
+			all.map(([, d]) => (d.ownerId && UUID.test(d.ownerId) ? d.ownerId : null)),
+			all.map(([, d]) => d.visibility ?? "room"),
 		],
 	);
 	const { rows } = await client.query<{ id: string; external_id: string }>(

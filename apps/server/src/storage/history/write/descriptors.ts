@@ -13,6 +13,10 @@ export interface SensorDescriptor {
 	provenance: Provenance;
 	/** Attribution text. */
 	source?: string | null | undefined;
+	/** Owner for a new row; an existing row keeps its owner. */
+	ownerId?: string | null;
+	/** Visibility for a new row. Default: `room`. */
+	visibility?: "private" | "room" | "public";
 }
 
 /** What is stored about one attribute. */

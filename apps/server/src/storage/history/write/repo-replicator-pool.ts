@@ -15,6 +15,7 @@ import { RepoReplicator } from "./repo-replicator.ts";
 import { SensorHandle } from "./sensor-handle.ts";
 import type { HistorySample, SeriesHandle } from "./series-handle.ts";
 import { ShardQueue } from "./shard-queue.ts";
+import { readSpilledSensors } from "./spilled-sensors.ts";
 
 /** Time the last flushes of a shard may take when the server stops, in ms. */
 const SHUTDOWN_MS = 10_000;
@@ -84,6 +85,8 @@ export class RepoReplicatorPool {
 	#quarantine: SpillQuarantine | undefined;
 	readonly #replicators: (RepoReplicator | undefined)[] = [];
 	readonly #sensors = new Map<string, SensorHandle>();
+	/** Sensors found in spill files at the start. Their rows may not exist yet. */
+	spilledSensors: readonly SensorDescriptor[] = [];
 
 	constructor(options: RepoReplicatorPoolOptions) {
 		this.#options = options;
@@ -146,16 +149,21 @@ export class RepoReplicatorPool {
 		if (!directory) return pool;
 		const claim: ChildSpec = {
 			id: "spill_directory",
+			// Reading the spill files of a long outage can exceed the default start timeout.
+			startMs: Number.POSITIVE_INFINITY,
 			create: () => ({
 				start: async () => {
 					await directory.open(shards.length);
 					await this.#quarantine?.open();
+					const folders = shards.map((_, shard) => directory.shard(shard));
+					this.spilledSensors = await readSpilledSensors(this.#options.spill?.files ?? spillFiles, folders);
 				},
 				stop: () => directory.close(),
 			}),
 		};
 		return {
 			id: "history",
+
 			create: () => new Supervisor("history", { strategy: "rest_for_one", clock }, [claim, pool]),
 		};
 	}

@@ -1,0 +1,44 @@
+import { systemClock } from "@sensocto/supervision";
+import { waitUntil } from "@sensocto/testkit";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { withLaunchLock } from "../src/infrastructure/database/embedded/launch-lock.ts";
+import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
+import { CrashRig } from "./harness/crash-rig.ts";
+
+let rig: CrashRig;
+let ann: Caller;
+beforeAll(async () => {
+	rig = await CrashRig.create(AUTH_REQUIRED);
+	ann = await Caller.user(await rig.start());
+});
+afterAll(() => rig.dispose());
+
+/** Runs `work` while the database is down and cannot be relaunched. */
+const duringOutage = (work: () => Promise<void>): Promise<void> =>
+	withLaunchLock(rig.cluster, systemClock, 30_000, async () => {
+		await rig.killDatabase();
+		await work();
+	});
+
+it("keeps the owner of a sensor that first appears during an outage, across a restart", async () => {
+	const device = await ann.socket();
+	await duringOutage(async () => {
+		expect(await push(device, "sensor:patient", "phx_join")).toHaveProperty("ok");
+		expect(await push(device, "sensor:patient", "data", { data: { heartrate: 83 } })).toHaveProperty("ok");
+		await rig.server.process.stop(60_000);
+	});
+	const stranger = await Caller.guest(await rig.start());
+	await stranger.feed("patient", { heartrate: 55 });
+	expect((await stranger.send("GET", "/api/export?sensors=patient")).body).not.toMatch(/,83\b/);
+	expect(await ann.ok("GET", "/api/sensors/patient/access")).toMatchObject({
+		owner: "you",
+		visibility: "room",
+	});
+	await waitUntil(
+		async () => (await ann.send("PATCH", "/api/sensors/patient", { visibility: "private" })).status === 200,
+	);
+	expect(await ann.ok("GET", "/api/export?sensors=patient")).toMatch(/,83\b/);
+	expect(await rig.query("select owner_id from sensors where external_id = 'patient'")).toEqual([
+		{ owner_id: ann.id },
+	]);
+});
