@@ -16,8 +16,12 @@ import { TestServer } from "./launch-server.ts";
 /** Requests of each kind that every operation gets; `FUZZ_REQUESTS=1000` for the long form. */
 const REQUESTS = Number(process.env.FUZZ_REQUESTS ?? 25);
 
-/** What a server without a provider to sign in at, and with an admin has no good answer for. */
-const NEEDS_MORE = ["POST /api/auth/sign-in/social", "POST /api/auth/first-admin"];
+/** Routes that need an OpenID provider, a session cookie or a server without an admin. Other tests cover them. */
+const NEEDS_MORE = [
+	"POST /api/auth/sign-in/social",
+	"POST /api/auth/set-password",
+	"POST /api/auth/first-admin",
+];
 
 /** Requests at the same time. */
 const LANES = 8;

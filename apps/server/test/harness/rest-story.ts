@@ -28,6 +28,7 @@ async function accountStory(server: TestServer, ask: Ask): Promise<{ token: stri
 	const mailed = async () => lastPart(await mailedLink(server, ANN.email));
 	await ask("GET", "/api/auth/providers");
 	await ask("POST", "/api/auth/sign-up/email", { body: ANN });
+	await ask("POST", "/api/auth/send-verification-email", { body: { email: ANN.email } });
 	await ask("POST", "/api/auth/confirm-email", { body: { token: await mailed() } });
 	await ask("POST", "/api/auth/sign-in/magic-link", { body: { email: ANN.email, callbackURL: "/rooms" } });
 	await ask("POST", "/api/auth/magic-link/confirm", { body: { token: await mailed() } });

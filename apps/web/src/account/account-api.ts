@@ -41,7 +41,10 @@ export const accountApi = {
 	askReset: (email: string) => post("/api/auth/request-password-reset", { email }),
 	reset: (token: string, newPassword: string) => post("/api/auth/reset-password", { token, newPassword }),
 	useLink: (token: string) => post("/api/auth/magic-link/confirm", { token }),
-	confirm: (token: string) => post("/api/auth/confirm-email", { token }),
+	confirm: (token: string) => post<{ needs_password: boolean }>("/api/auth/confirm-email", { token }),
+	resendConfirmation: (email: string, callbackURL: string) =>
+		post("/api/auth/send-verification-email", { email, callbackURL }),
+	setPassword: (password: string) => post("/api/auth/set-password", { password }),
 	/** Makes who is signed in, or a new account, the platform's first admin. */
 	becomeFirstAdmin: (token: string, account?: { name: string; email: string; password: string }) =>
 		post("/api/auth/first-admin", { token, account }),

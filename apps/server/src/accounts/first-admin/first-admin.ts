@@ -77,6 +77,13 @@ export class FirstAdmin {
 	async #register(kysely: Kysely<Schema>, { email, name, password }: NewAccount): Promise<string> {
 		const { clock, hashing } = this.#context;
 		const id = uuidV7(clock.now());
+		// An unconfirmed registration gives no claim to the address.
+		await kysely
+			.deleteFrom("users")
+			.where("email", "=", email.toLowerCase())
+			.where("email_verified", "=", false)
+			.where("is_local", "=", false)
+			.execute();
 		const made = await kysely
 			.insertInto("users")
 			.values({ id, name, email: email.toLowerCase(), email_verified: true })

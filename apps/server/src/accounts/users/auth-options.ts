@@ -1,12 +1,15 @@
 import type { Clock } from "@sensocto/supervision";
 import type { BetterAuthOptions } from "better-auth";
+import { createAuthMiddleware, createEmailVerificationToken } from "better-auth/api";
 import { admin, bearer, genericOAuth, magicLink } from "better-auth/plugins";
 import { createRemoteJWKSet, jwtVerify } from "jose";
 import type { Kysely } from "kysely";
+import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { languageOf } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { ACCOUNT_MAILS } from "./account-mails.ts";
+import { confirmAddress, isRegistrant, REGISTRATION_COOKIE, registrationMark } from "./address-proof.ts";
 import type { PasswordHashing } from "./password-hashing.ts";
 import { IP_HEADER, SESSION_S } from "./session.ts";
 
@@ -66,7 +69,7 @@ const snake = (...names: string[]): Record<string, string> =>
 const STAMPS = ["createdAt", "updatedAt"] as const;
 
 /** How accounts work here, in the terms of the library. */
-export function authOptions(context: AuthContext, db: Kysely<never>): BetterAuthOptions {
+export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAuthOptions {
 	const { clock, hashing, isLocal, post, provider, secret } = context;
 	const publicUrl = context.publicUrl();
 	/** Mail scanners open links, so a link leads to a page whose button does what it is for. */
@@ -110,6 +113,19 @@ export function authOptions(context: AuthContext, db: Kysely<never>): BetterAuth
 			modelName: "users",
 			fields: snake("emailVerified", ...STAMPS),
 		},
+		hooks: {
+			after: createAuthMiddleware(async (call) => {
+				// A repeated registration returns a made-up id, so the cookie does not reveal whether the address is known.
+				const userId = (call.context.returned as { user?: { id: string } } | undefined)?.user?.id;
+				if (call.path === "/sign-up/email" && userId !== undefined)
+					call.setCookie(REGISTRATION_COOKIE, registrationMark(secret, userId), {
+						httpOnly: true,
+						sameSite: "lax",
+						path: "/api/auth",
+						maxAge: SESSION_S,
+					});
+			}),
+		},
 		databaseHooks: {
 			user: {
 				create: {
@@ -143,6 +159,14 @@ export function authOptions(context: AuthContext, db: Kysely<never>): BetterAuth
 			requireEmailVerification: true,
 			minPasswordLength: 8,
 			revokeSessionsOnPasswordReset: true,
+			onPasswordReset: ({ user }) => confirmAddress(db, user.id, "keep"),
+			onExistingUserSignUp: async ({ user }, request) => {
+				if (user.emailVerified) return;
+				const token = await createEmailVerificationToken(secret, user.email, undefined, undefined, {
+					userId: user.id,
+				});
+				mail("confirm", user.email, page("/confirm", token, publicUrl, null), request);
+			},
 			password: {
 				hash: (password) => hashing.hash(password),
 				verify: ({ hash, password }) => hashing.verify(hash, password),
@@ -152,6 +176,10 @@ export function authOptions(context: AuthContext, db: Kysely<never>): BetterAuth
 		},
 		emailVerification: {
 			sendOnSignUp: true,
+			// A password that was set in another browser may be an attacker's, who registered the address first.
+			beforeEmailVerification: async ({ id }, request) => {
+				if (!isRegistrant(secret, id, request)) await confirmAddress(db, id, "revoke");
+			},
 			autoSignInAfterVerification: true,
 			sendVerificationEmail: async ({ token, url, user }, request) =>
 				mail("confirm", user.email, page("/confirm", token, url, returnPathOf(url)), request),

@@ -1,4 +1,4 @@
-import { type ErrorCode, SensoctoError } from "@sensocto/protocol";
+import { type ErrorCode, phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, type MailDelivery, signInOptionsSchema } from "@sensocto/protocol/schemas";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
@@ -38,6 +38,11 @@ const MAIL_PATHS: ReadonlySet<string> = new Set([
 
 const tags = ["accounts"];
 const done = { 200: doneSchema };
+const confirmed = doneSchema.extend({
+	needs_password: z
+		.boolean()
+		.describe("Whether the account has no password. `POST /api/auth/set-password` sets one."),
+});
 const confirmation = z.object({
 	token: z.string().min(1).max(2_048).describe("The last part of the mailed link."),
 });
@@ -118,24 +123,47 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 	);
 
 	const typed = app.withTypeProvider<ZodTypeProvider>();
+	typed.post(
+		"/api/auth/set-password",
+		{
+			schema: {
+				summary: "Set a password for an account that has none",
+				tags,
+				body: z.object({ password: z.string().min(8).max(128) }),
+				response: done,
+			},
+		},
+		async ({ body, headers }) => {
+			const session = bearer(tokenOf(headers) ?? "");
+			if ((await auth.signedIn(session)) === null) throw new SensoctoError("invalid_session");
+			if (await auth.hasPassword(session))
+				throw new SensoctoError("conflict", { received: phrase`this account already has a password` });
+			await auth.setPassword(session, body.password);
+			return { ok: true };
+		},
+	);
+
 	for (const [path, verify, summary] of [
 		["/api/auth/magic-link/confirm", "/api/auth/magic-link/verify", "Sign in with a mailed link"],
 		["/api/auth/confirm-email", "/api/auth/verify-email", "Confirm an address with a mailed link"],
 	] as const) {
 		typed.post(
 			path,
-			{ schema: { summary, tags, body: confirmation, response: done } },
+			{ schema: { summary, tags, body: confirmation, response: { 200: confirmed } } },
 			async (request, reply) => {
 				const answer = await ask(request, `${verify}?token=${encodeURIComponent(request.body.token)}`);
 				// The library answers a link that is over by a redirect to a page with the reason.
 				const failed = answer.status >= 400 || (answer.headers.get("location")?.includes("error=") ?? false);
 				if (failed) throw new SensoctoError("link_over");
 				takeCookies(request, reply, answer);
-				return { ok: true };
+				const session = answer.headers.get("set-auth-token");
+				return { ok: true, needs_password: session !== null && !(await auth.hasPassword(bearer(session))) };
 			},
 		);
 	}
 }
+
+const bearer = (token: string): Headers => new Headers({ authorization: `Bearer ${token}` });
 
 /** A request that ends the session a token belongs to. */
 function signOut(publicUrl: string, token: string): Request {

@@ -66,6 +66,17 @@ export class Auth {
 		return `${token}.${signature}`;
 	}
 
+	/** Whether the account with this session has a password. */
+	async hasPassword(headers: Headers): Promise<boolean> {
+		const methods = await (await this.#load()).accounts.api.listUserAccounts({ headers });
+		return methods.some(({ providerId }) => providerId === "credential");
+	}
+
+	/** Sets the first password of the account with this session. */
+	async setPassword(headers: Headers, newPassword: string): Promise<void> {
+		await (await this.#load()).accounts.api.setPassword({ headers, body: { newPassword } });
+	}
+
 	/** Loads the library, anew after the database's worker was made anew. */
 	async #load(): Promise<Loaded> {
 		const { kysely } = this.#database.get();
@@ -76,7 +87,7 @@ export class Auth {
 				import("better-auth"),
 				import("./auth-options.ts"),
 			]);
-			const options = authOptions(this.#context, kysely as unknown as Kysely<never>);
+			const options = authOptions(this.#context, kysely);
 			return { db: kysely, accounts: betterAuth(options) as unknown as BetterAuth };
 		})();
 		this.#loading = loading;

@@ -61,6 +61,13 @@ export const LIBRARY_ROUTES: readonly LibraryRoute[] = [
 	},
 	{
 		method: "POST",
+		path: "send-verification-email",
+		summary: "Resend the confirmation email",
+		body: z.object({ email, callbackURL }),
+		answer: status,
+	},
+	{
+		method: "POST",
 		path: "request-password-reset",
 		summary: "Ask for a link to choose a new password",
 		body: z.object({ email }),

@@ -38,6 +38,7 @@ import { thresholdsMigration } from "./migrations/0055-thresholds.ts";
 import { recordingsMigration } from "./migrations/0056-recordings.ts";
 import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-and-simulations.ts";
 import { privateByDefaultMigration } from "./migrations/0058-private-by-default.ts";
+import { verificationIdsMigration } from "./migrations/0059-verification-ids.ts";
 
 /** All migrations by name, in the order of their names. A released one is never changed. */
 export const MIGRATIONS: Record<string, Migration> = {
@@ -80,4 +81,5 @@ export const MIGRATIONS: Record<string, Migration> = {
 	"0056-recordings": recordingsMigration,
 	"0057-room-marks-and-simulations": roomMarksAndSimulationsMigration,
 	"0058-private-by-default": privateByDefaultMigration,
+	"0059-verification-ids": verificationIdsMigration,
 };

@@ -7,15 +7,42 @@ import { router } from "../../shell/router.svelte.ts";
 
 const { params }: PageProps = $props();
 
+let needsPassword = $state(false);
+let password = $state("");
+
+const enter = (): void => location.assign(returnPath(router.query));
+
 async function send(): Promise<void> {
-	await accountApi.confirm(params.token ?? "");
-	location.assign(returnPath(router.query));
+	needsPassword = (await accountApi.confirm(params.token ?? "")).needs_password;
+	if (!needsPassword) enter();
 }
 </script>
 
-<AccountForm title="Confirm your address" action="Confirm" {send}>
-	<p>Your registration is finished then.</p>
-	{#snippet foot()}
-		<a href={signInHref(returnPath(router.query))}>Get a new link</a>
-	{/snippet}
-</AccountForm>
+{#if needsPassword}
+	<AccountForm
+		title="Choose a password"
+		action="Save"
+		send={() => accountApi.setPassword(password).then(enter)}
+	>
+		<p>Your email address is confirmed. For your security, set your password in this browser.</p>
+		<label>
+			Password, 8 characters or more
+			<input
+				class="input"
+				type="password"
+				autocomplete="new-password"
+				required
+				minlength="8"
+				maxlength="128"
+				bind:value={password}
+			>
+		</label>
+	</AccountForm>
+{:else}
+	<AccountForm title="Confirm your address" action="Confirm" {send}>
+		<p>Your registration is finished then.</p>
+		{#snippet foot()}
+			<a href={signInHref(returnPath(router.query))}>Get a new link</a>
+		{/snippet}
+	</AccountForm>
+{/if}

@@ -21,7 +21,11 @@ async function send(): Promise<void> {
 {#if signInOptions.current.mail === "none"}
 	<NoMail title="Register" />
 {:else if mailed}
-	<AccountForm title="Look into your mail" action="Send it again" {send}>
+	<AccountForm
+		title="Look into your mail"
+		action="Send it again"
+		send={() => accountApi.resendConfirmation(email, returnPath(router.query))}
+	>
 		<MailSent>Open the link that is on its way to {email} to finish. It works once, for an hour.</MailSent>
 	</AccountForm>
 {:else}
