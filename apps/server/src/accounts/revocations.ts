@@ -4,7 +4,7 @@ import type { Release } from "@sensocto/supervision";
 export const CHECK_MS = 1_000;
 
 /**
- * Ends what was opened with a token once that is revoked or has expired.
+ * Closes sockets and other derived access when their credential becomes invalid. Tokens are named as by `credentialOf`.
  *
  * While nobody can say what holds (the database is away), everything stays open.
  */
@@ -32,6 +32,11 @@ export class Revocations {
 			ends.delete(entry);
 			if (ends.size === 0 && this.#opened.get(token) === ends) this.#opened.delete(token);
 		};
+	}
+
+	/** Checks one credential now. @throws SensoctoError `storage_unavailable` */
+	async isValid(token: string): Promise<boolean> {
+		return (await this.#validOf([token])).has(token);
 	}
 
 	/** Looks up all tokens in use. */

@@ -9,7 +9,7 @@ export type Identity =
 			readonly kind: "token";
 			readonly name: string;
 			readonly person?: Person;
-			/** By which that person finds the token among theirs. */
+			/** Id of the stored token. */
 			readonly tokenId?: string;
 			/** True for the simulator and the host sensor, which run inside the server. */
 			readonly isInternal?: true;

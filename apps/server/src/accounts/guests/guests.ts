@@ -86,6 +86,14 @@ export class Guests {
 		return this.find(id, secret.join(":"));
 	}
 
+	/** Records activity of a guest. Returns false if the guest has expired or left. */
+	touch(id: string): boolean {
+		const entry = this.#entries.get(id);
+		if (entry === undefined || this.#isOver(entry)) return false;
+		entry.seen = this.#clock.now();
+		return true;
+	}
+
 	/** What a guest is called; undefined for who is none. */
 	nameOf(id: string): string | undefined {
 		return this.#entries.get(id)?.guest.name;

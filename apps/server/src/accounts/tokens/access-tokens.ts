@@ -42,7 +42,8 @@ export class AccessTokens {
 				: {
 						kind: "token",
 						name: stored.subject,
-						...(stored.owner && { person: stored.owner, tokenId: stored.id }),
+						tokenId: stored.id,
+						...(stored.owner && { person: stored.owner }),
 					};
 		if (this.#verdicts.size >= REMEMBERED) this.#verdicts.clear();
 		this.#verdicts.set(token, { holder, until: now + BELIEVED_MS });

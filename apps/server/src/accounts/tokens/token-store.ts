@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { Clock } from "@sensocto/supervision";
-import { sql } from "kysely";
+
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { TokensTable } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -79,17 +79,6 @@ export class TokenStore {
 				...(row.owner_id !== null && { owner: { id: row.owner_id, role: row.role! } }),
 			}
 		);
-	}
-
-	/** Those of these tokens that are valid now. */
-	async validAmong(secrets: readonly string[], purpose: TokenPurpose): Promise<ReadonlySet<string>> {
-		const byHash = new Map(secrets.map((secret) => [hashOf(secret).toString("hex"), secret]));
-		const hashes = Array.from(byHash.keys(), (hex) => Buffer.from(hex, "hex"));
-		const rows = await this.#valid(purpose)
-			.select("token_hash")
-			.where("token_hash", "=", sql<Buffer>`any(${hashes}::bytea[])`)
-			.execute();
-		return new Set(rows.map(({ token_hash }) => byHash.get(token_hash.toString("hex"))!));
 	}
 
 	/** Uses a token up: of many that try at once, one gets what it stands for. */

@@ -4,6 +4,7 @@ import type { FastifyInstance } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { personOf } from "../../policy/identity.ts";
+import { credentialOf } from "../credentials.ts";
 import type { ViewerTokens } from "./viewer-tokens.ts";
 
 /** What the viewer routes work with. */
@@ -51,7 +52,12 @@ export async function viewerRoutes(plain: FastifyInstance, context: ViewerRoutes
 			const viewId = request.body?.view_id ?? randomUUID();
 			const { id, role } = personOf(request.identity) ?? {};
 			const person = id === undefined || role === undefined ? undefined : { id, role };
-			const { token, expiresAt } = context.viewerTokens.sign(viewId, request.body?.sensors ?? null, person);
+			const { token, expiresAt } = context.viewerTokens.sign(
+				viewId,
+				request.body?.sensors ?? null,
+				person,
+				credentialOf(request.identity),
+			);
 			return {
 				token,
 				view_id: viewId,

@@ -9,6 +9,8 @@ export interface ViewerClaims {
 	readonly sensors: readonly string[] | null;
 	/** Who made it, and may see no more by it than without; absent for whoever may see everything. */
 	readonly person?: Person | undefined;
+	/** Name of the credential that created the token; revoking it revokes the token. */
+	readonly credential?: string | null | undefined;
 	/** Server time at which it ends, in ms. */
 	readonly expiresAt: number;
 }
@@ -20,6 +22,7 @@ const claimsSchema = z.object({
 	viewId: z.string(),
 	sensors: z.array(z.string()).nullable(),
 	person: z.object({ id: z.string(), role: z.enum(["user", "admin", "guest"]) }).optional(),
+	credential: z.string().nullish(),
 	expiresAt: z.number(),
 });
 
@@ -38,9 +41,12 @@ export class ViewerTokens {
 		viewId: string,
 		sensors: readonly string[] | null,
 		person?: Person,
+		credential: string | null = null,
 	): { token: string; expiresAt: number } {
 		const expiresAt = this.#clock.now() + VIEWER_TOKEN_MS;
-		const body = Buffer.from(JSON.stringify({ viewId, sensors, person, expiresAt })).toString("base64url");
+		const body = Buffer.from(JSON.stringify({ viewId, sensors, person, credential, expiresAt })).toString(
+			"base64url",
+		);
 		return { token: `${body}.${this.#signature(body).toString("base64url")}`, expiresAt };
 	}
 

@@ -131,21 +131,6 @@ export class UserStore {
 		return rows.map(({ id }) => id);
 	}
 
-	/** Of these tokens, as programs show them, those whose session goes on. */
-	async liveSessions(shown: readonly string[]): Promise<string[]> {
-		// The database holds them without their signature.
-		const bySession = new Map(shown.map((token) => [token.split(".")[0]!, token]));
-		const rows = await this.#kysely
-			.selectFrom("sessions")
-			.innerJoin("users", "users.id", "sessions.user_id")
-			.select("sessions.token")
-			.where("sessions.token", "in", [...bySession.keys()])
-			.where("sessions.expires_at", ">", this.#now)
-			.where("users.banned", "=", false)
-			.execute();
-		return rows.map(({ token }) => bySession.get(token)!);
-	}
-
 	/** How many people are signed in, and in how many browsers and apps. */
 	async signedIn(): Promise<{ people: number; sessions: number }> {
 		return this.#kysely
@@ -158,10 +143,10 @@ export class UserStore {
 			.executeTakeFirstOrThrow();
 	}
 
-	/** Somebody as they are told of things while no page of theirs is open. */
+	/** Returns the recipient of a notification; undefined for a deleted or banned account. */
 	async notified(userId: string): Promise<(UserProfile & { readonly language: MailLanguage }) | undefined> {
 		const profile = await this.profile(userId);
-		if (profile === undefined) return undefined;
+		if (profile === undefined || (await this.#isBanned(userId))) return undefined;
 		const { ui_state } = await this.preferences(userId);
 		return { ...profile, language: languageOf(String(ui_state.language ?? "")) };
 	}
@@ -320,6 +305,15 @@ export class UserStore {
 		});
 		await this.#tell(userId);
 		return isRemoved;
+	}
+
+	async #isBanned(userId: string): Promise<boolean> {
+		const row = await this.#kysely
+			.selectFrom("users")
+			.select("banned")
+			.where("id", "=", userId)
+			.executeTakeFirst();
+		return row?.banned !== false;
 	}
 
 	async #ensureLocal(): Promise<string> {

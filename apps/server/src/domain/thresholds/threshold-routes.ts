@@ -1,3 +1,4 @@
+import { SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	newThresholdSchema,
@@ -90,7 +91,13 @@ export async function thresholdRoutes(
 					mutedUntil: muted_for_min === 0 ? null : clock.now() + muted_for_min * 60_000,
 				}),
 			};
-			return view(await thresholds.change(await account(identity), id, change));
+			const owner = await account(identity);
+			// The response contains the last alarm's value.
+			const isVisible = thresholds
+				.of(owner)
+				.some((each) => each.id === id && may(identity, "see", ownership.thing(each.sensorId)));
+			if (!isVisible) throw new SensoctoError("threshold_not_found", { id });
+			return view(await thresholds.change(owner, id, change));
 		},
 	);
 

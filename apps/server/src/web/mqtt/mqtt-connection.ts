@@ -30,7 +30,7 @@ export interface MqttContext {
 	/** Who shows this token (null: none); null when it is a bad one. */
 	identify(token: string | null, socket: Socket): Promise<Identity | null>;
 	/** Calls `end` once a token is no longer valid; the answer ends the watch. */
-	whileValid(token: string, end: () => void): () => void;
+	whileValid(who: Identity, end: () => void): () => void;
 	/** A client has introduced itself: whoever had its id before has to go. */
 	named(connection: MqttConnection, clientId: string): void;
 	/** A connection is gone. */
@@ -202,7 +202,7 @@ export class MqttConnection {
 			notify: (topic, message) => this.#notify(topic, message),
 		});
 		this.#will = packet.will;
-		this.#release = whileValid(token ?? "", () => this.end(REASONS.notAuthorized));
+		this.#release = whileValid(identity, () => this.end(REASONS.notAuthorized));
 		this.#context.clock.clearTimeout(this.#silence);
 		this.#keepAliveMs = (packet.keepalive ?? 0) * 1_500;
 		this.#heard();

@@ -81,7 +81,7 @@ export async function openReplay(
 			context.ownership.replays(sensorId, originalId, room === undefined);
 			const params = introduce(context, original, opening);
 			await sensor.open((listener) =>
-				SensorLine.open(context.join, { sensorId, identity: deviceOf(who), params }, listener),
+				SensorLine.open(context.join, { sensorId, identity: who, params }, listener),
 			);
 		}
 	} catch (error) {
@@ -91,13 +91,6 @@ export async function openReplay(
 	}
 	const options = { id, name, who, room, from, to, speed, isLoop, sensors, reading };
 	return new Replay(options, context.clock.now());
-}
-
-/** Somebody as who feeds a sensor. By the token they show they play, and no device is known by it. */
-function deviceOf(who: Identity): Identity {
-	if (who.kind !== "token") return who;
-	const { tokenId: _, ...device } = who;
-	return device;
 }
 
 /** The live sensor belongs to who plays it, before anybody could see it. */

@@ -5,7 +5,7 @@ import type { Logger } from "pino";
 import { type Authenticator, tokenOf } from "../../accounts/authenticator.ts";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import type { Channels } from "../../part.ts";
-import { ANONYMOUS } from "../../policy/identity.ts";
+import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
 import { isOriginAllowed } from "../../policy/origin.ts";
 import { TopicChannels } from "./channels/topic-channels.ts";
 import { Connection, type ConnectionContext, type Handshake } from "./connection.ts";
@@ -19,8 +19,8 @@ export interface ConnectionsContext {
 	readonly clock: Clock;
 	readonly log: Logger;
 	readonly authenticator: Authenticator;
-	/** Calls `end` once a token is no longer valid; the answer ends the watch. */
-	readonly whileValid: (token: string, end: () => void) => Release;
+	/** Calls `end` when the credential of an identity becomes invalid. Returns a function that stops watching. */
+	readonly whileValid: (who: Identity, end: () => void) => Release;
 	readonly channels: Channels;
 	readonly allowedOrigins: readonly string[];
 	/** Frames per second a connection may send on average; 0 means no limit. */
@@ -34,11 +34,6 @@ export interface Introduction {
 	readonly request: IncomingMessage;
 	/** The `vsn` parameter. */
 	readonly vsn: string | undefined;
-	readonly token: string | null;
-}
-
-/** A client that may connect. */
-export interface Admitted extends Handshake {
 	readonly token: string | null;
 }
 
@@ -86,7 +81,7 @@ export class Connections {
 	}
 
 	/** Decides whether a client may connect; the answer is 403, or what keeps the server from it, when it may not. */
-	async admit({ request, token: shown, vsn }: Introduction): Promise<Admitted | 403 | SensoctoError> {
+	async admit({ request, token: shown, vsn }: Introduction): Promise<Handshake | 403 | SensoctoError> {
 		if (this.#draining) return new SensoctoError("server_shutdown");
 		if (this.#open.size >= this.#context.maxConnections) return this.#full();
 		const serializer = serializerFor(vsn);
@@ -95,7 +90,7 @@ export class Connections {
 		// A cookie that is over is the same as none; a token that is over is a mistake to tell.
 		const who = await this.#context.authenticator.socket(token, isAtThisMachine(request));
 		const identity = who ?? (shown === null ? ANONYMOUS : null);
-		return identity === null ? 403 : { identity, isUnversioned: vsn === undefined, serializer, token };
+		return identity === null ? 403 : { identity, isUnversioned: vsn === undefined, serializer };
 	}
 
 	#full(): SensoctoError {
@@ -108,13 +103,13 @@ export class Connections {
 	}
 
 	/** Opens the connection of an admitted client; it ends with the client's token. */
-	open(conn: Conn, admitted: Admitted): Connection {
+	open(conn: Conn, admitted: Handshake): Connection {
 		const connection = new Connection(conn, this.#connectionContext, admitted);
 		const revoked = (): void => {
 			connection.close(1008, "token no longer valid");
 			connection.closed();
 		};
-		this.#open.set(connection, this.#context.whileValid(admitted.token ?? "", revoked));
+		this.#open.set(connection, this.#context.whileValid(admitted.identity, revoked));
 		return connection;
 	}
 
