@@ -131,6 +131,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	history_file_missing: 503,
 	memory_short: 503,
 	too_many_guests: 503,
+	removed_from_room: 403,
 	mail_unavailable: 409,
 	room_not_found: 404,
 	invalid_room_id: 404,

@@ -37,6 +37,23 @@ export function mayKnowName(who: Identity, profile: ProfileThing, rooms: Iterabl
 	return false;
 }
 
+/**
+ * Whether a caller may see that a person is in the lobby. A guest who has joined rooms is shown only to members of those rooms.
+ *
+ * @param rooms Rooms that the person has joined.
+ */
+export function maySeeInLobby(
+	who: Identity,
+	person: { readonly id: string; readonly isGuest: boolean },
+	rooms: readonly RoomThing[],
+): boolean {
+	return (
+		!person.isGuest ||
+		rooms.length === 0 ||
+		mayKnowName(who, { kind: "profile", id: person.id, isPublic: false }, rooms)
+	);
+}
+
 /** Whether somebody sees everything there is, so that nothing need be left out for them. */
 export function seesEverything(who: Identity): boolean {
 	const person = personOf(who);
@@ -69,6 +86,7 @@ function mayPerson(person: Person, action: Action, thing: Thing): boolean {
 
 function mayWithSensor(person: Person, action: Action, sensor: SensorThing): boolean {
 	if (action === "see" && sensor.original && !mayWithSensor(person, "see", sensor.original)) return false;
+	if (action === "see" && sensor.inputs?.some((input) => !mayWithSensor(person, "see", input))) return false;
 	if (sensor.owner === person.id) return true;
 	if (action === "feed") return sensor.isNew === true;
 	if (action !== "see" || sensor.visibility === "private") return false;

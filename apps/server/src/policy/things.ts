@@ -16,6 +16,8 @@ export interface SensorThing {
 	readonly isNew?: boolean;
 	/** The sensor whose recorded samples it plays: who may not see that does not see this one either. */
 	readonly original?: SensorThing;
+	/** Sensors that this one is computed from. A caller must be able to see all of them. */
+	readonly inputs?: readonly SensorThing[];
 }
 
 /** What others see of a person. */

@@ -124,7 +124,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	await ask("GET", `${at}/members`);
 	await ask("POST", `${at}/leave`, ann);
 	await ask("POST", `${at}/join`, ann);
-	await ask("DELETE", `${at}/members/${ann.id}`);
+
 	await ask("POST", `${at}/sensors/there`);
 	await ask("PUT", `${at}/sensor-types/generic`, { body: { high: 30, unit: "°C" } });
 	await ask("GET", `${at}/sensor-types`);
@@ -145,6 +145,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	await ask("DELETE", `${at}/ticket`);
 	const { hash, url } = await ask("POST", `${at}/files?name=note.mp3`, { body: "a sound" });
 	for (const path of [url, `/api/blobs/${hash}`, `/api/blobs/${hash}/ticket`]) await ask("GET", path);
+	await ask("DELETE", `${at}/members/${ann.id}`);
 	await ask("POST", `${at}/code`);
 	await ask("POST", `${at}/simulations`, { body: { scenario: "one-person" } });
 	await ask("DELETE", `${at}/simulations/one-person`);

@@ -95,4 +95,9 @@ export const ROOM_ERRORS = defineErrors({
 		received: "It is {holder}.",
 		advice: "Ask for control; it passes on within half a minute.",
 	},
+	removed_from_room: {
+		status: 403,
+		expected: "You were removed from this room.",
+		advice: "Ask the host to create a new code and invite you again.",
+	},
 });

@@ -4,7 +4,7 @@ import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { readTicket } from "../../storage/documents/tickets/room-ticket.ts";
-import { Room, type RoomEvent } from "./room.ts";
+import { type Departure, Room, type RoomEvent, revokesTickets } from "./room.ts";
 import { type RoomDetails, roomDetails } from "./room-resources.ts";
 
 const UNIQUE_VIOLATION = "23505";
@@ -189,13 +189,39 @@ export class RoomRows {
 		});
 	}
 
-	/** Guests have no row. */
-	async removeMember(roomId: string, personId: string, event: RoomEvent): Promise<void> {
+	/** Deletes a membership and stores the departure. Guests have neither row. */
+	async removeMember(
+		roomId: string,
+		personId: string,
+		departure: Departure,
+		event: RoomEvent,
+	): Promise<void> {
+		const values = { was_viewer: departure.wasViewer, blocked_code: departure.blockedCode };
 		await this.with(roomId, event)
-			.deleteFrom("room_memberships")
-			.where("room_id", "=", roomId)
-			.where(sql<boolean>`user_id::text = ${personId}`)
+			.with("removed", (db) =>
+				db
+					.deleteFrom("room_memberships")
+					.where("room_id", "=", roomId)
+					.where(sql<boolean>`user_id::text = ${personId}`)
+					.returning(["room_id", "user_id"]),
+			)
+			.insertInto("room_departures")
+			.columns(["room_id", "user_id", "was_viewer", "blocked_code"])
+			.expression(
+				sql`select room_id, user_id, ${values.was_viewer}::boolean, ${values.blocked_code}::text from removed`,
+			)
+			.onConflict((conflict) => conflict.columns(["room_id", "user_id"]).doUpdateSet(values))
 			.execute();
+	}
+
+	/** Returns how a user last left a room. */
+	async departure(roomId: string, userId: string): Promise<Departure | undefined> {
+		return this.#kysely
+			.selectFrom("room_departures")
+			.select(["was_viewer as wasViewer", "blocked_code as blockedCode"])
+			.where("room_id", "=", roomId)
+			.where("user_id", "=", userId)
+			.executeTakeFirst();
 	}
 
 	/** Members with an account, by name. */
@@ -236,8 +262,13 @@ export class RoomRows {
 
 	/** Begins a statement that stores the event too, or neither. */
 	with(roomId: string, event: RoomEvent) {
-		return this.#kysely.with("event", (db) =>
+		const statement = this.#kysely.with("event", (db) =>
 			db.insertInto("outbox").values(this.#outbox.row(roomId, event)),
+		);
+		if (!revokesTickets(event)) return statement;
+		// In the same statement, so that a crash cannot leave the tickets valid.
+		return statement.with("tickets", (db) =>
+			db.updateTable("room_docs").set({ secret: null }).where("room_id", "=", roomId),
 		);
 	}
 

@@ -93,6 +93,7 @@ const byId = (rooms: Iterable<Room>) => new Map([...rooms].map((room) => [room.i
 
 /** A room said plainly: what every change is to make of it. */
 class ModelRoom {
+	readonly formerViewers = new Set<string>();
 	readonly members = new Map<string, RoomRole>();
 	readonly sensors = new Set<string>();
 	owner: string;
@@ -106,7 +107,7 @@ class ModelRoom {
 
 	join(id: string, role: RoomRole): string | undefined {
 		if (this.isDeleted) return "room_not_found";
-		if (!this.members.has(id)) this.members.set(id, role);
+		if (!this.members.has(id)) this.members.set(id, this.formerViewers.has(id) ? "viewer" : role);
 		return undefined;
 	}
 
@@ -126,6 +127,8 @@ class ModelRoom {
 	leave(id: string): string | undefined {
 		if (this.isDeleted) return "room_not_found";
 		if (id === this.owner) return "owner_stays";
+		if (this.members.get(id) === "viewer") this.formerViewers.add(id);
+		else if (this.members.has(id)) this.formerViewers.delete(id);
 		return this.members.delete(id) ? undefined : "not_in_room";
 	}
 
@@ -146,6 +149,7 @@ class ModelRoom {
 		if (!this.isDeleted || by !== this.owner) return "room_not_found";
 		this.isDeleted = false;
 		// Guests were in memory only.
+		for (const id of this.formerViewers) if (id.startsWith("guest")) this.formerViewers.delete(id);
 		for (const id of this.members.keys()) if (id.startsWith("guest")) this.members.delete(id);
 		return undefined;
 	}
@@ -325,7 +329,7 @@ describe("RoomStore", () => {
 		await comeIn();
 		await visiting.begin(room, "lamp");
 		const end = await visiting.begin(room, "phone");
-		await store.leave(room, friend, "kicked");
+		await store.leave(room, friend);
 		expect(await settled()).toEqual(["lamp"]);
 		await comeIn();
 		expect(await settled()).toEqual(["lamp", "phone"]);

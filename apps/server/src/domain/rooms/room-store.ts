@@ -43,6 +43,8 @@ export interface RoomStoreContext {
 export interface Comer {
 	readonly id: string;
 	readonly isGuest: boolean;
+	/** The join code that the person presented, if any. */
+	readonly code?: string;
 }
 
 /**
@@ -154,7 +156,8 @@ export class RoomStore implements Worker {
 	change(room: Room, change: Partial<RoomDetails>): Promise<void> {
 		return this.#whileThere(room, async () => {
 			const now = this.#now;
-			const event: RoomEvent = { kind: "changed" };
+			const becomesPrivate = room.isPublic && change.is_public === false;
+			const event: RoomEvent = { kind: "changed", ...(becomesPrivate && { revokesTickets: true }) };
 			await this.#context.rows.update(room.id, change, now, event);
 			room.details = { ...room.details, ...change };
 			room.updatedAt = now;
@@ -185,7 +188,7 @@ export class RoomStore implements Worker {
 	/** Gives a room another code; the old one opens nothing any more. */
 	renewCode(room: Room): Promise<string> {
 		return this.#inTurn(room, async () => {
-			const event: RoomEvent = { kind: "changed" };
+			const event: RoomEvent = { kind: "changed", revokesTickets: true };
 			const code = await this.#withCode(async (each) =>
 				(await this.#context.rows.setCode(room.id, each, this.#now, event)) ? each : undefined,
 			);
@@ -225,12 +228,19 @@ export class RoomStore implements Worker {
 		return this.#codes.get(code);
 	}
 
-	/** Somebody comes in, as what they are already if they are. @throws SensoctoError `room_full` */
-	join(room: Room, { id, isGuest }: Comer, role: "member" | "viewer" = "member"): Promise<RoomRole> {
+	/** Adds a member and returns the role. A former viewer stays a viewer. @throws SensoctoError `room_full`, `removed_from_room` */
+	join(room: Room, { code, id, isGuest }: Comer, offered: "member" | "viewer" = "member"): Promise<RoomRole> {
 		return this.#inTurn(room, async () => {
 			const known = room.members.get(id);
 			if (known !== undefined) return known;
 			if (room.members.size >= MAX_MEMBERS) throw full(MAX_MEMBERS, phrase`people in a room`);
+			const departure = isGuest
+				? room.guestDepartures.get(id)
+				: await this.#context.rows.departure(room.id, id);
+			const blockedCode = departure?.blockedCode ?? null;
+			if (blockedCode !== null && (code === undefined || code === blockedCode))
+				throw new SensoctoError("removed_from_room");
+			const role = departure?.wasViewer ? "viewer" : offered;
 			const event: RoomEvent = { kind: "joined", personId: id };
 			if (isGuest) room.guests.add(id);
 			else await this.#context.rows.setMember(room.id, id, { role, now: this.#now, event });
@@ -267,13 +277,21 @@ export class RoomStore implements Worker {
 			if (id === room.ownerId) throw new SensoctoError("owner_stays");
 			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
 			const event: RoomEvent = { kind, personId: id };
-			if (!room.guests.has(id)) await this.#context.rows.removeMember(room.id, id, event);
+			const departure = {
+				wasViewer: room.members.get(id) === "viewer",
+				blockedCode: kind === "kicked" ? room.joinCode : null,
+			};
+			// Removing a guest also writes, to revoke the tickets.
+			if (!room.guests.has(id) || kind === "kicked")
+				await this.#context.rows.removeMember(room.id, id, departure, event);
+			if (room.guests.has(id)) room.guestDepartures.set(id, departure);
 			this.#forget(room, id, event);
 		});
 	}
 
 	/** Somebody is gone for good: a guest who left, or who deleted the account and with it the rooms of their own. */
 	forgetPerson(id: string): void {
+		for (const room of this.#rooms.values()) room.guestDepartures.delete(id);
 		for (const room of this.of(id)) {
 			if (room.ownerId === id) this.#dismiss(room, { kind: "closed" });
 			else this.#forget(room, id, { kind: "left", personId: id });

@@ -25,6 +25,8 @@ export class Room implements RoomThing {
 	readonly members = new Map<string, RoomRole>();
 	/** Those of the members who have no account: nothing of them is stored. */
 	readonly guests = new Set<string>();
+	/** Departures of guests, by id. Those of users are stored in the database. */
+	readonly guestDepartures = new Map<string, Departure>();
 	/** Ids on the wire. */
 	readonly sensors = new Set<string>();
 	/** Those of the sensors that are here only while their device is connected. */
@@ -61,13 +63,25 @@ export class Room implements RoomThing {
 	}
 }
 
+/** Restrictions that apply when a former member joins again. */
+export interface Departure {
+	readonly wasViewer: boolean;
+	/** Set after a removal: the person can join only with a code other than this one. */
+	readonly blockedCode: string | null;
+}
+
 /** What has happened to a room. */
 export type RoomEvent =
-	| { readonly kind: "made" | "changed" | "closed" }
+	| { readonly kind: "made" | "closed" }
+	| { readonly kind: "changed"; readonly revokesTickets?: true }
 	/** It shows some kind of sensor in another way. */
 	| { readonly kind: "sensor types changed" }
 	| { readonly kind: "sensor added" | "sensor removed"; readonly sensorId: string }
 	| { readonly kind: "joined" | "promoted"; readonly personId: string }
 	| { readonly kind: "left" | "kicked"; readonly personId: string };
+
+/** Whether an event revokes all of the room's tickets: a new code, a public room made private, or a removal. */
+export const revokesTickets = (event: RoomEvent): boolean =>
+	event.kind === "kicked" || (event.kind === "changed" && event.revokesTickets === true);
 
 export type RoomListener = (room: Room, event: RoomEvent) => void;

@@ -116,8 +116,9 @@ export class SyncComputer implements Worker {
 			}
 			const json = JSON.stringify(update);
 			for (const listener of each.listeners) listener(json);
-			const { sensors } = each;
-			if (this.#steps % WIRE_EVERY === 0 && (sensors === null || "id" in sensors))
+			const { sensors, sight } = each;
+			// A group that is filtered for one viewer is not the index of the lobby or the room.
+			if (this.#steps % WIRE_EVERY === 0 && sight === null && (sensors === null || "id" in sensors))
 				this.#tell(update, sensors?.id ?? null, clock.now());
 		}
 		for (const attribute of this.#members.keys()) if (!used.has(attribute)) this.#members.delete(attribute);

@@ -1,8 +1,10 @@
+import type { SynchronyWatch } from "@sensocto/protocol";
 import { readSynchronyWatch, SensoctoError } from "@sensocto/protocol";
 import { may } from "../../policy/may.ts";
 import type { FedViewer, ViewerFeed } from "../delivery/viewer-feed.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { Room } from "../rooms/room.ts";
+import { roomInputs } from "./room-inputs.ts";
 import type { SynchronyRoom, SynchronyWatches } from "./synchrony-watches.ts";
 import { SynchronyWatching } from "./synchrony-watching.ts";
 
@@ -20,19 +22,26 @@ export interface SynchronyFeedContext {
 export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer): ViewerFeed {
 	const { findRoom, ownership, watches } = context;
 	let room: Room | undefined;
-	const watching = new SynchronyWatching(
+	/** The current request while it uses the unfiltered group that all of the room's viewers share. */
+	let shared: SynchronyWatch | undefined;
+	const seesAll = (of: Room): boolean =>
+		viewer.sight === null || roomInputs(of, ownership).every((sensor) => may(viewer.identity, "see", sensor));
+	const watching: SynchronyWatching = new SynchronyWatching(
 		watches,
 		(json) => {
 			// Who was sent out of the room hears no more of it.
 			if (room !== undefined && !may(viewer.identity, "see", room)) return;
+			if (room !== undefined && shared !== undefined && !seesAll(room)) {
+				if (watching.replace(shared, groupOf(room), true)) shared = undefined;
+				return;
+			}
 			if (viewer.bufferedBytes <= UNREAD_BYTES) viewer.pushJson("synchrony", json);
 		},
 		viewer.sight,
 	);
-	/** Everybody in a room sees what is in it, but for what its owner keeps private. */
-	const groupOf = ({ id, sensors }: Room): SynchronyRoom => ({
-		id,
-		sensors: () => [...sensors].filter((sensor) => ownership.thing(sensor).visibility !== "private"),
+	const groupOf = (of: Room): SynchronyRoom => ({
+		id: of.id,
+		sensors: () => roomInputs(of, ownership).map(({ id }) => id),
 	});
 	const watch = (payload: unknown): object | SensoctoError => {
 		const request = readSynchronyWatch(payload);
@@ -41,8 +50,11 @@ export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer):
 		const asked = room_id === undefined ? undefined : findRoom(room_id);
 		if (room_id !== undefined && (asked === undefined || !may(viewer.identity, "see", asked)))
 			return new SensoctoError("room_not_found", { room_id });
-		if (!watching.replace(request, asked && groupOf(asked))) return new SensoctoError("too_many_groups");
+		const isFiltered = asked !== undefined && !seesAll(asked);
+		if (!watching.replace(request, asked && groupOf(asked), isFiltered))
+			return new SensoctoError("too_many_groups");
 		room = asked;
+		shared = isFiltered ? undefined : request;
 		return {};
 	};
 	return { requests: { synchrony: watch }, end: () => watching.close() };

@@ -25,8 +25,9 @@ export class SynchronyWatching {
 	 * Watches that from now on; returns false, with nothing changed, when too many other groups are watched.
 	 *
 	 * @param room the one that the watch names.
+	 * @param isFiltered Whether the room contains sensors that the viewer may not see.
 	 */
-	replace(watch: SynchronyWatch, room?: SynchronyRoom): boolean {
+	replace(watch: SynchronyWatch, room?: SynchronyRoom, isFiltered = false): boolean {
 		const sight = this.#sight;
 		// Who watches certain sensors shares the group with all who see the same of them.
 		const sensors = room ?? watch.sensors?.filter((id) => sight?.sees(id) ?? true) ?? null;
@@ -34,7 +35,12 @@ export class SynchronyWatching {
 		for (const kind of watch.kinds) {
 			// A listener of its own for each request: ending the old one must not end the same group's new one.
 			const listener: SynchronyListener = (json) => this.#listener(json);
-			const release = this.#watches.watch(kind, sensors, listener, sensors === null ? sight : null);
+			const release = this.#watches.watch(
+				kind,
+				sensors,
+				listener,
+				sensors === null || isFiltered ? sight : null,
+			);
 			if (release === undefined) {
 				for (const each of begun) each();
 				return false;

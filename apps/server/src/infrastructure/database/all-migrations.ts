@@ -39,6 +39,7 @@ import { recordingsMigration } from "./migrations/0056-recordings.ts";
 import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-and-simulations.ts";
 import { privateByDefaultMigration } from "./migrations/0058-private-by-default.ts";
 import { verificationIdsMigration } from "./migrations/0059-verification-ids.ts";
+import { roomDeparturesMigration } from "./migrations/0060-room-departures.ts";
 
 /** All migrations by name, in the order of their names. A released one is never changed. */
 export const MIGRATIONS: Record<string, Migration> = {
@@ -82,4 +83,5 @@ export const MIGRATIONS: Record<string, Migration> = {
 	"0057-room-marks-and-simulations": roomMarksAndSimulationsMigration,
 	"0058-private-by-default": privateByDefaultMigration,
 	"0059-verification-ids": verificationIdsMigration,
+	"0060-room-departures": roomDeparturesMigration,
 };

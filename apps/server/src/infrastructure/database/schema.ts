@@ -409,6 +409,15 @@ export interface RoomMembershipsTable {
 	joined_at: Stamp;
 }
 
+/** How a former member last left a room. */
+export interface RoomDeparturesTable {
+	room_id: string;
+	user_id: string;
+	was_viewer: boolean;
+	/** The room's code at the time of the removal; null if the member left. */
+	blocked_code: string | null;
+}
+
 export interface RoomSensorsTable {
 	room_id: string;
 	/** Id on the wire. */
@@ -670,6 +679,7 @@ export interface Schema {
 	sensor_offers: SensorOffersTable;
 	rooms: RoomsTable;
 	room_memberships: RoomMembershipsTable;
+	room_departures: RoomDeparturesTable;
 	room_sensors: RoomSensorsTable;
 	room_states: RoomStatesTable;
 	playlist_items: PlaylistItemsTable;

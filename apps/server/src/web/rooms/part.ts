@@ -4,6 +4,7 @@ import { RecentNames } from "../../accounts/recent-names.ts";
 import type { NamesPart } from "../../domain/names/part.ts";
 import { RoomsOfOthers } from "../../domain/rooms/documents/rooms-of-others.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
+import { revokesTickets } from "../../domain/rooms/room.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { UUID, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -69,9 +70,11 @@ export function roomDoorsPart(
 	const inLobby = new Set<LobbyChannel>();
 
 	store.onChange((room, event) => {
+		if (revokesTickets(event)) rights.revoked(room.id);
 		for (const channel of [...(inRoom.get(room.id) ?? [])]) channel.happened(event);
 		if (event.kind === "closed") void documents.registry.tell(room.id, { kind: "end" });
-		if (event.kind === "closed" || event.kind === "made")
+		// An event can be delivered twice, so tickets issued since a revocation are looked up again.
+		if (event.kind === "closed" || event.kind === "made" || revokesTickets(event))
 			rights.follow(room.id).catch((error) => log.warn({ err: error }, "a room's tickets are not known yet"));
 		if (event.kind === "changed") rights.rename(room.id, room.details.name);
 		// Whoever lists rooms is in the lobby already.
@@ -90,6 +93,7 @@ export function roomDoorsPart(
 		// The original lets programs wait in a room that is yet to be made.
 		if (room === undefined) return { channel: { receive: () => null, left: () => {} } };
 		const channel = new RoomChannel(socket, room, {
+			store,
 			views,
 			person: await names.of(connection.identity),
 			door: await live.get().open(room),

@@ -3,7 +3,7 @@ import type { AnnotationEvent } from "../../domain/rooms/annotations/annotations
 import type { Attending } from "../../domain/rooms/live/presence.ts";
 import type { Attendee, RoomDoor } from "../../domain/rooms/live/room-door.ts";
 import type { Room, RoomEvent } from "../../domain/rooms/room.ts";
-import { may } from "../../policy/may.ts";
+import { may, seesEverything } from "../../policy/may.ts";
 import {
 	type Channel,
 	type ChannelReply,
@@ -13,10 +13,12 @@ import {
 } from "../socket/channels/channel.ts";
 import { answerPing } from "../socket/channels/ping-and-shout.ts";
 import type { RoomViews } from "./room-views.ts";
+import { type PresenceContext, visiblePresence } from "./visible-presence.ts";
 
 /** What room channels work with. */
 export interface RoomChannelContext {
 	readonly views: RoomViews;
+	readonly store: PresenceContext["store"];
 	/** Who joins. */
 	readonly person: Attending;
 	readonly door: RoomDoor;
@@ -110,7 +112,11 @@ export class RoomChannel implements Channel, Attendee {
 	}
 
 	push(event: string, payloadJson: string): void {
-		if (this.#context.isLive) this.#socket.pushJson(event, payloadJson);
+		if (!this.#context.isLive) return;
+		const { identity } = this.#socket.connection;
+		if (event === "people" && this.#room.isLobby && !seesEverything(identity))
+			this.#socket.push(event, visiblePresence(this.#context, identity, JSON.parse(payloadJson)));
+		else this.#socket.pushJson(event, payloadJson);
 	}
 
 	ended(): void {

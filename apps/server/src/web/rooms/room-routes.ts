@@ -148,8 +148,9 @@ export async function roomRoutes(plain: FastifyInstance, context: RoomRoutesCont
 		},
 		async ({ body, identity, ip }) => {
 			const room = guard.open(store, body.code, ip);
+			const code = room.joinCode;
 			const { id, is_guest } = await me.view(identity);
-			const role = await store.join(room, { id, isGuest: is_guest });
+			const role = await store.join(room, { id, code, isGuest: is_guest });
 			return { room: await view(room, identity), role };
 		},
 	);

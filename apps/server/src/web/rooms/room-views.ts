@@ -36,7 +36,7 @@ export class RoomViews {
 			id: room.id,
 			...room.details,
 			owner_id: room.ownerId,
-			join_code: role === null || room.isLobby ? null : room.joinCode,
+			join_code: role === null || !may(who, "share", room) || room.isLobby ? null : room.joinCode,
 			my_role: role,
 			led_elsewhere: room.ledElsewhere,
 			member_count: room.members.size,

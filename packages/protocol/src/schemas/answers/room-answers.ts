@@ -15,7 +15,7 @@ export const roomSchema = z.object({
 	join_code: z
 		.string()
 		.nullable()
-		.describe("Opens the room to whoever has it; null for those who are not in it."),
+		.describe("Lets its holder join the room. Null for viewers and non-members."),
 	my_role: roomRole.nullable().describe("What the person is in it who is told; null for nothing."),
 	led_elsewhere: z
 		.enum(["read", "write"])

@@ -81,6 +81,11 @@ export class DocumentRights implements Worker {
 		this.#close(roomId);
 	}
 
+	/** Disconnects a room's peers and rejects its tickets, after the revocation has been stored. */
+	revoked(roomId: string): void {
+		this.#close(roomId);
+	}
+
 	/** A room was deleted, or is back. */
 	async follow(roomId: string): Promise<void> {
 		const [document] = await this.#context.rows.shared(roomId);
