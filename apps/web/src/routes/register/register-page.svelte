@@ -26,7 +26,9 @@ async function send(): Promise<void> {
 		action="Send it again"
 		send={() => accountApi.resendConfirmation(email, returnPath(router.query))}
 	>
-		<MailSent>Open the link that is on its way to {email} to finish. It works once, for an hour.</MailSent>
+		<MailSent {email}
+			>Open the link that is on its way to {email} to finish. It works once, for an hour.</MailSent
+		>
 	</AccountForm>
 {:else}
 	<AccountForm title="Register" action="Register" {send}>

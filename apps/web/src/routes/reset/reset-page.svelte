@@ -48,7 +48,7 @@ async function choose(): Promise<void> {
 	<NoMail title="Forgot the password?" />
 {:else if mailed}
 	<AccountForm title="Look into your mail" action="Send it again" send={ask}>
-		<MailSent>If {email} is known here, a link to choose a new password is on its way.</MailSent>
+		<MailSent {email}>If {email} is known here, a link to choose a new password is on its way.</MailSent>
 	</AccountForm>
 {:else}
 	<AccountForm title="Forgot the password?" action="Mail me a link" send={ask}>

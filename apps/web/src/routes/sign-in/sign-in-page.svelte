@@ -66,7 +66,9 @@ const useToken = (event: SubmitEvent) => {
 		action="Send it again"
 		send={() => accountApi.mailLink(email, back)}
 	>
-		<MailSent>If {email} can sign in here, a link is on its way. It works once, for an hour.</MailSent>
+		<MailSent {email}
+			>If {email} can sign in here, a link is on its way. It works once, for an hour.</MailSent
+		>
 		{#snippet foot()}
 			<button type="button" class="btn btn-ghost" onclick={() => (mailed = false)}>
 				Use another address
