@@ -2,7 +2,7 @@ import { systemClock } from "@sensocto/supervision";
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { withLaunchLock } from "../src/infrastructure/database/embedded/launch-lock.ts";
-import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
+import { AUTH_REQUIRED, Caller, mailsTo, push } from "./harness/access-fixture.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
 let rig: CrashRig;
@@ -41,4 +41,24 @@ it("keeps the owner of a sensor that first appears during an outage, across a re
 	expect(await rig.query("select owner_id from sensors where external_id = 'patient'")).toEqual([
 		{ owner_id: ann.id },
 	]);
+});
+
+it("delivers an alarm that was raised during an outage, after a restart", async () => {
+	const device = await ann.socket();
+	await push(device, "sensor:pulse", "phx_join");
+	await push(device, "sensor:pulse", "data", { data: { heartrate: 70 } });
+	await ann.ok("POST", "/api/me/thresholds", {
+		sensor_id: "pulse",
+		attribute_id: "heartrate",
+		above: 150,
+		mail: true,
+	});
+	await push(device, "viewer:v", "phx_join", { directory: true });
+	await duringOutage(async () => {
+		await push(device, "sensor:pulse", "data", { data: { heartrate: 190 } });
+		await device.received.find(({ event }) => event === "alarms", "the alarm");
+		await rig.server.process.stop(60_000);
+	});
+	await rig.start();
+	await waitUntil(async () => (await mailsTo(rig.server, ann.email)).some((text) => text.includes("is 190")));
 });

@@ -2,6 +2,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { MailLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
+import { DeliveryQueue } from "../../infrastructure/outbound/delivery-queue.ts";
 import { postJson } from "../../infrastructure/outbound/post-json.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -30,52 +31,86 @@ export interface AlarmNoticesContext {
 	/** The unit of a threshold's signal; empty without one. */
 	readonly unitOf: (threshold: Threshold) => string;
 	readonly profile: (personId: string) => Promise<Notified | undefined>;
-	readonly post: (mail: Mail) => void;
+	readonly send: (mail: Mail) => Promise<void>;
+	/** Folder of the queued notifications. */
+	readonly directory: string;
 	/** Address that the pages have for people. */
 	readonly publicUrl: () => string;
 }
 
-/**
- * Tells people of alarms where no page of theirs is open: by mail, and to a program of theirs.
- *
- * What is sent is sent once and not repeated: an alarm of an hour ago that arrives now would be taken for a new one.
- */
+/** One notification, with the threshold as it was when the alarm started or ended. */
+interface Notice {
+	readonly by: "mail" | "webhook";
+	readonly is: "raised" | "ended";
+	readonly threshold: Threshold;
+}
+
+/** Sends alarms by email and webhook, at least once. Each notification contains the alarm's time, because it can arrive late. */
 export class AlarmNotices implements Worker {
 	readonly #context: AlarmNoticesContext;
+	#queue: DeliveryQueue<Notice> | undefined;
+	/** Notifications that failed permanently since the start. */
+	failed = 0;
 
 	constructor(context: AlarmNoticesContext) {
 		this.#context = context;
 	}
 
-	start(scope: Scope): void {
-		const { log, thresholds } = this.#context;
+	/** Number of undelivered notifications. */
+	get waiting(): number {
+		return this.#queue?.size ?? 0;
+	}
+
+	async start(scope: Scope): Promise<void> {
+		const { directory, log, thresholds } = this.#context;
+		const queue = new DeliveryQueue<Notice>(scope, {
+			directory,
+			log,
+			deliver: (notice) => this.#deliver(notice),
+			onFailure: ({ by, threshold }, problem) => {
+				this.failed++;
+				log.warn({ threshold: threshold.id, by, problem }, "failed to send an alarm notification");
+			},
+		});
+		this.#queue = queue;
+		await queue.open();
 		const pacer = new NoticePacer(scope, thresholds.all(), (threshold, is) => {
-			if (!threshold.mail && threshold.webhook === null) return;
-			this.#tell(threshold, is).catch((error: Error) =>
-				log.warn({ threshold: threshold.id, problem: error.message }, "an alarm could not be told"),
-			);
+			if (threshold.mail && is === "raised") queue.add(`${threshold.id} mail`, { by: "mail", is, threshold });
+			if (threshold.webhook !== null) queue.add(`${threshold.id} webhook`, { by: "webhook", is, threshold });
 		});
 		const listener: ThresholdListener = scope.bind(pacer.take);
 		thresholds.listeners.add(listener);
 		scope.defer(() => thresholds.listeners.delete(listener));
 	}
 
-	async #tell(threshold: Threshold, is: "raised" | "ended"): Promise<void> {
-		const { nameOf, ownership, post, profile, publicUrl, unitOf } = this.#context;
-		const { mail, owner, sensorId, webhook } = threshold;
+	async stop(): Promise<void> {
+		await this.#queue?.flush();
+	}
+
+	async #deliver({ by, is, threshold }: Notice): Promise<void> {
+		const { nameOf, ownership, profile, publicUrl, send, thresholds, unitOf } = this.#context;
+		const { id, owner, sensorId } = threshold;
+		// Access is checked at every attempt, because it can end while a notification waits.
+		const current = thresholds.of(owner).find((each) => each.id === id);
 		const person = await profile(owner);
-		if (person === undefined) return;
+		if (current === undefined || person === undefined) return;
 		const who: Identity = { kind: "user", id: owner, name: "", role: person.role, sessionId: "" };
 		if (!may(who, "see", ownership.thing(sensorId))) return;
 		const name = nameOf(sensorId);
-		if (mail && is === "raised" && !person.is_local)
-			post({
-				to: person.email,
-				...alarmMail(threshold, { name, unit: unitOf(threshold), url: publicUrl() }, person),
-			});
-		if (webhook === null) return;
-		const json = JSON.stringify({ event: is, threshold: thresholdView(threshold, name) });
-		// Whoever runs the platform may address what stands beside it; others reach only what anybody can.
-		await postJson(webhook, json, person.role === "admin" || person.is_local ? "anywhere" : "public");
+		if (by === "mail") {
+			if (!person.is_local)
+				await send({
+					to: person.email,
+					...alarmMail(threshold, { name, unit: unitOf(threshold), url: publicUrl() }, person),
+				});
+		} else if (current.webhook !== null) {
+			const json = JSON.stringify({ event: is, threshold: thresholdView(threshold, name) });
+			// Only admins may reach private networks.
+			await postJson(
+				current.webhook,
+				json,
+				person.role === "admin" || person.is_local ? "anywhere" : "public",
+			);
+		}
 	}
 }

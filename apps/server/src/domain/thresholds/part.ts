@@ -1,3 +1,4 @@
+import path from "node:path";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { type Base, worker } from "../../part.ts";
@@ -29,7 +30,7 @@ interface Ground {
 
 /** Bounds that people set for signals, and how they hear when one is crossed. */
 export function thresholdsPart(
-	{ clock, log, parts }: Base,
+	{ clock, config, log, parts }: Base,
 	{ accounts: { me, onGone, publicUrl, users }, attention, database, mail, names }: Ground,
 ) {
 	const { ownership, registry } = names;
@@ -51,23 +52,29 @@ export function thresholdsPart(
 			);
 	});
 	const shared = { clock, log, thresholds, ownership, nameOf };
+	const notices = new AlarmNotices({
+		...shared,
+		directory: path.join(config.dataDir, "alarm-queue"),
+		send: mail.send,
+		profile: (id) => users.notified(id),
+		publicUrl,
+		unitOf,
+	});
 	return parts.make({
+		figures: {
+			title: "Alarms",
+			read: () => [
+				{ name: "Waiting", value: notices.waiting },
+				{ name: "Failed", value: notices.failed, ...(notices.failed > 0 && { warning: "see the log" }) },
+			],
+		},
 		workers: [
 			worker("ThresholdBook", () => ({ start: () => thresholds.load() })),
+			// Before the watch, so that no alarm is raised while the queue is still opening.
+			worker("AlarmNotices", () => notices),
 			worker(
 				"ThresholdWatch",
 				() => new ThresholdWatch({ thresholds, registry, attention: attention.table }),
-			),
-			worker(
-				"AlarmNotices",
-				() =>
-					new AlarmNotices({
-						...shared,
-						post: mail.post,
-						profile: (id) => users.notified(id),
-						publicUrl,
-						unitOf,
-					}),
 			),
 		],
 		routes: (app) => thresholdRoutes(app, { ...shared, account: (who) => me.account(who) }),

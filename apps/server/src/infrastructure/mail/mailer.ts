@@ -1,5 +1,6 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { PermanentFailure } from "../outbound/permanent-failure.ts";
 import type { Mail, Mailbox } from "./mailbox.ts";
 
 /** Sends one mail, or fails. */
@@ -24,13 +25,15 @@ export interface MailerContext {
 /**
  * Sends mail in the background: whoever posts one never waits for the mail server.
  *
- * Invariants: (1) mails leave one by one, in order; (2) one that fails is tried again four times, then given up and logged
- * without its address; (3) at most {@link MAX_WAITING} wait.
+ * Invariants: (1) queued messages are sent one at a time; (2) a message is retried four times without delaying the others, and
+ * not at all after a permanent failure; (3) the queue holds at most {@link MAX_WAITING} messages.
  */
 export class Mailer implements Worker {
 	readonly #context: MailerContext;
 	readonly #waiting: { readonly mail: Mail; tries: number }[] = [];
 	#busy = false;
+	/** Messages whose retry is not due yet. */
+	#delayed = 0;
 	#send: () => void = () => {};
 	/** Mails sent and given up since the start. */
 	readonly counts = { sent: 0, failed: 0 };
@@ -41,12 +44,20 @@ export class Mailer implements Worker {
 
 	/** Mails that wait to be sent. */
 	get waiting(): number {
-		return this.#waiting.length;
+		return this.#waiting.length + this.#delayed;
 	}
 
 	start(scope: Scope): void {
 		this.#send = scope.bind(() => void this.#sendNext());
 		this.#send();
+	}
+
+	/** Sends a message now, without queueing or retrying. */
+	async send(mail: Mail): Promise<void> {
+		const { clock, mailbox, transport } = this.#context;
+		if (transport === undefined) mailbox.keep(mail, clock.now());
+		else await transport(mail);
+		this.counts.sent++;
 	}
 
 	/** Takes a mail to send. */
@@ -58,7 +69,7 @@ export class Mailer implements Worker {
 			return;
 		}
 		this.#waiting.push({ mail, tries: 0 });
-		if (this.#waiting.length > MAX_WAITING) {
+		if (this.waiting > MAX_WAITING) {
 			this.#waiting.splice(this.#busy ? 1 : 0, 1);
 			this.counts.failed++;
 		}
@@ -70,22 +81,23 @@ export class Mailer implements Worker {
 		const next = this.#waiting[0];
 		if (this.#busy || next === undefined || transport === undefined) return;
 		this.#busy = true;
-		let waitMs = 0;
 		try {
-			await transport(next.mail);
-			this.#waiting.shift();
-			this.counts.sent++;
+			await this.send(next.mail);
 		} catch (error) {
-			const retryMs = RETRY_MS[next.tries++];
+			const retryMs = error instanceof PermanentFailure ? undefined : RETRY_MS[next.tries++];
 			log.warn({ error: (error as Error).message, retryMs }, "mail could not be sent");
-			if (retryMs === undefined) {
-				this.#waiting.shift();
-				this.counts.failed++;
-			} else waitMs = retryMs;
+			if (retryMs === undefined) this.counts.failed++;
+			else {
+				this.#delayed++;
+				clock.setTimeout(() => {
+					this.#delayed--;
+					this.#waiting.push(next);
+					this.#send();
+				}, retryMs);
+			}
 		}
-		clock.setTimeout(() => {
-			this.#busy = false;
-			this.#send();
-		}, waitMs);
+		this.#waiting.shift();
+		this.#busy = false;
+		this.#send();
 	}
 }

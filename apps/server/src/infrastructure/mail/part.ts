@@ -2,6 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { MailDelivery } from "@sensocto/protocol/schemas";
 import { Ref } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
+import { PermanentFailure } from "../outbound/permanent-failure.ts";
 import { type Mail, Mailbox } from "./mailbox.ts";
 import { mailboxRoutes } from "./mailbox-routes.ts";
 import { Mailer, type Transport } from "./mailer.ts";
@@ -55,6 +56,11 @@ export function mailPart({ clock, config, log, parts }: Base) {
 		{
 			ref,
 			delivery,
+			/** Sends a message once, for callers with their own queue. @throws PermanentFailure if a retry cannot help */
+			send: async (mail: Mail): Promise<void> => {
+				if (delivery === "none") throw new PermanentFailure("no mail server is configured");
+				await ref.get().send(mail);
+			},
 			/** Queues a message. @throws SensoctoError `mail_unavailable` */
 			post: (mail: Mail): void => {
 				if (delivery === "none") throw new SensoctoError("mail_unavailable");
@@ -75,6 +81,10 @@ function smtp(url: string, from: string): Transport {
 	let transport: ReturnType<typeof connected> | undefined;
 	return async ({ subject, text, to }) => {
 		transport ??= connected();
-		await (await transport).sendMail({ from, to, subject, text });
+		await (await transport)
+			.sendMail({ from, to, subject, text })
+			.catch((error: Error & { responseCode?: number }) => {
+				throw (error.responseCode ?? 0) >= 500 ? new PermanentFailure(error.message) : error;
+			});
 	};
 }

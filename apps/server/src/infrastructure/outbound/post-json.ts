@@ -2,6 +2,7 @@ import { lookup } from "node:dns";
 import { request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { BlockList, isIP, type LookupFunction } from "node:net";
+import { PermanentFailure } from "./permanent-failure.ts";
 
 /** Where somebody may let this server send something: to anybody, or only beyond its own networks. */
 export type Reach = "anywhere" | "public";
@@ -44,7 +45,7 @@ export function isPublicAddress(address: string): boolean {
 const lookupPublic: LookupFunction = (hostname, options, callback) =>
 	lookup(hostname, { ...options, all: true }, (error, addresses) => {
 		const inner = error ? undefined : addresses.find(({ address }) => !isPublicAddress(address));
-		const problem = error ?? (inner && new Error(`${hostname} is not a public address`));
+		const problem = error ?? (inner && new PermanentFailure(`${hostname} is not a public address`));
 		if (problem) callback(problem, []);
 		else if (options.all) callback(null, addresses);
 		else callback(null, addresses[0]!.address, addresses[0]!.family);
@@ -60,7 +61,7 @@ export async function postJson(address: string, json: string, reach: Reach): Pro
 	const host = url.hostname.replace(/^\[|\]$/g, "");
 	// A name is checked where it is looked up, an address is never looked up.
 	if (reach === "public" && isIP(host) !== 0 && !isPublicAddress(host))
-		throw new Error(`${host} is not a public address`);
+		throw new PermanentFailure(`${host} is not a public address`);
 	const options = {
 		method: "POST",
 		headers: { "content-type": "application/json", "content-length": Buffer.byteLength(json) },
@@ -77,5 +78,7 @@ export async function postJson(address: string, json: string, reach: Reach): Pro
 		request.on("error", reject);
 		request.end(json);
 	});
-	if (status < 200 || status >= 300) throw new Error(`${url.host} answered with ${status}`);
+	const isRetryable = status >= 500 || status === 408 || status === 429;
+	if (status < 200 || status >= 300)
+		throw new (isRetryable ? Error : PermanentFailure)(`${url.host} answered with ${status}`);
 }
