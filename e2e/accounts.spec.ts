@@ -55,7 +55,7 @@ test("a mailed link signs in by its button", async ({ page }) => {
 	await page.goto("/sign-in?return=/sensors");
 	await page.getByLabel("Mail address").fill("max@example.org");
 	await page.getByTestId("send").click();
-	await expect(page.getByRole("status")).toContainText("development mailbox");
+	await expect(page.getByRole("status")).toContainText("works once");
 	await followMail(page, "Sign in");
 	await page.getByTestId("send").click();
 	await expect(page).toHaveURL(/\/sensors$/);

@@ -129,7 +129,7 @@ describe("a person's sensor", () => {
 		await waitUntil(async () => (await listed(ida)).length === 0, { what: "the end of the replay" });
 	});
 
-	it("changes hands when the other one takes it, and belongs to nobody when that account ends", async () => {
+	it("changes hands when the other one takes it, and is removed when that account is deleted", async () => {
 		const person = (name: string) => register(server, `${name}@example.org`, undefined, name);
 		const [cleo, dan, eve] = [await person("cleo"), await person("dan"), await person("eve")];
 		const cleosToken = await deviceToken(cleo);
@@ -163,7 +163,7 @@ describe("a person's sensor", () => {
 		expect((await send("ring", dansToken, 62)).status).toBe(200);
 		expect((await dan.send("DELETE", "/api/me")).status).toBe(200);
 		expect((await send("ring", dansToken, 63)).status).toBe(401);
-		expect((await eve.get("/api/sensors/ring/access")).body.owner).toBe("platform");
+		expect((await eve.get("/api/sensors/ring/access")).status).toBe(404);
 	});
 
 	it("does not tell which ids are in use where that is a secret", async () => {

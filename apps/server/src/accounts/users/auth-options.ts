@@ -48,6 +48,8 @@ const CLOSED_PATHS = [
 		"/admin/stop-impersonating",
 		"/admin/set-user-password",
 		"/admin/create-user",
+		// It would leave the user's sensors and notes behind.
+		"/admin/remove-user",
 	],
 	...[
 		"/update-user",

@@ -23,6 +23,8 @@ export interface ProfileRoutesContext {
 	readonly ownership: Ownership;
 	/** Ends at once what sessions and tokens have opened that are no longer valid. */
 	readonly endRevoked: () => Promise<void>;
+	/** Erases the data that other features store about a user. */
+	readonly erase: (userId: string) => Promise<void>;
 	/** Told of whoever deleted the account. */
 	readonly gone: (personId: string) => void;
 }
@@ -48,7 +50,7 @@ const sessionParams = z.object({ id: z.uuid() });
 
 /** One's own account: profile, preferences, sessions, data, end. */
 export async function profileRoutes(app: FastifyInstance, context: ProfileRoutesContext): Promise<void> {
-	const { endRevoked, gone, me, ownership, users } = context;
+	const { endRevoked, erase, gone, me, ownership, users } = context;
 	const typed = app.withTypeProvider<ZodTypeProvider>();
 	const profileOf = async (account: string) => {
 		const profile = await users.profile(account);
@@ -196,12 +198,16 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 		async ({ identity }) => {
 			const account = await me.account(identity);
-			if (!(await users.remove(account)))
+			if ((await profileOf(account)).is_local)
 				throw new SensoctoError("conflict", {
 					received: phrase`this machine's own account cannot be deleted`,
 				});
-			// Else a device that goes on sending would begin another sensor for somebody who is gone.
+			// The data goes first, so that the user can retry after a failure.
+			await erase(account);
+			await users.remove(account);
 			await endRevoked();
+			// A device that was still connected may have created a sensor again.
+			await erase(account);
 			ownership.release(account);
 			gone(account);
 			return { ok: true };

@@ -292,19 +292,10 @@ export class UserStore {
 		return { profile, preferences, sessions, favorites, tokens, ...mine };
 	}
 
-	/** Removes a person, with sessions, preferences and tokens; sensors stay without an owner. */
-	async remove(userId: string): Promise<boolean> {
-		const isRemoved = await this.#kysely.transaction().execute(async (transaction) => {
-			await transaction.deleteFrom("tokens").where("owner_id", "=", userId).execute();
-			const { numDeletedRows } = await transaction
-				.deleteFrom("users")
-				.where("id", "=", userId)
-				.where("is_local", "=", false)
-				.executeTakeFirst();
-			return numDeletedRows > 0n;
-		});
+	/** Deletes a user's row and everything that cascades from it. */
+	async remove(userId: string): Promise<void> {
+		await this.#kysely.deleteFrom("users").where("id", "=", userId).execute();
 		await this.#tell(userId);
-		return isRemoved;
 	}
 
 	async #isBanned(userId: string): Promise<boolean> {

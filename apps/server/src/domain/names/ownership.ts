@@ -247,7 +247,12 @@ export class Ownership implements Worker {
 		for (const { id, rooms } of this.#owned.values()) if (rooms.has(room)) this.#tell(id);
 	}
 
-	/** The account is gone: what was its owner's belongs to the platform, seen by whom it was. */
+	/** Returns the ids of a person's sensors. */
+	ownedBy(personId: string): string[] {
+		return [...this.#owned.values()].filter(({ owner }) => owner === personId).map(({ id }) => id);
+	}
+
+	/** Clears the owner of a deleted account's sensors, which remain until their removal is purged. */
 	release(personId: string): void {
 		for (const owned of this.#owned.values()) {
 			if (owned.owner !== personId) continue;

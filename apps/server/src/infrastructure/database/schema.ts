@@ -553,7 +553,7 @@ export interface OutboxTable {
 export interface AuditLogTable {
 	id: string;
 	at: Generated<Date>;
-	/** Null for guests, tokens and people who are gone. */
+	/** Null for guests, operator tokens and deleted accounts. */
 	actor_id: string | null;
 	/** The name at that time. */
 	actor: string;

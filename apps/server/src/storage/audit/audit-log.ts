@@ -1,8 +1,9 @@
 import type { Clock } from "@sensocto/supervision";
+import { sql } from "kysely";
 import type { Logger } from "pino";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
-import type { Identity } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 
 /** Something that somebody did. */
 export interface Deed {
@@ -25,6 +26,8 @@ export interface AuditEntry {
 /** Changes longer than this as JSON are left out; who wants to know them has the row. */
 const MOST_CHANGES = 4_096;
 
+const DELETED_USER = "deleted user";
+
 /** Who changed what. */
 export class AuditLog {
 	readonly #clock: Clock;
@@ -41,11 +44,17 @@ export class AuditLog {
 	note(who: Identity, { action, changes, entity, entityId }: Deed): void {
 		const json = JSON.stringify(changes ?? {});
 		const now = this.#clock.now();
+		const accountId = who.kind === "user" || who.kind === "token" ? (personOf(who)?.id ?? null) : null;
+		// The account may no longer exist: its deletion is logged afterwards.
+		const actorId = sql<string | null>`(select id from users where id = ${accountId}::uuid)`;
 		const row = {
 			id: uuidV7(now),
 			at: new Date(now),
-			actor_id: who.kind === "user" ? who.id : null,
-			actor: nameOf(who),
+			actor_id: actorId,
+			actor:
+				accountId === null
+					? nameOf(who)
+					: sql<string>`case when ${actorId} is null then ${DELETED_USER} else ${nameOf(who)} end`,
 			action,
 			entity,
 			entity_id: entityId,
@@ -54,6 +63,26 @@ export class AuditLog {
 		Promise.resolve()
 			.then(() => this.#database.get().kysely.insertInto("audit_log").values(row).execute())
 			.catch((error: unknown) => this.#log.warn({ err: error, action, entity }, "a change was not noted"));
+	}
+
+	/** Removes a user's name and the details of their actions. The actions and their times remain. */
+	async eraseUser(userId: string): Promise<void> {
+		const { kysely } = this.#database.get();
+		await sql`update audit_log set actor = ${DELETED_USER}, changes = '{}' where actor_id = ${userId}`.execute(
+			kysely,
+		);
+		await this.#eraseChanges("users", userId);
+	}
+
+	/** Removes the details, such as names, from the entries about a sensor. */
+	eraseSensor(sensorId: string): Promise<void> {
+		return this.#eraseChanges("sensors", sensorId);
+	}
+
+	async #eraseChanges(entity: string, id: string): Promise<void> {
+		await sql`update audit_log set changes = '{}' where entity = ${entity} and entity_id = ${id}`.execute(
+			this.#database.get().kysely,
+		);
 	}
 
 	/** What was done to one thing, the latest first. */

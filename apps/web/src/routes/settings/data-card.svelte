@@ -37,6 +37,7 @@ const remove = (event: SubmitEvent) => {
 	<button type="button" class="btn" data-testid="export-account" onclick={save}>Save it as a file</button>
 	{#if me.email !== null}
 		{#if asked}
+			<p>Your sensors, their data and your notes are deleted too. To keep a sensor, hand it over first.</p>
 			<form onsubmit={remove}>
 				<label>
 					Type {me.email} to delete the account for good

@@ -1,0 +1,72 @@
+import { SensoctoError } from "@sensocto/protocol";
+import { sql } from "kysely";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
+import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
+import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+
+/** Dependencies of {@link Erasure}. */
+export interface ErasureContext {
+	readonly annotations: Pick<Annotations, "remove">;
+	readonly audit: Pick<AuditLog, "eraseSensor" | "eraseUser">;
+	readonly database: { get(): DatabaseAccess };
+	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
+	readonly removals: Pick<SensorRemovals, "find" | "removeSensor">;
+}
+
+/** Deletes the personal data that foreign keys do not cascade to. Every step can be repeated after a failure. */
+export class Erasure {
+	readonly #context: ErasureContext;
+
+	constructor(context: ErasureContext) {
+		this.#context = context;
+	}
+
+	/** Deletes a user's sensors, notes and import records, and anonymises the audit log. */
+	async eraseUser(userId: string): Promise<void> {
+		const { audit, database, ownership, removals } = this.#context;
+		for (const sensorId of ownership.ownedBy(userId)) {
+			// Its name and notes stay in the database until the removal is purged.
+			await ownership.change(sensorId, { visibility: "private" });
+			const record = await removals.find(sensorId).catch(ignore("sensor_not_found"));
+			if (record !== undefined) await removals.removeSensor(record, null);
+		}
+		await this.#removeNotes("author_id", userId);
+		const { kysely } = database.get();
+		for (const table of ["imported_recordings", "imports"] as const)
+			await kysely.deleteFrom(table).where("owner", "=", userId).execute();
+		await audit.eraseUser(userId);
+	}
+
+	/** Deletes the notes about a purged sensor, the names of its imported files and its details in the audit log. */
+	async eraseSensor(sensorId: string): Promise<void> {
+		const { audit, database } = this.#context;
+		await this.#removeNotes("sensor_id", sensorId);
+		await sql`update imports set files = '[]', problems = '[]',
+				sensors = jsonb_path_query_array(sensors, '$[*] ? (@.sensor_id != $id)', jsonb_build_object('id', ${sensorId}::text))
+			where sensors @> ${JSON.stringify([{ sensor_id: sensorId }])}::jsonb`.execute(database.get().kysely);
+		await audit.eraseSensor(sensorId);
+	}
+
+	async #removeNotes(column: "author_id" | "sensor_id", value: string): Promise<void> {
+		const { annotations, database } = this.#context;
+		const notes = await database
+			.get()
+			.kysely.selectFrom("room_annotations")
+			.select(["room_id", "id"])
+			.where(column, "=", value)
+			.execute();
+		// Through the room's document, which would otherwise restore the row.
+		for (const { id, room_id } of notes)
+			await annotations
+				.remove(room_id, id, { id: "", mayChangeRoom: true })
+				.catch(ignore("not_in_room", "looking_only"));
+	}
+}
+
+const ignore =
+	(...codes: SensoctoError["code"][]) =>
+	(error: unknown): undefined => {
+		if (!(error instanceof SensoctoError && codes.includes(error.code))) throw error;
+	};
