@@ -80,6 +80,11 @@ test("a room is made, a friend comes in by its link and sees live signals, and i
 	await phone.reload();
 	await expect(phone.getByRole("heading", { name: /Friday chör <b>/ })).toBeVisible();
 	await phone.getByTestId("join-open").click();
+	await expect(phone.getByRole("alert")).toContainText("You were removed from this room");
+	// Another guest can join.
+	await phone.request.post("/api/auth/guest", { data: { name: "Cy" } });
+	await phone.reload();
+	await phone.getByTestId("join-open").click();
 	await expect(phone.getByTestId("mark")).toBeVisible();
 	await phone.getByRole("button", { name: "People", exact: true }).click();
 	await phone.getByTestId("leave").click();
