@@ -130,8 +130,13 @@ class BusyRoom {
 					ask: give("owner"),
 					result: changed({ owner: other, ...withRoles({ [owner]: "admin", [other]: "owner" }) }),
 				},
-				{ ask: () => this.#people.get(other)!.post(`${route}/leave`), result: changed({ members: without }) },
 			);
+			// A viewer who leaves rejoins as a viewer, which this model does not track.
+			if (members[other] !== "viewer")
+				changes.push({
+					ask: () => this.#people.get(other)!.post(`${route}/leave`),
+					result: changed({ members: without }),
+				});
 		} else
 			changes.push({
 				ask: () => this.#people.get(other)!.post("/api/rooms/join", { code: this.#code }),
@@ -144,7 +149,11 @@ class BusyRoom {
 describe(`C9: ${CYCLES} crashes while rooms are changed (TEST_SEED=${SEED})`, () => {
 	let rig: CrashRig;
 	beforeAll(async () => {
-		rig = await CrashRig.create({ TRUSTED_PROXIES: "127.0.0.1", RATE_LIMIT: "0" });
+		rig = await CrashRig.create({
+			SENSOR_UNOWNED_VISIBILITY: "public",
+			TRUSTED_PROXIES: "127.0.0.1",
+			RATE_LIMIT: "0",
+		});
 		await rig.start();
 	});
 	afterAll(() => rig?.dispose());
