@@ -23,6 +23,7 @@ const smtp = new SMTPServer({
 	},
 });
 let server: TestServer;
+let settings: Record<string, string>;
 
 beforeAll(async () => {
 	await provider.issuer.keys.generate("RS256");
@@ -32,7 +33,7 @@ beforeAll(async () => {
 	});
 	await new Promise<void>((resolve) => smtp.listen(0, "127.0.0.1", () => resolve()));
 	const issuer = provider.issuer.url!;
-	server = await TestServer.launch({
+	settings = {
 		AUTH_MODE: "required",
 		TRUSTED_PROXIES: "127.0.0.1",
 		GOOGLE_CLIENT_ID: "sensocto",
@@ -42,7 +43,8 @@ beforeAll(async () => {
 		OIDC_TOKEN_URL: `${issuer}/token`,
 		OIDC_KEYS_URL: `${issuer}/jwks`,
 		SMTP_URL: `smtp://127.0.0.1:${(smtp.server.address() as { port: number }).port}`,
-	});
+	};
+	server = await TestServer.launch(settings);
 });
 afterAll(async () => {
 	await server?.stop();
@@ -55,7 +57,11 @@ async function signIn(
 	browser: BrowserSession,
 	callbackURL = "/lobby",
 ): Promise<{ address: URL; back: Answer }> {
-	const { body } = await browser.post("/api/auth/sign-in/social", { provider: "google", callbackURL });
+	const { body } = await browser.post("/api/auth/sign-in/social", {
+		provider: "google",
+		callbackURL,
+		errorCallbackURL: "/sign-in",
+	});
 	const address = new URL(body.url);
 	const there = await fetch(address, { redirect: "manual" });
 	const { pathname, search } = new URL(there.headers.get("location")!);
@@ -119,4 +125,20 @@ it("sends mail by SMTP, in the person's language, and then has no mailbox to rea
 		.poll(() => mails.at(-1), { timeout: 30_000 })
 		.toMatch(/To: max@example\.org[\s\S]*Subject: Anmelden[\s\S]*\/magic-link\//);
 	expect((await server.request("/api/dev/mailbox")).status).toBe(404);
+});
+
+it("signs in existing accounts but creates none with SIGNUP=invite", async () => {
+	const known = { sub: "g-known", email: "known@example.org", email_verified: true };
+	person = known;
+	await signIn(new BrowserSession(server));
+	await server.process.stop();
+	server = await TestServer.launch({ ...settings, SIGNUP: "invite", DATA_DIR: server.dataDir });
+
+	const browser = new BrowserSession(server);
+	person = { sub: "g-new", email: "new@example.org", email_verified: true };
+	expect((await signIn(browser)).back.headers.get("location")).toContain("/sign-in?error=signup_disabled");
+	expect((await browser.get("/api/me")).status).toBe(401);
+	person = known;
+	await signIn(browser);
+	expect((await browser.get("/api/me")).body.user.email).toBe(known.email);
 });

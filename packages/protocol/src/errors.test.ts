@@ -82,6 +82,8 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	closed: 410,
 	link_over: 410,
 	invitation_over: 410,
+	invalid_invitation: 410,
+	signup_disabled: 403,
 	frame_too_large: 413,
 	batch_too_large: 413,
 	payload_too_large: 413,

@@ -1,3 +1,4 @@
+import { signupModeSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 
 const address = (text: string) =>
@@ -10,6 +11,11 @@ export const accountSettings = {
 		.optional()
 		.describe(
 			"Address under which people reach the platform; links in mail begin with it. Default: this machine's.",
+		),
+	SIGNUP: signupModeSchema
+		.default("open")
+		.describe(
+			"Who can create an account: anyone (`open`), only users with an invitation link (`invite`), or no one (`closed`).",
 		),
 	GOOGLE_CLIENT_ID: z
 		.string()

@@ -30,6 +30,12 @@ async function accountStory(server: TestServer, ask: Ask): Promise<{ token: stri
 	await ask("POST", "/api/auth/sign-up/email", { body: ANN });
 	await ask("POST", "/api/auth/send-verification-email", { body: { email: ANN.email } });
 	await ask("POST", "/api/auth/confirm-email", { body: { token: await mailed() } });
+	const invite = (email: string) => ask("POST", "/api/admin/invitations", { body: { email } });
+	await ask("DELETE", `/api/admin/invitations/${(await invite("revoked@example.org")).id}`);
+	const invitation = /sns_[\w-]+/.exec((await invite("invited@example.org")).url)![0];
+	await ask("POST", "/api/auth/accept-invitation", {
+		body: { token: invitation, name: "Ivy", password: "good password" },
+	});
 	await ask("POST", "/api/auth/sign-in/magic-link", { body: { email: ANN.email, callbackURL: "/rooms" } });
 	await ask("POST", "/api/auth/magic-link/confirm", { body: { token: await mailed() } });
 	await ask("POST", "/api/auth/request-password-reset", { body: { email: ANN.email } });

@@ -2,6 +2,7 @@ import type { JsonValue } from "@sensocto/protocol";
 import type {
 	Answer,
 	accessTokenSchema,
+	accountInvitationSchema,
 	meSchema,
 	preferencesSchema,
 	receivedOfferSchema,
@@ -19,6 +20,9 @@ export type SessionEntry = Answer<typeof sessionSchema> & { current: boolean };
 /** An access token of one's own; its secret is shown once, when it is made. */
 export type TokenEntry = Answer<typeof accessTokenSchema>;
 
+/** A pending invitation. Its link is shown only when it is created. */
+export type InvitationEntry = Answer<typeof accountInvitationSchema>;
+
 /** A sensor that somebody wants to give to the person at this page. */
 export type OfferEntry = Answer<typeof receivedOfferSchema>;
 
@@ -34,7 +38,13 @@ export const accountApi = {
 		post("/api/auth/sign-in/magic-link", { email, callbackURL }),
 	/** Where to go to sign in at a provider. */
 	provider: async (provider: string, callbackURL: string): Promise<string> =>
-		(await post<{ url: string }>("/api/auth/sign-in/social", { provider, callbackURL })).url,
+		(
+			await post<{ url: string }>("/api/auth/sign-in/social", {
+				provider,
+				callbackURL,
+				errorCallbackURL: `/sign-in?return=${encodeURIComponent(callbackURL)}`,
+			})
+		).url,
 	guest: (name: string) => post("/api/auth/guest", name === "" ? {} : { name }),
 	register: (person: { name: string; email: string; password: string; callbackURL: string }) =>
 		post("/api/auth/sign-up/email", person),
@@ -48,6 +58,12 @@ export const accountApi = {
 	/** Makes who is signed in, or a new account, the platform's first admin. */
 	becomeFirstAdmin: (token: string, account?: { name: string; email: string; password: string }) =>
 		post("/api/auth/first-admin", { token, account }),
+	invitations: async () =>
+		(await rest.request<{ invitations: InvitationEntry[] }>("/api/admin/invitations")).invitations,
+	invite: (email: string) => post<{ id: string; url: string }>("/api/admin/invitations", { email }),
+	revokeInvitation: (id: string) => rest.request(`/api/admin/invitations/${id}`, { method: "DELETE" }),
+	acceptInvitation: (token: string, name: string, password: string) =>
+		post("/api/auth/accept-invitation", { token, name, password }),
 	signOut: () => post("/api/auth/leave"),
 	rename: (name: string) => rest.request("/api/me", { method: "PATCH", body: { name } }),
 	preferences: async () =>

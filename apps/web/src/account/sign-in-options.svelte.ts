@@ -4,7 +4,12 @@ import { accountApi } from "./account-api.ts";
 /** Sign-in methods of the server, requested once per tab. */
 class SignInOptions {
 	/** The server's defaults apply until it responds; it rejects a method that it does not offer. */
-	current = $state.raw<Answer<typeof signInOptionsSchema>>({ providers: [], mail: "smtp" });
+	current = $state.raw<Answer<typeof signInOptionsSchema>>({ providers: [], mail: "smtp", signup: "open" });
+
+	/** Whether a visitor can register without an invitation. */
+	get canRegister(): boolean {
+		return this.current.signup === "open" && this.current.mail !== "none";
+	}
 
 	constructor() {
 		accountApi.signInOptions().then(

@@ -13,6 +13,7 @@ export type EntrancePage =
 	| "magic-link"
 	| "confirm"
 	| "first-admin"
+	| "invitation"
 	| "join"
 	| "welcome";
 
@@ -61,10 +62,21 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/magic-link/:token", page: "magic-link" },
 	{ pattern: "/confirm/:token", page: "confirm" },
 	{ pattern: "/first-admin/:token", page: "first-admin" },
+	{ pattern: "/invitation/:token", page: "invitation" },
 ];
 
 const ENTRANCE: ReadonlySet<string> = new Set<EntrancePage>([
-	...(["sign-in", "register", "reset", "magic-link", "confirm", "first-admin", "join", "welcome"] as const),
+	...([
+		"sign-in",
+		"register",
+		"reset",
+		"magic-link",
+		"confirm",
+		"first-admin",
+		"invitation",
+		"join",
+		"welcome",
+	] as const),
 ]);
 
 /** Whether a page is for people who are not signed in. */

@@ -22,6 +22,16 @@ export const ACCOUNT_ERRORS = defineErrors({
 		expected: "The link to become the first admin works once, for a day, while there is no admin.",
 		advice: "Start the server again for a new one; an admin can make others at /admin/resources/users.",
 	},
+	invalid_invitation: {
+		status: 410,
+		expected: "This invitation was already used, has expired or was revoked.",
+		advice: "Ask an admin for a new invitation link.",
+	},
+	signup_disabled: {
+		status: 403,
+		expected: "Registration is disabled on this server.",
+		advice: "Contact an admin to get an account.",
+	},
 	too_many_guests: {
 		status: 503,
 		expected: "This server takes a limited number of guests at a time.",

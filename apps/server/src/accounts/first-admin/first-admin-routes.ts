@@ -8,6 +8,7 @@ import type { Identity } from "../../policy/identity.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Authenticator } from "../authenticator.ts";
 import type { Auth } from "../users/auth.ts";
+import { newAccountSchema } from "../users/confirmed-account.ts";
 import { keepToken } from "../users/session.ts";
 import type { FirstAdmin } from "./first-admin.ts";
 
@@ -21,14 +22,7 @@ export interface FirstAdminRoutesContext {
 
 const body = z.object({
 	token: z.string().min(1).max(200).describe("The last part of the link that the server printed."),
-	account: z
-		.object({
-			name: z.string().trim().min(1).max(100),
-			email: z.email().max(254),
-			password: z.string().min(8).max(128),
-		})
-		.optional()
-		.describe("An account to make; absent for who is signed in."),
+	account: newAccountSchema.optional().describe("An account to make; absent for who is signed in."),
 });
 
 /** Becoming the platform's first admin. */

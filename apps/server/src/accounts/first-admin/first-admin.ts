@@ -3,21 +3,14 @@ import type { Clock } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { TokenStore } from "../tokens/token-store.ts";
+import { createConfirmedAccount, type NewAccount } from "../users/confirmed-account.ts";
 import type { PasswordHashing } from "../users/password-hashing.ts";
 
 /** How long an invitation is good, in ms. */
 const INVITATION_MS = 86_400_000;
 
 const PURPOSE = "first_admin";
-
-/** An account to be made. */
-export interface NewAccount {
-	readonly name: string;
-	readonly email: string;
-	readonly password: string;
-}
 
 /** What {@link FirstAdmin} works with. */
 export interface FirstAdminContext {
@@ -74,37 +67,12 @@ export class FirstAdmin {
 	}
 
 	/** The address counts as confirmed: whoever can read the server's output could confirm any. */
-	async #register(kysely: Kysely<Schema>, { email, name, password }: NewAccount): Promise<string> {
-		const { clock, hashing } = this.#context;
-		const id = uuidV7(clock.now());
-		// An unconfirmed registration gives no claim to the address.
-		await kysely
-			.deleteFrom("users")
-			.where("email", "=", email.toLowerCase())
-			.where("email_verified", "=", false)
-			.where("is_local", "=", false)
-			.execute();
-		const made = await kysely
-			.insertInto("users")
-			.values({ id, name, email: email.toLowerCase(), email_verified: true })
-			.onConflict((conflict) => conflict.doNothing())
-			.returning("id")
-			.executeTakeFirst();
-		if (made === undefined)
+	async #register(kysely: Kysely<Schema>, account: NewAccount): Promise<string> {
+		const id = await createConfirmedAccount(kysely, this.#context, account);
+		if (id === undefined)
 			throw new SensoctoError("conflict", {
 				received: phrase`this address has an account; sign in, then open the link again`,
 			});
-		await kysely
-			.insertInto("accounts")
-			.values({
-				id: uuidV7(clock.now()),
-				account_id: id,
-				provider_id: "credential",
-				user_id: id,
-				// Here and not before, so that only who has the invitation makes the server work this hard.
-				password: await hashing.hash(password),
-			})
-			.execute();
 		return id;
 	}
 }

@@ -1,6 +1,5 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { Clock } from "@sensocto/supervision";
-
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { TokensTable } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -42,7 +41,7 @@ export class TokenStore {
 		subject: string;
 		claims?: object;
 		/** Account that may list and end it. */
-		ownerId?: string;
+		ownerId?: string | undefined;
 		ttlMs: number;
 	}): Promise<{ id: string; secret: string; expiresAtMs: number }> {
 		const secret = `${TOKEN_PREFIX}${this.#random(SECRET_BYTES).toString("base64url")}`;

@@ -37,6 +37,8 @@ export interface AuthContext {
 	readonly hashing: PasswordHashing;
 	readonly provider: Provider | undefined;
 	readonly post: (mail: Mail) => void;
+	/** Whether a registration, a sign-in link or an OpenID sign-in may create an account. */
+	readonly isSignupOpen: boolean;
 }
 
 const DAY_S = 86_400;
@@ -72,7 +74,7 @@ const STAMPS = ["createdAt", "updatedAt"] as const;
 
 /** How accounts work here, in the terms of the library. */
 export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAuthOptions {
-	const { clock, hashing, isLocal, post, provider, secret } = context;
+	const { clock, hashing, isLocal, isSignupOpen, post, provider, secret } = context;
 	const publicUrl = context.publicUrl();
 	/** Mail scanners open links, so a link leads to a page whose button does what it is for. */
 	const page = (path: string, token: string, libraryUrl: string, returnPath: string | null): string => {
@@ -158,6 +160,7 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 		emailAndPassword: {
 			enabled: true,
 			// Else the answer to a registration would say whether the address is known.
+			disableSignUp: !isSignupOpen,
 			requireEmailVerification: true,
 			minPasswordLength: 8,
 			revokeSessionsOnPasswordReset: true,
@@ -190,8 +193,12 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 			magicLink({
 				expiresIn: 3_600,
 				storeToken: "hashed",
-				sendMagicLink: async ({ email, token, url }, request) =>
-					mail("signIn", email, page("/magic-link", token, url, returnPathOf(url)), request),
+				disableSignUp: !isSignupOpen,
+				sendMagicLink: async ({ email, token, url }, request) => {
+					// The response stays the same, so it does not reveal which addresses have an account.
+					if (!isSignupOpen && !(await hasAccount(db, email))) return;
+					mail("signIn", email, page("/magic-link", token, url, returnPathOf(url)), request);
+				},
 			}),
 			bearer({ requireSignature: true }),
 			admin({
@@ -200,13 +207,25 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 					session: { fields: snake("impersonatedBy") },
 				},
 			}),
-			...(provider === undefined ? [] : [openId(provider)]),
+			...(provider === undefined ? [] : [openId(provider, isSignupOpen)]),
 		],
 	};
 }
 
+async function hasAccount(db: Kysely<Schema>, email: string): Promise<boolean> {
+	const user = await db
+		.selectFrom("users")
+		.select("id")
+		.where("email", "=", email.toLowerCase())
+		.executeTakeFirst();
+	return user !== undefined;
+}
+
 /** Google or another OpenID provider; its ID token is checked here. */
-function openId({ authorizeUrl, clientId, clientSecret, issuer, keysUrl, tokenUrl }: Provider) {
+function openId(
+	{ authorizeUrl, clientId, clientSecret, issuer, keysUrl, tokenUrl }: Provider,
+	isSignupOpen: boolean,
+) {
 	const keys = createRemoteJWKSet(new URL(keysUrl));
 	return genericOAuth({
 		config: [
@@ -215,6 +234,7 @@ function openId({ authorizeUrl, clientId, clientSecret, issuer, keysUrl, tokenUr
 				clientId,
 				clientSecret,
 				pkce: true,
+				disableSignUp: !isSignupOpen,
 				scopes: ["openid", "email", "profile"],
 				authorizationUrl: authorizeUrl,
 				tokenUrl,

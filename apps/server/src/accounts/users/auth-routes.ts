@@ -1,5 +1,10 @@
 import { type ErrorCode, phrase, SensoctoError } from "@sensocto/protocol";
-import { doneSchema, type MailDelivery, signInOptionsSchema } from "@sensocto/protocol/schemas";
+import {
+	doneSchema,
+	type MailDelivery,
+	type SignupMode,
+	signInOptionsSchema,
+} from "@sensocto/protocol/schemas";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
@@ -19,6 +24,7 @@ export interface AuthRoutesContext {
 	/** Ways to sign in besides mail and password. */
 	readonly providers: readonly string[];
 	readonly mail: MailDelivery;
+	readonly signup: SignupMode;
 }
 
 /** Addresses in mail that would act when a scanner opens them; pages with a button take their place. */
@@ -28,9 +34,11 @@ const MAILED_PATHS = [
 	"/api/auth/reset-password/:token",
 ];
 
+const SIGN_UP_PATH = "/api/auth/sign-up/email";
+
 /** Library routes whose purpose is to send mail. */
 const MAIL_PATHS: ReadonlySet<string> = new Set([
-	"/api/auth/sign-up/email",
+	SIGN_UP_PATH,
 	"/api/auth/sign-in/magic-link",
 	"/api/auth/request-password-reset",
 	"/api/auth/send-verification-email",
@@ -49,7 +57,7 @@ const confirmation = z.object({
 
 /** Signing in and out: the library's own routes, and those that take the place of links in mail. */
 export async function authRoutes(app: FastifyInstance, context: AuthRoutesContext): Promise<void> {
-	const { auth, guests, mail, providers, publicUrl } = context;
+	const { auth, guests, mail, providers, publicUrl, signup } = context;
 
 	/** Hands a request to the library, as another one where a path or body is given. */
 	const ask = (request: FastifyRequest, path = request.url, body = request.body as Buffer | undefined) => {
@@ -81,7 +89,7 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 				response: { 200: signInOptionsSchema },
 			},
 		},
-		() => ({ providers, mail }),
+		() => ({ providers, mail, signup }),
 	);
 
 	await app.register(async (scope) => {
@@ -90,8 +98,9 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 			isStorable(body.toString("latin1")) ? done(null, body) : done(nulRefusal()),
 		);
 		const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
-			if (mail === "none" && MAIL_PATHS.has(new URL(request.url, publicUrl()).pathname))
-				throw new SensoctoError("mail_unavailable");
+			const { pathname } = new URL(request.url, publicUrl());
+			if (signup !== "open" && pathname === SIGN_UP_PATH) throw new SensoctoError("signup_disabled");
+			if (mail === "none" && MAIL_PATHS.has(pathname)) throw new SensoctoError("mail_unavailable");
 			return pass(request, reply, await ask(request));
 		};
 		for (const path of MAILED_PATHS) {

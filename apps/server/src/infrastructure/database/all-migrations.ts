@@ -40,6 +40,7 @@ import { roomMarksAndSimulationsMigration } from "./migrations/0057-room-marks-a
 import { privateByDefaultMigration } from "./migrations/0058-private-by-default.ts";
 import { verificationIdsMigration } from "./migrations/0059-verification-ids.ts";
 import { roomDeparturesMigration } from "./migrations/0060-room-departures.ts";
+import { invitationsMigration } from "./migrations/0061-invitations.ts";
 
 /** All migrations by name, in the order of their names. A released one is never changed. */
 export const MIGRATIONS: Record<string, Migration> = {
@@ -84,4 +85,5 @@ export const MIGRATIONS: Record<string, Migration> = {
 	"0058-private-by-default": privateByDefaultMigration,
 	"0059-verification-ids": verificationIdsMigration,
 	"0060-room-departures": roomDeparturesMigration,
+	"0061-invitations": invitationsMigration,
 };

@@ -568,7 +568,7 @@ export interface TokensTable extends Stamped {
 	owner_id: string | null;
 	/** SHA-256 of the secret. */
 	token_hash: Buffer;
-	purpose: "viewer" | "session" | "connector" | "magic_link" | "api" | "first_admin";
+	purpose: "viewer" | "session" | "connector" | "magic_link" | "api" | "first_admin" | "invitation";
 	subject: string;
 	claims: ColumnType<unknown, string | undefined, string>;
 	expires_at: Date;

@@ -2,6 +2,7 @@
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
 import { person } from "../../account/me.svelte.ts";
+import NewPasswordField from "../../account/new-password-field.svelte";
 import { signInHref } from "../../account/return-path.ts";
 import type { PageProps } from "../../shell/pages.ts";
 
@@ -38,18 +39,7 @@ async function appoint(account?: { name: string; email: string; password: string
 			Mail address
 			<input class="input" type="email" autocomplete="username" required bind:value={email}>
 		</label>
-		<label>
-			Password, 8 characters or more
-			<input
-				class="input"
-				type="password"
-				autocomplete="new-password"
-				required
-				minlength="8"
-				maxlength="128"
-				bind:value={password}
-			>
-		</label>
+		<NewPasswordField bind:value={password} />
 		{#snippet foot()}
 			<p><a href={signInHref(location.pathname)}>I have an account</a></p>
 		{/snippet}

@@ -2,7 +2,8 @@
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
 import MailSent from "../../account/mail-sent.svelte";
-import NoMail from "../../account/no-mail.svelte";
+import NewPasswordField from "../../account/new-password-field.svelte";
+import RegistrationNotice from "../../account/registration-notice.svelte";
 import { returnPath } from "../../account/return-path.ts";
 import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import { router } from "../../shell/router.svelte.ts";
@@ -18,8 +19,14 @@ async function send(): Promise<void> {
 }
 </script>
 
-{#if signInOptions.current.mail === "none"}
-	<NoMail title="Register" />
+{#if !signInOptions.canRegister}
+	<AccountForm
+		title="Register"
+		action="Back to sign-in"
+		send={async () => router.navigate(`/sign-in${location.search}`)}
+	>
+		<RegistrationNotice />
+	</AccountForm>
 {:else if mailed}
 	<AccountForm
 		title="Look into your mail"
@@ -40,18 +47,7 @@ async function send(): Promise<void> {
 			Mail address
 			<input class="input" type="email" autocomplete="username" required bind:value={email}>
 		</label>
-		<label>
-			Password, 8 characters or more
-			<input
-				class="input"
-				type="password"
-				autocomplete="new-password"
-				required
-				minlength="8"
-				maxlength="128"
-				bind:value={password}
-			>
-		</label>
+		<NewPasswordField bind:value={password} />
 		{#snippet foot()}
 			<p><a href="/sign-in{location.search}">I have an account</a></p>
 		{/snippet}

@@ -1,9 +1,11 @@
 <script lang="ts">
 import { person } from "../../account/me.svelte.ts";
+import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import EmptyState from "../../shell/empty-state.svelte";
 import PageHeader from "../../shell/page-header.svelte";
 import DataCard from "./data-card.svelte";
 import DevicesCard from "./devices-card.svelte";
+import InvitationsCard from "./invitations-card.svelte";
 import OffersCard from "./offers-card.svelte";
 import PhoneCard from "./phone-card.svelte";
 import ProfileCard from "./profile-card.svelte";
@@ -34,6 +36,9 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 		{#key ended}
 			<TokensCard />
 		{/key}
+		{#if me.role === "admin" && me.email !== null && signInOptions.current.signup !== "closed"}
+			<InvitationsCard />
+		{/if}
 		<DataCard {me} />
 	</div>
 {:else}

@@ -2,6 +2,7 @@
 import { accountApi } from "../../account/account-api.ts";
 import AccountForm from "../../account/account-form.svelte";
 import MailSent from "../../account/mail-sent.svelte";
+import RegistrationNotice from "../../account/registration-notice.svelte";
 import { returnPath } from "../../account/return-path.ts";
 import { signInOptions } from "../../account/sign-in-options.svelte.ts";
 import { ApiError } from "../../api/api-error.ts";
@@ -80,6 +81,11 @@ const useToken = (event: SubmitEvent) => {
 		{#if router.query.get("password") === "new"}
 			<p role="status">Your new password is saved. Sign in with it.</p>
 		{/if}
+		{#if router.query.get("error") === "signup_disabled"}
+			<p class="problem" role="alert">You have no account on this server.</p>
+		{:else if router.query.has("error")}
+			<p class="problem" role="alert">Sign-in with the provider was cancelled or failed. Try again.</p>
+		{/if}
 		<label>
 			Mail address
 			<input class="input" type="email" autocomplete="username" required bind:value={email}>
@@ -101,10 +107,15 @@ const useToken = (event: SubmitEvent) => {
 			{#if problem}
 				<p class="problem" role="alert">{problem}</p>
 			{/if}
-			{#if hasMail}
+			{#if signInOptions.canRegister}
 				<p><a href="/register{location.search}">Register</a> · <a href="/reset">Forgot the password?</a></p>
 			{:else}
-				<p>This server cannot send email. Ask an admin for an account or a new password.</p>
+				{#if hasMail}
+					<p><a href="/reset">Forgot the password?</a></p>
+				{:else}
+					<p>This server cannot send email, so passwords cannot be reset.</p>
+				{/if}
+				<RegistrationNotice />
 			{/if}
 		{/snippet}
 		{#snippet after()}

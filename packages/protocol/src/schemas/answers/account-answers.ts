@@ -116,12 +116,22 @@ export const publicPersonSchema = named.extend({
 	rooms: z.array(named).describe("Rooms they are in that the asking person sees."),
 });
 
+/** Who can create an account. */
+export const signupModeSchema = z.enum(["open", "invite", "closed"]);
+
+/** Who can create an account: anyone, only invited users, or no one. */
+export type SignupMode = z.output<typeof signupModeSchema>;
+
+/** A pending invitation to create an account. */
+export const accountInvitationSchema = z.object({ id: z.uuid(), email: z.string(), expires_at: timeSchema });
+
 /** Sign-in methods that a server offers. */
 export const signInOptionsSchema = z.object({
 	providers: z.array(z.string()),
 	mail: z
 		.enum(["smtp", "mailbox", "none"])
 		.describe("Where mail goes: to a mail server, to the development mailbox, or nowhere."),
+	signup: signupModeSchema.describe("Who can create an account."),
 });
 
 /** Destination of a server's outgoing mail. */

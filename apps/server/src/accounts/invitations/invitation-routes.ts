@@ -1,0 +1,114 @@
+import { SensoctoError } from "@sensocto/protocol";
+import { accountInvitationSchema, doneSchema } from "@sensocto/protocol/schemas";
+import type { FastifyInstance } from "fastify";
+import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import { z } from "zod";
+import { personOf } from "../../policy/identity.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { Auth } from "../users/auth.ts";
+import { newAccountSchema } from "../users/confirmed-account.ts";
+import { keepToken } from "../users/session.ts";
+import type { Invitations } from "./invitations.ts";
+
+/** Dependencies of the invitation routes. */
+export interface InvitationRoutesContext {
+	readonly audit: AuditLog;
+	readonly auth: Auth;
+	readonly invitations: Invitations;
+	readonly publicUrl: () => string;
+}
+
+const tags = ["accounts"];
+const config = { about: "operations" } as const;
+
+/** Registers the routes with which admins create, list and revoke invitations. */
+export function invitationRoutes(plain: FastifyInstance, context: InvitationRoutesContext): void {
+	const { audit, invitations, publicUrl } = context;
+	const app = plain.withTypeProvider<ZodTypeProvider>();
+
+	app.get(
+		"/api/admin/invitations",
+		{
+			config,
+			schema: {
+				summary: "List pending invitations",
+				tags,
+				response: { 200: z.object({ invitations: z.array(accountInvitationSchema) }) },
+			},
+		},
+		async () => ({ invitations: await invitations.list() }),
+	);
+
+	app.post(
+		"/api/admin/invitations",
+		{
+			config,
+			schema: {
+				summary: "Create an invitation link",
+				tags,
+				body: newAccountSchema.pick({ email: true }),
+				response: { 200: accountInvitationSchema.extend({ url: z.string().describe("Shown only once.") }) },
+			},
+		},
+		async ({ body, identity }) => {
+			const { secret, ...invitation } = await invitations.create(body.email, personOf(identity)?.id);
+			audit.note(identity, {
+				action: "create invitation",
+				entity: "tokens",
+				entityId: invitation.id,
+				changes: {},
+			});
+			const url = new URL(`/invitation/${secret}`, publicUrl());
+			// For display only: the server takes the address from the stored invitation.
+			url.searchParams.set("email", invitation.email);
+			return { ...invitation, url: url.href };
+		},
+	);
+
+	app.delete(
+		"/api/admin/invitations/:id",
+		{
+			config,
+			schema: {
+				summary: "Revoke an invitation",
+				tags,
+				params: z.object({ id: z.uuid() }),
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ identity, params, url }) => {
+			if (!(await invitations.revoke(params.id))) throw new SensoctoError("not_found", { path: url });
+			audit.note(identity, {
+				action: "revoke invitation",
+				entity: "tokens",
+				entityId: params.id,
+				changes: {},
+			});
+			return { ok: true };
+		},
+	);
+}
+
+/** Registers the public route that creates the invited account and signs it in. */
+export function acceptInvitationRoute(
+	app: FastifyInstance,
+	{ auth, invitations }: InvitationRoutesContext,
+): void {
+	const token = z.string().min(1).max(200).describe("The last path segment of the invitation link.");
+	app.withTypeProvider<ZodTypeProvider>().post(
+		"/api/auth/accept-invitation",
+		{
+			schema: {
+				summary: "Accept an invitation",
+				tags,
+				body: newAccountSchema.omit({ email: true }).extend({ token }),
+				response: { 200: doneSchema },
+			},
+		},
+		async (request, reply) => {
+			const { token: secret, ...account } = request.body;
+			keepToken(request, reply, await auth.begin(await invitations.accept(secret, account)));
+			return { ok: true };
+		},
+	);
+}

@@ -1,0 +1,71 @@
+<script lang="ts">
+import { accountApi, type InvitationEntry } from "../../account/account-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { dateText } from "../../text/date-text.ts";
+import SettingsCard from "./settings-card.svelte";
+
+const attempt = new Attempt();
+let invitations = $state.raw<readonly InvitationEntry[]>([]);
+let email = $state("");
+let created = $state.raw<{ id: string; url: string }>();
+
+const load = async (): Promise<void> => {
+	invitations = await accountApi.invitations();
+};
+void attempt.run(load);
+
+const create = (event: SubmitEvent) => {
+	event.preventDefault();
+	return attempt.run(async () => {
+		created = await accountApi.invite(email);
+		email = "";
+		await load();
+	});
+};
+const revoke = (id: string) =>
+	attempt.run(async () => {
+		await accountApi.revokeInvitation(id);
+		if (created?.id === id) created = undefined;
+		await load();
+	});
+</script>
+
+<SettingsCard title="Invitations" problem={attempt.problem}>
+	<p>
+		An invitation link creates one account and expires after 7 days. No email is sent: share the link
+		yourself.
+	</p>
+	{#if created !== undefined}
+		<p role="status">
+			Copy it now, it is not shown again: <code data-testid="invitation-link">{created.url}</code>
+		</p>
+	{/if}
+	<ul>
+		{#each invitations as invitation (invitation.id)}
+			<li>
+				<span>
+					{invitation.email}
+					<small>until {dateText(invitation.expires_at)}</small>
+				</span>
+				<button type="button" class="btn" onclick={() => revoke(invitation.id)}>Revoke</button>
+			</li>
+		{/each}
+	</ul>
+	<form onsubmit={create}>
+		<label
+			>Email address <input class="input" type="email" required maxlength="254" bind:value={email}></label
+		>
+		<button type="submit" class="btn">Create link</button>
+	</form>
+</SettingsCard>
+
+<style>
+code,
+span {
+	overflow-wrap: anywhere;
+}
+
+code {
+	user-select: all;
+}
+</style>
