@@ -25,6 +25,8 @@ const QUIET = {
 	HOST_SENSOR: "false",
 	SIMULATOR_ENABLED: "false",
 	LOG_LEVEL: "warn",
+	// Other tests keep the machine busy, and the server would pause devices.
+	LOAD_OVERRIDE: "normal",
 };
 
 /** Answer of the history route. */
@@ -59,8 +61,7 @@ export class TestServer {
 	/**
 	 * Starts a server with these settings and waits until it is ready; `DATA_DIR` names a directory to use again.
 	 *
-	 * Unless it asks for a token it serves as if its load were normal, whatever else the machine does meanwhile; see
-	 * {@link setLoad}.
+	 * Its load label is `normal` until {@link setLoad} changes it.
 	 *
 	 * @param command starts it elsewhere, as in a network of its own
 	 */
@@ -72,9 +73,7 @@ export class TestServer {
 		const env = { ...QUIET, ...settings, DATA_DIR: dataDir };
 		const server = await spawnServer(env, command);
 		const [, port] = await server.waitForOutput(/ready at http:\/\/[^:]+:(\d+)/, READY_MS);
-		const launched = new TestServer(server, Number(port), dataDir, env);
-		await launched.setLoad("normal");
-		return launched;
+		return new TestServer(server, Number(port), dataDir, env);
 	}
 
 	/** Base address of the REST interface. */

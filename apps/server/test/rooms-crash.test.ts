@@ -88,6 +88,7 @@ describe(`C2: a crash among ${ROOMS} live rooms`, () => {
 				TRUSTED_PROXIES: "127.0.0.1",
 				SIMULATOR_ENABLED: "false",
 				HOST_SENSOR: "false",
+				LOAD_OVERRIDE: "normal",
 			}),
 			clock: systemClock,
 			log: pino({ level: "silent" }),

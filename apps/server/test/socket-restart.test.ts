@@ -32,6 +32,7 @@ it("a device's session goes on after the socket server crashed, with every sampl
 			NODE_ENV: "test",
 			SIMULATOR_ENABLED: "false",
 			HOST_SENSOR: "false",
+			LOAD_OVERRIDE: "normal",
 		}),
 		clock: systemClock,
 		log: pino({ level: "silent" }),

@@ -1,0 +1,11 @@
+import { z } from "zod";
+
+/** Settings of the load monitor. */
+export const loadSettings = {
+	LOAD_OVERRIDE: z
+		.enum(["normal", "elevated", "high", "critical"])
+		.optional()
+		.describe(
+			"Replaces the measured load label from the start, as `POST /api/admin/load` does. For tests and demonstrations.",
+		),
+};
