@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { constants } from "node:os";
 import { fileURLToPath } from "node:url";
 import { platformNode } from "./platform-node.mjs";
 
@@ -24,11 +25,15 @@ export function launch(script, args, env = process.env) {
  */
 export function launchNode(args, env = process.env) {
 	const command = spawn(platformNode(), args, { stdio: "inherit", env });
-	for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) {
+	const forwarded = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"];
+	for (const signal of forwarded) {
 		process.on(signal, () => {
 			// A Windows console signals the child directly, and `kill` would terminate it before it has shut down.
 			if (process.platform !== "win32") command.kill(signal);
 		});
 	}
-	command.on("exit", (code, signal) => process.exit(code ?? (signal === null ? 1 : 0)));
+	// A service manager must see a crash, such as an out-of-memory kill, as a failure.
+	command.on("exit", (code, signal) =>
+		process.exit(code ?? (forwarded.includes(signal) ? 0 : 128 + constants.signals[signal])),
+	);
 }
