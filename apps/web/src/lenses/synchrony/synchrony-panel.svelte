@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { SynchronyKind, SynchronyMember } from "@sensocto/protocol";
 import type { Snippet } from "svelte";
+import { person } from "../../account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -151,8 +152,8 @@ const old = $derived(update !== undefined && !held && now - heardAt > OLD_MS);
 				<MemberTable {kind} {update} {name} />
 			</details>
 		{/if}
-		<!-- The index of a chosen part of the group is not kept. -->
-		{#if sensors === undefined}
+		<!-- The index of a chosen part of the group is not kept. Only operators may read the lobby's. -->
+		{#if sensors === undefined && (roomId !== undefined || person.isOperator)}
 			<SaveIndex {kind} {roomId} {title} />
 		{/if}
 	</div>
