@@ -15,7 +15,7 @@ export const accountSettings = {
 	SIGNUP: signupModeSchema
 		.default("open")
 		.describe(
-			"Who can create an account: anyone (`open`), only users with an invitation link (`invite`), or no one (`closed`).",
+			"Registration is open to anyone (`open`), needs an invitation link (`invite`) or is disabled (`closed`).",
 		),
 	GOOGLE_CLIENT_ID: z
 		.string()

@@ -87,17 +87,6 @@ export class SensorStore {
 		);
 	}
 
-	/** Whether a sensor of that id is stored, also one that the server computes of others. */
-	async has(sensorId: string): Promise<boolean> {
-		const row = await this.#database
-			.get()
-			.kysely.selectFrom("sensors")
-			.select("id")
-			.where("external_id", "=", storable(sensorId))
-			.executeTakeFirst();
-		return row !== undefined;
-	}
-
 	async #load(narrow: (all: SensorQuery) => SensorQuery): Promise<StoredSensor[]> {
 		const shown = sensorQuery(this.#database.get().kysely).where("s.removed_at", "is", null);
 		const sensors = await narrow(shown).execute();

@@ -116,10 +116,10 @@ export const publicPersonSchema = named.extend({
 	rooms: z.array(named).describe("Rooms they are in that the asking person sees."),
 });
 
-/** Who can create an account. */
+/** Registration mode of the server. */
 export const signupModeSchema = z.enum(["open", "invite", "closed"]);
 
-/** Who can create an account: anyone, only invited users, or no one. */
+/** Registration mode: open to anyone, by invitation only, or disabled. */
 export type SignupMode = z.output<typeof signupModeSchema>;
 
 /** A pending invitation to create an account. */
@@ -131,7 +131,7 @@ export const signInOptionsSchema = z.object({
 	mail: z
 		.enum(["smtp", "mailbox", "none"])
 		.describe("Where mail goes: to a mail server, to the development mailbox, or nowhere."),
-	signup: signupModeSchema.describe("Who can create an account."),
+	signup: signupModeSchema.describe("Registration mode of the server."),
 });
 
 /** Destination of a server's outgoing mail. */

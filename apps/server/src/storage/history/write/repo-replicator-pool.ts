@@ -163,7 +163,6 @@ export class RepoReplicatorPool {
 		};
 		return {
 			id: "history",
-
 			create: () => new Supervisor("history", { strategy: "rest_for_one", clock }, [claim, pool]),
 		};
 	}
