@@ -16,6 +16,8 @@ import { requireSearchPath } from "./require-search-path.ts";
 import type { Schema } from "./schema.ts";
 
 const WATCH_MS = 1_000;
+/** Interval of health checks while the breaker is open, in ms. Three successes close it. */
+const PROBE_MS = 500;
 const HEALTH_TIMEOUT_MS = 2_000;
 /**
  * Connections by what they are for, so that nobody can take those of the others: however many read history or ask the
@@ -149,6 +151,8 @@ export class Database implements Worker, GuardedAccess {
 			throw error;
 		}
 		if (this.#embedded) scope.every(WATCH_MS, () => this.#watch());
+		// Without probes, requests would be rejected for the breaker's whole open time after a short outage.
+		scope.every(PROBE_MS, () => breaker?.state === "open" && this.health());
 	}
 
 	/** Ends all connections; stops the embedded server unless told otherwise or somebody else uses it. */
