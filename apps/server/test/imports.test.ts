@@ -59,6 +59,20 @@ describe("importing files", () => {
 		expect((await server.request(`/api/imports/${done.id}`)).body).toEqual({ import: done });
 	});
 
+	it("stores JSON nested 64 levels deep and rejects a file with a deeper value", async () => {
+		const nested = (depth: number) => `${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`;
+		const upload = (depth: number) =>
+			send({
+				[`depth-${depth}.ndjson`]: `{"timestamp":1700000000000,"attribute_id":"tree","payload":${nested(depth)}}\n`,
+			});
+		const [sensor] = (await upload(64)).import.sensors;
+		expect((await server.history(sensor!.sensor_id, "tree"))!.v).toEqual([JSON.parse(nested(64))]);
+		const before = await sensors();
+		for (const depth of [65, 5_000])
+			expect(JSON.stringify(await upload(depth))).toContain("nested more than 64 levels");
+		expect(await sensors()).toEqual(before);
+	});
+
 	it("takes the same file twice as one import, and a new one once its sensor is gone", async () => {
 		const content = { "again.csv": table(10) };
 		const [first, second] = await Promise.all([send(content), send(content)]);

@@ -8,7 +8,7 @@ import {
 	type SampleBlock,
 	type Signal,
 } from "@sensocto/formats";
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { LIMITS, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { HISTORY } from "../../storage/history/history-limits.ts";
 import type { StagedSamples, StagedSeries } from "../../storage/history/staging/staged-samples.ts";
@@ -73,6 +73,7 @@ export class ImportRun {
 			signal.throwIfAborted();
 			const writer = this.#writerOf(block, recording);
 			if (writer !== null && block.times.length > 0) {
+				checkDepth(block, recording.name);
 				const timed = this.#checkTimes(writer, block.times, recording.name);
 				const count = Math.min(timed, writer.imported.append(writer.series.handle, block));
 				this.samples += count;
@@ -190,4 +191,14 @@ export class CountedFile implements FileSource {
 			yield piece;
 		}
 	}
+}
+
+/** Applies the nesting limit of live payloads, because the history cannot store arbitrarily deep values. */
+function checkDepth({ values }: SampleBlock, file: string): void {
+	if (values instanceof Float64Array || !values.some((value) => payloadProblem(value) === "payload_too_deep"))
+		return;
+	throw new SensoctoError("unreadable_file", {
+		file,
+		received: phrase`a value nested more than ${LIMITS.payloadDepth} levels deep`,
+	});
 }
