@@ -32,6 +32,7 @@ async function accountStory(server: TestServer, ask: Ask): Promise<{ token: stri
 	await ask("POST", "/api/auth/confirm-email", { body: { token: await mailed() } });
 	const invite = (email: string) => ask("POST", "/api/admin/invitations", { body: { email } });
 	await ask("DELETE", `/api/admin/invitations/${(await invite("revoked@example.org")).id}`);
+	await ask("GET", "/api/admin/invitations");
 	const invitation = /sns_[\w-]+/.exec((await invite("invited@example.org")).url)![0];
 	await ask("POST", "/api/auth/accept-invitation", {
 		body: { token: invitation, name: "Ivy", password: "good password" },
