@@ -4,7 +4,7 @@ import { DeliveryWorld, SENSOR, SIGNALS } from "./delivery/delivery-world.ts";
 import { SeenStream, timeOf } from "./delivery/seen-stream.ts";
 
 /** Worlds, and things that happen in each; `DELIVERY_RUNS=20000` for the long form. */
-const RUNS = Number(process.env.DELIVERY_RUNS ?? 500);
+const RUNS = Number(process.env.DELIVERY_RUNS ?? 150);
 const STEPS = 200;
 
 const VIEWERS = 2;

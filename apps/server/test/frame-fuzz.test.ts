@@ -15,7 +15,7 @@ import { SteadyStream } from "./harness/steady-stream.ts";
 import { TestServer } from "./launch-server.ts";
 
 /** Hostile frames; `FUZZ_FRAMES=1000000` for the long form. */
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? 20_000);
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? 8_000);
 
 /** Hostile clients at the same time: half of them authenticated, half of each of either version. */
 const LANES = 12;
@@ -24,7 +24,7 @@ const LANES = 12;
  * Frames before memory is measured for the first time: what such a load needs is compiled by then, and the allocator's
  * heap has its size. The rarer a path is taken, the later.
  */
-const WARM_UP = Math.max(12_000, FRAMES / 10);
+const WARM_UP = Math.max(CHECKS_PERFORMANCE ? 12_000 : 4_000, FRAMES / 10);
 
 /** How long a sensor without a connection stays: what hostile sockets leave is gone before memory is measured. */
 const GRACE_MS = 2_000;

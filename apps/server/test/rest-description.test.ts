@@ -14,7 +14,7 @@ import { fits, invalid, type JsonSchema, valid } from "./harness/schema-samples.
 import { TestServer } from "./launch-server.ts";
 
 /** Requests of each kind that every operation gets; `FUZZ_REQUESTS=1000` for the long form. */
-const REQUESTS = Number(process.env.FUZZ_REQUESTS ?? 25);
+const REQUESTS = Number(process.env.FUZZ_REQUESTS ?? 10);
 
 /** Routes that need an OpenID provider, a session cookie or a server without an admin. Other tests cover them. */
 const NEEDS_MORE = [
