@@ -184,6 +184,8 @@ it("lists exports, and history reads once per reader and hour, in My data", asyn
 	await guest.ok("POST", `${path}/sensors/watched`);
 	await guest.feed("watched");
 	for (const reader of [host, guest]) {
+		// The web UI checks an export with HEAD before it downloads the file.
+		await reader.ok("HEAD", "/api/export?sensors=watched");
 		await exported(reader, "watched");
 		for (let read = 0; read < 3; read++)
 			await reader.ok("GET", "/api/sensors/watched/attributes/heartrate/history");

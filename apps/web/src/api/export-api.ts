@@ -17,39 +17,33 @@ export type ExportFormat = keyof typeof EXPORT_FORMATS;
 /**
  * Downloads an exported file.
  *
- * The browser streams the download, so any size works, but it does not expose errors. The start of the file is
- * therefore requested first to detect them.
+ * The browser streams the download, so any size works, but it does not expose errors. A HEAD request detects them first.
  *
  * @throws ApiError if the export fails
  */
 export async function saveDownload(path: string): Promise<void> {
 	const token = accessToken();
-	const beginning = new AbortController();
-	let response: Response;
-	try {
-		response = await fetch(path, {
-			signal: beginning.signal,
-			...(token !== null && { headers: { authorization: `Bearer ${token}` } }),
-		});
-	} catch (cause) {
-		throw ApiError.unreachable(path, cause);
-	}
-	if (!response.ok) throw ApiError.fromResponse(response.status, await response.text());
-	const name = /filename="([^"]+)"/.exec(response.headers.get("content-disposition") ?? "")?.[1] ?? "export";
+	const request = (method: "GET" | "HEAD"): Promise<Response> =>
+		fetch(path, { method, headers: token === null ? {} : { authorization: `Bearer ${token}` } }).catch(
+			(cause) => {
+				throw ApiError.unreachable(path, cause);
+			},
+		);
 	if (token === null) {
-		beginning.abort();
-		save(path, name);
-		return;
+		const check = await request("HEAD");
+		if (check.ok) return save(path, check);
 	}
-	// A download link cannot send an access token, so the file is fetched into a blob instead.
+	// A download link cannot send an access token, and a response to HEAD does not explain its error.
+	const response = await request("GET");
+	if (!response.ok) throw ApiError.fromResponse(response.status, await response.text());
 	const url = URL.createObjectURL(await response.blob());
-	save(url, name);
+	save(url, response);
 	URL.revokeObjectURL(url);
 }
 
-function save(href: string, name: string): void {
+function save(href: string, { headers }: Response): void {
 	const link = document.createElement("a");
 	link.href = href;
-	link.download = name;
+	link.download = /filename="([^"]+)"/.exec(headers.get("content-disposition") ?? "")?.[1] ?? "export";
 	link.click();
 }

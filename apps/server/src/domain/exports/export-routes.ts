@@ -32,13 +32,14 @@ export async function exportRoutes(plain: FastifyInstance, exports: Exports): Pr
 		{
 			schema: {
 				summary: "Export stored signals as a file",
-				description: "The caller can export only data that it is allowed to see.",
+				description:
+					"The caller can export only data that it is allowed to see. A HEAD request checks for errors without exporting.",
 				tags: ["files"],
 				querystring,
 				response: { 200: file },
 			},
 		},
-		async ({ identity, query }, reply) => {
+		async ({ identity, method, query }, reply) => {
 			const { attributes, format, sensors } = query;
 			const range = readRange(query);
 			if (sensors.length === 0) throw new SensoctoError("validation_failed", { received: "no sensors" });
@@ -47,6 +48,7 @@ export async function exportRoutes(plain: FastifyInstance, exports: Exports): Pr
 				attributeIds: attributes,
 				format,
 				range,
+				isCheck: method === "HEAD",
 			});
 			const { contentType, extension } = WRITERS[format];
 			const name = sensors.length === 1 ? sensors[0]! : `${sensors.length}-sensors`;

@@ -35,6 +35,8 @@ export interface ExportRequest {
 	readonly format: ExportFormat;
 	/** Inclusive range in device time, in ms. */
 	readonly range: TimeRange;
+	/** Only checks for errors. The file is empty, and the audit log records no export. */
+	readonly isCheck: boolean;
 }
 
 /** A stored signal, and the device time from which the caller may read it. */
@@ -72,7 +74,7 @@ export class Exports {
 	 */
 	async write(
 		who: Identity,
-		{ attributeIds, format, range, sensorIds }: ExportRequest,
+		{ attributeIds, format, isCheck, range, sensorIds }: ExportRequest,
 	): Promise<AsyncGenerator<string | Uint8Array>> {
 		const { clock } = this.#context;
 		const { found, offsets } = await this.#find(who, sensorIds, attributeIds);
@@ -88,6 +90,10 @@ export class Exports {
 		const chunks = WRITERS[format].write({ signals, notes, nowMs: clock.now() });
 		// Generate the first chunk now, so that a rejection occurs before the response starts.
 		const first = await chunks.next();
+		if (isCheck) {
+			await chunks.return(undefined);
+			return chunks;
+		}
 		for (const sensorId of offsets.keys())
 			this.#context.audit.recordCopy(who, sensorId, "export", { format });
 		return resumed(first, chunks, clock);
