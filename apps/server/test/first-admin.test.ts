@@ -60,6 +60,9 @@ it("signs the new account in immediately, and accepts its password afterwards", 
 		const browser = new BrowserSession(other);
 		expect((await browser.post(PATH, { token, account: ADMIN })).status).toBe(200);
 		expect((await browser.get("/api/me")).body.user).toMatchObject({ display_name: "Boss", role: "admin" });
+		expect((await browser.get("/api/me/sessions")).body.sessions).toMatchObject([
+			{ user_agent: "node", ip_address: expect.stringMatching(/^10\.0\./) },
+		]);
 		await browser.post("/api/auth/sign-out");
 		expect((await browser.get("/api/me")).status).toBe(401);
 		expect((await browser.post("/api/auth/sign-in/email", ADMIN)).status).toBe(200);

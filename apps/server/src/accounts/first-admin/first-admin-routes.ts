@@ -51,7 +51,7 @@ export async function firstAdminRoutes(
 				await firstAdmin.appoint(invitation, who.id);
 				auditAppointment(audit, who);
 			} else {
-				const token = await auth.createSession(await firstAdmin.appoint(invitation, account));
+				const token = await auth.createSession(await firstAdmin.appoint(invitation, account), request);
 				setTokenCookie(request, reply, token);
 				auditAppointment(audit, await authenticator.request({ authorization: `Bearer ${token}` }));
 			}

@@ -107,7 +107,8 @@ export function acceptInvitationRoute(
 		},
 		async (request, reply) => {
 			const { token: secret, ...account } = request.body;
-			setTokenCookie(request, reply, await auth.createSession(await invitations.accept(secret, account)));
+			const userId = await invitations.accept(secret, account);
+			setTokenCookie(request, reply, await auth.createSession(userId, request));
 			return { ok: true };
 		},
 	);

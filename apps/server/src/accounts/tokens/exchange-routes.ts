@@ -57,10 +57,10 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 	const typed = app.withTypeProvider<ZodTypeProvider>();
 
 	/** Returns a new session token for a one-time code. A valid token is returned unchanged. */
-	const exchange = async (presented: string): Promise<string | null> => {
+	const exchange = async (presented: string, request: FastifyRequest): Promise<string | null> => {
 		const subject = await store.redeem(presented, "session");
 		if (subject !== undefined)
-			return isGuestId(subject) ? guests.anotherToken(subject) : auth.createSession(subject);
+			return isGuestId(subject) ? guests.anotherToken(subject) : auth.createSession(subject, request);
 		return (await authenticator.identify(presented)) === null ? null : presented;
 	};
 
@@ -105,7 +105,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 		async (request) => {
 			const presented = request.body?.token || bearerOf(request);
 			if (presented === undefined) throw new SensoctoError("bad_request", { received: "no token" });
-			const token = await exchange(presented);
+			const token = await exchange(presented, request);
 			const identity = token === null ? null : await authenticator.identify(token);
 			if (token === null || identity === null) throw new SensoctoError("invalid_session");
 			return { ok: true, token, socket_token: token, user: await me.view(identity) };
@@ -139,7 +139,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 		};
 		const isAllowed =
 			typeof presented === "string" && presented !== "" && !isCrossSiteRequest(request.headers);
-		const token = isAllowed ? await exchange(presented) : null;
+		const token = isAllowed ? await exchange(presented, request) : null;
 		if (token === null) return reply.redirect("/sign-in");
 		setTokenCookie(request, reply, token);
 		return reply.redirect("/lobby");

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import type { Auth as BetterAuth } from "better-auth";
+import type { FastifyRequest } from "fastify";
 import type { Kysely } from "kysely";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
@@ -61,9 +62,15 @@ export class Auth {
 	}
 
 	/** Creates a session for a user who was authenticated in another way. Returns its bearer token. */
-	async createSession(userId: string): Promise<string> {
+	async createSession(
+		userId: string,
+		{ headers, ip }: Pick<FastifyRequest, "headers" | "ip">,
+	): Promise<string> {
 		const { internalAdapter } = await (await this.#load()).accounts.$context;
-		const { token } = await internalAdapter.createSession(userId);
+		const { token } = await internalAdapter.createSession(userId, false, {
+			ipAddress: ip,
+			userAgent: headers["user-agent"] ?? "",
+		});
 		const user = await internalAdapter.findUserById(userId);
 		if (user !== null) this.#context.onSignIn(user, "one-time link");
 		const signature = createHmac("sha256", this.#context.secret).update(token).digest("base64");
