@@ -42,6 +42,7 @@ function confirm(session: GuidedSession): void {
 					class:btn-ghost={confirmingId !== id}
 					aria-label={confirmingId === id ? undefined : `Delete ${session.name} (samples are kept)`}
 					onclick={() => confirm(session)}
+					onblur={() => (confirmingId = undefined)}
 				>
 					{#if confirmingId === id}
 						Delete for everyone
