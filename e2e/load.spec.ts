@@ -7,7 +7,7 @@ import { manyPeople } from "./fixtures/scenario-text.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 // Unique settings give this file its own server, so that its many sensors do not affect other tests.
-test.use({ settings: { SENSOR_GRACE_MS: "5000" } });
+test.use({ settings: { SENSOR_GRACE_MS: "5000" }, framesPerSecond: null });
 
 const READING_MS = 2000;
 const INTERACTIVE_MS = 2500;

@@ -1,8 +1,9 @@
 import { defineConfig } from "@playwright/test";
 import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
+import type { Options } from "./fixtures/test.ts";
 
 /** Timing-sensitive tests, which must not run in parallel with others. */
-const ALONE = /(attention|plots|sense|sensor-care|simulator-runs|tonight|watch-together)\.spec/;
+const ALONE = /(attention|plots|sense|watch-together)\.spec/;
 
 /** The main paths through the product, which `npm test` runs. `npm run test:long` runs the other tests. */
 const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
@@ -13,15 +14,18 @@ const CALLS = /e2e[\\/]calls[\\/].*\.spec/;
 const PICTURES = /pictures\.spec/;
 const SCREENSHOTS = /screenshots\.spec/;
 
+/** Halves the CPU time of a page with live plots. The tests that run alone keep the browser's frame rate. */
+const FEW_FRAMES = { framesPerSecond: 10 };
+
 /** Tests in a real browser against the real server. */
-export default defineConfig({
+export default defineConfig<Options>({
 	testDir: ".",
 	outputDir: "../test-results",
 	globalSetup: "./global-setup.ts",
 	workers: 1,
 	projects: [
-		{ name: "smoke", testMatch: SMOKE },
-		{ name: "side by side", testIgnore: [SMOKE, ALONE, CALLS, PICTURES, SCREENSHOTS] },
+		{ name: "smoke", testMatch: SMOKE, use: FEW_FRAMES },
+		{ name: "side by side", testIgnore: [SMOKE, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
 		{ name: "alone", testMatch: ALONE },
 		{ name: "calls", testMatch: CALLS, timeout: 900_000, expect: { timeout: 90_000 } },
 		// Fonts differ between machines, so baselines are not committed.

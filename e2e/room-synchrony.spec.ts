@@ -31,4 +31,6 @@ test("a room's breathing synchrony is exported as CSV with its annotations", asy
 	const values = lines.filter((line) => /^\d{4}-/.test(line)).map((line) => Number(line.split(",")[2]));
 	expect(values.length).toBeGreaterThan(0);
 	for (const value of values) expect(Math.abs(value)).toBeLessThanOrEqual(1);
+	// Ends the simulation, which would load the server during later tests.
+	await platform.api(`/api/rooms/${room.id}`, "DELETE");
 });

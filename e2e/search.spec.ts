@@ -1,4 +1,4 @@
-import AxeBuilder from "@axe-core/playwright";
+import { violations } from "./fixtures/grave-findings.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test("Ctrl+K finds signals, pages and actions", async ({ page, device }) => {
@@ -12,8 +12,7 @@ test("Ctrl+K finds signals, pages and actions", async ({ page, device }) => {
 	await field.fill("humid palm");
 	const options = page.getByRole("option");
 	await expect(options.first()).toContainText("Humidity · Palm house");
-	const { violations } = await new AxeBuilder({ page }).include("dialog").analyze();
-	expect(violations.map(({ id }) => id)).toEqual([]);
+	expect((await violations(page, "dialog")).map(({ id }) => id)).toEqual([]);
 	await page.keyboard.press("Enter");
 	await expect(page.locator("h1")).toHaveText("Palm house");
 

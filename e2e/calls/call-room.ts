@@ -5,6 +5,7 @@ import { type CallSource, type CallTopology, callTopic } from "@sensocto/protoco
 import { waitUntil } from "@sensocto/testkit";
 import { BrowserSession, register } from "../../apps/server/test/harness/browser-session.ts";
 import { CHROMIUM_ARGS, chromiumPath } from "../fixtures/chromium.ts";
+import { limitFrameRate } from "../fixtures/limit-frame-rate.ts";
 import { Platform, type Settings } from "../fixtures/platform.ts";
 import { installCallProbe, type Reception, type TestCamera } from "./call-probe.ts";
 
@@ -16,8 +17,11 @@ export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, is
 /** Only failures reach this timeout, in ms. */
 const PATIENCE_MS = 90_000;
 
+/** Frame rate of the cameras and of the pages' animations. Three browsers must fit on two cores. */
+const FRAMES_PER_SECOND = 10;
+
 const MEDIA_ARGS = [
-	"--use-fake-device-for-media-stream=fps=10",
+	`--use-fake-device-for-media-stream=fps=${FRAMES_PER_SECOND}`,
 	"--use-fake-ui-for-media-stream",
 	"--disable-features=WebRtcHideLocalIpsWithMdns,MediaRouter",
 	LAB === undefined
@@ -127,6 +131,7 @@ export class CallRoom {
 			Array.from(member.session.cookies, ([name, value]) => ({ name, value, url: this.origin })),
 		);
 		await context.addInitScript(installCallProbe, camera);
+		await context.addInitScript(limitFrameRate, FRAMES_PER_SECOND);
 		const page = await context.newPage();
 		page.on("pageerror", (error) => this.errors.push(error.stack ?? error.message));
 		await page.goto(`${this.origin}/rooms/${this.id}`);

@@ -28,8 +28,9 @@ test.afterEach(async () => {
 const button = ({ page }: Caller, name: string) => page.getByRole("button", { name, exact: true });
 const tile = ({ page }: Caller, of: Caller) => page.locator(`[data-of="${of.id}"][data-shows=camera]`);
 const notices = ({ page }: Caller) => page.getByTestId("call-notices");
+/** Saves a screenshot for a developer to look at. CI skips it, because each takes seconds during a call. */
 const photograph = ({ page }: Caller, name: string) =>
-	page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+	process.env.CI ? undefined : page.screenshot({ path: test.info().outputPath(`${name}.png`) });
 const openConnections = ({ page }: Caller) =>
 	page.evaluate(
 		() => window.callProbe.connections.filter(({ signalingState }) => signalingState !== "closed").length,
