@@ -1,11 +1,21 @@
+import { isBuiltin } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
 import { isExternal } from "./is-external.mjs";
 import { ROOT } from "./prepare.mjs";
 
-/** Dependencies that consist of many small modules. */
-const BUNDLED = /^(kysely|zod|fastify-type-provider-zod|yaml)(\/|$)/;
+/** Dependencies that consist of many small modules. They are bundled with their own dependencies. */
+const BUNDLED =
+	/^(better-auth|fastify|@fastify\/(helmet|static|swagger)|fastify-type-provider-zod|jose|kysely|prom-client|yaml|zod)(\/|$)/;
+
+/** Dependencies that read their own files at run time, or that must exist only once. */
+const NEVER_BUNDLED = /^(pino|pg)(\/|$)/;
+
+function staysExternal(id, importer) {
+	if (!isExternal(id) || BUNDLED.test(id)) return false;
+	return isBuiltin(id) || NEVER_BUNDLED.test(id) || !importer?.includes("node_modules");
+}
 
 /** Gives each module the location of its source, so that it finds its files and its worker programs. */
 const sourceLocations = {
@@ -33,7 +43,7 @@ export async function bundleForTests() {
 		input: ["apps/server/src/main.ts", "apps/server/src/cli/sensocto.ts"],
 		platform: "node",
 		treeshake: false,
-		external: (id) => isExternal(id) && !BUNDLED.test(id),
+		external: staysExternal,
 		plugins: [sourceLocations],
 	});
 	await bundle.write({
