@@ -7,18 +7,18 @@ import path from "node:path";
  * @property {number} [passed] tests that passed at the first attempt
  * @property {number} [skipped]
  * @property {string[]} [failures] one description for each failure
- * @property {string[]} [failedFiles] the files of the failures
+ * @property {string[]} [failedFiles] the files to run again
  * @property {string[]} [retried] descriptions of tests that failed and then passed on a retry
  */
 
 /**
- * Converts Vitest's JSON report.
+ * Converts the report of `vitest-reporter.mjs`.
  *
  * @param {any} report
  * @param {string} root folder that file names are shown relative to
  * @returns {Outcome}
  */
-export function vitestOutcome({ numPassedTests, numPendingTests, testResults }, root) {
+export function vitestOutcome({ numPassedTests, numPendingTests, testResults, unhandledErrors = [] }, root) {
 	const failedResults = testResults.filter(({ status }) => status === "failed");
 	const failures = failedResults.flatMap(({ name, message, assertionResults }) => {
 		const file = path.relative(root, name);
@@ -27,7 +27,13 @@ export function vitestOutcome({ numPassedTests, numPendingTests, testResults }, 
 		if (failed.length === 0) return [`${file}: ${message}`];
 		return failed.map(({ fullName, failureMessages }) => `${file} > ${fullName}\n  ${failureMessages[0]}`);
 	});
-	const failedFiles = failedResults.map(({ name }) => path.relative(root, name));
+	for (const { file, message } of unhandledErrors)
+		failures.push(`${file ? path.relative(root, file) : "vitest"}: unhandled error: ${message}`);
+	const files = [...failedResults.map(({ name }) => name), ...unhandledErrors.map(({ file }) => file)];
+	// No rerun can clear an error whose file is unknown.
+	const failedFiles = files.includes(undefined)
+		? []
+		: [...new Set(files)].map((file) => path.relative(root, file));
 	return { passed: numPassedTests, skipped: numPendingTests, failures, failedFiles };
 }
 

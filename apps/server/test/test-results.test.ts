@@ -38,6 +38,20 @@ describe("the summary of a test run", () => {
 		expect(after({ passed: 0 }).ok).toBe(false);
 	});
 
+	it("lists an unhandled error, and reruns files only if the error's file is known", () => {
+		const testResults = [{ status: "failed", name: "/p/a.test.ts", message: "x", assertionResults: [] }];
+		const withError = (file?: string) =>
+			vitestOutcome({ testResults, unhandledErrors: [{ file, message: "socket closed" }] }, "/p");
+		expect(withError("/p/b.test.ts")).toMatchObject({
+			failures: ["a.test.ts: x", "b.test.ts: unhandled error: socket closed"],
+			failedFiles: ["a.test.ts", "b.test.ts"],
+		});
+		expect(withError()).toMatchObject({
+			failures: ["a.test.ts: x", "vitest: unhandled error: socket closed"],
+			failedFiles: [],
+		});
+	});
+
 	it("fails if no test ran", () => {
 		expect(summarize([{ skipped: 1 }]).ok).toBe(false);
 	});
