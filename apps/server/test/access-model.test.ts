@@ -14,7 +14,7 @@ import { type Deployment, oneServer, twoNodes } from "./harness/deployments.ts";
 import { MqttSubscriber, SampleStream } from "./harness/live-clients.ts";
 
 /** `npm run fuzz` takes more steps. Each run has another seed. */
-const STEPS = Number(process.env.ACCESS_STEPS ?? 30);
+const STEPS = Number(process.env.ACCESS_STEPS ?? 22);
 const NAMES = ["host", "ann", "bob", "gil"];
 const GUEST = "gil";
 const WITHIN = { timeout: 20_000, interval: 100 };

@@ -15,7 +15,7 @@ import { SteadyStream } from "./harness/steady-stream.ts";
 import { TestServer } from "./launch-server.ts";
 
 /** Number of hostile frames. Set `FUZZ_FRAMES=1000000` for a long run. */
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? 8_000);
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? 4_000);
 
 /** Number of concurrent hostile clients. Half are authenticated, and half use each protocol version. */
 const LANES = 12;

@@ -11,7 +11,8 @@ import { report } from "./harness/report.ts";
 import { StormClient } from "./harness/storm-client.ts";
 import { TestServer } from "./launch-server.ts";
 
-const CLIENTS = 2_000;
+/** `npm run soak` uses the full number, and also checks the times. */
+const CLIENTS = CHECKS_PERFORMANCE ? 2_000 : 600;
 
 /** Number of clients that connect concurrently during setup. */
 const CONCURRENCY = 50;
@@ -72,7 +73,7 @@ async function storm(): Promise<{ backMs: number; allMs: number; stallMs: number
 }
 
 describe("a reconnect storm", () => {
-	it("of 2 000 clients ends within 10 s without blocking the server", {
+	it(`of ${CLIENTS} clients ends within 10 s without blocking the server`, {
 		timeout: 240_000,
 	}, async () => {
 		const { allMs, backMs, downMs, stallMs } = await storm();

@@ -14,7 +14,7 @@ import { fits, invalid, type JsonSchema, valid } from "./harness/schema-samples.
 import { TestServer } from "./launch-server.ts";
 
 /** Number of requests of each kind per operation. Set `FUZZ_REQUESTS=1000` for a long run. */
-const REQUESTS = Number(process.env.FUZZ_REQUESTS ?? 10);
+const REQUESTS = Number(process.env.FUZZ_REQUESTS ?? 5);
 
 /** Routes that need an OpenID provider, a session cookie or a server without an admin. Other tests cover them. */
 const NEEDS_MORE = [

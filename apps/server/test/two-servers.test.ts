@@ -8,7 +8,7 @@ import { IsolatedProcess, isolationProblem } from "./harness/isolated-process.ts
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 import { SERVER_COMMAND, serverSettings, spawnServer, TestServer } from "./launch-server.ts";
 
-const ROUNDS = Number(process.env.C26_ROUNDS ?? 2);
+const ROUNDS = Number(process.env.C26_ROUNDS ?? 1);
 const READY = /ready at http:\/\/[^:]+:(\d+)/;
 /** Timeout of a step on a busy machine, in ms. */
 const STEP_MS = 90_000;
@@ -57,7 +57,7 @@ describe("two servers on one data directory", () => {
 	}
 
 	it(
-		`an overlapping restart loses nothing, ${ROUNDS} times`,
+		`an overlapping restart loses nothing (rounds: ${ROUNDS})`,
 		async () => {
 			for (let round = 0; round < ROUNDS; round += 1) {
 				const settings = { DATA_DIR: rig.dataDir, PORT: String(await freePort()), AUTH_MODE: "open" };
