@@ -3,7 +3,10 @@ import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 import type { Options } from "./fixtures/test.ts";
 
 /** Timing-sensitive tests, which must not run in parallel with others. */
-const ALONE = /(attention|plots|sense|watch-together)\.spec/;
+const ALONE = /(attention|delivery-choice|plots|sense|watch-together)\.spec/;
+
+/** Tests that wait for a minute or more. They start first, so that other tests run during the wait. */
+const SLOW = /[\\/](cluster|room-document|room-synchrony|tonight)\.spec/;
 
 /** The main paths through the product, which `npm test` runs. `npm run test:long` runs the other tests. */
 const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
@@ -24,8 +27,9 @@ export default defineConfig<Options>({
 	globalSetup: "./global-setup.ts",
 	workers: 1,
 	projects: [
+		{ name: "slow", testMatch: SLOW, use: FEW_FRAMES },
 		{ name: "smoke", testMatch: SMOKE, use: FEW_FRAMES },
-		{ name: "side by side", testIgnore: [SMOKE, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
+		{ name: "side by side", testIgnore: [SMOKE, SLOW, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
 		{ name: "alone", testMatch: ALONE },
 		{ name: "calls", testMatch: CALLS, timeout: 900_000, expect: { timeout: 90_000 } },
 		// Fonts differ between machines, so baselines are not committed.
@@ -45,6 +49,8 @@ export default defineConfig<Options>({
 		locale: "en-GB",
 		timezoneId: "UTC",
 		trace: "off",
+		// Shorter than the test's timeout, whose error does not name a pending action on a second page.
+		actionTimeout: 90_000,
 		launchOptions: { executablePath: chromiumPath(), args: [...CHROMIUM_ARGS] },
 	},
 });

@@ -54,13 +54,13 @@ export function vitest(...selection) {
 }
 
 /**
- * @param {string} project
+ * @param {string[]} projects
  * @param {number} workers
  * @param isInLab whether to run the tests in a network namespace
  * @returns {Runner}
  */
-export function playwright(project, workers, isInLab = false) {
-	const name = `browser tests (${project})`;
+export function playwright(projects, workers, isInLab = false) {
+	const name = `browser tests (${projects.join(", ")})`;
 	return {
 		name,
 		run() {
@@ -73,8 +73,7 @@ export function playwright(project, workers, isInLab = false) {
 				"test",
 				"--config",
 				"e2e/playwright.config.ts",
-				"--project",
-				project,
+				...projects.map((project) => `--project=${project}`),
 				`--workers=${workers}`,
 			];
 			const [cli, env] = ["node_modules/@playwright/test/cli.js", { PLAYWRIGHT_JSON_OUTPUT_NAME: file }];

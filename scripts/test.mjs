@@ -5,38 +5,41 @@ import { createTestDirectory } from "./test-directory.mjs";
 import { summarize } from "./test-results.mjs";
 import { backgroundGates, gates, playwright, staticChecks, vitest } from "./test-runners.mjs";
 
-/**
- * The steps of `npm test` (quick) and `npm run test:long`, as lists of runners. Runners run in sequence, except for
- * those that do not depend on timing: these start first, and use the CPU time that the others leave idle.
- */
-const SUITES = {
-	quick: {
-		check: [staticChecks],
-		unit: [vitest("--project", "units", "--project", "servers")],
-		browser: [playwright("smoke", 2)],
-		bench: [vitest("--root", "bench")],
-	},
-	long: {
-		unit: [vitest("--project", "long"), vitest("--project", "alone")],
-		browser: [playwright("side by side", 3), playwright("alone", 1), playwright("calls", 1, true)],
-		// The benchmarks whose results do not depend on the machine.
-		bench: [
-			gates("wire-ecg"),
-			backgroundGates("novelty"),
-			backgroundGates("signals", "controller", "predictor"),
-		],
-	},
-};
-
 const args = process.argv.slice(2);
-const suites = args.includes("--all") ? ["quick", "long"] : [args.includes("--long") ? "long" : "quick"];
+const isLong = args.includes("--long") || args.includes("--all");
+const isQuick = !args.includes("--long") || args.includes("--all");
+const quick = (...items) => (isQuick ? items : []);
+const long = (...items) => (isLong ? items : []);
+
+/**
+ * The step and the runner of each part of `npm test` (quick) and `npm run test:long`, in running order.
+ *
+ * Tests that need the machine to themselves come first, because the background runners use the CPU time that they leave
+ * idle. The later tests keep all cores busy.
+ */
+const parts = [
+	...quick(["check", staticChecks]),
+	...long(
+		// The gates are the benchmarks whose results do not depend on the machine.
+		["bench", backgroundGates("novelty")],
+		["bench", backgroundGates("signals", "controller", "predictor")],
+		["bench", gates("wire-ecg")],
+		["unit", vitest("--project=alone")],
+		["browser", playwright(["alone"], 1)],
+		["browser", playwright(["calls"], 1, true)],
+	),
+	["unit", vitest(...quick("--project=units", "--project=servers"), ...long("--project=long"))],
+	["browser", playwright([...quick("smoke"), ...long("slow", "side by side")], isLong ? 3 : 2)],
+	...quick(["bench", vitest("--root", "bench")]),
+];
+
 const chosen = args.filter((arg) => arg !== "--all" && arg !== "--long");
-const usage = `Usage: npm test [-- [--long | --all] [${Object.keys(SUITES.quick).join(" | ")}]]`;
+const usage = "Usage: npm test [-- [--long | --all] [check | unit | browser | bench]]";
 if (chosen.includes("--help")) {
 	console.log(usage);
 	process.exit();
 }
-if (chosen.some((name) => !suites.some((suite) => name in SUITES[suite]))) {
+if (chosen.some((name) => !parts.some(([step]) => step === name))) {
 	console.error(usage);
 	process.exit(64);
 }
@@ -56,9 +59,9 @@ process.once("exit", () => rmSync(directory, { recursive: true, force: true, max
 // By default, Ctrl+C would end this process and leave the directory behind.
 process.once("SIGINT", () => process.exit(130));
 
-const runners = suites
-	.flatMap((suite) => Object.entries(SUITES[suite]))
-	.flatMap(([step, runners]) => (chosen.length === 0 || chosen.includes(step) ? runners : []));
+const runners = parts.flatMap(([step, runner]) =>
+	chosen.length === 0 || chosen.includes(step) ? [runner] : [],
+);
 const inBackground = [];
 for (const runner of runners.filter(({ start }) => start))
 	inBackground.push({ name: `waiting for ${runner.name}`, run: await runner.start() });

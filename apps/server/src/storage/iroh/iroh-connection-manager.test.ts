@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Annotation } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
-import { FakeClock, launchProcess, waitUntil } from "@sensocto/testkit";
+import { CLI_PROGRAM, FakeClock, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { shareDocument } from "../documents/testing/share-document.ts";
 import { IrohConnectionManager, type IrohOptions } from "./iroh-connection-manager.ts";
@@ -14,7 +14,6 @@ import { LoopbackNetwork, networkProblem } from "./testing/loopback-network.ts";
 
 const PROTOCOL = "sensocto/test/1";
 const RUDE_PEER = path.join(import.meta.dirname, "testing/rude-peer.ts");
-const CLI = path.join(import.meta.dirname, "../../cli/sensocto.ts");
 
 let folder: string;
 const clock = new FakeClock();
@@ -167,7 +166,7 @@ describe.skipIf(problem !== undefined)(`a real node${problem ? ` (skipped: ${pro
 	it("finds a node by its id through our own relay, and stays connected while the relay is down", async () => {
 		const relayToken = "for these nodes";
 		const launchRelay = async () => {
-			const command = network.command(process.execPath, CLI, "relay", "--port", "3340");
+			const command = network.command(process.execPath, CLI_PROGRAM, "relay", "--port", "3340");
 			const relay = await launchProcess(...command, { env: { IROH_RELAY_TOKEN: relayToken } });
 			await relay.waitForOutput(/ready/);
 			return relay;
