@@ -48,6 +48,7 @@ async function exercise(
 		await ann.page.mouse.move(0, 0);
 		await expect(notices(cleo)).toContainText("Ann muted you.");
 		await expect(tile(ben, cleo).getByLabel("Microphone off")).toBeVisible();
+		await expect(button(ann, "Pin Cleo")).toBeFocused();
 		await expect(button(ben, "Mute Ann")).toHaveCount(0);
 		await stops(ben, cleo, "microphone", ann);
 	});
@@ -57,7 +58,25 @@ async function exercise(
 		await button(ben, "Pin Cleo").click();
 		await expect.poll(() => Promise.all([width(ann), width(ben)])).toEqual([240, 480]);
 		await photograph(ben, `${topology}-pinned`);
-		await button(ben, "Grid view").click();
+	});
+	await test.step("two viewers change their quality within 300 ms", async () => {
+		const clicks = [
+			await button(ben, "Grid view").elementHandle(),
+			await button(ann, "Pin Cleo").elementHandle(),
+		];
+		await ben.page.mouse.move(0, 0);
+		await button(ben, "Grid view").focus();
+		const start = Date.now() + 500;
+		await Promise.all(
+			clicks.map((target, index) =>
+				target!.evaluate(
+					(element: HTMLElement, at) => setTimeout(() => element.click(), at - Date.now()),
+					start + 200 * index,
+				),
+			),
+		);
+		await expect.poll(() => Promise.all([width(ann), width(ben)])).toEqual([480, 240]);
+		await button(ann, "Grid view").click();
 	});
 	await test.step("a hidden tile receives no video", async () => {
 		await button(ben, "Minimise the call").click();

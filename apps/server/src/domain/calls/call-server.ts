@@ -274,7 +274,9 @@ export class CallServer implements Worker {
 		this.#cancelFallback?.();
 		this.#janusRoom?.close();
 		this.#janusRoom =
-			topology === "janus" ? new JanusRoom(client!, (id, event) => this.#emitMedia(id, event)) : undefined;
+			topology === "janus"
+				? new JanusRoom(client!, this.#scope, (id, event) => this.#emitMedia(id, event))
+				: undefined;
 		this.#generation++;
 		for (const { view } of this.#members.values()) view.arrived = false;
 	}

@@ -40,6 +40,7 @@ const hasPicture = $derived(
 );
 const isPinned = $derived(call.pinnedId === person.user_id);
 let isVisible = $state(false);
+let pinButton = $state<HTMLElement>();
 
 function observe(tile: HTMLElement): () => void {
 	const report = (visible: boolean): void => {
@@ -61,6 +62,12 @@ function show(host: HTMLElement): void {
 
 function pictureTime(): number {
 	return call.clock.now() - (player === undefined ? 0 : (player.delayMs ?? VOICE_DELAY_MS));
+}
+
+/** The Mute button disappears when it is used, which would send the keyboard focus to the top of the page. */
+function muteAndKeepFocus(id: string): void {
+	pinButton?.focus();
+	mute?.(id);
 }
 
 function focus(isOn: boolean): void {
@@ -113,11 +120,17 @@ function focus(isOn: boolean): void {
 	{#if other && isCamera}
 		<span class="tools">
 			{#if mute && person.audio_enabled}
-				<button type="button" aria-label="Mute {name}" title="Mute {name}" onclick={() => mute(other.id)}>
+				<button
+					type="button"
+					aria-label="Mute {name}"
+					title="Mute {name}"
+					onclick={() => muteAndKeepFocus(other.id)}
+				>
 					<Mic size={15} />
 				</button>
 			{/if}
 			<button
+				bind:this={pinButton}
 				type="button"
 				aria-label="Pin {name}"
 				title="Pin {name}"

@@ -8,8 +8,25 @@ import {
 	type ServerMediaEvent,
 	type VideoSource,
 } from "@sensocto/protocol";
+import type { Release, Scope } from "@sensocto/supervision";
 import { invalid } from "../../rooms/live/read-request.ts";
 import type { JanusClient, JanusHandle, VideoRoomReply } from "./janus-client.ts";
+
+/**
+ * Delay before a change of the simulcast layer is requested again, in ms.
+ *
+ * Janus changes the layer at a keyframe, and requests only one. Chromium ignores a keyframe request within 300 ms of
+ * the previous one, so a viewer who changes just after another viewer would stay on the old layer.
+ */
+const REPEAT_LAYER_MS = 1_000;
+
+/** A stream of a downstream connection. */
+interface Subscription extends CallStream {
+	/** The quality last requested from Janus. */
+	quality?: CallQuality;
+	isRepeatDue?: boolean;
+	cancelRepeat?: Release;
+}
 
 /** One participant's two connections to Janus. A new `publish` replaces the whole object. */
 interface Peer {
@@ -27,7 +44,7 @@ interface Peer {
 	/** Whether the upstream connection is established. Janus rejects subscriptions before that. */
 	isLive: boolean;
 	down?: JanusHandle;
-	streams: (CallStream & { quality?: CallQuality })[];
+	streams: Subscription[];
 	state: "idle" | "updating" | "offered";
 }
 
@@ -40,14 +57,16 @@ interface Peer {
  */
 export class JanusRoom {
 	readonly #client: JanusClient;
+	readonly #scope: Scope;
 	readonly #send: (userId: string, event: ServerMediaEvent) => void;
 	readonly #room = randomUUID();
 	readonly #peers = new Map<string, Peer>();
 	#control: Promise<JanusHandle> | undefined;
 	#isClosed = false;
 
-	constructor(client: JanusClient, send: (userId: string, event: ServerMediaEvent) => void) {
+	constructor(client: JanusClient, scope: Scope, send: (userId: string, event: ServerMediaEvent) => void) {
 		this.#client = client;
+		this.#scope = scope;
 		this.#send = send;
 	}
 
@@ -174,13 +193,9 @@ export class JanusRoom {
 		while (this.#isCurrent(peer)) {
 			const wanted = ({ of, source }: CallStream): CallQuality | undefined =>
 				source === "microphone" ? undefined : (peer.wants.get(of)?.[source] ?? "low");
-			const stream = peer.streams.find((each) => each.quality !== wanted(each));
+			const stream = peer.streams.find((each) => each.quality !== wanted(each) || each.isRepeatDue);
 			if (stream !== undefined) {
-				const quality = wanted(stream)!;
-				stream.quality = quality;
-				const layer = stream.source === "camera" && { substream: quality === "high" ? 1 : 0 };
-				const streams = [{ mid: stream.mid, send: quality !== "none", ...layer }];
-				await peer.down!.request({ request: "configure", streams });
+				await this.#configure(peer, stream, wanted(stream)!);
 				continue;
 			}
 			const publishers = [...this.#peers.values()].filter(
@@ -191,6 +206,21 @@ export class JanusRoom {
 			if (reply?.jsep !== undefined) return this.#offer(peer, reply);
 		}
 		peer.state = "idle";
+	}
+
+	async #configure(peer: Peer, stream: Subscription, quality: CallQuality): Promise<void> {
+		const isCamera = stream.source === "camera";
+		stream.cancelRepeat?.();
+		if (isCamera && quality !== "none" && quality !== stream.quality)
+			stream.cancelRepeat = this.#scope.after(REPEAT_LAYER_MS, () => {
+				stream.isRepeatDue = true;
+				this.#follow(peer);
+			});
+		stream.quality = quality;
+		stream.isRepeatDue = false;
+		const layer = isCamera && { substream: quality === "high" ? 1 : 0 };
+		const streams = [{ mid: stream.mid, send: quality !== "none", ...layer }];
+		await peer.down!.request({ request: "configure", streams });
 	}
 
 	/** Returns undefined if the request failed because a publisher left meanwhile. */
