@@ -30,6 +30,8 @@ test("the operations page shows attention levels, and a load override reaches th
 	await expect(row).toContainText("2.5 s");
 	const badge = viewer.getByTestId("delivered");
 	await expect(badge).toHaveText(/^Delivered [\d.]+ Hz · load override: critical$/);
+	await viewer.setViewportSize({ width: 320, height: 800 });
+	await expect.poll(() => viewer.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 	await expect(viewer.getByTestId("delivery-reason")).toContainText(
 		"The load level was manually set to critical: devices send every 2.5 s",
 	);

@@ -1,3 +1,4 @@
+import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { DEMO } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -60,6 +61,21 @@ test("a tile's header is a 44 px high link to its sensor", async ({ page }) => {
 	expect(hit).toEqual([true, true, true]);
 	await link.click();
 	await expect(page.locator("h1")).toHaveText(name);
+});
+
+test("a tile with many tags keeps its buttons inside", async ({ page, device }) => {
+	const attributes = {
+		heartrate: { attribute_type: "heartrate", sampling_rate: 1, provenance: "derived" },
+		battery: { attribute_type: "battery", sampling_rate: 1 },
+	} as const;
+	const sensor = await device({ id: "tagged", provenance: "simulated", attributes });
+	sensor.play("heartrate", () => 70);
+	sensor.play("battery", () => ({ level: 10, charging: false }));
+	await page.setViewportSize({ width: 320, height: 800 });
+	await page.goto(lobby("tagged"));
+	const tile = tileOf(page, "tagged");
+	await expect(tile.getByTitle("Battery")).toBeVisible();
+	expect(await tile.evaluate(({ clientWidth, scrollWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
 test("at 200 % zoom, the bars hide when scrolling down and return when scrolling up", async ({ page }) => {

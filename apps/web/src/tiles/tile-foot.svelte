@@ -48,7 +48,7 @@ const reduced = $derived(facts.reduced && facts.state === "live");
 <div class="foot">
 	<StateMark state={facts.state} {text} held={viewClock.mode === "frozen" && facts.state === "live"} />
 	{#each origins as origin (origin)}
-		<span class="tag">{word(origin)}</span>
+		<span class="tag origin" title={word(origin)}>{word(origin)}</span>
 	{/each}
 	{#if beyond}
 		<span class="tag low" data-testid="beyond">{beyond}</span>
@@ -83,11 +83,23 @@ const reduced = $derived(facts.reduced && facts.state === "live");
 	font-size: 12px;
 }
 
-.note {
-	margin-left: auto;
+/* Tiles have a fixed height, so the row cannot wrap. The note shrinks first, then the origins, then the warnings. */
+.note,
+.foot > :global(.tag) {
 	overflow: hidden;
 	text-overflow: ellipsis;
 	white-space: nowrap;
+}
+
+.note {
+	flex: 1;
+	text-align: right;
+}
+
+.origin {
+	margin-right: -4px;
+	flex-shrink: 100;
+	min-width: 36px;
 }
 
 .note.reduced {

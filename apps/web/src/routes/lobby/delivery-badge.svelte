@@ -78,6 +78,10 @@ button.pill {
 	font: inherit;
 }
 
+button.pill :global(svg) {
+	flex: none;
+}
+
 button.pill:hover {
 	color: var(--text-0);
 }
@@ -140,8 +144,8 @@ small {
 
 @media (max-width: 760px) {
 	button.pill {
-		flex: none;
 		min-height: 44px;
+		text-align: left;
 	}
 
 	label {
