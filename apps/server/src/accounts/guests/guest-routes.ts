@@ -35,7 +35,7 @@ export interface GuestRoutesContext {
 	readonly secret: string;
 	readonly guestStore: Pick<GuestUserStore, "save">;
 	/** @throws SensoctoError `unknown_code`, `too_many_guesses` */
-	readonly checkRoomCode: (code: string, ip: string) => void;
+	readonly checkRoomCode: (code: string, ip: string) => Promise<unknown>;
 }
 
 /** Routes for using the platform without an account. */
@@ -54,7 +54,7 @@ export async function guestRoutes(app: FastifyInstance, context: GuestRoutesCont
 			if (known !== null && guests.byToken(known)?.isRemembered) throw new SensoctoError("already_signed_in");
 			if (mode === "room-code") {
 				if (code === undefined) throw new SensoctoError("room_code_needed");
-				checkRoomCode(code, request.ip);
+				await checkRoomCode(code, request.ip);
 			}
 			const network = createHmac("sha256", context.secret).update(networkOf(request.ip)).digest("base64url");
 			const { guest, secret } = guests.create(name, network);

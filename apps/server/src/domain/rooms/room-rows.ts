@@ -94,6 +94,12 @@ export class RoomRows {
 		return [...rooms.values()];
 	}
 
+	/** Returns the id of the room that has a join code. The room may be deleted. */
+	async idOfCode(code: string): Promise<string | undefined> {
+		const query = this.#kysely.selectFrom("rooms").select("id").where("join_code", "=", code);
+		return (await query.executeTakeFirst())?.id;
+	}
+
 	/** Returns the ids of all rooms, including deleted ones. */
 	async ids(): Promise<ReadonlySet<string>> {
 		const rows = await this.#kysely.selectFrom("rooms").select("id").execute();

@@ -57,7 +57,7 @@ const ownedBy = (owners: Readonly<Record<string, string>>) => ({
 const sharing = { visit: async (room: Room) => ({ ...termsOf(room), since: null, floor: null }) };
 
 /** Opens a store as a server does at startup. */
-async function open(clock = new FakeClock()) {
+async function open(clock = new FakeClock(), isAlone = true) {
 	const outbox = new Outbox<RoomEvent>({ clock, database, log: { warn: () => {} }, topic: "rooms" });
 	const rows = new RoomRows(database, outbox);
 	/** Rooms through which each sensor is shared. */
@@ -66,6 +66,7 @@ async function open(clock = new FakeClock()) {
 	const store = new RoomStore({
 		clock,
 		log: { warn: () => {} },
+		isAlone: () => isAlone,
 		outbox,
 		rows,
 		bytes: (count) =>
@@ -310,6 +311,19 @@ describe("RoomStore", () => {
 		expect(readJoinCode(" bbbb-bbbb ")).toBe("BBBBBBBB");
 		codes.push(2, 2, 2, 2, 2);
 		await expect(store.renewCode(first)).rejects.toThrow("random source");
+	});
+
+	it("finds the current code of another node's room before its event arrives", async () => {
+		const [{ store: near }, { store: far }] = [await open(undefined, false), await open(undefined, false)];
+		const room = await near.make(accounts[0]!, DETAILS);
+		const oldCode = room.joinCode;
+		expect((await far.loadByCode(oldCode))?.id).toBe(room.id);
+		const code = await near.renewCode(room);
+		expect((await far.loadByCode(code))?.id).toBe(room.id);
+		expect(await far.loadByCode(oldCode)).toBeUndefined();
+		const deleted = await near.make(accounts[0]!, DETAILS);
+		await near.remove(deleted);
+		expect(await far.loadByCode(deleted.joinCode)).toBeUndefined();
 	});
 
 	it("keeps a visiting sensor that was added permanently meanwhile, and removes the others", async () => {

@@ -245,6 +245,22 @@ export class RoomStore implements Worker {
 		return this.#codes.get(code);
 	}
 
+	/**
+	 * Looks for a code in the database, because a busy or unlinked node learns late of another node's changes. Never
+	 * rejects: during a database outage, only the codes in memory are valid.
+	 */
+	async loadByCode(code: string): Promise<Room | undefined> {
+		const { isAlone = () => true, rows } = this.#context;
+		if (isAlone()) return undefined;
+		try {
+			const id = await rows.idOfCode(code);
+			if (id !== undefined && !this.#codes.has(code)) await this.follow(id, { kind: "changed" });
+		} catch {
+			// The database layer logs the outage.
+		}
+		return this.byCode(code);
+	}
+
 	/** Adds a member and returns the role. A former viewer stays a viewer. @throws SensoctoError `room_full`, `removed_from_room` */
 	join(
 		room: Room,

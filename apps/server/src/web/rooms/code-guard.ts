@@ -13,6 +13,8 @@ const MINUTE_MS = 60_000;
 /** Rate-limits attempts to guess room codes. */
 export class CodeGuard {
 	readonly #wrong: AttemptCounter;
+	/** The running database lookup of each network. */
+	readonly #lookups = new Map<string, Promise<unknown>>();
 
 	constructor(counter: CreateAttemptCounter) {
 		this.#wrong = counter("room codes", MAX_GUESSES, MINUTE_MS);
@@ -23,12 +25,20 @@ export class CodeGuard {
 	 *
 	 * @throws SensoctoError `unknown_code`, or `too_many_guesses` after too many wrong codes from that address
 	 */
-	open(store: Pick<RoomStore, "byCode">, typed: string, address: string): Room {
+	async open(store: Pick<RoomStore, "byCode" | "loadByCode">, typed: string, address: string): Promise<Room> {
 		const network = networkOf(address);
+		// A guess is counted when its lookup ends. Without this wait, parallel guesses would evade the limit.
+		while (this.#lookups.has(network)) await this.#lookups.get(network);
 		const retry_after = this.#wrong.retryAfter(network);
 		if (retry_after > 0) throw new SensoctoError("too_many_guesses", { retry_after });
 		const code = readJoinCode(typed);
-		const room = code === null ? undefined : store.byCode(code);
+		let room = code === null ? undefined : store.byCode(code);
+		if (code !== null && room === undefined) {
+			const lookup = store.loadByCode(code);
+			this.#lookups.set(network, lookup);
+			room = await lookup;
+			this.#lookups.delete(network);
+		}
 		if (room !== undefined) return room;
 		this.#wrong.count(network);
 		throw new SensoctoError("unknown_code", { code: typed });

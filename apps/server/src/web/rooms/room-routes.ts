@@ -70,8 +70,8 @@ export async function invitationRoutes(
 				response: { 200: z.object({ room: invitationSchema }) },
 			},
 		},
-		({ ip, params }) => {
-			const { details, isPublic, members, privacy } = guard.open(store, params.code, ip);
+		async ({ ip, params }) => {
+			const { details, isPublic, members, privacy } = await guard.open(store, params.code, ip);
 			return {
 				room: {
 					name: details.name,
@@ -160,7 +160,7 @@ export async function roomRoutes(plain: FastifyInstance, context: RoomRoutesCont
 			},
 		},
 		async ({ body, identity, ip }) => {
-			const room = guard.open(store, body.code, ip);
+			const room = await guard.open(store, body.code, ip);
 			const code = room.joinCode;
 			const { id, is_guest } = await me.view(identity);
 			const role = await store.join(room, { id, code, isGuest: is_guest });

@@ -113,8 +113,8 @@ export async function openTicketRoutes(plain: FastifyInstance, context: TicketRo
 				response: { 200: given },
 			},
 		},
-		(request) => {
-			const room = context.guard.open(context.store, request.params.code, request.ip);
+		async (request) => {
+			const room = await context.guard.open(context.store, request.params.code, request.ip);
 			return give(context, request, room, { rights: "read", lifetimeS: DAY_S });
 		},
 	);
