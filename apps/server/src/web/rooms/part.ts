@@ -138,7 +138,7 @@ export function roomEndpointsPart(
 			views,
 			sessions: sessions.running,
 			person: await names.of(connection.identity),
-			door: await live.get().open(room),
+			handle: await live.get().open(room),
 			isLive: isRecord(params) && params.live === true,
 		});
 		const channels = inRoom.get(room.id) ?? new Set();

@@ -24,7 +24,7 @@ export interface RoomChannelContext {
 	readonly sessions: Pick<RunningSessions, "view">;
 	/** The person who joins. */
 	readonly person: RoomPerson;
-	readonly door: RoomHandle;
+	readonly handle: RoomHandle;
 	/** Whether the client wants presence and surface updates. Clients written for the Elixir server do not. */
 	readonly isLive: boolean;
 }
@@ -51,7 +51,7 @@ export class RoomChannel implements Channel, Attendee {
 	/** Called after the join reply has been sent. Pushes the current state and subscribes to changes. */
 	joined(): void {
 		const { identity } = this.#socket.connection;
-		const { door, isLive, sessions, views } = this.#context;
+		const { handle, isLive, sessions, views } = this.#context;
 		const session = isLive ? sessions.view(this.#room, identity, this.person.id) : null;
 		this.#session = JSON.stringify(session);
 		// Omit the lobby's sensors for a browser client, which already receives the directory of all sensors.
@@ -64,7 +64,7 @@ export class RoomChannel implements Channel, Attendee {
 			...(session !== null && { session }),
 		});
 		if (!this.#room.isLobby) for (const { sensor_id } of sensors) this.#announced.add(sensor_id);
-		door.enter(this);
+		handle.enter(this);
 	}
 
 	/** Pushes the room's running session, if it has changed for this client. */
@@ -173,7 +173,7 @@ export class RoomChannel implements Channel, Attendee {
 			...this.#context.views.nameIn(this.#room, this.person),
 			mayForce: may(identity, "change", this.#room),
 		};
-		this.#context.door.request(event, payload, actor).then(
+		this.#context.handle.request(event, payload, actor).then(
 			(answer = new SensoctoError("unknown_event", { event })) =>
 				this.#socket.reply(ref, answer instanceof SensoctoError ? refuse(answer) : ok(answer)),
 			() => this.#socket.reply(ref, refuse(new SensoctoError("unavailable"))),
@@ -182,6 +182,6 @@ export class RoomChannel implements Channel, Attendee {
 	}
 
 	left(): void {
-		this.#context.door.leave();
+		this.#context.handle.leave();
 	}
 }

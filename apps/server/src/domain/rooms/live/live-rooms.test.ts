@@ -17,12 +17,12 @@ const ANN = { id: "ann", name: "Ann", mayForce: true };
 class Page implements Attendee {
 	readonly person = { id: ANN.id, name: ANN.name };
 	readonly told: [event: string, payload: unknown][] = [];
-	readonly door: RoomHandle;
+	readonly handle: RoomHandle;
 	hasEnded = false;
 
-	constructor(door: RoomHandle) {
-		this.door = door;
-		door.enter(this);
+	constructor(handle: RoomHandle) {
+		this.handle = handle;
+		handle.enter(this);
 	}
 
 	push(event: string, json: string): void {
@@ -31,7 +31,7 @@ class Page implements Attendee {
 
 	ended(): void {
 		this.hasEnded = true;
-		this.door.leave();
+		this.handle.leave();
 	}
 
 	get events(): string[] {
@@ -120,11 +120,11 @@ describe("a live room", () => {
 		expect(running()).toBe(1);
 		for (const page of [first, second]) expect(page.events).toEqual(["people", "media"]);
 		expect(second.told[0]).toMatchObject(["people", { full: true, people: [{ id: "ann", sessions: 2 }] }]);
-		await first.door.request("look", { panel: "hrv" }, ANN);
+		await first.handle.request("look", { panel: "hrv" }, ANN);
 		await clock.advance(100);
 		for (const page of [first, second])
 			expect(page.told.at(-1)).toMatchObject(["people", { people: [{ panel: "hrv", sessions: 2 }] }]);
-		expect(await first.door.request("fly", {}, ANN)).toBeUndefined();
+		expect(await first.handle.request("fly", {}, ANN)).toBeUndefined();
 	});
 
 	it("sends presence updates less often when it is crowded", async () => {
@@ -134,7 +134,7 @@ describe("a live room", () => {
 		await clock.advance(1_000);
 		const before = updates();
 		for (let n = 0; n < 100; n++) {
-			await pages[n]!.door.request("look", { panel: `${n}` }, ANN);
+			await pages[n]!.handle.request("look", { panel: `${n}` }, ANN);
 			await clock.advance(100);
 		}
 		expect(updates() - before).toBeLessThanOrEqual(10_000 / 500);
@@ -146,9 +146,9 @@ describe("a live room", () => {
 		const page = await enter();
 		await clock.advance(100);
 		const { length } = page.told;
-		await page.door.request("look", { panel: "media" }, ANN);
+		await page.handle.request("look", { panel: "media" }, ANN);
 		expect(page.told).toHaveLength(length);
-		await page.door.request("media", { do: "add", url: "https://youtu.be/dQw4w9WgXcQ" }, ANN);
+		await page.handle.request("media", { do: "add", url: "https://youtu.be/dQw4w9WgXcQ" }, ANN);
 		expect(page.events.slice(length)).toEqual(["media", "people"]);
 		await clock.advance(1_000);
 		expect(page.told).toHaveLength(length + 2);
@@ -167,12 +167,12 @@ describe("a live room", () => {
 		const page = await enter();
 		await clock.advance(120_000);
 		expect(await isLive()).toBe(true);
-		page.door.leave();
+		page.handle.leave();
 		await clock.advance(59_000);
 		const back = await enter();
 		await clock.advance(59_000);
 		expect(await isLive()).toBe(true);
-		back.door.leave();
+		back.handle.leave();
 		await clock.advance(60_000);
 		expect([await isLive(), running()]).toEqual([false, 0]);
 		expect((await enter()).events).toEqual(["people", "media"]);
@@ -188,7 +188,7 @@ describe("a live room", () => {
 		expect(page.told.at(-1)).toMatchObject(["people", { people: [{ role: "viewer" }] }]);
 		happened({ kind: "closed" });
 		expect([page.hasEnded, await isLive()]).toEqual([true, false]);
-		await expect(page.door.request("time", {}, ANN)).rejects.toMatchObject({ code: "unavailable" });
+		await expect(page.handle.request("time", {}, ANN)).rejects.toMatchObject({ code: "unavailable" });
 	});
 
 	it("ignores a replaced server, and makes its clients rejoin the new one", async () => {

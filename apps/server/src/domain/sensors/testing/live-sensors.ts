@@ -92,7 +92,7 @@ export async function liveSensors(
 			create: () => new Supervisor("sensors", { strategy: "one_for_one", maxRestarts: 1_000 }),
 			ref: supervisor as never,
 		},
-		{ id: "door", create: () => new Sensors(context), ref: sensors as never },
+		{ id: "Sensors", create: () => new Sensors(context), ref: sensors as never },
 	]);
 	await root.start();
 	const join = (id: string, device: DeviceLink, attributes = {}) =>

@@ -58,7 +58,7 @@ export async function shareDocument(
 		}
 	};
 	const context = { bus, mesh: meshes[0], holds: () => true, call, read: readTicket };
-	const door = new DocumentEndpoint({ name: "Shared", roomId }, topicId, context);
+	const endpoint = new DocumentEndpoint({ name: "Shared", roomId }, topicId, context);
 
 	const addrs = leader.state.kind === "up" ? [...leader.state.addresses] : [];
 	const createdAt = Math.floor(systemClock.now() / 1_000);
@@ -79,7 +79,7 @@ export async function shareDocument(
 	const link = new LeaderLink(copy, ticket, meshes[1]);
 	const close = async () => {
 		link.close();
-		door.close();
+		endpoint.close();
 		await supervisor.stop();
 	};
 	return { led, copy, close };

@@ -43,7 +43,7 @@ export interface TicketRequest {
 export class DocumentRights implements Worker {
 	readonly #context: DocumentRightsContext;
 	/** By room. */
-	readonly #endpoints = new Map<string, { readonly topicId: string; readonly door: DocumentEndpoint }>();
+	readonly #endpoints = new Map<string, { readonly topicId: string; readonly endpoint: DocumentEndpoint }>();
 
 	constructor(context: DocumentRightsContext) {
 		this.#context = context;
@@ -109,7 +109,7 @@ export class DocumentRights implements Worker {
 
 	/** Sends a room's new name to the servers that share it. */
 	rename(roomId: string, name: string): void {
-		this.#endpoints.get(roomId)?.door.rename(name);
+		this.#endpoints.get(roomId)?.endpoint.rename(name);
 	}
 
 	/** Whether tickets have been issued for a room's document. */
@@ -150,7 +150,7 @@ export class DocumentRights implements Worker {
 
 	/** Returns the ids of the nodes that are connected to a room's document with a ticket. */
 	visitors(roomId: string): string[] {
-		return this.#endpoints.get(roomId)?.door.visitors ?? [];
+		return this.#endpoints.get(roomId)?.endpoint.visitors ?? [];
 	}
 
 	/** Whether a node that presents these space-separated tickets may connect. */
@@ -182,18 +182,18 @@ export class DocumentRights implements Worker {
 			const ticket = this.#read(text);
 			return ticket?.room_id === roomId ? ticket : undefined;
 		};
-		const door = new DocumentEndpoint(document, topicId, {
+		const endpoint = new DocumentEndpoint(document, topicId, {
 			bus,
 			call,
 			mesh,
 			holds: (ticket) => this.isValid(ticket),
 			read,
 		});
-		this.#endpoints.set(roomId, { topicId, door });
+		this.#endpoints.set(roomId, { topicId, endpoint });
 	}
 
 	#close(roomId: string): void {
-		this.#endpoints.get(roomId)?.door.close();
+		this.#endpoints.get(roomId)?.endpoint.close();
 		this.#endpoints.delete(roomId);
 	}
 }

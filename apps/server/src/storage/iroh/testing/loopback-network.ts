@@ -37,8 +37,11 @@ export function networkProblem(): string | undefined {
 export class LoopbackNetwork {
 	/** The process that keeps the namespace alive. It exits with this process. */
 	readonly #keeper: ChildProcess;
-	readonly #forwarders: { readonly door: Server; readonly inside: ChildProcess; readonly folder: string }[] =
-		[];
+	readonly #forwarders: {
+		readonly listener: Server;
+		readonly inside: ChildProcess;
+		readonly folder: string;
+	}[] = [];
 
 	private constructor(keeper: ChildProcess) {
 		this.#keeper = keeper;
@@ -101,19 +104,19 @@ export class LoopbackNetwork {
 			stdio: ["ignore", "pipe", "inherit"],
 		});
 		await once(inside.stdout, "data");
-		const door = createServer((outer) => {
+		const listener = createServer((outer) => {
 			const inner = connect(socket);
 			inner.on("error", () => {}).on("close", () => outer.destroy());
 			outer.on("error", () => {}).on("close", () => inner.destroy());
 			outer.pipe(inner).pipe(outer);
 		});
-		await once(door.listen(port, "127.0.0.1"), "listening");
-		this.#forwarders.push({ door, inside, folder });
+		await once(listener.listen(port, "127.0.0.1"), "listening");
+		this.#forwarders.push({ listener, inside, folder });
 	}
 
 	async close(): Promise<void> {
-		for (const { door, folder, inside } of this.#forwarders) {
-			door.close();
+		for (const { listener, folder, inside } of this.#forwarders) {
+			listener.close();
 			inside.kill();
 			await once(inside, "close");
 			rmSync(folder, { recursive: true });
