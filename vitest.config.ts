@@ -1,18 +1,11 @@
 import { availableParallelism } from "node:os";
-import { defineConfig } from "vitest/config";
+import { defaultExclude, defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 const serverTest = (name: string): string => `apps/server/test/${name}.test.ts`;
 
 /** The long tests that take minutes. They start first, so that no core is idle while the last one finishes. */
-const SLOWEST = [
-	"access-model",
-	"installed-package",
-	"two-servers",
-	"backup",
-	"quotas",
-	"rest-description",
-].map(serverTest);
+const SLOWEST = ["access-model", "installed-package", "backup", "quotas", "rest-description"].map(serverTest);
 
 /** Server tests that `npm run test:long` runs: kill loops, outages, fuzzing, load, the installed package and slow suites. */
 const LONG = [
@@ -58,6 +51,13 @@ const LONG = [
 	.map(serverTest)
 	.concat(SLOWEST);
 
+/** Tests that `npm run test:extended` runs. Each takes about a minute, and does not fit into CI's 35 minutes on two cores. */
+const EXTENDED = [
+	serverTest("cluster-access-model"),
+	serverTest("two-servers"),
+	"packages/signals/src/synchrony/shift-test.test.ts",
+];
+
 class SlowestFirst extends BaseSequencer {
 	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
 		const rank = ({ moduleId }: TestSpecification): number =>
@@ -80,6 +80,7 @@ export default defineConfig({
 				test: {
 					name: "units",
 					include: ["packages/*/src/**/*.test.ts", "apps/*/src/**/*.test.ts", "bench/**/*.test.ts"],
+					exclude: [...defaultExclude, ...EXTENDED],
 					isolate: false,
 				},
 			},
@@ -88,15 +89,21 @@ export default defineConfig({
 				test: {
 					name: "servers",
 					include: ["apps/server/test/**/*.test.ts"],
-					exclude: LONG,
+					exclude: [...LONG, ...EXTENDED],
 					globalSetup: DATABASE_TEMPLATE,
 				},
 			},
 			{
 				extends: true,
-				test: { name: "long", include: LONG, exclude: ALONE, globalSetup: DATABASE_TEMPLATE },
+				test: {
+					name: "long",
+					include: LONG,
+					exclude: [...ALONE, ...EXTENDED],
+					globalSetup: DATABASE_TEMPLATE,
+				},
 			},
 			{ extends: true, test: { name: "alone", include: ALONE, globalSetup: DATABASE_TEMPLATE } },
+			{ extends: true, test: { name: "extended", include: EXTENDED, globalSetup: DATABASE_TEMPLATE } },
 		],
 		sequence: { sequencer: SlowestFirst },
 		globalSetup: "packages/testkit/src/run-seed.ts",

@@ -5,14 +5,18 @@ import type { Options } from "./fixtures/test.ts";
 /** Timing-sensitive tests, which must not run in parallel with others. */
 const ALONE = /(attention|delivery-choice|plots|sense|watch-together)\.spec/;
 
-/** Tests that wait for a minute or more. They start first, so that other tests run during the wait. */
+/** Tests that take a minute or more, which `npm run test:extended` runs. */
 const SLOW = /[\\/](cluster|room-document|room-synchrony|tonight)\.spec/;
 
-/** The main paths through the product, which `npm test` runs. `npm run test:long` runs the other tests. */
+/** The main paths through the product, which `npm test` runs. `npm run test:long` runs most other tests. */
 const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
 
 /** Tests of calls, which `scripts/network-lab.mjs` runs in a network of their own. */
 const CALLS = /e2e[\\/]calls[\\/].*\.spec/;
+const CALL_TIMEOUTS = { timeout: 900_000, expect: { timeout: 90_000 } };
+
+/** Calls with Firefox, through TURN and NAT, and over bad links, which `npm run test:extended` runs. */
+const CALL_NETWORKS = /calls[\\/]networks\.spec/;
 
 const PICTURES = /pictures\.spec/;
 const SCREENSHOTS = /screenshots\.spec/;
@@ -31,7 +35,8 @@ export default defineConfig<Options>({
 		{ name: "smoke", testMatch: SMOKE, use: FEW_FRAMES },
 		{ name: "side by side", testIgnore: [SMOKE, SLOW, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
 		{ name: "alone", testMatch: ALONE },
-		{ name: "calls", testMatch: CALLS, timeout: 900_000, expect: { timeout: 90_000 } },
+		{ name: "calls", testMatch: CALLS, testIgnore: CALL_NETWORKS, ...CALL_TIMEOUTS },
+		{ name: "call networks", testMatch: CALL_NETWORKS, ...CALL_TIMEOUTS },
 		// Fonts differ between machines, so baselines are not committed.
 		{ name: "pictures", testMatch: PICTURES, snapshotPathTemplate: "../.pictures/{arg}{ext}" },
 		{ name: "screenshots", testMatch: SCREENSHOTS },

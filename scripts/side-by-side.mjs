@@ -9,7 +9,7 @@ const CONCURRENCY = 2;
 /**
  * Runs scripts on the platform's Node, two at a time, and prints the output of each when it exits.
  *
- * @param jobs {{ script: string, args?: string[], env?: object }[]}
+ * @param jobs {{ script: string, args?: string[] }[]}
  * @returns {Promise<number[]>} the exit status of each job
  */
 export async function sideBySide(jobs) {
@@ -22,13 +22,10 @@ export async function sideBySide(jobs) {
 	return statuses;
 }
 
-function runJob({ script, args = [], env = {} }) {
+function runJob({ script, args = [] }) {
 	return new Promise((done, failed) => {
 		const output = [];
-		const child = spawn(platformNode(), [path.join(ROOT, script), ...args], {
-			cwd: ROOT,
-			env: { ...process.env, ...env },
-		});
+		const child = spawn(platformNode(), [path.join(ROOT, script), ...args], { cwd: ROOT });
 		for (const stream of [child.stdout, child.stderr]) stream.on("data", (part) => output.push(part));
 		child.on("error", failed);
 		child.on("close", (status) => {

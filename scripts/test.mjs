@@ -6,13 +6,15 @@ import { summarize } from "./test-results.mjs";
 import { backgroundGates, gates, playwright, staticChecks, vitest } from "./test-runners.mjs";
 
 const args = process.argv.slice(2);
-const isLong = args.includes("--long") || args.includes("--all");
-const isQuick = !args.includes("--long") || args.includes("--all");
-const quick = (...items) => (isQuick ? items : []);
-const long = (...items) => (isLong ? items : []);
+const SUITE_FLAGS = ["--long", "--extended", "--all"];
+const has = (...flags) => flags.some((flag) => args.includes(flag));
+const quick = (...items) => (has("--all") || !has(...SUITE_FLAGS) ? items : []);
+const long = (...items) => (has("--all", "--long") ? items : []);
+const extended = (...items) => (has("--extended") ? items : []);
 
 /**
- * The step and the runner of each part of `npm test` (quick) and `npm run test:long`, in running order.
+ * The step and the runner of each part of `npm test` (quick), `npm run test:long` and `npm run test:extended`, in running
+ * order. `--all` selects the first two.
  *
  * Tests that need the machine to themselves come first, because the background runners use the CPU time that they leave
  * idle. The later tests keep all cores busy.
@@ -28,13 +30,21 @@ const parts = [
 		["browser", playwright(["alone"], 1)],
 		["browser", playwright(["calls"], 1, true)],
 	),
-	["unit", vitest(...quick("--project=units", "--project=servers"), ...long("--project=long"))],
-	["browser", playwright([...quick("smoke"), ...long("slow", "side by side")], isLong ? 3 : 2)],
+	...extended(["browser", playwright(["call networks"], 1, true)]),
+	[
+		"unit",
+		vitest(
+			...quick("--project=units", "--project=servers"),
+			...long("--project=long"),
+			...extended("--project=extended"),
+		),
+	],
+	["browser", playwright([...extended("slow"), ...quick("smoke"), ...long("side by side")], 2)],
 	...quick(["bench", vitest("--root", "bench")]),
 ];
 
-const chosen = args.filter((arg) => arg !== "--all" && arg !== "--long");
-const usage = "Usage: npm test [-- [--long | --all] [check | unit | browser | bench]]";
+const chosen = args.filter((arg) => !SUITE_FLAGS.includes(arg));
+const usage = "Usage: npm test [-- [--long | --all] [--extended] [check | unit | browser | bench]]";
 if (chosen.includes("--help")) {
 	console.log(usage);
 	process.exit();
