@@ -5,7 +5,7 @@ import { expect, type Page, test } from "@playwright/test";
 import { ClusterRig, LACKS_NATS } from "../apps/server/test/harness/cluster-rig.ts";
 import type { TestServer } from "../apps/server/test/launch-server.ts";
 import { graveFindings } from "./fixtures/grave-findings.ts";
-import { limitFrameRate } from "./fixtures/limit-frame-rate.ts";
+import { FRAMES_PER_SECOND, limitFrameRate } from "./fixtures/limit-frame-rate.ts";
 import { silence } from "./fixtures/listening.ts";
 import { VirtualDevice } from "./fixtures/virtual-device.ts";
 
@@ -35,7 +35,7 @@ test("two browsers on different nodes keep their room while both nodes are repla
 		const [host, friend] = (await Promise.all(
 			urls.map(async (baseURL) => (await browser.newContext({ baseURL })).newPage()),
 		)) as [Page, Page];
-		for (const page of [host, friend]) await page.addInitScript(limitFrameRate, 10);
+		for (const page of [host, friend]) await page.addInitScript(limitFrameRate, FRAMES_PER_SECOND);
 		await belt.open();
 		belt.play("respiration", (index) => Math.sin(index / 16));
 		const { room } = await (await host.request.post("/api/rooms", { data: { name: "Evening" } })).json();

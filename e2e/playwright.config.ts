@@ -1,5 +1,6 @@
 import { defineConfig } from "@playwright/test";
 import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
+import { FRAMES_PER_SECOND } from "./fixtures/limit-frame-rate.ts";
 import type { Options } from "./fixtures/test.ts";
 
 /** Timing-sensitive tests, which must not run in parallel with others. */
@@ -21,8 +22,8 @@ const CALL_NETWORKS = /calls[\\/]networks\.spec/;
 const PICTURES = /pictures\.spec/;
 const SCREENSHOTS = /screenshots\.spec/;
 
-/** Halves the CPU time of a page with live plots. The tests that run alone keep the browser's frame rate. */
-const FEW_FRAMES = { framesPerSecond: 10 };
+/** The tests that run alone keep the browser's frame rate. */
+const FEW_FRAMES = { framesPerSecond: FRAMES_PER_SECOND };
 
 /** Tests in a real browser against the real server. */
 export default defineConfig<Options>({

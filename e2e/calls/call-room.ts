@@ -5,7 +5,7 @@ import { type CallSource, type CallTopology, callTopic } from "@sensocto/protoco
 import { waitUntil } from "@sensocto/testkit";
 import { BrowserSession, register } from "../../apps/server/test/harness/browser-session.ts";
 import { CHROMIUM_ARGS, chromiumPath } from "../fixtures/chromium.ts";
-import { limitFrameRate } from "../fixtures/limit-frame-rate.ts";
+import { FRAMES_PER_SECOND, limitFrameRate } from "../fixtures/limit-frame-rate.ts";
 import { Platform, type Settings } from "../fixtures/platform.ts";
 import { installCallProbe, type Reception, type TestCamera } from "./call-probe.ts";
 
@@ -16,9 +16,6 @@ export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, is
 
 /** Only failures reach this timeout, in ms. */
 const PATIENCE_MS = 90_000;
-
-/** Frame rate of the cameras and of the pages' animations. Three browsers must fit on two cores. */
-const FRAMES_PER_SECOND = 10;
 
 const MEDIA_ARGS = [
 	`--use-fake-device-for-media-stream=fps=${FRAMES_PER_SECOND}`,
