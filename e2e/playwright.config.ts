@@ -7,7 +7,7 @@ import type { Options } from "./fixtures/test.ts";
 const ALONE = /(attention|delivery-choice|plots|sense|watch-together)\.spec/;
 
 /** Tests that take a minute or more, which `npm run test:extended` runs. */
-const SLOW = /[\\/](cluster|room-document|room-synchrony|tonight)\.spec/;
+const SLOW = /[\\/](cluster|every-page|room-document|room-synchrony|tonight)\.spec/;
 
 /** The main paths through the product, which `npm test` runs. `npm run test:long` runs most other tests. */
 const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
