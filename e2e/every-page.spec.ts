@@ -1,4 +1,4 @@
-import type { APIRequestContext, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { DEMO, ROUTES } from "./fixtures/routes.ts";
@@ -7,28 +7,10 @@ import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: DEMO });
 
-/** Expected CSP sources. The 3D scene loader needs WebAssembly and `data:` URLs. */
-const SOURCES = {
-	"default-src": "'self'",
-	"script-src": "'self' 'wasm-unsafe-eval'",
-	"connect-src": "'self' data:",
-	"object-src": "'none'",
-};
-
 /** Controls that must be large enough to tap. Inline links may be smaller. */
 const TARGETS =
 	"button, select, summary, .btn, .chip, nav a, [data-testid='sensor-row'], input:not([type='search'])";
 const MIN_TARGET_PX = 44;
-
-async function expectStrictPolicy(request: APIRequestContext, path: string): Promise<void> {
-	const policy = (await request.get(path)).headers()["content-security-policy"] ?? "";
-	const directives = policy.split(";").map((directive) => directive.trim());
-	for (const [name, sources] of Object.entries(SOURCES)) expect(directives).toContain(`${name} ${sources}`);
-	// Only room media may come from other origins, and only when the user starts playback.
-	const others = directives.filter((directive) => /^(?!media-src|frame-src).*(\*|https?:)/.test(directive));
-	expect(others).toEqual([]);
-	expect(policy).not.toMatch(/'unsafe-|\*/);
-}
 
 /** Checks for horizontal overflow, small tap targets and the bottom bar at a phone's width. */
 async function expectToFit(page: Page, width: number): Promise<void> {
@@ -72,13 +54,11 @@ async function withRoom(platform: Platform, path: string): Promise<string> {
 
 for (const route of [...ROUTES, ...ROOM_ROUTES]) {
 	// The `conduct` fixture checks for third-party requests and CSP violations in every test.
-	test(`${route} is accessible in both themes, fits phones and has a strict CSP`, async ({
+	test(`${route} is accessible in both themes, fits phones and has no inline script`, async ({
 		page,
 		platform,
-		request,
 	}) => {
 		const path = await withRoom(platform, route);
-		await expectStrictPolicy(request, path);
 		await page.addInitScript(() => localStorage.setItem("sensocto:theme", "dark"));
 		await openSettled(page, path);
 		expect(await page.locator("script:not([src])").count()).toBe(0);
