@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import type { Platform } from "./fixtures/platform.ts";
-import { DEMO, ROUTES } from "./fixtures/routes.ts";
+import { DEMO, ROOM_ROUTES, ROUTES } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -42,8 +42,6 @@ async function expectToFit(page: Page, width: number): Promise<void> {
 	await page.mouse.wheel(0, 4000);
 	await expect(bar).toBeInViewport();
 }
-
-const ROOM_ROUTES = ["/rooms", "/rooms/new", "/rooms/:id", "/rooms/:id/settings"];
 
 /** Replaces `:id` in a path with the ID of a new room. */
 async function withRoom(platform: Platform, path: string): Promise<string> {

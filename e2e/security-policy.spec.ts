@@ -1,4 +1,4 @@
-import { ROUTES } from "./fixtures/routes.ts";
+import { ROOM_ROUTES, ROUTES } from "./fixtures/routes.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 /** Expected CSP sources. The 3D scene loader needs WebAssembly and `data:` URLs. */
@@ -9,8 +9,10 @@ const SOURCES = {
 	"object-src": "'none'",
 };
 
-test("every page has a strict Content Security Policy", async ({ request }) => {
-	for (const path of [...ROUTES, "/rooms/any", "/rooms/any/settings"]) {
+test("every page has a strict Content Security Policy", async ({ platform, request }) => {
+	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Choir" });
+	for (const route of [...ROUTES, ...ROOM_ROUTES]) {
+		const path = route.replace(":id", room.id);
 		const policy = (await request.get(path)).headers()["content-security-policy"] ?? "";
 		const directives = policy.split(";").map((directive) => directive.trim());
 		for (const [name, sources] of Object.entries(SOURCES))
