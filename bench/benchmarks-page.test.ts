@@ -1,10 +1,16 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { benchmarksPage, fillTemplate, readTemplate, unexplainedMisses } from "./benchmarks-page.ts";
+import {
+	benchmarksPage,
+	fillTemplate,
+	readmePage,
+	readTemplate,
+	unexplainedMisses,
+} from "./benchmarks-page.ts";
 import { HEADLINES } from "./headlines.ts";
 import { type ResultFile, readResults } from "./result-file.ts";
-import { headlineTable } from "./table.ts";
+import { detailSections, headlineTable, summaryTable } from "./table.ts";
 
 const root = join(import.meta.dirname, "..");
 
@@ -44,26 +50,24 @@ describe("docs/benchmarks.md", () => {
 			],
 		);
 		expect(table.split("\n").slice(2)).toEqual([
-			"| fans | **1.5 ×** | ≥ 2 ×, missed | NATS | `fan` |",
-			"| cost | **12 000 µs** | ≤ 20 000 µs | — | `fan` |",
+			"| fans | **1.5 ×** | NATS | ≥ 2 ×, missed | [`fan`](../bench/results/fan.json) |",
+			"| cost | **12 000 µs** | — | ≤ 20 000 µs | [`fan`](../bench/results/fan.json) |",
 		]);
 	});
 
-	it("contains the results quoted in the README", () => {
-		const readme = readFileSync(join(root, "README.md"), "utf8");
-		const rows = readme.split("\n").filter((line) => /^\|.*\*\*.*\|$/.test(line));
-		expect(rows.length).toBeGreaterThan(3);
-		const page = benchmarksPage(root).split("\n");
-		expect(rows.filter((row) => !page.includes(row))).toEqual([]);
+	it("has the same results as the README, which shows no targets", () => {
+		expect(readFileSync(join(root, "README.md"), "utf8")).toBe(readmePage(root));
+		const headline = { of: "fan", what: "fans", figure: "ratio", peer: "NATS", target: { atLeast: 2 } };
+		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual(["| fans | **1.5 ×** | NATS |"]);
 	});
 
 	it("explains every missed target", () => {
 		expect(unexplainedMisses(readTemplate(root), readResults(root))).toEqual([]);
 	});
 
-	it("lists benchmarks that miss their target and have no heading", () => {
-		expect(unexplainedMisses("# All\n`fan` is mentioned.\n", [result])).toEqual(["fan"]);
-		expect(unexplainedMisses("## `fan`: 1.5\n", [result])).toEqual([]);
+	it("lists benchmarks that miss their target and have no list item", () => {
+		expect(unexplainedMisses("- `other`: `fan` is mentioned.\n", [result])).toEqual(["fan"]);
+		expect(unexplainedMisses("- `other`, `fan`: The cause.\n", [result])).toEqual([]);
 		expect(unexplainedMisses("# All\n", [{ ...result, met: true }])).toEqual([]);
 	});
 
@@ -71,12 +75,15 @@ describe("docs/benchmarks.md", () => {
 		expect(fillTemplate("{{fan: ratio}} at {{fan: cost}}, {{fan: a: b}}", [result])).toBe(
 			"1.5 at 12 000 µs, 3 B",
 		);
-		expect(fillTemplate("{{details}}", [result])).toBe(
-			"### Results of `fan`\n\nFans out.\n\nTarget: ≥ 2 ×. Outcome: missed, 2026-01-01.\n\n" +
-				"| Metric | Value |\n| --- | --- |\n| ratio | 1.5 |\n| cost | 12 000 µs |\n| a: b | 3 B |",
-		);
 		expect(() => fillTemplate("{{fan: other}}", [result])).toThrow(
 			'no figure "other" of the benchmark "fan"',
 		);
 	});
+});
+
+it("prints all figures of a run", () => {
+	expect(detailSections([result])).toBe(
+		"### Results of `fan`\n\nFans out.\n\nTarget: ≥ 2 ×. Outcome: missed, 2026-01-01.\n\n" +
+			"| Metric | Value |\n| --- | --- |\n| ratio | 1.5 |\n| cost | 12 000 µs |\n| a: b | 3 B |",
+	);
 });

@@ -1,25 +1,23 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { HEADLINES } from "./headlines.ts";
+import { HEADLINES, README_HEADLINES } from "./headlines.ts";
 import { type ResultFile, readResults } from "./result-file.ts";
-import { detailSections, figureText, headlineTable, machinesOf } from "./table.ts";
+import { figureOf, figureText, headlineTable, machinesOf, summaryTable } from "./table.ts";
 
-/** Matches `{{headlines}}`, `{{machines}}`, `{{details}}` and `{{benchmark: figure}}` (one value with its unit). */
+/** Matches `{{headlines}}`, `{{machines}}` and `{{benchmark: figure}}` (one value with its unit). */
 const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
-function figureOf(results: readonly ResultFile[], reference: string): string {
+/** Matches the performance table of the README. */
+const README_TABLE = /^\| Metric \|.*(\n\|.*)*/m;
+
+function valueText(results: readonly ResultFile[], reference: string): string {
 	const colon = reference.indexOf(":");
-	const [name, figure] = [reference.slice(0, colon).trim(), reference.slice(colon + 1).trim()];
-	const found = results.find((result) => result.name === name)?.figures[figure];
-	if (found === undefined)
-		throw new Error(`bench/results has no figure "${figure}" of the benchmark "${name}"`);
-	return figureText(found);
+	return figureText(figureOf(results, reference.slice(0, colon).trim(), reference.slice(colon + 1).trim()));
 }
 
 const PARTS: Readonly<Record<string, (results: readonly ResultFile[]) => string>> = {
 	headlines: (results) => headlineTable(results, HEADLINES),
 	machines: machinesOf,
-	details: detailSections,
 };
 
 /**
@@ -30,15 +28,15 @@ const PARTS: Readonly<Record<string, (results: readonly ResultFile[]) => string>
 export function fillTemplate(template: string, results: readonly ResultFile[]): string {
 	return template.replaceAll(
 		PLACEHOLDER,
-		(_, reference: string) => PARTS[reference]?.(results) ?? figureOf(results, reference),
+		(_, reference: string) => PARTS[reference]?.(results) ?? valueText(results, reference),
 	);
 }
 
-/** Returns the names of benchmarks that miss their target and appear in no heading of the template. */
+/** Returns the names of benchmarks that miss their target and start no list item of the template. */
 export function unexplainedMisses(template: string, results: readonly ResultFile[]): string[] {
-	const headings = template.split("\n").filter((line) => line.startsWith("#"));
+	const subjects = template.match(/^- [^:\n]+:/gm) ?? [];
 	return results
-		.filter(({ met, name }) => !met && !headings.some((heading) => heading.includes(`\`${name}\``)))
+		.filter(({ met, name }) => !met && !subjects.some((subject) => subject.includes(`\`${name}\``)))
 		.map(({ name }) => name);
 }
 
@@ -51,7 +49,19 @@ export function benchmarksPage(root: string): string {
 	return fillTemplate(readTemplate(root), readResults(root));
 }
 
-/** Regenerates `docs/benchmarks.md`. */
+/**
+ * Returns the README with the stored results in its performance table.
+ *
+ * @throws Error if the README has no such table
+ */
+export function readmePage(root: string): string {
+	const readme = readFileSync(join(root, "README.md"), "utf8");
+	if (!README_TABLE.test(readme)) throw new Error('README.md has no table that starts with "| Metric |"');
+	return readme.replace(README_TABLE, () => summaryTable(readResults(root), README_HEADLINES));
+}
+
+/** Regenerates `docs/benchmarks.md` and the performance table of the README. */
 export function writePage(root: string): void {
 	writeFileSync(join(root, "docs", "benchmarks.md"), benchmarksPage(root));
+	writeFileSync(join(root, "README.md"), readmePage(root));
 }

@@ -15,7 +15,7 @@ export interface Headline {
 const DELIVERIES = "deliveries per CPU second";
 
 /**
- * Rows of the first table in `docs/benchmarks.md`: comparisons with other servers, then comparisons with other
+ * Rows of the table in `docs/benchmarks.md`: comparisons with other servers, then comparisons with other
  * approaches, then absolute limits.
  */
 export const HEADLINES: readonly Headline[] = [
@@ -245,3 +245,17 @@ export const HEADLINES: readonly Headline[] = [
 		target: { atMost: 8 },
 	},
 ];
+
+/** Rows of the README's table, in the form `benchmark: figure`. */
+const IN_README = [
+	"room-100x20: ratio to batching ws",
+	"city-1000x50: ratio to Mosquitto",
+	"city-1000x50: ratio to NATS",
+	"city-1000x50: ratio to batching ws",
+	"wire-ecg: ratio to rows",
+	"history-write: size ratio",
+	"attention-saves: bytes saved",
+];
+
+/** The headlines that the README shows. */
+export const README_HEADLINES = HEADLINES.filter(({ figure, of }) => IN_README.includes(`${of}: ${figure}`));

@@ -19,7 +19,7 @@ Runs the named benchmarks (default: all) in sequence and writes bench/results/NA
 --gate         exit with an error if a result is below 60 % of its target, even after one retry
 --no-write     do not update bench/results
 --report FILE  write the verdicts of the gate as JSON
---table        regenerate docs/benchmarks.md from bench/results without measuring
+--table        regenerate docs/benchmarks.md and the README's table from bench/results without measuring
 --list         list the benchmarks without running them
 `;
 

@@ -24,34 +24,51 @@ function verdict(result: ResultFile): string {
 }
 
 /**
- * Renders the table of key results, each with its target and baseline.
+ * Returns one figure of a benchmark.
  *
- * @throws Error if a result is missing
+ * @throws Error if the results do not contain it
  */
-export function headlineTable(results: readonly ResultFile[], headlines: readonly Headline[]): string {
-	const rows = headlines.map(({ figure, of, peer, target, what }) => {
-		const found = results.find(({ name }) => name === of)?.figures[figure];
-		if (found === undefined)
-			throw new Error(`bench/results has no figure "${figure}" of the benchmark "${of}"`);
-		const unit = found.unit === "" && peer !== undefined ? "×" : found.unit;
-		const [sign, limit, isMet] =
-			"atLeast" in target
-				? ["≥", target.atLeast, found.value >= target.atLeast]
-				: ["≤", target.atMost, found.value <= target.atMost];
-		const asked = `${sign} ${figureText({ value: limit, unit })}`;
-		const outcome = isMet ? asked : `${asked}, missed`;
-		return [
-			what,
-			`**${figureText({ value: found.value, unit })}**${rangeText(found)}`,
-			outcome,
-			peer ?? "—",
-			`\`${of}\``,
-		];
-	});
-	return table(["Metric", "Result", "Target", "Baseline", "Benchmark"], rows);
+export function figureOf(results: readonly ResultFile[], benchmark: string, figure: string): Figure {
+	const found = results.find(({ name }) => name === benchmark)?.figures[figure];
+	if (found === undefined)
+		throw new Error(`bench/results has no figure "${figure}" of the benchmark "${benchmark}"`);
+	return found;
 }
 
-/** Renders one section per benchmark, with all its results. */
+function headlineCells(results: readonly ResultFile[], { figure, of, peer, target }: Headline) {
+	const found = figureOf(results, of, figure);
+	const unit = found.unit === "" && peer !== undefined ? "×" : found.unit;
+	const [sign, limit, isMet] =
+		"atLeast" in target
+			? ["≥", target.atLeast, found.value >= target.atLeast]
+			: ["≤", target.atMost, found.value <= target.atMost];
+	return {
+		result: `**${figureText({ value: found.value, unit })}**${rangeText(found)}`,
+		baseline: peer ?? "—",
+		target: `${sign} ${figureText({ value: limit, unit })}${isMet ? "" : ", missed"}`,
+	};
+}
+
+/** Renders the table of `docs/benchmarks.md`: key results with their baselines, targets and result files. */
+export function headlineTable(results: readonly ResultFile[], headlines: readonly Headline[]): string {
+	const rows = headlines.map((headline) => {
+		const { baseline, result, target } = headlineCells(results, headline);
+		const file = `[\`${headline.of}\`](../bench/results/${headline.of}.json)`;
+		return [headline.what, result, baseline, target, file];
+	});
+	return table(["Metric", "Result", "Baseline", "Target", "Benchmark"], rows);
+}
+
+/** Renders the table of the README: results and baselines, without the project's own targets. */
+export function summaryTable(results: readonly ResultFile[], headlines: readonly Headline[]): string {
+	const rows = headlines.map((headline) => {
+		const { baseline, result } = headlineCells(results, headline);
+		return [headline.what, result, baseline];
+	});
+	return table(["Metric", "Result", "Baseline"], rows);
+}
+
+/** Renders one section per benchmark, with all its results, for the terminal. */
 export function detailSections(results: readonly ResultFile[]): string {
 	return results
 		.map((result) => {
