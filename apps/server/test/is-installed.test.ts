@@ -26,6 +26,12 @@ describe("isInstalled", () => {
 		expect(isInstalled(wanted("8.1.0"), record({}), HERE)).toBe(false);
 	});
 
+	it("requires a workspace, but not its version", () => {
+		const workspace = (version: string) => record({ "apps/server": { version } });
+		expect(isInstalled(workspace("1.1.0"), workspace("1.0.0"), HERE)).toBe(true);
+		expect(isInstalled(workspace("1.1.0"), record({}), HERE)).toBe(false);
+	});
+
 	it("requires optional packages for this platform only", () => {
 		const optional = (os: string, more = {}) =>
 			record({ "node_modules/node": { version: "24.0.0", optional: true, os, cpu: ["x64"], ...more } });

@@ -3,6 +3,7 @@ import swaggerUi from "@fastify/swagger-ui";
 import { ERRORS } from "@sensocto/protocol";
 import type { FastifyInstance, FastifySchema } from "fastify";
 import { jsonSchemaTransform } from "fastify-type-provider-zod";
+import { version } from "../../infrastructure/version.ts";
 
 /** Path of the interactive API documentation. */
 const PAGE = "/api/docs";
@@ -14,7 +15,7 @@ export async function describeApi(app: FastifyInstance): Promise<void> {
 	await app.register(swagger, {
 		openapi: {
 			openapi: "3.1.0",
-			info: { title: "Sensocto API", version: "1.0.0", description: DESCRIPTION },
+			info: { title: "Sensocto API", version: version(), description: DESCRIPTION },
 			components: {
 				securitySchemes: {
 					bearerAuth: { type: "http", scheme: "bearer" },
