@@ -3,21 +3,20 @@ import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 import { FRAMES_PER_SECOND } from "./fixtures/limit-frame-rate.ts";
 import type { Options } from "./fixtures/test.ts";
 
+// A file's name selects its project. `npm run test:long` runs the files that name no suite.
+
+/** The main paths through the product, which `npm test` runs. */
+const SMOKE = /\.smoke\.spec\.ts$/;
+
 /** Timing-sensitive tests, which must not run in parallel with others. */
-const ALONE = /(attention|delivery-choice|plots|sense|watch-together)\.spec/;
+const ALONE = /\.alone\.spec\.ts$/;
 
-/** Tests that take a minute or more, which `npm run test:extended` runs. */
-const SLOW = /[\\/](cluster|every-page|room-document|room-synchrony|tonight)\.spec/;
-
-/** The main paths through the product, which `npm test` runs. `npm run test:long` runs most other tests. */
-const SMOKE = /[\\/](accounts|empty-server|home|rooms|sensor-page|sensors-table)\.spec/;
+/** The slowest tests, which `npm run test:extended` runs. */
+const EXTENDED = /\.extended\.spec\.ts$/;
 
 /** Tests of calls, which `scripts/network-lab.mjs` runs in a network of their own. */
 const CALLS = /e2e[\\/]calls[\\/].*\.spec/;
 const CALL_TIMEOUTS = { timeout: 900_000, expect: { timeout: 90_000 } };
-
-/** Calls with Firefox, through TURN and NAT, and over bad links, which `npm run test:extended` runs. */
-const CALL_NETWORKS = /calls[\\/]networks\.spec/;
 
 const PICTURES = /pictures\.spec/;
 const SCREENSHOTS = /screenshots\.spec/;
@@ -32,12 +31,12 @@ export default defineConfig<Options>({
 	globalSetup: "./global-setup.ts",
 	workers: 1,
 	projects: [
-		{ name: "slow", testMatch: SLOW, use: FEW_FRAMES },
+		{ name: "extended", testMatch: EXTENDED, testIgnore: CALLS, use: FEW_FRAMES },
 		{ name: "smoke", testMatch: SMOKE, use: FEW_FRAMES },
-		{ name: "side by side", testIgnore: [SMOKE, SLOW, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
+		{ name: "long", testIgnore: [SMOKE, EXTENDED, ALONE, CALLS, PICTURES, SCREENSHOTS], use: FEW_FRAMES },
 		{ name: "alone", testMatch: ALONE },
-		{ name: "calls", testMatch: CALLS, testIgnore: CALL_NETWORKS, ...CALL_TIMEOUTS },
-		{ name: "call networks", testMatch: CALL_NETWORKS, ...CALL_TIMEOUTS },
+		{ name: "calls", testMatch: CALLS, testIgnore: EXTENDED, ...CALL_TIMEOUTS },
+		{ name: "extended-calls", testDir: "calls", testMatch: EXTENDED, ...CALL_TIMEOUTS },
 		// Fonts differ between machines, so baselines are not committed.
 		{ name: "pictures", testMatch: PICTURES, snapshotPathTemplate: "../.pictures/{arg}{ext}" },
 		{ name: "screenshots", testMatch: SCREENSHOTS },

@@ -48,7 +48,7 @@ export function vitest(...selection) {
 			const outcome = attempt();
 			const { failedFiles = [] } = outcome;
 			if (!process.env.CI || failedFiles.length === 0 || failedFiles.length > MAX_RERUN_FILES) return outcome;
-			return afterRerun(outcome, attempt("--maxWorkers=1", ...failedFiles));
+			return afterRerun(outcome, attempt(...failedFiles));
 		},
 	};
 }

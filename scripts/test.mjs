@@ -30,7 +30,7 @@ const parts = [
 		["browser", playwright(["alone"], 1)],
 		["browser", playwright(["calls"], 1, true)],
 	),
-	...extended(["browser", playwright(["call networks"], 1, true)]),
+	...extended(["browser", playwright(["extended-calls"], 1, true)]),
 	[
 		"unit",
 		vitest(
@@ -39,8 +39,7 @@ const parts = [
 			...extended("--project=extended"),
 		),
 	],
-	["browser", playwright([...extended("slow"), ...quick("smoke"), ...long("side by side")], 2)],
-	...quick(["bench", vitest("--root", "bench")]),
+	["browser", playwright([...extended("extended"), ...quick("smoke"), ...long("long")], 2)],
 ];
 
 const chosen = args.filter((arg) => !SUITE_FLAGS.includes(arg));

@@ -24,7 +24,7 @@ const AREAS: Readonly<Record<string, { readonly code: string; readonly tests?: r
 	client: { code: "packages/client/src" },
 	delivery: {
 		code: "apps/server/src/domain/delivery",
-		tests: ["apps/server/test/delivery-properties.test.ts"],
+		tests: ["apps/server/test/delivery-properties.long.test.ts"],
 	},
 	history: { code: "apps/server/src/storage/history" },
 	policy: { code: "apps/server/src/policy" },

@@ -1,4 +1,4 @@
-// Runs three nodes behind HAProxy under load, and injects each fault in turn. `cluster-faults.test.ts` starts this program
+// Runs three nodes behind HAProxy under load, and injects each fault in turn. `cluster-faults.alone.test.ts` starts this program
 // in network and process namespaces of its own, so everything that it starts ends with it.
 import assert from "node:assert/strict";
 import { rmSync, writeSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Runs a server, LSL outlets and the LSL example. `lsl-example.test.ts` starts this program in network and process
+// Runs a server, LSL outlets and the LSL example. `lsl-example.extended.test.ts` starts this program in network and process
 // namespaces of its own, because liblsl listens on all interfaces. Everything that it starts ends with it.
 import assert from "node:assert/strict";
 import { appendFileSync, writeFileSync, writeSync } from "node:fs";
