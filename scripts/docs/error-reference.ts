@@ -30,7 +30,7 @@ Every error has a code. Programs should compare the code, because the message ca
 | Interface | Field |
 |---|---|
 | REST | \`error\` in the body \`{"error", "message", "details"}\`. The response has the HTTP status listed below. |
-| [Channel reply](protocol.md) | \`reason\`, or \`code\` if present. The tables note where \`reason\` has another spelling. |
+| [Channel reply](protocol.md#errors) | \`reason\`, or \`code\` if present. The tables note where \`reason\` has another spelling. |
 | Client library | \`code\` of the \`SensoctoError\` |
 
 An error with a [close code](protocol.md#close-codes) can close the WebSocket. In the messages below, \`{name}\` stands for the detail of that name.

@@ -4,7 +4,7 @@ import { CATALOGUE } from "../../packages/protocol/src/catalogue/catalogue.ts";
 const INTRODUCTION = `# Attribute types
 
 An attribute is one signal of a sensor. Its type determines its unit, how its values are read, and how it is shown. A device
-[declares the type](protocol.md), or uses the type's name or an alias as the attribute id. A number with any other id is \`numeric\`.
+[declares the type](protocol-devices.md#attributes), or uses the type's name or an alias as the attribute id. A number with any other id is \`numeric\`.
 
 | Form | One sample is |
 |---|---|
