@@ -1,6 +1,6 @@
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../infrastructure/database/database.ts";
 import { type Identity, personOf, withoutAdminRole } from "../policy/identity.ts";
 import { signInOf } from "./guests/guests.ts";
 
@@ -42,7 +42,7 @@ export function personCredentialOf(who: Identity): string | null {
 /** Dependencies of {@link credentialCheck}. */
 export interface CredentialsContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	/** Whether a guest's {@link signInOf sign-in} is valid. */
 	readonly isSignedIn: (signIn: string) => boolean;
 	/** Whether admin rights require two-factor authentication. */

@@ -1,5 +1,5 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import type { DatabaseAccess, DatabaseLogger } from "../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../infrastructure/database/database.ts";
 import { Job } from "../infrastructure/job.ts";
 
 const HOUR_MS = 3_600_000;
@@ -10,7 +10,7 @@ const EXPIRING = ["sessions", "verifications", "tokens", "sensor_offers", "room_
 /** Dependencies of {@link Expiry}. */
 export interface ExpiryContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: DatabaseLogger;
 }
 

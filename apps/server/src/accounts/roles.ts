@@ -1,6 +1,6 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../infrastructure/database/database.ts";
 import type { Identity } from "../policy/identity.ts";
 import { ANONYMOUS, isGuestId, personOf, withoutAdminRole } from "../policy/identity.ts";
 import type { Guests } from "./guests/guests.ts";
@@ -10,7 +10,7 @@ const RELOAD_MS = 1_000;
 
 /** Dependencies of {@link Roles}. */
 export interface RolesContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly guests: Pick<Guests, "nameOf">;
 	/** Whether admin rights require two-factor authentication. */
 	readonly isTotpRequired: boolean;

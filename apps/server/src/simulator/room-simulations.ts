@@ -1,13 +1,12 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
 import { loadScenario } from "@sensocto/simulator";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import type { Logger } from "pino";
 import { z } from "zod";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
-import type { DatabaseAccess } from "../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../infrastructure/database/database.ts";
+import type { TypedApp } from "../infrastructure/typed-app.ts";
 import type { SimulatorControl } from "./simulator-control.ts";
 
 /** Maximum number of sensors in a scenario added to a room. Only operators can start larger scenarios. */
@@ -19,7 +18,7 @@ const name = z.string().min(1).max(64).describe("Scenario name.");
 
 /** Dependencies of the room simulation routes. */
 export interface RoomSimulationsContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	readonly store: Pick<RoomStore, "get" | "onChange">;
 	readonly sharing: Pick<RoomSharing, "addUnowned" | "remove">;
@@ -30,11 +29,9 @@ export interface RoomSimulationsContext {
 
 /** Registers the routes that let users with the `simulate` permission add a scenario's sensors to a room. */
 export async function roomSimulations(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ database, log, runsHere, sharing, simulator, store }: RoomSimulationsContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	/** Returns whether the scenario runs only because it was added to a room. */
 	const runsForRooms = async (scenario: string): Promise<boolean> => {
 		const rooms = database.get().kysely.selectFrom("room_simulations").select("room_id");

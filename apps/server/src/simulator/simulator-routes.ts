@@ -2,9 +2,8 @@ import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { scenarioSchema, scenarioSummarySchema, simulatorSchema } from "@sensocto/protocol/schemas";
 import { loadScenario, ScenarioError, SPEED_LIMITS, summarise } from "@sensocto/simulator";
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../infrastructure/typed-app.ts";
 import { CONNECTOR_ACTIONS, type ScenarioStatus, type SimulatorControl } from "./simulator-control.ts";
 
 const CHANGE = { permission: "platform:change", audit: { exempt: "no personal data" } } as const;
@@ -36,12 +35,7 @@ const validationResponse = z.object({ ok: z.boolean(), summary: scenarioSummaryS
 const yamlResponse = scenarioSchema.pick({ name: true, source: true }).extend(text.shape);
 
 /** Registers the routes that list, run, validate, save and delete scenarios. */
-export async function simulatorRoutes(
-	plain: FastifyInstance,
-	context: SimulatorRoutesContext,
-): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+export async function simulatorRoutes(app: TypedApp, context: SimulatorRoutesContext): Promise<void> {
 	app.get(
 		"/api/simulator",
 		{
@@ -66,14 +60,12 @@ export async function simulatorRoutes(
 		},
 	);
 
-	await textRoutes(plain, context);
-	await runRoutes(plain, context);
+	await textRoutes(app, context);
+	await runRoutes(app, context);
 }
 
 /** Registers the routes that read, save and delete a scenario's YAML. */
-async function textRoutes(plain: FastifyInstance, context: SimulatorRoutesContext): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+async function textRoutes(app: TypedApp, context: SimulatorRoutesContext): Promise<void> {
 	app.get(
 		"/api/simulator/scenarios/:name",
 		{
@@ -117,9 +109,7 @@ async function textRoutes(plain: FastifyInstance, context: SimulatorRoutesContex
 }
 
 /** Registers the routes that control scenario runs. */
-async function runRoutes(plain: FastifyInstance, context: SimulatorRoutesContext): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+async function runRoutes(app: TypedApp, context: SimulatorRoutesContext): Promise<void> {
 	const action = (
 		path: string,
 		summary: string,

@@ -1,5 +1,5 @@
 import type { Clock } from "@sensocto/supervision";
-import type { DatabaseAccess } from "../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../infrastructure/database/database.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
 
 /** A stored scenario. Custom scenarios include their YAML; for built-in ones only the state is stored. */
@@ -32,10 +32,10 @@ export interface TrackState extends GeneratorKey {
 
 /** Stores the state that the simulator restores after a restart: scenarios, connectors, batteries, track positions. */
 export class SimulatorStateStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock) {
+	constructor(database: DatabaseRef, clock: Clock) {
 		this.#database = database;
 		this.#clock = clock;
 	}

@@ -1,9 +1,8 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Authenticator } from "../authenticator.ts";
@@ -28,12 +27,9 @@ const body = z.object({
 });
 
 /** Registers the route that appoints the first admin. */
-export async function firstAdminRoutes(
-	app: FastifyInstance,
-	context: FirstAdminRoutesContext,
-): Promise<void> {
+export async function firstAdminRoutes(app: TypedApp, context: FirstAdminRoutesContext): Promise<void> {
 	const { audit, auth, authenticator, firstAdmin } = context;
-	app.withTypeProvider<ZodTypeProvider>().post(
+	app.post(
 		"/api/auth/first-admin",
 		{
 			config: { permission: "in handler", audit: { inHandler: "become the first admin" } },

@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { TokenStore } from "../tokens/token-store.ts";
 import { createConfirmedAccount, type NewAccount } from "../users/confirmed-account.ts";
@@ -15,7 +15,7 @@ const PURPOSE = "first_admin";
 /** Dependencies of {@link FirstAdmin}. */
 export interface FirstAdminContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly hashing: PasswordHashing;
 }
 

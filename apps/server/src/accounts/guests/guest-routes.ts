@@ -2,9 +2,8 @@ import { createHmac } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import type { GuestMode } from "@sensocto/protocol/schemas";
 import { meSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { networkOf } from "../../policy/network.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
 import { guestTokenOf } from "../authenticator.ts";
@@ -39,11 +38,9 @@ export interface GuestRoutesContext {
 }
 
 /** Routes for using the platform without an account. */
-export async function guestRoutes(app: FastifyInstance, context: GuestRoutesContext): Promise<void> {
+export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): Promise<void> {
 	const { checkRoomCode, guests, guestStore, me, mode } = context;
-	const typed = app.withTypeProvider<ZodTypeProvider>();
-
-	typed.post(
+	app.post(
 		"/api/auth/guest",
 		{
 			config: { permission: "in handler", audit: { exempt: "authentication" } },

@@ -2,7 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { type RawBuilder, type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type GuestEntry, type Guests, hashOf, newSecret } from "./guests.ts";
@@ -18,7 +18,7 @@ const MAX_REPLACED_KEYS = 20;
 
 /** Dependencies of {@link GuestUserStore}. */
 export interface GuestUserStoreContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly guests: Guests;
 	readonly log: Logger;
 	/** False with `GUESTS=off`, which signs out the stored guests. */

@@ -1,6 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { DELETED_USER } from "../../storage/erasure/erasure-rules.ts";
 import { tokenOf } from "../authenticator.ts";
@@ -29,7 +29,7 @@ function guestId(who: Identity): string {
 }
 
 /** Registers the routes with which a guest asks to be remembered, or to be deleted. */
-export function rememberRoutes(app: FastifyInstance, context: RememberRoutesContext): void {
+export function rememberRoutes(app: TypedApp, context: RememberRoutesContext): void {
 	const { canRemember, endRevoked, erase, guests, guestStore } = context;
 
 	app.post(

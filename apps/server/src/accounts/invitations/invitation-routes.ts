@@ -1,8 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { accountInvitationSchema, doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Auth } from "../users/auth.ts";
 import { newAccountSchema } from "../users/confirmed-account.ts";
@@ -20,10 +19,8 @@ export interface InvitationRoutesContext {
 const tags = ["accounts"];
 
 /** Registers the routes with which admins create, list and revoke invitations. */
-export function invitationRoutes(plain: FastifyInstance, context: InvitationRoutesContext): void {
+export function invitationRoutes(app: TypedApp, context: InvitationRoutesContext): void {
 	const { audit, invitations, publicUrl } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/admin/invitations",
 		{
@@ -88,12 +85,9 @@ export function invitationRoutes(plain: FastifyInstance, context: InvitationRout
 }
 
 /** Registers the public route that creates the invited account and signs it in. */
-export function acceptInvitationRoute(
-	app: FastifyInstance,
-	{ auth, invitations }: InvitationRoutesContext,
-): void {
+export function acceptInvitationRoute(app: TypedApp, { auth, invitations }: InvitationRoutesContext): void {
 	const token = z.string().min(1).max(200).describe("The last path segment of the invitation link.");
-	app.withTypeProvider<ZodTypeProvider>().post(
+	app.post(
 		"/api/auth/accept-invitation",
 		{
 			config: { permission: "in handler", audit: { exempt: "authentication" } },

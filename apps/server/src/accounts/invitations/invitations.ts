@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { SignupMode } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseAccess, DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { credentialOf } from "../credentials.ts";
 import { TokenStore } from "../tokens/token-store.ts";
@@ -23,7 +23,7 @@ export interface Invitation {
 /** Dependencies of {@link Invitations}. */
 export interface InvitationsContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly hashing: PasswordHashing;
 	readonly signup: SignupMode;
 	readonly tokens: Pick<TokenStore, "verify" | "withValidParent">;

@@ -1,13 +1,12 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema, receivedOfferSchema, sentOfferSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { NamesPart } from "../../domain/names/part.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
 import { type InEachLanguage, languageOf } from "../../infrastructure/mail/mail-language.ts";
 import type { MailPart } from "../../infrastructure/mail/part.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import type { Me } from "../me.ts";
 import type { Offers } from "./offers.ts";
@@ -38,9 +37,8 @@ const tags = ["sensors"];
 const params = sensorParams;
 
 /** Registers the routes for transferring a sensor: the owner offers it, and the recipient accepts or declines. */
-export async function offerRoutes(plain: FastifyInstance, context: OfferRoutesContext): Promise<void> {
+export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): Promise<void> {
 	const { mail, me, names, offers, publicUrl } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
 	const nameOf = (sensorId: string): string => names.registry.lookup(sensorId)?.name ?? sensorId;
 
 	app.get(

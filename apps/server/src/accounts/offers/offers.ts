@@ -2,7 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Ownership } from "../../domain/names/ownership.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -32,11 +32,11 @@ export interface ReceivedOffer {
  * 3. Offers do not reveal whether an email address has an account.
  */
 export class Offers {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #ownership: Ownership;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock, ownership: Ownership) {
+	constructor(database: DatabaseRef, clock: Clock, ownership: Ownership) {
 		this.#database = database;
 		this.#clock = clock;
 		this.#ownership = ownership;

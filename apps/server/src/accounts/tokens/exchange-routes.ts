@@ -1,10 +1,10 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { meSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
 import { API_COOKIE, type Authenticator } from "../authenticator.ts";
@@ -58,10 +58,8 @@ const exchanged = session.extend({
 });
 
 /** Registers the routes with which native apps get one-time codes and exchange them for session tokens. */
-export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRoutesContext): Promise<void> {
+export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesContext): Promise<void> {
 	const { auth, authenticator, guests, me, store } = context;
-	const typed = app.withTypeProvider<ZodTypeProvider>();
-
 	/** Returns a new session token for a one-time code. A valid token is returned unchanged. */
 	const exchange = async (presented: string, request: FastifyRequest): Promise<string | null> => {
 		const subject = await store.redeem(presented, "session");
@@ -72,7 +70,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 		return token;
 	};
 
-	typed.post(
+	app.post(
 		"/api/auth/code",
 		{
 			config: SIGN_IN,
@@ -102,7 +100,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 		},
 	);
 
-	typed.post(
+	app.post(
 		"/api/auth/exchange",
 		{
 			config: SIGN_IN,
@@ -123,7 +121,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 		},
 	);
 
-	typed.post(
+	app.post(
 		"/api/auth/refresh",
 		{
 			config: SIGN_IN,
@@ -139,7 +137,7 @@ export async function exchangeRoutes(app: FastifyInstance, context: ExchangeRout
 	);
 
 	if (context.isDevelopment)
-		typed.post(
+		app.post(
 			"/api/auth/debug",
 			{ config: SIGN_IN, schema: { hide: true, body: tokenBody } },
 			async ({ body }) => {

@@ -1,7 +1,7 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { InEachLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
@@ -16,7 +16,7 @@ const FIRST_CHECK_MS = 2_000;
 /** Dependencies of {@link TokenExpiryWarner}. */
 export interface TokenExpiryContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	readonly publicUrl: () => string;
 	readonly send: (mail: Mail) => Promise<void>;

@@ -1,8 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { accessTokenSchema, doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Me } from "../me.ts";
 import type { AccessTokens } from "./access-tokens.ts";
 import type { TokenStore } from "./token-store.ts";
@@ -29,12 +28,10 @@ const createdToken = z.object({
 
 /** Registers the routes for personal access tokens, which devices and API clients use. */
 export async function tokenRoutes(
-	app: FastifyInstance,
+	app: TypedApp,
 	{ me, store, tokens }: { me: Me; store: TokenStore; tokens: AccessTokens },
 ): Promise<void> {
-	const typed = app.withTypeProvider<ZodTypeProvider>();
-
-	typed.get(
+	app.get(
 		"/api/me/tokens",
 		{
 			config: { permission: "self:see", audit: { exempt: "own data" } },
@@ -49,7 +46,7 @@ export async function tokenRoutes(
 		}),
 	);
 
-	typed.post(
+	app.post(
 		"/api/me/tokens",
 		{
 			config: { permission: "self:change", audit: "create a token" },
@@ -70,7 +67,7 @@ export async function tokenRoutes(
 		},
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me/tokens/:id",
 		{
 			config: { permission: "self:change", audit: "revoke a token" },

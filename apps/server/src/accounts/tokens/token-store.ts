@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Person } from "../../policy/identity.ts";
@@ -42,16 +42,12 @@ export interface StoredToken {
 
 /** Stores revocable tokens. The database contains only their hashes, so a copy of it grants no access. */
 export class TokenStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #checkParents: CredentialCheck;
 
 	/** @param checkParents Without it, every token that has a parent is invalid. */
-	constructor(
-		database: { get(): DatabaseAccess },
-		clock: Clock,
-		checkParents: CredentialCheck = async () => new Set(),
-	) {
+	constructor(database: DatabaseRef, clock: Clock, checkParents: CredentialCheck = async () => new Set()) {
 		this.#database = database;
 		this.#clock = clock;
 		this.#checkParents = checkParents;

@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Ownership } from "../../domain/names/ownership.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { credentialOf } from "../credentials.ts";
@@ -39,8 +38,8 @@ const createdToken = z.object({
 });
 
 /** Registers the route that issues tokens for the legacy viewer channel. */
-export async function viewerRoutes(plain: FastifyInstance, context: ViewerRoutesContext): Promise<void> {
-	plain.withTypeProvider<ZodTypeProvider>().post(
+export async function viewerRoutes(app: TypedApp, context: ViewerRoutesContext): Promise<void> {
+	app.post(
 		"/api/viewer-tokens",
 		{
 			config: { permission: "self:change", audit: "create a viewer token" },

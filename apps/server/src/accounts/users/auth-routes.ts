@@ -6,10 +6,10 @@ import {
 	type SignupMode,
 	signInOptionsSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import { API_COOKIE, guestTokenOf, tokenOf } from "../authenticator.ts";
 import { setCookie } from "../cookies.ts";
@@ -74,7 +74,7 @@ const confirmation = z.object({
 });
 
 /** Registers the sign-in and sign-out routes: those of the library, and the replacements for its email links. */
-export async function authRoutes(app: FastifyInstance, context: AuthRoutesContext): Promise<void> {
+export async function authRoutes(app: TypedApp, context: AuthRoutesContext): Promise<void> {
 	const {
 		audit,
 		auth,
@@ -127,7 +127,7 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 		},
 		() => ({
 			providers: provider === undefined ? [] : [PROVIDER_ID],
-			provider_names: provider === undefined ? {} : { [PROVIDER_ID]: provider.name },
+			provider_names: Object.fromEntries(provider === undefined ? [] : [[PROVIDER_ID, provider.name]]),
 			mail,
 			signup,
 			guests: guestMode,
@@ -210,8 +210,7 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 		},
 	);
 
-	const typed = app.withTypeProvider<ZodTypeProvider>();
-	typed.post(
+	app.post(
 		"/api/auth/set-password",
 		{
 			config: { ...SIGN_IN, audit: { inHandler: "set a password" } },
@@ -239,7 +238,7 @@ export async function authRoutes(app: FastifyInstance, context: AuthRoutesContex
 		["/api/auth/magic-link/confirm", "/api/auth/magic-link/verify", "Sign in with an email link"],
 		["/api/auth/confirm-email", "/api/auth/verify-email", "Confirm an email address"],
 	] as const) {
-		typed.post(
+		app.post(
 			path,
 			{ config: SIGN_IN, schema: { summary, tags, body: confirmation, response: { 200: confirmed } } },
 			async (request, reply) => {

@@ -3,7 +3,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Auth as BetterAuth } from "better-auth";
 import type { FastifyRequest } from "fastify";
 import type { Kysely } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { User } from "../../policy/identity.ts";
 import type { AuthContext } from "./auth-options.ts";
@@ -28,10 +28,10 @@ interface Loaded {
  */
 export class Auth {
 	readonly #context: AuthContext;
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	#loading: Promise<Loaded> | undefined;
 
-	constructor(context: AuthContext, database: { get(): DatabaseAccess }) {
+	constructor(context: AuthContext, database: DatabaseRef) {
 		this.#context = context;
 		this.#database = database;
 	}

@@ -1,15 +1,14 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Me } from "../me.ts";
 import { PROVIDER_ID } from "./openid-provider.ts";
 
 /** Dependencies of {@link openIdRoutes}. */
 export interface OpenIdRoutesContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly me: Me;
 	/** Whether a user without a password can sign in with an emailed link. */
 	readonly hasMail: boolean;
@@ -18,14 +17,13 @@ export interface OpenIdRoutesContext {
 const tags = ["accounts"];
 
 /** Registers the routes that list and unlink the caller's OpenID provider. `POST /api/auth/link-social` links it. */
-export function openIdRoutes(app: FastifyInstance, { database, hasMail, me }: OpenIdRoutesContext): void {
-	const typed = app.withTypeProvider<ZodTypeProvider>();
+export function openIdRoutes(app: TypedApp, { database, hasMail, me }: OpenIdRoutesContext): void {
 	const methodsOf = async (userId: string): Promise<string[]> => {
 		const accounts = database.get().kysely.selectFrom("accounts").where("user_id", "=", userId);
 		return (await accounts.select("provider_id").distinct().execute()).map((row) => row.provider_id);
 	};
 
-	typed.get(
+	app.get(
 		"/api/me/providers",
 		{
 			config: { permission: "self:see", audit: { exempt: "own data" } },
@@ -40,7 +38,7 @@ export function openIdRoutes(app: FastifyInstance, { database, hasMail, me }: Op
 		}),
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me/providers/:id",
 		{
 			config: { permission: "self:change", audit: "unlink a provider" },

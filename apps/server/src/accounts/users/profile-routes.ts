@@ -6,11 +6,10 @@ import {
 	profileSchema,
 	sessionSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import type { Me } from "../me.ts";
 import { person } from "./person.ts";
@@ -53,16 +52,15 @@ const listed = z.object({
 const sessionParams = z.object({ id: z.uuid() });
 
 /** Registers the routes for the caller's own account: profile, preferences, sessions, data export and deletion. */
-export async function profileRoutes(app: FastifyInstance, context: ProfileRoutesContext): Promise<void> {
+export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext): Promise<void> {
 	const { endRevoked, erase, gone, me, ownership, users } = context;
-	const typed = app.withTypeProvider<ZodTypeProvider>();
 	const profileOf = async (account: string) => {
 		const profile = await users.profile(account);
 		if (profile === undefined) throw new SensoctoError("account_needed");
 		return profile;
 	};
 
-	typed.get(
+	app.get(
 		"/api/me/profile",
 		{ config: READ, schema: { summary: "Get my profile", tags, response: profileResponse } },
 		async ({ identity }) => ({
@@ -70,7 +68,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		}),
 	);
 
-	typed.patch(
+	app.patch(
 		"/api/me",
 		{
 			config: { permission: "self:change", audit: "change" },
@@ -83,13 +81,13 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.get(
+	app.get(
 		"/api/me/preferences",
 		{ config: READ, schema: { summary: "Get my preferences", tags, response: { 200: preferencesSchema } } },
 		async ({ identity }) => users.preferences(await me.account(identity)),
 	);
 
-	typed.patch(
+	app.patch(
 		"/api/me/preferences",
 		{
 			config: CHANGE,
@@ -107,7 +105,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.get(
+	app.get(
 		"/api/me/favorites",
 		{
 			config: READ,
@@ -123,7 +121,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.put(
+	app.put(
 		"/api/me/favorites/:id",
 		{
 			config: CHANGE,
@@ -137,7 +135,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me/favorites/:id",
 		{
 			config: CHANGE,
@@ -149,7 +147,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.get(
+	app.get(
 		"/api/me/sessions",
 		{ config: READ, schema: { summary: "List my sessions", tags, response: { 200: listed } } },
 		async ({ identity }) => {
@@ -159,7 +157,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.get(
+	app.get(
 		"/api/me/export",
 		{
 			config: { permission: "self:see", audit: "export personal data" },
@@ -173,7 +171,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me/sessions/:id",
 		{
 			config: { permission: "self:change", audit: "end a session" },
@@ -188,7 +186,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me/sessions",
 		{
 			config: { permission: "self:change", audit: "end other sessions" },
@@ -205,7 +203,7 @@ export async function profileRoutes(app: FastifyInstance, context: ProfileRoutes
 		},
 	);
 
-	typed.delete(
+	app.delete(
 		"/api/me",
 		{
 			config: { permission: "self:change", audit: "delete the account" },

@@ -1,14 +1,14 @@
 import { ListenerSet } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Searchable } from "../../domain/search/searchable.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { may } from "../../policy/may.ts";
 import type { ProfileThing } from "../../policy/things.ts";
 import type { UserStore } from "./user-store.ts";
 
 /** Dependencies of {@link PublicPeople}. */
 export interface PublicPeopleContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly users: Pick<UserStore, "onChange">;
 }
 

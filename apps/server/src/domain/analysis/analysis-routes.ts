@@ -1,9 +1,8 @@
 import { LIMITS, SYNCHRONY_KINDS, SYNCHRONY_LIMITS } from "@sensocto/protocol";
 import { detrendSchema, storedSynchronySchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { idList } from "../../infrastructure/id-list.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { rangeParameters, readRange } from "../exports/requested-range.ts";
 import { instant } from "../sensors/instant.ts";
 import type { HrvAnalyser } from "./hrv-analyser.ts";
@@ -73,12 +72,10 @@ const analysis = z.object({
 
 /** Registers the routes that analyse stored signals. */
 export async function analysisRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	hrv: HrvAnalyser,
 	synchrony: SynchronyAnalyser,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/sensors/:id/analysis/hrv",
 		{

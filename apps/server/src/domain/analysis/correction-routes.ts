@@ -1,13 +1,12 @@
 import { LIMITS, phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { sql } from "kysely";
 import { z } from "zod";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Exports } from "../exports/exports.ts";
 
 /** Maximum number of corrections per sensor. */
@@ -32,16 +31,15 @@ const body = z
 /** Dependencies of {@link correctionRoutes}. */
 export interface CorrectionRoutesContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly exports: Pick<Exports, "read">;
 }
 
 /** Registers the routes with which a sensor's owner corrects its heartbeats. */
 export async function correctionRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ clock, database, exports }: CorrectionRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
 	const path = "/api/sensors/:id/attributes/:attribute/corrections";
 	const tags = ["sensors"];
 	const keyOf = ({ attribute, id }: z.infer<typeof params>) => ({

@@ -1,12 +1,12 @@
 import type { Scope, Worker } from "@sensocto/supervision";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 /** Dependencies of {@link ConnectorNames}. */
 export interface ConnectorNamesContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly ownership: Pick<Ownership, "onOwner" | "thing">;
 	readonly registry: Registry<SensorRecord>;
 	/** Subscribes to sensor changes other than new values. */

@@ -1,8 +1,8 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { connectorSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyRequest } from "fastify";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Person, personOf } from "../../policy/identity.ts";
 import { may, seesEverything } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -21,11 +21,9 @@ const answer = { 200: z.object({ connector: connectorSchema }) };
 
 /** Registers the routes for listing, renaming and removing the caller's devices. */
 export async function connectorRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ audit, connectors }: ConnectorRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	/** Returns the requested connector and the user whose sensors it is scoped to. @throws SensoctoError `not_found` */
 	const found = async (
 		{ identity, params, url }: FastifyRequest,

@@ -2,7 +2,7 @@ import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Person } from "../../policy/identity.ts";
 import type { Registry } from "../../registry/registry.ts";
@@ -28,7 +28,7 @@ interface ConnectorRow extends Selectable<ConnectorsTable> {
 export interface ConnectorsContext {
 	readonly clock: Clock;
 	readonly log: Logger;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly names: Pick<ConnectorNames, "renamed">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 }

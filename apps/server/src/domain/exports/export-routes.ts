@@ -1,10 +1,9 @@
 import { Readable } from "node:stream";
 import { EXPORT_FORMATS, WRITERS } from "@sensocto/formats";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { idList } from "../../infrastructure/id-list.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Exports } from "./exports.ts";
 import { rangeParameters, readRange } from "./requested-range.ts";
 
@@ -33,9 +32,7 @@ const file = {
 };
 
 /** Registers the route for exporting signals as files. */
-export async function exportRoutes(plain: FastifyInstance, exports: Exports): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+export async function exportRoutes(app: TypedApp, exports: Exports): Promise<void> {
 	app.get(
 		"/api/export",
 		{

@@ -3,10 +3,9 @@ import type { Readable } from "node:stream";
 import { type ReadNote, TIME_UNITS } from "@sensocto/formats";
 import { LIMITS, phrase, phraseText, SensoctoError } from "@sensocto/protocol";
 import { importResponseSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { jsonTextError } from "../../infrastructure/database/storable-json.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { instant } from "../sensors/instant.ts";
 import { scalarType } from "../sensors/scalar-type.ts";
 import type { ImportOptions } from "./import-run.ts";
@@ -85,12 +84,10 @@ const DESCRIPTION =
 	"docs/files.md lists the formats. An import is atomic. Importing the same file again returns the earlier import.";
 
 /** Registers the routes for importing recordings into the history. */
-export async function importRoutes(plain: FastifyInstance, imports: Imports): Promise<void> {
+export async function importRoutes(app: TypedApp, imports: Imports): Promise<void> {
 	// Pass request bodies through as streams.
-	plain.removeAllContentTypeParsers();
-	plain.addContentTypeParser("*", (_request, body, done) => done(null, body));
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+	app.removeAllContentTypeParsers();
+	app.addContentTypeParser("*", (_request, body, done) => done(null, body));
 	app.post(
 		"/api/imports",
 		{

@@ -1,5 +1,5 @@
 import type pg from "pg";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { ImportedFile, ImportedSensor, ImportProblem } from "./tables.ts";
 
 /** A completed import. */
@@ -16,9 +16,9 @@ export interface StoredImport {
 
 /** Stores completed imports and the fingerprints of their recordings. */
 export class ImportStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

@@ -1,5 +1,5 @@
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 
 /** User-defined display settings of an attribute. A null field has no override. */
 export interface AttributeDisplaySettings {
@@ -58,10 +58,10 @@ const COLUMNS = {
  * Invariant: settings are written to the database before they are cached in memory.
  */
 export class DisplaySettingsStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #given = new Map<string, DisplaySettings>();
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

@@ -1,6 +1,6 @@
 import type { Clock } from "@sensocto/supervision";
 import { type Kysely, type Selectable, sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isGuestId } from "../../policy/identity.ts";
@@ -38,10 +38,10 @@ export interface OwnerChange {
 
 /** Reads and writes the owners and visibilities in the table `sensors`. */
 export class OwnerRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock) {
+	constructor(database: DatabaseRef, clock: Clock) {
 		this.#database = database;
 		this.#clock = clock;
 	}

@@ -6,9 +6,8 @@ import {
 	recordingChangeSchema,
 	recordingSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may, readableRanges } from "../../policy/may.ts";
 import type { Ownership } from "../names/ownership.ts";
@@ -28,10 +27,9 @@ const answer = { 200: z.object({ recording: recordingSchema }) };
 
 /** Registers the routes for the caller's recordings. */
 export async function recordingRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ account, ownership, recordings }: RecordingRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
 	/** Omits the sensors whose data was withdrawn from the caller. */
 	const shown = (who: Identity, recording: Recording): Recording => ({
 		...recording,

@@ -4,10 +4,10 @@ import {
 	detrendSchema,
 	reportSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance, FastifyReply } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyReply } from "fastify";
 import { z } from "zod";
 import { idList } from "../../infrastructure/id-list.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { rangeParameters, readRange } from "../exports/requested-range.ts";
 import { type ConditionsContext, conditionReport } from "./conditions.ts";
 import { csvOf, reportCsv } from "./report-csv.ts";
@@ -56,9 +56,7 @@ const attach = (reply: FastifyReply, name: string) =>
 	reply.type("text/csv; charset=utf-8").header("content-disposition", `attachment; filename="${name}.csv"`);
 
 /** Registers the routes for reports. */
-export async function reportRoutes(plain: FastifyInstance, reports: Reports, context: ConditionsContext) {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+export async function reportRoutes(app: TypedApp, reports: Reports, context: ConditionsContext) {
 	app.get(
 		"/api/reports/:id",
 		route(

@@ -1,15 +1,15 @@
 import type { Insertable, Selectable } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { RoomEvent, WithEvent } from "./room.ts";
 import type { RoomGuestsTable } from "./tables.ts";
 
 /** Stores the memberships of guests. `GuestUserStore` deletes them together with the guest. */
 export class RoomGuestRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
 	readonly #withEvent: WithEvent;
 
-	constructor(database: { get(): DatabaseAccess }, withEvent: WithEvent) {
+	constructor(database: DatabaseRef, withEvent: WithEvent) {
 		this.#withEvent = withEvent;
 		this.#database = database;
 	}

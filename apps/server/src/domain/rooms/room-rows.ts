@@ -1,7 +1,7 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Selectable } from "kysely";
 import { type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
@@ -43,12 +43,12 @@ export interface DeletedRoomRow {
 
 /** Database access for rooms. Each change is stored atomically with its outbox event. */
 export class RoomRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #outbox: Outbox<RoomEvent>;
 	readonly guests: RoomGuestRows;
 	readonly grants: GrantRows;
 
-	constructor(database: { get(): DatabaseAccess }, outbox: Outbox<RoomEvent>) {
+	constructor(database: DatabaseRef, outbox: Outbox<RoomEvent>) {
 		this.#database = database;
 		this.#outbox = outbox;
 		const withEvent: WithEvent = (roomId, event) => this.#withOutbox(roomId, event);

@@ -1,7 +1,6 @@
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { FoundSensor } from "../sensors/listing/searchable-sensors.ts";
 import type { SearchIndex } from "./search-index.ts";
 import type { SearchResult } from "./searchable.ts";
@@ -30,8 +29,8 @@ const foundSensor = z.object({
 });
 
 /** Registers the search route. Results are limited to what the caller may see. */
-export async function searchRoutes(plain: FastifyInstance, index: Ref<SearchIndex>): Promise<void> {
-	plain.withTypeProvider<ZodTypeProvider>().get(
+export async function searchRoutes(app: TypedApp, index: Ref<SearchIndex>): Promise<void> {
+	app.get(
 		"/api/search",
 		{
 			config: { permission: "platform:see", audit: { exempt: "no past samples" } },

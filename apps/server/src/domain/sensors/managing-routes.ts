@@ -1,9 +1,8 @@
 import { LIMITS, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import { type ResponseBody, sensorAccessSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { ALL_HISTORY, may, readableRanges } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
@@ -72,9 +71,8 @@ const ofAttribute = z
 	});
 
 /** Registers the routes for a sensor's display settings and visibility. */
-export async function managingRoutes(plain: FastifyInstance, context: ManagingRoutesContext): Promise<void> {
+export async function managingRoutes(app: TypedApp, context: ManagingRoutesContext): Promise<void> {
 	const { directory, givenNames, ownership, registry } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
 	const tags = ["sensors"];
 
 	const known = (sensorId: string, attributeId = ""): SensorRecord => {

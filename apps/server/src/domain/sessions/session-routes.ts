@@ -6,9 +6,8 @@ import {
 	nextPhaseSchema,
 	sessionChangeSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
@@ -36,11 +35,9 @@ const done = { 200: doneSchema };
 
 /** Registers the routes of sessions. Only a room's hosts can start and change them. */
 export async function sessionRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ me, recordings, sessions, store }: SessionRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/sessions",
 		{

@@ -2,7 +2,7 @@ import { phrase, SESSION_LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -20,7 +20,7 @@ const MAX_LISTED = 500;
 /** Dependencies of {@link Sessions}. */
 export interface SessionsContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly ownership: Pick<Ownership, "ownedBy">;
 	readonly participants: Participants;
 	readonly recordings: Pick<Recordings, "allows" | "load">;

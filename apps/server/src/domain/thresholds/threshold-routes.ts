@@ -7,10 +7,9 @@ import {
 	thresholdSchema,
 } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Ownership } from "../names/ownership.ts";
@@ -39,10 +38,9 @@ const answer = { 200: z.object({ threshold: thresholdSchema }) };
 
 /** Registers the routes for the caller's thresholds. */
 export async function thresholdRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ account, attributeOf, clock, nameOf, notices, ownership, tests, thresholds }: ThresholdRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
 	const view = (threshold: Threshold) => thresholdView(threshold, nameOf(threshold.sensorId));
 	// Requires access to the sensor, because responses and notifications contain its value at the last alarm.
 	const find = async (who: Identity, id: string): Promise<Threshold> => {

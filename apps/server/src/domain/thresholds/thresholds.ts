@@ -6,7 +6,7 @@ import type { Selectable, Updateable } from "kysely";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
@@ -99,7 +99,7 @@ const MAX_PER_USER = 100;
 export class Thresholds {
 	readonly listeners = new ListenerSet<Parameters<ThresholdListener>>();
 	readonly #byId = new Map<string, Threshold>();
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #log: Logger;
 	readonly #peers: Peers;
@@ -107,7 +107,7 @@ export class Thresholds {
 	readonly #unsaved = new Map<string, Set<Columns>>();
 	#saving: Promise<void> | undefined;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock, log: Logger, peers: Peers) {
+	constructor(database: DatabaseRef, clock: Clock, log: Logger, peers: Peers) {
 		this.#database = database;
 		this.#clock = clock;
 		this.#log = log;

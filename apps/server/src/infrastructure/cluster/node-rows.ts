@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type pg from "pg";
 import { batched } from "../batched.ts";
-import type { DatabaseAccess } from "../database/database.ts";
+import type { DatabaseRef } from "../database/database.ts";
 
 /** A node's claims are valid for this long after its last renewal, in s. */
 export const LEASE_S = 5;
@@ -33,9 +33,9 @@ export interface Holder {
  * a transaction pooler. They bypass the circuit breaker, so that leases are renewed as soon as the database is back.
  */
 export class NodeRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

@@ -1,11 +1,11 @@
-import type { FastifyInstance } from "fastify";
 import { z } from "zod";
+import type { TypedApp } from "../typed-app.ts";
 
 /** Registers routes whose requests are forwarded to the owner of a claim, if another node has it. */
 export async function routesOnOwner(
-	app: FastifyInstance,
+	app: TypedApp,
 	claim: string,
-	register: (app: FastifyInstance) => unknown,
+	register: (app: TypedApp) => unknown,
 ): Promise<void> {
 	await app.register(async (scoped) => {
 		scoped.addHook("onRoute", (route) => {

@@ -1,7 +1,7 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { coalesce } from "../coalesce.ts";
-import type { DatabaseAccess } from "../database/database.ts";
+import type { DatabaseRef } from "../database/database.ts";
 import type { Schema } from "../database/schema.ts";
 import type { Peers } from "./peers.ts";
 
@@ -23,7 +23,7 @@ export type Caches = { readonly [Table in keyof Schema]?: Reload };
 /** Dependencies of {@link RowChanges}. */
 export interface RowChangesContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	readonly peers: Peers;
 	/** Reloads happen in this order. */

@@ -61,10 +61,15 @@ export interface DatabaseOptions {
 
 export type DatabaseHealth = { healthy: true; latency_ms: number } | { healthy: false; error: string };
 
-/** The database interface that other parts use. A `Ref<Database>` provides it. */
+/** The database interface that other parts use. */
 export interface DatabaseAccess {
 	readonly pool: pg.Pool;
 	readonly kysely: Kysely<Schema>;
+}
+
+/** The running database, such as a `Ref<Database>`. `get` may throw while it is down. */
+export interface DatabaseRef {
+	get(): DatabaseAccess;
 }
 
 /** Database access for callers that can tolerate an outage. */

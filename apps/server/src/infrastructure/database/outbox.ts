@@ -1,6 +1,6 @@
 import type { Clock, Scope } from "@sensocto/supervision";
 import { type Insertable, type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "./database.ts";
+import type { DatabaseRef } from "./database.ts";
 import type { OutboxTable, Schema } from "./schema.ts";
 import { uuidV7 } from "./uuid-v7.ts";
 
@@ -9,7 +9,7 @@ export type Deliver<Event> = (subject: string, event: Event) => Promise<void>;
 
 /** Dependencies of {@link Outbox}. */
 export interface OutboxContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: { warn(fields: object, message: string): void };
 	/** Identifies this outbox's events. Each topic has its own outbox. */

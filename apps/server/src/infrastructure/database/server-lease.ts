@@ -6,7 +6,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import { type Kysely, sql } from "kysely";
 import type { Logger } from "pino";
 import { MIGRATIONS } from "./all-migrations.ts";
-import type { DatabaseAccess } from "./database.ts";
+import type { DatabaseRef } from "./database.ts";
 import type { Schema } from "./schema.ts";
 
 /** A lease that is not renewed expires after this long, in s. */
@@ -27,7 +27,7 @@ export class DatabaseInUseError extends Error {}
 
 /** Dependencies of a {@link ServerLease}. */
 export interface ServerLeaseOptions {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	/** How operators can identify this server. */
 	readonly address: string;

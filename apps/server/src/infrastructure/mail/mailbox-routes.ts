@@ -1,10 +1,10 @@
 import { SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
 import { isAtThisMachine } from "../at-this-machine.ts";
+import type { TypedApp } from "../typed-app.ts";
 import type { Mailbox } from "./mailbox.ts";
 
 /** Serves the stored emails for `/dev/mailbox`. They contain sign-in links, so only local callers have access. */
-export async function mailboxRoutes(app: FastifyInstance, { mailbox }: { mailbox: Mailbox }): Promise<void> {
+export async function mailboxRoutes(app: TypedApp, { mailbox }: { mailbox: Mailbox }): Promise<void> {
 	app.get(
 		"/api/dev/mailbox",
 		{

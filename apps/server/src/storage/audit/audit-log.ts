@@ -3,7 +3,7 @@ import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import { coalesce } from "../../infrastructure/coalesce.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { SensorThing } from "../../policy/things.ts";
@@ -57,17 +57,14 @@ const OPEN_MODE_ACTOR = "this machine";
 /** Records changes and who made them. */
 export class AuditLog {
 	readonly #clock: Clock;
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #log: Pick<Logger, "warn">;
 	/** The pairs of reader and sensor that are logged for the current hour. */
 	#reads = { hour: 0, keys: new Set<string>() };
 	/** History reads that are not stored yet. One subscription can read thousands of sensors, so they are batched. */
 	readonly #pendingReads: { key: string; who: Identity; sensorId: string; hour: number }[] = [];
 
-	constructor(
-		{ clock, log }: { clock: Clock; log: Pick<Logger, "warn"> },
-		database: { get(): DatabaseAccess },
-	) {
+	constructor({ clock, log }: { clock: Clock; log: Pick<Logger, "warn"> }, database: DatabaseRef) {
 		this.#clock = clock;
 		this.#database = database;
 		this.#log = log;

@@ -1,5 +1,5 @@
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 
 /** Persistent storage for a module's learned state: one string per subject, e.g. per sensor id. */
 export interface BioStates {
@@ -14,9 +14,9 @@ const BATCH = 500;
 
 /** Stores the learned state of the biomimetic modules in the database. */
 export class BioStateStore implements BioStates {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

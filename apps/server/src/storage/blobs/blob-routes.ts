@@ -1,8 +1,7 @@
 import fastifyStatic from "@fastify/static";
 import { SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Thing } from "../../policy/things.ts";
@@ -40,11 +39,9 @@ export interface BlobRoutesContext {
 }
 
 /** Serves files by content hash, with range requests, to callers who can see a room that references them. */
-export async function blobRoutes(plain: FastifyInstance, context: BlobRoutesContext): Promise<void> {
+export async function blobRoutes(app: TypedApp, context: BlobRoutesContext): Promise<void> {
 	const { endpoint, files, publicUrl, room, store, worker } = context;
-	await plain.register(fastifyStatic, { root: files.folder, serve: false });
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+	await app.register(fastifyStatic, { root: files.folder, serve: false });
 	/** A file that the caller may not see is reported as not found. */
 	const find = async (who: Identity, hash: string) => {
 		const rooms = await store.roomsWith(hash);

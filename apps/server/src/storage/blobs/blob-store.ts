@@ -1,7 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
 import type { SharedFiles } from "./shared/shared-files.ts";
 import type { MarkedStore } from "./shared/shared-storage.ts";
@@ -21,7 +21,7 @@ const IS_REFERENCED = sql<boolean>`(exists (select from blob_refs where blob_ref
 export interface BlobStoreOptions {
 	readonly clock: Clock;
 	readonly log: { debug(fields: object, message: string): void };
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly files: BlobFiles;
 	readonly shared?: SharedFiles | undefined;
 	/** `DATA_DIR` as a store. Without it, no store is checked against the database. */

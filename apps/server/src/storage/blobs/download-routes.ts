@@ -1,16 +1,15 @@
 import { SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { DOWNLOAD_PATH, type OneTimeDownloads } from "./one-time-downloads.ts";
 
 /** Serves one-time downloads to servers that received a token over their direct connection. */
-export function downloadRoutes(plain: FastifyInstance, lent: OneTimeDownloads): void {
+export function downloadRoutes(app: TypedApp, lent: OneTimeDownloads): void {
 	lent.port = () => {
-		const address = plain.server.address();
+		const address = app.server.address();
 		return typeof address === "object" ? address?.port : undefined;
 	};
-	plain.withTypeProvider<ZodTypeProvider>().get(
+	app.get(
 		`${DOWNLOAD_PATH}:name`,
 		{
 			// For servers only: the file is encrypted with a key that was sent over their direct connection.

@@ -1,6 +1,6 @@
 import type { GossipView } from "@sensocto/protocol";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TopicMesh } from "../iroh/mesh/topic-mesh.ts";
 import type { DocumentActivity } from "./document-activity.ts";
 import type { DocumentRights } from "./tickets/document-rights.ts";
@@ -13,7 +13,7 @@ type DocumentView = NonNullable<GossipView["documents"]>[number];
 
 /** Dependencies of {@link DocumentList}. */
 export interface DocumentListContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly activity: Pick<DocumentActivity, "conflictsOf" | "inUse">;
 	readonly mesh: Pick<TopicMesh, "topics">;
 	readonly rights: Pick<DocumentRights, "topicOf">;

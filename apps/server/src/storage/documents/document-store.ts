@@ -6,7 +6,7 @@ import type { Logger } from "pino";
 import { batched } from "../../infrastructure/batched.ts";
 import type { Fence } from "../../infrastructure/cluster/owners.ts";
 import { holdsFence } from "../../infrastructure/cluster/owners.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { ChangeJournal, RoomChange } from "./change-journal.ts";
@@ -52,7 +52,7 @@ interface Waiting {
 /** Dependencies of {@link DocumentStore}. */
 export interface DocumentStoreContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly journal: ChangeJournal;
 	readonly log: Logger;
 }

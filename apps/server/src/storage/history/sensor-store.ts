@@ -1,6 +1,6 @@
 import { LIMITS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { type NewestHour, type NewestSample, newestSamples } from "./newest-samples.ts";
 import type { Provenance } from "./tables.ts";
@@ -62,9 +62,9 @@ interface AttributeRow extends DescribedAttribute {
 
 /** Reads stored sensors, to list offline sensors and to restore the state of those that reconnect. */
 export class SensorStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

@@ -1,11 +1,11 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import type { DatabaseAccess, DatabaseLogger } from "../../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "./history-limits.ts";
 
 /** Dependencies of {@link ServerRuns}. */
 export interface ServerRunsOptions {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly logger: DatabaseLogger;
 }

@@ -1,7 +1,6 @@
 import type { GossipView } from "@sensocto/protocol";
 import { gossipSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { IrohConnectionManager } from "./iroh-connection-manager.ts";
 import type { TopicMesh } from "./mesh/topic-mesh.ts";
 
@@ -15,8 +14,8 @@ export interface GossipContext {
 }
 
 /** Registers the operator route that shows the Iroh node and the data that it shares with peers. */
-export async function gossipRoutes(plain: FastifyInstance, context: GossipContext): Promise<void> {
-	plain.withTypeProvider<ZodTypeProvider>().get(
+export async function gossipRoutes(app: TypedApp, context: GossipContext): Promise<void> {
+	app.get(
 		"/api/admin/gossip",
 		{
 			config: { permission: "operations:see", audit: { exempt: "no personal data" } },

@@ -1,6 +1,6 @@
 import { type ClusterNode, clusterNodesSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
 import type { Cluster } from "../../infrastructure/cluster/part.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /** Dependencies of {@link nodeRoutes}. */
 export interface NodeRoutesContext {
@@ -13,10 +13,7 @@ export interface NodeRoutesContext {
 }
 
 /** Registers the route that lists the nodes of the cluster. */
-export function nodeRoutes(
-	app: FastifyInstance,
-	{ cluster: { node, peers }, usage }: NodeRoutesContext,
-): void {
+export function nodeRoutes(app: TypedApp, { cluster: { node, peers }, usage }: NodeRoutesContext): void {
 	const status = (): [string, ClusterNode["status"]] => {
 		const names = node?.owners.names ?? [];
 		const count = (kind: string): number => names.filter((name) => name.startsWith(`${kind}:`)).length;

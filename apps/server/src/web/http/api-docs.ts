@@ -1,8 +1,9 @@
 import swagger from "@fastify/swagger";
 import swaggerUi from "@fastify/swagger-ui";
 import { ERRORS } from "@sensocto/protocol";
-import type { FastifyInstance, FastifySchema } from "fastify";
+import type { FastifySchema } from "fastify";
 import { jsonSchemaTransform } from "fastify-type-provider-zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { version } from "../../infrastructure/version.ts";
 
 /** Path of the interactive API documentation. */
@@ -11,7 +12,7 @@ const PAGE = "/api/docs";
 const DESCRIPTION = `Sensors, history, people and the simulator. Every error has a stable code; see [the list of errors](${PAGE}/errors).`;
 
 /** Generates the OpenAPI description and its UI for all routes that are registered afterwards. */
-export async function describeApi(app: FastifyInstance): Promise<void> {
+export async function describeApi(app: TypedApp): Promise<void> {
 	await app.register(swagger, {
 		openapi: {
 			openapi: "3.1.0",

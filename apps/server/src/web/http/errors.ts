@@ -1,13 +1,14 @@
 import { STATUS_CODES } from "node:http";
 import { ERRORS, type ErrorCode, SensoctoError } from "@sensocto/protocol";
-import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { hasZodFastifySchemaValidationErrors } from "fastify-type-provider-zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /** Maximum number of bytes that a rejected request may still send before its connection is closed. */
 const MAX_IGNORED_BYTES = 64_000_000;
 
 /** Converts every request failure into a response of the form `{error, message, details?}`. */
-export function installErrorAnswers(app: FastifyInstance): void {
+export function installErrorAnswers(app: TypedApp): void {
 	app.setErrorHandler((error: FastifyError, request, reply) => {
 		ignoreRest(request, reply);
 		return answer(error, request, reply);

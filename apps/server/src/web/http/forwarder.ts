@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from "node:http";
-import type { FastifyInstance, FastifyReply, FastifyRequest, InjectOptions } from "fastify";
+import type { FastifyReply, FastifyRequest, InjectOptions } from "fastify";
 import type { Cluster } from "../../infrastructure/cluster/part.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /** Marks a request that another node has forwarded, so that it is not forwarded again. */
 const FORWARDED = "x-sensocto-forwarded";
@@ -49,7 +50,7 @@ export class Forwarder {
 	}
 
 	/** Adds the hooks to a server. Does nothing outside a cluster. */
-	install(app: FastifyInstance): void {
+	install(app: TypedApp): void {
 		const { cluster, refreshSensors } = this.#context;
 		if (cluster.node === undefined) return;
 		const stopServing = cluster.peers.on<ForwardedRequest>("http", (request) => this.#serve(app, request));
@@ -130,7 +131,7 @@ export class Forwarder {
 	}
 
 	async #serve(
-		app: FastifyInstance,
+		app: TypedApp,
 		{ body, headers, method, remoteAddress, url }: ForwardedRequest,
 	): Promise<ForwardedResponse> {
 		const response = await app.inject({

@@ -6,10 +6,11 @@ import helmet from "@fastify/helmet";
 import fastifyStatic from "@fastify/static";
 import { LIMITS } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
-import Fastify, { type FastifyInstance, LogController } from "fastify";
+import Fastify, { LogController } from "fastify";
 import { validatorCompiler } from "fastify-type-provider-zod";
 import type { Logger } from "pino";
 import { bodyTextError, unstorableText, urlTextError } from "../../infrastructure/database/storable-json.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { describeApi } from "./api-docs.ts";
 import { answer, answerUnknownPath, installErrorAnswers } from "./errors.ts";
 import { checkJsonSize } from "./json-size.ts";
@@ -49,7 +50,7 @@ const CONTENT_SECURITY_POLICY = {
 export class HttpServer implements Worker {
 	readonly #options: HttpServerOptions;
 	readonly #context: HttpContext;
-	#app!: FastifyInstance;
+	#app!: TypedApp;
 
 	constructor(options: HttpServerOptions, context: HttpContext) {
 		this.#options = options;
@@ -57,7 +58,7 @@ export class HttpServer implements Worker {
 	}
 
 	/** The underlying Node server, which also handles WebSocket upgrades. */
-	get server(): FastifyInstance["server"] {
+	get server(): TypedApp["server"] {
 		return this.#app.server;
 	}
 
@@ -82,7 +83,7 @@ export class HttpServer implements Worker {
 			trustProxy: this.#options.trustedProxies.length > 0 && [...this.#options.trustedProxies],
 			frameworkErrors: answer,
 			routerOptions: { maxParamLength: 1_024 },
-		}) as unknown as FastifyInstance;
+		}) as unknown as TypedApp;
 		app.setValidatorCompiler(validatorCompiler);
 		// Response schemas are for documentation only. Applying them would cost time and strip new fields.
 		app.setSerializerCompiler(() => JSON.stringify);
@@ -112,7 +113,7 @@ export class HttpServer implements Worker {
 	}
 
 	/** Serves the built UI as a single-page application. */
-	async #serveUi(app: FastifyInstance): Promise<void> {
+	async #serveUi(app: TypedApp): Promise<void> {
 		const { webDist } = this.#options;
 		const built = existsSync(path.join(webDist, "index.html"));
 		if (built) {
@@ -151,7 +152,7 @@ function checkText({ headers, url = "" }: IncomingMessage): void {
 }
 
 /** Parses JSON bodies. Empty ones are allowed, because many clients send a JSON content type with every request. */
-function readJson(app: FastifyInstance): void {
+function readJson(app: TypedApp): void {
 	const parse = app.getDefaultJsonParser("error", "error");
 	app.addContentTypeParser<Buffer>("application/json", { parseAs: "buffer" }, (request, body, done) => {
 		const error = checkJsonSize(body) ?? bodyTextError(body);

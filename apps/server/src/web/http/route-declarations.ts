@@ -1,4 +1,5 @@
-import type { FastifyContextConfig, FastifyInstance, RouteOptions } from "fastify";
+import type { FastifyContextConfig, RouteOptions } from "fastify";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Action } from "../../policy/may.ts";
 
 /** The sensor or room that `:id` names, the caller's account (`self`), the platform, or its operational data. */
@@ -49,7 +50,7 @@ const LIBRARY_FILES = /^\/(\*|api\/docs(\/(json|yaml|static\/(\*|index\.html|swa
  *
  * @returns A function that lists the routes.
  */
-export function checkDeclarations(app: FastifyInstance): () => DeclaredRoute[] {
+export function checkDeclarations(app: TypedApp): () => DeclaredRoute[] {
 	const routes: { route: RouteOptions; isAuthenticated: boolean }[] = [];
 	app.addHook("onRoute", function (route) {
 		const isRead = [route.method].flat().every((method) => method === "GET" || method === "HEAD");

@@ -1,10 +1,9 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { ConnectionQuota } from "../../domain/quotas/connection-quota.ts";
 import { idList } from "../../infrastructure/id-list.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { beginStream } from "../http/streaming-response.ts";
 import { STREAM_FORMATS, ValueStream, type ValueStreamContext } from "./value-stream.ts";
 
@@ -47,12 +46,12 @@ const samples = {
 };
 
 /** Registers the route that streams live values. */
-export function streamRoutes(app: FastifyInstance, context: StreamRoutesContext): void {
+export function streamRoutes(app: TypedApp, context: StreamRoutesContext): void {
 	const { maxConnections: limit, ownership, streams } = context;
 	app.addHook("preClose", async () => {
 		for (const stream of streams) stream.end(new SensoctoError("server_shutdown"));
 	});
-	app.withTypeProvider<ZodTypeProvider>().get(
+	app.get(
 		"/api/stream",
 		{
 			exposeHeadRoute: false,

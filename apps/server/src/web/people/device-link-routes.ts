@@ -1,13 +1,12 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { browserGuestSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import { type Authenticator, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
 import { setTokenCookie } from "../../accounts/users/session.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { roomParams } from "../rooms/room-routes.ts";
 import type { DeviceLinks } from "./device-links.ts";
@@ -24,12 +23,12 @@ export interface DeviceLinkRoutesContext {
 const tags = ["accounts"];
 
 /** Registers the route with which a host creates a link for a guest's new device. */
-export function createDeviceLinkRoute(app: FastifyInstance, { links, me }: DeviceLinkRoutesContext): void {
+export function createDeviceLinkRoute(app: TypedApp, { links, me }: DeviceLinkRoutesContext): void {
 	const link = z.object({
 		path: z.string().describe("Path of the page that signs the new device in. Shown only once."),
 		expires_at: z.iso.datetime(),
 	});
-	app.withTypeProvider<ZodTypeProvider>().post(
+	app.post(
 		"/api/rooms/:id/members/:person/device-link",
 		{
 			config: { permission: "room:change", audit: { inHandler: "create a device link" } },
@@ -63,10 +62,8 @@ export function createDeviceLinkRoute(app: FastifyInstance, { links, me }: Devic
 }
 
 /** Registers the routes for devices that are not signed in yet, or not any more. */
-export function openDeviceLinkRoutes(plain: FastifyInstance, context: DeviceLinkRoutesContext): void {
+export function openDeviceLinkRoutes(app: TypedApp, context: DeviceLinkRoutesContext): void {
 	const { authenticator, guests, guestStore, links } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.post(
 		"/api/auth/device-link",
 		{

@@ -5,7 +5,7 @@ import type { Guests } from "../../accounts/guests/guests.ts";
 import type { TokenStore } from "../../accounts/tokens/token-store.ts";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type GuestHoldings, mayLinkDevice } from "../../policy/device-links.ts";
 import { type Identity, withoutAdminRole } from "../../policy/identity.ts";
 import { may, readableRanges, seesEverything } from "../../policy/may.ts";
@@ -43,7 +43,7 @@ export interface DeviceLinkEvent {
 /** Dependencies of {@link DeviceLinks}. */
 export interface DeviceLinksContext {
 	readonly audit: Pick<AuditLog, "write">;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
 	readonly guests: Pick<Guests, "entries">;
 	readonly guestStore: Pick<GuestUserStore, "replaceDevices">;

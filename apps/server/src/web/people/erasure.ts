@@ -6,7 +6,7 @@ import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { isGuestId, OPEN } from "../../policy/identity.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
 import { applyErasureRules } from "../../storage/erasure/erasure-rules.ts";
@@ -20,7 +20,7 @@ const REPEAT_MS = 60_000;
 export interface ErasureContext {
 	readonly annotations: Pick<Annotations, "remove">;
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly documents: Pick<DocumentRegistry, "call" | "has">;
 	readonly files: Pick<FileErasure, "erase">;
 	/** Resolves once all nodes have stored what their devices have sent. */

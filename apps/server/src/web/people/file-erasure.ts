@@ -1,6 +1,6 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Selectable } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Resources } from "../../resource.ts";
 import type { BlobStore } from "../../storage/blobs/blob-store.ts";
 import type { BlobRefsTable } from "../../storage/blobs/tables.ts";
@@ -9,7 +9,7 @@ import type { DocumentRegistry } from "../../storage/documents/document-registry
 /** Dependencies of {@link FileErasure}. */
 export interface FileErasureContext {
 	readonly blobs: Pick<BlobStore, "erase" | "removeReference">;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly documents: Pick<DocumentRegistry, "call">;
 }
 

@@ -1,6 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
 import { sql } from "kysely";
 import { guestTokenOf } from "../../accounts/authenticator.ts";
 import { setCookie } from "../../accounts/cookies.ts";
@@ -10,13 +9,14 @@ import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { User } from "../../policy/identity.ts";
 import { mayCallRoute } from "../../policy/restricted.ts";
 
 /** Dependencies of {@link guestMergeRoute}. */
 export interface GuestMergeContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
 	readonly guests: Pick<Guests, "byToken" | "remove">;
 	readonly guestStore: Pick<GuestUserStore, "save">;
@@ -29,7 +29,7 @@ export interface GuestMergeContext {
  * Registers the route that moves a guest to an account. A guest adds an email address this way, so the server's
  * rules for registration apply unchanged.
  */
-export function guestMergeRoute(app: FastifyInstance, context: GuestMergeContext): void {
+export function guestMergeRoute(app: TypedApp, context: GuestMergeContext): void {
 	app.post(
 		"/api/me/merge-guest",
 		{

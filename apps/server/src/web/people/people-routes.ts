@@ -1,7 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { publicPersonSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { PublicPeople } from "../../accounts/users/public-people.ts";
@@ -9,6 +7,7 @@ import type { UserStore } from "../../accounts/users/user-store.ts";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may, mayKnowName } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 
@@ -28,10 +27,8 @@ const MAX_IDS = 100;
 const named = z.object({ id: z.string(), name: z.string() });
 
 /** Routes for display names and public profiles. */
-export async function peopleRoutes(plain: FastifyInstance, context: PeopleRoutesContext): Promise<void> {
+export async function peopleRoutes(app: TypedApp, context: PeopleRoutesContext): Promise<void> {
 	const { guests, ownership, people, registry, rooms, users } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/people",
 		{

@@ -1,7 +1,7 @@
 import { myDataSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
 import type { Me } from "../../accounts/me.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { OwnSensors } from "./own-sensors.ts";
 
@@ -16,10 +16,7 @@ export interface MyDataRoutesContext {
 }
 
 /** The "My data" overview, for users and guests. */
-export function myDataRoutes(
-	app: FastifyInstance,
-	{ audit, me, ownSensors, quotas }: MyDataRoutesContext,
-): void {
+export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: MyDataRoutesContext): void {
 	app.get(
 		"/api/me/data",
 		{

@@ -6,9 +6,8 @@ import {
 	replaySchema,
 } from "@sensocto/protocol/schemas";
 import type { Clock, Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -28,11 +27,9 @@ const answer = { 200: z.object({ replay: replaySchema }) };
 
 /** Routes for replaying stored data as live sensors. */
 export async function replayRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ audit, clock, replays }: ReplayRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	const view = (who: Identity, replay: Replay): ReplayAnswer => {
 		const { from, id, isLoop, name, room, speed, to } = replay.options;
 		const all = replays.get();

@@ -1,13 +1,12 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { annotationAudienceSchema, annotationSchema, doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { instant } from "../../domain/sensors/instant.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { roomParams } from "./room-routes.ts";
 import type { RoomViews } from "./room-views.ts";
 
@@ -44,11 +43,9 @@ const rangeOf = ({ from = 0, to = LIMITS.timestampMs }: z.infer<typeof rangeQuer
 
 /** Routes for annotations, which appear on the plots of everyone in the room. */
 export async function annotationRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ annotations, me, store, views }: AnnotationRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/rooms/:id/annotations",
 		{

@@ -1,13 +1,12 @@
 import type { Readable } from "node:stream";
 import fastifyStatic from "@fastify/static";
 import { SensoctoError } from "@sensocto/protocol";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Uploads } from "../../domain/quotas/uploads.ts";
 import { mediaType } from "../../domain/rooms/files/file-kinds.ts";
 import { FILES_PATH, type RoomFiles } from "../../domain/rooms/files/room-files.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { BlobFiles } from "../../storage/blobs/blob-files.ts";
@@ -35,15 +34,13 @@ export interface FileRoutesContext {
 
 /** Routes for room files: streaming uploads, and downloads with range requests. */
 export async function fileRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ files, store, stored, uploads }: FileRoutesContext,
 ): Promise<void> {
-	await plain.register(fastifyStatic, { root: stored.folder, serve: false });
+	await app.register(fastifyStatic, { root: stored.folder, serve: false });
 	// Uploads are streamed, not parsed. Their size is counted as they are written to disk.
-	plain.removeAllContentTypeParsers();
-	plain.addContentTypeParser("*", (_request, body, done) => done(null, body));
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+	app.removeAllContentTypeParsers();
+	app.addContentTypeParser("*", (_request, body, done) => done(null, body));
 	app.post(
 		"/api/rooms/:id/files",
 		{

@@ -1,7 +1,5 @@
 import { type RoomMember, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, roomMemberSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
@@ -9,6 +7,7 @@ import type { RoomRows } from "../../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { mayRemoveMember } from "../../policy/may.ts";
 import { roomParams } from "./room-routes.ts";
 
@@ -29,10 +28,8 @@ const memberParams = roomParams.extend({
 const done = { 200: doneSchema };
 
 /** Routes for a room's members. */
-export async function memberRoutes(plain: FastifyInstance, context: MemberRoutesContext): Promise<void> {
+export async function memberRoutes(app: TypedApp, context: MemberRoutesContext): Promise<void> {
 	const { guests, me, rows, sharing, store, waiting } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/rooms/:id/members",
 		{

@@ -6,8 +6,6 @@ import {
 	roomMemberSchema,
 	roomWithSensorsSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Room } from "../../domain/rooms/room.ts";
@@ -16,6 +14,7 @@ import type { RoomRows } from "../../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { mayUseRoom } from "../../policy/restricted.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -58,10 +57,10 @@ const lists = z.object({
 
 /** Routes that preview a room before joining. They require only the room code. */
 export async function invitationRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ guard, store }: Pick<RoomRoutesContext, "guard" | "store">,
 ): Promise<void> {
-	plain.withTypeProvider<ZodTypeProvider>().get(
+	app.get(
 		"/api/rooms/by-code/:code",
 		{
 			config: { permission: "in handler", audit: { exempt: "no past samples" } },
@@ -90,10 +89,8 @@ export async function invitationRoutes(
 }
 
 /** Routes for creating, joining and managing rooms. */
-export async function roomRoutes(plain: FastifyInstance, context: RoomRoutesContext): Promise<void> {
+export async function roomRoutes(app: TypedApp, context: RoomRoutesContext): Promise<void> {
 	const { audit, guard, me, rows, sharing, store, views, waiting } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	/** Returns the REST representation of a room. */
 	const view = async (room: Room, who: Identity, withSensors = true) => ({
 		...views.room(room, who, (await me.view(who)).id),

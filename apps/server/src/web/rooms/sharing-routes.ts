@@ -1,13 +1,12 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import { roomParams } from "./room-routes.ts";
 
@@ -36,12 +35,7 @@ const FOR_ANY_ROOM =
 	"Also available to viewers, to former or removed members, and for a deleted room. The response is the same for every room id.";
 
 /** Routes that share sensors with rooms, pause sharing and withdraw data. */
-export function sharingRoutes(
-	plain: FastifyInstance,
-	{ me, ownership, sharing, store }: SharingRoutesContext,
-): void {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: SharingRoutesContext): void {
 	app.post(
 		"/api/rooms/:id/sensors/:sensor",
 		{

@@ -6,8 +6,7 @@ import {
 	roomSchema,
 	roomTicketSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyRequest } from "fastify";
 import { z } from "zod";
 import { credentialOf } from "../../accounts/credentials.ts";
 import type { Me } from "../../accounts/me.ts";
@@ -15,6 +14,7 @@ import type { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
@@ -77,7 +77,7 @@ const ticketText = z.object({
 });
 
 /** Adds `ok` and `valid` to error responses, because clients of the Elixir server expect them. */
-function addOkToErrors(app: FastifyInstance): void {
+function addOkToErrors(app: TypedApp): void {
 	app.addHook("preSerialization", async (_request, reply, payload) => {
 		if (reply.statusCode < 400) return payload;
 		const refusal = payload as { readonly error?: string };
@@ -112,9 +112,9 @@ async function give(
 }
 
 /** The public route that exchanges a room code for a ticket. */
-export async function openTicketRoutes(plain: FastifyInstance, context: TicketRoutesContext): Promise<void> {
-	addOkToErrors(plain);
-	plain.withTypeProvider<ZodTypeProvider>().get(
+export async function openTicketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
+	addOkToErrors(app);
+	app.get(
 		"/api/rooms/by-code/:code/ticket",
 		{
 			config: { permission: "in handler", audit: { exempt: "authentication" } },
@@ -133,10 +133,9 @@ export async function openTicketRoutes(plain: FastifyInstance, context: TicketRo
 }
 
 /** Routes for sharing rooms with other servers and joining theirs. */
-export async function ticketRoutes(plain: FastifyInstance, context: TicketRoutesContext): Promise<void> {
+export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
 	const { me, now, others, rights, store, views } = context;
-	addOkToErrors(plain);
-	const app = plain.withTypeProvider<ZodTypeProvider>();
+	addOkToErrors(app);
 	const read = async (text: string): Promise<RoomTicket> => {
 		const ticket = readTicket(text);
 		if (ticket === undefined) throw new SensoctoError("invalid_ticket");

@@ -1,13 +1,13 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { SOCKET_PATH, type SocketServer } from "./socket-server.ts";
 
 /**
  * Responds with 400 to non-upgrade requests on the socket path, or with the error for which an upgrade would be
  * rejected. Browsers cannot read the response to a failed upgrade.
  */
-export async function socketPathRoutes(app: FastifyInstance, server: Ref<SocketServer>): Promise<void> {
+export async function socketPathRoutes(app: TypedApp, server: Ref<SocketServer>): Promise<void> {
 	app.all(
 		SOCKET_PATH,
 		{ config: { permission: "public", audit: { exempt: "transport" } }, schema: { hide: true } },

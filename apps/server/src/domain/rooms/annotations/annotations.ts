@@ -9,7 +9,7 @@ import {
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, type Selectable, sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { isStorable } from "../../../infrastructure/database/storable-json.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../../policy/identity.ts";
@@ -63,7 +63,7 @@ function isStorableAnnotation(annotation: Annotation): boolean {
 /** Stores and queries the annotations of rooms. */
 export class Annotations {
 	readonly #clock: Clock;
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #document: DocumentRegistry["call"];
 	readonly #rooms: Rooms;
 	readonly #ownership: Pick<Ownership, "thing">;
@@ -79,7 +79,7 @@ export class Annotations {
 	/** @param document Calls a room's document, to which shared annotations are written first. */
 	constructor(
 		clock: Clock,
-		database: { get(): DatabaseAccess },
+		database: DatabaseRef,
 		document: DocumentRegistry["call"],
 		rooms: Rooms,
 		ownership: Pick<Ownership, "thing">,

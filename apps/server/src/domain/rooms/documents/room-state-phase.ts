@@ -1,7 +1,7 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { DocumentCall } from "../../../storage/documents/document-messages.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
@@ -14,7 +14,7 @@ const SETTLED_MS = 10_000;
 /** Dependencies of {@link RoomStatePhase}. */
 export interface RoomStatePhaseContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly documents: Pick<DocumentRegistry, "call" | "has" | "callIfRunning">;
 	readonly log: Logger;
 	/** The setting `ROOM_STATE`. */

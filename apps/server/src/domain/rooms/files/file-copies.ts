@@ -1,6 +1,6 @@
 import type { Clock, Mailbox, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { FileExchange } from "./file-exchange.ts";
 import { FILES_PATH, type RoomFiles } from "./room-files.ts";
@@ -19,7 +19,7 @@ interface ListedFile {
 /** Dependencies of {@link FileCopies}. */
 export interface FileCopiesContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	readonly files: Pick<RoomFiles, "ensureLocal">;
 	readonly exchange: Pick<FileExchange, "reaches">;

@@ -1,7 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
@@ -21,7 +21,7 @@ const ADDRESS = /^\/api\/media\/([\w-]+)\/([\w-]+\.\w+)$/;
 /** Dependencies of {@link RoomFiles}. */
 export interface RoomFilesContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: Logger;
 	readonly blobs: Pick<BlobStore, "addReference" | "named" | "removeReference" | "sizeOf" | "store">;
 	/** Fetches a stored file to this server. Returns false if no server has it. */

@@ -1,8 +1,7 @@
 import { LIMITS } from "@sensocto/protocol";
 import { doneSchema, roomSensorTypeSchema, roomTypeSettingsSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import type { RoomStore } from "../room-store.ts";
 import type { RoomKinds } from "./room-kinds.ts";
 
@@ -15,11 +14,9 @@ const done = { 200: doneSchema };
 
 /** Routes for a room's display settings per sensor type. */
 export async function kindRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ kinds, store }: { kinds: RoomKinds; store: Pick<RoomStore, "get"> },
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/rooms/:id/sensor-types",
 		{

@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { RoomSensorType, RoomTypeSettings } from "@sensocto/protocol/schemas";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -11,7 +11,7 @@ const MAX_KINDS = 200;
 
 /** Dependencies of {@link RoomKinds}. */
 export interface RoomKindsContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "changeSensorTypes">;
 }

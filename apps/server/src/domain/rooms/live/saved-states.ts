@@ -5,7 +5,7 @@ import { batched } from "../../../infrastructure/batched.ts";
 import type { Fence } from "../../../infrastructure/cluster/owners.ts";
 import { holdsFence } from "../../../infrastructure/cluster/owners.ts";
 import { coalesce } from "../../../infrastructure/coalesce.ts";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 
 /** Interval for writing changes, in ms. */
 const WRITE_MS = 1_000;
@@ -22,14 +22,14 @@ interface Unwritten {
 
 /** Persists the state of room surfaces, so that it is restored when a room becomes live again. */
 export class SavedStates implements Worker {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #log: Logger;
 	/** States whose write is not confirmed yet, by room and surface. */
 	readonly #unwritten = new Map<string, Map<string, Unwritten>>();
 
 	readonly #flushing = new Map<string, PromiseWithResolvers<boolean>>();
 
-	constructor(database: { get(): DatabaseAccess }, log: Logger) {
+	constructor(database: DatabaseRef, log: Logger) {
 		this.#database = database;
 		this.#log = log;
 	}

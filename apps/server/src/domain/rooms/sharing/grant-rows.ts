@@ -1,5 +1,5 @@
 import { type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { UUID } from "../../../infrastructure/database/uuid-v7.ts";
@@ -34,10 +34,10 @@ export interface SensorTransaction {
 
 /** Database access for the grants in `sensor_grants`, and for the rooms' permanent sensors in `room_sensors`. */
 export class GrantRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #outbox: Outbox<RoomEvent>;
 
-	constructor(database: { get(): DatabaseAccess }, outbox: Outbox<RoomEvent>) {
+	constructor(database: DatabaseRef, outbox: Outbox<RoomEvent>) {
 		this.#database = database;
 		this.#outbox = outbox;
 	}

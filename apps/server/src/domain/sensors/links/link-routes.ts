@@ -1,8 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, linkedSensorSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import { may } from "../../../policy/may.ts";
 import type { NamesPart } from "../../names/part.ts";
 import { sensorParams } from "../sensor-routes.ts";
@@ -14,11 +13,9 @@ const done = { 200: doneSchema };
 
 /** Registers the routes for links between sensors. */
 export async function linkRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ linked, names: { ownership, registry } }: { linked: LinkedSensors; names: NamesPart },
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/sensors/:id/links",
 		{

@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { linkedSensorSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 
@@ -25,9 +25,9 @@ const linkLimit = (sensorId: string): RowLimit => ({
 
 /** Stores user-defined links between sensors: pairs, and sensors derived from others. */
 export class LinkedSensors {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

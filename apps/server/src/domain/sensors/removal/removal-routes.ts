@@ -1,9 +1,9 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyRequest } from "fastify";
 import { z } from "zod";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { Removal, Removals } from "../../../storage/history/removal/removals.ts";
@@ -36,10 +36,8 @@ const RANGE_TEXT =
 const undoUntil = removalSchema.pick({ undo_until: true });
 
 /** Registers the routes for deleting and restoring samples and sensors. */
-export async function removalRoutes(plain: FastifyInstance, context: RemovalRoutesContext): Promise<void> {
+export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
 	const { directory, ownership, removals, sensorRemovals } = context;
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
 		const { id } = params as z.infer<typeof sensorParams>;
 		const { attribute, from, to } = query as z.infer<typeof range>;

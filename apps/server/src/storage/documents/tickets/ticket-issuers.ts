@@ -2,7 +2,7 @@ import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Selectable } from "kysely";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { RoomTicketsTable } from "../tables.ts";
 import type { RoomTicket } from "./room-ticket.ts";
 
@@ -23,7 +23,7 @@ export interface TicketIssuer {
 /** Dependencies of {@link TicketIssuers}. */
 export interface TicketIssuersContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	/** Returns the valid ones among these names of sessions and tokens. */
 	readonly checkCredentials: (names: readonly string[]) => Promise<ReadonlySet<string>>;
 	/** Whether a person may currently issue a ticket with these rights; undefined while the room is deleted. */

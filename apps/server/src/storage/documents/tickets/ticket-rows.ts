@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { encodeTicket, type RoomTicket } from "./room-ticket.ts";
@@ -17,9 +17,9 @@ export interface SharedDocument {
 
 /** Database access for documents that are shared with other servers. */
 export class TicketRows {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 
-	constructor(database: { get(): DatabaseAccess }) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 

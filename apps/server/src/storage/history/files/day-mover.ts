@@ -1,6 +1,6 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
-import type { DatabaseAccess, DatabaseLogger } from "../../../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
@@ -15,7 +15,7 @@ const SECTIONS = HOUR_MS / SECTION_MS;
 
 /** Dependencies and settings of {@link DayMover}. */
 export interface DayMoverOptions {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: DatabaseLogger;
 	/** Number of full days that stay in the database. 0 disables moving. */

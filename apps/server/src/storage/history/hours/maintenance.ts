@@ -1,6 +1,6 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { isConnectionLost } from "../../../infrastructure/database/connection-lost.ts";
-import type { DatabaseAccess, DatabaseLogger } from "../../../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY, HOUR_MS } from "../history-limits.ts";
@@ -11,7 +11,7 @@ import { type HourBatch, processHours } from "./process-hours.ts";
 import { expire, type RetentionDays } from "./retention.ts";
 
 export interface MaintenanceOptions {
-	database: { get(): DatabaseAccess };
+	database: DatabaseRef;
 	clock: Clock;
 	logger: DatabaseLogger;
 	retention: RetentionDays;

@@ -2,7 +2,7 @@ import { ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
@@ -38,7 +38,7 @@ const PURGE_EVERY_MS = 30_000;
 
 /** Dependencies of {@link Removals}. */
 export interface RemovalsContext {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: Logger;
 	/** Resolves once all samples accepted so far are stored. */

@@ -1,6 +1,6 @@
 import { phrase, SensoctoError, unitSymbol } from "@sensocto/protocol";
 import type pg from "pg";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseAccess, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { deleteSeries, moveBack } from "../removal/move-samples.ts";
@@ -33,7 +33,7 @@ export interface AdoptedSensor {
 }
 
 interface Dependencies {
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly obtain: FetchFile;
 }
 

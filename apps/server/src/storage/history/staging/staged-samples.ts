@@ -1,5 +1,5 @@
 import type pg from "pg";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY } from "../history-limits.ts";
@@ -31,7 +31,7 @@ export const IMPORTER = {
 export interface StagingContext {
 	readonly pool: RepoReplicatorPool;
 	readonly reader: HistoryReader;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	/** Fetches the file of a day that was moved out of the database. See `DayMover`. */
 	readonly obtain: FetchFile;
 	/** Called periodically while a large number of samples is being staged. */

@@ -1,5 +1,5 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { deleteStaged } from "./adopt-series.ts";
 import { STAGING } from "./staged-samples.ts";
@@ -11,12 +11,12 @@ const ABANDONED = "1 hour";
 
 /** Deletes the staged samples of abandoned imports. */
 export class StagingCleaner implements Worker {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly job: Job;
 
 	constructor(options: {
 		readonly clock: Clock;
-		readonly database: { get(): DatabaseAccess };
+		readonly database: DatabaseRef;
 		readonly log: { warn(fields: object, message: string): void };
 	}) {
 		this.#database = options.database;

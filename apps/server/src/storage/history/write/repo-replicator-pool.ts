@@ -1,5 +1,5 @@
 import { type ChildSpec, type Clock, Supervisor } from "@sensocto/supervision";
-import type { DatabaseAccess, DatabaseLogger } from "../../../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "../history-limits.ts";
@@ -26,8 +26,7 @@ const SHUTDOWN_MS = 10_000;
 const READ_ATTEMPTS = 3;
 
 export interface RepoReplicatorPoolOptions {
-	/** The running database, e.g. a `Ref<Database>`; `get` may throw while it is down. */
-	database: { get(): DatabaseAccess };
+	database: DatabaseRef;
 	/** Notified of writes, to keep replica reads consistent. */
 	written?: Pick<WrittenPositions, "changed"> | undefined;
 	clock: Clock;

@@ -1,6 +1,6 @@
 import type { Clock, Scope, Timer, Worker } from "@sensocto/supervision";
 import type pg from "pg";
-import type { DatabaseAccess, DatabaseLogger } from "../../../infrastructure/database/database.ts";
+import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "../history-limits.ts";
@@ -14,7 +14,7 @@ import type { ShardQueue } from "./shard-queue.ts";
 import { storeConnectorStates } from "./store-presence.ts";
 
 export interface RepoReplicatorOptions {
-	database: { get(): DatabaseAccess };
+	database: DatabaseRef;
 	/** Notified of writes, to keep replica reads consistent. */
 	written?: Pick<WrittenPositions, "changed"> | undefined;
 	clock: Clock;

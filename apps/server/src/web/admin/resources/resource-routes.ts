@@ -5,9 +5,8 @@ import {
 	resourceEntrySchema,
 	resourceListSchema,
 } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { AuditLog } from "../../../storage/audit/audit-log.ts";
 import type { ResourceStore, Row, ShownRow } from "./resource-store.ts";
@@ -35,12 +34,7 @@ const shownAnswer = { 200: resourceDetailSchema };
 type Described = Awaited<ReturnType<ResourceStore["describe"]>>;
 
 /** Admin routes for browsing all tables, and for editing or deleting rows where the resource allows it. */
-export async function resourceRoutes(
-	plain: FastifyInstance,
-	{ audit, store }: ResourceRoutesContext,
-): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
+export async function resourceRoutes(app: TypedApp, { audit, store }: ResourceRoutesContext): Promise<void> {
 	const auditedAs = ({ resource }: Described, { id, values }: ShownRow): string =>
 		resource.audited === undefined ? id : String(values[resource.audited]);
 	const shown = async (of: Described, row: ShownRow) => ({

@@ -1,6 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { type RawBuilder, sql } from "kysely";
-import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Reads } from "../../../infrastructure/database/replica/reads.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { Resource, Resources } from "../../../resource.ts";
@@ -49,14 +49,14 @@ const TIMEOUT_MS = 5_000;
 
 /** Reads and changes the rows of declared tables, using the column metadata from the database. */
 export class ResourceStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #reads: Pick<Reads, "query">;
 	readonly #resources: Readonly<Record<string, Resource>>;
 	/** Cached table metadata. The schema does not change while a server runs. */
 	#tables: ReturnType<typeof tableCatalogue> | undefined;
 
 	constructor(
-		{ reads, ref }: { readonly ref: { get(): DatabaseAccess }; readonly reads: Pick<Reads, "query"> },
+		{ reads, ref }: { readonly ref: DatabaseRef; readonly reads: Pick<Reads, "query"> },
 		resources: Resources,
 	) {
 		this.#database = ref;

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Ref } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
 import type { Peers } from "../../../infrastructure/cluster/peers.ts";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import { beginStream } from "../../http/streaming-response.ts";
 import type { SocketServer } from "../socket-server.ts";
 import { EventStreamConn } from "./event-stream-conn.ts";
@@ -29,7 +29,7 @@ interface Posted {
  *
  * Clients are admitted by the same rules as for WebSockets. The session id is a secret shared by client and server.
  */
-export async function eventStreamRoutes(app: FastifyInstance, context: EventStreamContext): Promise<void> {
+export async function eventStreamRoutes(app: TypedApp, context: EventStreamContext): Promise<void> {
 	const { allowedOrigins, clock, peers, server } = context;
 	const sessions = new Map<string, EventStreamSession>();
 

@@ -1,12 +1,12 @@
 import { isUtf8 } from "node:buffer";
-import type { FastifyInstance } from "fastify";
 import { unstorableText } from "../../../infrastructure/database/storable-json.ts";
+import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import { isOriginAllowed } from "../../../policy/origin.ts";
 
 const NEWLINE = 0x0a;
 
 /** Configures routes that receive frames in request bodies, with CORS for the allowed origins. */
-export function acceptFrameBodies(app: FastifyInstance, allowedOrigins: readonly string[]): void {
+export function acceptFrameBodies(app: TypedApp, allowedOrigins: readonly string[]): void {
 	app.removeAllContentTypeParsers();
 	app.addContentTypeParser<Buffer>("*", { parseAs: "buffer" }, (_request, body, done) =>
 		done(isUtf8(body) ? null : unstorableText(), body),
