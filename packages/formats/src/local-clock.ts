@@ -1,7 +1,5 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Reading } from "./recording.ts";
-
-const DAY_MS = 86_400_000;
 
 /** Maximum magnitude of a valid time, in ms since 1970. */
 const MAX_MS = 1e15;

@@ -1,4 +1,4 @@
-import { type JsonValue, type Phrase, type PhraseData, phrase, phraseText } from "@sensocto/protocol";
+import { DAY_MS, type JsonValue, type Phrase, type PhraseData, phrase, phraseText } from "@sensocto/protocol";
 
 /** A file to be read: on disk, in a browser or in memory. */
 export interface FileSource {
@@ -122,8 +122,6 @@ const MAX_NOTES = 100;
 
 /** Rates that differ by less than this fraction count as equal. */
 const SAME_RATE = 0.05;
-
-const DAY_MS = 86_400_000;
 
 /** The context of one read operation: its options, and the notes collected while reading. */
 export class Reading {

@@ -2,9 +2,11 @@ export * from "./alert.ts";
 export * from "./annotation.ts";
 export { type AttributeName, readAttributeName } from "./attribute-name.ts";
 export * from "./attribute-update.ts";
+export * from "./backoff.ts";
 export * from "./backpressure.ts";
 export * from "./base64.ts";
 export * from "./binary-frames.ts";
+export { BoundedMap } from "./bounded-map.ts";
 export * from "./call.ts";
 export { alarmScale, readSwitch, type SwitchState } from "./catalogue/alarm-scale.ts";
 export type {
@@ -102,6 +104,7 @@ export {
 	type StreamFrame,
 } from "./stream/stream-frame.ts";
 export * from "./synchrony.ts";
+export * from "./time-units.ts";
 export * from "./topics.ts";
 export { convertUnit, isUnit, relateUnits, type UnitRelation, unitSymbol } from "./units/convert-unit.ts";
 export * from "./viewer.ts";

@@ -1,8 +1,7 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseLogger, DatabaseRef } from "../infrastructure/database/database.ts";
 import { Job } from "../infrastructure/job.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** Tables whose rows can be deleted once their `expires_at` has passed. */
 const EXPIRING = ["sessions", "verifications", "tokens", "sensor_offers", "room_tickets"] as const;

@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../policy/identity.ts";
 import type { Me } from "./me.ts";
@@ -23,7 +24,7 @@ const MAX_NAMES = 1_000;
 export class RecentNames {
 	readonly #clock: Pick<Clock, "monotonic">;
 	readonly #me: Pick<Me, "view">;
-	readonly #names = new Map<string, { readonly at: number; readonly named: Named }>();
+	readonly #names = new BoundedMap<string, { readonly at: number; readonly named: Named }>(MAX_NAMES);
 
 	constructor(clock: Pick<Clock, "monotonic">, me: Pick<Me, "view">) {
 		this.#clock = clock;
@@ -42,8 +43,6 @@ export class RecentNames {
 		const { display_name: name, id } = await this.#me.view(who);
 		const named = { id, name };
 		if (key === undefined) return named;
-		this.#names.delete(key);
-		if (this.#names.size >= MAX_NAMES) this.#names.delete(this.#names.keys().next().value!);
 		this.#names.set(key, { at: this.#clock.monotonic(), named });
 		return named;
 	}

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { DAY_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { TokenStore } from "../accounts/tokens/token-store.ts";
 import { OPEN } from "../policy/identity.ts";
@@ -6,7 +7,6 @@ import { AuditLog } from "../storage/audit/audit-log.ts";
 import { withDatabase } from "./with-database.ts";
 
 const DEFAULT_DAYS = 14;
-const DAY_MS = 86_400_000;
 
 /** Maximum lifetime of a token: 100 years. */
 const MAX_DAYS = 36_525;

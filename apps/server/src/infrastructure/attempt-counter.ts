@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 
 /** Maximum number of keys; the oldest is evicted first. */
@@ -14,7 +15,7 @@ export class AttemptCounter {
 	readonly #clock: Pick<Clock, "monotonic">;
 	readonly #limit: number;
 	readonly #windowMs: number;
-	readonly #windows = new Map<string, { readonly endsAt: number; count: number }>();
+	readonly #windows = new BoundedMap<string, { readonly endsAt: number; count: number }>(MAX_KEYS);
 
 	constructor(clock: Pick<Clock, "monotonic">, limit: number, windowMs: number) {
 		this.#clock = clock;
@@ -61,8 +62,6 @@ export class AttemptCounter {
 		const now = this.#clock.monotonic();
 		let window = this.#windows.get(key);
 		if (window === undefined || window.endsAt <= now) {
-			this.#windows.delete(key);
-			if (this.#windows.size >= MAX_KEYS) this.#windows.delete(this.#windows.keys().next().value!);
 			window = { endsAt: now + durationMs, count: 0 };
 			this.#windows.set(key, window);
 		}

@@ -1,3 +1,4 @@
+import { backoffMs } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { orAborted } from "./or-aborted.ts";
 
@@ -39,12 +40,8 @@ export interface CircuitCall {
 	withdraw(): void;
 }
 
-/**
- * How long the breaker stays open, in ms. The duration doubles with each failed probe, and has jitter so that nodes do
- * not retry together.
- */
-const OPEN_MS = 30_000;
-const MAX_OPEN_MS = 300_000;
+/** How long the breaker stays open after each failed probe. Jitter prevents nodes from retrying together. */
+const OPEN = { firstMs: 30_000, maxMs: 300_000 };
 const JITTER = 0.2;
 
 /** Successes that close a half-open breaker. */
@@ -199,7 +196,7 @@ export class CircuitBreaker {
 
 	#open(failures: number): void {
 		const { clock, random } = this.#options;
-		const openMs = Math.min(MAX_OPEN_MS, OPEN_MS * 2 ** this.#attempts);
+		const openMs = backoffMs(OPEN, this.#attempts);
 		const until = clock.monotonic() + openMs * (1 + JITTER * (2 * random() - 1));
 		this.#enter({ state: "open", until, failures, successes: 0 });
 	}

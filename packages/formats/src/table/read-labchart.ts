@@ -1,4 +1,4 @@
-import { convertUnit, phrase } from "@sensocto/protocol";
+import { convertUnit, DAY_MS, phrase } from "@sensocto/protocol";
 import { annotationBuilder } from "../annotations.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { clockOf } from "../local-clock.ts";
@@ -14,8 +14,6 @@ const MAX_SIGNALS = 1_024;
 
 /** Day zero of spreadsheet serial dates. */
 const DAY_ZERO_MS = Date.UTC(1899, 11, 30);
-
-const DAY_MS = 86_400_000;
 
 /** A period of continuous recording, with its own header. */
 interface Block {

@@ -1,4 +1,4 @@
-import { phrase } from "@sensocto/protocol";
+import { DAY_MS, phrase } from "@sensocto/protocol";
 import { clockOf, LocalClock } from "../local-clock.ts";
 import { needsOption } from "../unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
@@ -16,8 +16,6 @@ const RANKS = { exact: 0, local: 4, relative: 8 } as const;
  * If a device's clock differs from the table's date column by more than this many ms, it is realigned with that column.
  */
 const MAX_CLOCK_GAP_MS = 90_000;
-
-const DAY_MS = 86_400_000;
 
 /** The timestamps of a table. */
 export interface TimeColumn {

@@ -1,4 +1,4 @@
-import { phrase } from "@sensocto/protocol";
+import { DAY_MS, phrase } from "@sensocto/protocol";
 import { ByteStream } from "../byte-stream.ts";
 import { clockOf } from "../local-clock.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
@@ -9,8 +9,6 @@ import { WFDB_FORMATS } from "./wfdb-samples.ts";
 
 /** Approximate number of samples unpacked per batch. */
 const BATCH_SAMPLES = 65_536;
-
-const DAY_MS = 86_400_000;
 
 /** A header (`.hea`) with the files that belong to it. */
 export interface WfdbFiles {

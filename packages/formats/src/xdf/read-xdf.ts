@@ -1,4 +1,4 @@
-import { phrase } from "@sensocto/protocol";
+import { DAY_S, phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { ByteStream, viewOf } from "../byte-stream.ts";
 import { clockOf } from "../local-clock.ts";
@@ -39,8 +39,6 @@ const BOUNDARY = Uint8Array.of(
 
 /** In an evenly sampled stream, a step back of less than this is jitter between chunks, in ms. */
 const MAX_JITTER_MS = 1_000;
-
-const DAY_S = 86_400;
 
 const decoder = new TextDecoder();
 

@@ -1,10 +1,8 @@
-import { roundTo } from "@sensocto/protocol";
+import { DAY_S, roundTo } from "@sensocto/protocol";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import { type ToneNoise, traitOf } from "../random/tone-noise.ts";
 import type { Generator } from "./generator.ts";
-
-const DAY_S = 86_400;
 
 export interface SlowValueParams {
 	/** Long-term mean, and its standard deviation between devices. */

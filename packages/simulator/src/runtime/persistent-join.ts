@@ -1,14 +1,14 @@
 import type { ClientClock } from "@sensocto/client";
+import { backoffMs } from "@sensocto/protocol";
 
-const FIRST_RETRY_MS = 1_000;
-const MAX_RETRY_MS = 60_000;
+const RETRY = { firstMs: 1_000, maxMs: 60_000 };
 
 /** Retries a join with exponential backoff until it succeeds or is stopped. */
 export class PersistentJoin {
 	readonly #clock: ClientClock;
 	readonly #open: () => Promise<void>;
 	#timer: unknown;
-	#waitMs = FIRST_RETRY_MS;
+	#retries = 0;
 	/** Incremented on each start and stop, so that the results of earlier attempts are ignored. */
 	#round = 0;
 	#refusal: Error | undefined;
@@ -25,7 +25,7 @@ export class PersistentJoin {
 
 	start(): void {
 		this.#round += 1;
-		this.#waitMs = FIRST_RETRY_MS;
+		this.#retries = 0;
 		this.#attempt(this.#round);
 	}
 
@@ -43,8 +43,7 @@ export class PersistentJoin {
 			(error: Error) => {
 				if (round !== this.#round) return;
 				this.#refusal = error;
-				this.#timer = this.#clock.setTimeout(() => this.#attempt(round), this.#waitMs);
-				this.#waitMs = Math.min(2 * this.#waitMs, MAX_RETRY_MS);
+				this.#timer = this.#clock.setTimeout(() => this.#attempt(round), backoffMs(RETRY, this.#retries++));
 			},
 		);
 	}

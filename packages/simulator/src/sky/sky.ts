@@ -1,9 +1,9 @@
+import { DAY_S } from "@sensocto/protocol";
 import { deriveSeed } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import type { ToneNoise } from "../random/tone-noise.ts";
 
 const HOUR_S = 3_600;
-const DAY_S = 86_400;
 
 /** Daylight and cloud parameters of a location. */
 export interface SkyOptions {

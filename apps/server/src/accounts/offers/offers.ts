@@ -1,10 +1,8 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-
-const DAY_MS = 86_400_000;
 
 /** Lifetime of an offer, in ms. */
 const LIFETIME_MS = 14 * DAY_MS;

@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import type { Clock, Release } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
 import type { TokenStore } from "./token-store.ts";
@@ -37,7 +38,7 @@ export class AccessTokens {
 	readonly #store: Pick<TokenStore, "verify">;
 	readonly #clock: Clock;
 	readonly #whileValid: (who: Identity, end: () => void) => Release;
-	readonly #cache = new Map<string, { holder: Holder | null; until: number }>();
+	readonly #cache = new BoundedMap<string, { holder: Holder | null; until: number }>(MAX_CACHED);
 	readonly #recent = new Map<string, Recent>();
 
 	constructor(
@@ -67,7 +68,6 @@ export class AccessTokens {
 		const known = this.#cache.get(token);
 		if (known !== undefined && known.until > now) return known.holder;
 		const holder = await this.#orRecent(token, this.#read(token));
-		if (this.#cache.size >= MAX_CACHED) this.#cache.clear();
 		this.#cache.set(token, { holder, until: now + CACHE_MS });
 		return holder;
 	}

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { MINUTE_MS, SensoctoError } from "@sensocto/protocol";
 import { meSchema } from "@sensocto/protocol/schemas";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
@@ -19,7 +19,6 @@ import type { TokenStore } from "./token-store.ts";
 
 const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } as const;
 
-const MINUTE_MS = 60_000;
 const COOKIE_S = 30 * 86_400;
 const tags = ["accounts"];
 

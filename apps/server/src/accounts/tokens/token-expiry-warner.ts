@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
@@ -7,8 +8,6 @@ import type { InEachLanguage } from "../../infrastructure/mail/mail-language.ts"
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { PermanentFailure } from "../../infrastructure/outbound/permanent-failure.ts";
 import type { UserStore } from "../users/user-store.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** Delay of the first check after the start, in ms, so that a server that restarts often still sends warnings. */
 const FIRST_CHECK_MS = 2_000;

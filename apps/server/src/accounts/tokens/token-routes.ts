@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import { accessTokenSchema, doneSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -6,7 +6,6 @@ import type { Me } from "../me.ts";
 import type { AccessTokens } from "./access-tokens.ts";
 import type { TokenStore } from "./token-store.ts";
 
-const DAY_MS = 86_400_000;
 const tags = ["accounts"];
 
 const body = z.object({

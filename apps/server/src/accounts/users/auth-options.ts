@@ -1,3 +1,4 @@
+import { DAY_S } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { BetterAuthOptions } from "better-auth";
 import { createAuthMiddleware, createEmailVerificationToken } from "better-auth/api";
@@ -39,8 +40,6 @@ export interface AuthContext {
 	/** Called after an account of the OpenID provider has been linked to a user. */
 	readonly onLink: (user: { readonly id: string; readonly name: string }) => void;
 }
-
-const DAY_S = 86_400;
 
 /**
  * Routes whose rate limit per IP address is raised above the library's 3 to 5 requests, because many users can share

@@ -1,5 +1,7 @@
+import { backoffMs } from "@sensocto/protocol";
+
 /** Suppression period after the first alarm of a kind, and its maximum, in ms. */
-const QUIET = { first: 30_000, longest: 900_000 };
+const QUIET = { firstMs: 30_000, maxMs: 900_000 };
 
 /** Time without an alarm after which the suppression period resets, in ms. */
 const FORGET_MS = 3_600_000;
@@ -16,7 +18,7 @@ const BYPASS_FACTOR = 1.5;
  */
 export class Habituation {
 	#reportedAt = Number.NEGATIVE_INFINITY;
-	#quietMs = 0;
+	#repeats = 0;
 	#maxScore = 0;
 
 	/**
@@ -28,12 +30,12 @@ export class Habituation {
 	shouldReport(now: number, score: number): boolean {
 		const sinceMs = now - this.#reportedAt;
 		if (sinceMs >= FORGET_MS) {
-			this.#quietMs = QUIET.first;
+			this.#repeats = 0;
 			this.#maxScore = score;
 		} else {
-			if (sinceMs <= QUIET.first) return false;
-			if (sinceMs <= this.#quietMs && score < BYPASS_FACTOR * this.#maxScore) return false;
-			this.#quietMs = Math.min(QUIET.longest, 2 * this.#quietMs);
+			if (sinceMs <= QUIET.firstMs) return false;
+			if (sinceMs <= backoffMs(QUIET, this.#repeats) && score < BYPASS_FACTOR * this.#maxScore) return false;
+			this.#repeats++;
 			this.#maxScore = Math.max(this.#maxScore, score);
 		}
 		this.#reportedAt = now;

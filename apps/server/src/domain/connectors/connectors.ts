@@ -1,4 +1,4 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { BoundedMap, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
@@ -56,7 +56,7 @@ const MAX_LISTED = 1_000;
 export class Connectors {
 	readonly #context: ConnectorsContext;
 	/** The token that each device last used, by owner and connector. */
-	readonly #lastTokens = new Map<string, string>();
+	readonly #lastTokens = new BoundedMap<string, string>(MAX_CACHED_TOKENS);
 
 	constructor(context: ConnectorsContext) {
 		this.#context = context;
@@ -96,7 +96,6 @@ export class Connectors {
 	recordToken(connectorId: string, tokenId: string, ownerId: string): void {
 		const key = `${ownerId} ${connectorId}`;
 		if (this.#lastTokens.get(key) === tokenId) return;
-		if (this.#lastTokens.size >= MAX_CACHED_TOKENS) this.#lastTokens.clear();
 		this.#lastTokens.set(key, tokenId);
 		this.#saveSettings(
 			{ external_id: storable(connectorId), owners: [ownerId] },

@@ -1,4 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
+import { HOUR_MS } from "@sensocto/protocol";
 import type { ConditionReport } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
@@ -10,7 +11,7 @@ import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./
 import { found, measure, withheld } from "./measures.ts";
 import { UNITS } from "./report-csv.ts";
 import type { ConditionQuery } from "./report-routes.ts";
-import { HOUR_MS, LEAD_IN_MS, maxHours, type ReportsContext, unlessMissing } from "./reports.ts";
+import { LEAD_IN_MS, maxHours, type ReportsContext, unlessMissing } from "./reports.ts";
 import { beatSourceOf, readTracks } from "./tracks.ts";
 
 /** Maximum number of conditions per sensor. */

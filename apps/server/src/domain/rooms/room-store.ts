@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import {
+	HOUR_MS,
 	ListenerSet,
 	LOBBY_ROOM_ID,
 	type Phrase,
@@ -21,8 +22,6 @@ import type { RoomRows } from "./room-rows.ts";
 
 /** Maximum number of members per room. */
 const MAX_MEMBERS = 1_000;
-
-const HOUR_MS = 3_600_000;
 
 /** Time during which a deleted room can be restored, in ms. */
 const UNDO_MS = 30 * 24 * HOUR_MS;

@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { SynchronyReading, Wires } from "../../bio/wires.ts";
 import type { SensorDescriptor, SeriesDescriptor } from "../../storage/history/write/descriptors.ts";
@@ -33,7 +34,7 @@ export class SyncRecorder implements Worker {
 	readonly #history: SyncHistory;
 	readonly #roomName: (id: string) => string;
 	readonly #mayRecord: (group: string) => boolean;
-	readonly #rooms = new Map<string, Record<SynchronyReading["kind"], Series>>();
+	readonly #rooms = new BoundedMap<string, Record<SynchronyReading["kind"], Series>>(MAX_ROOMS);
 
 	constructor(
 		wires: Wires,
@@ -62,7 +63,6 @@ export class SyncRecorder implements Worker {
 		if (known !== undefined) return known;
 		const name = `Synchrony in ${this.#roomName(id)}`;
 		const series = this.#seriesOf({ ...LOBBY_SENSOR, sensorId: SYNC_PREFIX + id, name });
-		if (this.#rooms.size >= MAX_ROOMS) this.#rooms.delete(this.#rooms.keys().next().value!);
 		this.#rooms.set(id, series);
 		return series;
 	}

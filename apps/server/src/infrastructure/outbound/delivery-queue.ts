@@ -1,11 +1,11 @@
+import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope } from "@sensocto/supervision";
 import { coalesce } from "../coalesce.ts";
 import { uuidV7 } from "../database/uuid-v7.ts";
 import type { MessageStore } from "./message-files.ts";
 import { PermanentFailure } from "./permanent-failure.ts";
 
-/** The delay between attempts doubles from one second up to this limit, in ms. */
-const MAX_RETRY_MS = 300_000;
+const RETRY = { firstMs: 1_000, maxMs: 300_000 };
 
 /** A message that is still undelivered after this long fails, in ms. */
 const MAX_AGE_MS = 86_400_000;
@@ -142,7 +142,7 @@ export class DeliveryQueue<Message> {
 		if (willRetry) void this.#save(id, entry);
 		else this.#remove(entry);
 		this.#timers.delete(lane);
-		this.#schedule(lane, willRetry ? Math.min(1_000 * 2 ** failures, MAX_RETRY_MS) : 0);
+		this.#schedule(lane, willRetry ? backoffMs(RETRY, failures) : 0);
 	}
 
 	#remove({ id, lane }: Entry<Message>): void {

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
@@ -30,7 +31,6 @@ export interface AuditEntry {
 /** Maximum length of `changes` as JSON. Longer changes are omitted; the row itself has the current values. */
 const MAX_CHANGES_LENGTH = 4_096;
 
-const HOUR_MS = 3_600_000;
 const MAX_CACHED_READS = 100_000;
 /** Maximum number of entries per statement. */
 const BATCH_SIZE = 200;

@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { Job } from "../../infrastructure/job.ts";
 import { BlobExchange, type BlobExchangeOptions } from "./blob-exchange.ts";
@@ -7,7 +8,6 @@ import type { NodeExchange } from "./node-exchange.ts";
 import { FileCache } from "./shared/file-cache.ts";
 import type { SharedFiles } from "./shared/shared-files.ts";
 
-const HOUR_MS = 3_600_000;
 /** Interval at which shared storage is checked and the cache is reduced to its limit, in ms. */
 const CACHE_MS = 60_000;
 

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import type { Annotation } from "@sensocto/protocol";
+import { type Annotation, BoundedMap } from "@sensocto/protocol";
 import type { DocChange, RoomDoc, SharedRoom } from "@sensocto/room-doc";
 import { proofOfRemoval, proofOfWriting } from "@sensocto/room-doc";
 import { z } from "zod";
@@ -44,7 +44,7 @@ export class DocumentGuard {
 	/**
 	 * Annotations that a peer server removed. The peer may restore one when it undoes a forbidden deletion by its users.
 	 */
-	readonly #removedByPeer = new Map<string, Annotation>();
+	readonly #removedByPeer = new BoundedMap<string, Annotation>(MAX_ANNOTATIONS);
 
 	/**
 	 * @param removedIds Annotations deleted earlier. Their proofs of authorship remain valid, but must not allow a client
@@ -128,7 +128,7 @@ export class DocumentGuard {
 			const first = old === undefined && !isAllowed && !isFull ? created?.get(id)?.() : undefined;
 			if (first !== undefined && this.#mayWrite(writer, id, undefined, first)) result = first;
 			if (now === undefined && result !== undefined && this.#mayRemove(writer, result)) {
-				if (writer.kind === "peer") this.#rememberForPeer(result);
+				if (writer.kind === "peer") this.#removedByPeer.set(result.id, result);
 				this.#removed.add(id);
 				result = undefined;
 			}
@@ -164,12 +164,6 @@ export class DocumentGuard {
 			isProof(proof, proofOfRemoval(this.#rights.keyOf(removed_by), note.id)) &&
 			this.#rights.mayRemove(removed_by.id, note)
 		);
-	}
-
-	#rememberForPeer(note: Annotation): void {
-		if (this.#removedByPeer.size >= MAX_ANNOTATIONS)
-			this.#removedByPeer.delete(this.#removedByPeer.keys().next().value!);
-		this.#removedByPeer.set(note.id, note);
 	}
 }
 

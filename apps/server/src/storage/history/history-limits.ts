@@ -96,7 +96,7 @@ export const HISTORY = {
 	/** Maximum number of presence events that a shard queues while the database is down. The oldest are dropped first. */
 	presenceEvents: 10_000,
 	/** Initial and maximum retry delay after a failed flush, in ms. */
-	backoffMs: { first: 100, longest: 5_000 },
+	retry: { firstMs: 100, maxMs: 5_000 },
 	/** Minimum interval between updates of `last_seen_at` while a sensor is sending, in ms. */
 	lastSeenMs: 60_000,
 	/** Sampling rate at or above which a series counts as a waveform, in Hz. */
@@ -123,11 +123,10 @@ export const HISTORY = {
 	time: { min: -62_135_596_800_000, max: 253_402_300_799_999 },
 } as const;
 
-/** One hour in ms. A closed hour of a series is the unit of merging, summarising and expiry. */
-export const HOUR_MS = 3_600_000;
-
 /** Duration of one section of a day file. Each section can be read independently. */
 export const SECTION_MS = 300_000;
 
 /** Two samples are separated by a gap if they are more than this many expected sampling intervals apart. */
 export const GAP_INTERVALS = 3;
+
+export { HOUR_MS } from "@sensocto/protocol";

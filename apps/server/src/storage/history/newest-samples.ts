@@ -1,13 +1,10 @@
-import { LIMITS } from "@sensocto/protocol";
+import { DAY_MS, LIMITS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { HOUR_MS } from "./history-limits.ts";
 import { timestamp } from "./read/chunk-query.ts";
 
 /** Number of chunks searched for the newest sample. More than one matters only if samples arrived out of order. */
 const LATE_CHUNKS = 8;
-
-const DAY_MS = 24 * HOUR_MS;
 
 /** A series and its newest hour that contains samples. */
 export interface NewestHour {

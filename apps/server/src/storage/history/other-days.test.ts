@@ -1,6 +1,6 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HOUR_MS } from "./history-limits.ts";
 import { processHours } from "./hours/process-hours.ts";
 import { HistoryReader } from "./read/history-reader.ts";
 import { SensorStore } from "./sensor-store.ts";

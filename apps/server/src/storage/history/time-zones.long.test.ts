@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { Supervisor, systemClock } from "@sensocto/supervision";
 import { Kysely, PostgresDialect } from "kysely";
 import pg from "pg";
@@ -12,7 +13,7 @@ import {
 	type TemporaryDatabase,
 	temporaryScope,
 } from "../../infrastructure/database/temporary-database.ts";
-import { HISTORY, HOUR_MS } from "./history-limits.ts";
+import { HISTORY } from "./history-limits.ts";
 import { HistoryMaintenance } from "./hours/maintenance.ts";
 import { HistoryReader } from "./read/history-reader.ts";
 import type { SeriesDescriptor } from "./write/descriptors.ts";

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { MINUTE_MS, SensoctoError } from "@sensocto/protocol";
 import { readJoinCode } from "../../domain/rooms/join-code.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -7,8 +7,6 @@ import { networkOf } from "../../policy/network.ts";
 
 /** Maximum number of wrong codes per IP address and minute. */
 const MAX_GUESSES = 10;
-
-const MINUTE_MS = 60_000;
 
 /** Rate-limits attempts to guess room codes. */
 export class CodeGuard {

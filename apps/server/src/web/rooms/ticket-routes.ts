@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_S, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	roomHomeServerSchema,
@@ -47,7 +47,6 @@ export interface TicketRoutesContext {
 }
 
 const tags = ["rooms"];
-const DAY_S = 86_400;
 
 const lifetime = z
 	.string()

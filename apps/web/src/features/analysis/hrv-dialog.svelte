@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { SensorSummary } from "@sensocto/protocol";
+import { MINUTE_MS, type SensorSummary } from "@sensocto/protocol";
 import { ApiError } from "../../api/api-error.ts";
 import type { TimeRange } from "../../charts/trend/trend-axis.svelte.ts";
 import Loading from "../../ui/loading.svelte";
@@ -19,7 +19,6 @@ interface Props {
 
 const { sensor, attributeId, isPulseWave, window, close }: Props = $props();
 
-const MINUTE_MS = 60_000;
 // A live window and the clock offset keep changing, which must not repeat the analysis.
 // svelte-ignore state_referenced_locally
 const [{ fromMs, toMs }, { clock_offset_ms, sensor_id }, attribute] = [window, sensor, attributeId];

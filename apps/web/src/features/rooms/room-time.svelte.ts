@@ -1,13 +1,14 @@
+import { backoffMs } from "@sensocto/protocol";
 import { on } from "svelte/events";
 import { localTime } from "../../stores/clock/local-time.ts";
 import { RoomClock } from "./room-clock.ts";
 import type { RoomSession } from "./room-session.svelte.ts";
 
 /**
- * Delay before the next measurement, in ms. It starts short, because the first measurement competes with the loading of
- * the page, and doubles up to `longest`, because phone clocks drift.
+ * Delay before the next measurement. It starts short, because the first measurement competes with the loading of
+ * the page, and grows to a minute only, because phone clocks drift.
  */
-const DELAY_MS = { first: 1_000, longest: 60_000 };
+const DELAY = { firstMs: 1_000, maxMs: 60_000 };
 
 /** Returns the room's clock and keeps it synchronised. Must be called during component initialization. */
 export function followRoomClock(live: () => RoomSession): RoomClock {
@@ -18,15 +19,15 @@ export function followRoomClock(live: () => RoomSession): RoomClock {
 	$effect(() => {
 		if (live().joins === 0) return;
 		let timer: ReturnType<typeof setTimeout>;
-		const measure = (delayMs: number): void => {
+		const measure = (count: number): void => {
 			// While disconnected, keep the previous estimate.
 			clock.measure().catch(() => {});
 			clearTimeout(timer);
-			timer = setTimeout(() => measure(Math.min(2 * delayMs, DELAY_MS.longest)), delayMs);
+			timer = setTimeout(() => measure(count + 1), backoffMs(DELAY, count));
 		};
 		// The tab's clock stops while the phone sleeps.
-		const stopListening = on(document, "visibilitychange", () => measure(DELAY_MS.first));
-		measure(DELAY_MS.first);
+		const stopListening = on(document, "visibilitychange", () => measure(0));
+		measure(0);
 		return () => {
 			stopListening();
 			clearTimeout(timer);

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Download from "@lucide/svelte/icons/download";
-import { type SynchronyKind, typeOfAttribute } from "@sensocto/protocol";
+import { DAY_MS, type SynchronyKind, typeOfAttribute } from "@sensocto/protocol";
 import { downloadCsv } from "../../charts/csv/download-csv.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { indexSeries } from "./stored-index.svelte.ts";
@@ -16,7 +16,6 @@ interface Props {
 const { kind, roomId, title }: Props = $props();
 
 /** Duration of the export: long enough for an evening, and short enough for the file to open quickly. */
-const DAY_MS = 86_400_000;
 
 let said = $state("");
 let isSaving = $state(false);

@@ -3,6 +3,7 @@ import { lchownSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { JanusClient } from "./janus-client.ts";
@@ -21,12 +22,8 @@ const CONNECT_EVERY_MS = 25;
 const START_MS = 20_000;
 const KEEP_ALIVE_MS = 5_000;
 
-/**
- * Minimum and maximum delay before a restart, in ms. The delay doubles each time, and is reset once Janus has run for
- * as long as the maximum.
- */
-const MIN_RETRY_MS = 100;
-const MAX_RETRY_MS = 30_000;
+/** Delay before a restart. It is reset once Janus has run for as long as the maximum. */
+const RETRY = { firstMs: 100, maxMs: 30_000 };
 
 /** Options of {@link JanusProcess}. */
 export interface JanusOptions extends JanusNetwork {
@@ -72,7 +69,7 @@ export class JanusProcess implements Worker {
 	}
 
 	async #supervise(scope: Scope, attempted: () => void): Promise<void> {
-		for (let delayMs = MIN_RETRY_MS; ; delayMs = Math.min(2 * delayMs, MAX_RETRY_MS)) {
+		for (let retries = 0; ; retries++) {
 			const startedAt = scope.clock.monotonic();
 			const problem = await this.#run(scope, attempted).catch((error: Error) => error.message);
 			if (scope.signal.aborted) return;
@@ -80,8 +77,8 @@ export class JanusProcess implements Worker {
 			this.#problem = problem;
 			this.failures++;
 			attempted();
-			if (scope.clock.monotonic() - startedAt >= MAX_RETRY_MS) delayMs = MIN_RETRY_MS;
-			await new Promise<void>((resolve) => scope.after(delayMs, resolve));
+			if (scope.clock.monotonic() - startedAt >= RETRY.maxMs) retries = 0;
+			await new Promise<void>((resolve) => scope.after(backoffMs(RETRY, retries), resolve));
 		}
 	}
 

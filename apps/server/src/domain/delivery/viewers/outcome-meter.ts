@@ -1,11 +1,10 @@
+import { MINUTE_MS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { OutcomeMinute, Wires } from "../../../bio/wires.ts";
 import { deviceCap } from "../../attention/device-battery.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { StreamSource } from "../topics/stream-source.ts";
 import { DelayCounts } from "./delay-counts.ts";
-
-const MINUTE_MS = 60_000;
 
 /** Older values are ignored: the device buffered them during an outage, so their age is not caused by the server. */
 const MAX_AGE_MS = 10_000;

@@ -1,11 +1,10 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Mailbox, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { FileExchange } from "./file-exchange.ts";
 import { FILES_PATH, type RoomFiles } from "./room-files.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** Maximum number of queued copies. The hourly job picks up any overflow. */
 const MAX_WAITING = 1_000;

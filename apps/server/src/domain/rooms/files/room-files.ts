@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { BoundedMap, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
@@ -46,7 +46,7 @@ export class RoomFiles implements Worker {
 	readonly #context: RoomFilesContext;
 	readonly #earlier: LegacyFiles;
 	/** Recent lookups by URL path, with the room that has the file. */
-	readonly #cache = new Map<string, Blob & { readonly roomId: string }>();
+	readonly #cache = new BoundedMap<string, Blob & { readonly roomId: string }>(MAX_CACHED);
 	readonly #fetching = new Map<string, Promise<Blob | undefined>>();
 
 	constructor(context: RoomFilesContext) {
@@ -124,7 +124,7 @@ export class RoomFiles implements Worker {
 			for (const roomId of await this.#roomsWith(address)) {
 				const file = maySee(roomId) ? await this.ensureLocal(roomId, address) : undefined;
 				if (file === undefined) continue;
-				this.#remember(address, { ...file, roomId });
+				this.#cache.set(address, { ...file, roomId });
 				return file;
 			}
 			return undefined;
@@ -161,12 +161,6 @@ export class RoomFiles implements Worker {
 		const fetching = this.#fetching.get(key) ?? this.#fetch(roomId, address, known?.size ?? 0, forPeer);
 		this.#fetching.set(key, fetching);
 		return await fetching.finally(() => this.#fetching.delete(key));
-	}
-
-	#remember(address: string, file: Blob & { readonly roomId: string }): void {
-		this.#cache.delete(address);
-		this.#cache.set(address, file);
-		if (this.#cache.size > MAX_CACHED) this.#cache.delete(this.#cache.keys().next().value!);
 	}
 
 	/** Returns the rooms that may have a file: those that reference or list it, and the room of the upload. */

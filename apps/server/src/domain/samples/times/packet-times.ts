@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import { IntervalEstimator } from "./interval-estimator.ts";
 
 /** Number of packet start times retained to recognise resent packets. */
@@ -31,7 +32,7 @@ export class PacketTimes {
 	#stepMs = 0;
 	#pace = 1;
 	#singles = 0;
-	readonly #positions = new Map<number, number>();
+	readonly #positions = new BoundedMap<number, number>(MAX_PACKETS);
 	readonly #closestMs: number;
 
 	/**
@@ -42,7 +43,7 @@ export class PacketTimes {
 		this.#closestMs = closestMs;
 		this.#reported = reported;
 		this.#time = time;
-		this.#remember(reported, position);
+		this.#positions.set(reported, position);
 	}
 
 	/** Returns the ring position of the first sample of the packet with this timestamp. */
@@ -89,12 +90,7 @@ export class PacketTimes {
 		this.#time = follows ? next : reported;
 		this.#reported = reported;
 		this.count = 1;
-		this.#remember(reported, position);
-		return this.#time;
-	}
-
-	#remember(reported: number, position: number): void {
 		this.#positions.set(reported, position);
-		if (this.#positions.size > MAX_PACKETS) this.#positions.delete(this.#positions.keys().next().value!);
+		return this.#time;
 	}
 }

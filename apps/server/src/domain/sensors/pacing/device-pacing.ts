@@ -3,6 +3,7 @@ import {
 	type AttentionLevel,
 	type AttributePacing,
 	type BackpressureConfig,
+	BoundedMap,
 	backpressureConfig,
 	SYSTEM_LOADS,
 	type SystemLoad,
@@ -53,7 +54,7 @@ const WHY: Record<AttentionLevel, string> = {
 export class DevicePacing {
 	readonly #context: DevicePacingContext;
 	/** Cache of pace objects, so that recomputing the paces of all sensors allocates no new ones. */
-	readonly #paces = new Map<number, Pace>();
+	readonly #paces = new BoundedMap<number, Pace>(MAX_PACES);
 
 	constructor(context: DevicePacingContext) {
 		this.#context = context;
@@ -71,7 +72,6 @@ export class DevicePacing {
 		if (pace === undefined) {
 			const { attention_level, paused, recommended_batch_window } = table(level, load, 0, offeredMs);
 			pace = { attention_level, paused, recommended_batch_window };
-			if (this.#paces.size >= MAX_PACES) this.#paces.clear();
 			this.#paces.set(key, pace);
 		}
 		return pace;

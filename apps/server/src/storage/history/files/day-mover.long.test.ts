@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
 import { type Blob, BlobFiles } from "../../blobs/blob-files.ts";
 import { BlobStore } from "../../blobs/blob-store.ts";
-import { HOUR_MS } from "../history-limits.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { Removals, UNDO_MS } from "../removal/removals.ts";

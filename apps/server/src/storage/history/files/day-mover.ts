@@ -1,15 +1,15 @@
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
-import { HISTORY, HOUR_MS, SECTION_MS } from "../history-limits.ts";
+import { HISTORY, SECTION_MS } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { partitionName } from "../write/chunk-partitions.ts";
 import { packSection } from "./chunk-file.ts";
 
-const DAY_MS = 24 * HOUR_MS;
 /** Number of sections per hour in a file. */
 const SECTIONS = HOUR_MS / SECTION_MS;
 

@@ -1,7 +1,8 @@
 import { setImmediate } from "node:timers/promises";
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { decodeFloat4, decodeFloat8, decodeTime } from "../read/binary-arrays.ts";
 import { decodeOffsets, type StoredChunk, timestamp } from "../read/chunk-query.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";

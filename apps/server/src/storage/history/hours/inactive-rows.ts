@@ -1,7 +1,6 @@
+import { DAY_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { HISTORY } from "../history-limits.ts";
-
-const DAY_MS = 86_400_000;
 
 /**
  * Deletes stale rows: terminated writers, abandoned device sessions, old spill file positions, and the learned state of

@@ -1,8 +1,8 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { type Clock, systemClock } from "@sensocto/supervision";
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { silentLogger, type TemporaryDatabase } from "../../../infrastructure/database/temporary-database.ts";
-import { HOUR_MS } from "../history-limits.ts";
 import { HistoryReader, type HistoryResponse } from "../read/history-reader.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import { partitionName } from "../write/chunk-partitions.ts";

@@ -1,9 +1,10 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { isConnectionLost } from "../../../infrastructure/database/connection-lost.ts";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { FetchFile } from "../files/restore-day.ts";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { isDataRejection } from "../write/apply-flush.ts";
 import { deleteInactiveRows } from "./inactive-rows.ts";

@@ -1,5 +1,5 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
-import { HOUR_MS } from "../history-limits.ts";
 import type { StoredHour, StoredHours, TimeRange } from "../read/stored-hours.ts";
 import { eachRollup, type StoredRollup } from "./rollup-store.ts";
 import { LEVELS } from "./summarise-hour.ts";

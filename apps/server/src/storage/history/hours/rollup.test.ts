@@ -1,6 +1,6 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { HOUR_MS } from "../history-limits.ts";
 import { decodeFloat8, decodeInt4, decodeTime } from "../read/binary-arrays.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import type { StoredSeries } from "../read/stored-series.ts";

@@ -1,7 +1,8 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import { HistoryMaintenance } from "./maintenance.ts";
 

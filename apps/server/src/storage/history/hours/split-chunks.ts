@@ -1,5 +1,5 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
-import { HOUR_MS } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { encodeJsonRow, encodeNumericRow, setSeriesId, toJsonbText, withSeq } from "../write/copy-encoder.ts";
 import { type HourChunk, readAcross, readCrossing } from "./hour-chunks.ts";

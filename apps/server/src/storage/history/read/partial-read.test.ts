@@ -1,5 +1,6 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";

@@ -1,4 +1,5 @@
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HOUR_MS } from "@sensocto/protocol";
+import { HISTORY } from "../history-limits.ts";
 import type { StoredChunk } from "./chunk-query.ts";
 import type { RangeSink } from "./range-sink.ts";
 import type { SeriesChunks } from "./series-chunks.ts";

@@ -1,6 +1,7 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { type GapCauses, type Interval, intervalsBetween } from "../gap-reasons.ts";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "./chunk-query.ts";
 
 interface AbsenceRow {

@@ -1,8 +1,8 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
 import { readSection, sectionsOf } from "../files/chunk-file.ts";
 import type { FetchFile } from "../files/restore-day.ts";
-import { HISTORY, HOUR_MS, SECTION_MS } from "../history-limits.ts";
+import { HISTORY, SECTION_MS } from "../history-limits.ts";
 import { type ChunkSummaries, eachHour, summarise } from "./chunk-overview.ts";
 import {
 	countChunks,

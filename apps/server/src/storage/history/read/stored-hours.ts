@@ -1,12 +1,12 @@
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
-import { HISTORY, HOUR_MS, SECTION_MS } from "../history-limits.ts";
+import { HISTORY, SECTION_MS } from "../history-limits.ts";
 import { decodeInt4, decodeTime } from "./binary-arrays.ts";
 import { timestamp } from "./chunk-query.ts";
 import { CopyRowReader } from "./copy-row-reader.ts";
 
 /** Ranges less than a day apart are read with one query, because a partition holds one day. */
-const DAY_MS = 24 * HOUR_MS;
 /** Number of sections per hour in a file. */
 const SECTIONS = HOUR_MS / SECTION_MS;
 

@@ -1,6 +1,6 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { type FetchFile, restoreDay } from "../files/restore-day.ts";
-import { HOUR_MS } from "../history-limits.ts";
 import { splitAt } from "../hours/split-chunks.ts";
 import { timestamp } from "../read/chunk-query.ts";
 

@@ -1,4 +1,4 @@
-import { ListenerSet, SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { Logger } from "pino";
@@ -9,7 +9,6 @@ import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { applyErasureRules } from "../../erasure/erasure-rules.ts";
 import { type FetchFile, NO_FILES } from "../files/restore-day.ts";
-import { HOUR_MS } from "../history-limits.ts";
 import { deleteSeries, moveBack, moveOut, type RemovalRange } from "./move-samples.ts";
 
 /** A request to remove samples. */

@@ -1,7 +1,8 @@
 import { finished } from "node:stream/promises";
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { from as copyFrom } from "pg-copy-streams";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { claimFlush } from "./claim-flush.ts";
 import { COPY_HEADER, COPY_TRAILER, columnsOf, setSeriesId } from "./copy-encoder.ts";
 import { type DescribedSensors, describeSensors, emptyDescription, storable } from "./describe-sensors.ts";

@@ -1,8 +1,8 @@
+import { DAY_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
 import { HISTORY } from "../history-limits.ts";
 
-const DAY_MS = 86_400_000;
 /**
  * First key of the advisory lock that serializes partition creation. The second key is the table's OID, so that
  * installations in the same database do not block each other.

@@ -1,3 +1,4 @@
+import { backoffMs } from "@sensocto/protocol";
 import type { Clock, Scope, Timer, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
@@ -136,7 +137,7 @@ export class RepoReplicator implements Worker {
 	#delayMs(urgent: boolean): number {
 		const { clock, queue, spill } = this.#options;
 		const now = clock.monotonic();
-		if (this.#failures > 0) return this.#backoffMs();
+		if (this.#failures > 0) return backoffMs(HISTORY.retry, this.#failures - 1);
 		if (urgent) return 0;
 		if (!(spill?.isEmpty ?? true)) return HISTORY.flushMs;
 		if (queue.isAwaited) return Math.max(0, this.#startedAt + HISTORY.flushMs - now);
@@ -159,11 +160,6 @@ export class RepoReplicator implements Worker {
 			this.#timer = undefined;
 			return this.#running;
 		});
-	}
-
-	#backoffMs(): number {
-		const { first, longest } = HISTORY.backoffMs;
-		return Math.min(longest, first * 2 ** (this.#failures - 1));
 	}
 
 	async #flush(): Promise<void> {

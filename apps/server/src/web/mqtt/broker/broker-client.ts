@@ -1,11 +1,10 @@
 import { randomBytes } from "node:crypto";
+import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
 import { BrokerSession, type BrokerSessionContext } from "./broker-session.ts";
 
-/** Delays before reconnecting, in ms. The delay doubles with each failed attempt. */
-const MIN_RETRY_MS = 1_000;
-const MAX_RETRY_MS = 30_000;
+const RECONNECT = { firstMs: 1_000, maxMs: 30_000 };
 
 /** Dependencies and settings of {@link BrokerClient}. */
 export interface BrokerClientContext extends BrokerSessionContext {
@@ -27,7 +26,7 @@ export interface BrokerClientContext extends BrokerSessionContext {
 export class BrokerClient implements Worker {
 	readonly #context: BrokerClientContext;
 	#session: BrokerSession | undefined;
-	#retryMs = MIN_RETRY_MS;
+	#retries = 0;
 	#lastProblem = "";
 
 	constructor(context: BrokerClientContext) {
@@ -49,8 +48,7 @@ export class BrokerClient implements Worker {
 		if (reason !== this.#lastProblem)
 			log.warn({ broker: new URL(url).host, reason }, "not connected to the MQTT broker; retrying");
 		this.#lastProblem = reason;
-		scope.after(this.#retryMs, () => this.#attempt(scope));
-		this.#retryMs = Math.min(2 * this.#retryMs, MAX_RETRY_MS);
+		scope.after(backoffMs(RECONNECT, this.#retries++), () => this.#attempt(scope));
 	}
 
 	/** Runs one connection. Resolves with the reason for its end. */
@@ -91,7 +89,7 @@ export class BrokerClient implements Worker {
 			} catch (error) {
 				return fail(error);
 			}
-			this.#retryMs = MIN_RETRY_MS;
+			this.#retries = 0;
 			this.#lastProblem = "";
 			log.info({ broker: url.host }, "connected to the MQTT broker");
 		});

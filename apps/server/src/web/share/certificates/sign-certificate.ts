@@ -19,6 +19,7 @@ import {
 	Validity,
 	Version,
 } from "@peculiar/asn1-x509";
+import { DAY_MS } from "@sensocto/protocol";
 
 /** A certificate issuer: its name and its P-256 key pair. */
 export interface Signer {
@@ -35,7 +36,6 @@ export interface CertificateContent {
 	readonly extensions: readonly Extension[];
 }
 
-const DAY_MS = 86_400_000;
 const ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
 const COMMON_NAME = "2.5.4.3";
 

@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { hostname } from "node:os";
 import path from "node:path";
+import { DAY_MS } from "@sensocto/protocol";
 import { persistentSecret } from "../../../infrastructure/persistent-secret.ts";
 import { createAuthority, createServerCertificate } from "./authority.ts";
 import { isAllowed } from "./local-only.ts";
@@ -19,8 +20,6 @@ export interface StoredCertificate {
 	readonly key: string;
 	readonly root: Buffer;
 }
-
-const DAY_MS = 86_400_000;
 
 /** Minimum remaining validity. The CA must outlast the certificates that it signs. */
 const AUTHORITY_MIN_DAYS_LEFT = 850;

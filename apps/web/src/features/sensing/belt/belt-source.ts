@@ -1,4 +1,5 @@
 import type { ClientClock } from "@sensocto/client";
+import { backoffMs } from "@sensocto/protocol";
 import type { SampleClock } from "../sources/sample-clock.ts";
 import { type SignalSource, SourceError, type SourceOutput } from "../sources/signal-source.ts";
 import {
@@ -19,8 +20,7 @@ const VENDOR_SERVICES: readonly VendorService[] = [POLAR, MOVESENSE];
 /** Maximum time by which a beat's timestamp may exceed its arrival, in ms. The server treats more as a fast clock. */
 const BEAT_LEAD_MS = 100;
 
-/** Reconnect delay in ms. It doubles up to `longest`. */
-const RETRY_MS = { first: 1_000, longest: 15_000 } as const;
+const RECONNECT = { firstMs: 1_000, maxMs: 15_000 };
 
 /** Number of connection attempts for a newly selected strap. */
 const MAX_CONNECT_ATTEMPTS = 3;
@@ -72,7 +72,7 @@ class BeltConnection {
 	readonly #time: SampleClock;
 	readonly #output: SourceOutput;
 	readonly #listening = new AbortController();
-	#retryMs: number = RETRY_MS.first;
+	#retries = 0;
 	#timer: unknown;
 	/** Why the vendor's service sends no data; "" if there is no known problem. */
 	#vendorProblem = "";
@@ -120,8 +120,7 @@ class BeltConnection {
 			`${this.#device.name ?? "The chest strap"} is out of range. It will reconnect automatically.`,
 		);
 		this.#clock.clearTimeout(this.#timer);
-		this.#timer = this.#clock.setTimeout(() => void this.#tryAgain(), this.#retryMs);
-		this.#retryMs = Math.min(RETRY_MS.longest, 2 * this.#retryMs);
+		this.#timer = this.#clock.setTimeout(() => void this.#tryAgain(), backoffMs(RECONNECT, this.#retries++));
 	}
 
 	async #tryAgain(): Promise<void> {
@@ -153,7 +152,7 @@ class BeltConnection {
 			const message = "This device offers neither a heart rate nor an ECG. It may need a firmware update.";
 			throw new SourceError(message);
 		}
-		this.#retryMs = RETRY_MS.first;
+		this.#retries = 0;
 		this.#output.note(this.#vendorProblem);
 	}
 

@@ -1,6 +1,5 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { SampleRange } from "../../../api/sensor-api.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** Labels of the time ranges whose samples can be deleted. */
 export const REMOVAL_RANGES = {
