@@ -1,4 +1,5 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
+import type { RoomView } from "@sensocto/protocol";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { DEMO, ROOM_ROUTES, ROUTES } from "./fixtures/routes.ts";
@@ -12,7 +13,7 @@ const TARGETS =
 	"button, select, summary, .btn, .chip, nav a, [data-testid='sensor-row'], input:not([type='search'])";
 const MIN_TARGET_PX = 44;
 
-/** Checks for horizontal overflow, small tap targets and the bottom bar at a phone's width. */
+/** Checks for horizontal overflow and small tap targets at a phone's width. */
 async function expectToFit(page: Page, width: number): Promise<void> {
 	await page.setViewportSize({ width, height: 800 });
 	await expect
@@ -36,11 +37,20 @@ async function expectToFit(page: Page, width: number): Promise<void> {
 		MIN_TARGET_PX,
 	);
 	expect(small, `targets below ${MIN_TARGET_PX} px at ${width} px`).toEqual([]);
-	// In a room, its sections replace the main navigation.
-	const bar = page.getByRole("navigation", { name: /^(Main|Room sections)$/ });
-	await expect(bar).toBeInViewport();
-	await page.mouse.wheel(0, 4000);
-	await expect(bar).toBeInViewport();
+}
+
+/** Checks a page in both themes and at two phone widths. `bar` must stay on the screen while the page scrolls. */
+async function expectUsable(page: Page, bar: Locator): Promise<void> {
+	for (const theme of ["dark", "light"]) {
+		await page.evaluate((name) => document.documentElement.setAttribute("data-theme", name), theme);
+		expect(await graveFindings(page, theme === "dark" ? "all" : "colors"), theme).toEqual([]);
+	}
+	for (const width of [390, 320]) {
+		await expectToFit(page, width);
+		await expect(bar).toBeInViewport();
+		await page.mouse.wheel(0, 4000);
+		await expect(bar).toBeInViewport();
+	}
 }
 
 /** Replaces `:id` in a path with the ID of a new room. */
@@ -61,9 +71,36 @@ for (const route of [...ROUTES, ...ROOM_ROUTES]) {
 		await openSettled(page, path);
 		expect(await page.locator("script:not([src])").count()).toBe(0);
 		await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-		expect(await graveFindings(page), "dark").toEqual([]);
-		await page.evaluate(() => document.documentElement.setAttribute("data-theme", "light"));
-		expect(await graveFindings(page, "colors"), "light").toEqual([]);
-		for (const width of [390, 320]) await expectToFit(page, width);
+		// In a room, its sections replace the main navigation.
+		await expectUsable(page, page.getByRole("navigation", { name: /^(Main|Room sections)$/ }));
 	});
 }
+
+test("the join page and the stage are accessible in both themes and fit phones", async ({
+	page,
+	platform,
+}) => {
+	test.slow();
+	const { room } = await platform.api<{ room: RoomView }>("/api/rooms", "POST", { name: "Choir" });
+	await platform.api(`/api/rooms/${room.id}/sensors/demo-person-1`, "POST");
+	await page.goto(`/R/${room.join_code}`);
+	const join = page.getByTestId("send");
+	await expect(join).toBeVisible();
+	await expectUsable(page, join);
+
+	// Join must not be on the screen without the sentence about who sees the signals.
+	await page.setViewportSize({ width: 320, height: 480 });
+	await page.evaluate(() => scrollTo(0, 0));
+	for (const each of [join, page.getByTestId("join-consent")])
+		await expect(each).toBeInViewport({ ratio: 0.99 });
+	await join.click();
+
+	const leave = page.getByRole("button", { name: "Leave", exact: true });
+	await expect(page.getByTestId("curve")).toBeVisible();
+	await expectUsable(page, leave);
+	await page.getByTestId("sessions").click();
+	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
+	await page.getByRole("button", { name: "Next: Paced breathing" }).click();
+	await expect(page.getByTestId("pacer-stage")).toBeVisible();
+	await expectUsable(page, leave);
+});

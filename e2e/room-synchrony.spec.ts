@@ -13,6 +13,9 @@ test("a room's breathing synchrony is exported as CSV with its annotations", asy
 	await expect(page.getByTestId("marked")).toHaveCount(51);
 	await expect(page.getByTestId("plot-mark"), "annotations outside the plotted range").toHaveCount(0);
 	await expect(page.getByTestId("sync-index")).toHaveText(/\d/, { timeout: 90_000 });
+	await page.getByTestId("sync-details").click();
+	await expect(page.getByTestId("sync-test")).toContainText(/p = |chance/);
+	await expect(page.getByTestId("sync-verdict")).not.toContainText(/p = |chance/);
 	await page.getByTestId("mark").click();
 	await page.getByTestId("mark-text").fill("all breathe out");
 	await page.getByTestId("mark-save").click();

@@ -100,7 +100,7 @@ test("four guests share their breathing, watch a video and pass control on their
 		await phone.getByRole("link", { name: /^Breathing/ }).tap();
 		await expect(phone.getByRole("heading", { name: "Breathing together" })).toBeVisible();
 		await expect(phone.getByTestId("sync-verdict")).toContainText(IN_SYNC);
-		await expect(phone.getByTestId("sync-verdict")).not.toContainText("p =");
+		await expect(phone.getByTestId("synchrony")).not.toContainText("p =");
 	}
 	// Control is released when its holder leaves.
 	await expect(bo.getByTestId("play")).toBeEnabled();

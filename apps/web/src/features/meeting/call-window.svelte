@@ -65,12 +65,12 @@ function endText(reason: CallEndReason): string {
 	</CallDialog>
 {:else if call && shown}
 	<section
-		class="card-surface vstack fixed right-4 bottom-4 z-30 w-66 gap-1.5 p-1.5 shadow-lg phone:right-2 phone:bottom-22 phone:w-53"
+		class="card-surface vstack fixed right-4 bottom-4 z-30 w-66 gap-1.5 p-1.5 shadow-lg phone:right-2 phone:bottom-22 phone:w-auto phone:max-w-60"
 		aria-label="Call in {room.name}"
 		data-testid="call-window"
 	>
-		<!-- The other tiles stay mounted, so that a change of the speaker does not recreate them. -->
-		<ul class="grid h-36 [&>:not(.main)]:hidden">
+		<!-- The other tiles stay mounted, so that a change of the speaker does not recreate them. On a phone, a picture would cover the page. -->
+		<ul class="grid h-36 phone:hidden [&>:not(.main)]:hidden">
 			{#each tiles as tile (tile.key)}
 				<PersonTile {tile} {call} isMain={tile === shown} />
 			{/each}

@@ -123,7 +123,6 @@ function send(): Promise<void> {
 			{#each sources as id (id)}
 				<Problem message={word(meeting.sensor?.view(id).missing ?? "")} />
 			{/each}
-			<p class="text-sm"><ConsentText {room} /></p>
 		{/if}
 		<Problem message={loading.problem} />
 		{#if hasCall}
@@ -141,14 +140,30 @@ function send(): Promise<void> {
 				</div>
 			</details>
 		{/if}
+		{#if takesPart}
+			<p class="consent text-sm" data-testid="join-consent"><ConsentText {room} /></p>
+		{/if}
 	</AccountForm>
 </div>
 
 <style>
-/* A returning participant finds Join without scrolling. */
+/* Join is in reach without scrolling, and never without the sentence that it agrees to. */
 .join-form :global([type="submit"]) {
 	position: sticky;
 	bottom: 8px;
+}
+
+/* The padding extends behind the button. */
+.consent {
+	position: sticky;
+	bottom: 0;
+	margin-block: -8px -64px;
+	padding-block: 8px 64px;
+	background: var(--surface-1);
+}
+
+.join-form :global(.consent ~ [role="alert"]) {
+	position: relative;
 }
 
 fieldset > label.choice {

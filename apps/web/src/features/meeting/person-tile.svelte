@@ -102,9 +102,9 @@ function focus(isOn: boolean): void {
 	onfocusout={() => focus(false)}
 	{@attach (node) => onVisibilityChange(node, (visible) => (isVisible = visible))}
 >
-	<div class="relative grid min-h-0 flex-1 place-items-center">
+	<div class="relative grid min-h-0 flex-1 place-items-center [container-type:size]">
 		<span
-			class="grid size-11 place-items-center rounded-full bg-surface-3 text-xl font-heading"
+			class="initial grid size-11 place-items-center rounded-full bg-surface-3 text-xl font-heading"
 			aria-hidden="true"
 		>
 			{[...name][0]?.toUpperCase()}
@@ -191,6 +191,13 @@ function focus(isOn: boolean): void {
 <style>
 .speaking {
 	box-shadow: 0 0 0 2px var(--ok);
+}
+
+/* In a low tile, the name and the rates would cover the initial. */
+@container (max-height: 96px) {
+	.initial {
+		visibility: hidden;
+	}
 }
 
 .picture,

@@ -1,6 +1,14 @@
 import type { SynchronyMember, SynchronyUpdate } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
-import { memberText, pairsNote, pairText, scopeText, summaryText, verdictLabel } from "./sync-labels.ts";
+import {
+	measuredVerdict,
+	memberText,
+	pairsNote,
+	pairText,
+	scopeText,
+	summaryText,
+	verdictLabel,
+} from "./sync-labels.ts";
 
 const MEMBER: SynchronyMember = {
 	sensor_id: "a",
@@ -34,8 +42,8 @@ describe("verdictLabel", () => {
 		[{}, "in sync"],
 		[{ verdict: "not distinguishable from chance", p_value: 0.35 }, "no shared rhythm detected yet"],
 		[{ verdict: "not distinguishable from chance", p_value: null }, "collecting data"],
-	])("gives participants no statistical terms for %j", (change, text) => {
-		expect(verdictLabel(update(change), { isPaced: false, isPlain: true }).text).toBe(text);
+	])("has no statistical terms for %j", (change, text) => {
+		expect(verdictLabel(update(change)).text).toBe(text);
 	});
 
 	it.each<[Partial<SynchronyUpdate>, string]>([
@@ -71,8 +79,8 @@ describe("verdictLabel", () => {
 		],
 		[{}, "in sync, p = 0.005"],
 		[{ index: 0.2, p_value: 0.03 }, "partly in sync, p = 0.03"],
-	])("%j reads “%s”", (change, text) => {
-		expect(verdictLabel(update(change)).text).toBe(text);
+	])("%j reads “%s” under details", (change, text) => {
+		expect(measuredVerdict(update(change)).text).toBe(text);
 	});
 });
 

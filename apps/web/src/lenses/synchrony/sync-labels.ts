@@ -26,10 +26,10 @@ export interface VerdictLabel {
 	text: string;
 }
 
-/** Returns a group's current verdict, short enough for a badge. People who follow a pacer are labelled "paced". */
-export function verdictLabel(update: SynchronyUpdate, style?: VerdictStyle): VerdictLabel {
+/** Returns a group's verdict for a badge, without statistical terms. People who follow a pacer are labelled "paced". */
+export function verdictLabel(update: SynchronyUpdate, style?: Pick<VerdictStyle, "isPaced">): VerdictLabel {
 	const label = measuredVerdict(update);
-	const text = style?.isPlain ? plainText(update, label) : label.text;
+	const text = plainText(update, label);
 	return { ...label, text: style?.isPaced ? [word("paced"), text].join(" · ") : text };
 }
 
@@ -40,7 +40,8 @@ function plainText({ index, p_value, verdict }: SynchronyUpdate, { text }: Verdi
 	return word(index >= FULL_SYNC_INDEX ? "in sync" : "partly in sync");
 }
 
-function measuredVerdict(update: SynchronyUpdate): VerdictLabel {
+/** Returns the verdict with its p-value and the reason for it, for hosts and researchers. */
+export function measuredVerdict(update: SynchronyUpdate): VerdictLabel {
 	const { index, members, p_value, ready_in_s, verdict } = update;
 	if (verdict === "too few") {
 		const text = members.length < 2 ? "needs at least two people" : "waiting for two steady signals";

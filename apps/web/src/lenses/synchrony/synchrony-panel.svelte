@@ -18,7 +18,7 @@ import PairList from "./pair-list.svelte";
 import PhaseCircle from "./phase-circle.svelte";
 import SaveIndex from "./save-index.svelte";
 import { indexSeries, StoredIndex } from "./stored-index.svelte.ts";
-import { INDEX_EXPLANATION, memberText, scopeText, verdictLabel } from "./sync-labels.ts";
+import { INDEX_EXPLANATION, measuredVerdict, memberText, scopeText, verdictLabel } from "./sync-labels.ts";
 import { SynchronyFeed } from "./synchrony-feed.svelte.ts";
 import TrendStrip from "./trend-strip.svelte";
 import { viewVerdictStyle } from "./verdict-style.ts";
@@ -134,7 +134,6 @@ const old = $derived(update !== undefined && !held && now - receivedAt > STALE_M
 		</p>
 		<p class="max-w-[62ch] mb-1.25 text-muted text-sm">
 			{word(INDEX_EXPLANATION[kind])}
-			“In sync” appears only if time-shifted copies of the same rhythms almost never match as closely.
 		</p>
 		<TrendStrip
 			trend={past?.trend ?? feed.trend}
@@ -155,14 +154,18 @@ const old = $derived(update !== undefined && !held && now - receivedAt > STALE_M
 		<PairList pairs={update?.pairs ?? []} people={counted} {name} />
 	{/if}
 	<div class="flex col-span-full flex-wrap gap-x-6 min-w-0">
-		{#if update}
+		{#if update && !verdictStyle().isPlain}
 			<details>
 				<summary
 					class="inline-flex items-center min-h-8 text-link text-sm phone:touch-target"
-					data-testid="sync-table"
+					data-testid="sync-details"
 				>
-					As a table
+					Details
 				</summary>
+				<p class="font-semibold" data-testid="sync-test">{measuredVerdict(update).text}</p>
+				<p class="mb-2 text-muted text-sm">
+					“In sync” appears only if time-shifted copies of the same rhythms almost never match as closely.
+				</p>
 				<MemberTable {kind} {update} {name} />
 			</details>
 		{/if}

@@ -118,7 +118,9 @@ async function enter(): Promise<void> {
 		{/if}
 		{#snippet foot()}
 			{#if isWaiting}
-				<p role="status">Waiting for the host to admit you. No one can see or hear you yet.</p>
+				<p role="status" {@attach (node) => node.scrollIntoView({ block: "center" })}>
+					Waiting for the host to admit you. No one can see or hear you yet.
+				</p>
 			{:else if !me && !needsAccount}
 				<p><a href={signInHref(location.pathname)}>I have an account</a></p>
 			{/if}

@@ -25,7 +25,7 @@ const kind: SynchronyKind = $derived(
 const feed = new SynchronyFeed();
 $effect(() => feed.watch(kind, { room_id: roomId }));
 const update = $derived(feed.latest);
-const verdict = $derived(update && verdictLabel(update, { isPaced: live.isPaced, isPlain: true }));
+const verdict = $derived(update && verdictLabel(update, { isPaced: live.isPaced }));
 
 peopleNames.follow(() => live.sensors);
 const memberIds = $derived(update?.members.map(({ sensor_id }) => sensor_id) ?? []);

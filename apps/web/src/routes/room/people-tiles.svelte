@@ -84,8 +84,13 @@ ul :global(.main) {
 		grid-auto-rows: minmax(120px, 1fr);
 	}
 
+	/* The main picture leaves room for the row below it, which has the user's own signal. */
+	.large:has(:global(.main)) {
+		grid-template-rows: minmax(min(248px, 100% - 128px), 2fr);
+	}
+
 	ul :global(.main) {
-		grid-area: span 2 / span 2;
+		grid-area: auto / span 2;
 	}
 
 	.large > :global(:first-child:nth-last-child(odd)),

@@ -33,7 +33,7 @@ const recordedText = $derived.by(() => {
 });
 </script>
 
-<div class="grid justify-items-center px-3 pt-1 text-center text-sm text-soft" role="status">
+<div class="grid justify-items-center px-3 pt-1 text-center text-sm text-soft phone:text-xs" role="status">
 	{#if recordedText}
 		<p data-testid="being-recorded">
 			<span class="mr-1 inline-block size-2 rounded-full bg-crit"></span>

@@ -145,7 +145,7 @@ $effect(() => {
 		attributes.some(({ attribute_type }) => attribute_type === "rr"),
 	)}
 		{#await import("../../features/rooms/coherence/coherence-ring.svelte") then { default: CoherenceRing }}
-			<div class="flex justify-center px-3 [--ring-size:36px]">
+			<div class="flex justify-center px-3 [--ring-size:36px] phone:[--ring-size:28px]">
 				<CoherenceRing sensors={tiles[0].body.sensors} />
 			</div>
 		{/await}

@@ -22,10 +22,13 @@ const decide = (id: string, isAdmitted: boolean) =>
 </script>
 
 {#if waiting.length > 0}
-	<section class="card-surface grid max-h-48 gap-1 overflow-y-auto px-4 py-2" aria-label="Waiting room">
+	<section
+		class="grid max-h-[min(12rem,25dvh)] flex-none gap-1 overflow-y-auto border-b border-line bg-surface-1 px-4 py-2 phone:px-3"
+		aria-label="Waiting room"
+	>
 		{#each waiting as { id, name } (id)}
 			<div class="hstack gap-2" role="alert">
-				<p class="min-w-0 flex-1 wrap-anywhere">{name} wants to join</p>
+				<p class="min-w-0 flex-1 font-semibold wrap-anywhere">{name} wants to join</p>
 				<button type="button" class="btn btn-sm btn-primary" onclick={() => decide(id, true)}>Admit</button>
 				<button type="button" class="btn btn-sm" onclick={() => decide(id, false)}>Decline</button>
 			</div>
