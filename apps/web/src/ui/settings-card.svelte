@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
+import Problem from "./problem.svelte";
 
 interface Props {
 	title: string;
@@ -14,9 +15,7 @@ const { title, problem = "", children }: Props = $props();
 <section class="card-surface grid gap-2.5 min-w-0 p-4" aria-label={title}>
 	<h2>{title}</h2>
 	{@render children()}
-	{#if problem}
-		<p class="problem" role="alert">{problem}</p>
-	{/if}
+	<Problem message={problem} />
 </section>
 
 <style>
@@ -66,9 +65,5 @@ section :global(label) {
 
 section :global(:is(.input, .btn)) {
 	min-height: var(--touch);
-}
-
-section .problem {
-	color: var(--crit);
 }
 </style>

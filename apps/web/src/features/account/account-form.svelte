@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
+import Problem from "../../ui/problem.svelte";
 
 interface Props {
 	title: string;
@@ -40,9 +41,7 @@ async function submit(event: SubmitEvent): Promise<void> {
 	<form class="card-surface" onsubmit={submit}>
 		<h1>{title}</h1>
 		{@render children?.()}
-		{#if problem}
-			<p class="problem" role="alert">{problem}</p>
-		{/if}
+		<Problem message={problem} />
 		<button type="submit" class="btn btn-primary" disabled={busy} data-testid="send">{action}</button>
 		{@render foot?.()}
 	</form>
@@ -86,9 +85,5 @@ form :global(p) {
 
 form :global(a:not(.btn)) {
 	color: var(--accent-text);
-}
-
-.problem {
-	color: var(--crit);
 }
 </style>

@@ -4,6 +4,8 @@ import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
 import type { TimeRange } from "../../charts/trend/trend-axis.svelte.ts";
+import Loading from "../../ui/loading.svelte";
+import Problem from "../../ui/problem.svelte";
 import SynchronyResult from "./synchrony-result.svelte";
 
 interface Props {
@@ -45,11 +47,11 @@ function load(): Promise<{ synchrony: StoredSynchrony }> {
 </label>
 <p>{isWidened ? "Five minutes up to the right edge of the plot" : "The visible time range"}</p>
 {#await load()}
-	<p role="status">Analysing …</p>
+	<Loading>Analysing …</Loading>
 {:then { synchrony }}
 	<SynchronyResult {synchrony} {names} />
 {:catch error}
-	<p class="problem" role="alert">{ApiError.from(error).message}</p>
+	<Problem message={ApiError.from(error).message} />
 {/await}
 <p>Not a medical device</p>
 <button type="button" class="btn" onclick={close}>Close</button>

@@ -124,7 +124,7 @@ const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
 	}
 
 	.btn {
-		min-height: 44px;
+		min-height: var(--touch);
 	}
 }
 </style>

@@ -9,6 +9,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
+import Problem from "../../ui/problem.svelte";
 import { EXPORT_RANGES, type ExportRangeKind, exportRange } from "./export-range.ts";
 
 interface Props {
@@ -124,9 +125,7 @@ async function save(close: () => void): Promise<void> {
 				</label>
 			{/if}
 			<p>Exports use the stored units, regardless of your display settings.</p>
-			{#if attempt.problem}
-				<p class="problem" role="alert">{attempt.problem}</p>
-			{/if}
+			<Problem message={attempt.problem} />
 			<div class="actions">
 				<button type="submit" class="btn btn-primary" data-testid="export-save" disabled={isBusy}>
 					{isBusy ? "Preparing …" : "Save"}

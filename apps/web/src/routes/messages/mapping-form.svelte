@@ -2,6 +2,7 @@
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { messageApi, type UnrecognisedMessage } from "../../api/message-api.ts";
 import { directory } from "../../stores/directory.svelte.ts";
+import Problem from "../../ui/problem.svelte";
 import { suggestNames } from "./suggest-names.ts";
 
 interface Props {
@@ -65,9 +66,7 @@ const save = (event: SubmitEvent) => {
 	<p>The mapping applies from the next message. A sensor that does not exist yet is created.</p>
 	<button type="submit" class="btn btn-primary">Save</button>
 </form>
-{#if attempt.problem}
-	<p class="problem" role="alert">{attempt.problem}</p>
-{/if}
+<Problem message={attempt.problem} />
 <button type="button" class="btn" onclick={close}>Cancel</button>
 
 <style>

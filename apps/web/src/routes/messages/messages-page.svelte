@@ -10,6 +10,7 @@ import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import EmptyState from "../../ui/empty-state.svelte";
+import Loading from "../../ui/loading.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
 import MappingForm from "./mapping-form.svelte";
 
@@ -42,10 +43,8 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 <PageHeader title="Unrecognised messages" sub={messages?.length ? counted(messages.length, "topic") : ""} />
 
 <div class="page">
-	{#if attempt.problem}
-		<p role="alert">{attempt.problem}</p>
-	{:else if messages === undefined}
-		<p role="status">Loading</p>
+	{#if attempt.problem || messages === undefined}
+		<Loading problem={attempt.problem} />
 	{/if}
 	{#if messages?.length === 0}
 		<EmptyState title="No unrecognised messages">
@@ -145,7 +144,7 @@ samp {
 	grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
 	align-items: center;
 	gap: 0 12px;
-	min-height: 44px;
+	min-height: var(--touch);
 	border-top: 1px solid var(--line);
 }
 

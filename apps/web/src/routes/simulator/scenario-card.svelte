@@ -10,6 +10,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { word } from "../../text/word.ts";
+import Problem from "../../ui/problem.svelte";
 import RunControls from "./run-controls.svelte";
 import { runLabel } from "./run-label.ts";
 import type { SimulatorBoard } from "./simulator-board.svelte.ts";
@@ -77,7 +78,7 @@ function pause(): void {
 		<RunControls {scenario} {board} />
 	{/if}
 	{#if failure}
-		<p class="text-crit" role="alert">▲ {failure.message}</p>
+		<Problem message="▲ {failure.message}" />
 	{/if}
 	{#if person.isOperator}
 		<div class="actions flex flex-wrap gap-2 mt-auto pt-1.5">

@@ -3,6 +3,7 @@ import Check from "@lucide/svelte/icons/check";
 import Trash2 from "@lucide/svelte/icons/trash-2";
 import { tick } from "svelte";
 import { router } from "../../stores/navigation/router.svelte.ts";
+import Problem from "../../ui/problem.svelte";
 import DeleteDialog from "./delete-dialog.svelte";
 import type { EditorDraft } from "./editor-draft.svelte.ts";
 import { scenarioNameProblem } from "./scenario-name.ts";
@@ -161,7 +162,7 @@ async function remove(): Promise<void> {
 				{/if}
 			</div>
 			{#if board.failure(draft.name)}
-				<p class="text-crit" role="alert">▲ {board.failure(draft.name)?.message}</p>
+				<Problem message="▲ {board.failure(draft.name)?.message}" />
 			{/if}
 			{#if own}
 				<button

@@ -129,7 +129,7 @@ $effect(() => {
 	{:else if draft}
 		<ScenarioEditor {draft} {board} {copyOf} />
 	{:else}
-		<p class="page loading text-soft" role="status">Opening the scenario …</p>
+		<Loading class="page text-soft">Opening the scenario …</Loading>
 	{/if}
 {:else if board.loaded && !board.enabled}
 	<EmptyState title="The simulator is switched off">

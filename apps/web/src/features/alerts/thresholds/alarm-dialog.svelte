@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { AttributeSummary } from "@sensocto/protocol";
 import type { Threshold } from "../../../api/threshold-api.ts";
+import Problem from "../../../ui/problem.svelte";
 import ThresholdCard from "./threshold-card.svelte";
 import ThresholdForm from "./threshold-form.svelte";
 import { ThresholdList } from "./threshold-list.svelte.ts";
@@ -28,7 +29,7 @@ async function saved({ deliveries }: Threshold): Promise<void> {
 </script>
 
 {#if isFailing}
-	<p class="problem" role="alert">The alarm is saved, but one of its notifications cannot be delivered.</p>
+	<Problem message="The alarm is saved, but one of its notifications cannot be delivered." />
 	<button type="button" class="btn" onclick={close}>Close</button>
 {:else}
 	<ThresholdForm {sensorId} {attribute} {close} {saved} />

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from "svelte";
 import { counted } from "../../../text/counted.ts";
+import Problem from "../../../ui/problem.svelte";
 import { FileImport } from "./file-import.svelte.ts";
 import Understood from "./import-preview.svelte";
 import { problemText } from "./problem-text.ts";
@@ -69,9 +70,7 @@ function chosen({ currentTarget }: Event): void {
 	{/each}
 {/if}
 
-{#if run.problem}
-	<p class="problem" role="alert">{run.problem}</p>
-{/if}
+<Problem message={run.problem} />
 
 <div class="actions">
 	{#if step.kind === "understood"}
@@ -117,7 +116,7 @@ ul {
 
 li a {
 	display: inline-block;
-	min-height: 44px;
+	min-height: var(--touch);
 	padding: 12px 0;
 	overflow-wrap: anywhere;
 }

@@ -4,6 +4,7 @@ import { ApiError } from "../../../api/api-error.ts";
 import { significantText } from "../../../text/number-text.ts";
 import { perLocale } from "../../../text/per-locale.ts";
 import { word } from "../../../text/word.ts";
+import Problem from "../../../ui/problem.svelte";
 import SignalTypeOptions from "../../../ui/signal-type-options.svelte";
 import { type FileImport, signalsOf } from "./file-import.svelte.ts";
 import OptionChoice from "./option-choice.svelte";
@@ -129,7 +130,7 @@ const shown = (value: unknown): string =>
 {/if}
 
 {#if survey.error}
-	<p class="problem" role="alert">{ApiError.from(survey.error).message}</p>
+	<Problem message={ApiError.from(survey.error).message} />
 {/if}
 {#each others as note (note.message)}
 	<p>{problemText(note)}</p>
