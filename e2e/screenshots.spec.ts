@@ -66,7 +66,7 @@ test("alarm and export dialogs", async ({ page }) => {
 
 test("device examples and import", async ({ page }) => {
 	await openSettled(page, "/sensors");
-	await page.locator("summary", { hasText: "Connect a device" }).click();
+	await page.getByRole("button", { name: "Connect a device" }).click();
 	await save("connect", page.getByRole("region", { name: "Connect a device" }));
 
 	await page.getByTestId("import").click();

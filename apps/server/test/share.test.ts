@@ -70,6 +70,7 @@ describe("a shared server in open mode", () => {
 		expect(json(await ask(`${phones}/api/share`, { headers }))).toMatchObject({
 			address: phones,
 			others: [],
+			mqtt: { needs_token: true },
 		});
 		expect((await ask(`${phones}/api/admin/load`, { headers, method: "POST", body: "{}" })).status).toBe(403);
 		const join = { topic: "viewer:sh2", event: "phx_join", ref: "1" };
@@ -123,7 +124,8 @@ it("reports which port is in use and what to do", async () => {
 
 it("uses the operator's public URL if there is one, and otherwise reports that it is not shared", async () => {
 	const server = await TestServer.launch({ PUBLIC_URL: "https://sensors.example.org/" });
-	const nothing = { names: [], others: [], root: null };
+	const mqtt = { port: null, tls_port: null, is_local: true, needs_token: false };
+	const nothing = { names: [], others: [], root: null, mqtt };
 	expect((await server.request("/api/share")).body).toEqual({
 		...nothing,
 		shared: true,

@@ -14,7 +14,7 @@ const NON_UI_PATTERNS = [
 	// Alphabets for generating ids.
 	/^[\w-]{30,}$/,
 	// Headers, URLs, selectors, SVG paths and styles.
-	/^Bearer |^curl |^btn |^pin |^pip |^open_connection|^server\.|^[/(&?[]|^M\{0\}|^M#|\dpx|#px|\{0\}px|^[\w-]+\/[\w+-]+$|\[[\w-]+[\]=]|resize$|^input, |^a, /,
+	/^Bearer |^curl |^mosquitto_pub |^-[hpu] |^btn |^pin |^pip |^open_connection|^server\.|^[/(&?[]|^M\{0\}|^M#|\dpx|#px|\{0\}px|^[\w-]+\/[\w+-]+$|\[[\w-]+[\]=]|resize$|^input, |^a, /,
 ];
 
 /** Key names that are compared with `event.key`. */

@@ -45,6 +45,23 @@ export function withShownNames(sensor: SensorSummary): SensorSummary {
 	};
 }
 
+/**
+ * Returns each connector's name by its id. Connectors that share a name, such as all devices that use MQTT, are
+ * distinguished by their ids.
+ */
+export function distinctNames(
+	connectors: Iterable<readonly [id: string, name: string]>,
+): Map<string, string> {
+	const names = new Map(connectors);
+	for (const [name, same] of Map.groupBy(names, ([, name]) => name)) {
+		if (same.length === 1) continue;
+		const short = same.map(([id]) => (GENERATED_ID.test(id) ? id.slice(-4) : id));
+		const isUnique = new Set(short).size === same.length;
+		for (const [index, [id]] of same.entries()) names.set(id, `${name} (${isUnique ? short[index] : id})`);
+	}
+	return names;
+}
+
 function nameById({ connector_id, sensor_id }: SensorSummary): string {
 	const isOwn = connector_id === sensor_id || GENERATED_ID.test(connector_id);
 	return isOwn ? "its own connection" : sentenceCase(readableName(connector_id));

@@ -2,12 +2,14 @@
 import { type Snippet, tick, untrack } from "svelte";
 import { heartRateInstead } from "../charts/readout/long-ecg.ts";
 import { attributeLabel, catalogued } from "../charts/readout/primary-attribute.ts";
+import { isSlow } from "../charts/readout/slow-signal.ts";
 import { lineIntervalMs, plotSummary, type TileFacts, tileFacts } from "../charts/readout/tile-facts.ts";
 import { fieldText, sampleText, shownFields } from "../charts/readout/value-text.ts";
 import { componentToken, seriesStyle } from "../charts/series-color.ts";
 import { PAPER_PX_PER_MS } from "../charts/sweep/plot-view.ts";
 import Sweep from "../charts/sweep/sweep.svelte";
 import { attend } from "../stores/attention/attention.ts";
+import { playgroundClock } from "../stores/clock/local-time.ts";
 import { MEMORY_MS, REACH_MS, viewClock } from "../stores/clock/view-clock.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { FilledStream } from "../stores/past/filled-stream.svelte.ts";
@@ -27,6 +29,7 @@ import AttitudeView from "./views/attitude-view.svelte";
 import EventStrip from "./views/event-strip.svelte";
 import GazeView from "./views/gaze-view.svelte";
 import PoseView from "./views/pose-view.svelte";
+import SlowTrend from "./views/slow-trend.svelte";
 
 interface Props {
 	sensorId: string;
@@ -88,8 +91,18 @@ const deliveryMs = $derived(delivery.notice.interval_ms);
 const subject = $derived(
 	sensor &&
 		attribute &&
-		type && { sensor, attribute, type, buffer, connected: !session.announced, deliveryMs },
+		type && {
+			sensor,
+			attribute,
+			type,
+			buffer,
+			connected: !session.announced,
+			deliveryMs,
+			isSlow: isSlow(sensor, attribute),
+		},
 );
+// The server has no history of the playground's signals.
+const hasSlowTrend = $derived(subject?.isSlow === true && fields.length <= 1 && !playgroundClock);
 const drawable = $derived(type !== undefined && type.shape !== "structured" && type.tile !== "event");
 const facts = $derived.by(() => {
 	pulse.tick;
@@ -179,6 +192,10 @@ function readout(deviceTime: number): string {
 		<TileHead {subject} {facts} {also} />
 		{#if !buffer}
 			<div style:height="{plotHeight}px"></div>
+		{:else if hasSlowTrend}
+			{#key `${sensorKey}/${attributeKey}`}
+				<SlowTrend {subject} {token} height={plotHeight} />
+			{/key}
 		{:else if subject.type.type === "skeleton"}
 			<PoseView {buffer} {token} delayMs={transitMs} height={plotHeight} name={subject.sensor.sensor_name} />
 		{:else if subject.type.tile === "event" && subject.type.shape !== "structured"}

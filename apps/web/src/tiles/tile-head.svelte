@@ -74,7 +74,7 @@ const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit
 			{sensor.connector_name === sensor.sensor_name ? label : `${sensor.connector_name} · ${label}`}
 		</small>
 	</div>
-	{#if subject.type.shape !== "structured"}
+	{#if subject.type.shape !== "structured" || subject.isSlow}
 		<div class="value" class:many={shownFields(subject.type).length > 1} data-testid="tile-value">
 			<b class:unknown={headline.text === "—"}>{headline.text}</b
 			><small class="ml-0.75 text-caption">{headline.unit}</small>

@@ -38,10 +38,15 @@ export function sharePart({ clock, config, log, parts }: Base, { http }: { reado
 		return publicOrigin === null ? null : { address: publicOrigin, names: [], others: [] };
 	};
 	const root = (): Buffer | null => ref.peek()?.root ?? null;
+	const mqtt = {
+		port: settings.MQTT_PORT ?? null,
+		tls_port: settings.MQTT_TLS_PORT ?? null,
+		is_local: isLoopback(config.host),
+	};
 	return parts.make(
 		{
 			workers: settings.SHARE_ENABLED ? [worker("ShareServer", create, ref)] : [],
-			routes: (app) => shareRoutes(app, { places, root }),
+			routes: (app) => shareRoutes(app, { mqtt, places, root }),
 			openRoutes: (app) => rootRoutes(app, { root }),
 		},
 		{ places, servers: () => (settings.SHARE_ENABLED ? [ref.get().server] : []) },

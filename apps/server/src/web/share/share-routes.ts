@@ -10,13 +10,22 @@ export interface ShareRoutesContext {
 	readonly places: () => ShareUrls | null;
 	/** Returns the generated root certificate, as DER. */
 	readonly root: () => Buffer | null;
+	/** Where the server accepts MQTT clients. */
+	readonly mqtt: {
+		readonly port: number | null;
+		readonly tls_port: number | null;
+		readonly is_local: boolean;
+	};
 }
 
 /** Download path of the root certificate that phones may install. */
 export const ROOT_PATH = "/sensocto-root.crt";
 
 /** Registers the route that returns the URL for guests. Only operators see the URLs on other networks. */
-export async function shareRoutes(app: FastifyInstance, { places, root }: ShareRoutesContext): Promise<void> {
+export async function shareRoutes(
+	app: FastifyInstance,
+	{ mqtt, places, root }: ShareRoutesContext,
+): Promise<void> {
 	const schema = {
 		summary: "Get the URLs at which other devices can connect",
 		tags: ["platform"],
@@ -34,6 +43,7 @@ export async function shareRoutes(app: FastifyInstance, { places, root }: ShareR
 				names,
 				others: isOperator ? others : [],
 				root: root() === null ? null : ROOT_PATH,
+				mqtt: { ...mqtt, needs_token: identity.kind !== "open" },
 			};
 		},
 	);

@@ -28,6 +28,8 @@ export interface TileSubject {
 	deliveryMs?: number;
 	/** Longest batching window that may apply to the newest samples. Defaults to the sensor's current window. */
 	gatheredMs?: number;
+	/** Whether to show the last value with its age, however old it is. */
+	isSlow?: boolean;
 }
 
 /** The state, value and status text that a tile shows at one point in time. */
@@ -74,13 +76,17 @@ export function tileFacts(subject: TileSubject, at: number, live: boolean): Tile
 			? (unknownReason(attribute) ?? (type.shape === "scalar" ? "the device reports no value" : undefined))
 			: undefined;
 	const state = lacking === undefined ? age : "unknown";
-	const current = !live || state === "live" || state === "late";
+	const current = subject.isSlow || !live || state === "live" || state === "late";
 	// A buffer of downsampled columns has no sample rate, so fall back to the rate in the directory.
 	const rateHz = buffer?.rateHz || attribute.rate_hz;
+	const slowNote = subject.isSlow && ageMs !== undefined ? `${duration(ageMs)} old` : undefined;
 	return {
 		state,
 		value: current ? present : { text: "—", unit: present.unit },
-		note: lacking ?? note(state, freshness, present, type.delivery === "event" ? 0 : rateHz, attribute),
+		note:
+			lacking ??
+			slowNote ??
+			note(state, freshness, present, type.delivery === "event" ? 0 : rateHz, attribute),
 		reduced: type.delivery !== "event" && isReduced(rateHz, attribute.sampling_rate),
 		ageMs,
 	};
@@ -137,7 +143,8 @@ function valueText({ buffer, attribute, type }: TileSubject, deviceTime: number)
 	return sampleText(type, (index) => payloadNumber(type, payload, index), attribute.unit);
 }
 
-function payloadNumber(type: AttributeType, payload: unknown, index: number): number {
+/** Returns a field of a value in the directory, or NaN if it is no number. */
+export function payloadNumber(type: AttributeType, payload: unknown, index: number): number {
 	if (typeof payload === "number") return index === 0 ? payload : Number.NaN;
 	if (payload === null || typeof payload !== "object") return Number.NaN;
 	let value: unknown = payload;

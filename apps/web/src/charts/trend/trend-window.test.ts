@@ -6,6 +6,7 @@ it("defaults to a window that suits the fastest signal", () => {
 	expect(defaultWindow([1000])).toBe(60_000);
 	expect(defaultWindow([5000])).toBe(300_000);
 	expect(defaultWindow([60_000])).toBe(3_600_000);
+	expect(defaultWindow([300_000])).toBe(86_400_000);
 	expect(defaultWindow([])).toBe(3_600_000);
 });
 

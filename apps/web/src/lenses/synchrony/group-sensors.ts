@@ -1,4 +1,5 @@
 import type { SynchronyWatch } from "@sensocto/protocol";
+import { distinctNames } from "../../stores/shown-names.ts";
 import type { LensEntry } from "../../tiles/lens-entry.ts";
 
 /** A group of people whose sensors share a connector. */
@@ -29,7 +30,9 @@ export function connectorGroups(
 		else
 			groups.set(known.connector_id, { id: known.connector_id, name: known.connector_name, sensors: [id] });
 	}
-	return groups.size < 2 ? [] : [...groups.values()].filter(({ sensors }) => sensors.length > 1);
+	const shown = groups.size < 2 ? [] : [...groups.values()].filter(({ sensors }) => sensors.length > 1);
+	const names = distinctNames(shown.map(({ id, name }) => [id, name]));
+	return shown.map((group) => ({ ...group, name: names.get(group.id)! }));
 }
 
 /**

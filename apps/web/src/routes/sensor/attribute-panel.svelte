@@ -2,6 +2,7 @@
 import { type AttributeSummary, type SensorSummary, typeOfAttribute } from "@sensocto/protocol";
 import { heartRateInstead } from "../../charts/readout/long-ecg.ts";
 import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
+import { isSlow, isSwitch } from "../../charts/readout/slow-signal.ts";
 import { tileFacts } from "../../charts/readout/tile-facts.ts";
 import { seriesStyle } from "../../charts/series-color.ts";
 import { AttributeTrack } from "../../charts/trend/data/attribute-track.svelte.ts";
@@ -22,6 +23,7 @@ import EventStrip from "../../tiles/views/event-strip.svelte";
 import GazeView from "../../tiles/views/gaze-view.svelte";
 import PoseView from "../../tiles/views/pose-view.svelte";
 import { reportedEvent, withReportedEvent } from "../../tiles/views/reported-event.ts";
+import SlowTrend from "../../tiles/views/slow-trend.svelte";
 import Loading from "../../ui/loading.svelte";
 import HeartRatePlot from "./heart-rate-plot.svelte";
 import PanelHead from "./panel-head.svelte";
@@ -41,6 +43,7 @@ interface Props {
 const { sensor, attribute, axis, states }: Props = $props();
 
 const TRANSIT_MS = 250;
+const HOUR_MS = 3_600_000;
 
 // svelte-ignore state_referenced_locally
 const track = new AttributeTrack(sensor, attribute, axis.windowMs);
@@ -58,14 +61,24 @@ const token = $derived(seriesStyle(sensorId, chosen).token);
 const label = $derived(attributeLabel(attribute));
 const unit = $derived(attribute.unit);
 
+const subject = $derived({
+	sensor,
+	attribute,
+	type,
+	buffer: track.buffer,
+	isSlow: isSlow(sensor, attribute),
+});
 const sending = new SendingWindow();
 const facts = $derived.by(() => {
 	pulse.tick;
 	const connected = session.state === "open";
 	const deliveryMs = delivery.notice.interval_ms;
 	const gatheredMs = sending.at(sensor.window_ms, performance.now());
-	const subject = { sensor, attribute, type, buffer: track.buffer, connected, deliveryMs, gatheredMs };
-	return tileFacts(subject, viewClock.end(), viewClock.mode === "live");
+	return tileFacts(
+		{ ...subject, connected, deliveryMs, gatheredMs },
+		viewClock.end(),
+		viewClock.mode === "live",
+	);
 });
 
 const signalState = $derived(facts.state);
@@ -138,7 +151,9 @@ const sparse = $derived(attribute.interval_ms > axis.windowMs / 2 && type.delive
 	{:else if type.tile === "event" && type.shape !== "structured" && groups.length === 0}
 		<EventStrip sources={events} offsetMs={0} {type} {token} height={64} inset={[VALUE_AXIS_PX, 12]} />
 	{/if}
-	{#if type.shape === "structured"}
+	{#if isSwitch(attribute) || (subject.isSlow && groups.length === 1 && axis.windowMs < HOUR_MS)}
+		<SlowTrend {subject} {token} height={84} windowMs={axis.windowMs} />
+	{:else if type.shape === "structured"}
 		<StructuredValue buffer={track.buffer} {attribute} />
 	{/if}
 	{#if heartRate !== undefined}

@@ -1,12 +1,15 @@
 <script lang="ts">
 import Check from "@lucide/svelte/icons/check";
 import Copy from "@lucide/svelte/icons/copy";
+import { fetchShareAddresses } from "../../api/share-api.ts";
 import { copyText } from "../../ui/copy-text.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
 import ScrollRegion from "../../ui/scroll-region.svelte";
 import { connectSnippets, isLoopbackOrigin } from "./connect-snippets.ts";
 
-const snippets = connectSnippets(location.origin);
-let chosen = $state(snippets[0]?.id ?? "");
+const server = new Loaded(fetchShareAddresses());
+const snippets = $derived(connectSnippets(location.origin, server.value?.mqtt));
+let chosen = $state("curl");
 let copied = $state(false);
 const snippet = $derived(snippets.find((each) => each.id === chosen));
 

@@ -21,6 +21,20 @@ describe("connectSnippets", () => {
 		expect(encrypted.arduino).toMatch(/PORT = 443;[\s\S]*beginSSL\(HOST, PORT/);
 	});
 
+	it("matches the MQTT example to the server's settings", () => {
+		const plain = { port: 1884, tls_port: null, is_local: false, needs_token: false };
+		const example = (origin: string, settings: object) =>
+			connectSnippets(origin, { ...plain, ...settings }).find(({ id }) => id === "mqtt")!;
+		const { code, run } = example("http://192.168.7.8:4100", {});
+		expect(code).toContain("mosquitto_pub -h 192.168.7.8 -p 1884 -t sensocto/");
+		expect(run).toMatch(/^Any MQTT client/);
+		expect(example("https://example.org", { tls_port: 8883, needs_token: true }).code).toContain(
+			"-h example.org -p 8883 --tls-use-os-certs -u device -P TOKEN",
+		);
+		expect(example("https://example.org", { is_local: true }).code).toContain("-h 127.0.0.1 -p 1884");
+		expect(example("http://localhost:4000", { port: null }).run).toContain("MQTT_PORT=1883");
+	});
+
 	it("recognises loopback addresses", () => {
 		expect(
 			["http://localhost:4000", "http://127.0.0.1:4000", "http://[::1]:4000"].every(isLoopbackOrigin),

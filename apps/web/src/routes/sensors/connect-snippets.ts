@@ -2,6 +2,7 @@ import micropython from "../../../../../examples/esp32/main.py?raw";
 import sketch from "../../../../../examples/esp32/sensocto_board/sensocto_board.ino?raw";
 import javascript from "../../../../../examples/first-device/device.mjs?raw";
 import python from "../../../../../examples/first-device/device.py?raw";
+import type { ShareAddresses } from "../../api/share-api.ts";
 
 /** Example program that connects the machine running it to this server as a sensor. */
 export interface ConnectSnippet {
@@ -12,7 +13,7 @@ export interface ConnectSnippet {
 }
 
 /** Returns the project's complete examples, adapted to the server at `origin` (such as `http://127.0.0.1:4000`). */
-export function connectSnippets(origin: string): ConnectSnippet[] {
+export function connectSnippets(origin: string, mqtt?: ShareAddresses["mqtt"]): ConnectSnippet[] {
 	const socket = `${origin.replace(/^http/, "ws")}/socket/websocket`;
 	const forComputer = (program: string): string =>
 		program.replace("ws://127.0.0.1:4000/socket/websocket", socket);
@@ -23,6 +24,7 @@ export function connectSnippets(origin: string): ConnectSnippet[] {
 			run: "Run it in a terminal on macOS, Linux or Windows, or use any other HTTP client",
 			code: `curl ${origin}/api/sensors/my-device/data -d "{\\"heartrate\\": 64}"\n`,
 		},
+		...(mqtt ? [mqttSnippet(origin, mqtt)] : []),
 		{
 			id: "javascript",
 			title: "JavaScript",
@@ -43,6 +45,31 @@ export function connectSnippets(origin: string): ConnectSnippet[] {
 			code: forBoard(sketch, origin),
 		},
 	];
+}
+
+/** Returns a command that publishes a value. It prefers TLS on a page that uses it. */
+function mqttSnippet(
+	origin: string,
+	{ is_local, needs_token, port, tls_port }: ShareAddresses["mqtt"],
+): ConnectSnippet {
+	const { hostname, protocol } = new URL(origin);
+	const isRemote = is_local && !isLoopbackOrigin(origin);
+	const isEncrypted = tls_port !== null && (port === null || protocol === "https:");
+	const options = [
+		`-h ${isRemote ? "127.0.0.1" : hostname.replace(/^\[|\]$/g, "")}`,
+		isEncrypted ? `-p ${tls_port} --tls-use-os-certs` : `-p ${port ?? 1883}`,
+		...(needs_token ? ["-u device -P TOKEN"] : []),
+	];
+	const steps = [
+		port === null &&
+			tls_port === null &&
+			"MQTT is off on this server. Start the server with MQTT_PORT=1883 first.",
+		isRemote && "This server accepts MQTT only from its own machine.",
+		needs_token && "Replace TOKEN with an access token from Settings.",
+		"Any MQTT client can publish to this host, port and topic. No broker is needed.",
+	];
+	const code = `mosquitto_pub ${options.join(" ")} -t sensocto/my-device/temperature -m 21.5\n`;
+	return { id: "mqtt", title: "MQTT", run: steps.filter(Boolean).join(" "), code };
 }
 
 /** Inserts host and port into a microcontroller example, and switches it to TLS if the server uses HTTPS. */

@@ -7,6 +7,7 @@ import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { distinctNames } from "../../stores/shown-names.ts";
 import { counted } from "../../text/counted.ts";
 import { roundedText } from "../../text/number-text.ts";
 import EmptyState from "../../ui/empty-state.svelte";
@@ -23,6 +24,7 @@ import { readTableQuery, type SortKey, sortedBy, type TableQuery, writeTableQuer
 
 const phone = new MediaQuery("max-width: 760px");
 
+let isConnecting = $state(false);
 const query = $derived(readTableQuery(router.query));
 /** Update once per second. Faster changes would make the ages unreadable. */
 const second = $derived(Math.floor(pulse.tick / 4));
@@ -33,8 +35,14 @@ const now = $derived.by(() => {
 const connected = $derived(session.state === "open");
 $effect(() => void favorites.load());
 const listed = $derived(query.state === "hidden" ? directory.hidden : directory.sensors);
+const connectorNames = $derived(
+	distinctNames(listed.map((each) => [each.connector_id, each.connector_name])),
+);
 const rows = $derived(
-	listed.map((sensor) => sensorRow(sensor, (of, attribute) => attributeState(of, attribute, now, connected))),
+	listed.map((sensor) => ({
+		...sensorRow(sensor, (of, attribute) => attributeState(of, attribute, now, connected)),
+		connectorName: connectorNames.get(sensor.connector_id)!,
+	})),
 );
 const chosen = $derived.by(() => {
 	if (query.state === "hidden") return selectRows(rows, { ...query, state: "" });
@@ -50,11 +58,7 @@ const chosenSensors = $derived.by(() => {
 	const ids = new Set(chosen.map(({ id }) => id));
 	return listed.filter(({ sensor_id }) => ids.has(sensor_id));
 });
-const connectors = $derived(
-	[...new Map(rows.map((row) => [row.connectorId, row.connectorName]))].sort((a, b) =>
-		a[1].localeCompare(b[1]),
-	),
-);
+const connectors = $derived([...connectorNames].sort((a, b) => a[1].localeCompare(b[1])));
 const sub = $derived.by(() => {
 	if (!directory.known || rows.length === 0) return "";
 	const online = rows.filter((row) => row.state !== "unavailable").length;
@@ -74,6 +78,14 @@ function sort(key: SortKey): void {
 
 <PageHeader title="Sensors" {sub}>
 	{#if directory.ids.length > 0}
+		<button
+			type="button"
+			class="btn btn-sm btn-primary"
+			aria-expanded={isConnecting}
+			onclick={() => (isConnecting = !isConnecting)}
+		>
+			Connect a device
+		</button>
 		<a class="btn btn-sm" href="/recordings">Recordings</a>
 		<a class="btn btn-sm" href="/compare">Compare signals</a>
 	{/if}
@@ -104,6 +116,9 @@ function sort(key: SortKey): void {
 	<div class="page"><ConnectDevice /></div>
 {:else}
 	<div class="page">
+		{#if isConnecting}
+			<div class="mb-3.5"><ConnectDevice /></div>
+		{/if}
 		<TableFilters {query} {connectors} onchange={change} />
 		{#if chosen.length === 0}
 			<EmptyState title="No sensor matches">
@@ -125,9 +140,5 @@ function sort(key: SortKey): void {
 		{:else}
 			<SensorTable rows={chosen} {query} serverNowMs={now} onsort={sort} />
 		{/if}
-		<details class="mt-5 text-soft">
-			<summary class="touch-target w-fit py-2.5">Connect a device</summary>
-			<ConnectDevice />
-		</details>
 	</div>
 {/if}

@@ -2,6 +2,7 @@
 import Settings2 from "@lucide/svelte/icons/settings-2";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Connector, connectorApi } from "../../api/connector-api.ts";
+import { distinctNames } from "../../stores/shown-names.ts";
 import { counted } from "../../text/counted.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
@@ -23,6 +24,7 @@ let devices = $state.raw<readonly Connector[]>();
 let showsAll = $state(false);
 
 const shown = $derived(showsAll ? devices : devices?.slice(0, FIRST));
+const names = $derived(distinctNames(devices?.map((each) => [each.connector_id, each.name]) ?? []));
 
 const read = async (): Promise<void> => {
 	devices = await connectorApi.list();
@@ -38,7 +40,7 @@ void attempt.run(read);
 		{#each shown as device (device.id)}
 			<li data-testid="device">
 				<span>
-					{device.name}
+					{names.get(device.connector_id)}
 					<small>
 						{[
 							presenceText(device, Date.now()),
@@ -49,7 +51,11 @@ void attempt.run(read);
 							.join(" · ")}
 					</small>
 				</span>
-				<DialogButton label="Settings for {device.name}" icon={Settings2} testid="device-settings">
+				<DialogButton
+					label="Settings for {names.get(device.connector_id)}"
+					icon={Settings2}
+					testid="device-settings"
+				>
 					{#snippet children(
 						close,
 					)}

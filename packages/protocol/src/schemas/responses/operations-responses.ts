@@ -165,6 +165,12 @@ export const serverUrlsSchema = z.object({
 		.describe(
 			"Path of the root certificate for phones to install; null if they already trust the server's certificate.",
 		),
+	mqtt: z.object({
+		port: z.number().nullable().describe("Port for MQTT; null if there is none."),
+		tls_port: z.number().nullable().describe("Port for MQTT over TLS; null if there is none."),
+		is_local: z.boolean().describe("Whether the ports accept connections only from the server's machine."),
+		needs_token: z.boolean().describe("Whether the caller's devices need an access token as their password."),
+	}),
 });
 
 const documentSchema = z.object({
