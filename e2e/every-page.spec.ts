@@ -1,5 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import type { RoomView } from "@sensocto/protocol";
+import { emulatePhone } from "./fixtures/emulated-phone.ts";
 import { graveFindings } from "./fixtures/grave-findings.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { DEMO, ROOM_ROUTES, ROUTES } from "./fixtures/routes.ts";
@@ -26,8 +27,8 @@ async function expectToFit(page: Page, width: number): Promise<void> {
 			nodes
 				.filter((node) => node.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
 				.filter((node) => node.closest(".skip") === null)
-				// A toggle's label is part of its tap target.
-				.map((node) => (node.matches(".toggle") ? (node.closest("label") ?? node) : node))
+				// A checkbox's label is part of its tap target.
+				.map((node) => (node.matches(".toggle, .checkbox") ? (node.closest("label") ?? node) : node))
 				.map((node) => ({ node, box: node.getBoundingClientRect() }))
 				.filter(({ box }) => box.height > 0 && (box.height < least - 0.5 || box.width < least - 0.5))
 				.map(
@@ -82,10 +83,12 @@ test("the join page and the stage are accessible in both themes and fit phones",
 }) => {
 	test.slow();
 	const { room } = await platform.api<{ room: RoomView }>("/api/rooms", "POST", { name: "Choir" });
-	await platform.api(`/api/rooms/${room.id}/sensors/demo-person-1`, "POST");
+	// The demo's sensors connect shortly after the server has started.
+	await expect(() => platform.api(`/api/rooms/${room.id}/sensors/demo-person-1`, "POST")).toPass();
+	await emulatePhone(page.context());
 	await page.goto(`/R/${room.join_code}`);
 	const join = page.getByTestId("send");
-	await expect(join).toBeVisible();
+	await page.getByTestId("measure-breath").check();
 	await expectUsable(page, join);
 
 	// Join must not be on the screen without the sentence about who sees the signals.
@@ -96,7 +99,7 @@ test("the join page and the stage are accessible in both themes and fit phones",
 	await join.click();
 
 	const leave = page.getByRole("button", { name: "Leave", exact: true });
-	await expect(page.getByTestId("curve")).toBeVisible();
+	await expect(page.getByTestId("curve")).toHaveCount(2);
 	await expectUsable(page, leave);
 	await page.getByTestId("sessions").click();
 	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
