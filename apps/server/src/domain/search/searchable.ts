@@ -24,8 +24,8 @@ export interface SearchResult {
 export type Matches = Readonly<Record<string, readonly string[]>>;
 
 /** A source of searchable items of one kind, declared by its feature. */
-export interface Searchable<Thing extends SearchResult = SearchResult> {
-	readonly kind: Thing["kind"];
+export interface Searchable<Result extends SearchResult = SearchResult> {
+	readonly kind: Result["kind"];
 	/** Returns the ids of all items. */
 	all(): Iterable<string>;
 	/** Subscribes to the ids of changed, added and removed items. Returns a function that unsubscribes. */
@@ -33,5 +33,5 @@ export interface Searchable<Thing extends SearchResult = SearchResult> {
 	/** Returns an item's text, or undefined if it no longer exists or is not searchable. */
 	text(id: string): SearchText | undefined;
 	isVisibleTo(who: Identity, id: string): boolean;
-	show(id: string, matches: Matches): Thing | undefined;
+	show(id: string, matches: Matches): Result | undefined;
 }

@@ -12,10 +12,10 @@ const sensor = (id: string, connector: string, type: string): SensorSummary =>
 
 describe("sensorColors", () => {
 	it("gives a person's sensors one colour, and ten people ten different colours", () => {
-		const things = Array.from({ length: 5 }, (_, n) => sensor(`thing-${n}`, `room-${n}`, "temperature"));
+		const devices = Array.from({ length: 5 }, (_, n) => sensor(`thing-${n}`, `room-${n}`, "temperature"));
 		const belts = Array.from({ length: 10 }, (_, n) => sensor(`belt-${n}`, `phone-${n}`, "ecg"));
 		const phone = sensor("phone", "phone-3", "accelerometer");
-		const colors = sensorColors([...things, ...belts, phone]);
+		const colors = sensorColors([...devices, ...belts, phone]);
 		expect(new Set(belts.map(({ sensor_id }) => colors.get(sensor_id))).size).toBe(10);
 		expect(colors.get("phone")).toBe(colors.get("belt-3"));
 		expect(colors.size).toBe(16);

@@ -42,10 +42,10 @@ export function syntheticSensors(): SyntheticSensor[] {
 		CATALOGUE.filter(({ type }) => !WORN.includes(type)),
 		({ lens }) => THEMES[lens ?? ""] ?? "Other signals",
 	);
-	const things = Array.from(others, ([name, types], index) =>
+	const devices = Array.from(others, ([name, types], index) =>
 		sensor(name.toLowerCase().replaceAll(" ", "-"), name, NAMES.length + index, types),
 	);
-	return [...people, ...things, ...problemSensors()];
+	return [...people, ...devices, ...problemSensors()];
 }
 
 /** Returns a stale sensor, an offline sensor and a sensor without values. */
