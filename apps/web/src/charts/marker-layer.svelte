@@ -31,11 +31,11 @@ $effect(() => {
  * @param xOf converts server time to a distance from the left edge, in CSS pixels
  */
 export function place(xOf: (at: number) => number, left: number, right: number): void {
-	const inSight = markers.filter(({ at, until }) => xOf(until ?? at) >= left && xOf(at) <= right);
+	const inView = markers.filter(({ at, until }) => xOf(until ?? at) >= left && xOf(at) <= right);
 	move = () => moveElements(xOf, left, right);
 	untrack(() => {
-		if (inSight.length === shown.length && inSight.every((marker, index) => marker === shown[index])) move();
-		else shown = inSight;
+		if (inView.length === shown.length && inView.every((marker, index) => marker === shown[index])) move();
+		else shown = inView;
 	});
 }
 

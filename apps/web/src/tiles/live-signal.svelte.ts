@@ -24,13 +24,13 @@ export class LiveSignal {
 		() => viewClock.windowMs,
 	);
 
-	constructor(entry: () => LensEntry | undefined, isInSight: () => boolean) {
+	constructor(entry: () => LensEntry | undefined, isOnScreen: () => boolean) {
 		// Lists recreate their entry objects from time to time. Resubscribe only if the ids change.
 		this.#sensorId = $derived(entry()?.sensorId);
 		this.#attributeId = $derived(entry()?.attributeId);
 		$effect(() => {
 			const [sensorId, attributeId] = [this.#sensorId, this.#attributeId];
-			if (sensorId === undefined || attributeId === undefined || !isInSight()) return;
+			if (sensorId === undefined || attributeId === undefined || !isOnScreen()) return;
 			const claim = streams.acquire(sensorId, attributeId, {
 				seedMs: Math.max(SEED_MS, viewClock.windowMs),
 			});

@@ -28,14 +28,14 @@ interface Props {
 
 const { person, token }: Props = $props();
 
-let isInSight = $state(false);
-const inSight = (): boolean => isInSight;
-const heart = new LiveSignal(() => person.signals.heart, inSight);
-const beats = new LiveSignal(() => person.signals.beats, inSight);
-const breaths = new LiveSignal(() => person.signals.breaths, inSight);
-const breathing = new LiveSignal(() => person.signals.breathing, inSight);
-const motion = new LiveSignal(() => person.signals.motion, inSight);
-const battery = new LiveSignal(() => person.signals.battery, inSight);
+let isVisible = $state(false);
+const isOnScreen = (): boolean => isVisible;
+const heart = new LiveSignal(() => person.signals.heart, isOnScreen);
+const beats = new LiveSignal(() => person.signals.beats, isOnScreen);
+const breaths = new LiveSignal(() => person.signals.breaths, isOnScreen);
+const breathing = new LiveSignal(() => person.signals.breathing, isOnScreen);
+const motion = new LiveSignal(() => person.signals.motion, isOnScreen);
+const battery = new LiveSignal(() => person.signals.battery, isOnScreen);
 
 const leadId = $derived(person.lead.sensorId);
 const name = $derived(peopleNames.of(person.ownerId) ?? person.name);
@@ -69,7 +69,7 @@ const isLow = $derived(charge <= LOW_BATTERY);
 	class="card-surface person"
 	data-testid="person-card"
 	data-state={lead?.state}
-	{@attach attend({ sensorId: leadId, onVisible: (seen) => (isInSight = seen) })}
+	{@attach attend({ sensorId: leadId, onVisible: (seen) => (isVisible = seen) })}
 >
 	<header class="hstack relative gap-2.5 touch-target text-soft text-xs">
 		<span class="face" style:background="var({token})" aria-hidden="true">{avatarText(name)}</span>

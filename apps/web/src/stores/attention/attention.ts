@@ -49,7 +49,7 @@ export function attend(options: AttentionOptions): Attachment<HTMLElement> {
 			held.delete(kind);
 		};
 		const gesture = new AttentionGesture(hold);
-		const stopSight = onVisibilityChange(node, (visible) => {
+		const stopObserving = onVisibilityChange(node, (visible) => {
 			hold("view", visible);
 			if (!visible) gesture.unseen();
 			onVisible?.(visible);
@@ -57,7 +57,7 @@ export function attend(options: AttentionOptions): Attachment<HTMLElement> {
 		const stopGestures = listen(node, gesture);
 		return () => {
 			stopGestures();
-			stopSight();
+			stopObserving();
 			for (const release of held.values()) release();
 		};
 	};
