@@ -56,8 +56,8 @@ export function readTrace(file: string): Trace {
 
 /** Returns the entries from `start` on, in chronological order, with times relative to `start`. */
 function since<T extends { readonly t: number }>(start: number, list: readonly T[]): T[] {
-	const kept = list.filter(({ t }) => t >= start).map((entry) => ({ ...entry, t: entry.t - start }));
-	return kept.sort((one, other) => one.t - other.t);
+	const shifted = list.filter(({ t }) => t >= start).map((entry) => ({ ...entry, t: entry.t - start }));
+	return shifted.sort((one, other) => one.t - other.t);
 }
 
 function parse(text: string): unknown {

@@ -44,12 +44,12 @@ it("applies the room's permissions to a session under /api/recordings", async ()
 });
 
 it("lists a person's session behind more hidden sessions than a list may contain", async () => {
-	const [kept, deleted] = [await ann.room(rex), await ann.room(rex)];
+	const [remaining, deleted] = [await ann.room(rex), await ann.room(rex)];
 	const socket = await rex.socket();
 	await push(socket, "sensor:strap", "phx_join");
 	await push(socket, "sensor:strap", "data", { data: { heartrate: 70 } });
-	await rex.ok("POST", `${kept.path}/sensors/strap`);
-	const id = await runSession(ann, kept.path);
+	await rex.ok("POST", `${remaining.path}/sensors/strap`);
+	const id = await runSession(ann, remaining.path);
 	await queryDatabase(
 		directory,
 		`insert into recordings (id, owner_id, room_id, name, sensors, phases, from_at, to_at)

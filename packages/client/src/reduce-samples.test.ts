@@ -34,22 +34,19 @@ describe("reduceSamples", () => {
 
 	it("keeps the latest sample of each window, and all events", () => {
 		const pacing = { max_age_ms: 100, keep: "latest" } as const;
-		const kept = reduceSamples(batch, config({ ecg: pacing, button: pacing }));
-		expect(kept).toEqual([batch[1], batch[4], batch[5], batch[6], batch[7]]);
+		const reduced = reduceSamples(batch, config({ ecg: pacing, button: pacing }));
+		expect(reduced).toEqual([batch[1], batch[4], batch[5], batch[6], batch[7]]);
 	});
 
 	it("keeps the minimum and maximum of each interval in order, and non-numeric samples", () => {
-		const kept = reduceSamples(
+		const reduced = reduceSamples(
 			[...batch, sample("ecg", "lead off", 130)],
 			config({
 				ecg: { max_age_ms: 500, keep: "minmax@10" },
 			}),
 		);
-		expect(kept.filter(({ attribute_id }) => attribute_id === "ecg").map(({ payload }) => payload)).toEqual([
-			0.9,
-			-0.3,
-			0.4,
-			"lead off",
-		]);
+		expect(
+			reduced.filter(({ attribute_id }) => attribute_id === "ecg").map(({ payload }) => payload),
+		).toEqual([0.9, -0.3, 0.4, "lead off"]);
 	});
 });

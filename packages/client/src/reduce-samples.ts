@@ -16,29 +16,34 @@ export function reduceSamples(
 	const reduced = new Map<string, Keep>();
 	for (const [id, { keep }] of Object.entries(attributes)) if (keep !== "all") reduced.set(id, keep);
 	if (reduced.size === 0) return batch;
-	const kept = new Set<Measurement>();
+	const chosen = new Set<Measurement>();
 	for (const [id, samples] of groupBy(batch, (measurement) => measurement.attribute_id)) {
 		const keep = reduced.get(id);
-		if (keep === undefined) for (const sample of samples) kept.add(sample);
-		else choose(samples, keep, recommended_batch_window, kept);
+		if (keep === undefined) for (const sample of samples) chosen.add(sample);
+		else choose(samples, keep, recommended_batch_window, chosen);
 	}
-	return batch.filter((measurement) => kept.has(measurement));
+	return batch.filter((measurement) => chosen.has(measurement));
 }
 
-function choose(samples: readonly Measurement[], keep: Keep, windowMs: number, kept: Set<Measurement>): void {
+function choose(
+	samples: readonly Measurement[],
+	keep: Keep,
+	windowMs: number,
+	chosen: Set<Measurement>,
+): void {
 	const binMs = keep === "latest" ? windowMs : 1_000 / Number(keep.slice("minmax@".length));
 	const plain: Measurement[] = [];
 	for (const sample of samples) {
 		const isReducible =
 			sample.event === undefined && (keep === "latest" || typeof sample.payload === "number");
 		if (isReducible) plain.push(sample);
-		else kept.add(sample);
+		else chosen.add(sample);
 	}
 	for (const bin of groupBy(plain, ({ timestamp }) => Math.floor(timestamp / binMs)).values()) {
-		if (keep === "latest") kept.add(bin.at(-1)!);
+		if (keep === "latest") chosen.add(bin.at(-1)!);
 		else {
-			kept.add(bin.reduce((min, sample) => (numberOf(sample) < numberOf(min) ? sample : min)));
-			kept.add(bin.reduce((max, sample) => (numberOf(sample) > numberOf(max) ? sample : max)));
+			chosen.add(bin.reduce((min, sample) => (numberOf(sample) < numberOf(min) ? sample : min)));
+			chosen.add(bin.reduce((max, sample) => (numberOf(sample) > numberOf(max) ? sample : max)));
 		}
 	}
 }

@@ -20,7 +20,7 @@ export function parseJson(text: string): unknown {
 /** Replaces each such token outside strings with null. Returns undefined if there is none. */
 function replaceBareTokens(text: string): string | undefined {
 	const parts: string[] = [];
-	let kept = 0;
+	let copiedTo = 0;
 	for (let at = 0; at < text.length; at++) {
 		const character = text[at]!;
 		if (character === '"') {
@@ -31,11 +31,11 @@ function replaceBareTokens(text: string): string | undefined {
 		BARE_TOKEN.lastIndex = at;
 		const word = BARE_TOKEN.exec(text)?.[0];
 		if (word === undefined) continue;
-		parts.push(text.slice(kept, at), "null");
-		kept = at + word.length;
-		at = kept - 1;
+		parts.push(text.slice(copiedTo, at), "null");
+		copiedTo = at + word.length;
+		at = copiedTo - 1;
 	}
-	return kept === 0 ? undefined : parts.join("") + text.slice(kept);
+	return copiedTo === 0 ? undefined : parts.join("") + text.slice(copiedTo);
 }
 
 const TOKEN_START_CHARS = new Set("-+NnIio");

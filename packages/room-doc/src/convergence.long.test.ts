@@ -60,8 +60,8 @@ function run(rng: SeededRng, isStar: boolean): void {
 	for (const peer of network.peers) peer.isOnline = true;
 	network.settle();
 	for (const { doc } of others) expect(doc.state).toEqual(owner!.doc.state);
-	const kept = [...added].filter((id) => !removed.has(id));
-	expect(Object.keys(owner!.doc.state.annotations)).toEqual(kept.sort());
+	const remaining = [...added].filter((id) => !removed.has(id));
+	expect(Object.keys(owner!.doc.state.annotations)).toEqual(remaining.sort());
 }
 
 describe("RoomDoc on a network that loses, duplicates and reorders frames", () => {

@@ -64,9 +64,9 @@ describe.each([
 		fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const whole = axes(list);
-				const kept = decimate(whole.t, whole.v, count);
-				expect(kept.t.length).toBeLessThanOrEqual(perBucket * count);
-				expect(isPartOf(kept, whole)).toBe(true);
+				const decimated = decimate(whole.t, whole.v, count);
+				expect(decimated.t.length).toBeLessThanOrEqual(perBucket * count);
+				expect(isPartOf(decimated, whole)).toBe(true);
 			}),
 		);
 	});
@@ -75,16 +75,16 @@ describe.each([
 		fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const { t, v } = axes(list);
-				const kept = decimate(t, v, count);
+				const decimated = decimate(t, v, count);
 				const reduced = buckets(t, v, count);
-				const keptOf = new Map<number, number[]>();
-				kept.t.forEach((at, k) => {
+				const byBucket = new Map<number, number[]>();
+				decimated.t.forEach((at, k) => {
 					const index = bucketOf(t, at, count);
-					keptOf.set(index, [...(keptOf.get(index) ?? []), kept.v[k]!]);
+					byBucket.set(index, [...(byBucket.get(index) ?? []), decimated.v[k]!]);
 				});
 				for (const [index, values] of reduced) {
-					const finite = (keptOf.get(index) ?? []).filter(Number.isFinite);
-					if (values.length === 0) expect(keptOf.get(index)).not.toEqual([]);
+					const finite = (byBucket.get(index) ?? []).filter(Number.isFinite);
+					if (values.length === 0) expect(byBucket.get(index)).not.toEqual([]);
 					else
 						expect([Math.min(...finite), Math.max(...finite)]).toEqual([
 							Math.min(...values),
@@ -98,10 +98,10 @@ describe.each([
 	it("skips samples outside the range and aligns the buckets with it", () => {
 		const t = Array.from({ length: 100 }, (_, i) => i);
 		const v = t.map((i) => (i % 10 === 3 ? 50 : i % 10));
-		const kept = decimate(t, v, 2, { from: 20, to: 40 });
-		expect(Math.min(...kept.t)).toBeGreaterThanOrEqual(20);
-		expect(Math.max(...kept.t)).toBeLessThanOrEqual(40);
-		expect(Array.from(kept.v).filter((x) => x === 50)).toHaveLength(2);
+		const decimated = decimate(t, v, 2, { from: 20, to: 40 });
+		expect(Math.min(...decimated.t)).toBeGreaterThanOrEqual(20);
+		expect(Math.max(...decimated.t)).toBeLessThanOrEqual(40);
+		expect(Array.from(decimated.v).filter((x) => x === 50)).toHaveLength(2);
 	});
 
 	it("breaks the line where a bucket has no finite value", () => {
@@ -115,11 +115,11 @@ describe("m4Decimate", () => {
 	it("keeps the first and the last sample of each column", () => {
 		const t = Array.from({ length: 100 }, (_, i) => i);
 		const v = t.map((i) => Math.sin(i));
-		const kept = Array.from(m4Decimate(t, v, 4).t);
+		const decimated = Array.from(m4Decimate(t, v, 4).t);
 		for (let column = 0; column < 4; column++) {
 			const inside = t.filter((at) => bucketOf(t, at, 4) === column);
-			expect(kept).toContain(inside[0]);
-			expect(kept).toContain(inside[inside.length - 1]);
+			expect(decimated).toContain(inside[0]);
+			expect(decimated).toContain(inside[inside.length - 1]);
 		}
 	});
 });

@@ -17,9 +17,9 @@ export function m4Decimate(
 	range?: TimeRange,
 ): Series {
 	if (range === undefined && Number.isInteger(width) && t.length <= 4 * width) return copySeries(t, v);
-	const kept: number[] = [];
+	const indices: number[] = [];
 	const keep = (i: number): void => {
-		if (kept[kept.length - 1] !== i) kept.push(i);
+		if (indices[indices.length - 1] !== i) indices.push(i);
 	};
 	walkBuckets(
 		t,
@@ -37,5 +37,5 @@ export function m4Decimate(
 		},
 		range,
 	);
-	return { t: Float64Array.from(kept, (i) => t[i]!), v: Float64Array.from(kept, (i) => v[i]!) };
+	return { t: Float64Array.from(indices, (i) => t[i]!), v: Float64Array.from(indices, (i) => v[i]!) };
 }

@@ -15,17 +15,17 @@ export function minMaxDecimate(
 	range?: TimeRange,
 ): Series {
 	if (range === undefined && Number.isInteger(buckets) && t.length <= 2 * buckets) return copySeries(t, v);
-	const kept: number[] = [];
+	const indices: number[] = [];
 	walkBuckets(
 		t,
 		v,
 		buckets,
 		({ min, max, hole }) => {
-			if (min < 0) kept.push(hole);
-			else if (min === max) kept.push(min);
-			else kept.push(Math.min(min, max), Math.max(min, max));
+			if (min < 0) indices.push(hole);
+			else if (min === max) indices.push(min);
+			else indices.push(Math.min(min, max), Math.max(min, max));
 		},
 		range,
 	);
-	return { t: Float64Array.from(kept, (i) => t[i]!), v: Float64Array.from(kept, (i) => v[i]!) };
+	return { t: Float64Array.from(indices, (i) => t[i]!), v: Float64Array.from(indices, (i) => v[i]!) };
 }

@@ -34,10 +34,10 @@ export class DecisionLog {
 	readonly #totals = new Map<BioModule, number>();
 
 	record(decision: Decision): void {
-		const kept = this.#recent.get(decision.module) ?? [];
-		kept.unshift(decision);
-		if (kept.length > MAX_DECISIONS) kept.length = MAX_DECISIONS;
-		this.#recent.set(decision.module, kept);
+		const decisions = this.#recent.get(decision.module) ?? [];
+		decisions.unshift(decision);
+		if (decisions.length > MAX_DECISIONS) decisions.length = MAX_DECISIONS;
+		this.#recent.set(decision.module, decisions);
 		this.#totals.set(decision.module, this.total(decision.module) + 1);
 	}
 

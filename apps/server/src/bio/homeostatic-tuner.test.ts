@@ -94,9 +94,9 @@ describe("HomeostaticTuner", () => {
 		await start();
 		await live(5, { loopDelayP99Ms: 80 });
 		await rig.stop();
-		const { stored: kept } = rig.states;
+		const { stored } = rig.states;
 		rig = new BioRig();
-		for (const [module, states] of kept) rig.states.stored.set(module, states);
+		for (const [module, states] of stored) rig.states.stored.set(module, states);
 		await start();
 		expect(setPoint()).toBe(0.7);
 	});

@@ -18,7 +18,7 @@ const start = (): Promise<void> =>
 	rig.start(
 		() => new KeptModes({ modes: rig.modes, states: rig.states, problem: (reason) => problems.push(reason) }),
 	);
-const kept = () =>
+const savedModes = () =>
 	Object.fromEntries([...(rig.states.stored.get(NAME) ?? [])].filter(([, mode]) => mode !== ""));
 
 /** Simulates a server restart that keeps the stored states. */
@@ -40,7 +40,7 @@ describe("KeptModes", () => {
 		expect(problems).toEqual([expect.stringContaining("the database is away")]);
 		rig.states.failure = undefined;
 		await rig.clock.advance(3_600_000);
-		expect(kept()).toEqual({ NoveltyDetector: "off" });
+		expect(savedModes()).toEqual({ NoveltyDetector: "off" });
 		expect(rig.crashes).toEqual([]);
 	});
 

@@ -40,7 +40,7 @@ async function start(): Promise<void> {
 	await rig.start(() => worker);
 }
 
-const kept = (): [string, string][] => [...(rig.states.stored.get("Learner") ?? [])];
+const stored = (): [string, string][] => [...(rig.states.stored.get("Learner") ?? [])];
 
 describe("LearnedStates", () => {
 	it("does not save until loading has succeeded, so that an outage cannot overwrite stored state", async () => {
@@ -50,7 +50,7 @@ describe("LearnedStates", () => {
 		await rig.clock.advance(2 * HOUR_MS);
 		expect(problems[0]).toBe("Failed to load the learned state (will retry): the database is away");
 		rig.states.failure = undefined;
-		expect(kept()).toEqual([["a", "old"]]);
+		expect(stored()).toEqual([["a", "old"]]);
 		await rig.clock.advance(60_000);
 		expect(learned.get("a")).toBe("old");
 	});
@@ -62,7 +62,7 @@ describe("LearnedStates", () => {
 		expect(problems).toEqual(["Failed to save the learned state: the disk is full"]);
 		rig.states.failure = undefined;
 		await rig.clock.advance(HOUR_MS);
-		expect(kept()).toEqual([["a", "1"]]);
+		expect(stored()).toEqual([["a", "1"]]);
 		expect(rig.crashes).toEqual([]);
 	});
 
@@ -85,14 +85,14 @@ describe("LearnedStates", () => {
 		learned.set("a", "poison");
 		crash(new Error("a bug"));
 		await rig.clock.advance(1_000);
-		expect(kept()).toEqual([]);
+		expect(stored()).toEqual([]);
 	});
 
 	it("saves any number of states every hour and at shutdown", async () => {
 		await start();
 		for (let i = 0; i < 1_234; i++) learned.set(`s${i}`, String(i));
 		await rig.clock.advance(HOUR_MS);
-		expect(kept()).toHaveLength(1_235);
+		expect(stored()).toHaveLength(1_235);
 		learned.set("a", "2");
 		await rig.stop();
 		expect(rig.states.stored.get("Learner")!.get("a")).toBe("2");

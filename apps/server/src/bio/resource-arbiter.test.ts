@@ -244,7 +244,7 @@ describe("ResourceArbiter", () => {
 		await rig.stop();
 		const states = rig.states;
 		rig = new BioRig();
-		for (const [module, kept] of states.stored) rig.states.stored.set(module, kept);
+		for (const [module, saved] of states.stored) rig.states.stored.set(module, saved);
 		await start();
 		await report(0.76, 0.5);
 		expect(rig.wires.budget.latest!.capacity).toBeCloseTo(capacity, -1);

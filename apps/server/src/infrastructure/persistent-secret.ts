@@ -14,8 +14,8 @@ export function persistentSecret(
 	make: () => string,
 	isGood = (_text: string): boolean => true,
 ): string {
-	const kept = read(file);
-	if (kept !== "" && isGood(kept)) return kept;
+	const existing = read(file);
+	if (existing !== "" && isGood(existing)) return existing;
 	mkdirSync(path.dirname(file), { recursive: true });
 	// Write to a temporary file first, so that the file appears atomically.
 	const unfinished = `${file}.${randomBytes(8).toString("hex")}`;

@@ -116,10 +116,10 @@ export const VIEWER_CASES: readonly ConformanceCase[] = [
 		id: 64,
 		title: "unsubscribe stops that stream, and the others continue",
 		async run(t) {
-			const [gone, kept] = [t.id(), t.id()];
-			const viewer = await t.viewer({ subscriptions: [{ sensor_id: gone }, { sensor_id: kept }] });
+			const [gone, staying] = [t.id(), t.id()];
+			const viewer = await t.viewer({ subscriptions: [{ sensor_id: gone }, { sensor_id: staying }] });
 			const batches = viewer.on("sensor_batch");
-			const [first, second] = [await t.device(gone), await t.device(kept)];
+			const [first, second] = [await t.device(gone), await t.device(staying)];
 			first.send("measurement", measurement("hr", 70));
 			await batches.next((batch) => gone in (batch as RowsBatch).batch);
 			expect(await viewer.push("unsubscribe", { subscriptions: [{ sensor_id: gone }] })).toEqual({
@@ -129,9 +129,9 @@ export const VIEWER_CASES: readonly ConformanceCase[] = [
 			first.send("measurement", measurement("hr", 71));
 			await first.push("ping", {});
 			second.send("measurement", measurement("hr", 72));
-			await batches.next((batch) => kept in (batch as RowsBatch).batch);
+			await batches.next((batch) => staying in (batch as RowsBatch).batch);
 			expect(batches.all.slice(before).flatMap((batch) => Object.keys((batch as RowsBatch).batch))).toEqual([
-				kept,
+				staying,
 			]);
 		},
 	},

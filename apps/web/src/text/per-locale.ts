@@ -6,10 +6,10 @@ import { reader } from "./reader.ts";
  * Creating an `Intl` formatter takes a few hundred times as long as using it.
  */
 export function perLocale<Made>(make: (locale: string) => Made): () => Made {
-	let kept: { locale: string; made: Made } | undefined;
+	let cached: { locale: string; made: Made } | undefined;
 	return () => {
 		const { locale } = reader();
-		if (kept?.locale !== locale) kept = { locale, made: make(locale) };
-		return kept.made;
+		if (cached?.locale !== locale) cached = { locale, made: make(locale) };
+		return cached.made;
 	};
 }

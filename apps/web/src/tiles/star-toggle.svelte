@@ -8,7 +8,7 @@ const isStarred = $derived(favorites.has(sensorId));
 $effect(() => void favorites.load());
 </script>
 
-{#if favorites.areKept}
+{#if favorites.areAvailable}
 	<button
 		type="button"
 		class="btn btn-sm btn-ghost star"

@@ -171,9 +171,9 @@ describe("DurableStream: a full buffer", () => {
 		const world = await offline();
 		const text = "x".repeat(200_000);
 		for (let i = 0; i < 100; i++) world.stream.record("note", { i, text }, i);
-		const kept = Math.floor(CLIENT_LIMITS.durableBytes / 200_000);
-		expect(world.stream.pendingSamples).toBeGreaterThan(kept - 3);
-		expect(world.stream.pendingSamples).toBeLessThanOrEqual(kept);
+		const capacity = Math.floor(CLIENT_LIMITS.durableBytes / 200_000);
+		expect(world.stream.pendingSamples).toBeGreaterThan(capacity - 3);
+		expect(world.stream.pendingSamples).toBeLessThanOrEqual(capacity);
 		await online(world);
 		await world.drain();
 		expect(Math.max(...world.server.batchSizes)).toBe(5);

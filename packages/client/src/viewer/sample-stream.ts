@@ -124,12 +124,12 @@ function withoutKnown(block: SampleBlock, known: number, late: readonly number[]
 		const fresh = { ...rest, stride, times: times.slice(known), values: values.slice(known * stride) };
 		return seq === undefined ? fresh : { ...fresh, seq: seq + known };
 	}
-	const kept = [...late, ...Array.from({ length: times.length - known }, (_each, k) => known + k)];
-	const parts = kept.flatMap((k) => Array.from(values.slice(k * stride, (k + 1) * stride)));
+	const indices = [...late, ...Array.from({ length: times.length - known }, (_each, k) => known + k)];
+	const parts = indices.flatMap((k) => Array.from(values.slice(k * stride, (k + 1) * stride)));
 	return {
 		...rest,
 		stride,
-		times: Float64Array.from(kept, (k) => times[k]!),
+		times: Float64Array.from(indices, (k) => times[k]!),
 		values: values instanceof Float64Array ? Float64Array.from(parts as number[]) : parts,
 	};
 }

@@ -72,9 +72,9 @@ export class EpochDoc {
 				stored.map(({ bytes }) => bytes),
 			);
 		}
-		const kept = this.changesSince([this.rootHash]);
+		const sinceRoot = this.changesSince([this.rootHash]);
 		this.#growth = { changes: 0, bytes: 0 };
-		this.#countGrowth(kept);
+		this.#countGrowth(sinceRoot);
 	}
 
 	get epoch(): number {

@@ -49,7 +49,7 @@ export function renew(
 	for (const key of places.keys()) if (!Object.hasOwn(map, key) && key !== "__proto__") keys.push(key);
 	if (keys.length > known) keys.sort();
 	const next: Record<string, Json> = {};
-	const kept: string[] = [];
+	const copiedKeys: string[] = [];
 	for (const key of keys) {
 		const within = places.get(key);
 		const before = map[key];
@@ -59,12 +59,12 @@ export function renew(
 			value = isMap(before) ? renew(before, within, read, [...path, key]) : read([...path, key]);
 		if (value === undefined) continue;
 		next[key] = value;
-		kept.push(key);
+		copiedKeys.push(key);
 	}
 	renewals.set(next, {
 		version: {},
 		base: renewalOf(map)?.version,
-		keys: kept,
+		keys: copiedKeys,
 		reread: [...places.keys()].sort(),
 	});
 	return next;

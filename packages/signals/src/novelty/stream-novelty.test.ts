@@ -68,9 +68,9 @@ describe("StreamNovelty", () => {
 
 	it("continues from a snapshot and ignores invalid parts", () => {
 		const stream = trained();
-		const kept = JSON.parse(JSON.stringify(stream.snapshot())) as [number[], number[]];
+		const saved = JSON.parse(JSON.stringify(stream.snapshot())) as [number[], number[]];
 		const other = new StreamNovelty(RULES);
-		other.restore(kept);
+		other.restore(saved);
 		expect(verdicts(other, 3_600, [75])).toEqual(["spike"]);
 		const strange = new StreamNovelty(RULES);
 		strange.restore([[1, 2], []]);

@@ -44,8 +44,8 @@ describe("BatteryGenerator", () => {
 				fc.integer({ min: 0, max: 100 * HOUR_S }),
 				(level, charging, stop, more) => {
 					const whole = battery(level, charging);
-					const kept = readBatteryState(JSON.parse(JSON.stringify(whole.state(stop))));
-					const resumed = new BatteryGenerator(PARAMS, kept!).state(stop + more);
+					const saved = readBatteryState(JSON.parse(JSON.stringify(whole.state(stop))));
+					const resumed = new BatteryGenerator(PARAMS, saved!).state(stop + more);
 					expect(resumed.level).toBeCloseTo(whole.state(stop + more).level, 5);
 				},
 			),

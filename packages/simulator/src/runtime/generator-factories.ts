@@ -38,7 +38,7 @@ export interface GeneratorContext {
 	/** Time of the attribute's sample 0, seconds since the simulation's epoch. */
 	originS: number;
 	/** State saved by an earlier run. */
-	kept?: unknown;
+	saved?: unknown;
 }
 
 /** Creates a generator from validated parameters. */
@@ -102,15 +102,15 @@ export const GENERATOR_FACTORIES: { readonly [Name in GeneratorName]: GeneratorF
 	...views(Object.keys(SEA_QUANTITIES) as SeaQuantity[], (quantity, _: object, { subject }) => {
 		return new SeaGenerator(subject.sea, quantity);
 	}),
-	battery: (params, { kept, startS }) => {
+	battery: (params, { saved, startS }) => {
 		const fresh = { level: params.start, charging: false, at_s: startS };
-		return new BatteryGenerator(params, readBatteryState(kept) ?? fresh);
+		return new BatteryGenerator(params, readBatteryState(saved) ?? fresh);
 	},
-	geolocation: ({ accuracy, radius_m, speed, ...where }, { kept, seed, subject }) => {
+	geolocation: ({ accuracy, radius_m, speed, ...where }, { saved, seed, subject }) => {
 		const track = new ProceduralTrack({
 			...where,
 			seed: subject.seed,
-			kept: readTrackState(kept),
+			saved: readTrackState(saved),
 			...(radius_m === undefined ? {} : { radiusM: radius_m }),
 			...(speed === undefined ? {} : { speedMps: speed }),
 		});
@@ -120,9 +120,9 @@ export const GENERATOR_FACTORIES: { readonly [Name in GeneratorName]: GeneratorF
 		const rateHz = RECORDED_WAVEFORMS[recording]!.rateHz;
 		return new RecordingGenerator(await recordings.waveform(recording), rateHz, originS);
 	},
-	track: async ({ accuracy, max_speed, recording, speed }, { kept, recordings, seed }) => {
+	track: async ({ accuracy, max_speed, recording, speed }, { saved, recordings, seed }) => {
 		const points = await recordings.track(recording);
-		const options = { speedMps: speed, maxSpeedMps: max_speed, kept: readTrackState(kept) };
+		const options = { speedMps: speed, maxSpeedMps: max_speed, saved: readTrackState(saved) };
 		return new GeolocationGenerator(new TrackPlayback(points, options), seed, accuracy);
 	},
 };

@@ -42,7 +42,7 @@ function setUp(options: { clock?: FakeClock; snapshot?: unknown; events?: string
 	return { clock, gateway, run, times };
 }
 
-const kept = (run: SimulationRun): unknown => JSON.parse(JSON.stringify(run.snapshot()));
+const serialised = (run: SimulationRun): unknown => JSON.parse(JSON.stringify(run.snapshot()));
 
 describe("control of a run", () => {
 	it("rejects out-of-range speeds and unknown connectors", async () => {
@@ -149,7 +149,7 @@ describe("control of a run", () => {
 		first.run.setSpeed(8);
 		await first.run.control("phone", "paused");
 		await first.clock.advance(10_000);
-		const snapshot = kept(first.run);
+		const snapshot = serialised(first.run);
 		await first.run.stop();
 
 		const second = setUp({ events, clock: first.clock, snapshot });
@@ -174,7 +174,7 @@ describe("control of a run", () => {
 		first.run.setSpeed(2);
 		await first.run.control("phone", "stopped");
 		await first.clock.advance(15_000);
-		const snapshot = readSnapshot(kept(first.run))!;
+		const snapshot = readSnapshot(serialised(first.run))!;
 		await first.run.stop();
 		const second = setUp({ clock: first.clock, snapshot: forNewRun(snapshot) });
 		await second.run.start();

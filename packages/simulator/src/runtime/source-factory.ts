@@ -50,7 +50,7 @@ export class SourceFactory {
 					recordings,
 					startS: signal.at(simulationTime(nowMs)),
 					originS: clock.timeS(0),
-					kept: snapshot?.states[sensor.id]?.[attribute.id],
+					saved: snapshot?.states[sensor.id]?.[attribute.id],
 				});
 				const disturbances: Disturbance[] = disturbancesOf(scenario.events, {
 					connectorId: connector.id,

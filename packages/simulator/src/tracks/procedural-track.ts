@@ -22,7 +22,7 @@ export interface ProceduralTrackOptions {
 	/** Mean speed, m/s; defaults to the mode's speed. */
 	speedMps?: number;
 	/** Saved state to resume from. The position is preserved even if the speed has changed. */
-	kept?: TrackState | undefined;
+	saved?: TrackState | undefined;
 }
 
 /**
@@ -48,8 +48,8 @@ export class ProceduralTrack implements Track {
 		this.#changes = slowNoise(deriveSeed(seed, "speed"), this.#speed * mode.variation);
 		this.#climb = slowNoise(deriveSeed(seed, "climb"), mode.climb);
 		this.#altitude = mode.altitude;
-		this.#startM = options.kept
-			? options.kept.progress - this.#travelled(options.kept.at_s)
+		this.#startM = options.saved
+			? options.saved.progress - this.#travelled(options.saved.at_s)
 			: this.#route.lengthM * uniformAt(deriveSeed(seed, "start"), 0);
 	}
 

@@ -16,10 +16,10 @@ export class TrackPlayback implements Track {
 	readonly #startS: number;
 
 	/** @param points at least two, not all at the same position. */
-	constructor(points: readonly TrackPoint[], options: TimelineOptions & { kept?: TrackState | undefined }) {
+	constructor(points: readonly TrackPoint[], options: TimelineOptions & { saved?: TrackState | undefined }) {
 		this.#points = points;
 		this.#times = trackTimeline(points, options);
-		this.#startS = options.kept ? options.kept.progress - options.kept.at_s : 0;
+		this.#startS = options.saved ? options.saved.progress - options.saved.at_s : 0;
 	}
 
 	/** Time from the first to the last point, s. */

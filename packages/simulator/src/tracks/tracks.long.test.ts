@@ -67,18 +67,18 @@ describe("ProceduralTrack", () => {
 		const pairs = [
 			[
 				new ProceduralTrack(where),
-				(kept: TrackState) => new ProceduralTrack({ ...where, speedMps: 2, kept }),
+				(saved: TrackState) => new ProceduralTrack({ ...where, speedMps: 2, saved }),
 			],
 			[
 				new TrackPlayback(points, OPTIONS),
-				(kept: TrackState) =>
-					new TrackPlayback(points, { ...OPTIONS, kept: { ...kept, at_s: kept.at_s - 500 } }),
+				(saved: TrackState) =>
+					new TrackPlayback(points, { ...OPTIONS, saved: { ...saved, at_s: saved.at_s - 500 } }),
 			],
 		] as const;
 		for (const [first, resume] of pairs) {
 			const state = new GeolocationGenerator(first, 1, 5).state(START_S + 77);
-			const kept = readTrackState(JSON.parse(JSON.stringify(state)));
-			const resumed = resume(kept!);
+			const saved = readTrackState(JSON.parse(JSON.stringify(state)));
+			const resumed = resume(saved!);
 			const shift = resumed instanceof TrackPlayback ? 500 : 0;
 			const [a, b] = [first.positionAt(START_S + 77), resumed.positionAt(START_S + 77 - shift)];
 			expect(b.latitude).toBeCloseTo(a.latitude, 7);

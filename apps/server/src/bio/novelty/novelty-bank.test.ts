@@ -36,12 +36,12 @@ describe("NoveltyBank", () => {
 
 	it("evicts the sensor that has been silent longest when it is full", () => {
 		const bank = new NoveltyBank("robust", 3);
-		const [old, kept] = [detector(bank, stream("old")), detector(bank, stream("kept"))];
+		const [old, active] = [detector(bank, stream("old")), detector(bank, stream("kept"))];
 		detector(bank, stream("other"));
 		detector(bank, stream("kept"), 120_000);
 		detector(bank, stream("new"), 120_001);
 		expect(bank.size).toBe(3);
-		expect(detector(bank, stream("kept"), 120_002)).toBe(kept);
+		expect(detector(bank, stream("kept"), 120_002)).toBe(active);
 		expect(detector(bank, stream("old"), 120_003)).not.toBe(old);
 		expect(bank.size).toBe(3);
 	});
@@ -77,12 +77,12 @@ describe("NoveltyBank", () => {
 
 	it("updates the eviction order on a cache hit", () => {
 		const bank = new NoveltyBank("robust", 2);
-		const kept = stream("kept");
-		const found = bank.watched(kept, 0);
+		const active = stream("kept");
+		const found = bank.watched(active, 0);
 		bank.watched(stream("silent"), 1);
-		bank.watched(kept, 120_000);
+		bank.watched(active, 120_000);
 		bank.watched(stream("new"), 120_001);
-		expect(bank.watched(kept, 120_002)).toBe(found);
+		expect(bank.watched(active, 120_002)).toBe(found);
 	});
 
 	it("exceeds its limit rather than evict the sensor that is adding a stream", () => {

@@ -7,14 +7,14 @@ import { MINUTE_MS, MONDAY } from "./week-traffic.ts";
 export function learnedWeek(courses: ReadonlyMap<string, Float64Array>): Map<string, string> {
 	const skill = new Skill();
 	const week = new LocalWeek("UTC");
-	const kept = new Map<string, string>();
+	const snapshots = new Map<string, string>();
 	for (const [sensorId, course] of courses) {
 		const interest = new ScoredForecaster(week, skill);
 		course.forEach((x, minute) => {
 			interest.forecaster.observe(MONDAY + minute * MINUTE_MS, x);
 		});
 		interest.forecaster.observe(MONDAY + course.length * MINUTE_MS, 0);
-		kept.set(sensorId, interest.snapshot());
+		snapshots.set(sensorId, interest.snapshot());
 	}
-	return kept.set("", skill.snapshot());
+	return snapshots.set("", skill.snapshot());
 }

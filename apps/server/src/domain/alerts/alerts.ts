@@ -17,7 +17,7 @@ export type AlertListener = (alerts: readonly Alert[], updateJson: string) => vo
  */
 export class Alerts {
 	readonly listeners = new ListenerSet<Parameters<AlertListener>>();
-	#kept: Alert[] = [];
+	#recent: Alert[] = [];
 	#lastId = 0;
 
 	/** Adds an alert, with the sensor's display name. */
@@ -50,17 +50,17 @@ export class Alerts {
 
 	/** Deletes the alerts of a purged sensor. */
 	forget(sensorId: string): void {
-		this.#kept = this.#kept.filter(({ sensor_id }) => sensor_id !== sensorId);
+		this.#recent = this.#recent.filter(({ sensor_id }) => sensor_id !== sensorId);
 	}
 
 	#keep(alert: Alert): Alert {
-		this.#kept.unshift(alert);
-		if (this.#kept.length > MAX_ALERTS) this.#kept.length = MAX_ALERTS;
+		this.#recent.unshift(alert);
+		if (this.#recent.length > MAX_ALERTS) this.#recent.length = MAX_ALERTS;
 		return alert;
 	}
 
 	/** Returns the newest alerts that match the predicate `of`, newest first. */
 	last(limit: number, of: (sensorId: string, at: number) => boolean = () => true): Alert[] {
-		return this.#kept.filter(({ at, sensor_id }) => of(sensor_id, at)).slice(0, limit);
+		return this.#recent.filter(({ at, sensor_id }) => of(sensor_id, at)).slice(0, limit);
 	}
 }

@@ -141,9 +141,9 @@ export function roomsPart(
 		isResponsible: mirrors.isResponsible,
 	});
 	const sweepVisits = { start: (scope: Scope) => void scope.every(VISIT_SWEEP_MS, () => visiting.sweep()) };
-	const kept = new SavedStates(database.ref, log);
+	const savedStates = new SavedStates(database.ref, log);
 	const supervisor = new Ref<Supervisor>("the rooms' supervisor");
-	const shared = { bus, owners, clock, documents: documents.registry, files, kept };
+	const shared = { bus, owners, clock, documents: documents.registry, files, savedStates };
 	const live = new Ref<LiveRooms>("the live rooms");
 	return parts.make(
 		{
@@ -153,7 +153,7 @@ export function roomsPart(
 				worker("WaitingRooms", () => waiting),
 				worker("RoomFiles", () => files),
 				worker("FileCopies", () => copies),
-				worker("RoomStates", () => kept),
+				worker("RoomStates", () => savedStates),
 				worker("RoomStatePhase", () => phase),
 				worker(
 					"RoomsDynamicSupervisor",
@@ -186,7 +186,7 @@ export function roomsPart(
 			files,
 			live,
 			phase,
-			tables: new TablesOfRooms(annotations, notePermissions, kept, copies, store, { clock, owners }),
+			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, { clock, owners }),
 			notePermissions,
 			rows,
 			store,

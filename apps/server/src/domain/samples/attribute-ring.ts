@@ -99,13 +99,13 @@ export class AttributeRing<V extends Component = number> {
 	 * @param sample a number, a vector of `stride` numbers, or a structured value.
 	 */
 	append(time: number, sample: V | Float64Array): number {
-		const kept = quantiseTime(time);
-		if (kept < this.#lastTime) return this.#insertLate(kept, sample);
+		const quantised = quantiseTime(time);
+		if (quantised < this.#lastTime) return this.#insertLate(quantised, sample);
 		let chunk = this.#newest;
-		if (chunk === null || this.#fill === chunk.capacity) chunk = this.#makeRoom(kept);
+		if (chunk === null || this.#fill === chunk.capacity) chunk = this.#makeRoom(quantised);
 		const index = this.#fill++;
-		chunk.setTime(index, kept);
-		this.#lastTime = kept;
+		chunk.setTime(index, quantised);
+		this.#lastTime = quantised;
 		this.#write(chunk, index, sample);
 		return this.head++;
 	}
@@ -203,12 +203,12 @@ export class AttributeRing<V extends Component = number> {
 	#evictHalf(chunk: SampleChunk<V>): void {
 		const from = this.#base + (this.#fill >> 1);
 		this.onEvict?.(from);
-		const kept = this.head - from;
+		const count = this.head - from;
 		let capacity = Math.min(FIRST_CAPACITY, 1 << this.#shift);
-		while (capacity < kept) capacity *= 2;
+		while (capacity < count) capacity *= 2;
 		const smaller = new SampleChunk<V>(this.#kind, this.stride, capacity);
 		smaller.begin(this.timeAt(from));
-		for (let k = 0; k < kept; k++) {
+		for (let k = 0; k < count; k++) {
 			smaller.setTime(k, this.timeAt(from + k));
 			for (let part = 0; part < this.stride; part++)
 				smaller.values[k * this.stride + part] = this.valueAt(from + k, part) as never;
@@ -217,7 +217,7 @@ export class AttributeRing<V extends Component = number> {
 		this.#chunks = [smaller];
 		this.#newest = smaller;
 		this.#base = from;
-		this.#fill = kept;
+		this.#fill = count;
 		this.#account(smaller.byteLength - chunk.byteLength);
 	}
 

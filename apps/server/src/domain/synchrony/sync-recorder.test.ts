@@ -6,11 +6,11 @@ import { SyncRecorder } from "./sync-recorder.ts";
 describe("SyncRecorder", () => {
 	it("stores known indices as derived series of the lobby's sensor until it stops", async () => {
 		const wires = new Wires();
-		const kept: unknown[] = [];
+		const appended: unknown[] = [];
 		const history = {
 			sensor: ({ provenance, sensorId }: { provenance: string; sensorId: string }) => ({
 				series: ({ attributeId }: { attributeId: string }) => ({
-					append: (t: number, value: number) => kept.push([sensorId, provenance, attributeId, t, value]),
+					append: (t: number, value: number) => appended.push([sensorId, provenance, attributeId, t, value]),
 				}),
 			}),
 		};
@@ -25,7 +25,7 @@ describe("SyncRecorder", () => {
 		wire.send({ at: 3_000, room: "choir", kind: "respiration", members: 2, index: 0.75, pValue: null });
 		await supervisor.stop();
 		wire.send({ at: 4_000, room: null, kind: "respiration", members: 3, index: 0.5, pValue: 0.2 });
-		expect(kept).toEqual([
+		expect(appended).toEqual([
 			["sync:lobby", "derived", "breathing_sync", 1_000, 0.5],
 			["sync:lobby", "derived", "hrv_sync", 3_000, -0.25],
 			["sync:choir", "derived", "breathing_sync", 3_000, 0.75],

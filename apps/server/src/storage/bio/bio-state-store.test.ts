@@ -25,9 +25,9 @@ describe("BioStateStore", () => {
 				["unknown", ""],
 			]),
 		);
-		const kept = await store.load("A");
-		expect(kept.size).toBe(1_199);
-		expect([kept.get("sensor:1"), kept.get("sensor:2"), kept.get("sensor:3")]).toEqual([
+		const loaded = await store.load("A");
+		expect(loaded.size).toBe(1_199);
+		expect([loaded.get("sensor:1"), loaded.get("sensor:2"), loaded.get("sensor:3")]).toEqual([
 			"newer",
 			undefined,
 			"state 3",

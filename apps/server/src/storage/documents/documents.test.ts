@@ -60,7 +60,7 @@ afterAll(() => temporary.stop());
 /** Starts a server's documents. `stop` closes them as a clean shutdown does. */
 async function start(clock: Clock = systemClock) {
 	const owners = new LocalOwners();
-	const kept: string[] = [];
+	const storedIds: string[] = [];
 	const supervisor = new Ref<Supervisor>("documents");
 	const store = new DocumentStore({
 		clock,
@@ -94,7 +94,7 @@ async function start(clock: Clock = systemClock) {
 		listReview: async () => (_before: ListState, after: ListState) => after,
 		storeAnnotation: async (_room: string, id: string) => {
 			database.get();
-			kept.push(id);
+			storedIds.push(id);
 			return true;
 		},
 	};
@@ -138,7 +138,7 @@ async function start(clock: Clock = systemClock) {
 	};
 	return {
 		store,
-		kept,
+		storedIds,
 		join,
 		call: (call: DocumentCall) => registry.call(ROOM, call),
 		stop: () => root.stop(),
@@ -216,10 +216,10 @@ it("applies a peer's annotation during a database outage, and writes it to the t
 	peer.putAnnotation(note("b"));
 	await waitUntil(() => peer.unsaved === 0);
 	expect(await server.notes()).toEqual(["a", "b"]);
-	expect(server.kept).toEqual([]);
+	expect(server.storedIds).toEqual([]);
 	isAway = false;
-	await waitUntil(() => server.kept.length > 0);
-	expect(server.kept).toEqual(["b"]);
+	await waitUntil(() => server.storedIds.length > 0);
+	expect(server.storedIds).toEqual(["b"]);
 	await server.stop();
 });
 
@@ -232,13 +232,13 @@ it("withholds an annotation about a sensor during a database outage, and moves i
 	peer.putAnnotation({ ...note("b"), sensor_id: "belt" });
 	await waitUntil(() => misses > 0, { what: "the write to the table" });
 	await clock.advance(20_000);
-	expect([await server.notes(), server.kept, peer.epoch]).toEqual([["b"], [], 0]);
+	expect([await server.notes(), server.storedIds, peer.epoch]).toEqual([["b"], [], 0]);
 	isAway = false;
 	await waitUntil(async () => {
 		await clock.advance(10_000);
 		return peer.epoch === 1;
 	});
-	expect([await server.notes(), server.kept]).toEqual([[], ["b"]]);
+	expect([await server.notes(), server.storedIds]).toEqual([[], ["b"]]);
 	await server.stop();
 });
 
@@ -258,7 +258,7 @@ it("refers clients to the REST API while an annotation about a sensor waits for 
 	};
 	await server.call({ kind: "follow", ticket });
 	(await server.join()).putAnnotation({ ...note("b"), sensor_id: "belt" });
-	await waitUntil(() => server.kept.length > 0);
+	await waitUntil(() => server.storedIds.length > 0);
 	expect(await server.call({ kind: "is withheld" })).toBe(false);
 	await clock.advance(10_000);
 	expect(await server.call({ kind: "is withheld" })).toBe(true);

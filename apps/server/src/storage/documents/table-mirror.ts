@@ -94,8 +94,8 @@ export class TableMirror {
 		const { log, scope, tables } = this.#context;
 		const annotation = this.#doc.state.annotations[id] ?? null;
 		try {
-			const isKept = await tables.storeAnnotation(this.#roomId, id, annotation);
-			if (!isKept && annotation !== null) this.#doc.removeAnnotation(id);
+			const isStored = await tables.storeAnnotation(this.#roomId, id, annotation);
+			if (!isStored && annotation !== null) this.#doc.removeAnnotation(id);
 		} catch (error) {
 			log.debug({ err: error, room: this.#roomId }, "failed to write an annotation to its table; will retry");
 			if (this.#missed.size === 0) scope.after(RETRY_MS, () => this.#track(this.#retryMissed()));

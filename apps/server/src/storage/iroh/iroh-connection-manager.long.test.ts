@@ -70,8 +70,8 @@ it("starts nothing when it is off", async () => {
 
 it("warns once if Iroh is unavailable on this machine, and does not retry", async () => {
 	const program = 'process.stderr.write("no binary"); process.exit(69)';
-	const launch = vi.fn((_program: string, keptOpen: number) =>
-		spawn(process.execPath, ["-e", program], { stdio: ["ignore", "ignore", "pipe", "pipe", keptOpen] }),
+	const launch = vi.fn((_program: string, lockFd: number) =>
+		spawn(process.execPath, ["-e", program], { stdio: ["ignore", "ignore", "pipe", "pipe", lockFd] }),
 	);
 	const manager = await start({ launch });
 	await waitUntil(() => manager.state.kind === "missing", { what: "the end of the process" });

@@ -195,7 +195,7 @@ export class IrohConnectionManager implements Worker, PeerNetwork {
 		const accept = (protocol: string) => this.#acceptors.get(protocol);
 		let endpoint: EndpointProcess;
 		try {
-			const context = { accept, keptOpen: lock.fd, launch, scope };
+			const context = { accept, lockFd: lock.fd, launch, scope };
 			endpoint = new EndpointProcess({ bind, protocols, relays, relayToken, secretKey }, context);
 		} finally {
 			lock.release();

@@ -12,7 +12,7 @@ $effect(() => void favorites.load());
 
 {#if starred.length > 0}
 	<TileGrid entries={starred} label="Favourites" plotHeight={120} detailed />
-{:else if favorites.areKept}
+{:else if favorites.areAvailable}
 	<EmptyState title="No favourites here yet">
 		Select the star on a sensor's page to add it here. Only you see your favourites.
 		{#snippet actions()}

@@ -66,8 +66,8 @@ describe("movement", () => {
 
 describe("thin", () => {
 	it("reduces to the limit and keeps the first and last points", () => {
-		const kept = thin([...Array(10_000).keys()], 100);
-		expect([kept.length, kept[0], kept[99]]).toEqual([100, 0, 9999]);
+		const thinned = thin([...Array(10_000).keys()], 100);
+		expect([thinned.length, thinned[0], thinned[99]]).toEqual([100, 0, 9999]);
 		expect(thin([1, 2, 3], 3)).toEqual([1, 2, 3]);
 	});
 });

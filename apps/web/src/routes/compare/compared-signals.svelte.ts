@@ -56,8 +56,8 @@ export class ComparedSignals {
 			const token = colors.get(sensor.sensor_id) ?? "--s1";
 			return { ...id, key, shownId, label, name: sensor.sensor_name, token, track, unit: attribute.unit };
 		});
-		const kept = new Set(signals.map(({ track }) => track));
-		for (const { track } of this.#signals) if (!kept.has(track)) track.close();
+		const inUse = new Set(signals.map(({ track }) => track));
+		for (const { track } of this.#signals) if (!inUse.has(track)) track.close();
 		if (JSON.stringify(signals, withoutTrack) !== JSON.stringify(this.#signals, withoutTrack))
 			this.#signals = signals;
 	}

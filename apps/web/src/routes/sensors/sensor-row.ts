@@ -69,7 +69,7 @@ function seenAt(sensor: SensorSummary): number | undefined {
 /** Filters and sorts rows by the query. Every word of the search text must match. */
 export function selectRows(rows: readonly SensorRow[], query: TableQuery): SensorRow[] {
 	const words = query.text.toLowerCase().split(/\s+/).filter(Boolean);
-	const kept = rows.filter(
+	const matching = rows.filter(
 		(row) =>
 			(query.state === "" || row.state === query.state) &&
 			(query.provenance === "" || row.provenance === query.provenance) &&
@@ -78,7 +78,7 @@ export function selectRows(rows: readonly SensorRow[], query: TableQuery): Senso
 	);
 	const compare = COMPARE[query.sort];
 	const sign = query.descending ? -1 : 1;
-	return kept.sort((a, b) => compare(a, b, sign) || byName(a, b) || (a.id < b.id ? -1 : 1));
+	return matching.sort((a, b) => compare(a, b, sign) || byName(a, b) || (a.id < b.id ? -1 : 1));
 }
 
 /** Attribute IDs match by prefix only, so that "2" finds Person 2 and not every sensor with `spo2`. */

@@ -40,7 +40,7 @@ const active = $derived(query.text || query.state || query.provenance || query.c
 		{#each Object.entries(STATE_LABEL) as [state, name] (state)}
 			<option value={state}>{word(name)}</option>
 		{/each}
-		{#if favorites.areKept}
+		{#if favorites.areAvailable}
 			<option value="favorites">Favourites</option>
 		{/if}
 		<option value="hidden">Hidden sensors</option>

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { UnsavedDrafts } from "./unsaved-drafts.ts";
 
-function storage(kept: string | null = null): Pick<Storage, "getItem" | "setItem"> {
+function storage(stored: string | null = null): Pick<Storage, "getItem" | "setItem"> {
 	return {
-		getItem: () => kept,
+		getItem: () => stored,
 		setItem: (_, value) => {
-			kept = value;
+			stored = value;
 		},
 	};
 }
@@ -28,7 +28,7 @@ it("keeps five drafts and evicts the least recently changed", () => {
 });
 
 it("starts without drafts if the stored data is invalid", () => {
-	for (const kept of ["{", "{}", '[["a"],["b",{"name":1}],[3,{}]]']) {
-		expect(new UnsavedDrafts(storage(kept)).all).toEqual([]);
+	for (const stored of ["{", "{}", '[["a"],["b",{"name":1}],[3,{}]]']) {
+		expect(new UnsavedDrafts(storage(stored)).all).toEqual([]);
 	}
 });

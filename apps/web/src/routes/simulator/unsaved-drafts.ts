@@ -45,8 +45,8 @@ export class UnsavedDrafts {
 
 	#read(): [string, UnsavedDraft][] {
 		try {
-			const kept: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? "[]");
-			return Array.isArray(kept) ? kept.filter(isEntry) : [];
+			const stored: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? "[]");
+			return Array.isArray(stored) ? stored.filter(isEntry) : [];
 		} catch {
 			// Ignore invalid stored data.
 			return [];

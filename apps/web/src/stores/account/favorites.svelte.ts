@@ -10,7 +10,7 @@ class Favorites {
 	#isShown = false;
 
 	/** Whether the user has an account in which favourites can be stored. */
-	get areKept(): boolean {
+	get areAvailable(): boolean {
 		if (this.#isShown) return true;
 		return person.me?.role === "user" || person.me?.role === "admin";
 	}
@@ -30,7 +30,7 @@ class Favorites {
 	/** Loads the favourites once per signed-in user. */
 	async load(): Promise<void> {
 		const id = person.me?.id;
-		if (this.#isShown || !this.areKept || id === this.#askedFor) return;
+		if (this.#isShown || !this.areAvailable || id === this.#askedFor) return;
 		this.#askedFor = id;
 		try {
 			this.#ids = new Set((await rest.request<{ favorites: string[] }>(PATH)).favorites);

@@ -18,7 +18,7 @@ export class Preferences {
 	readonly #store: PreferenceStore;
 	readonly #takers = new Map<string, (value: JsonValue) => void>();
 	readonly #changed = new Map<string, JsonValue>();
-	#kept: Readonly<Record<string, JsonValue>> = {};
+	#stored: Readonly<Record<string, JsonValue>> = {};
 	#account: string | undefined;
 
 	constructor(store: PreferenceStore) {
@@ -34,7 +34,7 @@ export class Preferences {
 	 */
 	register(name: string, take: (value: JsonValue) => void): (value: JsonValue) => void {
 		this.#takers.set(name, take);
-		const value = this.#changed.get(name) ?? this.#kept[name];
+		const value = this.#changed.get(name) ?? this.#stored[name];
 		if (value !== undefined) take(value);
 		return (value) => {
 			this.#changed.set(name, value);
@@ -48,13 +48,13 @@ export class Preferences {
 		this.#account = account;
 		if (this.#changed.size > 0) void this.#write(Object.fromEntries(this.#changed));
 		try {
-			this.#kept = await this.#store.read();
+			this.#stored = await this.#store.read();
 		} catch {
 			this.#account = undefined; // Keep this browser's values; the next call retries.
 			return;
 		}
 		for (const [name, take] of this.#takers) {
-			const value = this.#kept[name];
+			const value = this.#stored[name];
 			if (value !== undefined && !this.#changed.has(name)) take(value);
 		}
 	}

@@ -33,9 +33,9 @@ describe("the client's alerts", () => {
 
 	it("are limited in number", () => {
 		const many = Array.from({ length: 300 }, (_, i) => alert(i));
-		const kept = mergeAlerts(many.slice(0, 100), { alerts: many.slice(100) });
-		expect(kept).toHaveLength(MAX_ALERTS);
-		expect(kept[0]!.id).toBe(299);
+		const merged = mergeAlerts(many.slice(0, 100), { alerts: many.slice(100) });
+		expect(merged).toHaveLength(MAX_ALERTS);
+		expect(merged[0]!.id).toBe(299);
 	});
 
 	it("show one entry per sensor and omit old alerts", () => {

@@ -83,8 +83,8 @@ class Router {
 
 	/** Returns `path` with the named parameters copied from the current query, if present. */
 	keeping(names: readonly string[], path: string): string {
-		const kept = new URLSearchParams([...this.query].filter(([name]) => names.includes(name)));
-		return kept.size === 0 ? path : `${path}?${kept}`;
+		const carried = new URLSearchParams([...this.query].filter(([name]) => names.includes(name)));
+		return carried.size === 0 ? path : `${path}?${carried}`;
 	}
 
 	/** Global click handler. Handles plain clicks on internal links and leaves all other clicks to the browser. */

@@ -98,11 +98,11 @@ export class ViewLayout {
 		this.#preview = moveTo(this.#layout, this.#sensorIds(), moved, target);
 	}
 
-	/** Ends the preview, and applies it if `isKept`. */
-	settle(isKept: boolean): void {
+	/** Ends the preview, and applies it if `applies`. */
+	settle(applies: boolean): void {
 		const preview = this.#preview;
 		this.#preview = undefined;
-		if (isKept && preview !== undefined) this.#change(preview);
+		if (applies && preview !== undefined) this.#change(preview);
 	}
 
 	/** Resets to the default layout. */

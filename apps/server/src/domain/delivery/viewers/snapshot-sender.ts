@@ -71,13 +71,13 @@ function selectedRanges(
 	position: number,
 	end: number,
 ): SampleRange[] {
-	const kept = selectedPositions(attribute, Math.max(position, attribute.ring.tail), end);
+	const positions = selectedPositions(attribute, Math.max(position, attribute.ring.tail), end);
 	const pieces: SampleRange[] = [];
 	let expected = position;
-	for (let k = 0; k < kept.length; ) {
-		const from = kept[k]!;
+	for (let k = 0; k < positions.length; ) {
+		const from = positions[k]!;
 		let to = from + 1;
-		for (k++; kept[k] === to; k++) to++;
+		for (k++; positions[k] === to; k++) to++;
 		pieces.push({ topic, attribute, from, to, jumps: from !== expected, late: null });
 		expected = to;
 	}
@@ -90,7 +90,7 @@ function lastEvent(position: number, { ring }: StreamSource): number {
 
 function selectedPositions({ ring, type }: StreamSource, from: number, to: number): number[] {
 	if (type.delivery === "event") return Array.from({ length: to - from }, (_, k) => from + k);
-	const kept = new Set([to - 1]);
+	const positions = new Set([to - 1]);
 	if (type.delivery === "every" && type.shape === "scalar") {
 		let least = from;
 		let greatest = from;
@@ -98,7 +98,7 @@ function selectedPositions({ ring, type }: StreamSource, from: number, to: numbe
 			if (ring.valueAt(position)! < ring.valueAt(least)!) least = position;
 			if (ring.valueAt(position)! > ring.valueAt(greatest)!) greatest = position;
 		}
-		kept.add(least).add(greatest);
+		positions.add(least).add(greatest);
 	}
-	return [...kept].sort((a, b) => a - b);
+	return [...positions].sort((a, b) => a - b);
 }

@@ -198,9 +198,9 @@ describe("memory", () => {
 			expect(heapLimit(none, 320 * MIB)).toBe(320 * MIB);
 		const heap = new HeapUse();
 		const before = heap.read();
-		const kept = Array.from({ length: 200_000 }, (_, n) => ({ n }));
+		const retained = Array.from({ length: 200_000 }, (_, n) => ({ n }));
 		expect(heap.read()).toBeGreaterThan(before);
-		expect(kept).toHaveLength(200_000);
+		expect(retained).toHaveLength(200_000);
 		expect(before).toBeLessThan(0.9);
 	});
 });

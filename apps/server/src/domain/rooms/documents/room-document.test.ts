@@ -5,7 +5,7 @@ import { RoomDocument, type RoomDocumentContext } from "./room-document.ts";
 const MEDIA = { items: [{ id: "new" }], item_id: "new" };
 
 /** A room whose document contains the media playlist. */
-function roomWith(read: RoomDocumentContext["kept"]["read"], lists = ["media"]): RoomDocument {
+function roomWith(read: RoomDocumentContext["savedStates"]["read"], lists = ["media"]): RoomDocument {
 	return new RoomDocument("choir", {
 		bus: new LocalBus(),
 		documents: {
@@ -16,7 +16,7 @@ function roomWith(read: RoomDocumentContext["kept"]["read"], lists = ["media"]):
 			}),
 			callIfRunning: async () => {},
 		},
-		kept: { read },
+		savedStates: { read },
 	});
 }
 

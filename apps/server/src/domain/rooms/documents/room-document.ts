@@ -16,7 +16,7 @@ const PRESENCE_INTERVAL_MS = 20_000;
 export interface RoomDocumentContext {
 	readonly bus: Bus;
 	readonly documents: Pick<DocumentRegistry, "call" | "has" | "isInUse" | "callIfRunning">;
-	readonly kept: Pick<SavedStates, "read">;
+	readonly savedStates: Pick<SavedStates, "read">;
 }
 
 /** Connects the surfaces of a live room to the room's document. */
@@ -33,13 +33,13 @@ export class RoomDocument {
 
 	/** Returns the saved states of the named surfaces: from the document if it contains them, otherwise from the tables. */
 	async read(surfaces: readonly string[]): Promise<Readonly<Record<string, object>>> {
-		const { documents, kept } = this.#context;
+		const { documents, savedStates } = this.#context;
 		this.#exists = await documents.has(this.#roomId);
-		if (!this.#exists) return await kept.read(this.#roomId);
+		if (!this.#exists) return await savedStates.read(this.#roomId);
 		const { lists } = (await documents.call(this.#roomId, { kind: "read" })) as DocumentContent;
 		const states = Object.fromEntries(lists.map((state) => [surfaceOf(state.list), storedList(state)]));
 		if (surfaces.every((name) => name in states)) return states;
-		const stored = await kept.read(this.#roomId).catch((error: unknown) => {
+		const stored = await savedStates.read(this.#roomId).catch((error: unknown) => {
 			// During a database outage, the room opens without its other states if no playlist would be lost.
 			if (LISTS.every((list) => surfaceOf(list) in states)) return {};
 			throw error;

@@ -19,7 +19,7 @@ import { surfaceOf } from "./shared-list.ts";
 /** Reads and writes shared room state in the tables `room_states` and `room_annotations`. */
 export class TablesOfRooms implements RoomTables {
 	readonly #annotations: Annotations;
-	readonly #kept: SavedStates;
+	readonly #savedStates: SavedStates;
 	readonly #permissions: AnnotationPermissions;
 	readonly #copies: Pick<FileCopies, "listed">;
 	readonly #store: Pick<RoomStore, "change" | "find">;
@@ -28,13 +28,13 @@ export class TablesOfRooms implements RoomTables {
 	constructor(
 		annotations: Annotations,
 		permissions: AnnotationPermissions,
-		kept: SavedStates,
+		savedStates: SavedStates,
 		copies: Pick<FileCopies, "listed">,
 		store: Pick<RoomStore, "change" | "find">,
 		live: { readonly clock: Clock; readonly owners: Owners },
 	) {
 		this.#annotations = annotations;
-		this.#kept = kept;
+		this.#savedStates = savedStates;
 		this.#permissions = permissions;
 		this.#copies = copies;
 		this.#store = store;
@@ -42,7 +42,7 @@ export class TablesOfRooms implements RoomTables {
 	}
 
 	async read(roomId: string): Promise<{ lists: StoredList[]; annotations: Annotation[] }> {
-		const states = await this.#kept.read(roomId);
+		const states = await this.#savedStates.read(roomId);
 		const lists = LISTS.map((list) => {
 			const { item_id = null, items = [] } = (states[surfaceOf(list)] ?? {}) as SavedPlaylist<never>;
 			return { list, items, item_id };
@@ -85,7 +85,7 @@ export class TablesOfRooms implements RoomTables {
 	}
 
 	storeList(roomId: string, { item_id, items, list }: StoredList): void {
-		this.#kept.keep(roomId, surfaceOf(list), () => ({ items, item_id }));
+		this.#savedStates.keep(roomId, surfaceOf(list), () => ({ items, item_id }));
 		this.#copies.listed(roomId, items);
 	}
 

@@ -18,31 +18,31 @@ interface Handover {
 
 interface HandoverContext {
 	readonly clock: Clock;
-	readonly kept: Pick<SavedStates, "keep" | "read">;
+	readonly savedStates: Pick<SavedStates, "keep" | "read">;
 }
 
 /** Stores what a room is playing and who controls it, for the node that takes the room over. */
 export function saveHandover(
-	{ clock, kept }: HandoverContext,
+	{ clock, savedStates }: HandoverContext,
 	roomId: string,
 	surfaces: ReadonlyMap<string, Surface>,
 	fence: Fence,
 ): void {
 	const live = Object.fromEntries(Array.from(surfaces, ([name, surface]) => [name, surface.liveState()]));
 	const handover: Handover = { at: clock.now(), surfaces: live };
-	kept.keep(roomId, KEY, () => handover, fence);
+	savedStates.keep(roomId, KEY, () => handover, fence);
 }
 
 /** Restores the playback and control state that the room's previous node saved. A saved state is used only once. */
 export async function resumeHandover(
-	{ clock, kept }: HandoverContext,
+	{ clock, savedStates }: HandoverContext,
 	roomId: string,
 	surfaces: ReadonlyMap<string, Surface>,
 	fence: Fence,
 ): Promise<void> {
-	const { at, surfaces: live }: Handover = (await kept.read(roomId))[KEY] ?? {};
+	const { at, surfaces: live }: Handover = (await savedStates.read(roomId))[KEY] ?? {};
 	if (at === undefined) return;
-	kept.keep(roomId, KEY, () => ({}), fence);
+	savedStates.keep(roomId, KEY, () => ({}), fence);
 	if (clock.now() - at > VALID_MS) return;
 	for (const [name, state] of Object.entries(live ?? {})) surfaces.get(name)?.resume(state);
 }

@@ -64,7 +64,7 @@ async function start(surfaces = {}) {
 			callIfRunning: async () => {},
 		},
 		files: { drop: async () => {} },
-		kept: { read: async () => ({}), keep: () => {}, flush: async () => {} } as unknown as SavedStates,
+		savedStates: { read: async () => ({}), keep: () => {}, flush: async () => {} } as unknown as SavedStates,
 		store: {
 			get: () => room,
 			onChange: (listener) => {

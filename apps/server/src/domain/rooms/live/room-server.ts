@@ -13,7 +13,7 @@ import type { Actor, Answer, Surface, SurfaceContext } from "./surface.ts";
 
 /** A type of surface that a room can share. */
 export interface SurfaceKind {
-	readonly open: (context: SurfaceContext, kept: object | undefined) => Surface;
+	readonly open: (context: SurfaceContext, saved: object | undefined) => Surface;
 	/** Whether the surface is enabled in the room. */
 	readonly isOn: (room: Room) => boolean;
 }
@@ -23,7 +23,7 @@ export interface RoomServerContext extends RoomDocumentContext {
 	readonly clock: Clock;
 	/** By event name. */
 	readonly surfaces: Readonly<Record<string, SurfaceKind>>;
-	readonly kept: SavedStates;
+	readonly savedStates: SavedStates;
 	readonly files: Pick<RoomFiles, "drop">;
 	readonly owners: Owners;
 }
@@ -75,7 +75,7 @@ export class RoomServer implements Worker {
 
 	async start(scope: Scope): Promise<void> {
 		this.#scope = scope;
-		const { clock, files, kept, owners, surfaces } = this.#context;
+		const { clock, files, savedStates, owners, surfaces } = this.#context;
 		const document = new RoomDocument(this.#room.id, this.#context);
 		this.#document = document;
 		const fence = owners.fence(this.#room.topic);
@@ -89,11 +89,11 @@ export class RoomServer implements Worker {
 					broadcast: (update) => this.#emitSurface(name, update),
 					drop: (address) => scope.run(files.drop(this.#room.id, address)),
 					save: () => {
-						kept.keep(this.#room.id, name, () => surface.savedState(), fence);
+						savedStates.keep(this.#room.id, name, () => surface.savedState(), fence);
 						const shared = document.changed(name, surface.control.state.holder?.id ?? null);
 						scope.run(shared);
 						if (fence === null) return;
-						const flushed = kept.flush(this.#room.id);
+						const flushed = savedStates.flush(this.#room.id);
 						this.#saved = Promise.allSettled([shared]).then(() => flushed);
 					},
 				},
@@ -123,7 +123,7 @@ export class RoomServer implements Worker {
 		);
 		// Another server claimed the room first and will receive the calls.
 		if (claim === undefined) scope.done();
-		else scope.defer(() => void claim.release(kept.flush(this.#room.id)));
+		else scope.defer(() => void claim.release(savedStates.flush(this.#room.id)));
 	}
 
 	/**
@@ -136,8 +136,8 @@ export class RoomServer implements Worker {
 		if (this.#saved === before) return answer;
 		const { clock } = this.#context;
 		const timeout = new Promise<boolean>((resolve) => clock.setTimeout(() => resolve(true), SAVE_MS));
-		return Promise.race([this.#saved, timeout]).then((isKept) =>
-			isKept ? answer : new SensoctoError("unavailable"),
+		return Promise.race([this.#saved, timeout]).then((isSaved) =>
+			isSaved ? answer : new SensoctoError("unavailable"),
 		);
 	}
 

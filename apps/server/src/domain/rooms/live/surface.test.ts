@@ -12,13 +12,13 @@ const PLACE = "/api/media/room/";
 /** Both surfaces as rooms open them, each with a URL that it accepts. */
 const SURFACES = {
 	media: {
-		open: (context: SurfaceContext, kept?: object) =>
-			new MediaSurface(context, kept as SavedMedia | undefined),
+		open: (context: SurfaceContext, saved?: object) =>
+			new MediaSurface(context, saved as SavedMedia | undefined),
 		file: "song.mp3",
 	},
 	object3d: {
-		open: (context: SurfaceContext, kept?: object) =>
-			new Object3DSurface(context, kept as SavedObject3D | undefined),
+		open: (context: SurfaceContext, saved?: object) =>
+			new Object3DSurface(context, saved as SavedObject3D | undefined),
 		file: "scene.ply",
 	},
 };
@@ -33,7 +33,7 @@ function rig(name: keyof typeof SURFACES) {
 	const { file, open } = SURFACES[name];
 	const dropped: string[] = [];
 	let ids = 0;
-	let kept: object | undefined;
+	let saved: object | undefined;
 	/** The state of a client that has received every update. */
 	let seen: object = {};
 	const context: SurfaceContext = {
@@ -43,7 +43,7 @@ function rig(name: keyof typeof SURFACES) {
 			seen = { ...seen, ...update };
 		},
 		save: () => {
-			kept = JSON.parse(JSON.stringify(surface.savedState()));
+			saved = JSON.parse(JSON.stringify(surface.savedState()));
 		},
 		drop: (address) => dropped.push(address),
 	};
@@ -55,8 +55,8 @@ function rig(name: keyof typeof SURFACES) {
 		clock,
 		dropped,
 		surface,
-		kept: () => kept,
-		reopened: () => open(context, kept),
+		saved: () => saved,
+		reopened: () => open(context, saved),
 		seen: () => seen,
 	};
 }
@@ -97,7 +97,7 @@ function anyRequest(rng: SeededRng, surface: Surface): unknown {
 describe.each(["media", "object3d"] as const)("the surface %s", (name) => {
 	it("handles any request, and sends updates that add up to the snapshot and the stored state", () =>
 		withSeed(async (rng) => {
-			const { add, clock, kept, reopened, seen, surface } = rig(name);
+			const { add, clock, saved, reopened, seen, surface } = rig(name);
 			for (let n = 0; n < 3_000; n++) {
 				if (rng.chance(0.1)) expect(add(n)).toHaveProperty("item");
 				surface.receive(
@@ -111,7 +111,7 @@ describe.each(["media", "object3d"] as const)("the surface %s", (name) => {
 				if (items.length > 150)
 					for (const { id } of items) surface.receive({ do: "remove", item_id: id }, force(surface));
 			}
-			expect(kept()).toEqual(JSON.parse(JSON.stringify(surface.savedState())));
+			expect(saved()).toEqual(JSON.parse(JSON.stringify(surface.savedState())));
 			const again = shown(reopened());
 			expect(again.items).toEqual(shown(surface).items);
 			expect(again.player.item_id).toBe(shown(surface).player.item_id);

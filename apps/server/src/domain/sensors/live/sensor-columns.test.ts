@@ -51,11 +51,11 @@ describe("Sensor.ingestColumns", () => {
 		expect(columns.stored.sort(by)).toEqual(rows.stored.sort(by));
 		expect(columns.stored).toHaveLength(21);
 		expect(inColumns.lastSeenAt).toBe(2_500);
-		const kept = (record: SensorRecord) =>
+		const stored = (record: SensorRecord) =>
 			[...record.store!.values()]
 				.map(({ id, ring, type }) => [id, type.type, ring.head, ring.lastTime])
 				.sort();
-		expect(kept(inColumns)).toEqual(kept(inRows));
+		expect(stored(inColumns)).toEqual(stored(inRows));
 	});
 });
 

@@ -48,7 +48,7 @@ describe("cleanup of inactive rows", () => {
 
 	it("deletes the learned state of a sensor after 30 days without an update", async () => {
 		const store = new BioStateStore(history.temporary);
-		const kept = async () => [
+		const stored = async () => [
 			...(await store.load("NoveltyDetector")).keys(),
 			...(await store.load("PredictiveLoadBalancer")).keys(),
 		];
@@ -56,11 +56,11 @@ describe("cleanup of inactive rows", () => {
 		await store.save("NoveltyDetector", new Map([["speaking", "b"]]));
 		await store.save("PredictiveLoadBalancer", new Map([["gone", "c"]]));
 		await lookAfter(29);
-		await expect(kept()).resolves.toEqual(["gone", "speaking", "gone"]);
+		await expect(stored()).resolves.toEqual(["gone", "speaking", "gone"]);
 		await history.rows(`update bio_states set updated_at = now() - interval '20 days'`);
 		await store.save("NoveltyDetector", new Map([["speaking", "more"]]));
 		await lookAfter(11);
-		await expect(kept()).resolves.toEqual(["speaking"]);
+		await expect(stored()).resolves.toEqual(["speaking"]);
 	});
 
 	it("deletes writers and spill positions after their respective periods", async () => {

@@ -74,8 +74,8 @@ async function inTransaction(
 	for (const seriesId of await findCrossing(client, hourRows.map(idOf), hour, spanMs))
 		await splitChunks(client, seriesId, hour, spanMs);
 	const expired = hourRows.filter((hourRow) => hourRow.expired).map(idOf);
-	const kept = hourRows.filter((hourRow) => !hourRow.expired);
-	const outcomes = kept.length > 0 ? await processAll(client, hour, kept) : [];
+	const unexpired = hourRows.filter((hourRow) => !hourRow.expired);
+	const outcomes = unexpired.length > 0 ? await processAll(client, hour, unexpired) : [];
 	const replaced = outcomes.filter(({ rows }) => rows !== undefined);
 	await deleteChunks(client, hour, [...expired, ...replaced.map(({ seriesId }) => seriesId)]);
 	await storeChunks(

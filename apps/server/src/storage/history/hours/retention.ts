@@ -82,14 +82,14 @@ async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLog
 		if (midnight >= before) continue;
 		const range = [timestamp(midnight), timestamp(midnight + DAY_MS)];
 		const isOfDay = "hour >= $1::timestamptz and hour < $2::timestamptz";
-		const kept = `select from history_hours where ${isOfDay} and expired_at is null limit 1`;
+		const unexpiredHours = `select from history_hours where ${isOfDay} and expired_at is null limit 1`;
 		const known = await pool.query(`select from history_hours where ${isOfDay} limit 1`, range);
 		// If dropping this partition was postponed earlier, its `history_hours` rows may have been deleted since. In that
 		// case, drop the partition only if it is empty.
 		const isInUse =
 			known.rowCount === 0
 				? `select from ${name} where t0 >= $1::timestamptz and t0 < $2::timestamptz limit 1`
-				: kept;
+				: unexpiredHours;
 		if ((await pool.query(isInUse, range)).rowCount !== 0) continue;
 		await inTransaction(pool, async (client) => {
 			await client.query("set local lock_timeout = '2s'");

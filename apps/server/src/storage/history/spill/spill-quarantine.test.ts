@@ -28,28 +28,31 @@ function damaged(name: string, bytes: number): string {
 
 describe("SpillQuarantine", () => {
 	it("keeps files up to its limit, then removes and counts the oldest", async () => {
-		const kept = quarantine();
-		await Promise.all([kept.keep(damaged("0000000009_a.spill", 400)), kept.keep(damaged("1_b.spill", 600))]);
-		expect([readdirSync(directory).length, kept.removed]).toEqual([2, 0]);
-		await kept.keep(damaged("0000000001_c.spill", 1));
+		const files = quarantine();
+		await Promise.all([
+			files.keep(damaged("0000000009_a.spill", 400)),
+			files.keep(damaged("1_b.spill", 600)),
+		]);
+		expect([readdirSync(directory).length, files.removed]).toEqual([2, 0]);
+		await files.keep(damaged("0000000001_c.spill", 1));
 		expect(readdirSync(directory)).toEqual(["0000000001_c.spill", "1_b.spill"]);
-		expect(kept.removed).toBe(1);
+		expect(files.removed).toBe(1);
 	});
 
 	it("removes a single file that exceeds the limit", async () => {
-		const kept = quarantine();
-		await kept.keep(damaged("1_a.spill", 10));
-		await kept.keep(damaged("1_b.spill", LIMIT + 1));
-		expect([readdirSync(directory), kept.removed]).toEqual([["1_a.spill"], 1]);
+		const files = quarantine();
+		await files.keep(damaged("1_a.spill", 10));
+		await files.keep(damaged("1_b.spill", LIMIT + 1));
+		expect([readdirSync(directory), files.removed]).toEqual([["1_a.spill"], 1]);
 	});
 
 	it("applies the limit to files from earlier processes, and tolerates a missing folder", async () => {
 		await quarantine().open();
 		for (const name of ["1_a.spill", "1_b.spill", "1_c.spill"])
 			await spillFiles.move(damaged(name, 400), directory, name);
-		const kept = quarantine();
-		await kept.open();
-		expect([readdirSync(directory), kept.removed]).toEqual([["1_b.spill", "1_c.spill"], 1]);
+		const files = quarantine();
+		await files.open();
+		expect([readdirSync(directory), files.removed]).toEqual([["1_b.spill", "1_c.spill"], 1]);
 	});
 
 	it("accepts a file even if another process removes one concurrently or removal fails", async () => {
@@ -63,9 +66,9 @@ describe("SpillQuarantine", () => {
 	});
 
 	it("rejects if a file cannot be moved, and accepts the next file", async () => {
-		const kept = quarantine();
-		await expect(kept.keep(path.join(root, "1_absent.spill"))).rejects.toThrow("ENOENT");
-		await kept.keep(damaged("1_a.spill", 10));
+		const files = quarantine();
+		await expect(files.keep(path.join(root, "1_absent.spill"))).rejects.toThrow("ENOENT");
+		await files.keep(damaged("1_a.spill", 10));
 		expect(readdirSync(directory)).toEqual(["1_a.spill"]);
 	});
 });

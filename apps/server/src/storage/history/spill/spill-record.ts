@@ -125,13 +125,13 @@ export function decodeRecord(payload: Buffer, handles: HandleDirectory): SpillGr
 /** Re-encodes a record without its waveform rows. */
 export function withoutWaveforms(number: number, payload: Buffer): Buffer[] {
 	const { index, from } = readIndex(payload);
-	const kept: Buffer[] = [];
+	const scalarRows: Buffer[] = [];
 	let at = from;
 	for (const { waveform, length } of index.rows) {
-		if (!waveform) kept.push(payload.subarray(at, at + length));
+		if (!waveform) scalarRows.push(payload.subarray(at, at + length));
 		at += length;
 	}
-	return assemble(number, { ...index, rows: index.rows.filter(({ waveform }) => !waveform) }, kept);
+	return assemble(number, { ...index, rows: index.rows.filter(({ waveform }) => !waveform) }, scalarRows);
 }
 
 /** Reads the header at offset `at`. Returns `undefined` if there is no header with a valid checksum. */

@@ -109,7 +109,7 @@ export class SpillSegment {
 	/** Rewrites the file without waveforms. @returns the number of samples dropped */
 	async dropWaveforms(files: SpillFiles): Promise<number> {
 		const lost = this.waveformSamples;
-		const kept: Buffer[] = [];
+		const remaining: Buffer[] = [];
 		const records: SegmentRecord[] = [];
 		let at = 0;
 		for (const record of this.records) {
@@ -120,10 +120,10 @@ export class SpillSegment {
 			}
 			const parts = withoutWaveforms(record.number, payload);
 			records.push({ ...readHeader(parts[0]!, 0)!, at });
-			kept.push(...parts);
+			remaining.push(...parts);
 			at += lengthOf(parts);
 		}
-		await files.replace(this.file, kept);
+		await files.replace(this.file, remaining);
 		this.records = records;
 		this.bytes = at;
 		return lost;

@@ -193,7 +193,7 @@ export class SpillStore {
 		this.damaged += records;
 		this.lost += samples;
 		this.#options.logger.error(
-			{ file: segment.file, records, samples, keptIn: this.#options.quarantine.directory },
+			{ file: segment.file, records, samples, quarantine: this.#options.quarantine.directory },
 			"a spill file is damaged; its intact records are kept",
 		);
 	}

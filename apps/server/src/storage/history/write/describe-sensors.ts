@@ -149,13 +149,13 @@ async function upsertAttributes(
 ) {
 	const byKey = new Map<string, unknown[]>();
 	for (const [sensor, rowId] of rowIds)
-		for (const { descriptor: d, isPersisted: isKept } of sensor.allSeries) {
+		for (const { descriptor: d, isPersisted } of sensor.allSeries) {
 			const kind = d.precision === "json" ? "jsonb" : `float${d.precision / 8}`;
 			const fields = [storable(d.attributeType), d.unit && storable(d.unit), d.samplingRateHz];
 			const shown = d.displayName ? storable(d.displayName) : null;
 			byKey.set(`${rowId} ${d.attributeId}`, [
 				...[newId(), rowId, storable(d.attributeId), ...fields, shown, kind, d.stride],
-				...[d.delivery ?? "latest", d.provenance, isKept, sensor.withdrawn.has(d.attributeId)],
+				...[d.delivery ?? "latest", d.provenance, isPersisted, sensor.withdrawn.has(d.attributeId)],
 			]);
 		}
 	const series = new Map<string, Map<string, number>>();

@@ -297,10 +297,10 @@ describe("RepoReplicatorPool", () => {
 			send(200);
 			process.kill(embedded.pid()!, "SIGKILL");
 			await waitUntil(() => embedded.pid() === undefined);
-			const kept = new Set(acknowledged);
+			const expected = new Set(acknowledged);
 			await temporary.watch();
 			const ids = (await stored(sensor)).map(({ value }) => value);
-			expect([...kept].filter((value) => !ids.includes(value))).toEqual([]);
+			expect([...expected].filter((value) => !ids.includes(value))).toEqual([]);
 		}
 		await pool.drain();
 		expect((await stored(sensor)).map(({ value }) => value)).toEqual(

@@ -31,7 +31,7 @@ export class SensorHandle {
 	readonly #series = new Map<string, SeriesHandle>();
 	/** Attributes that their devices have withdrawn. The database may not reflect this yet. */
 	readonly #withdrawn = new Set<string>();
-	#isKept = false;
+	#isPersisted = false;
 	/** When the sensor came online, in server ms. Used only until the sensor is stored. */
 	#onlineSince: number | null = null;
 	/** When its devices were asked to pause, in server ms. */
@@ -44,13 +44,13 @@ export class SensorHandle {
 
 	/** Whether the sensor is stored or queued to be stored. */
 	get isPersisted(): boolean {
-		return this.#isKept;
+		return this.#isPersisted;
 	}
 
 	/** Stores the sensor from now on, even if it has no samples. */
 	persist(): this {
-		if (this.#isKept) return this;
-		this.#isKept = true;
+		if (this.#isPersisted) return this;
+		this.#isPersisted = true;
 		this.queue.addDescription(this);
 		if (this.#onlineSince !== null) this.#addPresence("online", this.#onlineSince);
 		if (this.#pausedSince !== null) this.#addPresence("paused", this.#pausedSince);
@@ -126,7 +126,7 @@ export class SensorHandle {
 	/** Records that the sensor connected at `atMs` (server time). */
 	online(atMs: number): void {
 		this.isOnline = true;
-		if (this.#isKept) this.#addPresence("online", atMs);
+		if (this.#isPersisted) this.#addPresence("online", atMs);
 		else this.#onlineSince ??= atMs;
 	}
 
@@ -134,7 +134,7 @@ export class SensorHandle {
 	offline(atMs: number): void {
 		this.setPaused(false, atMs);
 		this.isOnline = false;
-		if (this.#isKept) this.#addPresence("offline", atMs);
+		if (this.#isPersisted) this.#addPresence("offline", atMs);
 		else this.#onlineSince = null;
 	}
 
@@ -142,13 +142,13 @@ export class SensorHandle {
 	setPaused(paused: boolean, atMs: number): void {
 		if (paused === (this.#pausedSince !== null) || (paused && !this.isOnline)) return;
 		this.#pausedSince = paused ? atMs : null;
-		if (this.#isKept) this.#addPresence(paused ? "paused" : "resumed", atMs);
+		if (this.#isPersisted) this.#addPresence(paused ? "paused" : "resumed", atMs);
 	}
 
 	/** Marks the description as changed, so that it is stored again. */
 	touch(): void {
 		this.revision += 1;
-		if (this.#isKept) this.queue.addDescription(this);
+		if (this.#isPersisted) this.queue.addDescription(this);
 	}
 
 	#addPresence(what: PresenceEvent["what"], atMs: number): void {

@@ -25,7 +25,7 @@ export class SeriesHandle {
 	expectedRateHz: () => number | null = () => this.descriptor.samplingRateHz;
 	/** Whether an open chunk has samples. If so, the series is on the queue's dirty list. */
 	dirty = false;
-	#isKept = false;
+	#isPersisted = false;
 	readonly #queue: ShardQueue;
 	readonly #numeric: NumericChunk | undefined;
 	#json: JsonChunk | undefined;
@@ -39,24 +39,24 @@ export class SeriesHandle {
 
 	/** Whether the series has samples in an open chunk, or samples that still need a series id. */
 	get hasPendingWrites(): boolean {
-		return this.dirty || (this.#isKept && this.seriesId === 0);
+		return this.dirty || (this.#isPersisted && this.seriesId === 0);
 	}
 
 	/** Whether the series is stored or queued to be stored. */
 	get isPersisted(): boolean {
-		return this.#isKept;
+		return this.#isPersisted;
 	}
 
 	/** Called when a series that is not dirty receives a sample. */
 	sampled(): void {
 		this.dirty = true;
-		this.#isKept = true;
+		this.#isPersisted = true;
 		this.sensor.sampled(this);
 	}
 
 	/** Marks the series to be stored even without new samples, because rows that are already encoded refer to it. */
 	persist(): this {
-		this.#isKept = true;
+		this.#isPersisted = true;
 		return this;
 	}
 

@@ -50,8 +50,8 @@ describe("ShardQueue", () => {
 		expect(queue.dropped % HISTORY.chunkSamples).toBe(0);
 		const rows = queue.take()!.rows;
 		expect(rows.filter(({ series }) => series.descriptor === slow)).toHaveLength(2);
-		const kept = rows.filter(({ series }) => series.descriptor.attributeId === "ecg");
-		expect(kept[0]!.t0).toBe(queue.dropped);
+		const remaining = rows.filter(({ series }) => series.descriptor.attributeId === "ecg");
+		expect(remaining[0]!.t0).toBe(queue.dropped);
 		expect(queue.depth).toBe(10 * HISTORY.chunkSamples + 1 + 2 - queue.dropped);
 	});
 
@@ -80,14 +80,14 @@ describe("ShardQueue", () => {
 	it("fails only the barriers of a sensor that lost samples", () => {
 		const queue = new ShardQueue(report, 60_000);
 		const [loser, other] = [sensorOn(queue), sensorOn(queue, "s2")];
-		const [lost, kept] = [vi.fn(), vi.fn()];
+		const [lost, committed] = [vi.fn(), vi.fn()];
 		fill(loser, 10);
 		other.series(slow).append(1, 1);
 		queue.addBarrier({ sensor: loser, session: "a", seq: 1, done: lost });
-		queue.addBarrier({ sensor: other, session: "a", seq: 1, done: kept });
+		queue.addBarrier({ sensor: other, session: "a", seq: 1, done: committed });
 		queue.settle(queue.take()!);
 		expect(lost.mock.calls[0]![0]).toBeInstanceOf(Error);
-		expect(kept).toHaveBeenCalledExactlyOnceWith(undefined);
+		expect(committed).toHaveBeenCalledExactlyOnceWith(undefined);
 	});
 
 	it("fails every pending barrier of a sensor that lost samples, because each covers all earlier samples", () => {

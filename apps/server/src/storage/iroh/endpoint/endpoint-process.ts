@@ -30,12 +30,12 @@ export interface EndpointExit {
 }
 
 /** Spawns a Node program with a pipe to this process on descriptor 3, and a file to hold open on descriptor 4. */
-export type LaunchProgram = (program: string, keptOpen: number) => ChildProcess;
+export type LaunchProgram = (program: string, lockFd: number) => ChildProcess;
 
-export const launchProgram: LaunchProgram = (program, keptOpen) =>
+export const launchProgram: LaunchProgram = (program, lockFd) =>
 	spawn(process.execPath, [program], {
 		// On Windows, a pending read blocks writes on a plain pipe. Elsewhere, "overlapped" is the same as "pipe".
-		stdio: ["ignore", "ignore", "pipe", "overlapped", keptOpen],
+		stdio: ["ignore", "ignore", "pipe", "overlapped", lockFd],
 		// Do not pass on the server's settings and secrets. Windows is the exception: programs cannot start there without
 		// the system's environment variables.
 		env: process.platform === "win32" ? process.env : {},
@@ -47,7 +47,7 @@ export interface EndpointContext {
 	readonly scope: Scope;
 	readonly launch: LaunchProgram;
 	/** Descriptor of a file that the endpoint process holds open, so that it keeps the file's lock. */
-	readonly keptOpen: number;
+	readonly lockFd: number;
 	/** Returns the handler for incoming links of a protocol. */
 	readonly accept: (protocol: string) => OpenLink | undefined;
 }
@@ -69,8 +69,8 @@ export class EndpointProcess {
 	#onReady!: (ready: EndpointReady) => void;
 	#lastNumber = -1;
 
-	constructor(options: EndpointStart, { accept, keptOpen, launch, scope }: EndpointContext) {
-		const child = launch(PROGRAM, keptOpen);
+	constructor(options: EndpointStart, { accept, lockFd, launch, scope }: EndpointContext) {
+		const child = launch(PROGRAM, lockFd);
 		this.#child = child;
 		this.#pipe = child.stdio[3] as Duplex;
 		this.#accept = accept;

@@ -62,9 +62,9 @@ export class LoopbackNetwork {
 	}
 
 	/** Starts an endpoint process inside the namespace. */
-	readonly launch: LaunchProgram = (program, keptOpen) =>
+	readonly launch: LaunchProgram = (program, lockFd) =>
 		spawn(...this.command(process.execPath, program), {
-			stdio: ["ignore", "ignore", "pipe", "pipe", keptOpen],
+			stdio: ["ignore", "ignore", "pipe", "pipe", lockFd],
 		});
 
 	/** Simulates a network partition between all nodes by blocking UDP. Databases and web servers stay reachable. */

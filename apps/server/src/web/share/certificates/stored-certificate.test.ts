@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataDir, { recursive: true, force: true }));
 
-const kept = (hosts = HOME, now = NOW) => loadOrCreateCertificate(dataDir, hosts, now);
+const load = (hosts = HOME, now = NOW) => loadOrCreateCertificate(dataDir, hosts, now);
 const named = ({ cert }: StoredCertificate): string => new X509Certificate(cert).subjectAltName ?? "";
 
 /** Sends a request from a client that trusts the root. Returns the response status or the TLS error. */
@@ -43,7 +43,7 @@ async function ask(
 
 describe("loadOrCreateCertificate", () => {
 	it("is trusted under each of its names by a client that has installed the root", async () => {
-		const made = kept();
+		const made = load();
 		expect(await ask(made, made.root, "studio.local")).toBe("200");
 		expect(await ask(made, made.root, "localhost")).toBe("200");
 		expect(await ask(made, made.root, "other.local")).toContain("does not match");
@@ -59,9 +59,9 @@ describe("loadOrCreateCertificate", () => {
 	});
 
 	it("is readable only by its owner, and does not change while phones use the same address", () => {
-		const made = kept();
-		expect(kept({ ...HOME, others: ["10.8.0.2"] })).toEqual(made);
-		expect(kept(HOME, NOW + 700 * DAY_MS)).toEqual(made);
+		const made = load();
+		expect(load({ ...HOME, others: ["10.8.0.2"] })).toEqual(made);
+		expect(load(HOME, NOW + 700 * DAY_MS)).toEqual(made);
 		const folder = path.join(dataDir, "share");
 		expect(readdirSync(folder).sort()).toEqual(["authority.pem", "server.pem"]);
 		for (const file of readdirSync(folder))
@@ -69,31 +69,31 @@ describe("loadOrCreateCertificate", () => {
 	});
 
 	it("is reissued for a new address, and keeps the earlier addresses and the root", () => {
-		const first = kept();
-		const second = kept({ ...HOME, needed: ["10.0.0.7", "studio.local"] });
+		const first = load();
+		const second = load({ ...HOME, needed: ["10.0.0.7", "studio.local"] });
 		expect(named(second)).toContain("10.0.0.7");
 		expect(named(second)).toContain("192.168.1.20");
 		expect(second.root).toEqual(first.root);
-		expect(kept()).toEqual(second);
+		expect(load()).toEqual(second);
 	});
 
 	it("is reissued before it expires, along with its CA if the CA would expire first", () => {
-		const first = kept();
-		const second = kept(HOME, NOW + 800 * DAY_MS);
+		const first = load();
+		const second = load(HOME, NOW + 800 * DAY_MS);
 		expect(second.cert).not.toBe(first.cert);
 		expect(second.root).toEqual(first.root);
-		const third = kept(HOME, NOW + 3_000 * DAY_MS);
+		const third = load(HOME, NOW + 3_000 * DAY_MS);
 		expect(third.root).not.toEqual(first.root);
 	});
 
 	it("omits public addresses, which phones with the root would reject", () => {
-		const made = kept({ needed: ["130.60.1.2", "studio.local"], others: [] });
+		const made = load({ needed: ["130.60.1.2", "studio.local"], others: [] });
 		expect(named(made)).toBe("DNS:studio.local");
-		expect(kept({ needed: ["130.60.1.2", "studio.local"], others: [] })).toEqual(made);
+		expect(load({ needed: ["130.60.1.2", "studio.local"], others: [] })).toEqual(made);
 	});
 
 	it("replaces files that are damaged, empty or mismatched", async () => {
-		const first = kept();
+		const first = load();
 		const folder = path.join(dataDir, "share");
 		const other = mkdtempSync(path.join(tmpdir(), "sensocto-share-"));
 		loadOrCreateCertificate(other, HOME, NOW);
@@ -111,10 +111,10 @@ describe("loadOrCreateCertificate", () => {
 		];
 		for (const damage of damages) {
 			damage();
-			const made = kept();
+			const made = load();
 			expect(made.cert).not.toBe(first.cert);
 			expect(await ask(made, made.root, "studio.local")).toBe("200");
-			expect(kept()).toEqual(made);
+			expect(load()).toEqual(made);
 		}
 		rmSync(other, { recursive: true });
 	});

@@ -17,12 +17,12 @@ describe("sendingRate", () => {
 describe("Thinning", () => {
 	it("keeps every sample at the native rate despite jitter, and downsamples evenly below it", () => {
 		const times = Array.from({ length: 600 }, (_, i) => (i * 1_000) / 60 + (i % 3) * 2);
-		const kept = (hz: number): number[] => {
+		const sentAt = (hz: number): number[] => {
 			const thinning = new Downsampler();
 			return times.filter((time) => thinning.takes(time, hz));
 		};
-		expect(kept(60)).toHaveLength(600);
-		const tenth = kept(10);
+		expect(sentAt(60)).toHaveLength(600);
+		const tenth = sentAt(10);
 		expect(tenth.length).toBeGreaterThanOrEqual(99);
 		expect(tenth.length).toBeLessThanOrEqual(102);
 		const steps = tenth.slice(1).map((time, i) => time - tenth[i]!);

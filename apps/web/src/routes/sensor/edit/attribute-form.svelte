@@ -35,7 +35,7 @@ const shown = $derived.by(() => {
 	return fieldUnit(known, shownFields(known)[0] ?? 0, unit.trim() || null);
 });
 const typed = (end: number | null = null): number | null => (end === null ? null : asTyped(shown, end));
-const kept = (end: number | null = null): number | null => (end === null ? null : fromTyped(shown, end));
+const toStored = (end: number | null = null): number | null => (end === null ? null : fromTyped(shown, end));
 let low = $state(typed(before.min));
 let high = $state(typed(before.max));
 const ends = $derived(shown.unit && `(${shown.unit})`);
@@ -46,8 +46,8 @@ function save(): Promise<SensorSummary> {
 		...(name.trim() !== before.label && { display_name: name.trim() || null }),
 		...(unit.trim() !== (before.unit ?? "") && { unit: unit.trim() || null }),
 		...(type !== undefined && { type: type || null }),
-		min: kept(low),
-		max: kept(high),
+		min: toStored(low),
+		max: toStored(high),
 		color,
 	};
 	return sensorApi.changeAttribute(sensorId, before.attribute_id, change);
