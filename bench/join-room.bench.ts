@@ -54,7 +54,7 @@ async function startRoom(root: string) {
 
 /** Result of one visit. Times are in ms since the URL was opened; `bytes` is measured after gzip. */
 interface Visit {
-	readonly askedMs: number;
+	readonly promptMs: number;
 	readonly ms: number;
 	readonly bytes: number;
 	readonly scripts: number;
@@ -77,14 +77,14 @@ async function joinRoom(page: Page, address: string): Promise<Visit> {
 	const started = performance.now();
 	await page.goto(address, { waitUntil: "commit" });
 	await page.getByTestId("send").click({ timeout: TIMEOUT_MS });
-	const askedMs = performance.now() - started;
+	const promptMs = performance.now() - started;
 	await page
 		.locator('[data-testid="tile"][data-state="live"] [data-testid="tile-value"]')
 		.filter({ hasText: /\d/ })
 		.first()
 		.waitFor({ timeout: TIMEOUT_MS });
 	const ms = performance.now() - started;
-	return { askedMs, ms, scripts, bytes: (await Promise.all(bodies)).reduce((sum, size) => sum + size, 0) };
+	return { promptMs, ms, scripts, bytes: (await Promise.all(bodies)).reduce((sum, size) => sum + size, 0) };
 }
 
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
@@ -98,14 +98,14 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 				const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
 				const visit = await joinRoom(await context.newPage(), room.address);
 				await context.close();
-				log(`${i === 0 ? "warm-up" : "visit"}: ${visit.askedMs.toFixed(0)}, ${visit.ms.toFixed(0)} ms`);
+				log(`${i === 0 ? "warm-up" : "visit"}: ${visit.promptMs.toFixed(0)}, ${visit.ms.toFixed(0)} ms`);
 				if (i > 0) visits.push(visit);
 			}
 			const of = (key: keyof Visit): number => median(visits.map((visit) => visit[key]));
 			const shares = [of("ms") / TARGET_MS, of("bytes") / TARGET_BYTES];
 			return {
 				figures: {
-					"join form shown": { value: significant(of("askedMs"), 3), unit: "ms" },
+					"join form shown": { value: significant(of("promptMs"), 3), unit: "ms" },
 					"first live value": { value: significant(of("ms"), 3), unit: "ms" },
 					loaded: { value: significant(of("bytes") / 1_000, 3), unit: "kB gzip" },
 					scripts: { value: of("scripts"), unit: "files" },

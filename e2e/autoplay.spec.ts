@@ -115,8 +115,8 @@ test("an iPhone asks for a tap if playback is blocked, and can mute", async ({ p
 		Object.defineProperty(navigator, "userAgent", { value: "Mozilla/5.0 (iPhone)" });
 		const { play } = HTMLMediaElement.prototype;
 		HTMLMediaElement.prototype.play = function () {
-			const isAsked = (window.event?.target as Element | undefined)?.textContent === "Tap to play";
-			return isAsked ? play.call(this) : Promise.reject(new DOMException("Blocked.", "NotAllowedError"));
+			const isTapped = (window.event?.target as Element | undefined)?.textContent === "Tap to play";
+			return isTapped ? play.call(this) : Promise.reject(new DOMException("Blocked.", "NotAllowedError"));
 		};
 	});
 	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Radio" });

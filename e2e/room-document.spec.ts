@@ -15,9 +15,9 @@ const STUN_COOKIE = 0x2112a442;
 
 /** A STUN server that only counts requests. Browsers connect without its response. */
 const stun = createSocket("udp4").unref();
-let addressesAsked = 0;
+let stunRequests = 0;
 stun.on("message", (message) => {
-	if (message.length >= 20 && message.readUInt32BE(4) === STUN_COOKIE) addressesAsked += 1;
+	if (message.length >= 20 && message.readUInt32BE(4) === STUN_COOKIE) stunRequests += 1;
 });
 await once(stun.bind(0, "127.0.0.1"), "listening");
 
@@ -114,7 +114,7 @@ test("annotations sync between browsers while the server is down, and survive a 
 	for (const page of [ann, bob, eve]) await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
 	for (const page of [ann, bob])
 		await page.waitForFunction(() => window.dataChannels.some(({ readyState }) => readyState === "open"));
-	await expect.poll(() => addressesAsked).toBeGreaterThan(0);
+	await expect.poll(() => stunRequests).toBeGreaterThan(0);
 	await eve.waitForFunction(async () => (await caches.match("/")) !== undefined);
 
 	await platform.halt("SIGKILL");

@@ -115,9 +115,9 @@ export class ProbedCluster {
 	async #resourcesOf(node: TestNode): Promise<Resources> {
 		const { process } = node.server;
 		const file = this.#file(this.rig.nodes.indexOf(node), "census");
-		const asked = Date.now();
+		const requestedAt = Date.now();
 		process.kill("SIGUSR2");
-		const census = await waitUntil(() => readLines<Census>(file).find(({ at }) => at >= asked), {
+		const census = await waitUntil(() => readLines<Census>(file).find(({ at }) => at >= requestedAt), {
 			intervalMs: 500,
 			what: "a census",
 		});

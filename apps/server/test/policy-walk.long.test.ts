@@ -47,8 +47,8 @@ const feed = (token: string, sensor: string, value: object, query = "") =>
 	});
 
 /** Returns a response without its timestamps and the requested ids. */
-function told({ body, status }: Answer, ...asked: string[]): string {
-	const text = asked.reduce((all, id) => all.replaceAll(id, "ID"), JSON.stringify(body));
+function told({ body, status }: Answer, ...ids: string[]): string {
+	const text = ids.reduce((all, id) => all.replaceAll(id, "ID"), JSON.stringify(body));
 	return `${status} ${text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b1\d{12}\b/g, "TIME")}`;
 }
 
@@ -127,10 +127,10 @@ describe("data that a caller may not see", () => {
 				for (const inOwnRoom of outsider === eve ? [false, true] : [false]) {
 					const [hidden, nothing] = [fill(1, inOwnRoom), fill(2, inOwnRoom)];
 					if (hidden === nothing) continue;
-					const asked = [hidden, nothing, room, "quokka", "nowhere", annId, UNKNOWN_ID, connectors[0].id];
+					const probedIds = [hidden, nothing, room, "quokka", "nowhere", annId, UNKNOWN_ID, connectors[0].id];
 					const answers = [
-						told(await outsider.send(method, hidden, body), ...asked),
-						told(await outsider.send(method, nothing, body), ...asked),
+						told(await outsider.send(method, hidden, body), ...probedIds),
+						told(await outsider.send(method, nothing, body), ...probedIds),
 					];
 					if (answers[0] !== answers[1] || HIDDEN.test(answers[0]!.replaceAll("wombat", "")))
 						differences.push(`${index} ${method} ${hidden}: ${answers.join(" but ")}`);
@@ -197,8 +197,8 @@ it("is counted in metrics only for operators and local requests", async () => {
 		return [response.status, (await response.text()).includes("sensocto_sensors")];
 	};
 	const elsewhere = { "x-forwarded-for": "198.51.100.9" };
-	const asked = [{}, elsewhere, { ...elsewhere, authorization: `Bearer ${await deviceToken(ann)}` }];
-	expect(await Promise.all(asked.map(read))).toEqual([
+	const headerSets = [{}, elsewhere, { ...elsewhere, authorization: `Bearer ${await deviceToken(ann)}` }];
+	expect(await Promise.all(headerSets.map(read))).toEqual([
 		[200, true],
 		[401, false],
 		[401, false],

@@ -49,10 +49,10 @@ export interface SceneWatch {
 /** Parses a `scene` request. The interval is clamped to the limits. */
 export function readSceneWatch(payload: unknown): SceneWatch | { reason: "invalid_payload" } {
 	if (!isRecord(payload)) return { reason: "invalid_payload" };
-	const { every_ms: asked = SCENE_LIMITS.everyMs, sensors } = payload;
-	if (typeof asked !== "number" || !(asked >= 0)) return { reason: "invalid_payload" };
+	const { every_ms: requestedMs = SCENE_LIMITS.everyMs, sensors } = payload;
+	if (typeof requestedMs !== "number" || !(requestedMs >= 0)) return { reason: "invalid_payload" };
 	const every_ms =
-		asked === 0 ? 0 : Math.min(SCENE_LIMITS.maxEveryMs, Math.max(SCENE_LIMITS.minEveryMs, asked));
+		requestedMs === 0 ? 0 : Math.min(SCENE_LIMITS.maxEveryMs, Math.max(SCENE_LIMITS.minEveryMs, requestedMs));
 	if (sensors === undefined || sensors === null) return { every_ms };
 	if (!Array.isArray(sensors) || sensors.length > SCENE_LIMITS.entities || !sensors.every(isEntityId))
 		return { reason: "invalid_payload" };

@@ -115,9 +115,9 @@ export interface SynchronyPast {
 /** Parses a `synchrony` request and removes duplicate sensors. */
 export function readSynchronyWatch(payload: unknown): SynchronyWatch | { reason: "invalid_payload" } {
 	if (!isRecord(payload) || !Array.isArray(payload.kinds)) return { reason: "invalid_payload" };
-	const asked = new Set<unknown>(payload.kinds);
-	const kinds = SYNCHRONY_KINDS.filter((kind) => asked.has(kind));
-	if (kinds.length !== asked.size) return { reason: "invalid_payload" };
+	const requested = new Set<unknown>(payload.kinds);
+	const kinds = SYNCHRONY_KINDS.filter((kind) => requested.has(kind));
+	if (kinds.length !== requested.size) return { reason: "invalid_payload" };
 	const { room_id } = payload;
 	const sensors = payload.sensors ?? undefined;
 	if (room_id !== undefined)

@@ -3,14 +3,14 @@ import { Revocations } from "./revocations.ts";
 
 it("closes exactly the connections of a token that becomes invalid", async () => {
 	const valid = new Set(["a", "b"]);
-	const asked: (readonly string[])[] = [];
+	const lookups: (readonly string[])[] = [];
 	const ended: string[] = [];
 	const revocations = new Revocations(async (tokens) => {
-		asked.push(tokens);
+		lookups.push(tokens);
 		return valid;
 	});
 	await revocations.check();
-	expect(asked).toEqual([]);
+	expect(lookups).toEqual([]);
 	for (const [token, what] of [
 		["a", "a1"],
 		["a", "a2"],

@@ -48,8 +48,8 @@ describe("sharing terms", () => {
 		expect(needsConsent(CIRCLE, { ...agreed, live: "hosts" }, "bob")).toBe(true);
 		expect(needsConsent(CIRCLE, { ...agreed, history: "hosts" }, "bob")).toBe(true);
 		const owners = ["guest_1", "bob", null];
-		const asked = owners.map((owner) => needsConsent(CIRCLE, { ...agreed, isStored: false }, owner));
-		expect(asked).toEqual([true, false, false]);
+		const needed = owners.map((owner) => needsConsent(CIRCLE, { ...agreed, isStored: false }, owner));
+		expect(needed).toEqual([true, false, false]);
 	});
 
 	it.each([

@@ -41,11 +41,11 @@ export function effectiveTerms(room: RoomThing, agreed: Terms): Terms {
 
 /** Whether a room's settings ask for more than the owner of a sensor agreed to. */
 export function needsConsent(room: RoomThing, agreed: Terms, owner: string | null): boolean {
-	const [asked, given] = [termsOf(room), effectiveTerms(room, agreed)];
+	const [required, given] = [termsOf(room), effectiveTerms(room, agreed)];
 	return (
-		asked.live !== given.live ||
-		asked.history !== given.history ||
-		(owner !== null && isGuestId(owner) && asked.isStored !== given.isStored)
+		required.live !== given.live ||
+		required.history !== given.history ||
+		(owner !== null && isGuestId(owner) && required.isStored !== given.isStored)
 	);
 }
 

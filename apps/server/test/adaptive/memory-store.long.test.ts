@@ -82,13 +82,13 @@ describe("seeds on a real socket", () => {
 			if (samples.size === STREAMS) seededAt = performance.now();
 		});
 		await viewer.open();
-		const asked = performance.now();
+		const requestedAt = performance.now();
 		const subscriptions = names.map((attribute_id) => ({ sensor_id: "room", attribute_id }));
 		await viewer.subscribe(subscriptions, { seedMs: 3_600_000 });
 		const isWhole = () => samples.size === STREAMS && [...samples.values()].every((count) => count === PAST);
 		await waitUntil(isWhole, { intervalMs: 2, what: "the seeds" });
 		await socket.close();
-		return seededAt - asked;
+		return seededAt - requestedAt;
 	}
 
 	it("deliver ten minutes of 50 streams within 50 ms (p95), each sample once", async () => {

@@ -5,12 +5,12 @@ import { SimulatorApi } from "./simulator-api.ts";
 
 /** Creates an API client whose fake server records requests and returns a fixed body. */
 function simulator(answer: unknown = { scenario: {} }, status = 200) {
-	const asked: string[] = [];
+	const requests: string[] = [];
 	const client = new RestClient(async (path, init) => {
-		asked.push(`${init?.method} ${path} ${init?.body ?? ""}`.trim());
+		requests.push(`${init?.method} ${path} ${init?.body ?? ""}`.trim());
 		return new Response(JSON.stringify(answer), { status });
 	});
-	return { api: new SimulatorApi(client), asked };
+	return { api: new SimulatorApi(client), requests };
 }
 
 describe("SimulatorApi", () => {
@@ -22,17 +22,17 @@ describe("SimulatorApi", () => {
 	});
 
 	it("encodes ids with slashes and spaces as one path segment", async () => {
-		const { api, asked } = simulator();
+		const { api, requests } = simulator();
 		await api.connector("demo", "room 1/left", "pause");
-		expect(asked).toEqual(["POST /api/simulator/scenarios/demo/connectors/room%201%2Fleft/pause {}"]);
+		expect(requests).toEqual(["POST /api/simulator/scenarios/demo/connectors/room%201%2Fleft/pause {}"]);
 	});
 
 	it("pauses, resumes and sets the speed of a run", async () => {
-		const { api, asked } = simulator();
+		const { api, requests } = simulator();
 		await api.pause("demo");
 		await api.resume("demo");
 		await api.setSpeed("demo", 0.25);
-		expect(asked).toEqual([
+		expect(requests).toEqual([
 			"POST /api/simulator/scenarios/demo/pause {}",
 			"POST /api/simulator/scenarios/demo/resume {}",
 			'POST /api/simulator/scenarios/demo/speed {"speed":0.25}',

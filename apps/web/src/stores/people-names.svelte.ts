@@ -8,7 +8,7 @@ const MAX_IDS = 100;
 /** Display names of the owners of the displayed sensors, as far as the user is allowed to see them. */
 class PeopleNames {
 	readonly #names = new SvelteMap<string, string>();
-	readonly #asked = new Set<string>();
+	readonly #requested = new Set<string>();
 
 	/** Returns a user's name, or undefined if it is not loaded or not accessible. */
 	of(id: string | null): string | undefined {
@@ -24,8 +24,8 @@ class PeopleNames {
 
 	/** Fetches the names that have not been requested yet. */
 	async #learn(ids: readonly string[]): Promise<void> {
-		const unknown = ids.filter((id) => !this.#asked.has(id));
-		for (const id of unknown) this.#asked.add(id);
+		const unknown = ids.filter((id) => !this.#requested.has(id));
+		for (const id of unknown) this.#requested.add(id);
 		for (let start = 0; start < unknown.length; start += MAX_IDS) {
 			const some = unknown.slice(start, start + MAX_IDS);
 			try {
@@ -36,7 +36,7 @@ class PeopleNames {
 				for (const { id, name } of people) this.#names.set(id, name);
 			} catch {
 				// If the request fails, sensor names are shown instead until the next call retries.
-				for (const id of some) this.#asked.delete(id);
+				for (const id of some) this.#requested.delete(id);
 			}
 		}
 	}

@@ -66,7 +66,7 @@ export async function recordingRoutes(
 		},
 		async ({ body: { from, name, sensors, to }, identity }) => {
 			const owner = await account(identity);
-			const ids = sensors.map((asked) => ownership.resolveVisible(identity, asked, "see past"));
+			const ids = sensors.map((id) => ownership.resolveVisible(identity, id, "see past"));
 			if (ids.some((id) => readableRanges(identity, ownership.thing(id)).length === 0))
 				throw new SensoctoError("history_not_shared");
 			const recording = await recordings.add(owner, {

@@ -208,8 +208,8 @@ function anyChange(rng: SeededRng, { sharing, store }: Opened, room: Room, model
 	])();
 }
 
-const refusal = (asked: Promise<unknown>) =>
-	asked.then(
+const refusal = (attempt: Promise<unknown>) =>
+	attempt.then(
 		() => undefined,
 		(error: SensoctoError) => (error instanceof SensoctoError ? error.code : error),
 	);
@@ -225,8 +225,8 @@ describe("RoomStore", () => {
 				const model = new ModelRoom(owner);
 				let room = store.get(id);
 				for (let n = 0; n < CHANGES; n++) {
-					const [asked, expected] = anyChange(rng, opened, room, model);
-					expect(await refusal(asked)).toBe(expected);
+					const [change, expected] = anyChange(rng, opened, room, model);
+					expect(await refusal(change)).toBe(expected);
 					const [inDatabase] = await rows.read(id);
 					expect(store.find(id) === undefined).toBe(model.isDeleted);
 					expect(inDatabase === undefined).toBe(model.isDeleted);

@@ -53,13 +53,13 @@ export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer):
 		const request = readSynchronyWatch(payload);
 		if ("reason" in request) return new SensoctoError(request.reason);
 		const { room_id } = request;
-		const asked = room_id === undefined ? undefined : findRoom(room_id);
-		if (room_id !== undefined && (asked === undefined || !may(viewer.identity, "see", asked)))
+		const requestedRoom = room_id === undefined ? undefined : findRoom(room_id);
+		if (room_id !== undefined && (requestedRoom === undefined || !may(viewer.identity, "see", requestedRoom)))
 			return new SensoctoError("room_not_found", { room_id });
-		const isFiltered = asked !== undefined && !seesAll(asked);
-		if (!watching.replace(request, asked && groupOf(asked), isFiltered))
+		const isFiltered = requestedRoom !== undefined && !seesAll(requestedRoom);
+		if (!watching.replace(request, requestedRoom && groupOf(requestedRoom), isFiltered))
 			return new SensoctoError("too_many_groups");
-		room = asked;
+		room = requestedRoom;
 		shared = isFiltered ? undefined : request;
 		return {};
 	};

@@ -58,14 +58,14 @@ export class BlobExchange {
 
 	#serve(link: Link): LinkListener {
 		if (!this.#options.neighbours().has(link.peer)) link.close("not admitted");
-		let asked: Buffer | undefined = Buffer.alloc(0);
+		let request: Buffer | undefined = Buffer.alloc(0);
 		return {
 			received: (bytes) => {
-				if (asked === undefined) return;
-				asked = Buffer.concat([asked, bytes]);
-				if (asked.length < HASH_BYTES) return;
-				const hash = asked.toString("hex", 0, HASH_BYTES);
-				asked = undefined;
+				if (request === undefined) return;
+				request = Buffer.concat([request, bytes]);
+				if (request.length < HASH_BYTES) return;
+				const hash = request.toString("hex", 0, HASH_BYTES);
+				request = undefined;
 				this.#links.send(hash, link).catch((error: Error) => link.close(error.message));
 			},
 			closed: () => {},

@@ -10,13 +10,13 @@ const SIGNAL = { attribute_id: "ecg", sensor_id: "belt", series_id: 1 } as Store
 it("resumes reading when the database is back, and stops once the replay has ended", async () => {
 	const clock = new FakeClock();
 	const answers = [new SensoctoError("storage_unavailable"), { ranges: () => [] }];
-	let asked = 0;
+	let lookups = 0;
 	const originals = new Originals({
 		clock,
 		log: { warn: () => {} } as unknown as OriginalsContext["log"],
 		reader: {
 			runQueued: async () => {
-				const answer = answers[asked++ % 2];
+				const answer = answers[lookups++ % 2];
 				if (answer instanceof Error) throw answer;
 				return answer;
 			},
@@ -29,13 +29,13 @@ it("resumes reading when the database is back, and stops once the replay has end
 	const next = () => originals.read(SIGNAL, [{ from: 0, to: 1_000 }], reading.signal).next();
 	const first = next();
 	await clock.advance(4_999);
-	expect(asked).toBe(1);
+	expect(lookups).toBe(1);
 	await clock.advance(1);
-	expect([(await first).done, asked]).toEqual([true, 2]);
+	expect([(await first).done, lookups]).toEqual([true, 2]);
 
 	const second = next();
 	await clock.flush();
 	reading.abort();
 	await clock.advance(60_000);
-	expect([(await second).done, asked]).toEqual([true, 3]);
+	expect([(await second).done, lookups]).toEqual([true, 3]);
 });

@@ -112,7 +112,7 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 			thing: (id) => things.get(id) ?? { ...PUBLIC, id },
 		},
 		removals: {
-			stored: async (asked) => asked.filter((id) => stored.has(id)) as never,
+			stored: async (requested) => requested.filter((id) => stored.has(id)) as never,
 			removeSensor: async ({ id }) => {
 				removed.push(id);
 				registry.unregister(id);

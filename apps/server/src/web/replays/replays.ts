@@ -129,12 +129,12 @@ export class Replays implements Worker {
 	async play(who: Identity, request: ReplayRequest): Promise<Replay> {
 		const { isLoop, range, roomId, speed } = request;
 		const room = this.#room(who, roomId);
-		const asked = [...new Set(request.sensors)];
-		const place = this.#reserve({ owner: personOf(who)?.id ?? null, sensors: asked.length });
+		const sensorIds = [...new Set(request.sensors)];
+		const place = this.#reserve({ owner: personOf(who)?.id ?? null, sensors: sensorIds.length });
 		try {
 			await this.#context.settled();
 			const originals: Original[] = [];
-			for (const id of asked) {
+			for (const id of sensorIds) {
 				const original = await this.#context.originals.find(who, id, range, speed);
 				if (original !== undefined) originals.push(original);
 			}

@@ -44,10 +44,10 @@ export class RoomClock {
 	async measure(): Promise<void> {
 		const trips = [];
 		for (let i = 0; i < REQUEST_COUNT; i++) {
-			const asked = this.#localTime();
+			const sentAt = this.#localTime();
 			const server = await this.#ask();
 			const at = this.#localTime();
-			trips.push({ min: server - at - RESOLUTION_MS, max: server - asked + RESOLUTION_MS, at });
+			trips.push({ min: server - at - RESOLUTION_MS, max: server - sentAt + RESOLUTION_MS, at });
 		}
 		for (const trip of trips) {
 			const known = this.#bounds ?? trip;

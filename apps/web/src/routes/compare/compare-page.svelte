@@ -39,8 +39,8 @@ let showsTables = $state(false);
 const axis = new TrendAxis();
 const signals = new ComparedSignals();
 
-const asked = $derived(router.query.get("signals"));
-const ids = $derived(readSignals(asked));
+const signalsParam = $derived(router.query.get("signals"));
+const ids = $derived(readSignals(signalsParam));
 const arrangement = $derived<Arrangement>(router.query.get("axis") === "one" ? "together" : "stacked");
 const known = $derived(
 	ids.flatMap(({ attributeId, sensorId }) => {

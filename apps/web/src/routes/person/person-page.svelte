@@ -14,7 +14,7 @@ type PublicPerson = ResponseBody<typeof publicPersonSchema>;
 
 const { params }: PageProps = $props();
 
-const asked = $derived(
+const response = $derived(
 	rest.request<{ person: PublicPerson }>(`/api/people/${encodeURIComponent(params.id ?? "")}`),
 );
 </script>
@@ -35,7 +35,7 @@ const asked = $derived(
 	</section>
 {/snippet}
 
-{#await asked}
+{#await response}
 	<PageHeader title="Person" />
 	<Loading class="page text-soft" />
 {:then { person }}

@@ -10,8 +10,8 @@ import { session } from "../../stores/session.svelte.ts";
 
 const reading = new Attempt();
 let rooms = $state.raw<readonly RoomView[]>();
-const asked = router.query.get("room");
-if (asked !== null) deviceSensor.visit(asked);
+const roomParam = router.query.get("room");
+if (roomParam !== null) deviceSensor.visit(roomParam);
 
 void reading.run(async () => {
 	rooms = await roomApi.mine();

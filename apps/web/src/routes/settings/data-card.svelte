@@ -7,7 +7,7 @@ import SettingsCard from "../../ui/settings-card.svelte";
 const { me }: { me: Me } = $props();
 
 const attempt = new Attempt();
-let asked = $state(false);
+let isConfirming = $state(false);
 let typed = $state("");
 
 const save = () =>
@@ -37,7 +37,7 @@ const remove = (event: SubmitEvent) => {
 	<a class="btn" href="/my-data">Who sees my data</a>
 	<button type="button" class="btn" data-testid="export-account" onclick={save}>Download my data</button>
 	{#if me.email !== null}
-		{#if asked}
+		{#if isConfirming}
 			<p>
 				Your sensors, their data, your annotations and your files are deleted too. To keep a sensor, transfer
 				it to someone else first.
@@ -55,10 +55,10 @@ const remove = (event: SubmitEvent) => {
 				>
 					Delete
 				</button>
-				<button type="button" class="btn" onclick={() => (asked = false)}>Cancel</button>
+				<button type="button" class="btn" onclick={() => (isConfirming = false)}>Cancel</button>
 			</form>
 		{:else}
-			<button type="button" class="btn" data-testid="ask-delete" onclick={() => (asked = true)}>
+			<button type="button" class="btn" data-testid="ask-delete" onclick={() => (isConfirming = true)}>
 				Delete account
 			</button>
 		{/if}

@@ -25,15 +25,15 @@ $effect(() => dialog?.showModal());
 
 // Each keystroke starts a new search and discards the previous one.
 $effect(() => {
-	const asked = text.trim();
+	const term = text.trim();
 	at = 0;
-	if (asked === "") {
+	if (term === "") {
 		found = [];
 		return;
 	}
 	const controller = new AbortController();
 	rest
-		.request<{ results: Found[] }>(`/api/search?q=${encodeURIComponent(asked)}`, {
+		.request<{ results: Found[] }>(`/api/search?q=${encodeURIComponent(term)}`, {
 			signal: controller.signal,
 		})
 		.then(({ results }) => {

@@ -6,7 +6,7 @@ const PATH = "/api/me/favorites";
 /** The current user's favourite sensors. They are stored in the account, not in the browser. */
 class Favorites {
 	#ids = $state.raw<ReadonlySet<string>>(new Set());
-	#askedFor: string | undefined;
+	#loadedFor: string | undefined;
 	#isShown = false;
 
 	/** Whether the user has an account in which favourites can be stored. */
@@ -30,13 +30,13 @@ class Favorites {
 	/** Loads the favourites once per signed-in user. */
 	async load(): Promise<void> {
 		const id = person.me?.id;
-		if (this.#isShown || !this.areAvailable || id === this.#askedFor) return;
-		this.#askedFor = id;
+		if (this.#isShown || !this.areAvailable || id === this.#loadedFor) return;
+		this.#loadedFor = id;
 		try {
 			this.#ids = new Set((await rest.request<{ favorites: string[] }>(PATH)).favorites);
 		} catch {
 			// On failure, lists are shown without favourite stars, and the next page retries the request.
-			this.#askedFor = undefined;
+			this.#loadedFor = undefined;
 		}
 	}
 

@@ -38,12 +38,12 @@ export function syncClockWithUrl({ isWindow, ownMs }: ClockUrlOptions): void {
 		router.arrivals;
 		untrack(() => {
 			if (!isHere()) return;
-			const asked = readClockQuery(router.query, isWindow, session.serverNow());
-			const windowMs = asked.windowMs ?? suitedMs;
+			const fromUrl = readClockQuery(router.query, isWindow, session.serverNow());
+			const windowMs = fromUrl.windowMs ?? suitedMs;
 			if (windowMs !== undefined) viewClock.showWindow(windowMs);
-			if (asked.heldAt === undefined) return;
-			viewClock.replay(asked.speed ?? 0);
-			viewClock.hold(asked.heldAt);
+			if (fromUrl.heldAt === undefined) return;
+			viewClock.replay(fromUrl.speed ?? 0);
+			viewClock.hold(fromUrl.heldAt);
 		});
 	});
 	$effect(() => {

@@ -216,12 +216,12 @@ export class Streams {
 		const bySeed = Map.groupBy(this.#wanted, ([, { seedMs }]) => seedMs);
 		this.#wanted.clear();
 		for (const [seedMs, group] of bySeed) {
-			const asked = group.map(([key, { resubscribe }]) => ({ entry: this.#entries.get(key)!, resubscribe }));
-			const again = asked.filter(({ resubscribe, entry }) => resubscribe && entry.subscribed);
+			const batch = group.map(([key, { resubscribe }]) => ({ entry: this.#entries.get(key)!, resubscribe }));
+			const again = batch.filter(({ resubscribe, entry }) => resubscribe && entry.subscribed);
 			const ended = again.map(({ entry }) => subscription(entry));
 			if (ended.length > 0) this.#options.source.unsubscribe(ended).catch(this.#options.onError);
-			for (const { entry } of asked) entry.subscribed = true;
-			const all = asked.map(({ entry }) => subscription(entry));
+			for (const { entry } of batch) entry.subscribed = true;
+			const all = batch.map(({ entry }) => subscription(entry));
 			this.#options.source.subscribe(all, { seedMs }).catch(this.#options.onError);
 		}
 	}

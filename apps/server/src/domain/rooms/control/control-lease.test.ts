@@ -45,16 +45,16 @@ describe("ControlLease", () => {
 	it("applies a response only to the request that the holder saw", () => {
 		const { control, holder } = lease();
 		for (const each of [ann, bob]) control.request(each);
-		const bobAsked = control.state.revision;
+		const afterBob = control.state.revision;
 		control.request(cat);
-		expect(control.keep(ann, bobAsked)).toBe(true);
-		expect(control.keep(ann, bobAsked), "a second tap").toBe(false);
-		expect(control.release(ann, bobAsked)).toBe(false);
+		expect(control.keep(ann, afterBob)).toBe(true);
+		expect(control.keep(ann, afterBob), "a second tap").toBe(false);
+		expect(control.release(ann, afterBob)).toBe(false);
 		expect([holder(), control.state.queue]).toEqual(["ann", [cat]]);
 
-		const catAsked = control.state.revision;
+		const afterCat = control.state.revision;
 		control.cancel(cat);
-		expect(control.release(ann, catAsked), "to somebody who no longer asks").toBe(false);
+		expect(control.release(ann, afterCat), "to somebody who no longer asks").toBe(false);
 		control.request(bob);
 		expect(control.release(ann, control.state.revision)).toBe(true);
 		expect(holder()).toBe("bob");

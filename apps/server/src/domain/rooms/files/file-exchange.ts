@@ -211,10 +211,10 @@ export class FileExchange {
 
 /** Reads one request from a link and responds to it. Closes the link on failure. */
 function listenOnce(link: Link, answer: (question: unknown, link: Link) => Promise<void>): LinkListener {
-	let isAsked = false;
+	let hasRequest = false;
 	const reader = new FrameReader(MAX_REQUEST_BYTES, (_type, body) => {
-		if (isAsked) return;
-		isAsked = true;
+		if (hasRequest) return;
+		hasRequest = true;
 		// Parse immediately: the network layer owns the buffer.
 		const question: unknown = JSON.parse(body.toString());
 		answer(question, link).catch((error: Error) => link.close(error.message));
@@ -222,7 +222,7 @@ function listenOnce(link: Link, answer: (question: unknown, link: Link) => Promi
 	return {
 		received: (bytes) => {
 			try {
-				if (!isAsked) reader.push(bytes);
+				if (!hasRequest) reader.push(bytes);
 			} catch (error) {
 				link.close((error as Error).message);
 			}

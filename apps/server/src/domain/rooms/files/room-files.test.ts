@@ -204,7 +204,7 @@ it("exchanges a room's files only with servers that share the room", async () =>
 		Readable.from([Buffer.from("hush")]),
 	);
 	for (const roomId of [atB, private_]) for (const source of [song, secret]) await play(roomId, source);
-	const only = (roomId: string) => (asked: string) => asked === roomId;
+	const only = (roomId: string) => (id: string) => id === roomId;
 	expect(await visiting.read(song, nobody)).toBeUndefined();
 	expect(await visiting.read(song, only(atB))).toBe("la la");
 	expect(await visiting.read(secret, only(atB))).toBeUndefined();

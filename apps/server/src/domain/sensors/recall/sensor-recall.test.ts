@@ -35,14 +35,14 @@ function stored(sensorId: string): StoredSensor {
 
 /** A fake database that contains every sensor not named `new`, and records its queries. */
 function database() {
-	const asked: (readonly string[])[] = [];
+	const lookups: (readonly string[])[] = [];
 	const state = { away: false };
 	const find = async (ids: readonly string[]): Promise<StoredSensor[]> => {
-		asked.push(ids);
+		lookups.push(ids);
 		if (state.away) throw new Error("away");
 		return ids.filter((id) => !id.startsWith("new")).map(stored);
 	};
-	return { asked, find, state };
+	return { lookups, find, state };
 }
 
 /** Returns a sensor's last values by attribute, as lists show them after its processes stop. */
@@ -71,15 +71,15 @@ describe("a stored sensor that reconnects after eviction", () => {
 	});
 
 	it("is looked up once, and a sensor that was never stored gets nothing", async () => {
-		const { asked, find } = database();
+		const { lookups, find } = database();
 		const rig = await liveSensors(undefined, find);
 		const fresh = await rig.join("new", new TestDevice());
 		await rig.join("new", new TestDevice());
-		expect([asked, fresh.isStored, fresh.lastSummary]).toEqual([[["new"]], false, null]);
+		expect([lookups, fresh.isStored, fresh.lastSummary]).toEqual([[["new"]], false, null]);
 	});
 
 	it("is looked up after a database outage, unless it has left by then", async () => {
-		const { asked, find, state } = database();
+		const { lookups, find, state } = database();
 		const rig = await liveSensors(undefined, find);
 		state.away = true;
 		const devices = [new TestDevice(), new TestDevice()];
@@ -90,22 +90,22 @@ describe("a stored sensor that reconnects after eviction", () => {
 		state.away = false;
 		expect(record.lastSummary).toBeNull();
 		await rig.clock.advance(10_000);
-		expect(asked.at(-1)).toEqual(["s"]);
+		expect(lookups.at(-1)).toEqual(["s"]);
 		await expect(lastValues(rig, "s", devices[0]!)).resolves.toEqual({ temperature: 21, humidity: 40 });
 	});
 
 	it("waits in a bounded queue and is looked up in batches of 100", async () => {
-		const { asked, find, state } = database();
+		const { lookups, find, state } = database();
 		const rig = await liveSensors(undefined, find);
 		state.away = true;
 		const device = new TestDevice();
 		for (let k = 0; k <= RECALLS_WAITING; k++) await rig.join(`s${k}`, device);
 		state.away = false;
-		asked.length = 0;
+		lookups.length = 0;
 		await rig.clock.advance(10_000);
 		await rig.clock.advance(0);
-		expect(new Set(asked.map((ids) => ids.length))).toEqual(new Set([100]));
-		expect(asked.flat()).toHaveLength(RECALLS_WAITING);
+		expect(new Set(lookups.map((ids) => ids.length))).toEqual(new Set([100]));
+		expect(lookups.flat()).toHaveLength(RECALLS_WAITING);
 		expect(rig.registry.lookup(`s${RECALLS_WAITING - 1}`)!.isStored).toBe(true);
 		expect(rig.registry.lookup(`s${RECALLS_WAITING}`)!.isStored).toBe(false);
 	});

@@ -5,17 +5,17 @@ import { ROWS, WrittenPositions } from "./written-positions.ts";
 
 /** A fake primary that responds when the test triggers it. */
 function setUp() {
-	const asked: PromiseWithResolvers<LogEnd>[] = [];
+	const queries: PromiseWithResolvers<LogEnd>[] = [];
 	const written = new WrittenPositions(() => {
 		const question = Promise.withResolvers<LogEnd>();
-		asked.push(question);
+		queries.push(question);
 		return question.promise;
 	});
 	const answer = async (position: number) => {
-		asked.shift()!.resolve({ position, system: "1" });
+		queries.shift()!.resolve({ position, system: "1" });
 		await setImmediate();
 	};
-	return { answer, asked, written };
+	return { answer, queries, written };
 }
 
 describe("the position that a replica must reach", () => {
@@ -29,22 +29,22 @@ describe("the position that a replica must reach", () => {
 	});
 
 	it("is not taken from a query that started before the change", async () => {
-		const { answer, asked, written } = setUp();
+		const { answer, queries, written } = setUp();
 		written.changed("a");
 		written.changed("a");
 		written.changed("b");
-		expect(asked).toHaveLength(1);
+		expect(queries).toHaveLength(1);
 		await answer(100);
 		expect([written.of("a"), written.of("b")]).toEqual([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
 		await answer(200);
 		expect([written.of("a"), written.of("b")]).toEqual([200, 200]);
-		expect(asked).toHaveLength(0);
+		expect(queries).toHaveLength(0);
 	});
 
 	it("is queried again after the primary failed to respond", async () => {
-		const { answer, asked, written } = setUp();
+		const { answer, queries, written } = setUp();
 		written.changed("a");
-		asked.shift()!.reject(new Error("away"));
+		queries.shift()!.reject(new Error("away"));
 		await setImmediate();
 		expect(written.of("a")).toBe(Number.POSITIVE_INFINITY);
 		const look = written.queryEnd();

@@ -43,11 +43,11 @@ export async function shareDocument(
 	const topicId = randomBytes(32).toString("hex");
 	const bus = new LocalBus();
 	const links = new Map<string, Link>();
-	const call = async (_room: string, asked: DocumentCall): Promise<void> => {
-		if (asked.kind === "receive") links.get(asked.link)?.receive(Buffer.from(asked.frame, "base64"));
-		else if (asked.kind === "disconnect") links.get(asked.link)?.close();
-		else if (asked.kind === "connect") {
-			const { access, link } = asked;
+	const call = async (_room: string, request: DocumentCall): Promise<void> => {
+		if (request.kind === "receive") links.get(request.link)?.receive(Buffer.from(request.frame, "base64"));
+		else if (request.kind === "disconnect") links.get(request.link)?.close();
+		else if (request.kind === "connect") {
+			const { access, link } = request;
 			const send = (bytes: Uint8Array) =>
 				bus.publish(documentTopic(roomId), {
 					kind: "frame",

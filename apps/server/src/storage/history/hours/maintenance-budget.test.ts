@@ -22,8 +22,8 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 		nowMs += QUERY_MS;
 		const total = wanted - upkeep.processed;
 		const [mark] = [{ series_id: upkeep.processed, hour: new Date(0), span_ms: 0, expired: true }];
-		const isAskedFor = /order by series_id limit|skip locked/.test(text) && total > 0;
-		return { rows: text.includes("as total") ? [{ total }] : isAskedFor ? [mark] : [] };
+		const returnsMark = /order by series_id limit|skip locked/.test(text) && total > 0;
+		return { rows: text.includes("as total") ? [{ total }] : returnsMark ? [mark] : [] };
 	};
 	const pool = { query, connect: async () => ({ query, release: () => {} }) } as unknown as pg.Pool;
 	const upkeep = new HistoryMaintenance({

@@ -12,10 +12,10 @@ const HOUR: HistoryQuery = {
 
 /** Sets up reads that complete on demand and return a sample at both ends of the requested range. */
 function setUp(decimated = true) {
-	const asked: HistoryQuery[] = [];
+	const queries: HistoryQuery[] = [];
 	const gates: (() => void)[] = [];
 	const shared = new SharedReads(async (query) => {
-		asked.push(query);
+		queries.push(query);
 		await new Promise<void>((resolve) => gates.push(resolve));
 		const { fromMs, toMs } = query;
 		const range = { from: fromMs, to: toMs, t0: fromMs, dt: [0, 100_000, toMs - fromMs] };
@@ -25,27 +25,27 @@ function setUp(decimated = true) {
 		for (const open of gates.splice(0)) open();
 		await new Promise(setImmediate);
 	};
-	return { answer, asked, shared };
+	return { answer, queries, shared };
 }
 
 const shifted = (ms: number) => ({ ...HOUR, fromMs: HOUR.fromMs + ms, toMs: HOUR.toMs + ms });
 
 describe("SharedReads", () => {
 	it("reads once for concurrent identical queries, and again for a later one", async () => {
-		const { answer, asked, shared } = setUp(false);
+		const { answer, queries, shared } = setUp(false);
 		const crowd = [1, 2, 3].map(() => shared.read({ ...HOUR }));
 		await answer();
 		const [first, ...others] = await Promise.all(crowd);
 		for (const other of others) expect(other).toBe(first);
 		void shared.read(HOUR);
-		expect(asked).toHaveLength(2);
+		expect(queries).toHaveLength(2);
 	});
 
 	it("serves ranges less than a point apart from one decimated response, cropped to each range", async () => {
-		const { answer, asked, shared } = setUp();
+		const { answer, queries, shared } = setUp();
 		const [, later, earlier] = [0, 3_599, -3_599].map((ms) => shared.read(shifted(ms)));
 		void shared.read(shifted(3_600));
-		expect(asked).toEqual([HOUR, shifted(3_600)]);
+		expect(queries).toEqual([HOUR, shifted(3_600)]);
 		await answer();
 		await expect(later).resolves.toMatchObject({
 			from: HOUR.fromMs + 3_599,
@@ -58,19 +58,19 @@ describe("SharedReads", () => {
 	});
 
 	it("does not share an undecimated response with a different range", async () => {
-		const { answer, asked, shared } = setUp(false);
+		const { answer, queries, shared } = setUp(false);
 		void shared.read(HOUR);
 		const near = shared.read(shifted(1));
 		await answer();
-		expect(asked).toEqual([HOUR, shifted(1)]);
+		expect(queries).toEqual([HOUR, shifted(1)]);
 		await answer();
 		await expect(near).resolves.toMatchObject({ from: HOUR.fromMs + 1, dt: [0, 100_000, 3_600_000] });
 	});
 
 	it("does not share reads across attributes or point limits", async () => {
-		const { asked, shared } = setUp();
+		const { queries, shared } = setUp();
 		for (const other of [{}, { attributeId: "b" }, { sensorId: "t" }, { maxPoints: 999 }])
 			void shared.read({ ...HOUR, ...other });
-		expect(asked).toHaveLength(4);
+		expect(queries).toHaveLength(4);
 	});
 });

@@ -27,11 +27,11 @@ const seconds = $derived(Math.max(0, Math.ceil(((control.passes_at ?? now) - now
  * The controller that this tab requested control from. Cleared when the request is cancelled or the controller
  * changes.
  */
-let asked = $state<string>();
+let requestedFrom = $state<string>();
 $effect(() => {
 	const holder = control.holder?.id;
-	if (isWaiting) asked = holder;
-	else if (asked !== holder) asked = undefined;
+	if (isWaiting) requestedFrom = holder;
+	else if (requestedFrom !== holder) requestedFrom = undefined;
 });
 
 let bar = $state<HTMLElement>();
@@ -50,7 +50,7 @@ const request = (what: string) => attempt.run(() => ask({ do: what }));
 const answer = (what: string) => attempt.run(() => ask({ do: what, revision: control.revision }));
 
 function cancel(): Promise<void> {
-	asked = undefined;
+	requestedFrom = undefined;
 	return request("cancel request");
 }
 </script>
@@ -82,7 +82,7 @@ function cancel(): Promise<void> {
 				>
 				<button type="button" class="btn btn-sm btn-ghost" onclick={cancel}>Cancel request</button>
 			{:else if takesPart}
-				{#if asked === control.holder.id}
+				{#if requestedFrom === control.holder.id}
 					<span role="status">Your request was declined.</span>
 				{/if}
 				<button type="button" class="btn btn-sm" onclick={() => request("request control")}>
