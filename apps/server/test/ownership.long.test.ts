@@ -64,17 +64,17 @@ describe("a user's sensor", () => {
 		const shout = async (token: string) => {
 			const socket = new SensoctoSocket(server.url, { params: { token } });
 			socket.connect();
-			const heard: unknown[] = [];
+			const shouts: unknown[] = [];
 			const channel = socket.channel("sensor:phone", { sensor_id: "phone", bearer_token: token });
-			channel.on("shout", (payload) => heard.push(payload));
+			channel.on("shout", (payload) => shouts.push(payload));
 			await channel.join();
-			return { channel, heard, socket };
+			return { channel, shouts, socket };
 		};
 		const [fays, guss] = [await shout(faysToken), await shout(gussToken)];
 		fays.channel.push("shout", { from: "fay" }).catch(() => {}); // It has no reply.
-		await waitUntil(() => fays.heard.length > 0, { what: "her own call" });
+		await waitUntil(() => fays.shouts.length > 0, { what: "her own call" });
 		await guss.channel.push("ping", {});
-		expect([fays.heard, guss.heard]).toEqual([[{ from: "fay" }], []]);
+		expect([fays.shouts, guss.shouts]).toEqual([[{ from: "fay" }], []]);
 		await Promise.all([fays.socket.close(), guss.socket.close()]);
 
 		for (const [browser, value] of [

@@ -33,8 +33,8 @@ describe("RFC 6455", () => {
 			expect(socket.frames.all.filter(isText)).toEqual([]);
 		} else {
 			for (let k = 0; k < expected.answers; k++) await socket.frames.next(isText, `answer ${k + 1}`);
-			const heard = socket.frames.all.filter(({ opcode }) => opcode === OPCODE.pong);
-			expect(heard.map(({ payload }) => String(payload))).toEqual(pongs);
+			const pongFrames = socket.frames.all.filter(({ opcode }) => opcode === OPCODE.pong);
+			expect(pongFrames.map(({ payload }) => String(payload))).toEqual(pongs);
 			expect((await socket.close()).code).toBe(1_000);
 		}
 		bystander.sendText(HEARTBEAT);

@@ -72,7 +72,7 @@ describe("a room's document", () => {
 		const names: string[] = [];
 		/** The peers assigned to each browser. */
 		const neighboursOf: string[][] = [[], [], []];
-		const heard: unknown[] = [];
+		const signals: unknown[] = [];
 		const pages = [0, 1, 2].map((index) => {
 			const page = openPage(id, { meets: true });
 			page.channel.on("neighbours", (payload) => {
@@ -80,7 +80,7 @@ describe("a room's document", () => {
 				names[index] = name;
 				neighboursOf[index] = neighbours;
 			});
-			page.channel.on("signal", (payload) => heard.push(payload));
+			page.channel.on("signal", (payload) => signals.push(payload));
 			return page;
 		});
 		for (const page of pages) await page.join();
@@ -90,8 +90,8 @@ describe("a room's document", () => {
 
 		for (const sender of [program, pages[0]!])
 			await sender.channel.push("signal", { to: names[1], signal: "call" });
-		await waitUntil(() => heard.length > 0);
-		expect(heard).toEqual([{ from: names[0], signal: "call" }]);
+		await waitUntil(() => signals.length > 0);
+		expect(signals).toEqual([{ from: names[0], signal: "call" }]);
 		await expect(pages[0]!.channel.push("signal", { to: names[1], signal: {} })).rejects.toThrow();
 
 		await pages[1]!.channel.leave();

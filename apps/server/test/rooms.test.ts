@@ -69,7 +69,7 @@ class RoomPage {
 	}
 
 	/** Waits for the given number of events, and returns their payloads. */
-	async heard<T = Record<string, unknown>>(event: string, count = 1): Promise<T[]> {
+	async waitFor<T = Record<string, unknown>>(event: string, count = 1): Promise<T[]> {
 		const all = () => this.told.filter(([name]) => name === event).map(([, payload]) => payload as T);
 		await waitUntil(() => all().length >= count, { what: `${count} × ${event}` });
 		return all();
@@ -120,25 +120,25 @@ describe("a room", () => {
 		const room = await makeRoom(cem);
 		await dora.post("/api/rooms/join", { code: room.join_code });
 		const page = await new RoomPage(doras, `room:${room.id}`).join();
-		expect((await page.heard("room_state"))[0]).toMatchObject({ sensors: [], member_count: 2 });
+		expect((await page.waitFor("room_state"))[0]).toMatchObject({ sensors: [], member_count: 2 });
 		const put = (who: BrowserSession, sensor: string) => who.post(`/api/rooms/${room.id}/sensors/${sensor}`);
 		expect([(await put(dora, "cems-belt")).status, (await put(dora, "nothing")).status]).toEqual([404, 404]);
 		expect([(await put(cem, "cems-belt")).status, (await put(cem, "cems-belt")).status]).toEqual([200, 200]);
-		const [added] = await page.heard<{ sensor: { attributes: unknown[] } }>("sensor_added");
+		const [added] = await page.waitFor<{ sensor: { attributes: unknown[] } }>("sensor_added");
 		expect(added).toMatchObject({ room_id: room.id, sensor: { sensor_id: "cems-belt" } });
 		expect(added!.sensor.attributes).toMatchObject([{ id: "heartrate", last_value: { payload: 60 } }]);
 		expect((await dora.get("/api/sensors/cems-belt")).status).toBe(200);
 
 		expect((await dora.send("DELETE", `/api/rooms/${room.id}/sensors/cems-belt`)).status).toBe(403);
 		await cem.send("DELETE", `/api/rooms/${room.id}/sensors/cems-belt`);
-		await page.heard("sensor_removed");
+		await page.waitFor("sensor_removed");
 		expect((await dora.get("/api/sensors/cems-belt")).status).toBe(404);
 
 		const phone = new SensoctoSocket(server.url, { params: { token: doras } });
 		phone.connect();
 		const channel = phone.channel("sensor:doras-phone", { sensor_id: "doras-phone", room_id: room.id });
 		await channel.join();
-		await page.heard("sensor_added", 2);
+		await page.waitFor("sensor_added", 2);
 		const { owner_id } = (await cem.get("/api/sensors/doras-phone")).body.sensor;
 		const namesFor = async (who: BrowserSession) =>
 			(await who.get(`/api/people?ids=${owner_id},nobody`)).body.people;
@@ -156,21 +156,21 @@ describe("a room", () => {
 		const older = await new RoomPage(token, `room:${room.id}`, {}).join();
 		const kinds = `/api/rooms/${room.id}/sensor-types`;
 		await rita.send("PUT", `${kinds}/chest%20belt`, { high: 150 });
-		await page.heard("sensor_types_changed");
+		await page.waitFor("sensor_types_changed");
 		expect((await sam.get(kinds)).body.sensor_types).toMatchObject([
 			{ sensor_type: "chest belt", settings: { high: 150 } },
 		]);
 		await rita.send("DELETE", `${kinds}/chest%20belt`);
-		expect(await page.heard("sensor_types_changed", 2)).toEqual(Array(2).fill({ room_id: room.id }));
+		expect(await page.waitFor("sensor_types_changed", 2)).toEqual(Array(2).fill({ room_id: room.id }));
 		expect((await sam.get(kinds)).body.sensor_types).toEqual([]);
 
 		await page.channel.push("media", { do: "request control" });
 		const { id } = (await sam.get("/api/me")).body.user;
 		await rita.send("PUT", `/api/rooms/${room.id}/members/${id}`, { role: "viewer" });
-		expect((await page.heard("room_updated")).at(-1)).toMatchObject({ my_role: "viewer" });
-		await older.heard("room_updated");
+		expect((await page.waitFor("room_updated")).at(-1)).toMatchObject({ my_role: "viewer" });
+		await older.waitFor("room_updated");
 		// A viewer cannot have control.
-		const controlEvents = await page.heard<{ control: { holder: { name: string } | null } }>("media", 3);
+		const controlEvents = await page.waitFor<{ control: { holder: { name: string } | null } }>("media", 3);
 		expect(controlEvents.map(({ control }) => control.holder?.name ?? null)).toEqual([null, "sam", null]);
 		expect(older.told.some(([event]) => event === "sensor_types_changed")).toBe(false);
 		await Promise.all([page, older].map(({ socket }) => socket.close()));
@@ -184,7 +184,7 @@ describe("a room", () => {
 		const evaPage = await new RoomPage(evas, `room:${room.id}`).join();
 		const finnPage = await new RoomPage(finns, `room:${room.id}`).join();
 		const lobby = await new RoomPage(finns, `lobby:${(await finn.get("/api/me")).body.user.id}`).join();
-		expect(await lobby.heard("lobby_state")).toMatchObject([{ my_rooms: [{ id: room.id }] }]);
+		expect(await lobby.waitFor("lobby_state")).toMatchObject([{ my_rooms: [{ id: room.id }] }]);
 		await finnPage.channel.push("look", { panel: "hrv", cursor: { at: 5, sensor_id: "x" } });
 		const told = () =>
 			evaPage.told.flatMap(([event, update]) =>
@@ -198,14 +198,14 @@ describe("a room", () => {
 		const { id: evaId } = (await eva.get("/api/me")).body.user;
 		expect((await finn.send("DELETE", `/api/rooms/${room.id}/members/${evaId}`)).status).toBe(403);
 		expect((await eva.send("DELETE", `/api/rooms/${room.id}/members/${finnId}`)).status).toBe(200);
-		expect(await finnPage.heard("access_ended")).toEqual([{ room_id: room.id }]);
+		expect(await finnPage.waitFor("access_ended")).toEqual([{ room_id: room.id }]);
 		await waitUntil(() => finnPage.channel.state !== "joined", { what: "the end of finn's channel" });
-		expect(await lobby.heard("membership_changed")).toMatchObject([{ action: "kicked", user_id: finnId }]);
+		expect(await lobby.waitFor("membership_changed")).toMatchObject([{ action: "kicked", user_id: finnId }]);
 		expect((await finn.get(`/api/rooms/${room.id}`)).status).toBe(404);
 
 		expect((await eva.post(`/api/rooms/${room.id}/leave`)).status).toBe(409);
 		expect((await eva.send("DELETE", `/api/rooms/${room.id}`)).status).toBe(200);
-		await evaPage.heard("room_closed");
+		await evaPage.waitFor("room_closed");
 		expect((await eva.get(`/api/rooms/${room.id}`)).status).toBe(404);
 		const deleted = async (who: BrowserSession) => (await who.get("/api/rooms/deleted")).body.rooms;
 		expect(await deleted(eva)).toMatchObject([{ id: room.id, name: "Choir" }]);
@@ -243,7 +243,7 @@ describe("a room", () => {
 		await guss.channel.push("media", { do: "take control" });
 		await expect(hanas.channel.push("pacer", { do: "start" })).rejects.toMatchObject({ code: "forbidden" });
 		await guss.channel.push("pacer", { do: "start", rate: 5 });
-		const [, pacer] = await hanas.heard("pacer", 2);
+		const [, pacer] = await hanas.waitFor("pacer", 2);
 		expect(pacer).toMatchObject({ rate: 5, run: { phase: 0 } });
 		await Promise.all([guss, hanas].map(({ socket }) => socket.close()));
 
@@ -251,9 +251,9 @@ describe("a room", () => {
 		await server.process.stop(60_000);
 		server = await TestServer.launch({ ...SETTINGS, DATA_DIR: server.dataDir, PORT: String(server.port) });
 		const again = await open(hana);
-		const [media] = await again.heard("media");
+		const [media] = await again.waitFor("media");
 		expect(media).toMatchObject({ items: [{ kind: "youtube", source: "dQw4w9WgXcQ" }] });
-		expect(await again.heard("pacer")).toEqual([pacer]);
+		expect(await again.waitFor("pacer")).toEqual([pacer]);
 		expect((await hana.get("/api/rooms")).body.rooms).toMatchObject([{ id: room.id, my_role: "member" }]);
 		await again.socket.close();
 
@@ -311,7 +311,7 @@ describe("a room", () => {
 		const at = Date.UTC(2026, 4, 1, 12);
 		const made = await kim.post(notes, { type: "note", at, data: { text: "Dizzy <b>now</b>" } });
 		expect(made.status).toBe(201);
-		expect(await page.heard("annotation_added")).toMatchObject([{ at, author: { name: "kim" } }]);
+		expect(await page.waitFor("annotation_added")).toMatchObject([{ at, author: { name: "kim" } }]);
 		await lou.post(notes, { at: "2026-05-01T12:00:10Z", data: { until: at + 20_000 } });
 		const read = async (query = "") => (await lou.get(notes + query)).body.annotations;
 		expect(await read()).toMatchObject([
@@ -331,7 +331,7 @@ describe("a room", () => {
 		const { id } = made.body.annotation;
 		expect((await lou.send("DELETE", `${notes}/${id}`)).status).toBe(403);
 		expect((await kim.send("DELETE", `${notes}/${id}`)).status).toBe(200);
-		expect(await page.heard("annotation_removed")).toEqual([{ id }]);
+		expect(await page.waitFor("annotation_removed")).toEqual([{ id }]);
 		expect((await (await person("max")).get(notes)).status).toBe(404);
 		await page.socket.close();
 	});
@@ -385,7 +385,7 @@ describe("a room", () => {
 		// This scenario has not run yet, so its sensors are added to the room before they exist.
 		const { sensors } = (await nia.post(path, { scenario: "motion" })).body;
 		expect(sensors.length).toBeGreaterThan(3);
-		expect(await page.heard("sensor_added", sensors.length)).toHaveLength(sensors.length);
+		expect(await page.waitFor("sensor_added", sensors.length)).toHaveLength(sensors.length);
 		await page.socket.close();
 		await waitUntil(async () => (await oli.get(`/api/sensors/${sensors[0]}`)).status === 200, {
 			what: "a simulated sensor",
@@ -408,7 +408,7 @@ describe("a room", () => {
 			what: "pia in the lobby",
 		});
 		await piaPage.channel.push("media", { do: "add", url: "https://example.org/song.mp3" });
-		await quinPage.heard("media", 2);
+		await quinPage.waitFor("media", 2);
 
 		const note = (sensor_id: string | null) => ({
 			at: Date.now(),
@@ -421,11 +421,11 @@ describe("a room", () => {
 			(await pia.post(notes, note("pias-belt"))).status,
 			(await pia.post(notes, note(null))).status,
 		]).toEqual([201, 201]);
-		expect(await quinPage.heard("annotation_added")).toMatchObject([{ sensor_id: null }]);
+		expect(await quinPage.waitFor("annotation_added")).toMatchObject([{ sensor_id: null }]);
 		expect((await quin.get(notes)).body.annotations).toMatchObject([{ sensor_id: null }]);
 		expect((await pia.get("/api/sensors/pias-belt/annotations")).body.annotations).toHaveLength(2);
 
-		const [state] = await (await new RoomPage(pias, topic, {}).join()).heard<{ sensors: object[] }>(
+		const [state] = await (await new RoomPage(pias, topic, {}).join()).waitFor<{ sensors: object[] }>(
 			"room_state",
 		);
 		expect(state!.sensors).toContainEqual(expect.objectContaining({ sensor_id: "pias-belt" }));

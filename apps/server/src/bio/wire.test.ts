@@ -6,15 +6,15 @@ import { Wire } from "./wire.ts";
 describe("Wire", () => {
 	it("delivers each value to every consumer, and retains the latest", () => {
 		const wire = new Wire<number>("load");
-		const heard: string[] = [];
-		const stop = wire.consume("first", (value) => heard.push(`first ${value} of ${wire.latest}`));
-		wire.consume("second", (value) => heard.push(`second ${value}`));
+		const consumed: string[] = [];
+		const stop = wire.consume("first", (value) => consumed.push(`first ${value} of ${wire.latest}`));
+		wire.consume("second", (value) => consumed.push(`second ${value}`));
 		const { send } = wire.produce("monitor");
 		expect(wire.latest).toBeUndefined();
 		send(1);
 		stop();
 		send(2);
-		expect(heard).toEqual(["first 1 of 1", "second 1", "second 2"]);
+		expect(consumed).toEqual(["first 1 of 1", "second 1", "second 2"]);
 		expect(wire.carried).toBe(2);
 	});
 
@@ -69,12 +69,12 @@ describe("DecisionLog", () => {
 describe("ModuleModes", () => {
 	it("defaults to on, and notifies listeners once per change", () => {
 		const modes = new ModuleModes();
-		const heard: string[] = [];
-		modes.onChange((module, mode) => heard.push(`${module} ${mode}`));
+		const consumed: string[] = [];
+		modes.onChange((module, mode) => consumed.push(`${module} ${mode}`));
 		expect(modes.of("CircadianScheduler")).toBe("on");
 		modes.set("CircadianScheduler", "shadow");
 		modes.set("CircadianScheduler", "shadow");
 		modes.set("CircadianScheduler", "on");
-		expect(heard).toEqual(["CircadianScheduler shadow", "CircadianScheduler on"]);
+		expect(consumed).toEqual(["CircadianScheduler shadow", "CircadianScheduler on"]);
 	});
 });

@@ -149,9 +149,9 @@ export const ATTRIBUTE_CASES: readonly ConformanceCase[] = [
 			const sender = await t.feed(id);
 			const other = (await t.connect()).channel(`sensocto:sensor:${id}`, sensorParams(id));
 			await other.join();
-			const heard = [sender.on("shout"), other.on("shout")];
+			const shouts = [sender.on("shout"), other.on("shout")];
 			sender.send("shout", { hello: "all" });
-			for (const inbox of heard) expect(await inbox.next()).toEqual({ hello: "all" });
+			for (const inbox of shouts) expect(await inbox.next()).toEqual({ hello: "all" });
 			await sender.push("ping", {});
 			const shout = await t.client.wire.find(({ event }) => event === "shout");
 			expect(shout.ref).toBeNull();

@@ -178,12 +178,16 @@ export const BACKPRESSURE_CASES: readonly ConformanceCase[] = [
 			};
 			const receiver = t.client.channel(`sensocto:sensor:${id}`, params);
 			expect(await receiver.join()).toEqual({});
-			const heard = receiver.on("measurement");
+			const measurements = receiver.on("measurement");
 			expect(await t.server.sensor(id)).toBeUndefined();
 			const device = (await t.connect()).channel(`sensocto:sensor:${id}`, { sensor_name: "Real one" });
 			await expectLevel(await join(device), "medium", 500, 5);
 			device.send("measurement", measurement("hr", 70, 1_700_000_000_000));
-			expect(await heard.next()).toEqual({ attribute_id: "hr", payload: 70, timestamp: 1_700_000_000_000 });
+			expect(await measurements.next()).toEqual({
+				attribute_id: "hr",
+				payload: 70,
+				timestamp: 1_700_000_000_000,
+			});
 			expect(await t.server.sensor(id)).toMatchObject({ sensor_name: "Real one", sensor_type: "generic" });
 		},
 	},

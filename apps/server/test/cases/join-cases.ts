@@ -116,9 +116,9 @@ export const JOIN_CASES: readonly ConformanceCase[] = [
 			const other = (await t.connect()).channel(`sensocto:connector:${id}`, { connector_id: id });
 			await short.join();
 			await other.join();
-			const heard = short.on("shout");
+			const shouts = short.on("shout");
 			other.send("shout", { n: 9 });
-			expect(await heard.next()).toEqual({ n: 9 });
+			expect(await shouts.next()).toEqual({ n: 9 });
 		},
 	},
 	{

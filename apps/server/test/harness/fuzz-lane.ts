@@ -24,7 +24,7 @@ export class FuzzLane {
 	readonly #rng: SeededRng;
 	#socket: WireSocket | undefined;
 	#marker = "";
-	#heard: (fate: Outcome) => void = () => {};
+	#settle: (fate: Outcome) => void = () => {};
 
 	/** @param token authenticates the lane, which then joins channels first; null for an anonymous lane */
 	constructor(port: number, version: Version, token: string | null, rng: SeededRng) {
@@ -56,10 +56,10 @@ export class FuzzLane {
 		const token = this.#token === null ? "" : `&token=${encodeURIComponent(this.#token)}`;
 		const socket = await WireSocket.open(this.#port, query + token, {
 			frame: ({ payload }) => {
-				if (this.#marker !== "" && payload.includes(this.#marker)) this.#heard("alive");
+				if (this.#marker !== "" && payload.includes(this.#marker)) this.#settle("alive");
 			},
 			ended: ({ code }) => {
-				if (this.#socket === socket) this.#heard(code);
+				if (this.#socket === socket) this.#settle(code);
 			},
 		});
 		for (const topic of [`sensor:${this.#rng.pick(HOSTILE_SENSORS)}`, "viewer:fuzz"])
@@ -71,7 +71,7 @@ export class FuzzLane {
 		this.#marker = `"hb-${this.sent}"`;
 		return new Promise((resolve) => {
 			const timer = setTimeout(() => resolve("silence"), TIMEOUT_MS);
-			this.#heard = (outcome) => {
+			this.#settle = (outcome) => {
 				// The server may still reply to messages that arrived with the invalid frame, before it closes the socket.
 				if (outcome === "alive" && frame.close !== null) return;
 				clearTimeout(timer);

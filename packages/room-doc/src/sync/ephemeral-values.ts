@@ -93,9 +93,9 @@ export class EphemeralValues {
 	take(message: EphemeralMessage): boolean {
 		const { id, kind, lifetimeMs, seq, session, value } = message;
 		const key = JSON.stringify([kind, id]);
-		const heard = `${session}${key}`;
-		if (seq <= (this.#lastSeq.get(heard) ?? 0)) return false;
-		putLast(this.#lastSeq, heard, seq, MAX_TRACKED);
+		const senderKey = `${session}${key}`;
+		if (seq <= (this.#lastSeq.get(senderKey) ?? 0)) return false;
+		putLast(this.#lastSeq, senderKey, seq, MAX_TRACKED);
 		if (value === null) this.#entries.delete(key);
 		else putLast(this.#entries, key, { message, expiresAt: this.#now() + lifetimeMs }, MAX_VALUES);
 		return true;

@@ -252,23 +252,23 @@ describe("RoomStore", () => {
 
 	it("delivers the events of a server that was killed between writing and notifying", async () => {
 		const running = await open();
-		const heard: string[] = [];
+		const changes: string[] = [];
 		const listen = ({ store }: Opened) =>
-			store.onChange((room, { kind }) => heard.push(`${room.details.name} ${kind}`));
+			store.onChange((room, { kind }) => changes.push(`${room.details.name} ${kind}`));
 		listen(running);
 		await running.follow();
-		heard.length = 0;
+		changes.length = 0;
 		const program = path.resolve(import.meta.dirname, "../../../test/harness/dies-before-notifying.ts");
 		const killed = await launchProcess(process.execPath, [program, database.dataDir, accounts[0]!]);
 		expect((await killed.exited).signal).toBe("SIGKILL");
 		const next = await open();
 		listen(next);
 		await next.follow();
-		expect(heard).toContain("Untold made");
-		heard.length = 0;
+		expect(changes).toContain("Untold made");
+		changes.length = 0;
 		await running.follow();
 		await running.follow();
-		expect(heard).toEqual(["Untold made"]);
+		expect(changes).toEqual(["Untold made"]);
 	});
 
 	it("keeps memory and database consistent under concurrent changes", () =>
@@ -290,8 +290,8 @@ describe("RoomStore", () => {
 
 	it("notifies listeners after a change takes effect, and never for a rejected change", async () => {
 		const { sharing, store } = await open();
-		const heard: unknown[] = [];
-		const end = store.onChange((room, event) => heard.push([event, room.members.size, room.sensors.size]));
+		const changes: unknown[] = [];
+		const end = store.onChange((room, event) => changes.push([event, room.members.size, room.sensors.size]));
 		const [ann, bob] = accounts as [string, string];
 		const room = await store.make(ann, DETAILS);
 		await store.join(room, { id: bob, isGuest: false });
@@ -302,7 +302,7 @@ describe("RoomStore", () => {
 		await store.remove(room);
 		end();
 		await store.restore(room.id, ann);
-		expect(heard).toEqual([
+		expect(changes).toEqual([
 			[{ kind: "made" }, 1, 0],
 			[{ kind: "joined", personId: bob }, 2, 0],
 			[{ kind: "sensor added", sensorId: "belt" }, 2, 1],

@@ -46,7 +46,7 @@ export class DocumentList {
 			.orderBy("room_docs.updated_at", "desc")
 			.limit(MAX_LISTED)
 			.execute();
-		const heardAt = new Map(mesh.topics.map(({ id, lastMessageAt }) => [id, lastMessageAt]));
+		const syncedAt = new Map(mesh.topics.map(({ id, lastMessageAt }) => [id, lastMessageAt]));
 		return rows.map(({ bytes, epoch, heads, name, room_id, ticket: text }) => {
 			const ticket = text === null ? undefined : readTicket(text);
 			const topic = ticket?.gossip_topic ?? rights.topicOf(room_id);
@@ -60,7 +60,7 @@ export class DocumentList {
 				epoch: current?.epoch ?? epoch,
 				heads: [...(current?.heads ?? heads)],
 				bytes: Number(bytes),
-				last_sync_at: heardAt.get(topic ?? "") ?? null,
+				last_sync_at: syncedAt.get(topic ?? "") ?? null,
 				conflicts: activity.conflictsOf(room_id),
 			};
 		});

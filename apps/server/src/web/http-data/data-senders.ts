@@ -45,7 +45,7 @@ interface Sender {
 	readonly isRecord: boolean;
 	readonly bucket: TokenBucket;
 	/** Monotonic time of its last request in ms. */
-	heardAt: number;
+	lastPostAt: number;
 	intervalMs: number;
 }
 
@@ -116,8 +116,8 @@ export class DataSenders implements Worker {
 		const isSame =
 			known !== undefined && (known.isRecord || !isRecord) && (says === "{}" || says === known.introduction);
 		if (isSame && !known.line.isClosed) {
-			known.intervalMs = now - known.heardAt;
-			known.heardAt = now;
+			known.intervalMs = now - known.lastPostAt;
+			known.lastPostAt = now;
 			this.#touch(sensorId, known);
 			return known;
 		}
@@ -131,9 +131,9 @@ export class DataSenders implements Worker {
 		const line = await SensorAdapter.open(join, { ...device, params, sendsRecordings: isRecord });
 		const now = clock.monotonic();
 		const before = this.#senders.get(device.feeds);
-		const intervalMs = before === undefined ? 0 : now - before.heardAt;
+		const intervalMs = before === undefined ? 0 : now - before.lastPostAt;
 		const bucket = new TokenBucket(rateLimit, now);
-		const sender = { line, introduction, isRecord, bucket, heardAt: now, intervalMs };
+		const sender = { line, introduction, isRecord, bucket, lastPostAt: now, intervalMs };
 		this.#touch(device.feeds, sender);
 		return sender;
 	}
@@ -149,12 +149,12 @@ export class DataSenders implements Worker {
 
 	#sweep(): void {
 		const now = this.#context.clock.monotonic();
-		for (const { heardAt, intervalMs, line } of this.#senders.values()) {
+		for (const { lastPostAt, intervalMs, line } of this.#senders.values()) {
 			const patience = Math.min(
 				IDLE_TIMEOUT.max,
 				Math.max(IDLE_TIMEOUT.min, intervalMs * IDLE_TIMEOUT.intervals),
 			);
-			if (now - heardAt > patience) line.close();
+			if (now - lastPostAt > patience) line.close();
 		}
 	}
 }

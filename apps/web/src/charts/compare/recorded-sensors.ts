@@ -12,12 +12,12 @@ export function recordedSensors(
 ): SensorSummary[] {
 	const fromMs = Date.parse(from);
 	const known = sensors.flatMap((id) => find(id) ?? []);
-	const heard = known.filter(
+	const withData = known.filter(
 		({ attributes, clock_offset_ms, status }) =>
 			status === "online" ||
 			attributes.some(
 				({ last_value }) => last_value && last_value.timestamp + (clock_offset_ms ?? 0) >= fromMs,
 			),
 	);
-	return heard.length > 0 ? heard : known;
+	return withData.length > 0 ? withData : known;
 }

@@ -18,13 +18,13 @@ function open() {
 			take = done;
 		},
 	});
-	const heard: string[] = [];
+	const received: string[] = [];
 	const codes: number[] = [];
 	const ended: string[] = [];
 	const conn = new EventStreamConn(response as ServerResponse, clock, () => ended.push("closed"));
 	const connection = {
 		activity: () => {},
-		text: (bytes: Buffer) => void heard.push(String(bytes)),
+		text: (bytes: Buffer) => void received.push(String(bytes)),
 		close: (code: number, reason: string) => {
 			codes.push(code);
 			conn.close(code, reason);
@@ -41,29 +41,29 @@ function open() {
 			await new Promise(setImmediate);
 		}
 	};
-	return { clock, codes, conn, ended, heard, post, read, response, sent };
+	return { clock, codes, conn, ended, received, post, read, response, sent };
 }
 
 it("processes frames in order and once, even if a request is repeated", async () => {
-	const { codes, heard, post } = open();
+	const { codes, received, post } = open();
 	expect(await post(1, "a", "b")).toBe(true);
 	expect(await post(1, "a", "b")).toBe(true);
 	expect(await post(2, "c")).toBe(true);
-	expect(heard).toEqual(["a", "b", "c"]);
+	expect(received).toEqual(["a", "b", "c"]);
 	expect(await post(4, "e")).toBe(false);
 	expect(codes).toEqual([1002]);
 });
 
 it("delays the frames of a client that does not read its replies, and rejects a second concurrent request", async () => {
-	const { codes, conn, heard, post, read } = open();
+	const { codes, conn, received, post, read } = open();
 	conn.sendText("a long answer");
 	conn.pauseUntilDrained();
 	const [waiting, repeated] = [post(1, "a"), post(1, "a")];
 	await new Promise(setImmediate);
-	expect(heard).toEqual([]);
+	expect(received).toEqual([]);
 	await read();
 	expect(await Promise.all([waiting, repeated])).toEqual([true, true]);
-	expect(heard).toEqual(["a"]);
+	expect(received).toEqual(["a"]);
 
 	conn.sendText("another");
 	conn.pauseUntilDrained();
@@ -72,17 +72,17 @@ it("delays the frames of a client that does not read its replies, and rejects a 
 	expect(codes).toEqual([1002]);
 	await read();
 	expect(await last).toBe(false);
-	expect(heard).toEqual(["a"]);
+	expect(received).toEqual(["a"]);
 });
 
 it("measures the round-trip time from the pong in the client's next request", async () => {
-	const { clock, conn, heard, post, sent } = open();
+	const { clock, conn, received, post, sent } = open();
 	const times: number[] = [];
 	conn.ping((rttMs) => times.push(rttMs));
 	await clock.advance(30);
 	await post(1, "a", "pong");
 	expect(sent).toEqual(["event: ping\ndata: 1\n\n"]);
-	expect([times, heard]).toEqual([[30], ["a"]]);
+	expect([times, received]).toEqual([[30], ["a"]]);
 });
 
 it("sends the close reason, and drops a client that does not read it", async () => {

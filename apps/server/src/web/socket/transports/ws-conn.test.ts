@@ -25,7 +25,7 @@ function frame(first: number, text: string): Buffer {
 }
 
 /** Records the events of one connection's listener, and waits for a given number of them. */
-class Heard {
+class FrameRecorder {
 	readonly messages: string[] = [];
 	#waiting: { count: number; resolve: () => void } | null = null;
 
@@ -44,7 +44,7 @@ class Heard {
 
 let http: Server;
 const conns: WsConn[] = [];
-const heard: Heard[] = [];
+const recorders: FrameRecorder[] = [];
 const clients: Socket[] = [];
 
 beforeEach(async () => {
@@ -53,9 +53,9 @@ beforeEach(async () => {
 	http.on("upgrade", (request, socket, head) => {
 		engine.handleUpgrade(request, socket, head, (ws) => {
 			const conn = new WsConn(ws, socket as Socket, systemClock);
-			const listener = new Heard();
+			const listener = new FrameRecorder();
 			conns.push(conn);
-			heard.push(listener);
+			recorders.push(listener);
 			conn.listen({
 				text: (bytes) => listener.add("text", bytes),
 				binary: (bytes) => listener.add("binary", bytes),
@@ -70,7 +70,7 @@ beforeEach(async () => {
 afterEach(() => {
 	for (const client of clients.splice(0)) client.destroy();
 	for (const conn of conns.splice(0)) conn.terminate();
-	heard.length = 0;
+	recorders.length = 0;
 	http.close();
 });
 
@@ -112,8 +112,8 @@ describe("WsConn", () => {
 		for (let at = 0; at < 1_200; at += 7) {
 			for (const [k, { wire }] of sent.entries()) await write(sockets[k]!, wire.subarray(at, at + 7));
 		}
-		await Promise.all(heard.map((each) => each.until(4)));
-		expect(heard.map(({ messages }) => messages)).toEqual(
+		await Promise.all(recorders.map((each) => each.until(4)));
+		expect(recorders.map(({ messages }) => messages)).toEqual(
 			sent.map(({ name }) => [
 				`text ${name} whole`,
 				`text ${name} begins and ends`,
@@ -128,16 +128,16 @@ describe("WsConn", () => {
 			Buffer.concat([frame(0x81, "early"), frame(0x82, "cut off here").subarray(0, 9)]),
 		);
 		client.write(Buffer.concat([frame(0x82, "cut off here").subarray(9), frame(0x81, "late")]));
-		await heard[0]!.until(3);
-		expect(heard[0]!.messages).toEqual(["text early", "binary cut off here", "text late"]);
+		await recorders[0]!.until(3);
+		expect(recorders[0]!.messages).toEqual(["text early", "binary cut off here", "text late"]);
 	});
 
 	it("accepts messages larger than the read buffer", async () => {
 		const client = await open();
 		const long = "0123456789".repeat(30_000);
 		client.write(Buffer.concat([frame(0x81, long), frame(0x82, long), frame(0x81, "after")]));
-		await heard[0]!.until(3);
-		expect(heard[0]!.messages).toEqual([`text ${long}`, `binary ${long}`, "text after"]);
+		await recorders[0]!.until(3);
+		expect(recorders[0]!.messages).toEqual([`text ${long}`, `binary ${long}`, "text after"]);
 	});
 
 	it("writes the frames of one event loop turn in order with one call, and large frames immediately", async () => {
@@ -177,10 +177,10 @@ describe("WsConn", () => {
 		conns[0]!.pauseUntilDrained();
 		await write(client, Buffer.concat([frame(0x81, "one"), frame(0x82, "two")]));
 		await write(client, frame(0x81, "three"));
-		expect(heard[0]!.messages).toEqual([]);
+		expect(recorders[0]!.messages).toEqual([]);
 		client.resume();
-		await heard[0]!.until(3);
-		expect(heard[0]!.messages).toEqual(["text one", "binary two", "text three"]);
+		await recorders[0]!.until(3);
+		expect(recorders[0]!.messages).toEqual(["text one", "binary two", "text three"]);
 	});
 
 	it.each([
@@ -195,8 +195,8 @@ describe("WsConn", () => {
 			await write(client, bytes);
 			await write(client, frame(0x88, ""));
 			client.end();
-			await heard[0]!.until(1);
-			expect(heard[0]!.messages).toEqual([`closed ${code}`]);
+			await recorders[0]!.until(1);
+			expect(recorders[0]!.messages).toEqual([`closed ${code}`]);
 		},
 	);
 
@@ -205,15 +205,15 @@ describe("WsConn", () => {
 		let answered = 0;
 		for (let k = 0; k < 1_000; k++) conns[0]!.ping(() => answered++);
 		client.write(Buffer.concat([frame(0x8a, ""), frame(0x81, "after")]));
-		await heard[0]!.until(1);
+		await recorders[0]!.until(1);
 		expect(answered).toBe(256);
 	});
 
 	it("reports the close of a client that disconnects without a handshake", async () => {
 		const client = await open();
 		client.end(frame(0x81, "last"));
-		await heard[0]!.until(2);
-		expect(heard[0]!.messages).toEqual(["text last", "closed 1006"]);
+		await recorders[0]!.until(2);
+		expect(recorders[0]!.messages).toEqual(["text last", "closed 1006"]);
 	});
 });
 

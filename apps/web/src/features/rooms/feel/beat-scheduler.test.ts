@@ -34,7 +34,7 @@ function listen(beats: readonly number[], delayMs: () => number, stampDelayMs = 
 	const ring = new SampleRing(1, false);
 	const scheduler = new BeatScheduler();
 	const arrivals = beats.map((at) => at + delayMs());
-	const heard: Beat[] = [];
+	const played: Beat[] = [];
 	let heart: ReturnType<typeof heartFromIntervals>;
 	for (let now = START_MS, next = 1; now < END_MS + 10_000; now += TICK_MS) {
 		for (; arrivals[next]! <= now; next++) {
@@ -42,17 +42,17 @@ function listen(beats: readonly number[], delayMs: () => number, stampDelayMs = 
 			heart = heartFromIntervals(ring, 0);
 		}
 		const beat = scheduler.next(heart!, now + OUTPUT_DELAY_MS, now + OUTPUT_DELAY_MS + AHEAD_MS);
-		if (beat) heard.push(beat);
+		if (beat) played.push(beat);
 	}
-	return heard;
+	return played;
 }
 
 /** Pairs heard and true beats in order, so that one doubled or skipped beat shifts all later pairs by an interval. */
-function errors(heard: readonly Beat[], beats: readonly number[]): { p95: number; max: number } {
-	const first = beats.findIndex((at) => Math.abs(at - heard[0]!.at) < 300);
+function errors(played: readonly Beat[], beats: readonly number[]): { p95: number; max: number } {
+	const first = beats.findIndex((at) => Math.abs(at - played[0]!.at) < 300);
 	const sorted = beats
 		.slice(first)
-		.map((at, index) => Math.abs(heard[index]!.at - at))
+		.map((at, index) => Math.abs(played[index]!.at - at))
 		.sort((a, b) => a - b);
 	return { p95: sorted[Math.floor(0.95 * sorted.length)]!, max: sorted.at(-1)! };
 }
@@ -81,20 +81,20 @@ it("plays each beat once if intervals arrive after the next beat, or are stamped
 			() => 400,
 			() => rng.int(0, 200),
 		);
-		for (const heard of [late, stamped]) expect(errors(heard, beats).max).toBeLessThan(850 / 3);
+		for (const played of [late, stamped]) expect(errors(played, beats).max).toBeLessThan(850 / 3);
 	}));
 
 it("fades after 3 s without data, and continues in time when data returns", () => {
 	const ring = new SampleRing(1, false);
 	const scheduler = new BeatScheduler();
-	const heard: Beat[] = [];
+	const played: Beat[] = [];
 	for (let now = 0; now < 10_800; now += TICK_MS) {
 		if ([0, 10_100].includes(now)) ring.append(0, [now], [500], 0);
 		const beat = scheduler.next(heartFromIntervals(ring, 0)!, now + 1, now + AHEAD_MS);
-		if (beat) heard.push(beat);
+		if (beat) played.push(beat);
 	}
-	expect(heard.map(({ at }) => at)).toEqual([500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 10_600]);
-	expect(heard.map(({ strength }) => strength)).toEqual([1, 1, 1, 1, 1, 1, 0.5, 1]);
+	expect(played.map(({ at }) => at)).toEqual([500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 10_600]);
+	expect(played.map(({ strength }) => strength)).toEqual([1, 1, 1, 1, 1, 1, 0.5, 1]);
 });
 
 it("beats evenly at a heart rate, whenever its samples arrive", () => {

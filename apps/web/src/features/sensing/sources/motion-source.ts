@@ -36,10 +36,10 @@ export async function listenToMotion(
 		() => output.note("This device does not report motion. Use a phone or tablet."),
 		SILENCE_MS,
 	);
-	let isHeard = false;
-	const heard = (): void => {
-		if (isHeard) return;
-		isHeard = true;
+	let hasEvents = false;
+	const onFirstEvent = (): void => {
+		if (hasEvents) return;
+		hasEvents = true;
 		clock.clearTimeout(silent);
 		output.note("");
 	};
@@ -55,7 +55,7 @@ export async function listenToMotion(
 			);
 			const acceleration = measured && sign.read(measured);
 			if (acceleration === undefined) return;
-			heard();
+			onFirstEvent();
 			// The rates are about x, y and z (W3C), although the orientation angles of the same names are about z, x and y.
 			const turning = vector(rotationRate?.alpha, rotationRate?.beta, rotationRate?.gamma);
 			listener.moved?.(acceleration, turning && radians(turning), time.at(timeStamp));
@@ -68,7 +68,7 @@ export async function listenToMotion(
 			const turned = event as DeviceOrientationEvent;
 			if (turned.beta === null || turned.gamma === null) return;
 			sign.see(upFromAngles(turned.beta, turned.gamma));
-			heard();
+			onFirstEvent();
 			listener.turned?.(turned, time.at(turned.timeStamp));
 		},
 		{ signal },
