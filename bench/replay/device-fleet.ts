@@ -66,9 +66,9 @@ export class DeviceFleet {
 	}
 
 	#create(level: AttentionLevel): Device {
-		const told = this.#policy.config(level);
-		this.rateHz += rateOf(told);
-		const device: Device = { level, config: told, pausedAt: this.#now, pusher: null };
+		const initial = this.#policy.config(level);
+		this.rateHz += rateOf(initial);
+		const device: Device = { level, config: initial, pausedAt: this.#now, pusher: null };
 		if (this.#policy.usesConfigPusher) {
 			device.pusher = new ConfigPusher(this.#timers.scope, {
 				pace: () => this.#policy.config(device.level),

@@ -35,8 +35,8 @@ export class Freshness {
 	 * @param waitMs queueing delay that is added to every message
 	 */
 	add(fleet: DeviceFleet, t: number, waitMs: number): void {
-		for (const { level, pausedAt, config: told } of fleet.devices) {
-			const age = told.recommended_batch_window / 2 + waitMs + (told.paused ? t - pausedAt : 0);
+		for (const { level, pausedAt, config } of fleet.devices) {
+			const age = config.recommended_batch_window / 2 + waitMs + (config.paused ? t - pausedAt : 0);
 			const target = AGE_TARGETS_MS[level];
 			this.#age[level] += age;
 			this.#fresh[level] += Math.min(1, Math.max(0, 1 - (age - target) / (9 * target)));

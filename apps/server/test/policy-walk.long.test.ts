@@ -47,7 +47,7 @@ const feed = (token: string, sensor: string, value: object, query = "") =>
 	});
 
 /** Returns a response without its timestamps and the requested ids. */
-function told({ body, status }: Answer, ...ids: string[]): string {
+function normalise({ body, status }: Answer, ...ids: string[]): string {
 	const text = ids.reduce((all, id) => all.replaceAll(id, "ID"), JSON.stringify(body));
 	return `${status} ${text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z|\b1\d{12}\b/g, "TIME")}`;
 }
@@ -57,10 +57,10 @@ async function lists(who: BrowserSession): Promise<Record<string, string>> {
 	const found: Record<string, string> = {};
 	for (const { method, parameters = [], path } of operations) {
 		if (method !== "GET" || parameters.some((each) => each.in === "path")) continue;
-		if (path !== "/api/search") found[path] = told(await who.get(path));
+		if (path !== "/api/search") found[path] = normalise(await who.get(path));
 	}
 	for (const word of ["numbat", "wombat", "bandicoot", "potoroo", "ann"])
-		found[word] = told(await who.get(`/api/search?q=${word}`));
+		found[word] = normalise(await who.get(`/api/search?q=${word}`));
 	return found;
 }
 
@@ -81,15 +81,15 @@ describe("data that a caller may not see", () => {
 		}
 		const mine = async () => [
 			(await ann.get("/api/sensors/quokka")).body.sensor.sensor_name,
-			told(await ann.get("/api/sensors/quokka/access")),
-			told(await ann.get("/api/rooms?sensors=false")),
-			told(await ann.get(`/api/rooms/${room}/members`)),
+			normalise(await ann.get("/api/sensors/quokka/access")),
+			normalise(await ann.get("/api/rooms?sensors=false")),
+			normalise(await ann.get(`/api/rooms/${room}/members`)),
 		];
 		const whole = await mine();
 		for (const who of outsiders) {
-			const exported = async (id: string) => told(await who.get(`/api/export?sensors=${id}`), id);
+			const exported = async (id: string) => normalise(await who.get(`/api/export?sensors=${id}`), id);
 			expect(await exported("quokka")).toBe(await exported("nowhere"));
-			const streamed = async (id: string) => told(await who.get(`/api/stream?sensors=${id}`), id);
+			const streamed = async (id: string) => normalise(await who.get(`/api/stream?sensors=${id}`), id);
 			expect(await streamed("quokka")).toBe(await streamed("nowhere"));
 		}
 		expect(await Promise.all(outsiders.map(lists))).toEqual(before);
@@ -129,8 +129,8 @@ describe("data that a caller may not see", () => {
 					if (hidden === nothing) continue;
 					const probedIds = [hidden, nothing, room, "quokka", "nowhere", annId, UNKNOWN_ID, connectors[0].id];
 					const answers = [
-						told(await outsider.send(method, hidden, body), ...probedIds),
-						told(await outsider.send(method, nothing, body), ...probedIds),
+						normalise(await outsider.send(method, hidden, body), ...probedIds),
+						normalise(await outsider.send(method, nothing, body), ...probedIds),
 					];
 					if (answers[0] !== answers[1] || HIDDEN.test(answers[0]!.replaceAll("wombat", "")))
 						differences.push(`${index} ${method} ${hidden}: ${answers.join(" but ")}`);

@@ -62,15 +62,18 @@ describe.skipIf(problem !== undefined)(
 		}
 
 		/** A browser client in a room, with the playlist and presence events that it received. */
-		async function openPage(rig: CrashRig, { id }: RoomView): Promise<{ channel: Channel; told: unknown[] }> {
+		async function openPage(
+			rig: CrashRig,
+			{ id }: RoomView,
+		): Promise<{ channel: Channel; updates: unknown[] }> {
 			const socket = new SensoctoSocket(rig.url);
 			onTestFinished(() => socket.close());
 			const channel = socket.channel(`room:${id}`, { live: true });
-			const told: unknown[] = [];
-			for (const event of ["media", "people"]) channel.on(event, (update) => told.push(update));
+			const updates: unknown[] = [];
+			for (const event of ["media", "people"]) channel.on(event, (update) => updates.push(update));
 			socket.connect();
 			await channel.join();
-			return { channel, told };
+			return { channel, updates };
 		}
 
 		it("synchronises changes from both servers, also after either was down, until the tickets are revoked", async () => {
@@ -106,7 +109,7 @@ describe.skipIf(problem !== undefined)(
 
 			const [annsPage, bobsPage] = [await openPage(ann!, there), await openPage(bob!, here)];
 			await annsPage.channel.push("media", { do: "add", url: SONG });
-			await waitUntil(() => JSON.stringify(bobsPage.told).includes(SONG), { what: "the song on both" });
+			await waitUntil(() => JSON.stringify(bobsPage.updates).includes(SONG), { what: "the song on both" });
 
 			const uploads: string[] = [];
 			for (const [from, room, page, to] of [
@@ -125,8 +128,8 @@ describe.skipIf(problem !== undefined)(
 					what: "the uploaded file on the other server",
 				});
 			}
-			for (const { told } of [annsPage, bobsPage])
-				await waitUntil(() => JSON.stringify(told).includes(`"server":"another server"`), {
+			for (const { updates } of [annsPage, bobsPage])
+				await waitUntil(() => JSON.stringify(updates).includes(`"server":"another server"`), {
 					what: "who is in the room on the other server",
 				});
 

@@ -37,7 +37,7 @@ const feed = (sensor: string, token: string) =>
 class RoomPage {
 	readonly socket: SensoctoSocket;
 	readonly channel: Channel;
-	readonly told: [event: string, payload: unknown][] = [];
+	readonly events: [event: string, payload: unknown][] = [];
 
 	constructor(token: string, topic: string, params: object = { live: true }) {
 		this.socket = new SensoctoSocket(server.url, { params: { token } });
@@ -57,9 +57,9 @@ class RoomPage {
 			...events,
 			...["member_left", "room_closed", "people", "media", "pacer", "lobby_state"],
 		])
-			this.channel.on(event, (payload) => this.told.push([event, payload]));
+			this.channel.on(event, (payload) => this.events.push([event, payload]));
 		for (const event of ["room_added", "room_removed", "membership_changed"])
-			this.channel.on(event, (payload) => this.told.push([event, payload]));
+			this.channel.on(event, (payload) => this.events.push([event, payload]));
 	}
 
 	async join(): Promise<this> {
@@ -70,7 +70,7 @@ class RoomPage {
 
 	/** Waits for the given number of events, and returns their payloads. */
 	async waitFor<T = Record<string, unknown>>(event: string, count = 1): Promise<T[]> {
-		const all = () => this.told.filter(([name]) => name === event).map(([, payload]) => payload as T);
+		const all = () => this.events.filter(([name]) => name === event).map(([, payload]) => payload as T);
 		await waitUntil(() => all().length >= count, { what: `${count} × ${event}` });
 		return all();
 	}
@@ -172,7 +172,7 @@ describe("a room", () => {
 		// A viewer cannot have control.
 		const controlEvents = await page.waitFor<{ control: { holder: { name: string } | null } }>("media", 3);
 		expect(controlEvents.map(({ control }) => control.holder?.name ?? null)).toEqual([null, "sam", null]);
-		expect(older.told.some(([event]) => event === "sensor_types_changed")).toBe(false);
+		expect(older.events.some(([event]) => event === "sensor_types_changed")).toBe(false);
 		await Promise.all([page, older].map(({ socket }) => socket.close()));
 	});
 
@@ -186,11 +186,11 @@ describe("a room", () => {
 		const lobby = await new RoomPage(finns, `lobby:${(await finn.get("/api/me")).body.user.id}`).join();
 		expect(await lobby.waitFor("lobby_state")).toMatchObject([{ my_rooms: [{ id: room.id }] }]);
 		await finnPage.channel.push("look", { panel: "hrv", cursor: { at: 5, sensor_id: "x" } });
-		const told = () =>
-			evaPage.told.flatMap(([event, update]) =>
+		const events = () =>
+			evaPage.events.flatMap(([event, update]) =>
 				event === "people" ? (update as PresenceUpdate).people : [],
 			);
-		await waitUntil(() => told().some(({ name, panel }) => name === "finn" && panel === "hrv"), {
+		await waitUntil(() => events().some(({ name, panel }) => name === "finn" && panel === "hrv"), {
 			what: "where finn looks",
 		});
 
@@ -230,7 +230,7 @@ describe("a room", () => {
 		await guss.channel.push("media", { do: "play", item_id: item.id });
 		await waitUntil(
 			() =>
-				hanas.told.some(
+				hanas.events.some(
 					([, update]) => (update as { player?: { state: string } }).player?.state === "playing",
 				),
 			{ what: "that it plays for the other one" },
@@ -404,7 +404,7 @@ describe("a room", () => {
 			await new RoomPage(pias, topic).join(),
 			await new RoomPage(quins, topic).join(),
 		];
-		await waitUntil(() => JSON.stringify(quinPage.told).includes('"name":"pia"'), {
+		await waitUntil(() => JSON.stringify(quinPage.events).includes('"name":"pia"'), {
 			what: "pia in the lobby",
 		});
 		await piaPage.channel.push("media", { do: "add", url: "https://example.org/song.mp3" });

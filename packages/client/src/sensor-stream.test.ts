@@ -241,8 +241,8 @@ describe("SensorStream", () => {
 
 	it("falls back to the config for an unwatched sensor when the latest config expires", async () => {
 		const { clock, network, stream } = await opened();
-		const told: number[] = [];
-		stream.onConfig((config) => told.push(config.recommended_batch_window));
+		const reported: number[] = [];
+		stream.onConfig((config) => reported.push(config.recommended_batch_window));
 		const config = backpressureConfig({
 			level: "high",
 			load: "normal",
@@ -258,7 +258,7 @@ describe("SensorStream", () => {
 		expect(stream.config.recommended_batch_window).toBe(100);
 		await clock.advance(1);
 		expect(stream.config).toMatchObject({ attention_level: "none", recommended_batch_window: 5_000 });
-		expect(told).toEqual([100, 100, 5_000]);
+		expect(reported).toEqual([100, 100, 5_000]);
 	});
 
 	it("sends a backlog unfiltered and applies a new config only to later samples", async () => {
@@ -339,8 +339,8 @@ describe("SensorStream", () => {
 
 	it("drops and reports invalid samples, and sends the valid ones", async () => {
 		const { batches, stream } = await opened();
-		const told: string[] = [];
-		stream.onRefused((error) => told.push(error.code));
+		const reported: string[] = [];
+		stream.onRefused((error) => reported.push(error.code));
 		const circular: Record<string, unknown> = {};
 		circular.self = circular;
 		stream.record("hr", 70, 1);
@@ -350,18 +350,23 @@ describe("SensorStream", () => {
 		stream.record("", 1, 5);
 		stream.record("hr", 72, new Date(6));
 		stream.flush();
-		expect(told).toEqual(["invalid_timestamp", "missing_fields", "missing_fields", "invalid_attribute_id"]);
+		expect(reported).toEqual([
+			"invalid_timestamp",
+			"missing_fields",
+			"missing_fields",
+			"invalid_attribute_id",
+		]);
 		expect([stream.droppedSamples, stream.sentSamples, batches()]).toEqual([4, 2, [2]]);
 	});
 
 	it("reports and counts the samples of a batch that the server rejects", async () => {
 		const { network, socket, stream } = await opened();
-		const told: unknown[] = [];
-		stream.onRefused((error) => told.push(error.details));
+		const reported: unknown[] = [];
+		stream.onRefused((error) => reported.push(error.details));
 		network.respond = (to, frame) => to.reply(frame, "error", { reason: "invalid_batch", failed_count: 2 });
 		stream.record("button", 1, 1, "press");
 		await Promise.resolve();
-		expect(told).toMatchObject([{ failed_count: 2 }]);
+		expect(reported).toMatchObject([{ failed_count: 2 }]);
 		expect([stream.droppedSamples, socket.state]).toEqual([2, "open"]);
 	});
 });

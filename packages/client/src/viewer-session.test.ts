@@ -159,8 +159,8 @@ describe("ViewerSession", () => {
 		session.attention({ add: [{ ...A, kind: "focus" }] });
 		network.socket.drop(1012);
 		await clock.advance(100);
-		const told = network.socket.frames.slice(1).map((frame) => [frame[3], frame[4]]);
-		expect(told).toEqual([
+		const sent = network.socket.frames.slice(1).map((frame) => [frame[3], frame[4]]);
+		expect(sent).toEqual([
 			["client_health", { batteryLevel: 0.2, batteryCharging: false, saveData: true }],
 			["attention", { epoch: 2, full: true, add: [{ ...A, kind: "focus" }], remove: [] }],
 		]);

@@ -29,9 +29,9 @@ function two() {
 	const network = new TestNetwork(new SeededRng(1), PERFECT, { size: 2 });
 	const [a, b] = network.peers.map(({ doc }) => doc) as [RoomDoc, RoomDoc];
 	network.pass(10);
-	const told: [Path, Json | undefined, string][] = [];
-	b.subscribe((...event) => told.push(event));
-	return { a, b, network, told };
+	const events: [Path, Json | undefined, string][] = [];
+	b.subscribe((...event) => events.push(event));
+	return { a, b, network, events };
 }
 
 describe("RoomDoc", () => {
@@ -43,24 +43,24 @@ describe("RoomDoc", () => {
 	});
 
 	it("notifies subscribers of the path, value and origin of each difference, after applying all of them", () => {
-		const { a, b, network, told } = two();
+		const { a, b, network, events } = two();
 		b.subscribe(() => expect(b.state.media.player.item_id).toBe("x"));
 		a.setPlayer("media", playing("x"), "ann");
 		a.set(["media", "player", "position_ms"], 7);
 		network.pass(10);
-		expect(told).toContainEqual([["media", "player", "state"], "playing", "remote"]);
-		expect(told.at(-1)).toEqual([["media", "player", "position_ms"], 7, "remote"]);
-		told.length = 0;
+		expect(events).toContainEqual([["media", "player", "state"], "playing", "remote"]);
+		expect(events.at(-1)).toEqual([["media", "player", "position_ms"], 7, "remote"]);
+		events.length = 0;
 		b.set(["media", "player", "position_ms"], 8);
 		b.set(["media", "player", "position_ms"], 8);
-		expect(told).toEqual([[["media", "player", "position_ms"], 8, "local"]]);
+		expect(events).toEqual([[["media", "player", "position_ms"], 8, "local"]]);
 		b.subscribe((path, value) => {
 			if (value === 9) b.set(path, 10);
 		});
-		b.subscribe((...event) => told.push(event));
-		told.length = 0;
+		b.subscribe((...event) => events.push(event));
+		events.length = 0;
 		b.set(["media", "player", "position_ms"], 9);
-		expect(told.map(([, value]) => value)).toEqual([9, 9, 10, 10]);
+		expect(events.map(([, value]) => value)).toEqual([9, 9, 10, 10]);
 	});
 
 	it("preserves the identity of unchanged objects", () => {
@@ -89,7 +89,7 @@ describe("RoomDoc", () => {
 	});
 
 	it("stores annotations individually by id", () => {
-		const { a, b, network, told } = two();
+		const { a, b, network, events } = two();
 		a.putAnnotation(sampleAnnotation("x"));
 		b.putAnnotation(sampleAnnotation("y"));
 		network.pass(10);
@@ -97,7 +97,7 @@ describe("RoomDoc", () => {
 		a.removeAnnotation("x");
 		network.pass(10);
 		expect(b.state.annotations).toEqual({ y: sampleAnnotation("y") });
-		expect(told.at(-1)).toEqual([["annotations", "x"], undefined, "remote"]);
+		expect(events.at(-1)).toEqual([["annotations", "x"], undefined, "remote"]);
 	});
 
 	it("preserves the playlist order, and keeps items that two peers add concurrently", () => {

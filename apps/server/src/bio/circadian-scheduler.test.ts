@@ -80,7 +80,7 @@ async function until(hour: number, minute = 0, of = usual): Promise<void> {
 }
 
 /** Returns the last published phase, quiet flag and set-point shift. */
-const told = () => {
+const published = () => {
 	const { phase, quiet, setPointShift } = days.at(-1)!;
 	return [phase, quiet, setPointShift];
 };
@@ -99,7 +99,7 @@ describe("CircadianScheduler", () => {
 		learn(usual, 1);
 		await start();
 		await until(10, 30);
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 	});
 
 	it("skips an unreadable state", async () => {
@@ -107,7 +107,7 @@ describe("CircadianScheduler", () => {
 		rig.states.stored.get(NAME)!.set("demand", "nonsense").set("moon", "full");
 		await start();
 		await until(1);
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 		expect(rig.crashes).toEqual([]);
 	});
 
@@ -135,14 +135,14 @@ describe("CircadianScheduler", () => {
 		learn();
 		await start();
 		await until(8, 45);
-		expect(told()).toEqual(["approaching peak", true, 0]);
+		expect(published()).toEqual(["approaching peak", true, 0]);
 		await until(8, 55);
-		expect(told().slice(1)).toEqual([false, -0.05]);
+		expect(published().slice(1)).toEqual([false, -0.05]);
 		await until(10);
-		expect(told()).toEqual(["peak", false, -0.05]);
+		expect(published()).toEqual(["peak", false, -0.05]);
 		expect(days.at(-1)!.headroom).toBeLessThan(0.3);
 		await until(11, 2);
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 		for (const { headroom, quiet } of days) if (quiet) expect(headroom).toBeGreaterThan(0.3);
 		expect(rig.decisions.last(NAME).map(({ factor, value }) => [factor, value])).toEqual(
 			expect.arrayContaining([
@@ -179,13 +179,13 @@ describe("CircadianScheduler", () => {
 		rig.modes.set(NAME, "shadow");
 		await start();
 		await until(10);
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 		expect(scheduler.outlook.phase).toBe("peak");
 		expect(rig.decisions.last(NAME)[0]!.shadow).toBe(true);
 		rig.modes.set(NAME, "on");
-		expect(told()).toEqual(["peak", false, -0.05]);
+		expect(published()).toEqual(["peak", false, -0.05]);
 		rig.modes.set(NAME, "off");
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 		expect(scheduler.outlook.quiet).toBe(true);
 	});
 
@@ -194,9 +194,9 @@ describe("CircadianScheduler", () => {
 		await start();
 		await until(10);
 		await rig.stop();
-		expect(told()).toEqual(["off-peak", true, 0]);
+		expect(published()).toEqual(["off-peak", true, 0]);
 		await start();
 		await until(10, 5);
-		expect(told()).toEqual(["peak", false, -0.05]);
+		expect(published()).toEqual(["peak", false, -0.05]);
 	});
 });

@@ -127,9 +127,9 @@ describe("NoveltyDetector", () => {
 				stream,
 			);
 		}
-		const told = rig.alarms.filter(({ kind }) => kind === "spike").map(({ reason }) => reason);
-		expect(told.length).toBeGreaterThan(15);
-		for (const reason of told) {
+		const reasons = rig.alarms.filter(({ kind }) => kind === "spike").map(({ reason }) => reason);
+		expect(reasons.length).toBeGreaterThan(15);
+		for (const reason of reasons) {
 			const [, value, low, high] =
 				/rate ([\d.]+)\u00a0bpm, (?:after [\d.]+ )?usually ([\d.]+)–([\d.]+)/.exec(reason) ?? [];
 			expect(Number(value) < Number(low) || Number(value) > Number(high), reason).toBe(true);

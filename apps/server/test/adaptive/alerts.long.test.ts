@@ -20,14 +20,14 @@ const EVERY_MS = 600;
 const PLAUSIBLE_VALUES = 5;
 
 /** A viewer that records all alerts. */
-async function viewer(directory: boolean): Promise<{ told: Inbox<AlertUpdate>; close(): Promise<void> }> {
+async function viewer(directory: boolean): Promise<{ updates: Inbox<AlertUpdate>; close(): Promise<void> }> {
 	const socket = new SensoctoSocket(server.url);
 	socket.connect();
 	const session = new ViewerSession(socket, { viewId: `view ${directory}`, directory });
-	const told = new Inbox<AlertUpdate>();
-	session.channel.on("alert", (payload) => told.push(payload as AlertUpdate));
+	const updates = new Inbox<AlertUpdate>();
+	session.channel.on("alert", (payload) => updates.push(payload as AlertUpdate));
 	await session.open();
-	return { told, close: () => socket.close() };
+	return { updates, close: () => socket.close() };
 }
 
 /** A device whose heart rate becomes implausible after the server has had time to read plausible values. */
@@ -68,7 +68,7 @@ describe("an unusual value in a stream", () => {
 	it("is reported to directory subscribers, added to the alert list, and raises the device's attention", async () => {
 		expect(await listed("")).toEqual([]);
 		const [follower, other] = await Promise.all([viewer(true), viewer(false)]);
-		const first = follower.told.next(({ alerts }) => alerts.length > 0, "an alert");
+		const first = follower.updates.next(({ alerts }) => alerts.length > 0, "an alert");
 		const device = await strangeDevice(first);
 		const { alerts } = await first;
 		const reason = "heart rate 999\u00a0bpm cannot be right: outside 20–300";
@@ -84,9 +84,9 @@ describe("an unusual value in a stream", () => {
 		expect(await listed("?sensor_id=other")).toEqual([]);
 		expect(await server.sensor(SENSOR)).toMatchObject({ attention_level: "high" });
 		const late = await viewer(true);
-		const told = await late.told.next(() => true, "the alerts so far");
-		expect(told).toEqual({ full: true, alerts: await listed("?limit=50") });
-		expect(other.told.all).toEqual([]);
+		const updates = await late.updates.next(() => true, "the alerts so far");
+		expect(updates).toEqual({ full: true, alerts: await listed("?limit=50") });
+		expect(other.updates.all).toEqual([]);
 		await Promise.all([follower.close(), other.close(), late.close(), device.close()]);
 	});
 

@@ -70,7 +70,7 @@ describe("common mistakes in attention tracking", () => {
 			[S, "high"],
 			[S, "none"],
 		]);
-		expect(rig.told.at(-1)).toMatchObject({ sensorId: S, level: "none", before: "high", viewers: 0 });
+		expect(rig.changes.at(-1)).toMatchObject({ sensorId: S, level: "none", before: "high", viewers: 0 });
 	});
 
 	it("slows the device down after a sweep", async () => {
@@ -100,13 +100,13 @@ describe("common mistakes in attention tracking", () => {
 	});
 
 	it("raises no sensor above low for landing page visitors, and notifies sensors once for all of them", () => {
-		let told = 0;
-		rig.attention.onLobby(() => told++);
+		let calls = 0;
+		rig.attention.onLobby(() => calls++);
 		for (let visitor = 0; visitor < 100; visitor++) rig.attention.lobby(1);
 		expect([level(), rig.attention.weight(S), rig.attention.viewers(S)]).toEqual(["low", 1, 0]);
 		for (let visitor = 0; visitor < 100; visitor++) rig.attention.lobby(-1);
 		expect(level()).toBe("none");
-		expect([told, rig.levels, [...rig.attention.demand()]]).toEqual([2, [], []]);
+		expect([calls, rig.levels, [...rig.attention.demand()]]).toEqual([2, [], []]);
 	});
 
 	it("removes exactly the leases that were added for ids with colons", async () => {

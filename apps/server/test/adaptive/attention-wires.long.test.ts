@@ -41,7 +41,7 @@ describe("the AttentionTracker's internal signals", () => {
 		other.update([lease(S, "view", "ecg")], []);
 		const at = rig.clock.now();
 		const two = 1 + 0.15 * Math.log(2);
-		expect(rig.told).toEqual([
+		expect(rig.changes).toEqual([
 			{ at, sensorId: S, level: "medium", before: "none", weight: 10, viewers: 1, focusedBy: 0 },
 			{ at, sensorId: S, level: "medium", before: "medium", weight: 10 * two, viewers: 2, focusedBy: 0 },
 			{ at, sensorId: S, level: "high", before: "medium", weight: 100 * two, viewers: 2, focusedBy: 1 },
@@ -51,7 +51,7 @@ describe("the AttentionTracker's internal signals", () => {
 	it("raises an unusual stream to high for its hold time, without a viewer", async () => {
 		const novelty = rig.wires.novelty.produce("test");
 		novelty.send({ sensorId: S, attributeId: "hr", holdMs: 12_000 } as NoveltyAlarm);
-		expect(rig.told.at(-1)).toMatchObject({ level: "high", weight: 0, viewers: 0 });
+		expect(rig.changes.at(-1)).toMatchObject({ level: "high", weight: 0, viewers: 0 });
 		await rig.clock.advance(11_900);
 		expect([rig.attention.level(S), rig.attention.attributeLevel(S, "hr")]).toEqual(["high", "high"]);
 		await rig.clock.advance(200);

@@ -16,7 +16,7 @@ describe("a battery-powered device on a real socket", () => {
 		const [id, topic] = ["belt:1", "sensor:belt:1"];
 		const belt = await RawSocket.open(server.socketUrl("vsn=1.0.0"));
 		await belt.ask({ topic, event: "phx_join", payload: { sensor_id: id }, ref: "join" });
-		const told = async (level: string): Promise<BackpressureConfig> => {
+		const configFor = async (level: string): Promise<BackpressureConfig> => {
 			const isThat = ({ event, payload }: { event: string; payload: unknown }) =>
 				event === "backpressure_config" && (payload as BackpressureConfig).attention_level === level;
 			return (await belt.received.next(isThat, `the configuration for ${level}`))
@@ -28,18 +28,21 @@ describe("a battery-powered device on a real socket", () => {
 				event: "measurement",
 				payload: { attribute_id: "battery", payload, timestamp: Date.now() },
 			});
-		await told("none");
+		await configFor("none");
 		const tab = await Tab.open(server, "battery");
 		await tab.attend({ add: [lease(id, "focus", "ecg")] });
-		await told("high");
+		await configFor("high");
 		charge({ level: 25, charging: false });
-		expect(await told("medium")).toMatchObject({ recommended_batch_size: 5, paused: false });
+		expect(await configFor("medium")).toMatchObject({ recommended_batch_size: 5, paused: false });
 		charge({ level: 10, charging: false });
-		const low = await told("low");
+		const low = await configFor("low");
 		expect(low).toMatchObject({ recommended_batch_size: 10, paused: false });
 		expect(low.reason).toContain("its battery is low");
 		expect(await server.sensor(id)).toMatchObject({ attention_level: "high" });
 		charge({ level: 10, charging: true });
-		expect(await told("high")).toMatchObject({ recommended_batch_window: 100, recommended_batch_size: 1 });
+		expect(await configFor("high")).toMatchObject({
+			recommended_batch_window: 100,
+			recommended_batch_size: 1,
+		});
 	});
 });

@@ -25,7 +25,10 @@ async function device(id: string): Promise<RawSocket> {
 }
 
 /** Returns the next configuration with that level, and its arrival time. */
-async function told(socket: RawSocket, level: string): Promise<{ config: BackpressureConfig; at: number }> {
+async function configFor(
+	socket: RawSocket,
+	level: string,
+): Promise<{ config: BackpressureConfig; at: number }> {
 	const { at, payload } = await socket.received.next(
 		({ event, payload }) =>
 			event === "backpressure_config" && (payload as BackpressureConfig).attention_level === level,
@@ -51,7 +54,7 @@ describe("viewers on real sockets", () => {
 			const after = async (change: TabAttention, wanted: string): Promise<[BackpressureConfig, number]> => {
 				const start = performance.now();
 				await tab.attend(change);
-				const { at, config } = await told(belt, wanted);
+				const { at, config } = await configFor(belt, wanted);
 				return [config, at - start];
 			};
 			const [medium, seen] = await after({ add: [lease(id, "view", "ecg")] }, "medium");
@@ -77,10 +80,10 @@ describe("viewers on real sockets", () => {
 			const b = await Tab.open(server, `s5:b ${attempt}`);
 			await a.attend({ add: [lease(id, "view", "ecg")] });
 			await b.attend({ add: [lease(id, "focus", "ecg")] });
-			await told(belt, "high");
+			await configFor(belt, "high");
 			const start = performance.now();
 			b.kill();
-			const { at } = await told(belt, "medium");
+			const { at } = await configFor(belt, "medium");
 			tookMs.push(at - start);
 			expect(await server.sensor(id)).toMatchObject({ attention_level: "medium" });
 		}
@@ -139,11 +142,11 @@ describe("viewers on real sockets", () => {
 			});
 		press(0);
 		const observer = await Observer.open(server.url, "events", [id]);
-		const { config } = await told(belt, "high");
+		const { config } = await configFor(belt, "high");
 		expect(config.attributes).toEqual({ button: { max_age_ms: 0, keep: "all" } });
 		await observer.until(id, "button", 1);
 		observer.session.attention({ hidden: true });
-		const { config: unwatched } = await told(belt, "none");
+		const { config: unwatched } = await configFor(belt, "none");
 		expect(unwatched.attributes).toEqual(config.attributes);
 		for (const payload of [1, 2, 3]) press(payload);
 		await belt.ask({ topic: `sensor:${id}`, event: "ping", ref: "pressed" });

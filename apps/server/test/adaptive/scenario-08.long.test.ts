@@ -42,7 +42,7 @@ interface ReceivedConfig {
 }
 
 describe("a manual load override of elevated, high and critical", () => {
-	const told: ReceivedConfig[] = [];
+	const configs: ReceivedConfig[] = [];
 	const ids = ["high", "medium", ...Array.from({ length: UNWATCHED }, (_, n) => `none ${n}`)];
 	let server: TestServer;
 	let socket: SensoctoSocket;
@@ -87,11 +87,11 @@ describe("a manual load override of elevated, high and critical", () => {
 			provenance: "real",
 			attributes: { temperature: { attribute_type: "temperature", sampling_rate: 1 } },
 		});
-		stream.onConfig((config) => told.push({ sensorId, at: performance.now(), config }));
+		stream.onConfig((config) => configs.push({ sensorId, at: performance.now(), config }));
 		await stream.open();
 	}
 
-	const last = (sensorId: string) => told.findLast((each) => each.sensorId === sensorId);
+	const last = (sensorId: string) => configs.findLast((each) => each.sensorId === sensorId);
 
 	/** Sets or clears the override and returns the current reading. */
 	async function inject(label: SystemLoad | null): Promise<{ label: SystemLoad; injected: boolean }> {
@@ -106,11 +106,11 @@ describe("a manual load override of elevated, high and critical", () => {
 
 	/** Sets the override and returns the configurations that were sent until every device had one. */
 	async function step(label: SystemLoad): Promise<ReceivedConfig[]> {
-		const from = told.length;
+		const from = configs.length;
 		expect(await inject(label)).toMatchObject({ label, injected: true });
 		const known = () => ids.every((id) => last(id)?.config.system_load === label);
 		await waitUntil(known, { timeoutMs: STEP_MS, what: `${label} at every device` });
-		return told.slice(from);
+		return configs.slice(from);
 	}
 
 	/** Returns the expected configuration of a device. */
@@ -134,7 +134,7 @@ describe("a manual load override of elevated, high and critical", () => {
 				expect(config).toMatchObject(row(sensorId, label));
 				expect(config.reason).toContain(`load manually set to ${label}`);
 			}
-			afterwards.push(told.length);
+			afterwards.push(configs.length);
 		}
 		// No further configuration arrived between the steps.
 		expect(afterwards).toEqual([1, 2, 3].map((steps) => afterwards[0]! + (steps - 1) * ids.length));

@@ -41,7 +41,7 @@ describe("a crash of the attention tracker", () => {
 	});
 
 	it("applies changes made during the outage immediately, and emits them after the restart", async () => {
-		rig.told.length = 0;
+		rig.changes.length = 0;
 		rig.attention.wheel.schedule(0, () => {
 			// Viewers continue at the moment of the crash.
 			queueMicrotask(() => {
@@ -53,7 +53,7 @@ describe("a crash of the attention tracker", () => {
 		await rig.clock.advance(100);
 		expect(rig.restarts).toBe(1);
 		expect([rig.attention.level("s:1"), rig.attention.level("new")]).toEqual(["none", "high"]);
-		expect(rig.told.map(({ level, sensorId, viewers: n }) => [sensorId, level, n])).toEqual(
+		expect(rig.changes.map(({ level, sensorId, viewers: n }) => [sensorId, level, n])).toEqual(
 			expect.arrayContaining([
 				["s:1", "none", 0],
 				["everybody's", "medium", VIEWERS - 1],

@@ -134,14 +134,14 @@ export const COLUMN_CASES: readonly ConformanceCase[] = [
 				columns.send("measurements_columns", { t0: T0 + k, columns: Object.fromEntries(cut) });
 			}
 			await Promise.all([rows.push("ping", {}), columns.push("ping", {})]);
-			const told = async (id: string) =>
+			const attributesOf = async (id: string) =>
 				(await t.server.sensor(id))!.attributes.map((each) => [
 					each.attribute_id,
 					each.attribute_type,
 					each.last_value,
 				]);
-			expect(await told(inColumns)).toEqual(await told(inRows));
-			expect(await told(inColumns)).toHaveLength(4);
+			expect(await attributesOf(inColumns)).toEqual(await attributesOf(inRows));
+			expect(await attributesOf(inColumns)).toHaveLength(4);
 		},
 	},
 	{

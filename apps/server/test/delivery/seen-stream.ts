@@ -45,14 +45,14 @@ export class SeenStream {
 	faults(newest: number, areEvents: boolean): string[] {
 		const faults = [...this.problems];
 		for (let value = this.#oldest; value < newest; value++) {
-			if (this.#values.has(value) || (!areEvents && this.#isTold(value))) continue;
+			if (this.#values.has(value) || (!areEvents && this.#isInReportedGap(value))) continue;
 			faults.push(`${value} is missing`);
 		}
 		if (this.#newest !== newest) faults.push(`the newest is ${this.#newest}, not ${newest}`);
 		return faults;
 	}
 
-	#isTold(value: number): boolean {
+	#isInReportedGap(value: number): boolean {
 		return this.#gaps.some(([after, before]) => value > after - REORDERED && value < before + REORDERED);
 	}
 }

@@ -15,14 +15,14 @@ export class AttentionRig {
 	readonly tracker = new Ref<AttentionTracker>("the attention tracker");
 	/** All level changes of all sensors, in order. */
 	readonly levels: [sensorId: string, level: AttentionLevel][] = [];
-	readonly told: InterestChange[] = [];
+	readonly changes: InterestChange[] = [];
 	/** How often the tracker was restarted. */
 	restarts = 0;
 	readonly #supervisor: Supervisor;
 
 	private constructor() {
 		this.attention.onChange((sensorId, level) => this.levels.push([sensorId, level]));
-		this.wires.interest.consume("test", (change) => this.told.push(change));
+		this.wires.interest.consume("test", (change) => this.changes.push(change));
 		this.#supervisor = new Supervisor(
 			"Domain.Supervisor",
 			{

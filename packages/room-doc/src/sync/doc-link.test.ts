@@ -153,14 +153,14 @@ describe("DocLink", () => {
 		const [owner, page] = [open(), open()];
 		owner.putAnnotation(sampleAnnotation("x"));
 		owner.announceSaved(owner.heads);
-		const told: boolean[] = [];
-		page.onSaved(() => told.push(page.isCurrent));
+		const states: boolean[] = [];
+		page.onSaved(() => states.push(page.isCurrent));
 		expect(page.isCurrent).toBe(false);
 		const { run } = connect(owner, page, ["lead", "write"]);
 		expect(page.isCurrent).toBe(true);
 		owner.beat();
 		run();
-		expect([told[0], told.at(-1)]).toEqual([false, true]);
+		expect([states[0], states.at(-1)]).toEqual([false, true]);
 	});
 
 	it("rejects a peer with another format version instead of misreading it", () => {

@@ -4,7 +4,7 @@ import { Habituation } from "./habituation.ts";
 const MINUTE = 60_000;
 
 /** Returns the minutes at which alarms are reported when one with this score occurs every 30 s. */
-function told(habituation: Habituation, minutes: number, score = 8): number[] {
+function alertMinutes(habituation: Habituation, minutes: number, score = 8): number[] {
 	const found: number[] = [];
 	for (let now = 0; now < minutes * MINUTE; now += 30_001) {
 		if (habituation.shouldReport(now, score)) found.push(Math.round(now / MINUTE));
@@ -14,12 +14,12 @@ function told(habituation: Habituation, minutes: number, score = 8): number[] {
 
 describe("Habituation", () => {
 	it("reports repeated alarms less and less often, but never stops", () => {
-		expect(told(new Habituation(), 90)).toEqual([0, 1, 2, 4, 8, 16, 31, 46, 61, 76]);
+		expect(alertMinutes(new Habituation(), 90)).toEqual([0, 1, 2, 4, 8, 16, 31, 46, 61, 76]);
 	});
 
 	it("reports a much higher score immediately, but not twice within 30 s", () => {
 		const habituation = new Habituation();
-		told(habituation, 20);
+		alertMinutes(habituation, 20);
 		const now = 20 * MINUTE;
 		expect(habituation.shouldReport(now, 11)).toBe(false);
 		expect(habituation.shouldReport(now + 1, 12)).toBe(true);
@@ -30,7 +30,7 @@ describe("Habituation", () => {
 
 	it("resets after an hour without alarms", () => {
 		const habituation = new Habituation();
-		told(habituation, 60);
+		alertMinutes(habituation, 60);
 		const later = 200 * MINUTE;
 		expect([0, 40_000, 120_000].map((ms) => habituation.shouldReport(later + ms, 6))).toEqual([
 			true,

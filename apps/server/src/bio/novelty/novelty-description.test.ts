@@ -92,8 +92,8 @@ describe("alarm descriptions", () => {
 					const value = expected + (up ? 1 : -1) * (5 + beyond) * deviation;
 					const stream = { ...heart, label: "x", unit: null, digits: d, plausible: null };
 					const text = spikeWords(stream, value, around(centre, deviation, expected));
-					const [told, low, high = low] = numbers(text.replace(/ after \S+/, ""));
-					expect(up ? told! > high! : told! < low!, text).toBe(true);
+					const [shown, low, high = low] = numbers(text.replace(/ after \S+/, ""));
+					expect(up ? shown! > high! : shown! < low!, text).toBe(true);
 				},
 			),
 		);

@@ -5,7 +5,7 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
 /** Simulates silences of the given lengths at regular intervals. Returns which of them were reported. */
-function told(
+function reported(
 	lengthsS: readonly number[],
 	everyMs = 10 * MINUTE,
 	silences = new SilenceBaseline(),
@@ -23,19 +23,19 @@ function told(
 
 describe("SilenceBaseline", () => {
 	it("reports the first silence but not similar later ones", () => {
-		expect(told([20, 30, 25, 40, 28, 45])).toEqual([true, false, false, false, false, false]);
+		expect(reported([20, 30, 25, 40, 28, 45])).toEqual([true, false, false, false, false, false]);
 	});
 
 	it("reports a silence as soon as it is twice as long as the typical one", () => {
 		const silences = new SilenceBaseline();
-		told([20, 30], 10 * MINUTE, silences);
+		reported([20, 30], 10 * MINUTE, silences);
 		expect(silences.lasts(50_000, HOUR)).toBe(false);
 		expect(silences.lasts(50_001, HOUR)).toBe(true);
 	});
 
 	it("resets after a day without a silence", () => {
 		const silences = new SilenceBaseline();
-		told([20, 30, 25], 10 * MINUTE, silences);
+		reported([20, 30, 25], 10 * MINUTE, silences);
 		expect(silences.lasts(6_000, 23 * HOUR)).toBe(false);
 		silences.ends(23 * HOUR);
 		expect(silences.lasts(6_000, 48 * HOUR)).toBe(true);

@@ -30,7 +30,7 @@ export interface ForecastBookOptions {
  */
 export class ForecastBook {
 	readonly #options: ForecastBookOptions;
-	readonly #active = new Map<ModelledSensor, { readonly shadow: boolean; readonly toldAt: number }>();
+	readonly #active = new Map<ModelledSensor, { readonly shadow: boolean; readonly publishedAt: number }>();
 
 	constructor(options: ForecastBookOptions) {
 		this.#options = options;
@@ -50,8 +50,8 @@ export class ForecastBook {
 		const { forecaster } = sensor.interest;
 		const viewed = forecaster.present > 0;
 		const next = allowed && !viewed ? materialForecast(sensor.published, forecaster.expected(now)) : 0;
-		const toldAt = this.#active.get(sensor)?.toldAt ?? now;
-		if (next === sensor.published && now - toldAt < RENEWED_MS) return;
+		const publishedAt = this.#active.get(sensor)?.publishedAt ?? now;
+		if (next === sensor.published && now - publishedAt < RENEWED_MS) return;
 		if (next === 0)
 			this.end(sensor, now, viewed ? "The sensor is now being viewed." : "No viewers are expected any more.");
 		else if (sensor.published > 0 || this.#active.size < MAX_FORECASTS)
@@ -76,7 +76,7 @@ export class ForecastBook {
 	#activate(sensor: ModelledSensor, expected: number, now: number, shadow: boolean): void {
 		const before = sensor.published;
 		sensor.published = expected;
-		this.#active.set(sensor, { shadow, toldAt: now });
+		this.#active.set(sensor, { shadow, publishedAt: now });
 		if (before === 0) {
 			const percent = Math.round(100 * sensor.interest.forecaster.typical(now + HORIZON_MS));
 			const when = this.#options.moment(now + HORIZON_MS);
@@ -91,13 +91,13 @@ export class ForecastBook {
 		this.#options.send({ at, sensorId: sensor.id, expected: sensor.published });
 	}
 
-	#record({ id, published: told }: ModelledSensor, at: number, reason: string, shadow: boolean): void {
+	#record({ id, published }: ModelledSensor, at: number, reason: string, shadow: boolean): void {
 		this.#options.decisions.record({
 			at,
 			module: "PredictiveLoadBalancer",
 			subject: id,
 			factor: "expected interest",
-			value: told,
+			value: published,
 			reason,
 			shadow,
 		});

@@ -40,10 +40,10 @@ describe("ForecastGate", () => {
 describe("materialForecast", () => {
 	it("starts, changes and ends a forecast only on a significant difference", () => {
 		const course = [0.1, 0.14, 0.2, 0.25, 0.31, 0.09, 0.07, 0.1, 0.15];
-		let told = 0;
+		let published = 0;
 		const all = course.map((expected) => {
-			told = materialForecast(told, expected);
-			return told;
+			published = materialForecast(published, expected);
+			return published;
 		});
 		expect(all).toEqual([0, 0, 0.2, 0.2, 0.31, 0.09, 0, 0, 0.15]);
 	});
@@ -56,14 +56,14 @@ describe("materialForecast", () => {
 		});
 		fc.assert(
 			fc.property(level, noise, (mean, deviations) => {
-				let [told, changes] = [0, 0];
+				let [published, changes] = [0, 0];
 				for (const deviation of deviations) {
-					const next = materialForecast(told, Math.max(0, mean + deviation));
-					if (next !== told) changes++;
-					told = next;
+					const next = materialForecast(published, Math.max(0, mean + deviation));
+					if (next !== published) changes++;
+					published = next;
 				}
 				expect(changes).toBeLessThanOrEqual(1);
-				if (told > 0) expect(told).toBeGreaterThanOrEqual(MATERIAL.ends);
+				if (published > 0) expect(published).toBeGreaterThanOrEqual(MATERIAL.ends);
 			}),
 		);
 	});

@@ -9,10 +9,10 @@ export const MATERIAL = {
 } as const;
 
 /**
- * Returns the forecast to publish, or 0 for none. Keeps the previous value, `told`, unless the change is significant.
+ * Returns the forecast to publish, or 0 for none. Keeps the previous value, `published`, unless the change is significant.
  */
-export function materialForecast(told: number, expected: number): number {
-	if (told === 0) return expected >= MATERIAL.begins ? expected : 0;
+export function materialForecast(published: number, expected: number): number {
+	if (published === 0) return expected >= MATERIAL.begins ? expected : 0;
 	if (expected < MATERIAL.ends) return 0;
-	return Math.abs(expected - told) >= MATERIAL.change ? expected : told;
+	return Math.abs(expected - published) >= MATERIAL.change ? expected : published;
 }

@@ -131,8 +131,8 @@ export class ModelledSensors {
 	}
 }
 
-function isSpent({ interest: { forecaster }, published: told }: ModelledSensor): boolean {
-	return told === 0 && forecaster.present === 0 && forecaster.isBlank(BLANK_WEEKS);
+function isSpent({ interest: { forecaster }, published }: ModelledSensor): boolean {
+	return published === 0 && forecaster.present === 0 && forecaster.isBlank(BLANK_WEEKS);
 }
 
 function rank({ interest, viewedAt }: ModelledSensor): number {

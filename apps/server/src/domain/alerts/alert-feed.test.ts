@@ -73,33 +73,33 @@ describe("AlertFeed", () => {
 			{ id: "feed", create: () => new AlertFeed(context) },
 		]);
 		await root.start();
-		const told: AlertUpdate[] = [];
-		context.alerts.listeners.add((_, json) => told.push(JSON.parse(json) as AlertUpdate));
+		const updates: AlertUpdate[] = [];
+		context.alerts.listeners.add((_, json) => updates.push(JSON.parse(json) as AlertUpdate));
 		const { send } = context.wires.novelty.produce("test");
-		return { ...context, clock, root, send, told };
+		return { ...context, clock, root, send, updates };
 	}
 
 	it("publishes alerts with the sensor's name, in batches of 250 ms", async () => {
-		const { clock, send, told } = await rig();
+		const { clock, send, updates } = await rig();
 		send(alarm(1_000));
 		await clock.advance(200);
 		send(alarm(1_200, { sensorId: "gone" }));
-		expect(told).toEqual([]);
+		expect(updates).toEqual([]);
 		await clock.advance(50);
-		expect(told.map(({ alerts }) => alerts.map(({ sensor_name }) => sensor_name))).toEqual([
+		expect(updates.map(({ alerts }) => alerts.map(({ sensor_name }) => sensor_name))).toEqual([
 			["gone", "Person 1"],
 		]);
 		send(alarm(1_300));
 		await clock.advance(250);
-		expect(told).toHaveLength(2);
+		expect(updates).toHaveLength(2);
 	});
 
 	it("publishes only the newest alerts of a burst, but lists all", async () => {
-		const { alerts, clock, send, told } = await rig();
+		const { alerts, clock, send, updates } = await rig();
 		for (let i = 0; i < 200; i++) send(alarm(1_000 + i));
 		await clock.advance(1_000);
-		expect(told.map((update) => update.alerts.length)).toEqual([50]);
-		expect(told[0]!.alerts[0]!.at).toBe(1_199);
+		expect(updates.map((update) => update.alerts.length)).toEqual([50]);
+		expect(updates[0]!.alerts[0]!.at).toBe(1_199);
 		expect(alerts.last(500)).toHaveLength(200);
 	});
 

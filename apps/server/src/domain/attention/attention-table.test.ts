@@ -81,8 +81,8 @@ describe("AttentionTable", () => {
 
 	it("raises unwatched sensors to low while a lobby is open, and notifies on the first open and last close", () => {
 		const { attention } = table();
-		let told = 0;
-		attention.onLobby(() => told++);
+		let calls = 0;
+		attention.onLobby(() => calls++);
 		attention.lobby(1);
 		attention.lobby(1);
 		expect(attention.level(MAC)).toBe("low");
@@ -91,7 +91,7 @@ describe("AttentionTable", () => {
 		attention.lobby(-1);
 		attention.lobby(-1);
 		expect(attention.level(MAC)).toBe("none");
-		expect(told).toBe(2);
+		expect(calls).toBe(2);
 	});
 
 	it("reports a sensor's claim without its novelty or forecast lease", () => {
@@ -125,8 +125,8 @@ describe("AttentionTable", () => {
 
 	it("replays to a returning follower the sensors that changed in the meantime", () => {
 		const { attention } = table();
-		const told: Parameters<InterestListener>[0][] = [];
-		const follower: InterestListener = (change) => told.push(change);
+		const changes: Parameters<InterestListener>[0][] = [];
+		const follower: InterestListener = (change) => changes.push(change);
 		const stop = attention.follow(follower);
 		attention.change({ sensorId: "a", attributeId: "*", began: 1, ended: 0, viewers: 1 });
 		stop();
@@ -134,7 +134,7 @@ describe("AttentionTable", () => {
 		attention.change({ sensorId: "b", attributeId: "*", began: 4, ended: 0, viewers: 1, focusedBy: 7 });
 		attention.follow(follower)();
 		attention.follow(follower);
-		expect(told).toEqual([
+		expect(changes).toEqual([
 			{ sensorId: "a", level: "medium", before: "none", weight: 10, viewers: 1, focusedBy: 0 },
 			{ sensorId: "a", level: "none", before: "none", weight: 0, viewers: 0, focusedBy: 0 },
 			{ sensorId: "b", level: "high", before: "high", weight: 100, viewers: 1, focusedBy: 0 },

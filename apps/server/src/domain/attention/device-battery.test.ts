@@ -35,7 +35,7 @@ describe("a device's own battery", () => {
 		const [device, other] = [new TestDevice(), new TestDevice()];
 		const record = await join("s", device);
 		await join("other", other);
-		const told = () => {
+		const pacing = () => {
 			const { attention_level, reason, recommended_batch_size, recommended_batch_window } =
 				device.configs.at(-1)!;
 			return [attention_level, recommended_batch_window, recommended_batch_size, reason];
@@ -43,12 +43,12 @@ describe("a device's own battery", () => {
 		for (const id of ["s", "other"]) attention.add(id, "ecg", "focus");
 		record.sensor!.ingest([at("battery", 25, 1)], 0);
 		await clock.advance(250);
-		expect(told()).toEqual(["medium", 500, 5, ["in focus", "its battery is low"]]);
+		expect(pacing()).toEqual(["medium", 500, 5, ["in focus", "its battery is low"]]);
 		record.sensor!.ingest([at("battery", 9, 2)], 0);
 		await clock.advance(2_250);
-		expect(told()).toEqual(["low", 2_000, 10, ["in focus", "its battery is low"]]);
+		expect(pacing()).toEqual(["low", 2_000, 10, ["in focus", "its battery is low"]]);
 		record.sensor!.ingest([at("battery", { level: 9, charging: true }, 3)], 0);
-		expect(told()).toEqual(["high", 100, 1, ["in focus"]]);
+		expect(pacing()).toEqual(["high", 100, 1, ["in focus"]]);
 		expect(attention.level("s")).toBe("high");
 		expect(other.configs.map(({ attention_level }) => attention_level)).toEqual(["none", "high"]);
 	});

@@ -101,12 +101,12 @@ export class DeliveryControl {
 
 	/** Sends the viewer a delivery notice if its delivery status has changed. */
 	notify(viewer: Viewer): void {
-		const { lastNotice: told } = viewer;
+		const { lastNotice } = viewer;
 		const notice = this.#notice(viewer);
 		const { chosen, interval_ms, load, reason } = notice;
-		const hasSameCause = told.reason === reason && told.load === load;
-		if (hasSameCause && told.interval_ms === interval_ms && told.chosen === chosen) return;
-		if (hasSameCause && told.label === "paused" && notice.label === "paused") return;
+		const hasSameCause = lastNotice.reason === reason && lastNotice.load === load;
+		if (hasSameCause && lastNotice.interval_ms === interval_ms && lastNotice.chosen === chosen) return;
+		if (hasSameCause && lastNotice.label === "paused" && notice.label === "paused") return;
 		viewer.lastNotice = notice;
 		viewer.sink.delivery?.(notice);
 	}

@@ -48,18 +48,18 @@ describe("SystemLoad", () => {
 
 	it("notifies listeners immediately when an override is set or cleared, and keeps measuring", () => {
 		const { load, observe } = setUp();
-		const told: LoadReading[] = [];
-		const end = load.onInject((reading) => told.push(reading));
+		const readings: LoadReading[] = [];
+		const end = load.onInject((reading) => readings.push(reading));
 		observe({ "event loop": 0.1 });
 		load.inject("high");
-		expect(told.map(({ injected, label }) => [label, injected])).toEqual([["high", true]]);
+		expect(readings.map(({ injected, label }) => [label, injected])).toEqual([["high", true]]);
 		expect(load.measuredLabel).toBe("normal");
 		expect(observe({ "event loop": 0.1 })).toMatchObject({ label: "high", injected: true });
 		load.inject(null);
-		expect(told.at(-1)).toMatchObject({ label: "normal", injected: false });
+		expect(readings.at(-1)).toMatchObject({ label: "normal", injected: false });
 		end();
 		load.inject("critical");
-		expect(told).toHaveLength(2);
+		expect(readings).toHaveLength(2);
 	});
 
 	it("keeps an override that was set before the first measurement", () => {

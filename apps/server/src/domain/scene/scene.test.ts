@@ -60,12 +60,12 @@ describe("SceneFeed", () => {
 		]);
 		await root.start();
 		const join = (every_ms: number, sensors?: string[], bufferedBytes = 0): SceneUpdate[] => {
-			const told: SceneUpdate[] = [];
+			const updates: SceneUpdate[] = [];
 			const pushJson = (_event: string, json: string): void =>
-				void told.push(JSON.parse(json) as SceneUpdate);
+				void updates.push(JSON.parse(json) as SceneUpdate);
 			const viewer = { bufferedBytes, identity: { kind: "open" } as const, sight: null, pushJson };
 			watchers.add({ viewer, watch: { every_ms, ...(sensors && { sensors }) }, dueAt: 0 });
-			return told;
+			return updates;
 		};
 		const [often, seldom, full] = [join(100), join(500, ["c", "b"]), join(100, undefined, 1e6)];
 		await clock.advance(1_000);

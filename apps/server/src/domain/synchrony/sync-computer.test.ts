@@ -30,9 +30,9 @@ describe("SyncComputer", () => {
 		expect(rig.computer.followed).toBe(2);
 		first();
 		second();
-		const told = rig.updates.length;
+		const updateCount = rig.updates.length;
 		await rig.run(60);
-		expect([rig.updates.length, rig.computer.followed, rig.watches.size]).toEqual([told, 0, 0]);
+		expect([rig.updates.length, rig.computer.followed, rig.watches.size]).toEqual([updateCount, 0, 0]);
 	});
 
 	it("retains the phases for a viewer that returns within a minute", async () => {

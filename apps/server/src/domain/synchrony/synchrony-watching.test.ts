@@ -11,24 +11,24 @@ function tell(watches: SynchronyWatches): void {
 describe("SynchronyWatching", () => {
 	it("rejects a request at the group limit and keeps the previous subscription", () => {
 		const watches = new SynchronyWatches();
-		const told: string[] = [];
-		const watching = new SynchronyWatching(watches, (json) => told.push(json));
+		const received: string[] = [];
+		const watching = new SynchronyWatching(watches, (json) => received.push(json));
 		expect(watching.replace({ kinds: ["respiration"], sensors: ["mine"] })).toBe(true);
 		for (let i = 1; i < SYNCHRONY_LIMITS.groups; i++) watches.watch("respiration", [`s${i}`], () => {});
 		expect(watching.replace({ kinds: ["respiration", "heart rate"], sensors: ["other"] })).toBe(false);
 		expect(watches.size).toBe(SYNCHRONY_LIMITS.groups);
 		tell(watches);
-		expect(told).toEqual(["respiration"]);
+		expect(received).toEqual(["respiration"]);
 	});
 
 	it("replaces a subscription, even for the same group, and unsubscribes on close", () => {
 		const watches = new SynchronyWatches();
-		const told: string[] = [];
-		const watching = new SynchronyWatching(watches, (json) => told.push(json));
+		const received: string[] = [];
+		const watching = new SynchronyWatching(watches, (json) => received.push(json));
 		watching.replace({ kinds: ["respiration"] });
 		watching.replace({ kinds: ["respiration", "heart rate"] });
 		tell(watches);
-		expect(told).toEqual(["respiration", "heart rate"]);
+		expect(received).toEqual(["respiration", "heart rate"]);
 		watching.close();
 		expect(watches.size).toBe(0);
 	});

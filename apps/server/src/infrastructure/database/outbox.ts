@@ -120,15 +120,15 @@ export class Outbox<Event extends object> {
 	}
 
 	async #mark(): Promise<void> {
-		const told = this.#delivered;
-		if (told.length === 0) return;
+		const delivered = this.#delivered;
+		if (delivered.length === 0) return;
 		await this.#kysely
 			.updateTable("outbox")
 			.set({ is_told: true })
-			.where(sql<boolean>`id = any(${told}::uuid[])`)
+			.where(sql<boolean>`id = any(${delivered}::uuid[])`)
 			.where("is_told", "=", false)
 			.execute();
-		this.#delivered = this.#delivered.slice(told.length);
+		this.#delivered = this.#delivered.slice(delivered.length);
 	}
 
 	get #kysely(): Kysely<Schema> {

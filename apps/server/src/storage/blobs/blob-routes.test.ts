@@ -80,12 +80,12 @@ it("lists a file's download locations", async () => {
 
 it("responds with not found if the caller cannot see a room that references the file", async () => {
 	const unknown = "0".repeat(64);
-	const told = async (hash: string) => {
+	const responseFor = async (hash: string) => {
 		const { body, statusCode } = await app.inject(`/api/blobs/${hash}`);
 		return `${statusCode} ${body.replaceAll(hash, "HASH")}`;
 	};
 	identity = EVE;
-	expect(await told(blob.hash)).toBe(await told(unknown));
+	expect(await responseFor(blob.hash)).toBe(await responseFor(unknown));
 	expect((await get("/ticket")).statusCode).toBe(
 		(await app.inject(`/api/blobs/${unknown}/ticket`)).statusCode,
 	);

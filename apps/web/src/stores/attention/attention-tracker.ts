@@ -14,7 +14,7 @@ export class AttentionTracker {
 	readonly #send: SendAttention;
 	readonly #schedule: (flush: () => void) => void;
 	readonly #held = new Map<string, { interest: Interest; count: number }>();
-	readonly #told = new Map<string, Interest>();
+	readonly #sent = new Map<string, Interest>();
 	readonly #touched = new Set<string>();
 	#scheduled = false;
 
@@ -60,13 +60,13 @@ export class AttentionTracker {
 		const remove: Interest[] = [];
 		for (const key of this.#touched) {
 			const held = this.#held.get(key)?.interest;
-			const told = this.#told.get(key);
-			if (held !== undefined && told === undefined) {
-				this.#told.set(key, held);
+			const sent = this.#sent.get(key);
+			if (held !== undefined && sent === undefined) {
+				this.#sent.set(key, held);
 				add.push(held);
-			} else if (held === undefined && told !== undefined) {
-				this.#told.delete(key);
-				remove.push(told);
+			} else if (held === undefined && sent !== undefined) {
+				this.#sent.delete(key);
+				remove.push(sent);
 			}
 		}
 		this.#touched.clear();

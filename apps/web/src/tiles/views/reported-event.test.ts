@@ -13,19 +13,19 @@ describe("reportedEvent", () => {
 	});
 
 	it("reads a state as its number, in server time", () => {
-		const told = reportedEvent(worn, { payload: true, timestamp: 100 }, 20)!;
-		expect([told.length, told.time(0), told.value(0, 0)]).toEqual([1, 120, 1]);
+		const event = reportedEvent(worn, { payload: true, timestamp: 100 }, 20)!;
+		expect([event.length, event.time(0), event.value(0, 0)]).toEqual([1, 120, 1]);
 		expect(reportedEvent(worn, { payload: false, timestamp: 100 }, 0)!.value(0, 0)).toBe(0);
 	});
 });
 
 describe("withReportedEvent", () => {
 	it("prepends the reported event to later samples, without duplicates", () => {
-		const told = at(100);
-		expect(withReportedEvent(told, [at(0, 0), at(150)])).toHaveLength(3);
-		expect(withReportedEvent(told, [at(0, 0)])[0]).toBe(told);
-		expect(withReportedEvent(told, [at(100)])).toHaveLength(1);
-		expect(withReportedEvent(told, [at(50)])).toHaveLength(1);
+		const event = at(100);
+		expect(withReportedEvent(event, [at(0, 0), at(150)])).toHaveLength(3);
+		expect(withReportedEvent(event, [at(0, 0)])[0]).toBe(event);
+		expect(withReportedEvent(event, [at(100)])).toHaveLength(1);
+		expect(withReportedEvent(event, [at(50)])).toHaveLength(1);
 		expect(withReportedEvent(undefined, [at(50)])).toHaveLength(1);
 	});
 });

@@ -45,7 +45,7 @@ describe.each(["columns", "binary"] as const)("samples skipped by a device, in %
 		bench.pauses.setPaused(false, bench.clock.now());
 	}
 
-	const told = (parts: readonly Received[] | undefined) =>
+	const summarise = (parts: readonly Received[] | undefined) =>
 		(parts ?? []).map(({ gap, times }) => [times[0], times.length, gap]);
 
 	it("are reported to live viewers at the gap, and only for the affected stream", () => {
@@ -54,14 +54,14 @@ describe.each(["columns", "binary"] as const)("samples skipped by a device, in %
 		viewer.announce([bench.topic(0), bench.topic(1)]);
 		pause();
 		bench.router.flush(2);
-		expect(told(sink.received.get("s0/ecg"))).toEqual([
+		expect(summarise(sink.received.get("s0/ecg"))).toEqual([
 			[1_000, 10, null],
 			[9_000, 10, REASON],
 		]);
-		expect(told(sink.received.get("s1/ecg"))).toEqual([[1_000, 20, null]]);
+		expect(summarise(sink.received.get("s1/ecg"))).toEqual([[1_000, 20, null]]);
 		feed(0, 9_100);
 		bench.router.flush(2);
-		expect(told(sink.received.get("s0/ecg")).at(-1)).toEqual([9_100, 10, null]);
+		expect(summarise(sink.received.get("s0/ecg")).at(-1)).toEqual([9_100, 10, null]);
 		expect(sink.continuous("s0/ecg")).toBe(true);
 	});
 
@@ -72,7 +72,7 @@ describe.each(["columns", "binary"] as const)("samples skipped by a device, in %
 		bench.pauses.setPaused(true, bench.clock.now());
 		feed(0, 9_000);
 		bench.router.flush(2);
-		expect(told(sink.received.get("s0/ecg"))).toEqual([
+		expect(summarise(sink.received.get("s0/ecg"))).toEqual([
 			[1_090, 1, null],
 			[9_000, 10, REASON],
 		]);
@@ -83,11 +83,11 @@ describe.each(["columns", "binary"] as const)("samples skipped by a device, in %
 		feed(0, 9_100);
 		const { sink, viewer } = bench.viewer(encoding);
 		bench.router.watch(viewer, [bench.topic(0), bench.topic(1)], 1, 60_000);
-		expect(told(sink.received.get("s0/ecg"))).toEqual([
+		expect(summarise(sink.received.get("s0/ecg"))).toEqual([
 			[1_000, 10, null],
 			[9_000, 20, REASON],
 		]);
-		expect(told(sink.received.get("s1/ecg"))).toEqual([[1_000, 20, null]]);
+		expect(summarise(sink.received.get("s1/ecg"))).toEqual([[1_000, 20, null]]);
 	});
 
 	it.each([false, true])("are reported in reduced streams (already watching: %s)", async (already) => {
@@ -98,7 +98,7 @@ describe.each(["columns", "binary"] as const)("samples skipped by a device, in %
 		if (!already) bench.router.watch(viewer, [bench.topic(0)], 1, 60_000);
 		feed(0, 9_100);
 		await bench.pass(1_000);
-		const parts = told(sink.received.get("s0/ecg"));
+		const parts = summarise(sink.received.get("s0/ecg"));
 		expect(parts.map(([, , gap]) => gap)).toContain(REASON);
 		const first = parts.find(([, , gap]) => gap !== null)!;
 		expect(first[0]).toBeGreaterThanOrEqual(8_960);

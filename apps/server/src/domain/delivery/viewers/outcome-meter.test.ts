@@ -77,8 +77,8 @@ describe("OutcomeMeter", () => {
 	});
 
 	it("also reports the event-loop delay with and without CPU wait, and whether streams were throttled", () => {
-		const told: OutcomeMinute[] = [];
-		wires.outcome.consume("test", (minute) => told.push(minute));
+		const minutes: OutcomeMinute[] = [];
+		wires.outcome.consume("test", (minute) => minutes.push(minute));
 		const load = wires.load.produce("SystemLoadMonitor");
 		const allocation = wires.allocation.produce("ResourceArbiter");
 		const loopDelays = Array.from({ length: 20 }, (_, k) => ({
@@ -91,8 +91,8 @@ describe("OutcomeMeter", () => {
 		wires.acks.produce("LensRouter").send({ at: 0, viewer: 1, paintLagMs: 4, ackDelayMs: 61 });
 		everyMinute();
 		everyMinute();
-		expect(told.map(({ ackDelayP95Ms }) => ackDelayP95Ms)).toEqual([65, 0]);
-		expect(told).toMatchObject([
+		expect(minutes.map(({ ackDelayP95Ms }) => ackDelayP95Ms)).toEqual([65, 0]);
+		expect(minutes).toMatchObject([
 			{ loopDelayP99Ms: 85, ownLoopDelayP99Ms: 15, limited: true },
 			{ loopDelayP99Ms: 0, ownLoopDelayP99Ms: 0, limited: false },
 		]);

@@ -12,9 +12,9 @@ const [ann, bob, cat] = ["ann", "bob", "cat"].map((id) => ({ id, name: id.toUppe
 
 function lease() {
 	const clock = new FakeClock();
-	const told: ControlState[] = [];
-	const control: ControlLease = new ControlLease({ clock, changed: () => told.push(control.state) });
-	return { clock, control, told, holder: () => control.state.holder?.id };
+	const states: ControlState[] = [];
+	const control: ControlLease = new ControlLease({ clock, changed: () => states.push(control.state) });
+	return { clock, control, states, holder: () => control.state.holder?.id };
 }
 
 describe("ControlLease", () => {

@@ -16,7 +16,7 @@ const ANN = { id: "ann", name: "Ann", mayForce: true };
 /** A client that records the events it receives. */
 class Page implements Attendee {
 	readonly person = { id: ANN.id, name: ANN.name };
-	readonly told: [event: string, payload: unknown][] = [];
+	readonly pushes: [event: string, payload: unknown][] = [];
 	readonly handle: RoomHandle;
 	hasEnded = false;
 
@@ -26,7 +26,7 @@ class Page implements Attendee {
 	}
 
 	push(event: string, json: string): void {
-		this.told.push([event, JSON.parse(json)]);
+		this.pushes.push([event, JSON.parse(json)]);
 	}
 
 	ended(): void {
@@ -35,7 +35,7 @@ class Page implements Attendee {
 	}
 
 	get events(): string[] {
-		return this.told.map(([event]) => event);
+		return this.pushes.map(([event]) => event);
 	}
 }
 
@@ -111,7 +111,7 @@ describe("a live room", () => {
 		await expect(live.pace(room, { do: "start", rate: 0 })).rejects.toMatchObject({
 			code: "validation_failed",
 		});
-		expect((await enter()).told[1]).toMatchObject(["pacer", { rate: 5, run: { phase: 0 } }]);
+		expect((await enter()).pushes[1]).toMatchObject(["pacer", { rate: 5, run: { phase: 0 } }]);
 	});
 
 	it("starts once for concurrent joins, and sends each client a snapshot before updates", async () => {
@@ -119,11 +119,11 @@ describe("a live room", () => {
 		const [first, second] = await Promise.all([enter(), enter()]);
 		expect(running()).toBe(1);
 		for (const page of [first, second]) expect(page.events).toEqual(["people", "media"]);
-		expect(second.told[0]).toMatchObject(["people", { full: true, people: [{ id: "ann", sessions: 2 }] }]);
+		expect(second.pushes[0]).toMatchObject(["people", { full: true, people: [{ id: "ann", sessions: 2 }] }]);
 		await first.handle.request("look", { panel: "hrv" }, ANN);
 		await clock.advance(100);
 		for (const page of [first, second])
-			expect(page.told.at(-1)).toMatchObject(["people", { people: [{ panel: "hrv", sessions: 2 }] }]);
+			expect(page.pushes.at(-1)).toMatchObject(["people", { people: [{ panel: "hrv", sessions: 2 }] }]);
 		expect(await first.handle.request("fly", {}, ANN)).toBeUndefined();
 	});
 
@@ -138,20 +138,20 @@ describe("a live room", () => {
 			await clock.advance(100);
 		}
 		expect(updates() - before).toBeLessThanOrEqual(10_000 / 500);
-		expect(pages[0]!.told.at(-1)).toMatchObject(["people", { people: [{ sessions: 500 }] }]);
+		expect(pages[0]!.pushes.at(-1)).toMatchObject(["people", { people: [{ sessions: 500 }] }]);
 	});
 
 	it("sends pending presence changes once, together with the next surface update", async () => {
 		const { clock, enter } = await start();
 		const page = await enter();
 		await clock.advance(100);
-		const { length } = page.told;
+		const { length } = page.pushes;
 		await page.handle.request("look", { panel: "media" }, ANN);
-		expect(page.told).toHaveLength(length);
+		expect(page.pushes).toHaveLength(length);
 		await page.handle.request("media", { do: "add", url: "https://youtu.be/dQw4w9WgXcQ" }, ANN);
 		expect(page.events.slice(length)).toEqual(["media", "people"]);
 		await clock.advance(1_000);
-		expect(page.told).toHaveLength(length + 2);
+		expect(page.pushes).toHaveLength(length + 2);
 	});
 
 	it("cannot be joined while its supervisor restarts, but can afterwards", async () => {
@@ -185,7 +185,7 @@ describe("a live room", () => {
 		room.members.set(ANN.id, "viewer");
 		happened({ kind: "promoted", personId: ANN.id });
 		await clock.advance(100);
-		expect(page.told.at(-1)).toMatchObject(["people", { people: [{ role: "viewer" }] }]);
+		expect(page.pushes.at(-1)).toMatchObject(["people", { people: [{ role: "viewer" }] }]);
 		happened({ kind: "closed" });
 		expect([page.hasEnded, await isLive()]).toEqual([true, false]);
 		await expect(page.handle.request("time", {}, ANN)).rejects.toMatchObject({ code: "unavailable" });
@@ -197,12 +197,12 @@ describe("a live room", () => {
 		const epoch = (await owners.find(roomTopic(room.id)))!;
 		const publish = (of: number) =>
 			bus.publish(roomTopic(room.id), { epoch: of, event: "people", json: "{}" });
-		const { length } = page.told;
+		const { length } = page.pushes;
 		publish(epoch - 1);
-		expect([page.told.length, page.hasEnded]).toEqual([length, false]);
+		expect([page.pushes.length, page.hasEnded]).toEqual([length, false]);
 		publish(epoch);
-		expect(page.told).toHaveLength(length + 1);
+		expect(page.pushes).toHaveLength(length + 1);
 		publish(epoch + 1);
-		expect([page.told.length, page.hasEnded]).toEqual([length + 1, true]);
+		expect([page.pushes.length, page.hasEnded]).toEqual([length + 1, true]);
 	});
 });

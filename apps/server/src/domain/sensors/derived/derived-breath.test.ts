@@ -16,22 +16,22 @@ function rates(wave: (seconds: number) => number, seconds: number): number[] {
 		derivedFrom: null,
 	};
 	const belt = new Attribute("respiration", type, meta);
-	const told: number[] = [];
-	const breath = new DerivedBreath(belt, (_metadata, _time, sample) => told.push(sample as number));
+	const derived: number[] = [];
+	const breath = new DerivedBreath(belt, (_metadata, _time, sample) => derived.push(sample as number));
 	for (let k = 0; k < seconds * RATE_HZ; k++) {
 		const time = Math.trunc((k * 1_000) / RATE_HZ);
 		const value = wave(k / RATE_HZ);
 		breath.sample(belt.append(time, value, time), time, value, time);
 	}
-	return told;
+	return derived;
 }
 
 describe("DerivedBreath", () => {
 	it("emits the rate once per second, as unknown until it can be measured", () => {
-		const told = rates((t) => 50 + 20 * Math.sin(2 * Math.PI * 0.25 * t), 60);
-		expect(told).toHaveLength(59);
-		expect(told[0]).toBeNaN();
-		expect(told.at(-1)).toBeCloseTo(15, 0);
+		const derived = rates((t) => 50 + 20 * Math.sin(2 * Math.PI * 0.25 * t), 60);
+		expect(derived).toHaveLength(59);
+		expect(derived[0]).toBeNaN();
+		expect(derived.at(-1)).toBeCloseTo(15, 0);
 	});
 
 	it("emits an unknown rate when there is no breathing", () => {

@@ -9,7 +9,7 @@ type Features = [time: number, rms: number, lineLength: number, peak: number];
 
 function features(samples: Iterable<readonly [time: number, x: number]>): Features[] {
 	const found: Features[] = [];
-	const window = new SignalWindow((...told) => found.push(told));
+	const window = new SignalWindow((...emitted) => found.push(emitted));
 	const all = [...samples];
 	const [times, values] = [0, 1].map((k) => Float64Array.from(all, (sample) => sample[k as 0 | 1]));
 	// Feed the samples in chunks, as when reading a ring.
@@ -28,31 +28,31 @@ const ripple = (values: readonly number[]): number => Math.max(...values) / Math
 
 describe("SignalWindow", () => {
 	it("emits once at the end of each second, as soon as three of the four seconds are covered", () => {
-		const told = features(signal(6, () => 2));
-		expect(told.map(([time]) => time)).toEqual([3_000, 4_000, 5_000, 6_000]);
-		for (const [, rms, length, peak] of told) {
+		const emitted = features(signal(6, () => 2));
+		expect(emitted.map(([time]) => time)).toEqual([3_000, 4_000, 5_000, 6_000]);
+		for (const [, rms, length, peak] of emitted) {
 			expect(rms).toBeCloseTo(2, 9);
 			expect([length, peak]).toEqual([0, 2]);
 		}
 	});
 
 	it("measures the RMS and line length of a sine wave", () => {
-		const told = features(signal(6, (t) => 5 * Math.sin(2 * Math.PI * 2 * t)));
-		expect(told.at(-1)![1]).toBeCloseTo(5 / Math.SQRT2, 3);
-		expect(told.at(-1)![2]).toBeCloseTo(4 * 2 * 5, 0);
-		expect(Math.abs(told.at(-1)![3])).toBeCloseTo(5, 1);
+		const emitted = features(signal(6, (t) => 5 * Math.sin(2 * Math.PI * 2 * t)));
+		expect(emitted.at(-1)![1]).toBeCloseTo(5 / Math.SQRT2, 3);
+		expect(emitted.at(-1)![2]).toBeCloseTo(4 * 2 * 5, 0);
+		expect(Math.abs(emitted.at(-1)![3])).toBeCloseTo(5, 1);
 	});
 
 	it("weights the last four seconds by a raised cosine", () => {
 		const sample = fc.double({ min: -50, max: 50, noNaN: true });
 		fc.assert(
 			fc.property(fc.array(sample, { minLength: 400, maxLength: 400 }), (xs) => {
-				const told = features([...xs.map((x, i) => [i * 10, x] as const), [4_000, 0]]);
+				const emitted = features([...xs.map((x, i) => [i * 10, x] as const), [4_000, 0]]);
 				const weight = (i: number) => 1 - Math.cos((2 * Math.PI * (Math.floor(i / 10) + 0.5)) / 40);
 				const total = xs.reduce((sum, _, i) => sum + weight(i), 0);
 				const squares = xs.reduce((sum, x, i) => sum + weight(i) * x * x, 0);
 				const steps = xs.slice(1).reduce((sum, x, i) => sum + weight(i + 1) * Math.abs(x - xs[i]!), 0);
-				const [time, rms, length, peak] = told.at(-1)!;
+				const [time, rms, length, peak] = emitted.at(-1)!;
 				expect(time).toBe(4_000);
 				expect(rms).toBeCloseTo(Math.sqrt(squares / total), 6);
 				expect(length).toBeCloseTo((100 * steps) / (total - weight(0)), 6);
@@ -63,9 +63,9 @@ describe("SignalWindow", () => {
 
 	it.each([50, 61, 74, 97, 140])("reports a steady strength for %d beats per minute", (rate) => {
 		const beats = (t: number) => Math.exp(-(((((t * rate) / 60) % 1) - 0.5) ** 2) / 2e-3);
-		const told = features(signal(120, beats)).slice(2);
-		expect(ripple(told.map(([, rms]) => rms))).toBeLessThan(0.02);
-		expect(ripple(told.map(([, , length]) => length))).toBeLessThan(0.04);
+		const emitted = features(signal(120, beats)).slice(2);
+		expect(ripple(emitted.map(([, rms]) => rms))).toBeLessThan(0.02);
+		expect(ripple(emitted.map(([, , length]) => length))).toBeLessThan(0.04);
 	});
 
 	it("emits nothing for a window that is less than three quarters covered", () => {

@@ -24,7 +24,7 @@ class Rig {
 	readonly clock = new FakeClock();
 	readonly registry = new Registry<SensorRecord>();
 	readonly novelty = new Ref<NoveltyDetector>("novelty");
-	readonly told: { feature: string; id: string; time: number; value: number; usualMs: number }[] = [];
+	readonly steps: { feature: string; id: string; time: number; value: number; usualMs: number }[] = [];
 	readonly silent: { id: string; silentMs: number; usualMs: number; windowMs: number }[] = [];
 	readonly left: [sensorId: string, attributeId: string, reason: string][] = [];
 	/** The pace of the sensors' devices. */
@@ -42,7 +42,7 @@ class Rig {
 	listener(): NoveltyDetector {
 		const listener: Pick<NoveltyDetector, "step" | "silence" | "recordUnmonitored"> = {
 			step: (stream: NoveltyStream, time: number, value: number, usualMs: number) => {
-				this.told.push({ feature: stream.feature, id: stream.attributeId, time, value, usualMs });
+				this.steps.push({ feature: stream.feature, id: stream.attributeId, time, value, usualMs });
 			},
 			recordUnmonitored: (...left) => this.left.push(left),
 			silence: ({ attributeId }: NoveltyStream, silentMs: number, usualMs: number, windowMs: number) => {
@@ -108,7 +108,7 @@ describe("StreamFeatures", () => {
 		const start = rig.clock.now();
 		await rig.stream(heart, 5_000, 1_000, (i) => 60 + i);
 		await rig.round();
-		expect(rig.told.map(({ time, value }) => [time - start, value])).toEqual([
+		expect(rig.steps.map(({ time, value }) => [time - start, value])).toEqual([
 			[1_000, 60],
 			[2_000, 61],
 			[3_000, 62],
@@ -124,7 +124,7 @@ describe("StreamFeatures", () => {
 		await rig.stream(heart, 2_000, 100, () => 60);
 		await rig.stream(heart, 8_000, 1_000, (i) => 70 + i);
 		await rig.round();
-		expect(rig.told.slice(-3).map(({ value }) => value)).toEqual([75, 76, 77]);
+		expect(rig.steps.slice(-3).map(({ value }) => value)).toEqual([75, 76, 77]);
 	});
 
 	it("reports a waveform as three features per second, never as raw samples", async () => {
@@ -133,9 +133,9 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		await rig.stream(ecg, 10_000, 4, (i) => Math.sin(i / 5));
 		await rig.round();
-		expect(rig.told.length).toBeLessThanOrEqual(3 * 10);
-		expect(new Set(rig.told.map(({ feature }) => feature))).toEqual(new Set(["rms", "line length", "peak"]));
-		expect(rig.told.find(({ feature }) => feature === "rms")!.value).toBeCloseTo(Math.SQRT1_2, 1);
+		expect(rig.steps.length).toBeLessThanOrEqual(3 * 10);
+		expect(new Set(rig.steps.map(({ feature }) => feature))).toEqual(new Set(["rms", "line length", "peak"]));
+		expect(rig.steps.find(({ feature }) => feature === "rms")!.value).toBeCloseTo(Math.SQRT1_2, 1);
 	});
 
 	it("reports a fast vector as features of its magnitude", async () => {
@@ -144,8 +144,8 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		await rig.stream(motion, 3_000, 20, () => Float64Array.of(2, 3, 6));
 		await rig.round();
-		expect(rig.told).toContainEqual(expect.objectContaining({ feature: "rms", value: 7 }));
-		expect(rig.told.map(({ feature }) => feature)).not.toContain("magnitude");
+		expect(rig.steps).toContainEqual(expect.objectContaining({ feature: "rms", value: 7 }));
+		expect(rig.steps.map(({ feature }) => feature)).not.toContain("magnitude");
 	});
 
 	it("skips late samples, and old samples that a device buffered", async () => {
@@ -154,16 +154,16 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		await rig.stream(heart, 2_000, 1_000, () => 60);
 		await rig.round();
-		rig.told.length = 0;
+		rig.steps.length = 0;
 		const now = rig.clock.now();
 		heart.append(heart.ring.lastTime - 500, 99, now);
 		await rig.round();
-		expect(rig.told).toEqual([]);
+		expect(rig.steps).toEqual([]);
 		await rig.clock.advance(600_000);
 		const later = rig.clock.now();
 		for (const age of [500_000, 61_000, 30_000, 0]) heart.append(later - age, age, later);
 		await rig.round();
-		expect(rig.told.map(({ value }) => value)).toEqual([30_000, 0]);
+		expect(rig.steps.map(({ value }) => value)).toEqual([30_000, 0]);
 	});
 
 	it("corrects device times by the clock offset", async () => {
@@ -174,7 +174,7 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		heart.append(rig.clock.now() - 3_600_000, 61, rig.clock.now());
 		await rig.round();
-		expect(rig.told.map(({ value }) => value)).toEqual([61]);
+		expect(rig.steps.map(({ value }) => value)).toEqual([61]);
 	});
 
 	it("skips samples that arrived before it found the stream", async () => {
@@ -182,7 +182,7 @@ describe("StreamFeatures", () => {
 		const heart = rig.attribute("heartrate");
 		for (let i = 0; i < 50; i++) heart.append(rig.clock.now() + i, 60, rig.clock.now());
 		await rig.round();
-		expect(rig.told).toEqual([]);
+		expect(rig.steps).toEqual([]);
 	});
 
 	it("reads from the first value for a sensor that was empty, and for attributes added later", async () => {
@@ -197,7 +197,7 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		await rig.stream(humidity, 2_000, 1_000, (i) => 50 + i);
 		await rig.round();
-		expect(rig.told.map(({ id, value }) => [id, value])).toEqual([
+		expect(rig.steps.map(({ id, value }) => [id, value])).toEqual([
 			["heartrate", 60],
 			["temperature", 21],
 			["humidity", 50],
@@ -215,7 +215,7 @@ describe("StreamFeatures", () => {
 		air.append(rig.clock.now(), 21, rig.clock.now());
 		await rig.stream(heart, 1_000, 1_000, () => 61);
 		await rig.round();
-		expect(rig.told.map(({ id, value }) => [id, value])).toEqual([
+		expect(rig.steps.map(({ id, value }) => [id, value])).toEqual([
 			["heartrate", 60],
 			["heartrate", 61],
 		]);
@@ -229,7 +229,7 @@ describe("StreamFeatures", () => {
 		await rig.stream(place, 5_000, 1_000, () => new Float64Array(7));
 		await rig.stream(button, 5_000, 1_000, () => Float64Array.of(1, 0));
 		await rig.round();
-		expect(rig.told).toEqual([]);
+		expect(rig.steps).toEqual([]);
 	});
 
 	it("reports the duration of silence together with the device's window", async () => {
@@ -296,7 +296,7 @@ describe("StreamFeatures", () => {
 		bad.append(rig.clock.now(), 2, rig.clock.now());
 		await rig.round();
 		expect(rig.left).toEqual([["s", "temperature", "Error: no such chunk"]]);
-		expect(rig.told.map(({ id, value }) => [id, value])).toEqual([
+		expect(rig.steps.map(({ id, value }) => [id, value])).toEqual([
 			["heartrate", 1],
 			["heartrate", 0],
 			["heartrate", 1],
@@ -310,9 +310,9 @@ describe("StreamFeatures", () => {
 		await rig.round();
 		Ref.attach(rig.novelty, undefined);
 		await rig.stream(heart, 3_000, 1_000, (i) => i);
-		expect(rig.told).toEqual([]);
+		expect(rig.steps).toEqual([]);
 		Ref.attach(rig.novelty, rig.listener());
 		await rig.round();
-		expect(rig.told.map(({ value }) => value)).toEqual([0, 1, 2]);
+		expect(rig.steps.map(({ value }) => value)).toEqual([0, 1, 2]);
 	});
 });

@@ -125,13 +125,13 @@ describe("Sensors", () => {
 		} as unknown as Allocation);
 		attention.add("s", "hr", "view");
 		await clock.advance(3_000);
-		const told = () => device.configs.at(-1)!.recommended_batch_window;
-		expect(told()).toBe(200);
+		const batchWindow = () => device.configs.at(-1)!.recommended_batch_window;
+		expect(batchWindow()).toBe(200);
 		modes.set("ResourceArbiter", "off");
 		await clock.advance(3_000);
-		expect(told()).toBe(500);
+		expect(batchWindow()).toBe(500);
 		modes.set("ResourceArbiter", "on");
 		await clock.advance(3_000);
-		expect(told()).toBe(200);
+		expect(batchWindow()).toBe(200);
 	});
 });

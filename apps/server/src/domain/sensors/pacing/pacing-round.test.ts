@@ -19,14 +19,14 @@ async function rig(count: number) {
 		},
 	]);
 	await root.start();
-	const told = new Array<number>(count).fill(0);
-	const records = told.map((_, i) => {
-		const sensor = { pacingChanged: () => told[i]!++ };
+	const notifications = new Array<number>(count).fill(0);
+	const records = notifications.map((_, i) => {
+		const sensor = { pacingChanged: () => notifications[i]!++ };
 		return { sensor: i % 7 === 3 ? null : sensor } as unknown as SensorRecord;
 	});
 	const round = new PacingRound(scope, () => records.values());
-	const sum = (): number => told.reduce((all, times) => all + times, 0);
-	return { clock, round, sum, told };
+	const sum = (): number => notifications.reduce((all, times) => all + times, 0);
+	return { clock, round, sum, notifications };
 }
 
 const live = (count: number): number => count - Math.floor((count + 3) / 7);
@@ -42,15 +42,17 @@ describe("PacingRound", () => {
 		await many.clock.advance(9);
 		expect(many.sum()).toBe(live(5_000));
 		await many.clock.advance(1_000);
-		expect(Math.max(...many.told)).toBe(1);
+		expect(Math.max(...many.notifications)).toBe(1);
 	});
 
 	it("restarts when triggered during a round, so that no sensor keeps a stale pace", async () => {
-		const { clock, round, told } = await rig(2_000);
+		const { clock, round, notifications } = await rig(2_000);
 		round.begin();
 		await clock.advance(1);
 		round.begin();
 		await clock.advance(10);
-		expect([told[0], told[999], told[1_000], told[1_999]]).toEqual([2, 2, 1, 1]);
+		expect([notifications[0], notifications[999], notifications[1_000], notifications[1_999]]).toEqual([
+			2, 2, 1, 1,
+		]);
 	});
 });

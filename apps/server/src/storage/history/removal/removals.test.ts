@@ -108,8 +108,8 @@ describe.each([
 	it("are deleted with their sensor if it was removed too, unless its device reconnects", async () => {
 		const [gone, back] = [await recorded(), await recorded()];
 		const all = removals();
-		const told: string[] = [];
-		all.onSensorDeleted((id) => told.push(id));
+		const deletedIds: string[] = [];
+		all.onSensorDeleted((id) => deletedIds.push(id));
 		for (const id of [gone, back]) await all.remove({ ...request(id), isWhole: true });
 		await all.restoreSensor(back);
 		const stored = async () => {
@@ -122,7 +122,7 @@ describe.each([
 		aheadMs = UNDO_MS + 1;
 		await all.purge();
 		aheadMs = 0;
-		expect([await stored(), told]).toEqual([[false, true], [gone]]);
+		expect([await stored(), deletedIds]).toEqual([[false, true], [gone]]);
 	});
 
 	it("are deleted from the database after ten minutes, without affecting other data", async () => {

@@ -46,7 +46,7 @@ export class YouTubePlayer implements Player {
 	#volume: number | undefined;
 	#isMuted = false;
 	#described: "nothing" | "length" | "all" = "nothing";
-	#told: { readonly positionMs: number; readonly at: number } | undefined;
+	#lastPosition: { readonly positionMs: number; readonly at: number } | undefined;
 
 	constructor(frame: HTMLIFrameElement, news: PlayerEvents) {
 		this.#frame = frame;
@@ -56,8 +56,8 @@ export class YouTubePlayer implements Player {
 	}
 
 	get positionMs(): number | undefined {
-		if (this.#told === undefined || this.#state !== PLAYING) return undefined;
-		return this.#told.positionMs + performance.now() - this.#told.at;
+		if (this.#lastPosition === undefined || this.#state !== PLAYING) return undefined;
+		return this.#lastPosition.positionMs + performance.now() - this.#lastPosition.at;
 	}
 
 	play(): void {
@@ -116,7 +116,8 @@ export class YouTubePlayer implements Player {
 	}
 
 	#take({ currentTime, duration, playerState, videoData }: Info): void {
-		if (currentTime !== undefined) this.#told = { positionMs: currentTime * 1_000, at: performance.now() };
+		if (currentTime !== undefined)
+			this.#lastPosition = { positionMs: currentTime * 1_000, at: performance.now() };
 		// The player repeats this data during playback, but the room needs it only once.
 		const known = videoData?.title ? "all" : "length";
 		if (duration !== undefined && duration > 0 && this.#described !== known && this.#described !== "all") {
