@@ -3,20 +3,20 @@ import { BeatDecider, type Candidate } from "./beat-decider.ts";
 import { QrsLevels } from "./qrs-levels.ts";
 
 const RATE = 250;
-const USUAL = 200;
+const INTERVAL = 200;
 
 function candidate(index: number, change: Partial<Candidate> = {}): Candidate {
 	return { index, energy: 1, bend: 1, lean: 1, match: 0.95, prevailing: 0.95, ...change };
 }
 
-/** Returns a decider that has seen `beats` regular beats, the last at sample `beats * USUAL`. */
+/** Returns a decider that has seen `beats` regular beats, the last at sample `beats * INTERVAL`. */
 function started(beats = 10): { decider: BeatDecider; found: number[]; last: number } {
 	const levels = new QrsLevels();
 	levels.learn([1, 1, 1, 0.2, 0.2]);
 	const found: number[] = [];
 	const decider = new BeatDecider(RATE, levels, (beat) => found.push(beat.index));
-	for (let i = 1; i <= beats; i++) decider.consider(candidate(i * USUAL), i > 6);
-	return { decider, found, last: beats * USUAL };
+	for (let i = 1; i <= beats; i++) decider.consider(candidate(i * INTERVAL), i > 6);
+	return { decider, found, last: beats * INTERVAL };
 }
 
 const strange: Partial<Candidate> = { match: 0.2, prevailing: 0.2 };
@@ -31,23 +31,23 @@ describe("BeatDecider", () => {
 	it("rejects a T wave, which has less curvature than the preceding complex", () => {
 		const { decider, found, last } = started();
 		decider.consider(candidate(last + 80, { bend: 0.4 }), true);
-		decider.consider(candidate(last + USUAL), true);
-		expect(found.slice(-2)).toEqual([last, last + USUAL]);
+		decider.consider(candidate(last + INTERVAL), true);
+		expect(found.slice(-2)).toEqual([last, last + INTERVAL]);
 	});
 
 	it("drops an early atypical peak when a normal beat follows on time", () => {
 		const { decider, found, last } = started();
 		decider.consider(candidate(last + 100, strange), true);
 		expect(found.at(-1)).toBe(last);
-		decider.consider(candidate(last + USUAL), true);
-		expect(found.slice(-2)).toEqual([last, last + USUAL]);
+		decider.consider(candidate(last + INTERVAL), true);
+		expect(found.slice(-2)).toEqual([last, last + INTERVAL]);
 	});
 
 	it("accepts an early atypical peak as an ectopic beat when a pause follows", () => {
 		const { decider, found, last } = started();
 		decider.consider(candidate(last + 100, strange), true);
-		decider.consider(candidate(last + 2 * USUAL), true);
-		expect(found.slice(-3)).toEqual([last, last + 100, last + 2 * USUAL]);
+		decider.consider(candidate(last + 2 * INTERVAL), true);
+		expect(found.slice(-3)).toEqual([last, last + 100, last + 2 * INTERVAL]);
 	});
 
 	it("accepts an early atypical peak when no beat follows", () => {
@@ -67,16 +67,16 @@ describe("BeatDecider", () => {
 
 	it("drops a tall P wave in favour of the complex that follows it", () => {
 		const { decider, found, last } = started();
-		decider.consider(candidate(last + USUAL - 42, { energy: 0.55 }), true);
-		decider.consider(candidate(last + USUAL), true);
-		expect(found.slice(-2)).toEqual([last, last + USUAL]);
+		decider.consider(candidate(last + INTERVAL - 42, { energy: 0.55 }), true);
+		decider.consider(candidate(last + INTERVAL), true);
+		expect(found.slice(-2)).toEqual([last, last + INTERVAL]);
 	});
 
 	it("accepts a low beat once no higher peak has followed it", () => {
 		const { decider, found, last } = started();
-		decider.consider(candidate(last + USUAL, { energy: 0.55 }), true);
-		decider.advance(last + USUAL + 63);
-		expect(found.at(-1)).toBe(last + USUAL);
+		decider.consider(candidate(last + INTERVAL, { energy: 0.55 }), true);
+		decider.advance(last + INTERVAL + 63);
+		expect(found.at(-1)).toBe(last + INTERVAL);
 	});
 
 	it("keeps an early atypical beat in an irregular rhythm, although the next beat is on time", () => {
@@ -87,8 +87,8 @@ describe("BeatDecider", () => {
 			decider.consider(candidate(at), true);
 		}
 		decider.consider(candidate(at + 100, strange), true);
-		decider.consider(candidate(at + USUAL), true);
-		expect(found.slice(-3)).toEqual([at, at + 100, at + USUAL]);
+		decider.consider(candidate(at + INTERVAL), true);
+		expect(found.slice(-3)).toEqual([at, at + 100, at + INTERVAL]);
 	});
 
 	it("does not let P and T waves that were taken for beats lower the threshold to their own height", () => {
@@ -99,11 +99,11 @@ describe("BeatDecider", () => {
 
 	it("searches back for a low beat when the next beat is overdue", () => {
 		const { decider, found, last } = started();
-		decider.consider(candidate(last + USUAL, { energy: 0.25, match: 0.6 }), true);
-		decider.advance(last + 1.4 * USUAL);
+		decider.consider(candidate(last + INTERVAL, { energy: 0.25, match: 0.6 }), true);
+		decider.advance(last + 1.4 * INTERVAL);
 		expect(found.at(-1)).toBe(last);
-		decider.advance(last + 1.6 * USUAL);
-		expect(found.at(-1)).toBe(last + USUAL);
+		decider.advance(last + 1.6 * INTERVAL);
+		expect(found.at(-1)).toBe(last + INTERVAL);
 	});
 
 	it("stores only a bounded number of the latest rejected peaks", () => {
@@ -111,16 +111,16 @@ describe("BeatDecider", () => {
 		decider.consider(candidate(last + 110, { energy: 0.3, match: 0.6 }), true);
 		for (let i = 0; i < 16; i++)
 			decider.consider(candidate(last + 130 + i, { energy: 0.01, match: 0.6 }), true);
-		decider.advance(last + 1.6 * USUAL);
+		decider.advance(last + 1.6 * INTERVAL);
 		expect(found.at(-1)).toBe(last);
 	});
 
 	it("detects beats again a few seconds after the amplitude drops sharply", () => {
 		const { decider, found, last } = started();
 		for (let i = 1; i < 12; i++) {
-			decider.consider(candidate(last + i * USUAL, { energy: 0.08, match: 0.9 }), true);
-			decider.advance(last + i * USUAL + 100);
+			decider.consider(candidate(last + i * INTERVAL, { energy: 0.08, match: 0.9 }), true);
+			decider.advance(last + i * INTERVAL + 100);
 		}
-		expect(found.at(-1)).toBeGreaterThan(last + 8 * USUAL);
+		expect(found.at(-1)).toBeGreaterThan(last + 8 * INTERVAL);
 	});
 });

@@ -57,10 +57,10 @@ export class SignalQuality {
 	}
 
 	/** Advances the window to sample `now`. `typicalInterval` (in samples) distinguishes a pause from a slow heart rate. */
-	advance(now: number, usualInterval: number): void {
+	advance(now: number, typicalInterval: number): void {
 		while (this.#indices.length > 0 && this.#indices[0]! < now - WINDOW_S * this.#rate) this.#dropFirst();
 		const last = this.#indices[this.#indices.length - 1];
-		const lost = Math.max(LOST_S * this.#rate, LOST_INTERVALS * usualInterval);
+		const lost = Math.max(LOST_S * this.#rate, LOST_INTERVALS * typicalInterval);
 		this.#estimated ??= this.#estimate();
 		this.#value = last === undefined || now - last > lost ? 0 : this.#estimated;
 	}

@@ -24,12 +24,12 @@ beforeEach(() => {
 afterEach(() => rig.stop());
 
 /** Returns the typical demand: 950 from 09:00 to 11:00, otherwise 100. */
-const usual = (at: number): number => {
+const typicalDemand = (at: number): number => {
 	const hour = new Date(at).getUTCHours();
 	return hour === 9 || hour === 10 ? 950 : 100;
 };
 
-function learn(of: (at: number) => number = usual, learnedDays = DAYS): void {
+function learn(of: (at: number) => number = typicalDemand, learnedDays = DAYS): void {
 	const week = new LocalWeek("UTC");
 	const models = { demand: new DemandModel(week), budget: new DemandModel(week) };
 	const end = MONDAY + DAYS * DAY_MINUTES * MINUTE_MS;
@@ -71,7 +71,7 @@ async function start(): Promise<void> {
 }
 
 /** Advances to a time on the Monday after the learned days, by default with the typical demand. */
-async function until(hour: number, minute = 0, of = usual): Promise<void> {
+async function until(hour: number, minute = 0, of = typicalDemand): Promise<void> {
 	const end = MONDAY + DAYS * DAY_MINUTES * MINUTE_MS + hour * HOUR_MS + minute * MINUTE_MS;
 	while (rig.clock.now() < end) {
 		await rig.clock.advance(Math.min(end - rig.clock.now(), MINUTE_MS));
@@ -96,7 +96,7 @@ describe("CircadianScheduler", () => {
 		);
 		await rig.stop();
 		rig.states.failure = undefined;
-		learn(usual, 1);
+		learn(typicalDemand, 1);
 		await start();
 		await until(10, 30);
 		expect(published()).toEqual(["off-peak", true, 0]);

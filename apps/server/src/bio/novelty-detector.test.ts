@@ -46,7 +46,7 @@ class Rig extends BioRig {
 		}
 	}
 
-	usual(seconds = 600, stream = HEART): Promise<void> {
+	feedNormal(seconds = 600, stream = HEART): Promise<void> {
 		return this.feed(seconds, () => 62 + 2 * this.#chance.normal(), stream);
 	}
 }
@@ -54,9 +54,9 @@ class Rig extends BioRig {
 describe("NoveltyDetector", () => {
 	it("requests attention for an outlier, for longer the larger it is, up to one minute", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		await rig.feed(1, () => 78);
-		await rig.usual(60);
+		await rig.feedNormal(60);
 		await rig.feed(1, () => 142);
 		expect(rig.alarms).toMatchObject([
 			{ sensorId: "AA:BB", attributeId: "hr", kind: "spike", value: 78 },
@@ -76,7 +76,7 @@ describe("NoveltyDetector", () => {
 
 	it("reports a lasting change once", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		const start = rig.clock.now();
 		await rig.feed(600, (i) => 72 + (i % 5));
 		expect(rig.alarms).toHaveLength(1);
@@ -90,7 +90,7 @@ describe("NoveltyDetector", () => {
 		const rig = await new Rig().run();
 		const other = { ...HEART, feature: "rms", plausible: null };
 		for (let i = 0; i < 300; i++) {
-			await rig.usual(1);
+			await rig.feedNormal(1);
 			rig.detector.step(other, rig.clock.now(), 10 + (i % 3), SECOND);
 		}
 		await rig.feed(1, () => 142);
@@ -103,7 +103,7 @@ describe("NoveltyDetector", () => {
 		const interval = { ...HEART, attributeId: "hr_rr", derivedFrom: "hr", plausible: null };
 		const other = { ...HEART, attributeId: "spo2", plausible: null };
 		for (let i = 0; i < 300; i++) {
-			await rig.usual(1);
+			await rig.feedNormal(1);
 			for (const stream of [interval, other])
 				rig.detector.step(stream, rig.clock.now(), 900 + 9 * (i % 3), SECOND);
 		}
@@ -138,7 +138,7 @@ describe("NoveltyDetector", () => {
 
 	it("reports implausible values and flat lines", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		await rig.feed(3, () => 0);
 		await rig.feed(60, () => 61);
 		expect(rig.alarms.map(({ kind, reason, holdMs }) => [kind, holdMs, reason])).toEqual([
@@ -168,7 +168,7 @@ describe("NoveltyDetector", () => {
 
 	it("reports a silence once, and once per sensor when all its attributes fall silent", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		const other = { ...HEART, attributeId: "spo2", label: "blood oxygen" };
 		for (const silentMs of [4_000, 5_001, 6_000, 9_000]) {
 			rig.detector.silence(HEART, silentMs, SECOND, 100);
@@ -176,7 +176,7 @@ describe("NoveltyDetector", () => {
 		}
 		rig.detector.silence(HEART, 60_000, SECOND, 20_000);
 		expect(rig.alarms).toMatchObject([{ kind: "gap", reason: "no heart rate for 5 s, usually every 1 s" }]);
-		await rig.usual(60);
+		await rig.feedNormal(60);
 		rig.detector.silence(HEART, 121_000, SECOND, 100);
 		expect(rig.alarms).toHaveLength(2);
 	});
@@ -184,7 +184,7 @@ describe("NoveltyDetector", () => {
 	it("stops reporting an attribute's recurring silences", async () => {
 		const rig = await new Rig().run();
 		for (const silentMs of [20_000, 30_000, 25_000, 40_000, 90_000]) {
-			await rig.usual(300);
+			await rig.feedNormal(300);
 			await rig.clock.advance(silentMs);
 			rig.detector.silence(HEART, silentMs, SECOND, 100);
 		}
@@ -202,13 +202,13 @@ describe("NoveltyDetector", () => {
 
 	it("only logs alarms in shadow mode, and does nothing when off", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		rig.modes.set("NoveltyDetector", "shadow");
 		await rig.feed(1, () => 142);
 		expect(rig.alarms).toEqual([]);
 		expect(rig.decisions.last("NoveltyDetector")).toMatchObject([{ factor: "hr spike", shadow: true }]);
 		rig.modes.set("NoveltyDetector", "off");
-		await rig.usual(60);
+		await rig.feedNormal(60);
 		await rig.feed(1, () => 5);
 		rig.detector.silence(HEART, 60_000, SECOND, 100);
 		rig.modes.set("NoveltyDetector", "on");
@@ -218,10 +218,10 @@ describe("NoveltyDetector", () => {
 
 	it("retains its baseline across a restart", async () => {
 		const rig = await new Rig().run();
-		await rig.usual();
+		await rig.feedNormal();
 		await rig.stop();
 		await rig.run();
-		await rig.usual(3);
+		await rig.feedNormal(3);
 		await rig.feed(1, () => 142);
 		expect(rig.alarms).toMatchObject([{ kind: "spike" }]);
 		expect(rig.crashes).toEqual([]);
@@ -229,7 +229,7 @@ describe("NoveltyDetector", () => {
 
 	it("saves its state every hour", async () => {
 		const rig = await new Rig().run();
-		await rig.usual(120);
+		await rig.feedNormal(120);
 		expect(rig.states.stored.size).toBe(0);
 		await rig.clock.advance(3_600_000);
 		expect([...rig.states.stored.get("NoveltyDetector")!.keys()]).toEqual(["AA:BB"]);
@@ -239,9 +239,9 @@ describe("NoveltyDetector", () => {
 		const rig = new Rig();
 		rig.states.failure = new Error("the database is away");
 		await rig.run();
-		await rig.usual();
+		await rig.feedNormal();
 		await rig.clock.advance(3_600_000);
-		await rig.usual(150);
+		await rig.feedNormal(150);
 		await rig.feed(1, () => 142);
 		expect(rig.alarms).toHaveLength(1);
 		expect(rig.crashes).toEqual([]);
@@ -249,9 +249,9 @@ describe("NoveltyDetector", () => {
 
 	it("also detects outliers with the welford method", async () => {
 		const rig = await new Rig().run({ detector: "welford" });
-		await rig.usual();
+		await rig.feedNormal();
 		rig.alarms.length = 0;
-		await rig.usual(31);
+		await rig.feedNormal(31);
 		await rig.feed(1, () => 142);
 		expect(rig.alarms.at(-1)).toMatchObject({ kind: "spike", value: 142 });
 	});

@@ -82,13 +82,13 @@ export class NoveltyDetector implements Worker {
 	 * @param timeMs device time of the value in ms.
 	 * @param typicalMs typical interval between values in ms.
 	 */
-	step(stream: NoveltyStream, timeMs: number, value: number, usualMs: number): void {
+	step(stream: NoveltyStream, timeMs: number, value: number, typicalMs: number): void {
 		if (this.#context.modes.of(MODULE) === "off") return;
 		const now = this.#context.clock.now();
 		const { attribute, detector, sensor } = this.#bank.watched(stream, now);
 		sensor.changed = true;
 		attribute.silences.ends(now);
-		const verdict = detector.step(timeMs, value, usualMs);
+		const verdict = detector.step(timeMs, value, typicalMs);
 		switch (verdict) {
 			case "none":
 				return;
@@ -123,8 +123,8 @@ export class NoveltyDetector implements Worker {
 	 * @param typicalMs typical interval between values in ms.
 	 * @param windowMs how long the device may buffer a value, in ms.
 	 */
-	silence(stream: NoveltyStream, silentMs: number, usualMs: number, windowMs: number): void {
-		if (silentMs <= MIN_GAP_MS || !isGap(silentMs, Math.max(usualMs, windowMs))) return;
+	silence(stream: NoveltyStream, silentMs: number, typicalMs: number, windowMs: number): void {
+		if (silentMs <= MIN_GAP_MS || !isGap(silentMs, Math.max(typicalMs, windowMs))) return;
 		if (this.#context.modes.of(MODULE) === "off") return;
 		const now = this.#context.clock.now();
 		const sensor = this.#bank.sensor(stream.sensorId, now);
@@ -132,7 +132,7 @@ export class NoveltyDetector implements Worker {
 		if (!attribute.silences.lasts(silentMs, now)) return;
 		if (now - sensor.silenceReportedAt <= REFRACTORY_MS) return;
 		sensor.silenceReportedAt = now;
-		const times = { lasted_ms: silentMs, usual_ms: usualMs };
+		const times = { lasted_ms: silentMs, usual_ms: typicalMs };
 		this.#alarm(stream, "gap", Number.NaN, { ...quantityDetails(stream), ...times });
 	}
 
@@ -160,8 +160,8 @@ export class NoveltyDetector implements Worker {
 		if (!habituation.shouldReport(now, method.score)) return;
 		cause.alarmedAt = now;
 		const excess = Math.max(0, method.score - method.threshold);
-		const usual = method.usual();
-		const figures = kind === "spike" ? spikeDetails(stream, value, usual) : shiftDetails(stream, usual);
+		const baseline = method.usual();
+		const figures = kind === "spike" ? spikeDetails(stream, value, baseline) : shiftDetails(stream, baseline);
 		this.#alarm(stream, kind, value, figures, {
 			score: method.score,
 			holdMs: Math.min(HOLD.longest, HOLD.base + HOLD.perDeviation * excess),

@@ -242,10 +242,10 @@ export class PredictiveLoadBalancer implements Worker {
 		const at = this.#risesAt;
 		if (at === undefined || at === this.#preparedFor || now < at - RISE.beforeMs || now >= at) return;
 		this.#preparedFor = at;
-		const usual = this.#sensors
+		const typical = this.#sensors
 			.all()
 			.map((sensor) => [sensor, sensor.interest.forecaster.typical(at)] as const);
-		const likely = usual.filter(([, x]) => x >= MATERIAL.begins).sort((a, b) => b[1] - a[1]);
+		const likely = typical.filter(([, x]) => x >= MATERIAL.begins).sort((a, b) => b[1] - a[1]);
 		for (const [sensor] of likely.slice(0, RISE.sensors)) this.#warm(sensor, now);
 	}
 

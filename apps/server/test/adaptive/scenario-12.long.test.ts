@@ -50,9 +50,9 @@ describe("novelty detection from sample to alert, on a virtual clock", () => {
 		const chance = new SeededRng(12);
 		const start = clock.now();
 		for (let second = 0; second < SECONDS; second++) {
-			const usual = chance.normal(60, 1);
+			const baseline = chance.normal(60, 1);
 			const event = second === SPIKE_AT ? 8 : second >= SHIFT_AT ? 3 : 0;
-			heart.append(clock.now(), usual + event, clock.now());
+			heart.append(clock.now(), baseline + event, clock.now());
 			await clock.advance(1_000);
 		}
 		await root.stop();

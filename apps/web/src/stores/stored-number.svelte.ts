@@ -3,9 +3,9 @@ export class StoredNumber {
 	readonly #key: string;
 	#value = $state(0);
 
-	constructor(name: string, usual: number) {
+	constructor(name: string, fallback: number) {
 		this.#key = `sensocto.${name}`;
-		this.#value = read(this.#key) ?? usual;
+		this.#value = read(this.#key) ?? fallback;
 	}
 
 	get value(): number {

@@ -7,8 +7,8 @@ const AMERICAN = { locale: "en-US", system: "us", temperature: "°F" } as const;
 
 afterEach(() => setReader(EUROPEAN));
 
-const shown = (value: number, unit: string, usual?: string): string => {
-	const found = shownUnit(unit, usual);
+const shown = (value: number, unit: string, defaultUnit?: string): string => {
+	const found = shownUnit(unit, defaultUnit);
 	return `${Number(toShown(found, value).toPrecision(4))} ${found.unit}`;
 };
 

@@ -17,12 +17,14 @@ const TEMPERATURES: readonly string[] = ["°C", "°F"];
 /**
  * Returns the display conversion for a unit in any spelling, e.g. °C to °F or kg to lb.
  *
- * @param usual the customary unit for this value, if it differs, e.g. km/h instead of m/s for speeds on a map
+ * @param defaultUnit the customary unit for this value, if it differs, e.g. km/h instead of m/s for speeds on a map
  */
-export function shownUnit(unit: string, usual = unit): ShownUnit {
+export function shownUnit(unit: string, defaultUnit = unit): ShownUnit {
 	const { system, temperature } = reader();
-	const symbol = unitSymbol(usual);
-	const shown = TEMPERATURES.includes(symbol) ? temperature : (REPLACEMENT_UNITS[system][symbol] ?? usual);
+	const symbol = unitSymbol(defaultUnit);
+	const shown = TEMPERATURES.includes(symbol)
+		? temperature
+		: (REPLACEMENT_UNITS[system][symbol] ?? defaultUnit);
 	const relation = relateUnits(unit, shown);
 	return typeof relation === "object" ? { ...relation, unit: shown } : { scale: 1, offset: 0, unit };
 }

@@ -13,10 +13,10 @@ describe("groupColors", () => {
 	});
 
 	it("gives a custom colour precedence, even for the last id", () => {
-		const usual = seriesStyle("person-0").token;
-		const color = SERIES_COLORS[Number(usual.slice(3)) - 1]!;
+		const preferred = seriesStyle("person-0").token;
+		const color = SERIES_COLORS[Number(preferred.slice(3)) - 1]!;
 		const colors = groupColors(PEOPLE, (id) => (id === "person-9" ? color : null));
-		expect(colors.get("person-9")).toBe(usual);
+		expect(colors.get("person-9")).toBe(preferred);
 		expect(new Set(colors.values()).size).toBe(10);
 	});
 });

@@ -22,13 +22,13 @@ export function groupColors(
 	const taken = new Set([...reserved, ...tokens.values()]);
 	for (const id of ids) {
 		if (tokens.has(id)) continue;
-		const usual = seriesStyle(id).token;
-		const first = Number(usual.slice(3)) - 1;
+		const preferred = seriesStyle(id).token;
+		const first = Number(preferred.slice(3)) - 1;
 		const free = SERIES_COLORS.map((_, k) => `--s${((first + k) % SERIES_COLORS.length) + 1}`).find(
 			(token) => !taken.has(token),
 		);
-		tokens.set(id, free ?? usual);
-		taken.add(free ?? usual);
+		tokens.set(id, free ?? preferred);
+		taken.add(free ?? preferred);
 	}
 	return tokens;
 }

@@ -160,7 +160,7 @@ const tileWidth = $derived(`calc((100% + ${GAP}px) / ${arranged.columns} - ${GAP
 		bind:sensorId={arranging.chosen}
 		{layout}
 		entries={ordered}
-		usual={entries.find(({ sensorId }) => sensorId === arranging.chosen)?.attributeId}
+		defaultSignal={entries.find(({ sensorId }) => sensorId === arranging.chosen)?.attributeId}
 		focusTile={arranging.focusTile}
 	/>
 {/if}

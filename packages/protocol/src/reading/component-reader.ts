@@ -25,8 +25,8 @@ export class ComponentReader {
 	readonly #declared: UnitRelation | null;
 	readonly #sentinels: readonly number[];
 	/** Fast path: numbers in this range need no conversion or sentinel check. */
-	readonly #usualFrom: number;
-	readonly #usualTo: number;
+	readonly #fastPathFrom: number;
+	readonly #fastPathTo: number;
 	/** Whether the device sends fractions (0 to 1) instead of percentages, judging by its values so far. */
 	#isShare: boolean | null = null;
 
@@ -47,14 +47,14 @@ export class ComponentReader {
 		if (plausible !== undefined && type.waveform === undefined)
 			this.#sentinels = [...this.#sentinels, ...SENTINELS.filter((marker) => isOutside(marker, plausible))];
 		const isCalm = this.#declared === null && field.share !== "until-percent";
-		const usual =
+		const fastPath =
 			this.#sentinels.length === 0 && field.share === undefined ? EVERYTHING : (plausible ?? NOTHING);
-		[this.#usualFrom, this.#usualTo] = isCalm ? usual : NOTHING;
+		[this.#fastPathFrom, this.#fastPathTo] = isCalm ? fastPath : NOTHING;
 	}
 
 	/** Reads a number without a unit. Hot path. */
 	number(value: number): number {
-		return value >= this.#usualFrom && value <= this.#usualTo ? value : this.#unusual(value);
+		return value >= this.#fastPathFrom && value <= this.#fastPathTo ? value : this.#unusual(value);
 	}
 
 	/**

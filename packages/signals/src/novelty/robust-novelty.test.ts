@@ -58,9 +58,9 @@ describe("RobustNovelty", () => {
 			const stream = quiet("gaussian", seed);
 			const [spikeAt, shiftAt] = [2 * 3_600, 4 * 3_600];
 			const found = alarms((i) => {
-				const usual = stream(i);
-				if (i === spikeAt) return usual + 8;
-				return i >= shiftAt ? usual + 3 : usual;
+				const normal = stream(i);
+				if (i === spikeAt) return normal + 8;
+				return i >= shiftAt ? normal + 3 : normal;
 			}, SECONDS);
 			expect(found.length, `seed ${seed}`).toBeLessThanOrEqual(3);
 			expect(found).toContainEqual({ second: spikeAt, kind: "spike" });

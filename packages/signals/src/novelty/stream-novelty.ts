@@ -39,8 +39,8 @@ const GAP_FACTOR = 5;
 const METHODS = { robust: RobustNovelty, welford: WelfordNovelty } as const;
 
 /** Returns whether a pause is a gap, given the typical time between two values. Both are in ms. */
-export function isGap(silentMs: number, usualMs: number): boolean {
-	return silentMs > GAP_FACTOR * usualMs;
+export function isGap(silentMs: number, typicalMs: number): boolean {
+	return silentMs > GAP_FACTOR * typicalMs;
 }
 
 /**
@@ -85,12 +85,12 @@ export class StreamNovelty {
 	 * Processes one value.
 	 *
 	 * @param timeMs time of the value in ms. Values that are not finite, or not newer than the previous one, are ignored.
-	 * @param usualMs typical time between two values, in ms.
+	 * @param typicalMs typical time between two values, in ms.
 	 */
-	step(timeMs: number, x: number, usualMs: number): StreamVerdict {
+	step(timeMs: number, x: number, typicalMs: number): StreamVerdict {
 		if (!Number.isFinite(x) || timeMs <= this.#time) return "none";
 		const started = this.#time !== Number.NEGATIVE_INFINITY;
-		if (this.#restored || (started && isGap(timeMs - this.#time, usualMs))) {
+		if (this.#restored || (started && isGap(timeMs - this.#time, typicalMs))) {
 			this.#restored = false;
 			this.#method?.resume(timeMs);
 			this.#flat?.resume(timeMs);

@@ -146,13 +146,13 @@ describe("the SpO2 generator", () => {
 
 	it("drops only after a held breath", () => {
 		const calm = new Person(21, { ...TRAITS, holds: 0 });
-		const usual = new Spo2Generator(calm, 4, { ...params, ...bounds });
-		const lowest = Math.min(...Array.from({ length: 600 }, (_, s) => usual.sample(s, START_S + s)));
+		const steady = new Spo2Generator(calm, 4, { ...params, ...bounds });
+		const lowest = Math.min(...Array.from({ length: 600 }, (_, s) => steady.sample(s, START_S + s)));
 		expect(lowest).toBeGreaterThan(95.5);
 		const holding = new Person(21, { ...TRAITS, holds: 0.02 });
 		const falling = new Spo2Generator(holding, 4, { ...params, ...bounds });
 		const falls = Array.from({ length: 1_200 }, (_, s) => ({
-			fall: usual.sample(s, START_S + s) - falling.sample(s, START_S + s),
+			fall: steady.sample(s, START_S + s) - falling.sample(s, START_S + s),
 			phase: holding.breath.phaseAt(START_S + s),
 		}));
 		const deep = falls.filter(({ fall }) => fall > 2);

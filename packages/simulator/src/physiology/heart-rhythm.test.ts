@@ -68,11 +68,11 @@ describe("HeartRhythm", () => {
 		expect(ectopic.length / beats.length).toBeGreaterThan(0.035);
 		expect(ectopic.length / beats.length).toBeLessThan(0.06);
 		for (const i of ectopic) {
-			const usual = beats[i - 1]!.timeS - beats[i - 2]!.timeS;
+			const normal = beats[i - 1]!.timeS - beats[i - 2]!.timeS;
 			const early = beats[i]!.timeS - beats[i - 1]!.timeS;
 			const pause = beats[i + 1]!.timeS - beats[i]!.timeS;
 			expect(early / pause).toBeLessThan(0.55);
-			if (!beats[i - 2]!.ectopic) expect((early + pause) / (2 * usual)).toBeCloseTo(1, 0);
+			if (!beats[i - 2]!.ectopic) expect((early + pause) / (2 * normal)).toBeCloseTo(1, 0);
 			expect(beats[i + 1]!.ectopic).toBe(false);
 		}
 	});

@@ -63,9 +63,9 @@ export function dayOutlook(demand: DemandModel, budget: DemandModel, now: number
 function seasons(demand: DemandModel, now: number): Pick<Outlook, "phase" | "risesAt"> {
 	let [least, most] = [Number.POSITIVE_INFINITY, 0];
 	for (let slot = 0; slot < WEEK_SLOTS; slot++) {
-		const usual = demand.typicalIn(slot);
-		least = Math.min(least, usual);
-		most = Math.max(most, usual);
+		const typical = demand.typicalIn(slot);
+		least = Math.min(least, typical);
+		most = Math.max(most, typical);
 	}
 	const peakFrom = least + PEAK_FRACTION * (most - least);
 	const peak = (at: number): boolean =>

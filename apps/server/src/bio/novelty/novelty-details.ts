@@ -3,7 +3,7 @@ import type { Baseline } from "@sensocto/signals";
 import type { NoveltyStream } from "./novelty-stream.ts";
 
 /** Fraction of the alarm threshold that is displayed as the normal range, so that the value lies clearly outside it. */
-const USUAL_SHARE = 0.4;
+const BASELINE_SHARE = 0.4;
 
 /** If the expected value is more than this many deviations from the centre, the previous value is displayed too. */
 const SHOW_PREVIOUS_DEVIATIONS = 1;
@@ -20,10 +20,10 @@ export function quantityDetails({ digits, label, unit }: NoveltyStream): AlertFi
 export function spikeDetails(
 	stream: NoveltyStream,
 	value: number,
-	usual: Omit<Baseline, "level" | "spread">,
+	baseline: Omit<Baseline, "level" | "spread">,
 ): AlertFigures {
-	const { before, centre, deviation, expected, threshold } = usual;
-	const width = USUAL_SHARE * threshold * deviation;
+	const { before, centre, deviation, expected, threshold } = baseline;
+	const width = BASELINE_SHARE * threshold * deviation;
 	const unbounded = [stream.least ?? Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] as const;
 	const [least, most] = stream.plausible ?? unbounded;
 	// Clamp to the plausible range: signal quality, for example, cannot exceed 100 %.

@@ -17,7 +17,7 @@ export class SilenceBaseline {
 	#currentMs = 0;
 	#reported = false;
 	#count = 0;
-	#usualMs = 0;
+	#typicalMs = 0;
 	#endedAt = Number.NEGATIVE_INFINITY;
 
 	/**
@@ -29,7 +29,7 @@ export class SilenceBaseline {
 	lasts(silentMs: number, now: number): boolean {
 		if (this.#currentMs === 0 && now - this.#endedAt > FORGET_MS) this.#count = 0;
 		this.#currentMs = silentMs;
-		if (this.#reported || (this.#count > 0 && silentMs <= LONGER * this.#usualMs)) return false;
+		if (this.#reported || (this.#count > 0 && silentMs <= LONGER * this.#typicalMs)) return false;
 		this.#reported = true;
 		return true;
 	}
@@ -39,7 +39,7 @@ export class SilenceBaseline {
 		if (this.#currentMs === 0) return;
 		this.#endedAt = now;
 		this.#count++;
-		this.#usualMs += Math.max(GAIN, 1 / this.#count) * (this.#currentMs - this.#usualMs);
+		this.#typicalMs += Math.max(GAIN, 1 / this.#count) * (this.#currentMs - this.#typicalMs);
 		this.#currentMs = 0;
 		this.#reported = false;
 	}

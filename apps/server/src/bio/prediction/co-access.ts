@@ -100,8 +100,8 @@ export class CoAccess {
 		return Array.from(focused.followers, ([other, pair]) => {
 			const probability = pair / focused.focuses;
 			const { focuses, follows } = this.#sensors.get(other)!;
-			const usual = follows / (this.#total - focuses);
-			return { sensorId: other, probability, lift: probability / usual, support: pair / weight };
+			const baseRate = follows / (this.#total - focuses);
+			return { sensorId: other, probability, lift: probability / baseRate, support: pair / weight };
 		})
 			.filter((companion) => companion.lift >= lift && companion.support >= support)
 			.sort((a, b) => b.probability - a.probability || (a.sensorId < b.sensorId ? -1 : 1))

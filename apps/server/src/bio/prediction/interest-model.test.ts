@@ -33,10 +33,10 @@ describe("InterestModel", () => {
 	it("always returns a value between the minimum and maximum learned", () => {
 		fc.assert(
 			fc.property(lessons, slot, (of, at) => {
-				const usual = taught(of).typical(at);
+				const typical = taught(of).typical(at);
 				const values = of.length === 0 ? [0] : of.map(([, x]) => x);
-				expect(usual).toBeGreaterThanOrEqual(Math.min(...values) - STEP);
-				expect(usual).toBeLessThanOrEqual(Math.max(...values) + STEP);
+				expect(typical).toBeGreaterThanOrEqual(Math.min(...values) - STEP);
+				expect(typical).toBeLessThanOrEqual(Math.max(...values) + STEP);
 			}),
 		);
 	});
@@ -82,14 +82,14 @@ describe("InterestModel", () => {
 
 	it("gives a weekday's own bins more weight with every week", () => {
 		const model = new InterestModel();
-		const usual: number[] = [];
+		const typical: number[] = [];
 		for (let week = 0; week < 8; week++) {
 			weeks(model, 1, (at) => (at >= 5 * DAY_SLOTS && at < 6 * DAY_SLOTS ? 1 : 0));
-			usual.push(model.typical(5 * DAY_SLOTS + 10));
+			typical.push(model.typical(5 * DAY_SLOTS + 10));
 		}
-		expect(usual).toEqual(usual.toSorted((a, b) => a - b));
-		expect(usual[0]).toBeLessThan(0.6);
-		expect(usual[7]).toBeGreaterThan(0.85);
+		expect(typical).toEqual(typical.toSorted((a, b) => a - b));
+		expect(typical[0]).toBeLessThan(0.6);
+		expect(typical[7]).toBeGreaterThan(0.85);
 	});
 
 	it("follows a change of habits within four weeks", () => {

@@ -44,8 +44,12 @@ export function weekTraffic(kind: TrafficKind, days: number, rng: SeededRng): Fl
 		}
 		const day = Math.floor(minute / DAY_MINUTES) % 7;
 		const clock = (minute - delay + DAY_MINUTES) % DAY_MINUTES;
-		const usual = skipped && kind !== "no pattern" ? SELDOM : chance(kind, day, clock);
-		if (x > 0 ? rng.chance((1 - usual) / DWELL_MINUTES) : rng.chance((EAGERNESS * usual) / DWELL_MINUTES))
+		const probability = skipped && kind !== "no pattern" ? SELDOM : chance(kind, day, clock);
+		if (
+			x > 0
+				? rng.chance((1 - probability) / DWELL_MINUTES)
+				: rng.chance((EAGERNESS * probability) / DWELL_MINUTES)
+		)
 			x = x > 0 ? 0 : rng.chance(BEGINS_AS_VIEW) ? INTEREST.view : INTEREST.close;
 		if (x > 0 && rng.chance(CHANGE)) x = x === INTEREST.view ? INTEREST.close : INTEREST.view;
 		interest[minute] = x;

@@ -85,7 +85,7 @@ export class Attribute {
 	/** Ring position of the first sample that this node accepted itself. Earlier ones were mirrored. */
 	ownFrom = 0;
 	readonly #pauses: DevicePauses | null;
-	readonly #usual = new IntervalEstimator();
+	readonly #typicalInterval = new IntervalEstimator();
 
 	/**
 	 * @param ledger tracks the memory used by the samples.
@@ -131,7 +131,7 @@ export class Attribute {
 		const { delivery, intervalMs } = this.type;
 		if (delivery === "event") return intervalMs;
 		const { samplingRateHz } = this.meta;
-		const { isKnown, ms } = this.#usual;
+		const { isKnown, ms } = this.#typicalInterval;
 		if (samplingRateHz === null) return ms || intervalMs;
 		const stated = 1_000 / samplingRateHz;
 		return !isKnown || Math.abs(ms - stated) < CONFIRMED_WITHIN * stated ? stated : ms;
@@ -160,7 +160,7 @@ export class Attribute {
 		let isAfterHole = false;
 		if (gap > 0 && gap < Number.POSITIVE_INFINITY && this.type.delivery !== "event") {
 			isAfterHole = gap > MIN_HOLE_MS && this.#isLeftOut(gap);
-			if (!isAfterHole) this.#usual.learn(gap);
+			if (!isAfterHole) this.#typicalInterval.learn(gap);
 		}
 		this.arrivedAt = arrived;
 		const position = ring.append(time, sample);

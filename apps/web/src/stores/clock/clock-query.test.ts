@@ -10,13 +10,13 @@ function read(search: string): ReturnType<typeof readClockQuery> {
 }
 
 it("round-trips the clock parameters", () => {
-	const written = writeClockQuery(NOW - 5000.4, { windowMs: 60_000, isUsual: false });
+	const written = writeClockQuery(NOW - 5000.4, { windowMs: 60_000, isDefault: false });
 	expect(written).toEqual({ at: "1699999995000", window: "60000", speed: null });
 	expect(read("at=1699999995000&window=60000")).toEqual({ windowMs: 60_000, heldAt: NOW - 5000 });
 });
 
 it("writes no parameters for a live view with the default window", () => {
-	expect(writeClockQuery(undefined, { windowMs: 10_000, isUsual: true })).toEqual({
+	expect(writeClockQuery(undefined, { windowMs: 10_000, isDefault: true })).toEqual({
 		at: null,
 		window: null,
 		speed: null,
@@ -25,7 +25,7 @@ it("writes no parameters for a live view with the default window", () => {
 });
 
 it("includes the window of a frozen view, even if it is the default", () => {
-	expect(writeClockQuery(NOW, { windowMs: 10_000, isUsual: true }).window).toBe("10000");
+	expect(writeClockQuery(NOW, { windowMs: 10_000, isDefault: true }).window).toBe("10000");
 });
 
 it("ignores unsupported windows and times that are not in the past", () => {
@@ -42,7 +42,7 @@ it("ignores unsupported windows and times that are not in the past", () => {
 });
 
 it("writes the replay speed and accepts only selectable speeds", () => {
-	expect(writeClockQuery(NOW, { windowMs: 10_000, isUsual: true }, 0.25).speed).toBe("0.25");
+	expect(writeClockQuery(NOW, { windowMs: 10_000, isDefault: true }, 0.25).speed).toBe("0.25");
 	expect(["0.25", "-1", "1000"].map((speed) => read(`speed=${speed}`).speed)).toEqual([
 		0.25,
 		undefined,

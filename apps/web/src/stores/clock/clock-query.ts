@@ -37,13 +37,13 @@ export function readClockQuery(
  */
 export function writeClockQuery(
 	heldAt: number | undefined,
-	window: { readonly windowMs: number; readonly isUsual: boolean },
+	window: { readonly windowMs: number; readonly isDefault: boolean },
 	speed = 0,
 ): Record<string, string | null> {
 	const at = heldAt === undefined ? null : String(Math.round(heldAt));
 	return {
 		at,
-		window: at === null && window.isUsual ? null : String(window.windowMs),
+		window: at === null && window.isDefault ? null : String(window.windowMs),
 		speed: speed === 0 ? null : String(speed),
 	};
 }

@@ -49,11 +49,11 @@ export function syncClockWithUrl({ isWindow, ownMs }: ClockUrlOptions): void {
 	$effect(() => {
 		router.arrivals;
 		const { heldAt, replaySpeed, windowMs } = viewClock;
-		const isUsual = ownMs === undefined ? viewClock.isUsual : windowMs === suitedMs;
+		const isDefault = ownMs === undefined ? viewClock.isDefault : windowMs === suitedMs;
 		const write = (): void => {
 			if (!untrack(isHere)) return;
 			const at = heldAt === undefined ? undefined : viewClock.end();
-			const change = writeClockQuery(at, { windowMs, isUsual }, replaySpeed);
+			const change = writeClockQuery(at, { windowMs, isDefault }, replaySpeed);
 			untrack(() => router.setQuery(change));
 		};
 		if (heldAt === undefined) return write();

@@ -41,7 +41,7 @@ class ViewClock {
 	}
 
 	/** Whether the window is the app-wide default. */
-	get isUsual(): boolean {
+	get isDefault(): boolean {
 		return this.#windowMs === DEFAULT_WINDOW_MS && this.#defaultMs === DEFAULT_WINDOW_MS;
 	}
 

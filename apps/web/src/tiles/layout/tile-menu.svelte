@@ -17,12 +17,12 @@ interface Props {
 	/** The sensor whose menu is open, or undefined if it is closed. */
 	sensorId: string | undefined;
 	/** The tile's default signal. */
-	usual: string | undefined;
+	defaultSignal: string | undefined;
 	/** Returns keyboard focus to the tile. */
 	focusTile: (sensorId: string) => void;
 }
 
-let { layout, entries, sensorId = $bindable(), usual, focusTile }: Props = $props();
+let { layout, entries, sensorId = $bindable(), defaultSignal, focusTile }: Props = $props();
 
 /** Distance from the edge of the viewport and from the handle, in pixels. */
 const EDGE = 8;
@@ -127,7 +127,7 @@ function restore(): void {
 					value={shown}
 					data-testid="tile-signal"
 					onchange={({ currentTarget: { value } }) =>
-						layout.show(sensor.sensor_id, value === usual ? undefined : value)}
+						layout.show(sensor.sensor_id, value === defaultSignal ? undefined : value)}
 				>
 					{#each sensor.attributes as attribute (attribute.attribute_id)}
 						<option value={attribute.attribute_id}>{attributeLabel(attribute)}</option>

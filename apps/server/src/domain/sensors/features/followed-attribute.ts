@@ -6,8 +6,8 @@ import { SignalWindow, WINDOW_MS } from "./signal-window.ts";
 
 /** Receives the values that are read. Implemented by the NoveltyDetector. */
 export interface StreamListener {
-	step(stream: NoveltyStream, timeMs: number, value: number, usualMs: number): void;
-	silence(stream: NoveltyStream, silentMs: number, usualMs: number, windowMs: number): void;
+	step(stream: NoveltyStream, timeMs: number, value: number, typicalMs: number): void;
+	silence(stream: NoveltyStream, silentMs: number, typicalMs: number, windowMs: number): void;
 	/** Reports that an attribute is excluded from novelty detection from now on. */
 	recordUnmonitored(sensorId: string, attributeId: string, reason: string): void;
 }

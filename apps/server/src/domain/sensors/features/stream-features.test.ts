@@ -24,8 +24,8 @@ class Rig {
 	readonly clock = new FakeClock();
 	readonly registry = new Registry<SensorRecord>();
 	readonly novelty = new Ref<NoveltyDetector>("novelty");
-	readonly steps: { feature: string; id: string; time: number; value: number; usualMs: number }[] = [];
-	readonly silent: { id: string; silentMs: number; usualMs: number; windowMs: number }[] = [];
+	readonly steps: { feature: string; id: string; time: number; value: number; typicalMs: number }[] = [];
+	readonly silent: { id: string; silentMs: number; typicalMs: number; windowMs: number }[] = [];
 	readonly left: [sensorId: string, attributeId: string, reason: string][] = [];
 	/** The pace of the sensors' devices. */
 	config = { recommended_batch_window: 2_000, paused: false };
@@ -41,12 +41,12 @@ class Rig {
 
 	listener(): NoveltyDetector {
 		const listener: Pick<NoveltyDetector, "step" | "silence" | "recordUnmonitored"> = {
-			step: (stream: NoveltyStream, time: number, value: number, usualMs: number) => {
-				this.steps.push({ feature: stream.feature, id: stream.attributeId, time, value, usualMs });
+			step: (stream: NoveltyStream, time: number, value: number, typicalMs: number) => {
+				this.steps.push({ feature: stream.feature, id: stream.attributeId, time, value, typicalMs });
 			},
 			recordUnmonitored: (...left) => this.left.push(left),
-			silence: ({ attributeId }: NoveltyStream, silentMs: number, usualMs: number, windowMs: number) => {
-				this.silent.push({ id: attributeId, silentMs, usualMs, windowMs });
+			silence: ({ attributeId }: NoveltyStream, silentMs: number, typicalMs: number, windowMs: number) => {
+				this.silent.push({ id: attributeId, silentMs, typicalMs, windowMs });
 			},
 		};
 		return listener as NoveltyDetector;
@@ -239,7 +239,7 @@ describe("StreamFeatures", () => {
 		await rig.stream(heart, 30_000, 1_000, (i) => i);
 		rig.silent.length = 0;
 		await rig.clock.advance(15_000);
-		expect(rig.silent.at(-1)).toMatchObject({ id: "heartrate", usualMs: 1_000, windowMs: 2_000 });
+		expect(rig.silent.at(-1)).toMatchObject({ id: "heartrate", typicalMs: 1_000, windowMs: 2_000 });
 		expect(rig.silent.at(-1)!.silentMs).toBeGreaterThan(13_000);
 	});
 

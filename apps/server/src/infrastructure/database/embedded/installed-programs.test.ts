@@ -27,19 +27,21 @@ describe.skipIf(process.platform === "win32")("an installed PostgreSQL", () => {
 	it("is found on PATH after an older version, and preferably in the standard folders", () => {
 		const older = folder("older", "postgres (PostgreSQL) 15.18 (Debian 15.18-0+deb12u1)");
 		const right = folder("right", "postgres (PostgreSQL) 18.6");
-		const usual = folder("usual", "postgres (PostgreSQL) 18.4 (Debian 18.4-1.pgdg13+1)");
+		const standard = folder("usual", "postgres (PostgreSQL) 18.4 (Debian 18.4-1.pgdg13+1)");
 		const search = ["", "relative", "/nowhere", older, right].join(path.delimiter);
-		expect(findInstalled(undefined, { usual: ["/nowhere"], path: search })).toBe(right);
-		expect(findInstalled(undefined, { usual: ["/nowhere", usual], path: search })).toBe(usual);
-		expect(findInstalled(undefined, { usual: [], path: older })).toBeUndefined();
+		expect(findInstalled(undefined, { standardFolders: ["/nowhere"], path: search })).toBe(right);
+		expect(findInstalled(undefined, { standardFolders: ["/nowhere", standard], path: search })).toBe(
+			standard,
+		);
+		expect(findInstalled(undefined, { standardFolders: [], path: older })).toBeUndefined();
 	});
 
 	it("is skipped if it is client-only or the database account cannot access it", () => {
 		const client = folder("client", "postgres (PostgreSQL) 18.6", ["psql"]);
 		const closed = folder("closed/bin", "postgres (PostgreSQL) 18.6");
 		chmodSync(path.dirname(closed), 0o700);
-		expect(findInstalled(ACCOUNT, { usual: [client, closed], path: closed })).toBeUndefined();
-		expect(findInstalled(undefined, { usual: [client, closed], path: "" })).toBe(closed);
+		expect(findInstalled(ACCOUNT, { standardFolders: [client, closed], path: closed })).toBeUndefined();
+		expect(findInstalled(undefined, { standardFolders: [client, closed], path: "" })).toBe(closed);
 	});
 
 	it("is taken from POSTGRES_BIN, with an error if that folder is unusable", () => {

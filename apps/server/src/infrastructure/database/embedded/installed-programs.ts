@@ -19,7 +19,7 @@ const STANDARD_FOLDERS = [
 
 /** Search locations. Tests override them. */
 export interface SearchPaths {
-	readonly usual?: readonly string[];
+	readonly standardFolders?: readonly string[];
 	/** In the format of the `PATH` variable. */
 	readonly path?: string | undefined;
 }
@@ -33,11 +33,11 @@ export interface SearchPaths {
  */
 export function findInstalled(
 	account: RunAs | undefined,
-	{ path: searched = process.env.PATH, usual = STANDARD_FOLDERS }: SearchPaths = {},
+	{ path: searched = process.env.PATH, standardFolders = STANDARD_FOLDERS }: SearchPaths = {},
 ): string | undefined {
 	const onPath = (searched ?? "").split(path.delimiter).filter((folder) => path.isAbsolute(folder));
 	return (
-		usual.find((folder) => problemOf(folder, account) === undefined) ??
+		standardFolders.find((folder) => problemOf(folder, account) === undefined) ??
 		onPath.find(
 			(folder) => problemOf(folder, account) === undefined && majorOf(folder) === String(POSTGRES_MAJOR),
 		)

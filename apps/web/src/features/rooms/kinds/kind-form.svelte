@@ -22,7 +22,7 @@ interface Props {
 
 const { roomId, sensors, settings, type }: Props = $props();
 
-const USUAL: RoomTypeSettings = { lens: null, low: null, high: null, unit: null };
+const DEFAULTS: RoomTypeSettings = { lens: null, low: null, high: null, unit: null };
 
 const attempt = new Attempt();
 const name = $derived(sentenceCase(kindName(type)));
@@ -35,7 +35,7 @@ const units = $derived.by(() => {
 	const sensor = sensors.find(({ sensor_id }) => sensor_id === entry?.sensorId);
 	return tileUnits(sensor?.attributes.find(({ attribute_id }) => attribute_id === entry?.attributeId));
 });
-const before = untrack(() => typedLimits(settings ?? USUAL, units));
+const before = untrack(() => typedLimits(settings ?? DEFAULTS, units));
 let low = $state(before.low);
 let high = $state(before.high);
 let unit = $state(before.unit ?? "");
@@ -55,8 +55,8 @@ const save = (event: SubmitEvent) => {
 		// An empty number input has the value null or undefined.
 		const typed = { low: low ?? null, high: high ?? null, unit: unit.trim() || null };
 		const decided = { lens, ...savedLimits(typed, units) };
-		const isUsual = Object.values(decided).every((value) => value === null);
-		await (isUsual ? kindApi.forget(roomId, type) : kindApi.set(roomId, type, decided));
+		const isDefault = Object.values(decided).every((value) => value === null);
+		await (isDefault ? kindApi.forget(roomId, type) : kindApi.set(roomId, type, decided));
 		saved = true;
 	});
 };
