@@ -7,8 +7,8 @@ describe("memory use at 86 %, 80 % and 77 % of the limit", () => {
 			const load = new SystemLoad("production");
 			const protection = [0.86, 0.8, 0.77].map((share, index) => {
 				const monotonic = 500 * (index + 1);
-				const figures = { at: monotonic, monotonic, sojournMs: 0, loopDelayP99Ms: 0 };
-				return load.observe({ ...figures, signals: { [signal]: share } }).memoryProtection;
+				const reading = { at: monotonic, monotonic, sojournMs: 0, loopDelayP99Ms: 0 };
+				return load.observe({ ...reading, signals: { [signal]: share } }).memoryProtection;
 			});
 			expect(protection).toEqual([true, true, false]);
 			expect(load.memoryProtection).toBe(false);

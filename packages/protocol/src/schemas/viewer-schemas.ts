@@ -76,7 +76,7 @@ export const ackSchema = z
 		...(held_ms !== undefined && { heldMs: Math.max(held_ms, 0) }),
 	}));
 
-const figureSchema = z.number().optional().catch(undefined);
+const optionalNumber = z.number().optional().catch(undefined);
 const wordSchema = z.string().max(LIMITS.unitLength).optional().catch(undefined);
 const labelSchema = z
 	.union([z.number(), z.string().max(LIMITS.unitLength)])
@@ -85,14 +85,14 @@ const labelSchema = z
 
 /** A `client_health` payload. */
 export const clientHealthSchema = z.object({
-	healthScore: figureSchema,
-	fps: figureSchema,
+	healthScore: optionalNumber,
+	fps: optionalNumber,
 	cpuPressure: labelSchema,
 	memoryPressure: labelSchema,
-	batteryLevel: figureSchema,
+	batteryLevel: optionalNumber,
 	batteryCharging: z.boolean().optional().catch(undefined),
 	saveData: z.boolean().optional().catch(undefined),
 	networkEffectiveType: wordSchema,
 	thermalState: wordSchema,
-	droppedFrames: figureSchema,
+	droppedFrames: optionalNumber,
 });

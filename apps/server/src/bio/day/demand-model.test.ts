@@ -16,7 +16,7 @@ describe("DemandModel", () => {
 	it("ignores negative and non-finite values", () => {
 		const model = new DemandModel(week);
 		model.observe(MONDAY, 5);
-		for (const figure of [Number.NaN, Number.POSITIVE_INFINITY, -1]) model.observe(MONDAY + 1_000, figure);
+		for (const demand of [Number.NaN, Number.POSITIVE_INFINITY, -1]) model.observe(MONDAY + 1_000, demand);
 		expect(model.present).toBe(5);
 	});
 

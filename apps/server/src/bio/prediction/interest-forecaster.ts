@@ -145,8 +145,8 @@ export class InterestForecaster {
 		const bytes = new Uint8Array(FORECASTER_BYTES);
 		const view = new DataView(bytes.buffer);
 		[this.#at, this.#area, this.#known, this.#product, this.#square, this.#model.learned].forEach(
-			(figure, i) => {
-				view.setFloat64(8 * i, figure);
+			(value, i) => {
+				view.setFloat64(8 * i, value);
 			},
 		);
 		bytes.set(this.#model.bins, HEAD_BYTES);
@@ -158,10 +158,10 @@ export class InterestForecaster {
 		if (bytes.length !== FORECASTER_BYTES)
 			throw new RangeError(`expected ${FORECASTER_BYTES} bytes, got ${bytes.length}`);
 		const view = new DataView(bytes.buffer, bytes.byteOffset);
-		const figure = (i: number): number => view.getFloat64(8 * i);
-		[this.#at, this.#area, this.#known] = [figure(0), figure(1), figure(2)];
-		[this.#product, this.#square] = [figure(3), figure(4)];
-		this.#model = new InterestModel(bytes.slice(HEAD_BYTES), figure(5));
+		const valueAt = (i: number): number => view.getFloat64(8 * i);
+		[this.#at, this.#area, this.#known] = [valueAt(0), valueAt(1), valueAt(2)];
+		[this.#product, this.#square] = [valueAt(3), valueAt(4)];
+		this.#model = new InterestModel(bytes.slice(HEAD_BYTES), valueAt(5));
 		this.#clearRecent();
 	}
 

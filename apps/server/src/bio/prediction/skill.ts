@@ -96,7 +96,7 @@ export class Skill {
 	/** Restores a snapshot. @throws Error if the snapshot is invalid. */
 	restore(text: string): void {
 		const days = JSON.parse(text) as number[][];
-		if (days.some((figures) => figures.length !== 7 || !figures.every(Number.isFinite)))
+		if (days.some((values) => values.length !== 7 || !values.every(Number.isFinite)))
 			throw new Error("each day of the skill score must have seven numbers");
 		const restored = days.map(([day, n, ours, persistence, weekN, weekOurs, lastWeek]) => ({
 			day: day!,

@@ -33,7 +33,7 @@ export function callsPart(
 	const participants = () => calls().reduce((sum, { size }) => sum + size, 0);
 	const callsBy = (topology: string) => calls().filter((call) => call.topology === topology).length;
 
-	function figures(): DashboardMetric[] {
+	function statistics(): DashboardMetric[] {
 		const all: DashboardMetric[] = [
 			{ name: "Calls", value: calls().length },
 			{ name: "People in calls", value: participants() },
@@ -65,7 +65,7 @@ export function callsPart(
 				),
 				worker("CallRegistry", () => new CallRegistry({ bus, janus, owners, running, store }, supervisor)),
 			],
-			figures: { title: "Calls", read: figures },
+			statistics: { title: "Calls", read: statistics },
 			metrics: (telemetry) => {
 				telemetry.gauges("sensocto_calls", "Calls on this node", "topology", () =>
 					["mesh", "janus"].map((topology) => [topology, callsBy(topology)] as const),

@@ -116,7 +116,7 @@ export function thresholdsPart(
 	});
 	const tests = cluster.attemptCounter("alarm tests", TESTS_PER_MINUTE, 60_000);
 	return parts.make({
-		figures: {
+		statistics: {
 			title: "Alarms",
 			read: () => [
 				{ name: "Waiting", value: notices.waiting.length },

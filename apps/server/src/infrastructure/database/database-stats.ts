@@ -25,10 +25,10 @@ export function databaseStats(
 	replica?: Pick<Replica, "pool" | "status">,
 ): DashboardMetric[] {
 	const pools = [...database.pools, ...(replica?.pool ? [replica.pool] : [])];
-	return [...pools.map(poolFigure), ...(replica ? replicaFigures(replica.status) : [])];
+	return [...pools.map(poolStatistic), ...(replica ? replicaStatistics(replica.status) : [])];
 }
 
-function poolFigure({ max, name, used, waiting }: PoolView): DashboardMetric {
+function poolStatistic({ max, name, used, waiting }: PoolView): DashboardMetric {
 	return {
 		name: POOLS[name] ?? name,
 		value: used,
@@ -37,7 +37,7 @@ function poolFigure({ max, name, used, waiting }: PoolView): DashboardMetric {
 	};
 }
 
-function replicaFigures({ error, lagMs, state }: Replica["status"]): DashboardMetric[] {
+function replicaStatistics({ error, lagMs, state }: Replica["status"]): DashboardMetric[] {
 	const text = STATES[state];
 	const warning = text && (error === undefined ? text : `${error}; ${text}`);
 	return [

@@ -24,7 +24,7 @@ export function mailPart({ clock, config, log, parts }: Base) {
 		{
 			workers: [worker("Mailer", () => new Mailer({ clock, log, mailbox, transport }), ref)],
 			openRoutes: (app) => delivery === "mailbox" && mailboxRoutes(app, { mailbox }),
-			figures: {
+			statistics: {
 				title: "Email",
 				read: () => {
 					const { counts, waiting } = ref.get();

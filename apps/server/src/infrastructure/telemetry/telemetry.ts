@@ -51,7 +51,7 @@ export class Telemetry implements Worker, ViewerMetrics {
 		name: string,
 		help: string,
 		label: string,
-		read: () => Iterable<readonly [value: string, figure: number]>,
+		read: () => Iterable<readonly [value: string, amount: number]>,
 	): void {
 		new Gauge({
 			name,
@@ -60,7 +60,7 @@ export class Telemetry implements Worker, ViewerMetrics {
 			registers: [this.registry],
 			collect() {
 				this.reset();
-				for (const [value, figure] of read()) this.set({ [label]: value }, figure);
+				for (const [value, amount] of read()) this.set({ [label]: value }, amount);
 			},
 		});
 	}

@@ -83,7 +83,7 @@ export function blobsPart(
 				),
 
 			jobs: storage.jobs,
-			figures: {
+			statistics: {
 				title: "Stored files",
 				read: () => [
 					{ name: "On this server", value: files.count },

@@ -48,7 +48,7 @@ export class DocumentActivity {
 		);
 	}
 
-	figures(): DashboardMetric[] {
+	statistics(): DashboardMetric[] {
 		const { changes, conflicts, epochs } = this;
 		return [
 			{ name: "Changes stored", value: changes },

@@ -107,7 +107,7 @@ export function documentsPart(
 					secret: ["secret", "ticket"],
 				},
 			},
-			figures: {
+			statistics: {
 				title: "Room documents",
 				read: () => [
 					{ name: "In use", value: inUse() },
@@ -117,7 +117,7 @@ export function documentsPart(
 						value: `${Math.ceil(store.journalBytes / 1_000)} kB`,
 						...(store.journalBytes > 0 && { warning: "waiting for the database" }),
 					},
-					...store.activity.figures(),
+					...store.activity.statistics(),
 				],
 			},
 			metrics: (telemetry) => {

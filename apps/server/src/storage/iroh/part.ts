@@ -55,7 +55,7 @@ export function irohPart(
 			routes: (app) =>
 				routesOnOwner(app, IROH_CLAIM, (own) => gossipRoutes(own, { connection, documents, mesh, relays })),
 			metrics: (telemetry) => irohMetrics(telemetry, connection, mesh),
-			figures: {
+			statistics: {
 				title: "Direct connections",
 				read: () => irohStats(connection, mesh, { now: clock.now(), peers: peers.length }),
 			},

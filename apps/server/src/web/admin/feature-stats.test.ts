@@ -8,10 +8,10 @@ it("returns the statistics of every feature, and marks those that take over a se
 	const reading = featureStats(
 		[
 			{},
-			{ figures: { title: "Mail", read: () => [waiting] } },
-			{ figures: { title: "People", read: () => new Promise(() => {}) } },
+			{ statistics: { title: "Mail", read: () => [waiting] } },
+			{ statistics: { title: "People", read: () => new Promise(() => {}) } },
 			{
-				figures: {
+				statistics: {
 					title: "Database",
 					read: () => {
 						throw new Error("not started");

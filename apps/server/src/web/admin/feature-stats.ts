@@ -10,11 +10,11 @@ const TIMEOUT_MS = 1_000;
 export async function featureStats(parts: readonly Part[], clock: Clock): Promise<DashboardMetrics[]> {
 	const late = new AbortController();
 	const timer = clock.setTimeout(() => late.abort(), TIMEOUT_MS);
-	const brought = parts.flatMap(({ figures }) => figures ?? []);
-	const reading = brought.map(async ({ read, title }): Promise<DashboardMetrics> => {
+	const sources = parts.flatMap(({ statistics }) => statistics ?? []);
+	const reading = sources.map(async ({ read, title }): Promise<DashboardMetrics> => {
 		try {
-			const figures = await orAborted(Promise.resolve(read()), late.signal);
-			return { title, figures: [...figures], missing: false };
+			const values = await orAborted(Promise.resolve(read()), late.signal);
+			return { title, figures: [...values], missing: false };
 		} catch {
 			// The cause is reported by the log and health check of the failing component.
 			return { title, figures: [], missing: true };

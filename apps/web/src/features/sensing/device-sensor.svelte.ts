@@ -99,7 +99,7 @@ class DeviceSensor {
 	}
 
 	/** Undefined while nothing is shared. */
-	get figures(): ShareStats | undefined {
+	get stats(): ShareStats | undefined {
 		return this.#stats;
 	}
 

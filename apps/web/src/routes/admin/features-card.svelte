@@ -18,12 +18,12 @@ const { features }: { features: readonly DashboardMetrics[] } = $props();
 					<p class="warning">These metrics are currently unavailable.</p>
 				{:else}
 					<dl class="grid gap-1">
-						{#each figures as figure (figure.name)}
+						{#each figures as metric (metric.name)}
 							<div>
-								<dt>{word(figure.name)}</dt>
-								<dd class="font-semibold">{metricText(figure)}</dd>
-								{#if figure.warning}
-									<dd class="warning font-semibold">{figure.warning}</dd>
+								<dt>{word(metric.name)}</dt>
+								<dd class="font-semibold">{metricText(metric)}</dd>
+								{#if metric.warning}
+									<dd class="warning font-semibold">{metric.warning}</dd>
 								{/if}
 							</div>
 						{/each}

@@ -7,7 +7,7 @@ import { amount, megabytes, percent } from "./dashboard-text.ts";
 
 const { overview, rates }: { overview: DashboardOverview; rates: Rates | undefined } = $props();
 
-const figures = $derived([
+const rows = $derived([
 	["Samples stored", rates ? `${amount(rates.samples)}/s` : "…"],
 	["Frames to viewers", rates ? `${amount(rates.frames)}/s` : "…"],
 	["CPU usage", rates ? `${percent(rates.cpu)} of a core` : "…"],
@@ -29,7 +29,7 @@ const figures = $derived([
 		<span class="tag">Node.js {overview.process.node}</span>
 	</header>
 	<dl>
-		{#each figures as [name, value] (name)}
+		{#each rows as [name, value] (name)}
 			<div>
 				<dt class="text-muted text-note">{name}</dt>
 				<dd class="text-xl font-semibold whitespace-nowrap">{value}</dd>

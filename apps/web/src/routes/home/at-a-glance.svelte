@@ -12,7 +12,7 @@ const measured = $derived(
 	online.reduce((sum, sensor) => sum + sensor.attributes.reduce((rates, one) => rates + one.rate_hz, 0), 0),
 );
 const simulated = $derived(online.filter((sensor) => sensor.provenance === "simulated").length);
-const figures = $derived([
+const counts = $derived([
 	{ value: online.length, label: online.length === 1 ? "sensor live" : "sensors live" },
 	{ value: connectors, label: word(connectors === 1 ? "connector" : "connectors") },
 	{ value: Math.round(measured), label: "samples/s measured" },
@@ -22,10 +22,10 @@ const figures = $derived([
 
 <section aria-label="At a glance">
 	<dl>
-		{#each figures as figure (figure.label)}
+		{#each counts as count (count.label)}
 			<div class="figure">
-				<dt class="text-caption">{figure.label}</dt>
-				<dd>{roundedText(figure.value)}</dd>
+				<dt class="text-caption">{count.label}</dt>
+				<dd>{roundedText(count.value)}</dd>
 			</div>
 		{/each}
 	</dl>

@@ -31,7 +31,7 @@ const isElsewhere = $derived(rooms !== undefined && deviceSensor.roomId !== unde
  * would start a new stream and discard those samples.
  */
 const isBuffering = $derived(
-	deviceSensor.isSharing && (session.announced || deviceSensor.figures?.isCatchingUp === true),
+	deviceSensor.isSharing && (session.announced || deviceSensor.stats?.isCatchingUp === true),
 );
 
 function visit(id: string): void {

@@ -12,7 +12,7 @@ const ATTENTION_LABELS = {
 	none: "not being viewed",
 } as const;
 
-const figures = $derived(deviceSensor.figures);
+const stats = $derived(deviceSensor.stats);
 
 function sizeText(bytes: number): string {
 	return bytes < 1e6 ? `${numberText(bytes / 1e3, 0)} kB` : `${numberText(bytes / 1e6, 1)} MB`;
@@ -27,11 +27,11 @@ function sizeText(bytes: number): string {
 				{#if deviceSensor.problem}
 					<span class="problem text-crit">{deviceSensor.problem}</span>
 				{:else if session.announced}
-					<span class="text-warn">No connection: {numberText(figures?.pending ?? 0, 0)} samples queued</span>
-				{:else if figures === undefined}
+					<span class="text-warn">No connection: {numberText(stats?.pending ?? 0, 0)} samples queued</span>
+				{:else if stats === undefined}
 					Going live …
 				{:else}
-					Live, {ATTENTION_LABELS[figures.attention]} · {sizeText(figures.sentBytes)}
+					Live, {ATTENTION_LABELS[stats.attention]} · {sizeText(stats.sentBytes)}
 				{/if}
 			</small>
 		</div>

@@ -29,7 +29,7 @@ const moment = $derived.by(() => {
 	const { fromMs, toMs } = axis.span();
 	return `${fromMs} ${toMs}`;
 });
-const figures = $derived.by(() => {
+const summary = $derived.by(() => {
 	moment;
 	track.loading;
 	track.error;
@@ -39,9 +39,9 @@ const figures = $derived.by(() => {
 	const drawn = trendData(segments, { fromMs, toMs, pixelMs: axis.windowMs / 400, stride: 1 });
 	return { ...stats, gaps: gapStats(mergeGaps(drawn.gaps), fromMs, toMs) };
 });
-const about = $derived(figures.approximate ? "≈ " : "");
+const about = $derived(summary.approximate ? "≈ " : "");
 const gapText = $derived.by(() => {
-	const { count, ms, reason } = figures.gaps;
+	const { count, ms, reason } = summary.gaps;
 	if (count === 0) return word("none");
 	return `${count} (${duration(ms)})${reason === undefined ? "" : `: ${reason}`}`;
 });
@@ -62,26 +62,26 @@ const value = (number: number | undefined): string =>
 	{#if !events}
 		<div>
 			<dt>min</dt>
-			<dd>{value(figures.min)}</dd>
+			<dd>{value(summary.min)}</dd>
 		</div>
 		<div>
 			<dt>mean</dt>
 			<dd>
-				{#if figures.approximate}
+				{#if summary.approximate}
 					<small>needs a shorter time range</small>
 				{:else}
-					{value(figures.mean)}
+					{value(summary.mean)}
 				{/if}
 			</dd>
 		</div>
 		<div>
 			<dt>max</dt>
-			<dd>{value(figures.max)} <small>{shown.unit}</small></dd>
+			<dd>{value(summary.max)} <small>{shown.unit}</small></dd>
 		</div>
 	{/if}
 	<div>
 		<dt>n</dt>
-		<dd>{figures.n === 0 && track.loading ? "…" : `${about}${roundedText(figures.n)}`}</dd>
+		<dd>{summary.n === 0 && track.loading ? "…" : `${about}${roundedText(summary.n)}`}</dd>
 	</div>
 	{#if !events}
 		<div>

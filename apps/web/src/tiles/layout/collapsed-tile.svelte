@@ -25,9 +25,9 @@ const sensorId = $derived(entry.sensorId);
 const attributeId = $derived.by(() => {
 	const sensor = directory.get(sensorId);
 	const attribute = sensor?.attributes.find(({ attribute_id }) => attribute_id === entry.attributeId);
-	const isFigure = attribute === undefined || catalogued(attribute).type === "heartrate";
-	const figure = isFigure ? undefined : secondaryAttribute(sensor!, attribute);
-	return figure?.attribute_id ?? entry.attributeId;
+	const showsOwnValue = attribute === undefined || catalogued(attribute).type === "heartrate";
+	const secondary = showsOwnValue ? undefined : secondaryAttribute(sensor!, attribute);
+	return secondary?.attribute_id ?? entry.attributeId;
 });
 const signal = new LiveSignal(
 	() => ({ sensorId, attributeId }),

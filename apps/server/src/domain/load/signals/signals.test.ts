@@ -40,8 +40,8 @@ describe("onScale", () => {
 			[50, 0.75],
 			[150, 1],
 		] as const;
-		const figures = [Number.NaN, -1, 0, 25, 50, 100, 150, 9_999].map((measured) => onScale(measured, points));
-		expect(figures).toEqual([0, 0, 0, 0.375, 0.75, 0.875, 1, 1]);
+		const scaled = [Number.NaN, -1, 0, 25, 50, 100, 150, 9_999].map((measured) => onScale(measured, points));
+		expect(scaled).toEqual([0, 0, 0, 0.375, 0.75, 0.875, 1, 1]);
 	});
 });
 
