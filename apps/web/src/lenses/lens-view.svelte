@@ -10,7 +10,7 @@ import { shareColors } from "../tiles/view-colors.ts";
 import EmptyState from "../ui/empty-state.svelte";
 import { Loaded } from "../ui/loaded.svelte.ts";
 import Loading from "../ui/loading.svelte";
-import LongPast from "./history-notice.svelte";
+import HistoryNotice from "./history-notice.svelte";
 import type { EntriesByLens } from "./lens-entries.ts";
 import { colorsKey, sensorColors } from "./people/sensor-colors.ts";
 import type { Lens } from "./registry.ts";
@@ -43,7 +43,7 @@ shareColors((sensorId) => colors.get(sensorId));
 const own = $derived(lens?.layout === "own" && lens.load ? new Loaded(loadWhenSafe(lens.load)) : undefined);
 </script>
 
-<LongPast {sensors} />
+<HistoryNotice {sensors} />
 {#if layout?.isShared}
 	<SharedNote {layout} />
 {/if}

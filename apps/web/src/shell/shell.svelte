@@ -14,7 +14,7 @@ import { keepFocus } from "./keep-focus.ts";
 import NotFound from "./not-found.svelte";
 import PageAnnouncer from "./page-announcer.svelte";
 import PageError from "./page-error.svelte";
-import PageWaits from "./page-unavailable.svelte";
+import PageUnavailable from "./page-unavailable.svelte";
 import PaletteHost from "./palette/palette-host.svelte";
 import RoomSharing from "./room-sharing.svelte";
 import SharingNote from "./sharing-note.svelte";
@@ -69,7 +69,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 		{:else if code.value}
 			<code.value.default params={match.params} />
 		{:else if code.error || session.announced}
-			<PageWaits hasFailed={code.error !== undefined} />
+			<PageUnavailable hasFailed={code.error !== undefined} />
 		{:else}
 			<p class="hint" role="status">Loading</p>
 		{/if}

@@ -9,7 +9,7 @@ import { pulse } from "../../stores/pulse.svelte.ts";
 import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
 import ReplayControl from "../replay-control.svelte";
-import StretchDialog from "./time-range-dialog.svelte";
+import TimeRangeDialog from "./time-range-dialog.svelte";
 import type { TrendAxis } from "./trend-axis.svelte.ts";
 import { isTrendWindow, TREND_WINDOWS } from "./trend-window.ts";
 
@@ -105,7 +105,7 @@ const windowText = (ms: number): string => (duration(ms) === "1 d" ? "24 h" : du
 		<button type="button" aria-label="Zoom out" data-testid="zoom-out" onclick={() => axis.zoom(3)}>
 			<ZoomOut size={17} aria-hidden="true" />
 		</button>
-		<StretchDialog {axis} />
+		<TimeRangeDialog {axis} />
 	</fieldset>
 </div>
 

@@ -7,7 +7,7 @@ import AttentionCard from "./attention-card.svelte";
 import BreakersCard from "./breakers-card.svelte";
 import BudgetCard from "./budget-card.svelte";
 import { DashboardState } from "./dashboard-state.svelte.ts";
-import WiresCard from "./events-card.svelte";
+import EventsCard from "./events-card.svelte";
 import FeaturesCard from "./features-card.svelte";
 import JobsCard from "./jobs-card.svelte";
 import LoadCard from "./load-card.svelte";
@@ -73,7 +73,7 @@ const sub = $derived(
 			{#if overview.breakers.length > 0}
 				<BreakersCard breakers={overview.breakers} />
 			{/if}
-			<WiresCard wires={overview.wires} />
+			<EventsCard wires={overview.wires} />
 		</div>
 		<div class="column vstack gap-3.5">
 			<AttentionCard {overview} />

@@ -28,8 +28,8 @@ import { shareLimits } from "../../tiles/view-limits.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import type { PageProps } from "../pages.ts";
-import BringSensors from "./add-sensors.svelte";
-import LeaderNote from "./home-server-notice.svelte";
+import AddSensors from "./add-sensors.svelte";
+import HomeServerNotice from "./home-server-notice.svelte";
 import Invite from "./invite.svelte";
 import JoinButton from "./join-button.svelte";
 import SessionsButton from "./sessions-button.svelte";
@@ -165,14 +165,14 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 			<SessionsButton {live} {room} />
 			{#if takesPart}
 				<RecordButton sensors={sensors.map(({ sensor_id }) => sensor_id)} name={room.name} />
-				<BringSensors {live} {mayChange} bind:isOpen={isAddingSensors} />
+				<AddSensors {live} {mayChange} bind:isOpen={isAddingSensors} />
 			{/if}
 		{/if}
 	</PageHeader>
 	<SessionNotice {live} />
 
 	{#if room.led_elsewhere}
-		<LeaderNote id={room.id} rights={room.led_elsewhere} />
+		<HomeServerNotice id={room.id} rights={room.led_elsewhere} />
 	{/if}
 	{#if joining.problem}
 		<p class="page" role="alert">{joining.problem}</p>

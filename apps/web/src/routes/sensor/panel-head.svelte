@@ -13,7 +13,7 @@ import { shownUnit } from "../../text/shown-unit.ts";
 import { word } from "../../text/word.ts";
 import AlertTag from "../../tiles/alert-tag.svelte";
 import StateMark from "../../tiles/state-mark.svelte";
-import AttributeCare from "./edit/attribute-settings.svelte";
+import AttributeSettings from "./edit/attribute-settings.svelte";
 import PanelValue from "./panel-value.svelte";
 
 interface Props {
@@ -62,7 +62,7 @@ const pointed = $derived.by(() => {
 <header class="cluster gap-y-1.5 gap-x-4.5 touch-target">
 	<div class="cluster gap-x-1 min-w-0">
 		<h2 id="title-{attribute.attribute_id}">{sentenceCase(label)}</h2>
-		<AttributeCare sensorId={sensor.sensor_id} {attribute} {label} />
+		<AttributeSettings sensorId={sensor.sensor_id} {attribute} {label} />
 		<small class="basis-full">{unit ? `${attribute.attribute_id} · ${unit}` : attribute.attribute_id}</small>
 	</div>
 	<span class="state cluster gap-y-1 gap-x-3">

@@ -25,7 +25,7 @@ import ExportSignals from "../export/export-signals.svelte";
 import type { PageProps } from "../pages.ts";
 import AttributePanel from "./attribute-panel.svelte";
 import DeviceNotes from "./device-notes.svelte";
-import SensorCare from "./edit/sensor-settings.svelte";
+import SensorSettings from "./edit/sensor-settings.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
 import MissingSensor from "./missing-sensor.svelte";
 import OfflineNote from "./offline-note.svelte";
@@ -79,7 +79,7 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 		{#if sensor.provenance === "replayed" && sensor.status !== "online"}
 			<PlayLive name={sensor.sensor_name} sensors={[id]} shown={() => axis.span()} />
 		{/if}
-		<SensorCare {sensor} />
+		<SensorSettings {sensor} />
 		<ExportSignals sensors={[sensor]} shown={() => axis.span()} />
 		<PinToggle sensorId={id} name={sensor.sensor_name} />
 	{/if}

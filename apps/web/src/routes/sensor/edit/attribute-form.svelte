@@ -10,7 +10,7 @@ import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import SignalTypeOptions from "../../../ui/signal-type-options.svelte";
 import ColorField from "./color-field.svelte";
-import CareForm from "./edit-form.svelte";
+import EditForm from "./edit-form.svelte";
 
 interface Props {
 	sensorId: string;
@@ -54,7 +54,7 @@ function save(): Promise<SensorSummary> {
 }
 </script>
 
-<CareForm {attempt} {save} {close}>
+<EditForm {attempt} {save} {close}>
 	<label class="field">
 		Name
 		<input class="input" maxlength="255" placeholder="Device default" bind:value={name}>
@@ -84,7 +84,7 @@ function save(): Promise<SensorSummary> {
 	</div>
 	<ColorField bind:color />
 	<p>Measured values are not changed. These settings are kept when the device reconnects.</p>
-</CareForm>
+</EditForm>
 
 <style>
 .ends {

@@ -5,9 +5,9 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type SensorChange, sensorApi, type Visibility } from "../../../api/sensor-api.ts";
 import { person } from "../../../stores/account/me.svelte.ts";
 import ColorField from "./color-field.svelte";
-import CareForm from "./edit-form.svelte";
+import EditForm from "./edit-form.svelte";
 import RemoveSamples from "./remove-samples.svelte";
-import GiveAway from "./transfer-sensor.svelte";
+import TransferSensor from "./transfer-sensor.svelte";
 
 const { sensor, close }: { sensor: SensorSummary; close: () => void } = $props();
 
@@ -45,7 +45,7 @@ function save(): Promise<SensorSummary> {
 }
 </script>
 
-<CareForm {attempt} {save} {close}>
+<EditForm {attempt} {save} {close}>
 	<label class="field">
 		Name
 		<input class="input" maxlength="255" placeholder="Device default" bind:value={name}>
@@ -65,8 +65,8 @@ function save(): Promise<SensorSummary> {
 			</select>
 		</label>
 	{/if}
-</CareForm>
+</EditForm>
 {#if hasPeople}
-	<GiveAway sensorId={before.sensor_id} />
+	<TransferSensor sensorId={before.sensor_id} />
 {/if}
 <RemoveSamples {sensor} />
