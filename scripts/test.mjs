@@ -6,11 +6,17 @@ import { summarize } from "./test-results.mjs";
 import { backgroundGates, gates, playwright, staticChecks, vitest } from "./test-runners.mjs";
 
 const args = process.argv.slice(2);
-const SUITE_FLAGS = ["--long", "--extended", "--all"];
-const has = (...flags) => flags.some((flag) => args.includes(flag));
-const quick = (...items) => (has("--all") || !has(...SUITE_FLAGS) ? items : []);
-const long = (...items) => (has("--all", "--long") ? items : []);
-const extended = (...items) => (has("--extended") ? items : []);
+const SUITES = ["quick", "long", "extended"];
+const SUITES_OF_FLAG = { "--all": ["quick", "long"], "--long": ["long"], "--extended": ["extended"] };
+const flagged = args.flatMap((arg) => SUITES_OF_FLAG[arg] ?? []);
+// A suite's name overrides the flags, so that parallel CI jobs can each run one suite through `.ci/run`.
+const named = args.filter((arg) => SUITES.includes(arg));
+const suites = [named, flagged].find(({ length }) => length > 0) ?? ["quick"];
+const [quick, long, extended] = SUITES.map(
+	(suite) =>
+		(...items) =>
+			suites.includes(suite) ? items : [],
+);
 
 /**
  * The step and the runner of each part of `npm test` (quick), `npm run test:long` and `npm run test:extended`, in running
@@ -26,7 +32,7 @@ const parts = [
 		["bench", backgroundGates("novelty")],
 		["bench", backgroundGates("signals", "controller", "predictor")],
 		["bench", gates("wire-ecg")],
-		["unit", vitest("--project=alone")],
+		["unit", vitest("--project=alone", "--maxWorkers=1")],
 		["browser", playwright(["alone"], 1)],
 		["browser", playwright(["calls"], 1, true)],
 	),
@@ -42,8 +48,9 @@ const parts = [
 	["browser", playwright([...extended("extended"), ...quick("smoke"), ...long("long")], 2)],
 ];
 
-const chosen = args.filter((arg) => !SUITE_FLAGS.includes(arg));
-const usage = "Usage: npm test [-- [--long | --all] [--extended] [check | unit | browser | bench]]";
+const chosen = args.filter((arg) => !(arg in SUITES_OF_FLAG) && !SUITES.includes(arg));
+const usage =
+	"Usage: npm test [-- [--long | --all] [--extended] [quick | long | extended] [check | unit | browser | bench]]";
 if (chosen.includes("--help")) {
 	console.log(usage);
 	process.exit();

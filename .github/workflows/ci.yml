@@ -1,0 +1,70 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    name: ${{ matrix.suite }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 55
+    # .ci/run installs Debian packages as root. The tests create namespaces and mount small file systems.
+    container:
+      image: node:24-bookworm
+      options: --init --privileged --shm-size 2g
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [quick, long unit, long browser, long bench, extended]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # .ci/run installs PostgreSQL, SeaweedFS and liblsl from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run ${{ matrix.suite == 'extended' && '--extended' || '' }} ${{ matrix.suite }}
+
+  demo:
+    name: demo on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      # The runner stops the server at the end of the job.
+      - name: Start the demo, and wait for its web UI and sensors
+        shell: bash
+        env:
+          PORT: 4000
+        run: |
+          npm start > demo.log 2>&1 &
+          server=$!
+          responds() { [[ "$(curl --silent --fail --max-time 10 "http://127.0.0.1:$PORT$1")" == *"$2"* ]]; }
+          until responds / /assets/ && responds /api/sensors demo-person-1; do
+            kill -0 "$server" # Fails the step if the server has exited.
+            sleep 5
+          done
+      - name: Show the log
+        if: always()
+        shell: bash
+        run: cat demo.log
