@@ -26,7 +26,7 @@ async function heapBytes(page: Page): Promise<number> {
 	return usedSize;
 }
 
-test("the lobby with 100 sensors meets its load time and script size budgets", async ({ page, platform }) => {
+test("the lobby with 100 sensors loads within its script size budget", async ({ page, platform }) => {
 	await platform.play("hundred", manyPeople("hundred", 10, 10, ["heartrate", "respiration", "battery"]));
 	await expect.poll(() => online(platform)).toBe(100);
 	const look = await firstLook(page, "/lobby", 60_000);

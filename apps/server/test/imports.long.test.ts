@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import type { importResponseSchema, ResponseBody } from "@sensocto/protocol/schemas";
+import { findExternalData } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TestServer } from "./launch-server.ts";
 
@@ -243,32 +244,29 @@ it("works from the command line", async () => {
 });
 
 /** Public files of every format with known content, which are not part of the project. */
-const SAMPLES = path.join(import.meta.dirname, "../../../../shared/formats");
+const SAMPLES = findExternalData("formats");
 
-it.skipIf(!existsSync(SAMPLES))(
-	`imports public recordings (skipped where there is no ${SAMPLES})`,
-	async () => {
-		const read = (name: string) => new Blob([readFileSync(path.join(SAMPLES, name))]);
-		const form = new FormData();
-		for (const name of [
-			"edf/short_psg.edf",
-			"wfdb/100_3chan.dat",
-			"wfdb/100_3chan.hea",
-			"gpx/around-visnjan-with-car.gpx",
-		])
-			form.append("file", read(name), path.basename(name));
-		const { body } = await server.request("/api/imports?wait=60", { method: "POST", body: form });
-		const done = (body as { import: Import }).import;
-		expect(done.samples).toBe(3 * 30_000 + 4 * 300 + 3 * 999 + 104);
-		const find = (name: string) => done.sensors.find(({ sensor_name }) => sensor_name === name)!.sensor_id;
-		const eeg = await server.history(find("short_psg"), "EEG_Fpz-Cz");
-		expect(eeg).toMatchObject({ samples: 30_000, attribute_type: "eeg" });
-		expect(done.sensors[1]).toMatchObject({
-			from: "1989-04-24T16:13:00.000Z",
-			to: "1989-04-24T16:17:59.990Z",
-		});
-		const track = await server.history(find("around-visnjan-with-car"), "Position");
-		expect(track!.samples).toBe(104);
-		expect(track!.v.slice(0, 2)).toEqual([45.273518851, 13.7142099626]);
-	},
-);
+it.skipIf(SAMPLES === undefined)("imports public recordings", async () => {
+	const read = (name: string) => new Blob([readFileSync(path.join(SAMPLES!, name))]);
+	const form = new FormData();
+	for (const name of [
+		"edf/short_psg.edf",
+		"wfdb/100_3chan.dat",
+		"wfdb/100_3chan.hea",
+		"gpx/around-visnjan-with-car.gpx",
+	])
+		form.append("file", read(name), path.basename(name));
+	const { body } = await server.request("/api/imports?wait=60", { method: "POST", body: form });
+	const done = (body as { import: Import }).import;
+	expect(done.samples).toBe(3 * 30_000 + 4 * 300 + 3 * 999 + 104);
+	const find = (name: string) => done.sensors.find(({ sensor_name }) => sensor_name === name)!.sensor_id;
+	const eeg = await server.history(find("short_psg"), "EEG_Fpz-Cz");
+	expect(eeg).toMatchObject({ samples: 30_000, attribute_type: "eeg" });
+	expect(done.sensors[1]).toMatchObject({
+		from: "1989-04-24T16:13:00.000Z",
+		to: "1989-04-24T16:17:59.990Z",
+	});
+	const track = await server.history(find("around-visnjan-with-car"), "Position");
+	expect(track!.samples).toBe(104);
+	expect(track!.v.slice(0, 2)).toEqual([45.273518851, 13.7142099626]);
+});

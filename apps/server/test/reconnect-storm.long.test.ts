@@ -73,7 +73,8 @@ async function storm(): Promise<{ backMs: number; allMs: number; stallMs: number
 }
 
 describe("a reconnect storm", () => {
-	it(`of ${CLIENTS} clients ends within 10 s without blocking the server`, {
+	const timing = CHECKS_PERFORMANCE ? ", within 10 s and without blocking the server" : "";
+	it(`of ${CLIENTS} clients ends with every client joined and none refused${timing}`, {
 		timeout: 240_000,
 	}, async () => {
 		const { allMs, backMs, downMs, stallMs } = await storm();

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { loadAutomerge } from "@sensocto/room-doc";
-import { CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
+import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
@@ -19,11 +19,12 @@ import { TestServer, temporaryDirectory } from "./launch-server.ts";
 
 const FIXTURES = path.join(import.meta.dirname, "released");
 /** Complete data directories, if available. */
-const DIRECTORIES = path.join(import.meta.dirname, "../../../../shared/released");
+const DIRECTORIES = findExternalData("released");
 
 const read = (...file: string[]) => readFileSync(path.join(...file), "utf8");
 /** Returns the path of a release's archived data directory, if it is available. */
 const archiveOf = (release: string): string | undefined =>
+	DIRECTORIES &&
 	["data.tar.xz", "data-folder.tar.xz"].map((name) => path.join(DIRECTORIES, release, name)).find(existsSync);
 
 type Settings = Readonly<Record<string, string>>;
@@ -206,8 +207,8 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 describe.skipIf(archiveOf("9d9743a") === undefined)("release 9d9743a from a data directory", () => {
 	it("opens with all of its data", async () => {
 		const server = await launchOnArchive("9d9743a", {});
-		const baseMs = Number(read(DIRECTORIES, "9d9743a", "base-time"));
-		const expected = JSON.parse(read(DIRECTORIES, "9d9743a", "expected.json"));
+		const baseMs = Number(read(DIRECTORIES!, "9d9743a", "base-time"));
+		const expected = JSON.parse(read(DIRECTORIES!, "9d9743a", "expected.json"));
 		try {
 			// The server loads names from the database after it has started to accept requests.
 			expect(await waitUntil(() => answersOf(server, baseMs))).toEqual(expected);

@@ -115,7 +115,7 @@ describe("slow viewers", () => {
 		await waitUntil(() => viewer.echoes === REQUESTS, { timeoutMs: 60_000, what: "all answers" });
 	});
 
-	it("cost little memory, do not delay others, and resume with the newest samples and the reason for the gap", {
+	it("cost little memory, and resume with the newest samples and the reason for the gap", {
 		timeout: SECONDS * 10_000 + 120_000,
 	}, async () => {
 		const device = {

@@ -1,5 +1,6 @@
 export { BUSY, CHECKS_PERFORMANCE } from "./busy.ts";
 export { TestEventSource } from "./event-source.ts";
+export { findExternalData } from "./external-data.ts";
 export { FakeClock, type FakeClockOptions } from "./fake-clock.ts";
 export { FaultHook, type HookMetrics } from "./fault-hook.ts";
 export type { FaultPlan, FlowFaults } from "./fault-plan.ts";

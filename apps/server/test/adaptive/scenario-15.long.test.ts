@@ -29,7 +29,7 @@ async function unsentBytes(): Promise<number> {
 	return Number(/^sensocto_viewer_unsent_bytes_max (\d+)/m.exec(text)?.[1]);
 }
 
-it("a viewer that stops reading for 5 s costs little, does not delay others and soon returns to the full rate", {
+it("a viewer that stops reading for 5 s costs little, and soon returns to the full rate", {
 	timeout: 120_000,
 }, async () => {
 	const device = { connectorId: "ward", sensorIds: ["ward-1"], attributeIds: ATTRIBUTES, rateHz: RATE_HZ };

@@ -1,16 +1,16 @@
-import { existsSync, readFileSync } from "node:fs";
-import { withSeed } from "@sensocto/testkit";
+import { readFileSync } from "node:fs";
+import { findExternalData, withSeed } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { recordedEcg } from "../fixtures/recorded-ecg.ts";
 import { analyseHrv, type Hrv } from "./analyse-hrv.ts";
 import { classifyBeats, interpolateBeats } from "./classify-beats.ts";
 import reference from "./neurokit-reference.json" with { type: "json" };
 
-const MITDB = new URL("../../../../../shared/data/mitdb/", import.meta.url);
+const MITDB = findExternalData("data/mitdb");
 const BEAT_CODES = new Set([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 25, 34, 35, 38, 41]);
 
 function annotatedBeats(record: string): number[] {
-	const bytes = readFileSync(new URL(`${record}.atr`, MITDB));
+	const bytes = readFileSync(`${MITDB}/${record}.atr`);
 	const beats: number[] = [];
 	for (let at = 0, time = 0; at < bytes.length; at += 2) {
 		const [code, number] = [bytes.readUInt16LE(at) >> 10, bytes.readUInt16LE(at) & 1023];
@@ -34,15 +34,18 @@ function breathing(count: number, hz = 0.25, amplitude = 40): number[] {
 
 describe("analyseHrv", () => {
 	for (const [record, expected] of Object.entries(reference.records))
-		it.skipIf(record !== "bundled" && !existsSync(MITDB))(`agrees with NeuroKit2 on record ${record}`, () => {
-			const beats = record === "bundled" ? recordedEcg.noise12dB().beats : annotatedBeats(record);
-			const intervals = beats.slice(1).map((beat, j) => (beat - beats[j]!) / 0.36);
-			const { hrv } = analyseHrv([intervals], { correct: false });
-			for (const [name, value] of Object.entries(expected)) {
-				const tolerance = /lf|hf|dfa/.test(name) ? 0.05 : 0.01;
-				expect(Math.abs(hrv![name as keyof Hrv]! - value), name).toBeLessThanOrEqual(tolerance * value);
-			}
-		});
+		it.skipIf(record !== "bundled" && MITDB === undefined)(
+			`agrees with NeuroKit2 on record ${record}`,
+			() => {
+				const beats = record === "bundled" ? recordedEcg.noise12dB().beats : annotatedBeats(record);
+				const intervals = beats.slice(1).map((beat, j) => (beat - beats[j]!) / 0.36);
+				const { hrv } = analyseHrv([intervals], { correct: false });
+				for (const [name, value] of Object.entries(expected)) {
+					const tolerance = /lf|hf|dfa/.test(name) ? 0.05 : 0.01;
+					expect(Math.abs(hrv![name as keyof Hrv]! - value), name).toBeLessThanOrEqual(tolerance * value);
+				}
+			},
+		);
 
 	it.each([
 		[0.1, "lf", "hf"],

@@ -44,12 +44,10 @@ describe("the load level when the event loop is 95 % blocked for 10 s", () => {
 		expect(during.filter(({ label }) => label === "normal" || label === "elevated")).toEqual([]);
 	});
 
-	it("is normal again at most 15 s after the last high measurement", (context) => {
+	it("is normal again at most 15 s after the last high measurement", () => {
 		// On a busy machine, that may be later than the end of the block.
 		const last = readings.findLast(({ strongest }) => strongest >= NORMAL_PRESSURE)!;
 		const normal = readings.find(({ at, label }) => at > last.at && label === "normal");
-		const isRestless = normal === undefined && readings.at(-1)!.at < last.at + 15_000;
-		if (isRestless) return context.skip("this machine let the process never rest");
 		expect(last.at).toBeGreaterThanOrEqual(BLOCK_MS - 1_000);
 		expect(normal?.at).toBeLessThanOrEqual(last.at + 15_000);
 	});
