@@ -52,6 +52,10 @@ export async function httpCases(rig: Rig): Promise<void> {
 		for (const [name, body] of Object.entries(other))
 			await rig.measure(group, `${name}, ${bytes} bytes`, async () => outcomeOf(await post(body)));
 	}
+	const query = fill(15_000, (n) => `f${n}=1`, "&", 250);
+	await rig.measure(group, "values in the query", async () =>
+		outcomeOf(await rig.send("GET", `/api/sensors/query/data?${query}`)),
+	);
 	const compressed = gzipSync(payloads(BYTES)[0].CSV!);
 	await rig.measure(group, "gzip", () => accepted(compressed), true);
 	for (const path of ["/write", "/api/v2/write"])

@@ -30,6 +30,22 @@ describe("POST /api/sensors/:id/data", () => {
 		await observer.close();
 	});
 
+	it("accepts values in the query, but no GET that a web page may have caused", async () => {
+		const url = "/api/sensors/tracker/data?sensor_name=Bike&lat=47.05&lon=8.31&speed=12";
+		const message = "The unit of speed is unknown, so none was stored.";
+		expect(await server.request(url)).toMatchObject({ status: 200, body: { accepted: 2, message } });
+		expect(await server.request(url, { method: "POST" })).toMatchObject({ body: { accepted: 2 } });
+		expect(await server.sensor("tracker")).toMatchObject({
+			sensor_name: "Bike",
+			attributes: expect.arrayContaining([expect.objectContaining({ attribute_id: "speed", unit: null })]),
+		});
+		expect(await server.request(url, { method: "POST", body: "a=1" })).toMatchObject({
+			body: { accepted: 1, skipped: ["?lat", "?lon", "?speed"] },
+		});
+		for (const headers of [{ "user-agent": "Mozilla/5.0" }, { "sec-fetch-site": "cross-site" }])
+			expect((await server.request(url, { headers })).status).toBe(403);
+	});
+
 	it("keeps a table's timestamps and the device's metadata", async () => {
 		const { status } = await server.request("/api/sensors/hd2/data?sensor_name=Attic&provenance=replayed", {
 			method: "POST",

@@ -208,6 +208,25 @@ describe("MQTT devices", () => {
 			what: "the sensor of the first",
 		});
 	});
+
+	it("keep their announced units, for an earlier value and after a restart", async () => {
+		const publish = async (topic: string, payload: unknown) =>
+			(await connect()).publishAsync(topic, JSON.stringify(payload), { qos: 1, retain: true });
+		const last = async (id: string) =>
+			(await server.sensor(id))?.attributes.map(({ last_value, unit }) => [last_value?.payload, unit]);
+		await publish("loft/sensor/temperature/state", 68.5);
+		await publish("homeassistant/sensor/loft/temperature/config", {
+			stat_t: "loft/sensor/temperature/state",
+			unit_of_meas: "°F",
+		});
+		await publish("well/raw", 87);
+		await publish("homeassistant/sensor/well/level/config", { stat_t: "well/raw", unit_of_meas: "cm" });
+		expect([await last("loft"), await last("well")]).toEqual([[[68.5, "°F"]], [[87, "cm"]]]);
+		await server.process.stop();
+		await launch({ DATA_DIR: server.dataDir });
+		await publish("well/raw", 88);
+		expect(await last("well")).toEqual([[88, "cm"]]);
+	}, 120_000);
 });
 
 describe("AUTH_MODE=required", () => {

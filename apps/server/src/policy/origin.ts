@@ -20,6 +20,10 @@ export function isOriginAllowed(request: IncomingMessage, allowed: readonly stri
 	);
 }
 
+/** Whether a page may have caused a GET request, such as for an image. Plain HTTP carries no `Sec-Fetch-Site`. */
+export const mayComeFromPage = ({ "sec-fetch-site": from, "user-agent": agent }: IncomingHttpHeaders) =>
+	from === undefined ? agent?.startsWith("Mozilla/") === true : from !== "none";
+
 /**
  * Whether the browser reports that another site initiated the request (`Sec-Fetch-Site`).
  *

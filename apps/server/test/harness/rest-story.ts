@@ -124,6 +124,7 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("DELETE", `/api/recordings/${recording.id}`);
 	for (const path of ["/write", "/api/v2/write"]) await ask("POST", path, { body: "climate co2=612" });
 	await ask("POST", "/api/sensors/climate/data", { body: { air: { co2: 612, mode: "eco" } } });
+	await ask("GET", "/api/sensors/climate/data?co2=615");
 	await ask("GET", "/api/unrecognised-messages");
 	const field = { topic: "shed", path: "$.air.mode", sensor_id: "climate", attribute_id: "mode" };
 	const { mapping } = await ask("POST", "/api/message-mappings", { body: field });

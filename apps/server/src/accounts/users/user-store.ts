@@ -294,7 +294,7 @@ export class UserStore {
 			.execute();
 		const mappingRows = this.#kysely
 			.selectFrom("message_mappings")
-			.select(["id", "topic", "path", "sensor_id", "attribute_id", "unit"])
+			.select(["id", "topic", "path", "sensor_id", "attribute_id", "unit", "scale", "offset"])
 			.where("owner_id", "=", userId)
 			.execute();
 		const tokenRows = this.#kysely

@@ -66,6 +66,7 @@ import { storeIdentityMigration } from "./migrations/0102-store-identity.ts";
 import { beatCorrectionsMigration } from "./migrations/0104-beat-corrections.ts";
 import { sessionPausesMigration } from "./migrations/0106-session-pauses.ts";
 import { waitingRoomsMigration } from "./migrations/0107-waiting-rooms.ts";
+import { deviceFormatsMigration } from "./migrations/0108-device-formats.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -147,4 +148,5 @@ export const MIGRATIONS: Migrations = {
 	"0104-beat-corrections": { ...beatCorrectionsMigration, isCompatible: true },
 	"0106-session-pauses": sessionPausesMigration,
 	"0107-waiting-rooms": waitingRoomsMigration,
+	"0108-device-formats": deviceFormatsMigration,
 };

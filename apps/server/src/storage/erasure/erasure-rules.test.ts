@@ -13,6 +13,7 @@ import { applyErasureRules, ERASURE_RULES } from "./erasure-rules.ts";
 const DELETED_WITH_ROW: Record<string, string> = {
 	accounts: "account_id provider_id access_token refresh_token id_token scope password",
 	beat_corrections: "attribute_id",
+	announcements: "id entities",
 	blob_refs: "name",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",

@@ -49,6 +49,9 @@ export const ERASURE_RULES = {
 		"message_mappings.sensor_id": `delete from message_mappings m using sensors s
 			where s.external_id = any($1) and m.owner_id is not distinct from s.owner_id and s.guest_id is null
 				and m.sensor_id in (s.external_id, regexp_replace(s.external_id, '~[0-9a-f]{10}$', ''))`,
+		"announcements.sensor_id": `delete from announcements a using sensors s
+			where s.external_id = any($1) and a.owner is not distinct from coalesce(s.owner_id::text, s.guest_id)
+				and a.sensor_id in (s.external_id, regexp_replace(s.external_id, '~[0-9a-f]{10}$', ''))`,
 		"imports.sensors": `update imports set files = '[]', problems = '[]', sensors =
 				(select coalesce(jsonb_agg(s), '[]') from jsonb_array_elements(sensors) s where s ->> 'sensor_id' <> all($1))
 			where jsonb_path_query_array(sensors, '$[*].sensor_id') ?| $1`,
@@ -94,6 +97,7 @@ export const ERASURE_RULES = {
 		"blob_refs.uploader_id": DELETE,
 		"imported_recordings.owner": DELETE,
 		"imports.owner": DELETE,
+		"announcements.owner": DELETE,
 		"sensor_offers.email": `delete from sensor_offers where lower(email) = any(${EMAILS})`,
 		"tokens.subject": `delete from tokens
 			where purpose = 'invitation' and subject = any(${EMAILS}) or purpose = 'device_link' and subject = any($1)`,

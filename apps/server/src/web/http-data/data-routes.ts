@@ -11,7 +11,7 @@ import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import { isOriginAllowed } from "../../policy/origin.ts";
+import { isOriginAllowed, mayComeFromPage } from "../../policy/origin.ts";
 import type { Forwarder } from "../http/forwarder.ts";
 import { PRECISIONS } from "../payloads/line-protocol.ts";
 import type { MessageReader, ReadMessage } from "../payloads/message-reader.ts";
@@ -56,6 +56,7 @@ const writeQuery = z.object({
 const DESCRIPTION =
 	'The body is JSON such as {"temp": 23.5}, which may be nested, form fields, CSV with a header row, SenML or InfluxDB line ' +
 	"protocol. It may be compressed with gzip or deflate. The time of a row goes in `timestamp`. The content type is ignored. " +
+	"Without a body, each query parameter that is not listed here is a value. " +
 	"`backpressure_config` in the response specifies how often the device should currently send.";
 
 /** An authenticated device. */
@@ -126,38 +127,43 @@ export async function dataRoutes(app: FastifyInstance, context: DataRoutesContex
 		plain.removeAllContentTypeParsers();
 		plain.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
 		const typed = plain.withTypeProvider<ZodTypeProvider>();
-		typed.post(
-			"/api/sensors/:id/data",
-			{
+		for (const method of ["POST", "GET"])
+			typed.route({
+				method,
+				url: "/api/sensors/:id/data",
+				exposeHeadRoute: false,
 				config: { permission: "in handler", audit: { exempt: "ingestion" }, changesNoCache: true },
 				schema: {
-					summary: "Send a sensor's data",
+					summary: method === "GET" ? "Send a sensor's data in the query" : "Send a sensor's data",
 					description: DESCRIPTION,
 					tags: ["sensors"],
 					params: sensorParams,
 					querystring,
-					body: z.unknown().meta({ examples: [{ temp: 23.5 }] }),
+					...(method === "POST" && { body: z.unknown().meta({ examples: [{ temp: 23.5 }] }) }),
 					response: { 200: dataReceiptSchema },
 				},
-			},
-			async (request, reply) => {
-				const { id: sensorId } = request.params;
-				const { token = "", ...introduction } = request.query;
-				const { sensor_name: _, ...shared } = introduction;
-				const sender = await authenticate(request, token);
-				const forwarded = forward(request, reply, sender, sensorId);
-				if (forwarded !== undefined) return forwarded;
-				const topic = `/api/sensors/${encodeURIComponent(sensorId)}/data`;
-				const message = await reader.read(
-					{ sender: sender.identity, topic, payload: bodyOf(request) },
-					{ kind: "any", sensorId },
-				);
-				return (
-					forward(request, reply, sender, message.sensors[0]?.id) ??
-					receiptOf(message, await store(message, sender, (id) => (id === sensorId ? introduction : shared)))
-				);
-			},
-		);
+				handler: async (request, reply) => {
+					const { id: sensorId } = request.params;
+					const { token = "", ...introduction } = request.query;
+					const { sensor_name: _, ...shared } = introduction;
+					const sender = await authenticate(request, token);
+					if (method === "GET" && sender.bearer === "" && mayComeFromPage(request.headers))
+						throw new SensoctoError("origin_not_allowed", { origin: "a web page" });
+					const forwarded = forward(request, reply, sender, sensorId);
+					if (forwarded !== undefined) return forwarded;
+					const topic = `/api/sensors/${encodeURIComponent(sensorId)}/data`;
+					const [body, values] = [bodyOf(request), valuesIn(request.url)];
+					const payload = body.length > 0 ? body : values.toString();
+					const message = await reader.read(
+						{ sender: sender.identity, topic, payload },
+						{ kind: "any", sensorId },
+					);
+					if (body.length > 0) message.skipped.push(...[...values.keys()].map((key) => `?${key}`));
+					const paramsOf = (id: string) => (id === sensorId ? introduction : shared);
+					const other = forward(request, reply, sender, message.sensors[0]?.id);
+					return other ?? receiptOf(message, await store(message, sender, paramsOf));
+				},
+			});
 		for (const topic of ["/write", "/api/v2/write"])
 			typed.post(
 				topic,
@@ -190,6 +196,13 @@ export async function dataRoutes(app: FastifyInstance, context: DataRoutesContex
 				},
 			);
 	});
+}
+
+/** Returns the parameters of a URL's query that are not options of the route. */
+function valuesIn(url: string): URLSearchParams {
+	const values = new URLSearchParams(/\?.*/.exec(url)?.[0]);
+	if (values.size > 0) for (const option in querystring.shape) values.delete(option);
+	return values;
 }
 
 const bodyOf = ({ body }: FastifyRequest): Buffer | string => (Buffer.isBuffer(body) ? body : "");

@@ -114,7 +114,9 @@ export class LiveValues implements ViewerSink {
 	/** Whether a sensor still exists, and the subscriber may see it. */
 	sees(sensorId: string): boolean {
 		const id = this.#context.ownership.resolveForReading(this.#subscriber.identity, sensorId);
-		return this.#context.registry.lookup(id) !== undefined && this.#sight?.sees(id) !== false;
+		return (
+			!this.#isClosed && this.#context.registry.lookup(id) !== undefined && this.#sight?.sees(id) !== false
+		);
 	}
 
 	/** Ends the delivery and releases the subscriber's attention. */

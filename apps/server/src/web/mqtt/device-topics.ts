@@ -42,7 +42,7 @@ export const DEVICE_TOPICS: readonly DeviceTopic[] = [
 	{ pattern: /^zigbee2mqtt\/(?:bridge\/|.+\/[gs]et(?:\/[^/]+)?$)/, kind: "service" },
 	{ pattern: /^(?<sensor>zigbee2mqtt)\/(?<device>.+)$/, preset: PRESETS.zigbee2mqtt },
 
-	{ pattern: ESPHOME_STATE },
+	{ pattern: ESPHOME_STATE, preset: PRESETS.esphome },
 
 	{ pattern: /^shellies\/(?<sensor>[^/]+)\/online$/, kind: "status" },
 	{ pattern: /^shellies\/(?:.+\/)?(?:announce|command|set|info)$/, kind: "service" },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Announcements } from "../payloads/announcements.ts";
 import { emptyMessage, listValues, NOW } from "../payloads/testing.ts";
+import { placeTimes } from "../payloads/time-zones.ts";
 import { readPublication } from "./publication.ts";
 import { isRepetition } from "./retained.ts";
 import { matchesFilter } from "./topic-filter.ts";
@@ -9,7 +10,12 @@ const local = (seconds: number) => new Date(NOW + seconds * 1_000).toISOString()
 
 const announcements = new Announcements(() => {});
 
-function read(topic: string, payload: unknown, known?: Parameters<typeof emptyMessage>[0]) {
+function read(
+	topic: string,
+	payload: unknown,
+	known?: Parameters<typeof emptyMessage>[0],
+	isRetained = false,
+) {
 	const message = emptyMessage(known);
 	const publication = readPublication(
 		topic,
@@ -18,8 +24,12 @@ function read(topic: string, payload: unknown, known?: Parameters<typeof emptyMe
 		{
 			on: (name) => announcements.on(null, name),
 			set: (name, entities) => announcements.set(null, name, entities),
+			held: (name) => announcements.held(null, name, NOW),
+			hold: (name, text) => announcements.hold(null, name, text, NOW),
 		},
+		isRetained,
 	);
+	for (const sensor of message.sensors) placeTimes(sensor, message, () => 0, false);
 	return { ...publication, message, events: message.sensors[0]?.events() };
 }
 const values = (topic: string, payload: unknown) => listValues(read(topic, payload).message).join("; ");
@@ -56,7 +66,7 @@ describe("readPublication", () => {
 				metadata: { attribute_type: "temperature" },
 			});
 		}
-		expect(values("stat/p/STATUS10", { StatusSNS: { SR04: { Distance: 8 } } })).toBe("p SR04_Distance=8");
+		expect(values("stat/p/STATUS10", { StatusSNS: { SR04: { Distance: 8 } } })).toBe("p SR04_Distance=8 cm");
 		const state = { Uptime: "0T00:05:12", POWER: "ON", Wifi: { SSId: "home", Signal: -60 } };
 		expect(values("tele/p/STATE", state)).toBe('p POWER="ON"; p wifi_signal=-60');
 		expect(values("stat/p/POWER", "OFF")).toBe('p POWER="OFF"');
@@ -67,9 +77,12 @@ describe("readPublication", () => {
 		expect(values("tele/p/SENSOR", zigbee)).toBe("p/0x01 Temperature=6");
 	});
 
-	it("uses a local time only if it is not the present time of some zone", () => {
+	it("places all of Tasmota's current messages at their arrival, in any zone", () => {
 		const at = (Time: string) => values("tele/p/SENSOR", { Time, A: { B: 1 } });
-		for (const time of [local(7_200), local(-3_601), "1970-01-01T00:00:09"]) expect(at(time)).toBe("p A_B=1");
+		for (const hours of [1, -5])
+			expect(values("tele/p/STATE", { Time: local(hours * 3_600), POWER: "ON" })).toBe('p POWER="ON"');
+		for (const time of [local(7_200), local(-3_601), local(-3_900), "1970-01-01T00:00:09"])
+			expect(at(time)).toBe("p A_B=1");
 		expect(at(local(-259_200))).toBe("p A_B=1 @-259200");
 		expect(at(`${local(-3_600)}+00:00`)).toBe("p A_B=1 @-3600");
 	});
@@ -196,13 +209,66 @@ describe("readPublication", () => {
 		}
 	});
 
-	it("still reads Zigbee2MQTT's contact as a door when its announcement is lost in a restart", () => {
-		const { message } = read(
-			"zigbee2mqtt/gate",
-			{ contact: true },
-			{ "zigbee2mqtt/gate contact": ["structured", "open"] },
+	it("reads a value that has preceded its announcements, once for each of them", () => {
+		expect(() => read("attic/json", { t: 68.9, h: 40 })).toThrow("attic/json");
+		const announce = (key: string, unit: string) =>
+			values(`homeassistant/sensor/attic/${key}/config`, {
+				stat_t: "attic/json",
+				val_tpl: `{{ value_json.${key} }}`,
+				unit_of_meas: unit,
+			});
+		expect([announce("t", "°F"), announce("h", "%"), announce("t", "°F")]).toEqual([
+			"attic t=68.9 °F",
+			"attic h=40 %",
+			"",
+		]);
+	});
+
+	it("assumes no unit for an ESPHome value until it is announced", () => {
+		const topic = "loft/sensor/temperature/state";
+		expect([...read(topic, "68.9").message.unitless]).toEqual(["temperature"]);
+		read("homeassistant/sensor/loft/temperature/config", { stat_t: topic, unit_of_meas: "°F" });
+		expect(values(topic, "69.8")).toBe("loft temperature=69.8 °F");
+	});
+
+	it("does not take the unit of a Zigbee device's display for that of its value", () => {
+		expect(values("zigbee2mqtt/bed", { temperature: 21, temperature_unit: "fahrenheit" })).toContain(
+			"temperature=21 °C",
 		);
-		expect(listValues(message)).toEqual(['zigbee2mqtt/gate contact="closed"']);
+	});
+
+	it("reads a message that names its device on any topic, unless it is a command", () => {
+		expect(values("meters/4711", { id: "4711", total_m3: 5 })).toContain("meters/4711 total_m3=5 m³");
+		expect(values("ble", { addr: "0A:00:00:00:00:01", rssi: -60 })).toContain("ble rssi=-60");
+		expect(values("mesh", { type: "telemetry", from: 9, sender: "!1", payload: { voltage: 4 } })).toBe(
+			"9 voltage=4",
+		);
+		for (const [topic, payload] of [
+			["lamp/set", { device: "a", level: 1 }],
+			["log", { device: "a", text: "up" }],
+			["jobs", { id: "7", n: 1 }],
+		] as const)
+			expect(() => read(topic, payload)).toThrow(`It was ${topic}`);
+	});
+
+	it("reads a message that names a quantity on any topic, unless it is a command or retained", () => {
+		expect(values("home/hall/temperature", "21.5")).toBe("home/hall temperature=21.5");
+		expect(values("home/hall/humidity", { value: 40, unit: "%" })).toBe("home/hall humidity=40 %");
+		expect(values("home/meter/energy_kWh", "12")).toBe("home/meter energy_kWh=12 kWh");
+		expect(values("porch", { air: { humidity: 40 }, rssi: -60 })).toBe(
+			"porch rssi=-60; porch air_humidity=40",
+		);
+		expect([...read("home/deck/temperature", "72").message.unitless]).toEqual(["temperature"]);
+		for (const topic of ["temperature", "home/hall/count", "home/hall/set/temperature"])
+			expect(() => read(topic, "21")).toThrow(`It was ${topic}`);
+		expect(() => read("home/hall/temperature", "warm")).toThrow("It was");
+		expect(() => read("home/hall/temperature", "21", undefined, true)).toThrow("It was");
+	});
+
+	it("reads a guessed message again when its topic is announced", () => {
+		expect(values("yard/oven", { hostname: "oven", temp: 40 })).toContain("yard/oven temp=40");
+		const config = { stat_t: "yard/oven", val_tpl: "{{ value_json.temp }}", unit_of_meas: "°F" };
+		expect(values("homeassistant/sensor/oven/temp/config", config)).toBe("oven temp=40 °F");
 	});
 
 	it("rejects other topics", () => {

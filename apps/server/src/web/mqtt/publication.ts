@@ -1,6 +1,8 @@
-import { isRecord, type JsonRecord, payloadProblem, SensoctoError } from "@sensocto/protocol";
+import { isRecord, type JsonRecord, LIMITS, payloadProblem, SensoctoError } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
+import { hasField } from "../payloads/field-names.ts";
+import { isQuantity, numberIn } from "../payloads/field-units.ts";
 import { type JsonPath, valueAt } from "../payloads/json-path.ts";
 import { parseValue } from "../payloads/parse-text.ts";
 import { PAYLOAD_LIMITS } from "../payloads/payload-limits.ts";
@@ -8,6 +10,7 @@ import { type Preset, presetFor } from "../payloads/presets.ts";
 import { JsonReader } from "../payloads/read-json.ts";
 import { readPayload } from "../payloads/read-payload.ts";
 import type { Readings } from "../payloads/readings.ts";
+import { senderKeys } from "../payloads/record-labels.ts";
 import { findTime, timesIn } from "../payloads/record-time.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
 
@@ -24,7 +27,9 @@ export interface Publication {
 /** The entities that the sender has announced by Home Assistant discovery. */
 export interface Announced {
 	on(topic: string): readonly Entity[];
-	set(configTopic: string, entities: readonly Entity[]): void;
+	set(configTopic: string, entities: readonly Entity[]): boolean;
+	held(topic: string): string | undefined;
+	hold(topic: string, text: string): void;
 }
 
 /** Reserved topic segments under `sensocto/<sensor>/`. They are not attribute names. */
@@ -45,6 +50,7 @@ export function readPublication(
 	text: string,
 	message: Readings,
 	announced: Announced,
+	isRetained = false,
 ): Publication {
 	// The MQTT parser replaces invalid UTF-8 with U+FFFD.
 	if (topic.includes("\uFFFD")) throw unstorableText("a topic with invalid UTF-8");
@@ -57,21 +63,15 @@ export function readPublication(
 	}
 	const entities = announced.on(topic);
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
-	const plain = withPlainStates(value, states.length > 0 ? states : forgottenContact(topic, message));
+	const plain = withPlainStates(value, states);
 	const publication =
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
 		readAnnounced(states, plain, message) ??
-		readSelfDescribing(value, message);
-	if (publication === undefined) throw new SensoctoError("unread_topic", { topic });
-	return publication;
-}
-
-/** Zigbee2MQTT does not announce a door contact again after this server restarts. Its true must still mean closed. */
-function forgottenContact(topic: string, message: Readings): Pick<Entity, "binary" | "keys">[] {
-	const last = topic.startsWith("zigbee2mqtt/") && message.known(topic, "contact")?.last?.payload;
-	const binary = { on: "false", off: "true", isDoor: true };
-	return last === "open" || last === "closed" ? [{ keys: ["contact"], binary }] : [];
+		readSelfDescribing(topic, value, message, isRetained);
+	if (publication === undefined || message.isGuessed) announced.hold(topic, text);
+	if (publication !== undefined) return publication;
+	throw new SensoctoError("unread_topic", { topic });
 }
 
 function readOwn(sensorId: string, name: string | undefined, text: string, message: Readings): Publication {
@@ -90,12 +90,23 @@ function readOwn(sensorId: string, name: string | undefined, text: string, messa
 }
 
 function announce(topic: string, config: JsonRecord, message: Readings, announced: Announced): void {
-	const entities = readDiscovery(topic, config);
-	announced.set(topic, entities);
-	for (const { signal, stateTopic } of entities) {
-		const esphome = ESPHOME_STATE.exec(stateTopic)?.groups;
-		if (esphome !== undefined) message.sensor(esphome.sensor!).register({ ...signal, name: esphome.signal! });
+	const entities = readDiscovery(topic, config).map((one) => ({ ...one, feeds: sensorOn(one.stateTopic) }));
+	const isNew = announced.set(topic, entities);
+	for (const [stateTopic, states] of Map.groupBy(entities, (each) => each.stateTopic)) {
+		const text = isNew ? announced.held(stateTopic) : undefined;
+		if (text !== undefined) readAnnounced(states, withPlainStates(parseValue(text), states), message);
+		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
+		if (name !== undefined) message.sensor(sensor!).register({ ...states[0]!.signal, name });
 	}
+	// The other fields of a held message belong to other announcements.
+	message.unread.length = 0;
+}
+
+/** Returns the sensor that a device family's topic feeds. */
+function sensorOn(topic: string): string | undefined {
+	const family = DEVICE_TOPICS.find(({ kind, pattern }) => kind === undefined && pattern.test(topic));
+	const { device, sensor } = family?.pattern.exec(topic)?.groups ?? {};
+	return device === undefined ? sensor : `${sensor}/${device}`;
 }
 
 function readDeviceTopic(
@@ -116,19 +127,20 @@ function readDeviceTopic(
 		}
 		if (signal === undefined && !isRecord(value)) continue;
 		const sensorId = device === undefined ? sensor : message.device(sensor, device).id;
-		const reader = new JsonReader(message, { sensorId, preset: withAnnouncedUnits(family, entities) });
-		if (signal === undefined) reader.document(value);
-		else reader.value(signal.replaceAll("/", "_"), value);
+		const name = signal?.replaceAll("/", "_");
+		const reader = new JsonReader(message, { sensorId, preset: withAnnounced(family, entities, name) });
+		if (name === undefined) reader.document(value);
+		else reader.value(name, value);
 		return { isCopy: family.isCopy === true };
 	}
 	return undefined;
 }
 
 /** A device's own announcement is more precise than the preset of its family. */
-function withAnnouncedUnits({ preset }: DeviceTopic, entities: readonly Entity[]): Preset | undefined {
+function withAnnounced({ preset }: DeviceTopic, entities: readonly Entity[], name = ""): Preset | undefined {
 	if (preset === undefined || entities.length === 0) return preset;
 	const stated = entities.flatMap(({ keys, signal: { type, unit } }) =>
-		keys === undefined || unit === undefined ? [] : [[keys.join("_"), { type, unit }] as const],
+		keys === undefined || unit === undefined ? [] : [[keys.join("_") || name, { type, unit }] as const],
 	);
 	return { ...preset, announced: new Map(stated) };
 }
@@ -146,12 +158,9 @@ function readAvailability(
 	value: unknown,
 	entities: readonly Entity[],
 ): Publication | undefined {
-	const affected = entities.flatMap(({ availability, sensorId, stateTopic }) => {
+	const affected = entities.flatMap(({ availability, feeds, sensorId }) => {
 		const offline = availability.find((each) => each.topic === topic)?.offline;
-		const isOwnTopic = !DEVICE_TOPICS.some(
-			({ kind, pattern }) => kind === undefined && pattern.test(stateTopic),
-		);
-		return offline !== undefined && isOwnTopic ? { sensorId, offline } : [];
+		return offline !== undefined && feeds === undefined ? { sensorId, offline } : [];
 	});
 	if (affected.length === 0 || (typeof value === "object" && readStatus(value) === undefined))
 		return undefined;
@@ -199,9 +208,38 @@ function skipOthers(
 	}
 }
 
-/** Reads a message that names its own device, such as a LoRaWAN uplink, on any topic. */
-function readSelfDescribing(value: unknown, message: Readings): Publication | undefined {
-	if (!isRecord(value) || presetFor(value)?.device === undefined) return undefined;
-	new JsonReader(message, { sensorId: "" }).document(value);
-	return message.sensors.some(({ id }) => id === "") ? undefined : {};
+/** Topics on which devices receive commands and settings, or that have readers of their own. */
+const NOT_READINGS =
+	/^(?:sensocto|homeassistant)\/|\b(?:[gs]et|cmn?d|command|config|control|down|request|rpc|target)\b/i;
+
+/** Fields in which a device may repeat the name that it has in its topic. */
+const OWN_NAME = /(?:id|name|alias|serial|host)$/i;
+
+/**
+ * Reads a report on any other topic: an uplink, a message that names its device, or one that names a measured quantity.
+ * The last kind is not read if it is retained, because a broker may deliver its announcement next.
+ */
+function readSelfDescribing(
+	topic: string,
+	value: unknown,
+	message: Readings,
+	isRetained: boolean,
+): Publication | undefined {
+	const record = isRecord(value) ? value : {};
+	if (presetFor(record)?.device !== undefined) {
+		new JsonReader(message, { sensorId: "" }).document(value);
+		return message.sensors.some(({ id }) => id === "") ? undefined : {};
+	}
+	if (Buffer.byteLength(topic) > LIMITS.idBytes / 2 || NOT_READINGS.test(topic)) return undefined;
+	const levels = topic.split("/");
+	const isLevel = (key: string): boolean => OWN_NAME.test(key) && levels.includes(record[key] as string);
+	const isNamed = senderKeys(record).length > 0 || Object.keys(record).some(isLevel);
+	const isReading = (key: string, member: unknown): boolean =>
+		isNamed ? Number.isFinite(member) : !isRetained && Number.isFinite(numberIn(member)) && isQuantity(key);
+	const [sensorId, name] = [levels.slice(0, -1).join("/"), levels.at(-1)!];
+	const isOneValue = sensorId !== "" && !isNamed && isReading(name, value);
+	message.isGuessed = isOneValue || hasField(record, isReading);
+	if (isOneValue) new JsonReader(message, { sensorId }).value(name, value);
+	else if (message.isGuessed) new JsonReader(message, { sensorId: topic }).document(value);
+	return message.isGuessed ? {} : undefined;
 }

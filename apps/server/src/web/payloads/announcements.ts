@@ -1,13 +1,20 @@
+import { hash } from "node:crypto";
+import type { Kysely } from "kysely";
+import type { Schema } from "../../infrastructure/database/schema.ts";
 import { matchesFilter } from "../mqtt/topic-filter.ts";
 import type { Entity } from "./discovery.ts";
 import { unreadable } from "./payload-limits.ts";
+import type { AnnouncementsTable } from "./tables.ts";
+import { touch } from "./unrecognised.ts";
 
 const MAX_PER_OWNER = 5_000;
 const MAX_TOTAL = 50_000;
+const ROWS_PER_WRITE = 1_000;
+
+/** Limits on the unread messages that wait for an announcement: their number, their length, and their age in ms. */
+const HELD = { messages: 2_000, length: 4_096, ms: 30_000 };
 
 interface Announced {
-	/** Entities by the discovery topic that announced them. */
-	readonly byConfig: Map<string, readonly Entity[]>;
 	/** Entities by their state and availability topics. */
 	readonly byTopic: Map<string, Set<Entity>>;
 	/** The keys of `byTopic` that contain a wildcard. */
@@ -16,53 +23,44 @@ interface Announced {
 }
 
 /**
- * The entities that each owner's devices have announced by Home Assistant discovery. They outlive the connection, because
- * a sleeping device announces itself once.
+ * The entities that each owner's devices have announced by Home Assistant discovery. They are stored, because a sleeping
+ * device announces itself once. A change applies before it is saved, so a database outage does not reject it.
  */
 export class Announcements {
+	readonly #byId = new Map<string, { row: AnnouncementsTable; entities: readonly Entity[] }>();
 	readonly #byOwner = new Map<string | null, Announced>();
+	readonly #unsaved = new Set<string>();
+	readonly #held = new Map<string, { readonly text: string; readonly at: number }>();
 	readonly #onAnnounced: (owner: string | null, topic: string) => void;
 	#count = 0;
+	/** Called when there is a change to {@link save}. */
+	onUnsaved: (() => void) | undefined;
 
 	/** @param onAnnounced Called with the state topic of each announced entity. */
 	constructor(onAnnounced: (owner: string | null, topic: string) => void) {
 		this.#onAnnounced = onAnnounced;
 	}
 
-	/** Replaces the entities of a discovery topic. @throws SensoctoError `unreadable_data` if there are too many */
-	set(owner: string | null, configTopic: string, entities: readonly Entity[]): void {
-		const own: Announced = this.#byOwner.get(owner) ?? {
-			byConfig: new Map(),
-			byTopic: new Map(),
-			filters: new Set(),
-			count: 0,
-		};
-		const before = own.byConfig.get(configTopic) ?? [];
-		const added = entities.length - before.length;
-		if (own.count + added > MAX_PER_OWNER || this.#count + added > MAX_TOTAL)
+	/**
+	 * Replaces the entities of a discovery topic. Returns whether the topic is new.
+	 * @throws SensoctoError `unreadable_data` if there are too many
+	 */
+	set(owner: string | null, configTopic: string, entities: readonly Entity[]): boolean {
+		const id = hash("sha256", `${owner} ${configTopic}`);
+		const before = this.#byId.get(id);
+		const added = entities.length - (before?.entities.length ?? 0);
+		const count = this.#byOwner.get(owner)?.count ?? 0;
+		if (added > 0 && (count + added > MAX_PER_OWNER || this.#count + added > MAX_TOTAL))
 			throw unreadable(
 				`an announcement beyond the limit of ${MAX_PER_OWNER} per user or ${MAX_TOTAL} per server`,
 			);
-		own.count += added;
-		this.#count += added;
-		for (const entity of before)
-			for (const topic of topicsOf(entity)) {
-				const others = own.byTopic.get(topic);
-				if (!others?.delete(entity) || others.size > 0) continue;
-				own.byTopic.delete(topic);
-				own.filters.delete(topic);
-			}
-		for (const entity of entities) {
-			for (const topic of topicsOf(entity)) {
-				own.byTopic.set(topic, (own.byTopic.get(topic) ?? new Set()).add(entity));
-				if (/[+#]/.test(topic)) own.filters.add(topic);
-			}
-			this.#onAnnounced(owner, entity.stateTopic);
-		}
-		if (entities.length === 0) own.byConfig.delete(configTopic);
-		else own.byConfig.set(configTopic, entities);
-		if (own.count === 0) this.#byOwner.delete(owner);
-		else this.#byOwner.set(owner, own);
+		const sensor_id = (entities[0]?.feeds ?? entities[0]?.sensorId ?? "").replaceAll("\0", "");
+		const row = { id, owner, sensor_id, entities: JSON.stringify(entities) };
+		if (row.entities !== (before?.row.entities ?? "[]")) this.#unsaved.add(id);
+		if (this.#unsaved.size > 0) this.onUnsaved?.();
+		this.#replace(row, entities);
+		for (const { stateTopic } of entities) this.#onAnnounced(owner, stateTopic);
+		return before === undefined;
 	}
 
 	/** Returns the entities whose state or availability is published on a topic. A state topic may have wildcards. */
@@ -78,10 +76,75 @@ export class Announcements {
 		return [...(own.byTopic.get(topic) ?? []), ...byFilter];
 	}
 
-	/** Drops the entities of a deleted account. */
+	/** Remembers an unread message, because a broker may deliver a retained value before its announcement. */
+	hold(owner: string | null, topic: string, text: string, at: number): void {
+		const key = `${owner} ${topic}`;
+		if (key.length + text.length <= HELD.length) touch(this.#held, key, { text, at }, HELD.messages);
+	}
+
+	/** Returns the recent unread message on a topic. */
+	held(owner: string | null, topic: string, now: number): string | undefined {
+		const held = this.#held.get(`${owner} ${topic}`);
+		return held && now - held.at < HELD.ms ? held.text : undefined;
+	}
+
+	/** Returns the ids of the rows that pass a test. */
+	find(test: (row: AnnouncementsTable) => boolean): string[] {
+		return [...this.#byId.values()].flatMap(({ row }) => (test(row) ? row.id : []));
+	}
+
+	/** Drops the entities of a deleted account. Erasure deletes their rows. */
 	release(owner: string): void {
-		this.#count -= this.#byOwner.get(owner)?.count ?? 0;
-		this.#byOwner.delete(owner);
+		for (const { row } of this.#byId.values()) if (row.owner === owner) this.#replace(row, []);
+	}
+
+	/** Loads the rows with these ids, or all of them. A change made here in the meantime takes precedence. */
+	async load(kysely: Kysely<Schema>, ids?: readonly string[]): Promise<void> {
+		const [all, before] = [kysely.selectFrom("announcements").selectAll(), new Map(this.#byId)];
+		const unsaved = new Set(this.#unsaved);
+		const rows = await (ids === undefined ? all : all.where("id", "in", ids)).execute();
+		const isOld = (id: string): boolean => !unsaved.has(id) && this.#byId.get(id) === before.get(id);
+		const [gone, stored] = [(ids ?? [...before.keys()]).filter(isOld), rows.filter(({ id }) => isOld(id))];
+		for (const id of gone) if (before.has(id)) this.#replace(before.get(id)!.row, []);
+		for (const row of stored) this.#replace(row, JSON.parse(row.entities));
+	}
+
+	/** Writes the changes. They remain unsaved if that fails. */
+	async save(database: { get(): { kysely: Kysely<Schema> } }): Promise<void> {
+		while (this.#unsaved.size > 0) {
+			const ids = [...this.#unsaved].slice(0, ROWS_PER_WRITE);
+			const saved = ids.map((id) => this.#byId.get(id)?.row);
+			const rows = saved.filter((row) => row !== undefined);
+			const { kysely } = database.get();
+			await kysely.transaction().execute(async (transaction) => {
+				await transaction.deleteFrom("announcements").where("id", "in", ids).execute();
+				if (rows.length > 0) await transaction.insertInto("announcements").values(rows).execute();
+			});
+			for (const [k, id] of ids.entries()) if (this.#byId.get(id)?.row === saved[k]) this.#unsaved.delete(id);
+		}
+	}
+
+	#replace(row: AnnouncementsTable, entities: readonly Entity[]): void {
+		const own = this.#byOwner.get(row.owner) ?? { byTopic: new Map(), filters: new Set(), count: 0 };
+		const before = this.#byId.get(row.id)?.entities ?? [];
+		own.count += entities.length - before.length;
+		this.#count += entities.length - before.length;
+		for (const entity of before)
+			for (const topic of topicsOf(entity)) {
+				const others = own.byTopic.get(topic);
+				if (!others?.delete(entity) || others.size > 0) continue;
+				own.byTopic.delete(topic);
+				own.filters.delete(topic);
+			}
+		for (const entity of entities)
+			for (const topic of topicsOf(entity)) {
+				own.byTopic.set(topic, (own.byTopic.get(topic) ?? new Set()).add(entity));
+				if (/[+#]/.test(topic)) own.filters.add(topic);
+			}
+		if (entities.length === 0) this.#byId.delete(row.id);
+		else this.#byId.set(row.id, { row, entities });
+		if (own.count === 0) this.#byOwner.delete(row.owner);
+		else this.#byOwner.set(row.owner, own);
 	}
 }
 

@@ -12,6 +12,8 @@ import { isNumeric, type Signal } from "./readings.ts";
 /** A value that a device has announced by Home Assistant's MQTT discovery. */
 export interface Entity {
 	readonly sensorId: string;
+	/** The sensor that takes the place of `sensorId`, if the state topic belongs to a known device family. */
+	readonly feeds?: string | undefined;
 	readonly sensorName: string | undefined;
 	readonly signal: Signal;
 	readonly stateTopic: string;

@@ -51,36 +51,35 @@ export const DEVICE_NAMES: readonly string[] = words(
 );
 
 /** Fields that name the subject of a record in a list. */
-export const LABEL_NAMES: readonly string[] = words("name n sensor label id channel address");
+export const LABEL_NAMES: readonly string[] = words("name n sensor label title id channel address");
 
 /** Fields that name the signal of a record that has a single value. */
 export const SIGNAL_NAMES: readonly string[] = words(
-	"name n sensor label type valuetype key metric variable parameter",
+	"name n sensor label type valuetype key metric variable parameter comp",
 );
 
-interface Name {
-	readonly plain: string;
-	readonly role: Role | undefined;
-	readonly isSecretText: boolean;
-}
-
-/** Every row of a table repeats the same names. */
-const CACHE = new Map<string, Name>();
 const CACHED = { names: 4_096, length: 64 };
 
-function nameOf(key: string): Name {
-	let name = CACHE.get(key);
-	if (name === undefined) {
-		const plain = key.toLowerCase().replace(/[-_@ ]/g, "");
-		const role = SECRET.test(plain)
-			? "secret"
-			: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
-		name = { plain, role, isSecretText: SECRET_TEXT.test(plain) };
-		if (CACHE.size >= CACHED.names) CACHE.clear();
-		if (key.length <= CACHED.length) CACHE.set(key, name);
-	}
-	return name;
+/** Caches a function of a name, because every row and message repeats the same names. */
+export function cached<Result>(compute: (name: string) => Result): (name: string) => Result {
+	const results = new Map<string, { readonly result: Result }>();
+	return (name) => {
+		const entry = results.get(name);
+		if (entry !== undefined) return entry.result;
+		const result = compute(name);
+		if (results.size >= CACHED.names) results.clear();
+		if (name.length <= CACHED.length) results.set(name, { result });
+		return result;
+	};
 }
+
+const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretText: boolean } => {
+	const plain = key.toLowerCase().replace(/[-_@ ]/g, "");
+	const role = SECRET.test(plain)
+		? "secret"
+		: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
+	return { plain, role, isSecretText: SECRET_TEXT.test(plain) };
+});
 
 /** Returns a field name in lower case and without separators, so that `Device_ID` equals `deviceId`. */
 export const plainName = (key: string): string => nameOf(key).plain;

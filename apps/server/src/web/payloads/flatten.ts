@@ -1,6 +1,7 @@
 import {
 	type AttributeType,
 	describeReceived,
+	findAttributeType,
 	inferredAttribute,
 	isRecord,
 	type JsonRecord,
@@ -12,13 +13,13 @@ import {
 	typeByValue,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import { BatteryVolts } from "./battery-volts.ts";
 import { hasField, isSecret, type Role, roleOf } from "./field-names.ts";
+import { isMeasuredIn, isUnitText, type StatedUnit, unitAmong, unitInName, unitsIn } from "./field-units.ts";
 import type { JsonPath } from "./json-path.ts";
 import type { FieldHint, Preset } from "./presets.ts";
 import { isNumeric, type Readings, type SensorReadings, type Signal } from "./readings.ts";
 import { labelKeys, labelsOf } from "./record-labels.ts";
-import { findTime, findTimeAxis, isFeature, readDate } from "./record-time.ts";
+import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
 import { Position } from "./signal-names.ts";
 
 /** An array without times has one signal per element up to this length. A longer one is a series of samples. */
@@ -32,8 +33,10 @@ export interface Scope {
 	readonly time?: unknown;
 	readonly unit?: string | undefined;
 	readonly preset?: Preset | undefined;
-	/** The record in which a preset's `unitFrom` is looked up. */
-	readonly root?: JsonRecord;
+	/** Units that apply only to the fields that they name or fit. */
+	readonly units?: readonly StatedUnit[];
+	/** The innermost record. */
+	readonly record?: JsonRecord | undefined;
 	/** Whether an invalid time rejects the record. Otherwise the arrival time is used. */
 	readonly isStrict?: boolean;
 }
@@ -60,18 +63,18 @@ export class Flattener {
 	readonly #message: Readings;
 	readonly #tops = new Map<SensorReadings, Position>();
 	readonly #budget = { fields: 0 };
-	readonly #volts: BatteryVolts;
 
 	constructor(message: Readings) {
 		this.#message = message;
-		this.#volts = new BatteryVolts(message);
 	}
 
 	/** Returns the scope for a sensor's top-level fields. */
 	scope(sensor: SensorReadings, path?: JsonPath): Scope {
 		const position = this.#tops.get(sensor) ?? new Position(this.#budget);
 		this.#tops.set(sensor, position);
-		return { sensor, position, path };
+		// Every scope has all fields, because copying objects of one shape is faster.
+		const [time, unit, preset, record]: undefined[] = [];
+		return { sensor, position, path, time, unit, preset, record, units: [] };
 	}
 
 	/** Reads an object. */
@@ -86,12 +89,15 @@ export class Flattener {
 		for (const key of [...timeKeys, ...labels, ...used]) rest.delete(key);
 		let { position, unit } = outer;
 		for (const label of labelsOf(record, labels)) position = position.child(label);
-		const unitKey = position.isTop ? undefined : find("unit");
-		if (unitKey !== undefined && typeof record[unitKey] === "string") {
-			unit = record[unitKey];
-			rest.delete(unitKey);
+		const [unitKey, valueKey] = [position.isTop ? undefined : find("unit"), find("value")];
+		const stated = unitKey && record[unitKey];
+		if (typeof stated === "string") {
+			rest.delete(unitKey!);
+			// If a neighbour is named after the unit's quantity, the unit applies only to such fields.
+			if (valueKey !== undefined || ![...rest.keys()].some((key) => isMeasuredIn(stated, key))) unit = stated;
 		}
-		const scope = { ...outer, position, unit, time };
+		const units = unitsIn(record, outer.units);
+		const scope = { ...outer, position, unit, units, time, record };
 
 		const hasEnvelope =
 			!position.isTop || [...rest].some(([key, value]) => this.#isNested(key, value, scope));
@@ -109,7 +115,6 @@ export class Flattener {
 		const lastTime = this.#takeColumns(record, rest, scope);
 
 		// A unit next to a value does not apply to the value's other neighbours.
-		const valueKey = find("value");
 		const inner = { ...scope, time: time ?? lastTime };
 		// Single values come first, so that they keep their names if a nested field would get the same.
 		const members = [...rest].sort(([, a], [, b]) => Number(isGroup(a)) - Number(isGroup(b)));
@@ -122,15 +127,19 @@ export class Flattener {
 	/** Reads one field of a record. */
 	member(key: string, value: unknown, outer: Scope): void {
 		const path = { parent: outer.path, key };
-		const role = roleOf(key, value);
+		// `V` is short for "value" if the signal around it exists or is another quantity. Otherwise it means volts.
+		const around =
+			key === "V" && (this.#known(outer, outer.position) ?? findAttributeType(outer.position.key));
+		const role =
+			around !== false && (around?.type ?? "battery") === "battery" ? undefined : roleOf(key, value);
 		const named = outer.position.child(key);
 		const isIgnored = outer.preset?.ignore?.test(named.name) && !this.#known(outer, named);
 		if (role === "secret" || isIgnored) return this.#message.skip("ignored", path);
 		const isWrapper =
-			this.#known(outer, named) === undefined &&
 			(outer.position.isTop
 				? (role === "wrapper" || role === "value") && containsRecords(value)
-				: role === "value" || (role === "wrapper" && isObject(value)));
+				: role === "value" || (role === "wrapper" && isObject(value))) &&
+			this.#known(outer, named) === undefined;
 		const scope = { ...outer, path, position: isWrapper ? outer.position.child(key, "wrapper") : named };
 		if (isObject(value)) this.#object(value, scope, outer.position.isTop);
 		else if (this.#isReading(value, scope, outer.position.isTop || role === "value"))
@@ -155,8 +164,13 @@ export class Flattener {
 
 	#object(value: object, scope: Scope, isTopLevel: boolean): void {
 		const { arrived } = this.#message;
-		if (isDatedPair(value, arrived) && !scope.position.isTop && typeof value[0] === "string")
-			return this.#store({ ...scope, time: readDate(value[0], arrived) }, value[1]);
+		if (
+			isDatedRow(value, arrived) &&
+			value.length === 2 &&
+			!scope.position.isTop &&
+			typeof value[0] === "string"
+		)
+			return this.#store({ ...scope, time: readDateOrLocal(value[0], arrived) }, value[1]);
 		const type = scope.position.isTop ? undefined : this.#wholeType(scope, value);
 		if (type?.shape === "structured") return this.#store(scope, value);
 		const isPlain = isTopLevel && scope.preset === undefined && !scope.position.isTop;
@@ -176,27 +190,41 @@ export class Flattener {
 		return position.isTop ? labelKeys([value], this.#message.arrived, true)(value as JsonRecord) : [];
 	}
 
-	#list(items: readonly unknown[], scope: Scope): void {
+	/** @param isRow Whether the elements were measured together, however many there are. */
+	#list(items: readonly unknown[], scope: Scope, isRow = false): void {
 		const { arrived } = this.#message;
 		const labelsFor = labelKeys(items, arrived, false);
-		const isSeries = items.length > MAX_CHANNELS || hasOwnTimes(items, arrived);
+		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived));
 		if (!items.some(isObject) && items.some(isNumber) && scope.preset === undefined)
 			this.#message.note(
 				`The array ${scope.position.name} was read as ${isSeries ? "consecutive samples" : "one signal per element"}.`,
 			);
 		for (const [index, item] of items.entries()) {
 			const labels = isRecord(item) ? labelsFor(item) : [];
-			const isChannel = !isSeries && labels.length === 0 && !(scope.position.isTop && items.length === 1);
+			const isNamed = labels.length > 0 || isNamedTuple(item, arrived);
+			const isChannel = !isSeries && !isNamed && !(scope.position.isTop && items.length === 1);
 			const position = isChannel ? scope.position.child(String(index + 1), "channel") : scope.position;
 			const inner = { ...scope, position, path: { parent: scope.path, key: index } };
 			if (isRecord(item)) this.record(item, inner, { place: "row", labels });
+			else if (isNamedTuple(item, arrived)) this.#tuple(item, inner);
 			else if (position.isTop) this.#message.skip("unread", inner.path, item);
-			else if (isDatedPair(item, arrived))
-				this.#store({ ...inner, time: readDate(item[0], arrived) }, item[1]);
-			else if (Array.isArray(item)) this.#list(item, inner);
+			else if (isDatedRow(item, arrived)) {
+				const dated = { ...inner, time: readDateOrLocal(item[0], arrived) };
+				if (item.length === 2) this.#store(dated, item[1]);
+				else this.#list(item.slice(1), dated, true);
+			} else if (Array.isArray(item)) this.#list(item, inner);
 			else if (this.#isReading(item, inner, false)) this.#store(inner, item);
 			else this.#message.skip(item === null ? "ignored" : "unread", inner.path, item);
 		}
+	}
+
+	/** Reads `[name, value]` or `[name, value, unit]`. */
+	#tuple([name, value, ...rest]: NamedTuple, outer: Scope): void {
+		const unit = typeof rest[0] === "string" && isUnitText(rest[0]) ? rest[0] : undefined;
+		this.field(name, value, { ...outer, unit: unit ?? outer.unit, path: { parent: outer.path, key: 1 } });
+		for (const [k, other] of rest.entries())
+			if (k > 0 || unit === undefined)
+				this.#message.skip("unread", { parent: outer.path, key: k + 2 }, other);
 	}
 
 	/** Returns the time of a record, and the fields that hold it. */
@@ -227,7 +255,7 @@ export class Flattener {
 	}
 
 	/** Reads the arrays that run parallel to an array of times. Returns the last of those times. */
-	#takeColumns(record: JsonRecord, rest: Map<string, unknown>, scope: Scope): number | undefined {
+	#takeColumns(record: JsonRecord, rest: Map<string, unknown>, scope: Scope): unknown {
 		const axis = findTimeAxis(record, this.#message.arrived);
 		if (axis === undefined) return undefined;
 		const { guessedUnit, key: timeKey, times } = axis;
@@ -280,7 +308,7 @@ export class Flattener {
 	}
 
 	#storeWhole(scope: Scope, value: object): void {
-		const { unit } = scope;
+		const unit = scope.unit ?? impliedUnit(scope);
 		if (unit === undefined) this.#store(scope, value);
 		else this.#store(scope, Array.isArray(value) ? { values: value, unit } : { unit, ...value });
 	}
@@ -288,25 +316,29 @@ export class Flattener {
 	#store(scope: Scope, value: unknown): void {
 		const { path, position, preset, sensor, time, unit } = scope;
 		if (preset?.only?.test(position.name) === false) return this.#message.skip("unread", path, value);
-		const isDescribed = unit !== undefined || preset?.announced?.has(position.name);
-		const volts = isDescribed ? undefined : this.#volts.signalFor(sensor, position, value);
-		if (volts !== undefined) return sensor.add(volts, value, time);
 		position.signal ??= describeSignal(scope, value);
-		sensor.add(unit === undefined ? position.signal : { ...position.signal, unit }, value, time);
+		// A neighbour's unit may differ from row to row. The device's documented format takes precedence over it.
+		const stated = unit ?? (position.signal.unit === undefined ? impliedUnit(scope) : undefined);
+		sensor.add(stated === undefined ? position.signal : { ...position.signal, unit: stated }, value, time);
 	}
 }
 
-function describeSignal({ position, preset, root }: Scope, value: unknown): Signal {
+const impliedUnit = ({ position: { key, name }, units }: Scope): string | undefined =>
+	unitInName(name) ?? (units?.length ? unitAmong(units, key, name) : undefined);
+
+function describeSignal({ position, preset, record }: Scope, value: unknown): Signal {
 	const byName = preset?.fields?.find(([pattern]) => pattern.test(position.name))?.[1];
 	const announced = preset?.announced?.get(position.name);
 	const hint: FieldHint = announced ? { ...announced, type: announced.type ?? byName?.type } : (byName ?? {});
 	const name = hint.name ?? position.claimName();
-	const stated = hint.unitFrom === undefined ? hint.unit : root?.[hint.unitFrom];
-	const unit = typeof stated === "string" ? stated : undefined;
+	const unit = hint.unit ?? unitInName(position.name);
 	const byKey = name === position.key ? undefined : inferredAttribute(position.key, value).attribute_type;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
-	const type = hint.type ?? (isGeneric ? undefined : byKey);
-	return { name, unit, type, displayName: type && name.replaceAll("_", " ") };
+	const isTemperature =
+		(unit === "°C" || unit === "°F") && !findAttributeType(name) && !/diff|delta/i.test(name);
+	const type = hint.type ?? (isTemperature ? "temperature" : isGeneric ? undefined : byKey);
+	const displayName = type && name.replaceAll("_", " ");
+	return { name, unit, type, displayName, awaitsUnit: preset?.awaitsUnit, record };
 }
 
 /** A position is named after the object that contains it. */
@@ -328,13 +360,28 @@ const isGroup = (value: unknown): boolean => isObject(value) && !("value" in val
 
 const isNumber = (value: unknown): boolean =>
 	typeof value === "number" ||
-	(typeof value === "string" && typeof readNumberText(value, () => false) === "object");
+	(typeof value === "string" && typeof readNumberText(value, isUnitText) === "object");
 
 const containsRecords = (value: unknown): boolean =>
 	isRecord(value) || (Array.isArray(value) && value.some(isRecord));
 
-const isDatedPair = (item: unknown, arrived: number): item is [unknown, unknown] =>
-	Array.isArray(item) && item.length === 2 && !isObject(item[1]) && readDate(item[0], arrived) !== undefined;
+/** Whether a list is a date followed by values. */
+const isDatedRow = (item: unknown, arrived: number): item is unknown[] =>
+	Array.isArray(item) &&
+	item.length >= 2 &&
+	readDate(item[0], arrived) !== undefined &&
+	(item.length === 2 || readDate(item[1], arrived) === undefined) &&
+	!item.some(isObject);
+
+type NamedTuple = [name: string, value: unknown, ...rest: unknown[]];
+
+/** Several numbers after a name are not a tuple, but the name's channels or samples. */
+const isNamedTuple = (item: unknown, arrived: number): item is NamedTuple =>
+	Array.isArray(item) &&
+	/^\p{L}/u.test(typeof item[0] === "string" ? item[0] : "") &&
+	isNumber(item[1]) &&
+	!isNumeric(item[2]) &&
+	readDate(item[0], arrived) === undefined;
 
 /** Whether a record, or the first element of a list, says when it was measured. */
 function hasOwnTimes(value: object, arrived: number): boolean {
@@ -343,5 +390,5 @@ function hasOwnTimes(value: object, arrived: number): boolean {
 			findTime(value, arrived, "nested").time !== undefined || findTimeAxis(value, arrived) !== undefined
 		);
 	const [first] = value as unknown[];
-	return isRecord(first) ? findTime(first, arrived, "row").time !== undefined : isDatedPair(first, arrived);
+	return isRecord(first) ? findTime(first, arrived, "row").time !== undefined : isDatedRow(first, arrived);
 }

@@ -17,7 +17,7 @@ function unknownTopic(_: string, message: Readings): never {
 }
 
 /** Returns an inbox in which Ann has mapped these paths of the topic `t` to the signal `x` of the sensor `m`. */
-function inbox(paths: string[] = [], unit: string | null = null) {
+function inbox(paths: string[] = [], unit: string | null = null, more: Partial<Mapping> = {}) {
 	const mapped = paths.map(
 		(path): Mapping => ({
 			id: path,
@@ -27,6 +27,9 @@ function inbox(paths: string[] = [], unit: string | null = null) {
 			sensor_id: "m",
 			attribute_id: "x",
 			unit,
+			scale: 1,
+			offset: 0,
+			...more,
 		}),
 	);
 	const unrecognised = new UnrecognisedMessages();
@@ -55,6 +58,18 @@ describe("Inbox", () => {
 		expect(listed()).toEqual([]);
 	});
 
+	it("lists a guessed message, and lets mappings replace all of it", () => {
+		const guess = (text: string, message: Readings): void => {
+			asPayload(text, message);
+			message.isGuessed = true;
+		};
+		const { listed, read } = inbox(["$.raw"], "°C", { scale: 0.1 });
+		expect(read('{"raw":215,"n":1}', guess)).toEqual(["m x=21.5 °C"]);
+		expect(listed()).toMatchObject([{ is_guessed: false }]);
+		expect(read('{"n":1}', guess)).toEqual(["s n=1"]);
+		expect(listed()).toMatchObject([{ is_guessed: true, fields: [{ path: "$.n" }] }]);
+	});
+
 	it("lists the unread fields of a message for its sender, or for the server", () => {
 		const { listed, read } = inbox();
 		read('{"air":{"co2":5,"mode":"eco"}}', asPayload, { sender: OPEN });
@@ -77,6 +92,27 @@ describe("Inbox", () => {
 		const payload = { ts: NOW - 9_000, a: { ts: NOW - 5_000, b: { c: 7 } } };
 		expect(read(JSON.stringify(payload))).toEqual(["s a_b_c=7 @-5", "m x=7 cm @-5"]);
 		expect(read(JSON.stringify({ ...payload, a: { b: { c: 7 } } }), unknownTopic)).toEqual(["m x=7 cm @-9"]);
+	});
+
+	it("takes the sensor from the topic and a field, and scales numbers", () => {
+		const { read } = inbox(["$.raw"], "°C", { sensor_id: "{2}-{$.node}", scale: 0.1, offset: -40 });
+		const from = (payload: object) => read(JSON.stringify(payload), unknownTopic, { topic: "radio/barn" });
+		expect(from({ node: 7, raw: 635 })).toEqual(["barn-7 x=23.5 °C"]);
+		expect(from({ node: "b", raw: "400" })).toEqual(["barn-b x=0 °C"]);
+		expect(from({ node: 7, raw: null })).toEqual(["barn-7 x=null °C"]);
+		for (const node of [undefined, "", {}]) expect(() => from({ node, raw: 1 })).toThrow("It was t");
+	});
+
+	it("lets a mapping replace what it would read for the same signal", () => {
+		const { listed, read } = inbox(["$.distance"], "cm", {
+			sensor_id: "s",
+			attribute_id: "distance",
+			scale: 0.1,
+		});
+		expect(read('{"distance":870,"a":1}')).toEqual(["s a=1", "s distance=87 cm"]);
+		expect(listed()).toEqual([]);
+		read('{"distance":870}', asPayload, { sender: OPEN });
+		expect(listed(null)).toMatchObject([{ unitless: "distance", fields: [{ path: "$.distance" }] }]);
 	});
 
 	it("accepts an unreadable message if a mapping of its sender applies, unless it is empty", () => {

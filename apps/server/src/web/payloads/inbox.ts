@@ -1,8 +1,9 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import { parsePath, valueAt } from "./json-path.ts";
-import type { Mappings } from "./mappings.ts";
+import { numberIn } from "./field-units.ts";
+import { PLACEHOLDER, parsePath, valueAt } from "./json-path.ts";
+import type { Mapping, Mappings } from "./mappings.ts";
 import { parseDocument } from "./parse-text.ts";
 import { type KnownAttributes, Readings } from "./readings.ts";
 import { timesIn } from "./record-time.ts";
@@ -69,25 +70,56 @@ export class Inbox {
 			if (isMapped) return message;
 			throw error;
 		}
-		this.#map(owner, topic, text, message);
-		if (message.unread.length > 0) unrecognised.add({ owner, topic, at, problem: null }, message.unread);
+		const { isGuessed } = message;
+		const isReplaced = isGuessed && this.#context.mappings.of(owner, topic).length > 0;
+		const mapped = isReplaced ? new Readings(at, known) : message;
+		if (this.#map(owner, topic, text, mapped)) message = mapped;
+		if (!isGuessed && message.unitless.size + message.unread.length === 0) return message;
+		const unitless = [...message.unitless].join(", ").slice(0, LIMITS.nameLength).toWellFormed();
+		if (unitless !== "") message.note(`The unit of ${unitless} is unknown, so none was stored.`);
+		// All fields are listed then, so that a mapping can correct them.
+		const fields = unitless || isGuessed ? [{ path: undefined, value: parseDocument(text) }] : message.unread;
+		const entry = { owner, topic, at, problem: null, unitless, is_guessed: message.isGuessed };
+		if (fields.length > 0) unrecognised.add(entry, fields);
 		return message;
 	}
 
-	/** Adds the values that the owner's mappings select. Returns whether there were any. */
+	/** Adds the values that the owner's mappings select, in place of those read for the same signals. Returns whether there were any. */
 	#map(owner: string | null, topic: string, text: string, message: Readings): boolean {
 		const mappings = this.#context.mappings.of(owner, topic);
 		if (mappings.length === 0) return false;
 		const document = parseDocument(text);
 		const timeAround = timesIn(document, message.arrived);
-		let isMapped = false;
-		for (const { attribute_id: name, path, sensor_id, unit } of mappings) {
-			const keys = parsePath(path) ?? [];
-			const value = valueAt(document, keys);
-			if (value === undefined || text === "") continue;
-			message.sensor(sensor_id).add({ name, unit: unit ?? undefined }, value, timeAround(keys));
-			isMapped = true;
-		}
-		return isMapped;
+		const values = mappings.flatMap((mapping) => {
+			const keys = parsePath(mapping.path) ?? [];
+			const [value, id] = [valueAt(document, keys), sensorIdOf(mapping, topic, document)];
+			if (value === undefined || id === undefined || text === "") return [];
+			const signal = { name: mapping.attribute_id, unit: mapping.unit ?? undefined };
+			return { id, signal, value: scaled(value, mapping), time: timeAround(keys) };
+		});
+		for (const [id, own] of Map.groupBy(values, (each) => each.id))
+			message.sensor(id).remove(new Set(own.map(({ signal }) => signal.name)));
+		for (const { id, signal, time, value } of values) message.sensor(id).add(signal, value, time);
+		return values.length > 0;
 	}
+}
+
+/** Fills in the placeholders of a sensor id. Returns undefined if the message lacks one of them. */
+function sensorIdOf({ sensor_id }: Mapping, topic: string, document: unknown): string | undefined {
+	let isComplete = true;
+	const id = sensor_id.replace(PLACEHOLDER, (_, source: string) => {
+		const keys = parsePath(source);
+		const part = keys === undefined ? topic.split("/")[Number(source) - 1] : valueAt(document, keys);
+		isComplete &&= typeof part === "number" || (typeof part === "string" && part !== "");
+		return isComplete ? String(part).slice(0, LIMITS.idBytes + 1) : "";
+	});
+	return isComplete ? id : undefined;
+}
+
+function scaled(value: unknown, mapping: Mapping): unknown {
+	const [{ offset, scale }, number] = [mapping, numberIn(value)];
+	if (scale === 1 && offset === 0) return value;
+	if (Array.isArray(value)) return value.map((each) => scaled(each, mapping));
+	// Further digits are rounding noise, as in 235 × 0.1.
+	return Number.isFinite(number) ? Number((number! * scale + offset).toPrecision(15)) : value;
 }

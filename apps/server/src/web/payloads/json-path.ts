@@ -29,6 +29,9 @@ export function parsePath(text: string): (string | number)[] | undefined {
 	return keys;
 }
 
+/** A placeholder in a mapping's sensor id: a level of the topic, counted from 1, or the path of a field. */
+export const PLACEHOLDER = /\{([1-9]\d*|\$[^{}]*)\}/g;
+
 /** Returns the value at these keys, or undefined if there is none. */
 export function valueAt(document: unknown, keys: readonly (string | number)[]): unknown {
 	let value = document;

@@ -66,11 +66,23 @@ describe("message mappings", () => {
 		expect(["ann", null, "bob"].map((owner) => mappings.of(owner, "garden").length)).toEqual([1, 1, 0]);
 	});
 
+	it("apply to every topic that their wildcards match, also after a reload", async () => {
+		await create(ANN, { topic: "beds/+/raw", sensor_id: "{2}", scale: 0.5, offset: -1 });
+		await create(ANN, { topic: "beds/a/raw" });
+		await mappings.load();
+		expect(
+			["beds/a/raw", "beds/b/raw", "beds/b", ""].map((topic) => mappings.of("ann", topic).length),
+		).toEqual([2, 1, 0, 0]);
+		expect(mappings.of("ann", "beds/b/raw")).toMatchObject([{ scale: 0.5, offset: -1 }]);
+		expect(mappings.of("bob", "beds/b/raw")).toEqual([]);
+	});
+
 	it.each([
 		["forbidden", GUEST, {}],
 		["forbidden", ANN, { scope: "server" }],
 		["bad_request", ANN, { path: "$..soil" }],
 		["bad_request", ANN, { sensor_id: "a\u0007" }],
+		["bad_request", ANN, { sensor_id: "{$..node}" }],
 		["invalid_attribute_id", ANN, { attribute_id: " " }],
 	])("are rejected with %s (case %#)", async (code, who, more) => {
 		expect(await create(who, more)).toMatchObject({ code });

@@ -14,7 +14,7 @@ import { z } from "zod";
 import type { Identity } from "../../policy/identity.ts";
 import { type Action, may } from "../../policy/may.ts";
 import { ownerOf } from "./inbox.ts";
-import { formatPath, type JsonPath, parsePath } from "./json-path.ts";
+import { formatPath, type JsonPath, PLACEHOLDER, parsePath } from "./json-path.ts";
 import type { Mapping, Mappings } from "./mappings.ts";
 import type { UnrecognisedMessages } from "./unrecognised.ts";
 
@@ -102,12 +102,16 @@ export async function mappingRoutes(
 				response: { 200: z.object({ mapping: messageMappingSchema }) },
 			},
 		},
-		async ({ body: { attribute_id, path, scope, sensor_id, topic, unit }, identity }) => {
+		async ({
+			body: { attribute_id, offset = 0, path, scale = 1, scope, sensor_id, topic, unit },
+			identity,
+		}) => {
 			const owner_id = scope === "server" ? null : ownerOf(identity);
 			if (!may(identity, "change", { kind: "messages", owner: owner_id }))
 				throw new SensoctoError("forbidden");
 			const keys = parsePath(path);
-			if (keys === undefined)
+			const isInvalid = ([, source]: string[]) => source![0] === "$" && parsePath(source!) === undefined;
+			if (keys === undefined || [...sensor_id.matchAll(PLACEHOLDER)].some(isInvalid))
 				throw new SensoctoError("bad_request", { received: "a path that is not of the form $.name[0]" });
 			const name = readAttributeName(attribute_id);
 			if (name === undefined) throw new SensoctoError("invalid_attribute_id");
@@ -121,7 +125,9 @@ export async function mappingRoutes(
 				sensor_id,
 				path: formatPath(keys.reduce<JsonPath>((parent, key) => ({ parent, key }), undefined)),
 				attribute_id: name.name ?? name.id,
-				unit: unit || null,
+				unit: unit?.trim() || null,
+				scale,
+				offset,
 			});
 			return { mapping: view(mapping) };
 		},

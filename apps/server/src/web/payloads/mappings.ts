@@ -4,6 +4,7 @@ import { type Selectable, sql } from "kysely";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { isValidFilter, matchesFilter } from "../mqtt/topic-filter.ts";
 import type { MessageMappingsTable } from "./tables.ts";
 
 /** A stored mapping. */
@@ -11,8 +12,9 @@ export type Mapping = Omit<Selectable<MessageMappingsTable>, "created_at" | "upd
 
 const MAX_PER_OWNER = 1_000;
 
-/** Returns the key of one owner's topic. */
-const topicKey = (owner: string | null, topic: string): string => `${owner ?? ""} ${topic}`;
+/** Returns the key of one owner's topic. An owner's filters with wildcards share one key. */
+const topicKey = (owner: string | null, topic: string): string =>
+	`${owner ?? ""} ${/[+#]/.test(topic) && isValidFilter(topic) ? "#" : topic}`;
 
 /** The mappings of all owners. A change is stored before it takes effect. */
 export class Mappings {
@@ -30,7 +32,7 @@ export class Mappings {
 	async load(ids?: readonly string[]): Promise<void> {
 		const all = this.#kysely
 			.selectFrom("message_mappings")
-			.select(["id", "owner_id", "topic", "path", "sensor_id", "attribute_id", "unit"]);
+			.select(["id", "owner_id", "topic", "path", "sensor_id", "attribute_id", "unit", "scale", "offset"]);
 		const rows = await (ids === undefined ? all : all.where("id", "in", ids)).execute();
 		this.#update(ids ?? [], rows);
 	}
@@ -47,7 +49,9 @@ export class Mappings {
 	/** Returns the mappings that apply to a sender's messages on a topic. */
 	of(owner: string | null, topic: string): readonly Mapping[] {
 		this.#byTopic ??= Map.groupBy(this.#byId.values(), (each) => topicKey(each.owner_id, each.topic));
-		return this.#byTopic.get(topicKey(owner, topic)) ?? [];
+		const filters = this.#byTopic.get(topicKey(owner, "#")) ?? [];
+		const exact = (topic !== "#" && this.#byTopic.get(`${owner ?? ""} ${topic}`)) || [];
+		return [...exact, ...filters.filter((each) => matchesFilter(each.topic, topic))];
 	}
 
 	/** Creates a mapping. @throws SensoctoError `too_many_mappings`, `signal_already_mapped` */

@@ -27,6 +27,8 @@ async function readAll(messages: readonly Message[], encode: (text: string) => B
 		sensor_id: "m",
 		attribute_id: "x",
 		unit: "%",
+		scale: 2,
+		offset: 0,
 	};
 	const reader = new MessageReader({
 		clock,
@@ -71,7 +73,7 @@ it.each<[string, Message[], string]>([
 		],
 		'"count":2',
 	],
-	["a mapped field", [["mapped", '{"a":{"b":5}}', MQTT]], '"x":{"value":5,"unit":"%"}'],
+	["a mapped field", [["mapped", '{"a":{"b":5}}', MQTT]], '"x":{"value":10,"unit":"%"}'],
 	["a retained message", [["sensocto/s/temperature", "21", MQTT]], '"isRepeated":true'],
 	[
 		"an announced entity",

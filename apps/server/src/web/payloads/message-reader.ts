@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import {
 	CATALOGUE,
@@ -22,6 +23,7 @@ import type { Mapping } from "./mappings.ts";
 import { unreadable } from "./payload-limits.ts";
 import { readPayload } from "./read-payload.ts";
 import type { KnownAttribute, KnownAttributes, SensorEvent, SensorReadings } from "./readings.ts";
+import { type OffsetOf, placeTimes, timeZones } from "./time-zones.ts";
 import { exceeds } from "./unpack.ts";
 import { type Unrecognised, UnrecognisedMessages } from "./unrecognised.ts";
 
@@ -62,15 +64,17 @@ function read(
 	incoming: Incoming,
 	format: Format,
 	announced: Announced,
+	offsetOf: OffsetOf,
 ): ReadMessage<SensorEvent[]> {
 	let publication: Publication = {};
 	const message = new Inbox(context).read(incoming, (text, into) => {
 		if (format.kind === "any") readPayload(text, into, format);
 		else if (format.kind === "lines") readLineProtocol(text, into, "", format.precision);
-		else publication = readPublication(incoming.topic, text, into, announced);
+		else publication = readPublication(incoming.topic, text, into, announced, format.retain);
 	});
 	const { ignored, notes, problem, unread } = message;
 	const sensors = message.sensors.map((sensor) => {
+		placeTimes(sensor, message, offsetOf, format.kind === "mqtt" && format.mayRepeat);
 		sensor.keepsTimes ||= format.kind === "mqtt" && format.retain;
 		const { count, gateway, id, isRecording, name } = sensor;
 		const isRepeated = format.kind === "mqtt" && format.mayRepeat && isRepetition(sensor, message);
@@ -104,9 +108,8 @@ type JobCalls = {
 		name: string,
 	) => (Omit<KnownAttribute, "type"> & { type: string }) | undefined;
 	readonly unrecognised: (message: Unrecognised) => void;
-	readonly on: Announced["on"];
-	readonly set: Announced["set"];
-};
+	readonly offsetOf: OffsetOf;
+} & { readonly [Call in keyof Announced]: Announced[Call] };
 
 const TYPES = new Map([...CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED].map((type) => [type.type, type]));
 
@@ -145,7 +148,7 @@ function readInThread(
 			topic,
 			payload: typeof payload === "string" ? payload : Buffer.from(payload),
 		};
-		const message = read(context, incoming, format, calls);
+		const message = read(context, incoming, format, calls, calls.offsetOf);
 		return {
 			...message,
 			sensors: message.sensors.map((sensor) => ({ ...sensor, events: sensor.events.map(pack) })),
@@ -164,13 +167,14 @@ const threads = new Threads(import.meta.url, readInThread);
 /** Dependencies of {@link MessageReader}. */
 export interface MessageReaderContext extends InboxContext {
 	readonly clock: Clock;
-	readonly announcements: Pick<Announcements, "on" | "set">;
+	readonly announcements: Announcements;
 }
 
 /** Reads the messages of HTTP and MQTT devices. Large ones are read on worker threads, where their senders take turns. */
 export class MessageReader {
 	readonly #context: MessageReaderContext;
 	readonly #queue: FairQueue;
+	readonly #zones = timeZones(() => this.#context.clock.now());
 
 	constructor(context: MessageReaderContext) {
 		this.#context = context;
@@ -192,13 +196,18 @@ export class MessageReader {
 		const announced: Announced = {
 			on: (each) => announcements.on(owner, each),
 			set: (each, entities) => announcements.set(owner, each, entities),
+			held: (each) => announcements.held(owner, each, clock.now()),
+			hold: (each, text) => announcements.hold(owner, each, text, clock.now()),
 		};
-		if (!exceeds(payload, MAX_INLINE_BYTES)) return read(this.#context, incoming, format, announced);
+		const offsetOf: OffsetOf = (id, ...rest) => this.#zones(hash("sha1", `${owner} ${id}`), ...rest);
+		if (!exceeds(payload, MAX_INLINE_BYTES))
+			return read(this.#context, incoming, format, announced, offsetOf);
 		const stored = attributesOf(sender);
 		const job = { topic, payload, format, at: clock.now(), mappings: mappings.of(owner, topic) };
 		const message = await this.#queue.run(owner ?? "", () =>
 			threads.run(job, {
 				...announced,
+				offsetOf,
 				known: (sensorId, name) => {
 					const found = stored(sensorId, name) ?? declared?.(sensorId, name);
 					return found && { ...found, type: found.type.type };

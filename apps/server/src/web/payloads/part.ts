@@ -1,4 +1,4 @@
-import type { Scope } from "@sensocto/supervision";
+import type { Release, Scope } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { NamesPart } from "../../domain/names/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
@@ -17,6 +17,7 @@ interface Dependencies {
 }
 
 const EXPIRE_MS = 600_000;
+const SAVE_MS = 1_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
 export function payloadsPart({ clock, log, parts }: Base, { accounts, database, names }: Dependencies) {
@@ -35,20 +36,36 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 		unrecognised.remove(personId);
 		announcements.release(personId);
 	});
-	names.ownership.onPurged(() => {
-		const ids = mappings.all().map(({ id }) => id);
-		if (ids.length > 0)
-			mappings.load(ids).catch((err: unknown) => log.warn({ err }, "failed to reload mappings"));
+	const load = (ids?: readonly string[]) => announcements.load(database.ref.get().kysely, ids);
+	const reload = (ids: string[], run: typeof load): unknown =>
+		ids.length > 0 && run(ids).catch((err: unknown) => log.warn({ err }, "failed to reload device formats"));
+	names.ownership.onPurged((sensorId) => {
+		const mapped = mappings.all().map(({ id }) => id);
+		const announced = announcements.find(({ sensor_id }) => sensorId.startsWith(sensor_id));
+		reload(mapped, (ids) => mappings.load(ids));
+		reload(announced, load);
 	});
+	const failed = (err: unknown): void => log.debug({ err }, "failed to save announcements");
 	const start = async (scope: Scope): Promise<void> => {
-		await mappings.load();
+		await Promise.all([mappings.load(), load()]);
+		// The timer runs only while changes are unsaved, so that an idle server does not wake up.
+		let stopSaving: Release | undefined;
+		const saved = (): void => {
+			stopSaving?.();
+			stopSaving = undefined;
+		};
+		announcements.onUnsaved = () => {
+			stopSaving ??= scope.every(SAVE_MS, () => announcements.save(database.ref).then(saved, failed));
+		};
+		announcements.onUnsaved();
 		scope.every(EXPIRE_MS, () => unrecognised.expire(clock.now()));
 	};
+	const stop = () => announcements.save(database.ref).catch(failed);
 	return parts.make(
 		{
-			workers: [worker("MessageMappings", () => ({ start }))],
+			workers: [worker("MessageMappings", () => ({ start, stop }))],
 			routes: (app) => mappingRoutes(app, { clock, mappings, unrecognised }),
-			caches: { message_mappings: (ids) => mappings.load(ids) },
+			caches: { message_mappings: (ids) => mappings.load(ids), announcements: load },
 			resources: {
 				message_mappings: {
 					title: "Message mappings",

@@ -5,8 +5,6 @@ import { valueAt } from "./json-path.ts";
 export interface FieldHint {
 	readonly type?: string | undefined;
 	readonly unit?: string | undefined;
-	/** The member of the message that contains the unit. */
-	readonly unitFrom?: string;
 	/** Replaces the signal's name. */
 	readonly name?: string;
 }
@@ -25,8 +23,10 @@ export interface Preset {
 	readonly deviceName?: string;
 	/** Paths of the message's time, best first. */
 	readonly time?: readonly string[];
-	/** Whether a time without a zone is local time. */
-	readonly hasLocalTime?: true;
+	/** Whether the device sends each reading when it is measured, and never a backlog. */
+	readonly isLive?: true;
+	/** Whether the device states its units only by Home Assistant discovery. */
+	readonly awaitsUnit?: true;
 	/** Whether the sender has a reliable clock and uploads backlogs. */
 	readonly keepsTimes?: true;
 	/** Fields that are no readings. */
@@ -50,17 +50,16 @@ function fields(hints: Readonly<Record<string, string | FieldHint>>): NonNullabl
 const ANY = /^/;
 const NOTHING = /(?!)/;
 const CELSIUS = { type: "temperature", unit: "°C" };
-const FAHRENHEIT = { type: "temperature", unit: "°F" };
 const HUMIDITY = { type: "humidity" };
 const BATTERY = { type: "battery" };
 
 const TASMOTA_SENSOR: Preset = {
 	time: ["Time"],
-	hasLocalTime: true,
+	isLive: true,
 	ignore: /^(?:Time|\w+Unit)$|_TotalStartTime$/,
 	fields: fields({
-		"[^_]*(?:Temperature|DewPoint)[^_]*": { unitFrom: "TempUnit" },
-		"[^_]*Pressure[^_]*": { unitFrom: "PressureUnit" },
+		Distance: "cm",
+		Illuminance: "lux",
 		Power: "W",
 		ApparentPower: "VA",
 		ReactivePower: "var",
@@ -71,7 +70,9 @@ const TASMOTA_SENSOR: Preset = {
 	}),
 };
 
-const TASMOTA_STATE = {
+const TASMOTA_STATE: Preset = {
+	time: ["Time"],
+	isLive: true,
 	only: /^(?:POWER\d*|Dimmer|Wifi_Signal)$/,
 	fields: fields({ Wifi_Signal: { name: "wifi_signal" } }),
 };
@@ -81,11 +82,10 @@ const SHELLY: Preset = {
 	fields: fields({
 		"apower|act_power": "W",
 		aprt_power: "VA",
-		"voltage|battery_V": "V",
+		voltage: "V",
 		current: "A",
 		freq: "Hz",
 		"aenergy_total|act_energy|act_ret_energy|total_act|total_act_ret": "Wh",
-		tC: CELSIUS,
 		rh: HUMIDITY,
 		battery_percent: BATTERY,
 		lux: { type: "light" },
@@ -96,26 +96,8 @@ const SHELLY: Preset = {
 const RTL_433: Preset = {
 	device: ["type", "model", "subtype", "channel", "id"],
 	time: ["time"],
-	hasLocalTime: true,
+	isLive: true,
 	ignore: /^(?:time|type|model|subtype|channel|id|mic|mod|protocol|sequence_num|message_type)$/,
-	fields: fields({
-		C: CELSIUS,
-		F: FAHRENHEIT,
-		hPa: "hPa",
-		kPa: "kPa",
-		PSI: "psi",
-		km_h: "km/h",
-		mi_h: "mph",
-		m_s: "m/s",
-		mm_h: "mm/h",
-		mm: "mm",
-		in: "in",
-		deg: "°",
-		mV: "mV",
-		V: "V",
-		W: "W",
-		kWh: "kWh",
-	}),
 };
 
 /** The presets. Those with `when` are tried in this order. */
@@ -131,6 +113,7 @@ export const PRESETS = {
 	tasmotaSensor: TASMOTA_SENSOR,
 	tasmotaState: { ...TASMOTA_STATE, ignore: /^(?!(?:POWER\d*|Dimmer|Wifi|Wifi_Signal)$)/ },
 	tasmotaResult: { ...TASMOTA_STATE, ignore: /^Time$/ },
+	esphome: { awaitsUnit: true },
 	shellyNotification: {
 		...SHELLY,
 		when: { method: /^Notify(?:Full)?Status$/, src: ANY },
@@ -147,7 +130,6 @@ export const PRESETS = {
 			power: "W",
 			voltage: "V",
 			current: "A",
-			temperature_f: FAHRENHEIT,
 			lux: { type: "light" },
 		}),
 	},
@@ -155,7 +137,8 @@ export const PRESETS = {
 		time: ["last_seen"],
 		ignore: /^(?:last_seen|elapsed|update|update_available|device)$/,
 		fields: fields({
-			"device_temperature|local_temperature|[^_]+_setpoint": CELSIUS,
+			// `temperature_unit` only sets the device's display.
+			"temperature|[^_]+_setpoint": CELSIUS,
 			illuminance_lux: { type: "light" },
 			power: "W",
 			current: "A",
@@ -208,6 +191,8 @@ export const PRESETS = {
 	},
 	rtl433: { ...RTL_433, when: { time: ANY, model: ANY, id: ANY } },
 	rtl433Channel: { ...RTL_433, when: { time: ANY, model: ANY, channel: ANY } },
+	meshtastic: { when: { type: /^telemetry$/, from: ANY, sender: ANY }, root: "payload", device: ["from"] },
+	davis: { when: { "data.conditions.0.lsid": ANY }, fields: fields({ "temp|temp_in|dew_point": "°F" }) },
 	healthAutoExport: { when: { "data.metrics.0.units": ANY }, keepsTimes: true },
 	sensorCommunity: {
 		when: { "sensordatavalues.0.value_type": ANY },
@@ -224,7 +209,6 @@ export const PRESETS = {
 		when: { dateutc: ANY },
 		ignore: /^(?:dateutc|runtime|heap|interval)$/,
 		fields: fields({
-			"temp(?:in|\\d)?f|dewptf|windchillf": FAHRENHEIT,
 			"humidity(?:in|\\d)": HUMIDITY,
 			"barom(?:rel|abs)?in": { type: "pressure", unit: "inHg" },
 			"[^_]+mph[^_]*|maxdailygust": "mph",

@@ -4,9 +4,9 @@ import { type JsonPath, valueAt } from "./json-path.ts";
 import { unreadable } from "./payload-limits.ts";
 import { type Preset, presetFor } from "./presets.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
-import { deviceKeys, labelKeys, labelsOf } from "./record-labels.ts";
-import { readDate, readLocalTime } from "./record-time.ts";
-import { RowLayout } from "./row-layout.ts";
+import { deviceKeys, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
+import { readDateOrLocal } from "./record-time.ts";
+import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
 
 /** The destination of a message. */
@@ -69,9 +69,10 @@ export class JsonReader {
 		const { arrived } = this.#message;
 		const records = rows.filter(needsInterpreting);
 		const labelsFor = labelKeys(records, arrived, true);
+		const keysOf = place === "message" ? senderKeys : deviceKeys;
 		let devices: Set<string> | undefined;
 		const isAlone = (): boolean => {
-			devices ??= new Set(records.map((row) => labelsOf(row, deviceKeys(row)).join("/")));
+			devices ??= new Set(records.map((row) => labelsOf(row, keysOf(row)).join("/")));
 			return devices.size === 1;
 		};
 		let layout: RowLayout | undefined;
@@ -86,8 +87,8 @@ export class JsonReader {
 				this.#withPreset(row, path, preset);
 				continue;
 			}
-			if (layout?.read(row, arrived)) continue;
-			const keys = deviceKeys(row);
+			if (layout?.(row)) continue;
+			const keys = keysOf(row);
 			const sensor = keys.length === 0 ? this.#sensor : this.#sensorOf(row, keys, isAlone());
 			const scope = { ...this.#flattener.scope(sensor, path), isStrict: isTable };
 			// The addressed sensor stores the name of its device, by which later messages are told apart.
@@ -98,7 +99,7 @@ export class JsonReader {
 			const before = sensor.readings.length;
 			this.#flattener.record(row, scope, { place, labels: labelsFor(row), used: keys });
 			if (place === "row" && keys.length === 0)
-				layout = RowLayout.of(row, sensor, sensor.readings.slice(before), arrived);
+				layout = layoutOf(row, sensor, sensor.readings.slice(before), arrived);
 		}
 	}
 
@@ -150,10 +151,11 @@ export class JsonReader {
 		const name = preset.deviceName && at(record, preset.deviceName);
 		if (typeof name === "string" && name !== "") sensor.name = name;
 		sensor.keepsTimes ||= preset.keepsTimes === true;
-		// Only a live message shows its time zone.
-		const read = preset.hasLocalTime && path === undefined ? readLocalTime : readDate;
-		const time = preset.time?.map((key) => read(at(record, key), arrived)).find((each) => each !== undefined);
-		const scope: Scope = { ...this.#flattener.scope(sensor, path), preset, time, root: record };
+		sensor.isLive = preset.isLive === true && path === undefined;
+		const time = preset.time
+			?.map((key) => readDateOrLocal(at(record, key), arrived))
+			.find((each) => each !== undefined);
+		const scope: Scope = { ...this.#flattener.scope(sensor, path), preset, time };
 		if (preset.root === undefined)
 			return this.#flattener.record(record, scope, { place: preset.time ? "body" : "message" });
 
@@ -167,7 +169,7 @@ export class JsonReader {
 		}
 		if (!isRecord(root)) return;
 		const rootPath = keys.reduce<JsonPath>((parent, key) => ({ parent, key }), path);
-		this.#flattener.record(root, { ...scope, root, path: rootPath }, { place: "body" });
+		this.#flattener.record(root, { ...scope, path: rootPath }, { place: "body" });
 	}
 }
 

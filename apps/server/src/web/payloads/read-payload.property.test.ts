@@ -64,7 +64,12 @@ it("reads any payload on any topic, or rejects it with an error from the catalog
 		fc.property(topic, payload, (name, bytes) => {
 			const message = emptyMessage();
 			try {
-				readPublication(name, unpack(bytes), message, { on: () => [], set: () => {} });
+				readPublication(name, unpack(bytes), message, {
+					on: () => [],
+					set: () => true,
+					held: () => undefined,
+					hold: () => {},
+				});
 				for (const sensor of message.sensors) expect(sensor.events().length > 0).toBe(!sensor.isHeartbeat);
 			} catch (error) {
 				if (!(error instanceof SensoctoError)) throw error;

@@ -28,6 +28,46 @@ const of = (attribute_id: string, payload: unknown, timestamp: unknown = NOW) =>
 	timestamp,
 });
 
+it.each([
+	[{ log: [{ ts: { value: S - 60 }, co2: { value: 5 } }] }, "s log_co2=5 @-60"],
+	[{ time: { value: 60, unit: "s" } }, "s time=60 s"],
+	[{ header: { timestamp: S - 60 }, body: { co2: 5 } }, "s co2=5 @-60"],
+	[{ header: { timestamp: S - 60 }, ts: S - 5, co2: 5 }, "s co2=5 @-5"],
+	[{ meta: { created_at: S - 60 }, co2: 5 }, "s co2=5"],
+	[
+		{
+			obs: [
+				[S - 60, 1, 2],
+				[S, 3, 4],
+			],
+		},
+		"s obs_1=1 @-60; s obs_2=2 @-60; s obs_1=3 @0; s obs_2=4 @0",
+	],
+	[
+		{
+			list: [
+				["flow", 2.5, "l/min"],
+				["pulses", 7],
+				["password", 1234],
+			],
+		},
+		"s list_flow=2.5 l/min; s list_pulses=7",
+	],
+	[
+		{
+			rooms: [
+				{ title: "in", co2: 5 },
+				{ title: "out", co2: 4 },
+			],
+		},
+		"s rooms_in_co2=5; s rooms_out_co2=4",
+	],
+	[{ air: { abs: "990 hPa", band: "868M" } }, 's air_abs="990 hPa"'],
+	[{ sun: "13.4 W/m2" }, "s sun=13.4 W/m2"],
+])("finds the names, times and units in %j", (payload, expected) => {
+	expect(values(payload)).toBe(expected);
+});
+
 describe("flat payloads", () => {
 	it("have one value per attribute, with an optional timestamp", () => {
 		expect(events('{"temp": 23.5}')).toEqual([{ event: "data", payload: { data: { temp: 23.5 } } }]);

@@ -4,8 +4,11 @@ import {
 	type JsonRecord,
 	LIMITS,
 	type Message,
+	OTHER_NUMBER,
+	readNumberText,
 	type SensoctoError,
 } from "@sensocto/protocol";
+import { doubtAbout, isBatteryVoltage, isUnitText } from "./field-units.ts";
 import type { JsonPath } from "./json-path.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
 import { readDate } from "./record-time.ts";
@@ -30,14 +33,18 @@ export interface Signal {
 	readonly type?: string | undefined;
 	readonly unit?: string | undefined;
 	readonly displayName?: string | undefined;
+	/** Whether the device states its units only in an announcement, which may arrive later. */
+	readonly awaitsUnit?: boolean | undefined;
+	/** The record with its first value. The other fields may cast doubt on a default unit. */
+	readonly record?: JsonRecord | undefined;
 }
 
 /** One value of a signal. The sensor's channel interprets both the value and the time. */
 export interface Reading {
 	readonly name: string;
 	readonly value: unknown;
-	/** Undefined for the arrival time. */
-	readonly time: unknown;
+	/** Undefined for the arrival time. A date without a zone is text until `placeTimes` has run. */
+	time: unknown;
 	/** The original, if the device sent a measurement in the channel's own format. */
 	readonly measurement?: unknown;
 }
@@ -56,18 +63,20 @@ const RECORDING_MS = HOUR_MS;
 /** The part of a message that belongs to one sensor. */
 export class SensorReadings {
 	readonly id: string;
-	readonly readings: Reading[] = [];
+	readings: Reading[] = [];
 	/** The display name, if the message has one. */
 	name: string | undefined;
 	/** The sensor through which this one sends. */
 	gateway: string | undefined;
 	/** Whether old dates are real. Otherwise the server takes a date that is days off for a wrong clock. */
 	keepsTimes = false;
+	/** Whether the device sends each reading when it is measured, and never a backlog. */
+	isLive = false;
 	/** Whether the device has sent a message without values, which keeps its sensor online. */
 	isHeartbeat = false;
 	readonly #message: Readings;
 	readonly #registered = new Set<string>();
-	readonly #events: SensorEvent[] = [];
+	#events: SensorEvent[] = [];
 	#columnValues = 0;
 
 	constructor(id: string, message: Readings) {
@@ -94,16 +103,45 @@ export class SensorReadings {
 		});
 	}
 
-	/** Adds a value. A new signal is registered first if it has a type or a display name. */
+	/** Adds a value. A new signal is registered first, unless its name implies everything about it. */
 	add(signal: Signal, value: unknown, time: unknown): void {
-		const { displayName, name, type, unit } = signal;
-		if ((type ?? displayName) !== undefined && !this.#registered.has(name)) {
-			if (this.#message.known(this.id, name) === undefined) this.register({ name, type, displayName });
-			this.#registered.add(name);
+		const { displayName, name, unit } = signal;
+		if ((unit !== undefined || !this.#registered.has(name)) && isBatteryVoltage(signal, value, this.#known)) {
+			const guess = `${name} was read as volts instead of percent, and stored as ${name}_volts.`;
+			if (unit === undefined && isNumeric(value)) this.#message.note(guess);
+			return this.add({ name: `${name}_volts`, unit: unit ?? "V" }, value, time);
 		}
+		// Looking a signal up is slow, so it is avoided where the name implies everything.
+		const { isGuessed } = this.#message;
+		const needsCheck =
+			!this.#registered.has(name) && (signal.type ?? displayName ?? doubtAbout(signal, value, isGuessed));
+		if (needsCheck && this.#message.known(this.id, name) === undefined) {
+			const doubt = doubtAbout(signal, value, isGuessed);
+			if (doubt === "unknown") this.#message.unitless.add(name);
+			const type = doubt === undefined ? signal.type : OTHER_NUMBER.type;
+			if ((type ?? displayName) !== undefined) this.register({ name, type, displayName });
+		}
+		this.#registered.add(name);
 		const hasUnit = unit !== undefined && (value === null || isNumeric(value));
-		this.readings.push({ name, time, value: hasUnit ? { value, unit } : value });
+		this.readings.push({ name, time, value: hasUnit ? { value, unit } : this.#withQuotient(name, value) });
 	}
+
+	/** Splits a text such as `13.4 W/m2`, whose unit the channel may not know. */
+	#withQuotient(name: string, value: unknown): unknown {
+		const read = typeof value === "string" && / \S+\//.test(value) && readNumberText(value, isUnitText);
+		return typeof read === "object" && this.#known(name)?.type?.shape !== "structured" ? read : value;
+	}
+
+	/** Removes the values and registrations of these signals. */
+	remove(names: ReadonlySet<string>): void {
+		this.readings = this.readings.filter(({ name }) => !names.has(name));
+		this.#events = this.#events.filter(({ payload }) => !names.has(Object(payload).attribute_id));
+		for (const name of names) if (this.#registered.delete(name)) this.#message.unitless.delete(name);
+	}
+
+	/** Returns a signal that the sensor has, or that this message adds. */
+	readonly #known = (name: string): Partial<KnownAttribute> | undefined =>
+		this.#message.known(this.id, name) ?? (this.#registered.has(name) ? {} : undefined);
 
 	/** Declares a signal, or changes its declaration. */
 	register({ displayName, name, type, unit }: Signal): void {
@@ -174,12 +212,16 @@ export class Readings {
 	readonly known: KnownAttributes;
 	/** Sentences that report guesses to the sender. */
 	readonly notes = new Set<string>();
+	/** New signals that are stored without a unit, although their names have a default. */
+	readonly unitless = new Set<string>();
 	/** Fields that may be readings, but could not be interpreted. */
 	readonly unread: SkippedField[] = [];
 	/** Secrets and envelope fields. */
 	readonly ignored: SkippedField[] = [];
 	/** The reason why a part of the message was rejected. The sender receives it after the rest has been stored. */
 	problem: SensoctoError | undefined;
+	/** Whether only its content suggests that the message is a report. Mappings and announcements take precedence. */
+	isGuessed = false;
 	readonly #sensors = new Map<string, SensorReadings>();
 
 	constructor(arrived: number, known: KnownAttributes) {

@@ -34,6 +34,15 @@ export function deviceKeys(record: JsonRecord): readonly string[] {
 	return key === undefined || key === signalKey(record) ? [] : [key];
 }
 
+/** Like {@link deviceKeys} for a whole message, which may also name its device by a hardware address. */
+export function senderKeys(record: JsonRecord): readonly string[] {
+	const keys = deviceKeys(record);
+	const address = findKey(record, ["macaddress", "address", "addr", "id"], isHardwareAddress);
+	return keys.length > 0 || address === undefined ? keys : [address];
+}
+
+const isHardwareAddress = (value: unknown): boolean => isText(value) && /^(?:\w\w:){5,7}\w\w$/.test(value);
+
 /**
  * Returns a function that finds the fields that name a record of this list.
  *

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { findTime, findTimeAxis, readDate, readLocalTime } from "./record-time.ts";
+import { findTime, findTimeAxis, readDate } from "./record-time.ts";
 import { NOW } from "./testing.ts";
 
-const [MINUTE_MS, HOUR_MS, DAY_MS] = [60_000, 3_600_000, 86_400_000];
+const DAY_MS = 86_400_000;
 const EARLIEST = Date.UTC(2010, 0);
 
 it.each([
@@ -14,16 +14,6 @@ it.each([
 	["2027/01/15 08:00:00 UTC", NOW],
 ])("readDate accepts dates from 2010, and seconds until tomorrow: %s", (value, expected) => {
 	expect(readDate(value, NOW)).toBe(expected);
-});
-
-it.each([
-	["in the future", 7 * MINUTE_MS, false],
-	["the current time of a zone", -5.75 * HOUR_MS - MINUTE_MS, false],
-	["between two zones", -5 * HOUR_MS - 2 * MINUTE_MS, true],
-	["earlier than in any zone", -14 * HOUR_MS, true],
-])("a local time that is %s (%i ms ahead) is used: %s", (_, aheadMs, isUsed) => {
-	const local = new Date(NOW + aheadMs).toISOString().slice(0, 19);
-	expect(readLocalTime(local, NOW)).toBe(isUsed ? NOW + aheadMs : undefined);
 });
 
 describe("findTime", () => {

@@ -1,22 +1,23 @@
 import { isRecord, type JsonRecord, readTimestamp } from "@sensocto/protocol";
-import { DATE_NAMES, plainName, TIME_NAMES } from "./field-names.ts";
+import { cached, DATE_NAMES, plainName, TIME_NAMES } from "./field-names.ts";
 import { valueAt } from "./json-path.ts";
 
 const EARLIEST_MS = Date.UTC(2010, 0);
 const DAY_MS = 86_400_000;
 
-/** Time zones are multiples of `stepMs` from UTC. A synchronised clock is within `nearMs` of one. */
-const ZONES = { stepMs: 900_000, maxMs: 14 * 3_600_000, nearMs: 120_000 };
-
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;
-const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d[T ][\d:.]+$/;
+const WITHOUT_ZONE = /^\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+$/;
 const NAMES = [...TIME_NAMES, ...DATE_NAMES];
+const rankOf = cached((key) => NAMES.indexOf(plainName(key)));
+
+/** A timestamp for the sensor's channel, or the text of a date without a zone. */
+type DeviceTime = number | string;
 
 /** The time of a record. */
 export interface RecordTime {
-	/** A timestamp for the sensor's channel, or undefined if the record has no valid one. */
-	readonly time: number | undefined;
+	/** Undefined if the record has no valid time. */
+	readonly time: DeviceTime | undefined;
 	/** The fields that hold a time. They are not readings. */
 	readonly keys: readonly string[];
 	/** The field that should hold the time, if no field does. */
@@ -30,6 +31,16 @@ export function readDate(value: unknown, arrived: number): number | undefined {
 	return time * 1_000 >= EARLIEST_MS && time * 1_000 < arrived + DAY_MS ? time * 1_000 : undefined;
 }
 
+/** Whether a value is a date and time without a zone. */
+export const isLocal = (value: unknown): value is string =>
+	typeof value === "string" && WITHOUT_ZONE.test(value);
+
+/** Like {@link readDate}, but leaves a date without a zone as text, because only its device's zone can place it. */
+export const readDateOrLocal = (value: unknown, arrived: number) => orLocal(readDate(value, arrived), value);
+
+const orLocal = (time: number | undefined, value: unknown): DeviceTime | undefined =>
+	time !== undefined && time >= EARLIEST_MS && isLocal(value) ? value : time;
+
 /** Whether a record is a GeoJSON feature. Its time is among its properties. */
 export function isFeature(record: JsonRecord): record is JsonRecord & { properties: JsonRecord } {
 	return record.type === "Feature" && isRecord(record.properties);
@@ -40,8 +51,12 @@ function readTime(value: unknown): number | undefined {
 	return readTimestamp(value.replace(/^(\d{4})\/(\d\d)\//, "$1-$2-").replace(/ (?:UTC|GMT)$/, "Z"));
 }
 
+/** Some devices wrap every field in `{value}`, including the time. */
+const unwrapDate = (field: unknown, arrived: number): unknown =>
+	isRecord(field) && readDate(field.value, arrived) !== undefined ? field.value : field;
+
 /**
- * Finds the time of a record under any usual name.
+ * Finds the time of a record under any usual name, or else in its header.
  *
  * @param place A row of a list may be dated by its day alone. A nested object needs a date: `{steps, time: 60}` has none.
  */
@@ -53,21 +68,27 @@ export function findTime(
 	if (isFeature(record))
 		return { ...findTime(record.properties, arrived, place), keys: [], invalid: undefined };
 	const candidates = Object.keys(record)
-		.map((key) => ({ key, rank: NAMES.indexOf(plainName(key)), value: record[key] }))
-		.filter(({ rank, value }) => rank >= 0 && (typeof value !== "object" || value === null))
+		.filter((key) => rankOf(key) >= 0)
+		.map((key) => ({ key, rank: rankOf(key), value: unwrapDate(record[key], arrived) }))
+		.filter(({ value }) => typeof value !== "object" || value === null)
 		.sort((a, b) => a.rank - b.rank);
 	const texts = candidates.map(({ value }) => String(value));
 	const [day, clock] = [DAY, TIME_OF_DAY].map((pattern) => texts.find((text) => pattern.test(text)));
 	const keys: string[] = [];
-	let time: number | undefined;
+	let time: DeviceTime | undefined;
 	for (const { key, rank, value } of candidates) {
 		const isAlways = rank < TIME_NAMES.length && place !== "nested";
 		const read = isAlways ? readTime(value) : readDate(value, arrived);
 		if (isAlways || read !== undefined) keys.push(key);
-		time ??= read;
+		time ??= /utc/i.test(key) ? read : orLocal(read, value);
 	}
 	if (day !== undefined && (clock !== undefined || place === "row"))
-		time ??= readTime(`${day} ${clock ?? "00:00"}`);
+		time ??= orLocal(readTime(`${day} ${clock ?? "00:00"}`), clock && `${day} ${clock}`);
+	const header =
+		record.header ?? record.Header ?? record.head ?? record.Head ?? record.meta ?? record.metadata;
+	const inHeader = place !== "nested" && isRecord(header) ? findTime(header, arrived, "nested") : undefined;
+	// A name such as `created_at` may date the device instead.
+	if (inHeader?.keys.some((key) => rankOf(key) < TIME_NAMES.length)) time ??= inHeader.time;
 	return { time, keys, invalid: time === undefined ? keys.find((key) => record[key] !== null) : undefined };
 }
 
@@ -78,10 +99,10 @@ export function findTime(
 export function timesIn(
 	document: unknown,
 	arrived: number,
-): (keys: readonly (string | number)[]) => number | undefined {
-	const times = new Map<JsonRecord, number | undefined>();
+): (keys: readonly (string | number)[]) => DeviceTime | undefined {
+	const times = new Map<JsonRecord, DeviceTime | undefined>();
 	return (keys) => {
-		let [value, time]: [unknown, number | undefined] = [document, undefined];
+		let [value, time]: [unknown, DeviceTime | undefined] = [document, undefined];
 		for (const key of keys) {
 			if (isRecord(value)) {
 				if (!times.has(value)) times.set(value, findTime(value, arrived, "nested").time);
@@ -93,22 +114,10 @@ export function timesIn(
 	};
 }
 
-/**
- * Reads the time of a device that reports local time without a zone. Returns undefined, which means the arrival time, if
- * the value is the current time in some zone or the clock is not set.
- */
-export function readLocalTime(value: unknown, arrived: number): number | undefined {
-	const time = readDate(value, arrived);
-	if (time === undefined || !WITHOUT_ZONE.test(String(value))) return time;
-	const ahead = time - arrived;
-	const fromZone = Math.abs(ahead - Math.round(ahead / ZONES.stepMs) * ZONES.stepMs);
-	return ahead > 0 || (ahead > -ZONES.maxMs && fromZone < ZONES.nearMs) ? undefined : time;
-}
-
 /** An array of times that runs parallel to the arrays of values in the same record. */
 export interface TimeAxis {
 	readonly key: string;
-	readonly times: readonly number[];
+	readonly times: readonly DeviceTime[];
 	/** The unit that was assumed, if the times are not dates. */
 	readonly guessedUnit?: string;
 }
@@ -126,7 +135,7 @@ export function findTimeAxis(record: JsonRecord, arrived: number): TimeAxis | un
 	const [key, values] = found;
 	if (values.length === 0 || !arrays.some(([other, { length }]) => other !== key && length === values.length))
 		return undefined;
-	const dates = values.map((value) => readDate(value, arrived));
+	const dates = values.map((value) => readDateOrLocal(value, arrived));
 	if (dates.every((date) => date !== undefined)) return { key, times: dates };
 	const offsets = values as number[];
 	if (!offsets.every((value, k) => typeof value === "number" && value >= (offsets[k - 1] ?? 0)))

@@ -1,10 +1,10 @@
 import fc from "fast-check";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
-import { RowLayout } from "./row-layout.ts";
+import { layoutOf } from "./row-layout.ts";
 import { emptyMessage, NOW } from "./testing.ts";
 
-const KEYS = "time t date a b ecg battery lat lon id channel nodeid value unit name token".split(" ");
+const KEYS = "temp_f time t date a b ecg battery lat lon id channel nodeid value unit name token".split(" ");
 
 const cell = fc.oneof(
 	{ weight: 12, arbitrary: fc.constantFrom(0, 1, 2.5, 200, NOW, NOW / 1_000) },
@@ -19,20 +19,24 @@ const tables = fc
 function read(rows: object[]) {
 	const message = emptyMessage();
 	readPayload(JSON.stringify(rows), message, { sensorId: "s" });
-	const { ignored, notes, sensors, unread } = message;
-	return { ignored, notes, unread, sensors: sensors.map((sensor) => [sensor.id, sensor.events()]) };
+	const { notes, sensors, unread } = message;
+	return { notes, unread, sensors: sensors.map((sensor) => [sensor.id, sensor.events()]) };
 }
 
 it("reads rows by a layout exactly as it would interpret each of them", () => {
-	const reused = vi.spyOn(RowLayout.prototype, "read");
 	fc.assert(
 		fc.property(tables, (rows) => {
-			const disabled = vi.spyOn(RowLayout, "of").mockReturnValue(undefined);
-			const expected = read(rows);
-			disabled.mockRestore();
-			expect(read(rows)).toEqual(expected);
+			// A field that is not stored rules out a layout.
+			expect(read(rows)).toEqual(read(rows.map((row) => ({ ...row, password: 1 }))));
 		}),
 		{ numRuns: Number(process.env.PROPERTY_RUNS ?? 300) },
 	);
-	expect(reused).toHaveReturnedWith(true);
+});
+
+it("has a layout for columns with a unit in their name", () => {
+	const message = emptyMessage();
+	readPayload('[{"ts":1,"temp_f":70}]', message, { sensorId: "s" });
+	const sensor = message.sensor("s");
+	expect(layoutOf({ ts: 1, temp_f: 70 }, sensor, sensor.readings, NOW)?.({ ts: 2, temp_f: 71 })).toBe(true);
+	expect(sensor.readings[1]).toEqual({ name: "temp_f", time: 2, value: { value: 71, unit: "°F" } });
 });

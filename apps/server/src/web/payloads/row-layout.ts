@@ -1,57 +1,41 @@
-import type { JsonRecord } from "@sensocto/protocol";
+import { isRecord, type JsonRecord } from "@sensocto/protocol";
 import { roleOf } from "./field-names.ts";
 import type { Reading, SensorReadings } from "./readings.ts";
 import { findTime } from "./record-time.ts";
 
+/** Adds a row's values to the sensor. Returns false, and adds nothing, if the row has another layout. */
+export type RowLayout = (row: JsonRecord) => boolean;
+
 /**
- * How a row of plain numbers was read. Later rows with the same fields are read the same way, which is several times
- * faster than interpreting each of them.
+ * Returns the layout of a row of plain numbers, if each field besides its time has become one of the `added` readings
+ * unchanged. Reading later rows by it is several times faster than interpreting each of them.
  */
-export class RowLayout {
-	readonly #sensor: SensorReadings;
-	readonly #keys: readonly string[];
-	readonly #timeKeys: readonly string[];
-	/** The fields that hold values, each with the name of its signal. */
-	readonly #columns: readonly (readonly [key: string, name: string])[];
-
-	private constructor(
-		sensor: SensorReadings,
-		keys: readonly string[],
-		timeKeys: readonly string[],
-		columns: readonly (readonly [string, string])[],
-	) {
-		this.#sensor = sensor;
-		this.#keys = keys;
-		this.#timeKeys = timeKeys;
-		this.#columns = columns;
-	}
-
-	/** Returns the layout of a row, if each field besides its time has become one of the `added` readings unchanged. */
-	static of(
-		row: JsonRecord,
-		sensor: SensorReadings,
-		added: readonly Reading[],
-		arrived: number,
-	): RowLayout | undefined {
-		const keys = Object.keys(row);
-		const timeKeys = findTime(row, arrived, "row").keys;
-		const valueKeys = keys.filter((key) => !timeKeys.includes(key));
-		const isPlain = (key: string, k: number): boolean =>
-			typeof row[key] === "number" && row[key] === added[k]!.value && roleOf(key, row[key]) === undefined;
-		if (valueKeys.length !== added.length || !valueKeys.every(isPlain)) return undefined;
-		const columns = valueKeys.map((key, k) => [key, added[k]!.name] as const);
-		return new RowLayout(sensor, keys, timeKeys, columns);
-	}
-
-	/** Adds a row's values to the sensor. Returns false, and adds nothing, if the row has another layout. */
-	read(row: JsonRecord, arrived: number): boolean {
-		if (!isSame(Object.keys(row), this.#keys) || this.#columns.some(([key]) => typeof row[key] !== "number"))
+export function layoutOf(
+	first: JsonRecord,
+	sensor: SensorReadings,
+	added: readonly Reading[],
+	arrived: number,
+): RowLayout | undefined {
+	const keys = Object.keys(first);
+	const timeKeys = findTime(first, arrived, "row").keys;
+	const valueKeys = keys.filter((key) => !timeKeys.includes(key));
+	const columns = added.map(({ name, value: stored }, k) => {
+		const { unit, value }: JsonRecord =
+			isRecord(stored) && name === valueKeys[k] ? stored : { value: stored };
+		return { name, unit, value, key: valueKeys[k]! };
+	});
+	const isPlain = ({ key, value }: { key: string; value: unknown }): boolean =>
+		typeof value === "number" && first[key] === value && roleOf(key, value) === undefined;
+	if (valueKeys.length !== added.length || !columns.every(isPlain)) return undefined;
+	return (row) => {
+		if (!isSame(Object.keys(row), keys) || valueKeys.some((key) => typeof row[key] !== "number"))
 			return false;
-		const { keys, time } = findTime(row, arrived, "row");
-		if (time === undefined || !isSame(keys, this.#timeKeys)) return false;
-		for (const [key, name] of this.#columns) this.#sensor.readings.push({ name, time, value: row[key] });
+		const { keys: found, time } = findTime(row, arrived, "row");
+		if (time === undefined || !isSame(found, timeKeys)) return false;
+		for (const { key, name, unit } of columns)
+			sensor.readings.push({ name, time, value: unit === undefined ? row[key] : { value: row[key], unit } });
 		return true;
-	}
+	};
 }
 
 const isSame = (a: readonly string[], b: readonly string[]): boolean =>

@@ -16,29 +16,13 @@ const UNITS = new Map([
 	["lon", "°"],
 ]);
 
-const LABELS = new Set([
-	"bn",
-	"bt",
-	"bu",
-	"bv",
-	"bs",
-	"bver",
-	"n",
-	"u",
-	"v",
-	"vs",
-	"vb",
-	"vd",
-	"s",
-	"t",
-	"ut",
-]);
+const LABELS = /^(?:b[ntuvs]|bver|[nuvst]|v[sbd]|ut)$/;
 
 /** Whether a document is a SenML pack (RFC 8428). */
 export function isSenml(value: unknown): value is JsonRecord[] {
 	return (
 		Array.isArray(value) &&
-		value.every((record) => isRecord(record) && Object.keys(record).every((key) => LABELS.has(key))) &&
+		value.every((record) => isRecord(record) && Object.keys(record).every((key) => LABELS.test(key))) &&
 		value.some(({ bn, n }) => typeof (bn ?? n) === "string")
 	);
 }

@@ -3,6 +3,7 @@ import type { Stamped } from "../../infrastructure/database/schema.ts";
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
 		message_mappings: MessageMappingsTable;
+		announcements: AnnouncementsTable;
 	}
 }
 
@@ -13,8 +14,18 @@ export interface MessageMappingsTable extends Stamped {
 	owner_id: string | null;
 	topic: string;
 	path: string;
-	/** The sensor's id as a device would send it. */
+	/** The sensor's id as a device would send it, which may have placeholders. */
 	sensor_id: string;
 	attribute_id: string;
 	unit: string | null;
+	scale: number;
+	offset: number;
+}
+
+/** The entities of one discovery topic, as JSON. The id is a hash of the owner (a user or guest) and the topic. */
+export interface AnnouncementsTable {
+	id: string;
+	owner: string | null;
+	sensor_id: string;
+	entities: string;
 }

@@ -5,7 +5,7 @@ import { PAYLOAD_LIMITS } from "./payload-limits.ts";
 import type { SkippedField } from "./readings.ts";
 
 /** The last message on a topic that could not be read, or not completely. */
-export interface Unrecognised extends Pick<UnrecognisedMessage, "count" | "fields" | "problem" | "topic"> {
+export interface Unrecognised extends Omit<UnrecognisedMessage, "last_at" | "scope"> {
 	readonly owner: string | null;
 	/** Server time in ms. */
 	readonly at: number;
@@ -65,7 +65,8 @@ export class UnrecognisedMessages {
 	}
 }
 
-function touch<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, limit: number): void {
+/** Sets the most recently used entry of a map, and evicts the least recently used one beyond a limit. */
+export function touch<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, limit: number): void {
 	map.delete(key);
 	map.set(key, value);
 	if (map.size > limit) map.delete(map.keys().next().value as Key);

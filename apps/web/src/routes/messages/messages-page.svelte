@@ -51,13 +51,21 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 			If a device sends something over MQTT or HTTP that the server cannot store, it appears here for a day.
 		</EmptyState>
 	{:else if messages}
-		<p class="intro">These fields were not stored. Map a field to a signal to store it from now on.</p>
+		<p class="intro">Map a field to a signal to choose how it is stored from now on.</p>
 		{#each messages as message (keyOf(message))}
 			<section class="card-surface topic" data-testid="unrecognised">
 				<h2><code>{message.topic}</code></h2>
 				<small>{counted(message.count, "message")} · {dateTimeText(message.last_at)}</small>
 				{#if message.problem !== null}
 					<small>Unsupported payload: <span lang="en">{message.problem}</span></small>
+				{/if}
+				{#if message.is_guessed}
+					<p>Stored in a sensor that is named after the topic. A mapping replaces this guess.</p>
+				{:else if !message.unitless && message.fields.length > 0}
+					<p>These fields were not stored.</p>
+				{/if}
+				{#if message.unitless}
+					<p>Stored without a unit, because the device states none: <code>{message.unitless}</code></p>
 				{/if}
 				<ul>
 					{#each message.fields as { path, sample }, index (index)}
@@ -68,29 +76,30 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 								<code>{path}</code>
 							{/if}
 							<samp>{sample}</samp>
-							<DialogButton label="Add signal for {path}" icon={Plus} text="Add signal" testid="map">
-								{#snippet children(
-									close,
-								)}
-									<MappingForm
-										{message}
-										{path}
-										{close}
-										usedSensor={mappings.find((each) => keyOf(each) === keyOf(message))?.sensor_id}
-										saved={read}
-									/>
-								{/snippet}
-							</DialogButton>
 						</li>
 					{/each}
 				</ul>
+				{#if message.fields.length > 0}
+					<DialogButton label="Map fields" icon={Plus} text="Map fields" testid="map">
+						{#snippet children(
+							close,
+						)}
+							<MappingForm
+								{message}
+								{close}
+								usedSensor={mappings.find((each) => keyOf(each) === keyOf(message))?.sensor_id}
+								saved={read}
+							/>
+						{/snippet}
+					</DialogButton>
+				{/if}
 			</section>
 		{/each}
 	{/if}
 	{#if mappings.length > 0}
 		<SettingsCard title="Mappings">
 			<ul>
-				{#each mappings as { attribute_id, id, path, sensor_id, topic, unit } (id)}
+				{#each mappings as { attribute_id, id, offset, path, scale, sensor_id, topic, unit } (id)}
 					{@const target = `${sensor_id} · ${attribute_id}${unit === null ? "" : ` (${unit})`}`}
 					<li data-testid="mapping">
 						<div>
@@ -99,7 +108,12 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 							{:else}
 								{target}
 							{/if}
-							<small><code>{topic}</code> <code>{path}</code></small>
+							<small
+								><code>{topic}</code>
+								<code
+									>{path}{scale === 1 ? "" : ` × ${scale}`}{offset === 0 ? "" : ` + ${offset}`}</code
+								></small
+							>
 						</div>
 						<button
 							type="button"
@@ -141,10 +155,10 @@ samp {
 
 .topic li {
 	display: grid;
-	grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) auto;
+	grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
 	align-items: center;
 	gap: 0 12px;
-	min-height: var(--touch);
+	min-height: 32px;
 	border-top: 1px solid var(--line);
 }
 

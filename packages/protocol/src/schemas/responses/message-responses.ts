@@ -7,7 +7,7 @@ const scopeSchema = z
 		"`own` for the caller's devices. `server` for devices with an operator token, and all in open mode.",
 	);
 
-const topicSchema = z.string().min(1).max(500).describe("The MQTT topic, or the path of the URL for HTTP.");
+const topicSchema = z.string().min(1).max(500).describe("An MQTT topic filter, or the URL's path for HTTP.");
 
 const pathSchema = z
 	.string()
@@ -25,6 +25,11 @@ export const unrecognisedMessageSchema = z.object({
 	fields: z
 		.array(z.object({ path: pathSchema, sample: z.string() }))
 		.describe("The fields that were not stored, without secrets."),
+	unitless: z.string().optional().describe("Names of new signals whose unit is unknown."),
+	is_guessed: z
+		.boolean()
+		.optional()
+		.describe("Whether the fields are stored, in a sensor that is named after the topic."),
 });
 
 export type UnrecognisedMessage = z.infer<typeof unrecognisedMessageSchema>;
@@ -35,13 +40,11 @@ export const messageMappingSchema = z.object({
 	scope: scopeSchema,
 	topic: topicSchema,
 	path: pathSchema,
-	sensor_id: z.string().min(1).max(LIMITS.idBytes).describe("The sensor is created if it does not exist."),
+	sensor_id: z.string().min(1).max(LIMITS.idBytes).describe("May contain `{2}` (topic level) or `{$.node}`."),
 	attribute_id: z.string().min(1).max(LIMITS.nameLength).describe("Id or name of the signal."),
-	unit: z
-		.string()
-		.max(LIMITS.unitLength)
-		.nullable()
-		.describe("The unit in which the device sends the value."),
+	unit: z.string().max(LIMITS.unitLength).nullable().describe("The unit after `scale` and `offset`."),
+	scale: z.number().describe("Factor for the value. Default: 1."),
+	offset: z.number().describe("Added after scaling. Default: 0."),
 });
 
 export type MessageMapping = z.infer<typeof messageMappingSchema>;
@@ -49,7 +52,7 @@ export type MessageMapping = z.infer<typeof messageMappingSchema>;
 /** Request to create a mapping. */
 export const newMessageMappingSchema = messageMappingSchema
 	.omit({ id: true })
-	.partial({ scope: true, unit: true })
+	.partial({ scope: true, unit: true, scale: true, offset: true })
 	.meta({
 		examples: [{ topic: "garden/probe", path: "$.soil.moisture", sensor_id: "garden", attribute_id: "soil" }],
 	});

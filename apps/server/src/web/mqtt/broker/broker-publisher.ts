@@ -14,15 +14,8 @@ const MAX_ANNOUNCED = 4 * LIMITS.subscriptionsPerViewer;
 /** Time that Home Assistant gets to subscribe to the state topic of an announced entity, in ms. */
 const SUBSCRIBE_MS = 2_000;
 
-/** An attribute that has been announced. */
-interface Announced {
-	/** Its last batch, reduced to the last sample. */
-	readonly batch: LiveBatch;
-	/** The last payload of each discovery topic. */
-	readonly configs: Map<string, string>;
-	/** The number of its samples, and the longest time between two of them in ms. */
-	readonly gaps: { count: number; longestMs: number };
-}
+/** An attribute's last batch, the payloads of its discovery topics, its number of batches and its longest interval. */
+type Announced = { batch: LiveBatch; configs: Map<string, string>; count: number; longestMs: number };
 
 /** Dependencies and settings of {@link BrokerPublisher}. */
 export interface BrokerPublisherContext extends Omit<Subscriber, "receive"> {
@@ -48,7 +41,6 @@ export class BrokerPublisher {
 	readonly #values: LiveValues;
 	/** Attributes by their state topic. */
 	readonly #announced = new Map<string, Announced>();
-	readonly #timers = new Set<unknown>();
 
 	constructor(context: BrokerPublisherContext) {
 		this.#context = context;
@@ -67,10 +59,11 @@ export class BrokerPublisher {
 
 	/** Announces each attribute again that is still visible. */
 	repeatAnnouncements(): void {
-		for (const [topic, { batch, configs }] of this.#announced)
-			if (!this.#values.sees(batch.sensorId)) this.#announced.delete(topic);
-			else for (const [each, payload] of configs) this.#context.publish(each, payload);
-		this.#repeatSamples([...this.#announced.keys()]);
+		for (const [topic, known] of this.#announced) {
+			if (known.configs.size === 0 || !this.#values.sees(known.batch.sensorId)) continue;
+			for (const [each, payload] of known.configs) this.#context.publish(each, payload);
+			this.#repeatSample(topic, known);
+		}
 	}
 
 	/** Sets whether a sensor's samples come from the broker. */
@@ -79,65 +72,47 @@ export class BrokerPublisher {
 	}
 
 	close(): void {
-		for (const timer of this.#timers) this.#context.clock.clearTimeout(timer);
 		this.#values.close();
 	}
 
 	#receive(batches: readonly LiveBatch[]): void {
-		const fresh: string[] = [];
 		for (const batch of batches) {
 			const topic = valueTopic(ROOT, batch.sensorId, batch.attributeId);
-			const hasNewEntity = this.#announce(topic, batch);
+			this.#announce(topic, batch);
 			// The broker's clients could not distinguish an old value from a new one.
-			if (batch.isPast) continue;
-			for (const sample of batch.samples) this.#context.publish(topic, JSON.stringify(sample));
-			if (hasNewEntity) fresh.push(topic);
+			if (!batch.isPast)
+				for (const sample of batch.samples) this.#context.publish(topic, JSON.stringify(sample));
 		}
-		if (fresh.length > 0) this.#repeatSamples(fresh);
 	}
 
-	/** Publishes the announcements that have changed. Returns whether one of them is new. */
-	#announce(stateTopic: string, batch: LiveBatch): boolean {
+	#announce(stateTopic: string, batch: LiveBatch): void {
 		const { discoveryPrefix, publish } = this.#context;
-		if (discoveryPrefix === null || batch.samples.length === 0) return false;
+		if (discoveryPrefix === null || batch.samples.length === 0) return;
 		if (this.#announced.size >= MAX_ANNOUNCED) this.#announced.clear();
-		const known = this.#announced.get(stateTopic);
-		const { configs = new Map(), gaps = { count: 0, longestMs: 0 } } = known ?? {};
-		let last = known?.batch.samples[0]?.timestamp;
-		for (const { timestamp } of batch.samples) {
-			gaps.count++;
-			gaps.longestMs = Math.max(gaps.longestMs, timestamp - (last ?? timestamp));
-			last = timestamp;
-		}
-		this.#announced.set(stateTopic, { configs, gaps, batch: { ...batch, samples: batch.samples.slice(-1) } });
-		const before = configs.size;
-		for (const { config, topic } of discoveriesOf(discoveryPrefix, stateTopic, batch, expiryOf(gaps))) {
+		const known = this.#announced.get(stateTopic) ?? { batch, configs: new Map(), count: 0, longestMs: 0 };
+		const waitedMs = batch.samples[0]!.timestamp - known.batch.samples.at(-1)!.timestamp;
+		known.longestMs = Math.max(known.longestMs, waitedMs, batch.intervalMs);
+		known.count++;
+		known.batch = { ...batch, samples: batch.samples.slice(-1) };
+		this.#announced.set(stateTopic, known);
+		const announced = known.configs.size;
+		for (const { config, topic } of discoveriesOf(discoveryPrefix, stateTopic, batch, expiryOf(known))) {
 			const payload = JSON.stringify(config);
-			if (configs.get(topic) !== payload) publish(topic, payload);
-			configs.set(topic, payload);
+			if (known.configs.get(topic) !== payload) publish(topic, payload);
+			known.configs.set(topic, payload);
 		}
-		return configs.size > before;
+		if (known.configs.size > announced && !batch.isPast) this.#repeatSample(stateTopic, known);
 	}
 
-	/** Publishes the last sample of these topics again, unless Home Assistant would show an expired one as current. */
-	#repeatSamples(topics: readonly string[]): void {
+	/** Publishes the last sample again, unless Home Assistant would show an expired one as current. */
+	#repeatSample(topic: string, known: Announced): void {
 		const { clock, publish } = this.#context;
-		const timer = clock.setTimeout(() => {
-			this.#timers.delete(timer);
-			for (const topic of topics) {
-				const known = this.#announced.get(topic);
-				if (!known?.configs.size || !this.#values.sees(known.batch.sensorId)) continue;
-				const {
-					samples: [sample],
-					type,
-				} = known.batch;
-				const mayExpire = typeof sample!.value === "number" && type.delivery !== "event";
-				const isExpired =
-					clock.now() - sample!.timestamp > 1_000 * (expiryOf(known.gaps) ?? Number.POSITIVE_INFINITY);
-				if (!(mayExpire && isExpired)) publish(topic, JSON.stringify(sample));
-			}
+		clock.setTimeout(() => {
+			const sample = known.batch.samples[0]!;
+			const mayExpire = typeof sample.value === "number" && known.batch.type.delivery !== "event";
+			const isExpired = mayExpire && clock.now() - sample.timestamp > 1_000 * (expiryOf(known) ?? Number.NaN);
+			if (!isExpired && this.#values.sees(known.batch.sensorId)) publish(topic, JSON.stringify(sample));
 		}, SUBSCRIBE_MS);
-		this.#timers.add(timer);
 	}
 }
 

@@ -8,47 +8,35 @@ export const DISCOVERY_NODE = "sensocto";
 /** Shortest time without a sample after which Home Assistant shows a measurement as unavailable, in s. */
 const MIN_EXPIRY_S = 120;
 
-/** Number of samples after which their intervals show how often a device sends. */
-const KNOWN_SAMPLES = 10;
+/** Number of deliveries after which their intervals show how often a device sends. */
+const KNOWN_DELIVERIES = 10;
 
-/** Home Assistant's device classes, each with its units. The attribute's type and id must match the pattern. */
-const DEVICE_CLASSES: readonly (readonly [name: string, units: string, subject?: RegExp])[] = [
-	["temperature", "°C °F K"],
-	["humidity", "%", /^humidity /],
-	["battery", "%", /^battery /],
-	["carbon_dioxide", "ppm", /co2/i],
-	["pressure", "Pa hPa kPa mbar bar psi inHg mmHg"],
-	["illuminance", "lx"],
-	["energy", "Wh kWh MWh"],
-	["power", "W kW"],
-	["voltage", "V mV"],
-	["current", "A mA"],
-	["gas", "m³", /gas/i],
-	["water", "m³ L", /water|total/i],
-	["weight", "kg lb"],
-	["distance", "km m cm mm mi"],
-	["speed", "m/s km/h mph kn"],
-	["signal_strength", "dBm"],
-];
+/** Home Assistant's device classes, by a pattern for an attribute's type, id and unit. */
+const DEVICE_CLASSES = Object.entries({
+	temperature: / (?:°C|°F|K)$/,
+	humidity: /^humidity .* %$/,
+	battery: /^battery .* %$/,
+	pressure: / (?:[hk]?Pa|m?bar|psi|inHg|mmHg)$/,
+	illuminance: / lx$/,
+	energy: / [kM]?Wh$/,
+	power: / k?W$/,
+	voltage: / m?V$/,
+	current: / m?A$/,
+	gas: /gas.* m³$/,
+	water: /(?:water|total).* (?:m³|L)$/,
+});
 
 /** Returns the unit and classes of a number. Meter readings are totals, which the Energy dashboard requires. */
 function classesOf(subject: string, given: string | undefined): object {
-	const unit = given === "lux" ? "lx" : given;
-	const [name] =
-		DEVICE_CLASSES.find(
-			([, units, test]) => units.split(" ").includes(unit!) && test?.test(subject) !== false,
-		) ?? [];
-	const isTotal = /^(?:energy|gas|water)$/.test(name ?? "") || subject.startsWith("steps ");
-	return {
-		state_class: isTotal ? "total_increasing" : "measurement",
-		...(unit && { unit_of_measurement: unit }),
-		...(name && { device_class: name }),
-	};
+	const unit = given === "lux" ? "lx" : given || undefined;
+	const device_class = DEVICE_CLASSES.find(([, pattern]) => pattern.test(`${subject} ${unit}`))?.[0];
+	const state_class = /^(?:energy|gas|water)$/.test(device_class ?? "") ? "total_increasing" : "measurement";
+	return { state_class, device_class, unit_of_measurement: unit };
 }
 
 /** Returns the time in s after which a measurement expires, or undefined until the device's intervals are known. */
 export function expiryOf({ count, longestMs }: { count: number; longestMs: number }): number | undefined {
-	if (count < KNOWN_SAMPLES) return undefined;
+	if (count < KNOWN_DELIVERIES) return undefined;
 	// Powers of two, so that the announcement does not change with every longer interval.
 	return MIN_EXPIRY_S * 2 ** Math.max(0, Math.ceil(Math.log2((3 * longestMs) / 1_000 / MIN_EXPIRY_S)));
 }
@@ -87,7 +75,7 @@ export function discoveriesOf(
 			value_template: `{{ ${path} }}`,
 			...(isSwitch && { payload_on: "True", payload_off: "False" }),
 			...(typeof state === "number" && {
-				...classesOf(`${type.type} ${attributeId} ${field ?? ""}`, fieldUnit),
+				...classesOf(`${type.type} ${attributeId}`, fieldUnit),
 				...(type.delivery !== "event" && expiry !== undefined && { expire_after: expiry }),
 			}),
 			device: { identifiers: [`sensocto_${idOf([sensorId])}`], name: sensorName },

@@ -1,0 +1,130 @@
+import { expect, it } from "vitest";
+import { unitInName } from "./field-units.ts";
+import { readPayload } from "./read-payload.ts";
+import { emptyMessage, listValues } from "./testing.ts";
+
+function read(payload: unknown, known?: Parameters<typeof emptyMessage>[0]) {
+	const message = emptyMessage(known);
+	readPayload(JSON.stringify(payload), message, { sensorId: "s" });
+	const retyped = message
+		.sensor("s")
+		.events()
+		.flatMap(({ payload: event }) => {
+			const { attribute_id, metadata } = event as {
+				attribute_id: string;
+				metadata?: { attribute_type: string };
+			};
+			return metadata?.attribute_type === "other_number" ? attribute_id : [];
+		});
+	return {
+		values: listValues(message).map((each) => each.slice(2)),
+		retyped,
+		unitless: [...message.unitless],
+	};
+}
+
+it.each(
+	Object.entries({
+		"°C": ["tempc", "TempC_probe", "flow_temperature_c", "setpoint_C", "temperature_1_C", "tC"],
+		"°F": ["outTemp_F", "temp2f", "Temperature (°F)"],
+		hPa: ["pressure_hPa", "baro_mb"],
+		V: ["V", "BatV", "supercap_V", "voltage_v", "battery_volts"],
+		mV: ["battery_mV", "batteryMv"],
+		W: ["power1_W"],
+		A: ["current_A"],
+		kWh: ["energy_kWh", "total_kwh_2"],
+		"km/h": ["wind_avg_km_h", "Speed (km/h)"],
+		"m/s": ["wind_max_m_s"],
+		ms: ["latency_ms"],
+		m: ["altitude (meters)", "depth_m"],
+		in: ["rain_in"],
+		"%": ["soil_pct", "level %"],
+		"µg/m³": ["pm25_ug_m3"],
+	}),
+)("finds %s in a name", (unit, names) => {
+	expect(names.map(unitInName)).toEqual(names.map(() => unit));
+});
+
+it("finds no unit in a phase, an axis or an ordinary word", () => {
+	const names = [
+		"v",
+		"W",
+		"quat_w",
+		"phase_c",
+		"power_mW",
+		"temp_in",
+		"attempts",
+		"UV",
+		"alarm",
+		"progress_bar",
+		"tempdiff",
+	];
+	expect(names.filter(unitInName)).toEqual([]);
+});
+
+it.each([
+	[{ temperature: 70, temp_units: "F", temp_interval: 5 }, ["temperature=70 F", "temp_interval=5"]],
+	[{ temp: 70, humidity: 40, unit: "F" }, ["temp=70 F", "humidity=40"]],
+	[
+		{ air: { temp: 70, humidity: 40, rssi: -9, unit: "F" } },
+		["air_temp=70 F", "air_humidity=40", "air_rssi=-9"],
+	],
+	[{ id: 3, weight: 7, unit: "kg" }, ["id=3", "weight=7 kg"]],
+	[{ ts: 5, glucose: 5.5, unit: "mmol/L" }, ["glucose=5.5 mmol/L @uptime 5"]],
+	[{ humidity: 40, unit: "C" }, ["humidity=40"]],
+	[{ data: { conditions: [{ lsid: 1, temp: 50 }] } }, ["conditions_1_temp=50 °F"]],
+	[{ value: 3, unit: "NTU" }, ["value=3 NTU"]],
+	[{ floor: 3, unit: "North" }, ["floor=3"]],
+	[{ now_units: { rain: "inch" }, now: { rain: 2 } }, ["now_rain=2 inch"]],
+	[{ temp: 70, wind: 3, units: "imperial" }, ["temp=70 °F", "wind=3 mph"]],
+	[{ temp_c: 21, temp_unit: "F" }, ["temp_c=21 °C"]],
+	[{ temp: 21, temp_display_unit: "F" }, ["temp=21"]],
+	[{ battery: { V: 3.1 } }, ["battery_V=3.1 V"]],
+	[{ temp: { V: 20 } }, ["temp=20"]],
+	[{ battery: { value: 3.1, unit: "V" } }, ["battery_volts=3.1 V"]],
+	[{ battery: 3100, battery_unit: "mV" }, ["battery_volts=3100 mV"]],
+	[
+		[
+			{ temp: 1, unit: "C" },
+			{ temp: 2, unit: "F" },
+		],
+		["temp=1 C", "temp=2 F"],
+	],
+])("reads the units of %j", (payload, expected) => {
+	expect(read(payload).values).toEqual(expect.arrayContaining(expected));
+});
+
+it("drops a name's type if the device states a unit of another quantity", () => {
+	expect(read({ light: { value: 40, unit: "%" }, pressure: "2 bar" })).toMatchObject({
+		retyped: ["light"],
+		unitless: [],
+	});
+});
+
+it("stores a new signal without a unit if its default is doubtful", () => {
+	const doubtful = { pressure: 99_000, battery: 2_900, temp: 2_150, distance: 87, speed: null };
+	expect(read(doubtful)).toMatchObject({ retyped: Object.keys(doubtful), unitless: Object.keys(doubtful) });
+	const usual = {
+		pressure: 990,
+		battery: 255,
+		temp: -127,
+		humidity: 100.4,
+		heartrate: 400,
+		ecg: 2_048,
+		illuminance: 5,
+	};
+	expect(read(usual).retyped).toEqual([]);
+	expect(read({ distance: 87 }, { "s distance": ["distance"] }).retyped).toEqual([]);
+});
+
+it.each([
+	[{ temp: 71, humidity: 40 }, ["temp"]],
+	[{ temp: 41, wind_mph: 3 }, ["temp"]],
+	[{ temp: 21, humidity: 0.4 }, ["humidity"]],
+	[{ temp: 98.2, hr: 64 }, ["temp"]],
+	[{ temp: 71, load: 40 }, []],
+	[{ cpu_temperature: 71, humidity: 40 }, []],
+	[{ temp: 71, humidity: 40, unit: "C" }, []],
+])("doubts a default unit in %j only if the message speaks against it", (payload, unitless) => {
+	expect(read(payload).unitless).toEqual(unitless);
+});

@@ -1,0 +1,52 @@
+import { describe, expect, it } from "vitest";
+import { readPayload } from "./read-payload.ts";
+import { Readings } from "./readings.ts";
+import { NOW } from "./testing.ts";
+import { placeTimes, timeZones } from "./time-zones.ts";
+
+/** Returns a function that sends readings of these ages, and returns the ages at which they are stored. Times are in s. */
+function device() {
+	let now = NOW;
+	const offsetOf = timeZones(() => now);
+	return (hours: number, ages: readonly number[], at = 0, key = "time") => {
+		now = NOW + at * 1_000;
+		const rows = ages.map((age) => ({
+			[key]: new Date(now + (hours * 3_600 - age) * 1_000).toISOString().slice(0, 19),
+			a: 1,
+		}));
+		const message = new Readings(now, () => undefined);
+		readPayload(JSON.stringify(rows.length === 1 ? rows[0] : rows), message, { sensorId: "s" });
+		const sensor = message.sensor("s");
+		placeTimes(sensor, message, offsetOf, false);
+		return sensor.readings.map(({ time }) => (now - (time as number)) / 1_000);
+	};
+}
+
+describe.each([-8, -2.5, 0, 1, 5.5, 13])("a device that is %d hours ahead of UTC", (hours) => {
+	it("has its current readings, batches and backlog placed alike", () => {
+		const send = device();
+		expect(send(hours, [2])).toEqual([2]);
+		expect(send(hours, [900, 600, 1], 10)).toEqual([900, 600, 1]);
+		for (const age of [7_200, 3_610, 3_600, 1_000]) expect(send(hours, [age], 20)).toEqual([age]);
+	});
+
+	it("follows daylight saving time, backwards after a minute", () => {
+		const send = device();
+		send(hours, [0]);
+		expect([send(hours - 1, [0], 10), send(hours - 1, [0], 70), send(hours, [0], 80)]).toEqual([
+			[3_600],
+			[0],
+			[0],
+		]);
+	});
+});
+
+it("does not keep a zone that the start of a backlog has suggested", () => {
+	const send = device();
+	send(0, [3_600]);
+	expect(send(0, [2_400], 1)).toEqual([2_400]);
+});
+
+it("reads a field that is named after UTC as UTC", () => {
+	expect(device()(0, [3_600], 0, "time_utc")).toEqual([3_600]);
+});

@@ -1,0 +1,53 @@
+import type { Readings, SensorReadings } from "./readings.ts";
+import { isLocal, readDate } from "./record-time.ts";
+import { touch } from "./unrecognised.ts";
+
+const HOUR_MS = 3_600_000;
+const MAX_DEVICES = 50_000;
+
+/** The offsets from UTC that are in use, in ms. */
+const PARTIAL_HOURS = [-3.5, -2.5, 3.5, 4.5, 5.5, 5.75, 6.5, 9.5, 10.5];
+const ZONES = [...Array.from({ length: 26 }, (_, k) => k - 11), ...PARTIAL_HOURS].map((h) => h * HOUR_MS);
+
+/** A clock that is set shows the present time of a zone within this many ms. */
+const NEAR_MS = 120_000;
+
+/** How long a clock must stay in an earlier zone, in ms. A backlog passes through that zone's time faster. */
+const CONFIRM_MS = 60_000;
+
+/** Returns a device's offset from UTC in ms, given how far its newest time is ahead. Null stands for a recording. */
+export type OffsetOf = (device: string, aheadMs: number | null, isNow: boolean) => number;
+
+/** Returns a function that learns the zones of devices from their local times. An unknown zone is UTC. */
+export function timeZones(now: () => number): OffsetOf {
+	const devices = new Map<string, { offset: number; next?: number | undefined; since?: number }>();
+	return (device, aheadMs, isNow) => {
+		if (aheadMs === null) return devices.get(device)?.offset ?? 0;
+		const zone = ZONES.find((each) => Math.abs(aheadMs - each) < NEAR_MS);
+		const state = devices.get(device) ?? { offset: zone ?? 0 };
+		if (zone !== state.next) [state.next, state.since] = [zone, now()];
+		const isConfirmed = isNow || now() - state.since! >= CONFIRM_MS;
+		if (zone !== undefined && (isConfirmed || zone > state.offset)) state.offset = zone;
+		// An offset that puts a sample into the future was learned from a backlog.
+		else if (state.offset < 0 && aheadMs - state.offset > 5 * NEAR_MS) state.offset = 0;
+		touch(devices, device, state, MAX_DEVICES);
+		return state.offset;
+	};
+}
+
+/** Replaces each date without a zone with an instant. `isOld`: whether a broker may have stored the message. */
+export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: OffsetOf, isOld: boolean) {
+	const { arrived } = message;
+	const local = sensor.readings.filter(({ measurement, time }) => measurement === undefined && isLocal(time));
+	if (local.length === 0) return;
+	const texts = new Set(local.map(({ time }) => time));
+	const dates = new Map([...texts].map((text) => [text, readDate(text, arrived)!]));
+	const ahead = [...dates.values()].reduce((a, b) => Math.max(a, b)) - arrived;
+	const isNow = sensor.isLive && !isOld && ahead > ZONES[0]! - HOUR_MS;
+	const offset = offsetOf(sensor.id, sensor.keepsTimes ? null : ahead, isNow);
+	// The arrival time is more precise than a clock with whole seconds.
+	const isArrival = isNow || (sensor.isLive && ahead - offset > -NEAR_MS);
+	for (const reading of local) reading.time = isArrival ? undefined : dates.get(reading.time)! - offset;
+	const zone = `UTC${offset > 0 ? "+" : ""}${offset / HOUR_MS}`;
+	if (offset !== 0 && !isArrival) message.note(`Times without a zone were read as ${zone}.`);
+}
