@@ -13,7 +13,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "report";
 export const description =
 	"Requests the report of a 60-minute recording of 8 people, each with an imported 250 Hz ECG and 10 Hz breathing. As in the web UI, the results of the people come first, and then the synchrony of breathing and of heart rhythms";
-export const target = "≤ 2 s for the results of the people, and no block over 100 ms";
+export const target = "≤ 2 s including the synchrony, and no block over 100 ms";
 
 const PEOPLE = 8;
 const SECONDS = 3_600;
@@ -82,7 +82,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		}
 		const of = (figure: keyof (typeof runs)[number]) => median(runs.map((each) => each[figure]));
 		const reaches = (share: number): boolean =>
-			share * of("seconds") <= LIMITS.seconds && share * of("blockMs") <= LIMITS.blockMs;
+			share * of("groupSeconds") <= LIMITS.seconds && share * of("blockMs") <= LIMITS.blockMs;
 		const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
 			figures: {

@@ -68,20 +68,26 @@ function tolerancesOf(
 	atypical: readonly boolean[],
 	medians: readonly number[],
 ): number[] {
-	const changes = rr.map((interval, j) => {
-		const change = Math.abs(interval - rr[j - 1]!);
-		return change < TOLERANCE.max * medians[j]! && !atypical[j] && !atypical[j - 1] ? change : undefined;
-	});
-	const sorted = changes
-		.slice(0, TOLERANCE_REACH)
-		.flatMap((change) => change ?? [])
-		.sort((a, b) => a - b);
+	const sorted = new Float64Array(2 * TOLERANCE_REACH + 2);
+	let count = 0;
+	/** Returns NaN for a change that is not used, or that lies outside the run. */
+	const changeAt = (j: number): number => {
+		if (j < 1 || j >= rr.length || atypical[j] || atypical[j - 1]) return Number.NaN;
+		const change = Math.abs(rr[j]! - rr[j - 1]!);
+		return change < TOLERANCE.max * medians[j]! ? change : Number.NaN;
+	};
+	const insert = (change: number): void => {
+		if (Number.isNaN(change)) return;
+		let at = count++;
+		for (; at > 0 && sorted[at - 1]! > change; at--) sorted[at] = sorted[at - 1]!;
+		sorted[at] = change;
+	};
+	for (let j = 0; j < TOLERANCE_REACH; j++) insert(changeAt(j));
 	return medians.map((local, j) => {
-		const [leaving, entering] = [changes[j - TOLERANCE_REACH - 1], changes[j + TOLERANCE_REACH]];
-		if (leaving !== undefined) sorted.splice(sorted.indexOf(leaving), 1);
-		if (entering !== undefined)
-			sorted.splice(sorted.findLastIndex((each) => each <= entering) + 1, 0, entering);
-		const quartile = sorted[Math.floor(0.75 * (sorted.length - 1))] ?? 0;
+		const leaving = sorted.indexOf(changeAt(j - TOLERANCE_REACH - 1));
+		if (leaving >= 0) sorted.copyWithin(leaving, leaving + 1, count--);
+		insert(changeAt(j + TOLERANCE_REACH));
+		const quartile = count === 0 ? 0 : sorted[Math.floor(0.75 * (count - 1))]!;
 		return Math.min(TOLERANCE.max * local, Math.max(TOLERANCE.min * local, TOLERANCE.factor * quartile));
 	});
 }

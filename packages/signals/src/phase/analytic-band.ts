@@ -18,6 +18,7 @@ const PENALTY = 4;
 const TREND = 3;
 /** Index in the window at which the phase is estimated. */
 const INSTANT = WINDOW - 1 - LOOKAHEAD;
+const HALF = WINDOW / 2;
 /** After detrending, a residual below this fraction of the original power is only rounding error. */
 const ROUNDING = 1e-20;
 /**
@@ -33,6 +34,7 @@ export interface Analytic {
 
 const WEIGHTS = instantWeights();
 const SPECTRUM = taperedSpectrum();
+const FOLDED: ComplexWeights = { re: new Float64Array(HALF), im: new Float64Array(HALF) };
 
 /**
  * Computes the analytic signal of the 0.08 to 0.6 Hz band, 2 s before the end of a 30 s window sampled at 4 Hz.
@@ -63,14 +65,19 @@ export function readAnalytic(window: Float64Array, into: Analytic): void {
 /** Returns the fraction (0..1) of the detrended window's power that is in the band; 0 for a flat line. */
 export function bandShare(window: Float64Array): number {
 	const level = window[INSTANT]!;
+	// Around the centre, cosines are even and sines odd, so folding the window halves the work.
+	const { re: even, im: odd } = FOLDED;
+	for (let i = 0; i < HALF; i++) {
+		even[i] = window[i]! - level + (window[WINDOW - 1 - i]! - level);
+		odd[i] = window[i]! - window[WINDOW - 1 - i]!;
+	}
 	let band = 0;
 	for (const { re: wr, im: wi } of SPECTRUM.bins) {
 		let re = 0;
 		let im = 0;
-		for (let i = 0; i < WINDOW; i++) {
-			const x = window[i]! - level;
-			re += wr[i]! * x;
-			im += wi[i]! * x;
+		for (let i = 0; i < HALF; i++) {
+			re += wr[i]! * even[i]!;
+			im += wi[i]! * odd[i]!;
 		}
 		band += 2 * (re * re + im * im);
 	}
@@ -133,7 +140,10 @@ function taperedSpectrum(): { taper: Float64Array; trend: Float64Array[]; bins: 
 	for (let bin = BINS[0]; bin <= BINS[1]; bin++) {
 		const wave = (of: (angle: number) => number): Float64Array =>
 			withoutTrend(
-				Float64Array.from({ length: WINDOW }, (_, i) => taper[i]! * of((2 * Math.PI * bin * i) / WINDOW)),
+				Float64Array.from(
+					{ length: WINDOW },
+					(_, i) => taper[i]! * of((2 * Math.PI * bin * (i + 0.5 - HALF)) / WINDOW),
+				),
 				trend,
 			);
 		bins.push({ re: wave(Math.cos), im: wave(Math.sin) });
@@ -147,18 +157,21 @@ function taperedSpectrum(): { taper: Float64Array; trend: Float64Array[]; bins: 
  */
 function taperedPower(window: Float64Array, level: number): number {
 	const { taper, trend } = SPECTRUM;
-	const shares = trend.map((row) => {
-		let share = 0;
-		for (let i = 0; i < WINDOW; i++) share += row[i]! * (window[i]! - level);
-		return share;
-	});
+	const [flat, line, bow] = trend as [Float64Array, Float64Array, Float64Array];
+	let [mean, slope, curvature] = [0, 0, 0];
+	for (let i = 0; i < WINDOW; i++) {
+		const x = window[i]! - level;
+		mean += flat[i]! * x;
+		slope += line[i]! * x;
+		curvature += bow[i]! * x;
+	}
 	let power = 0;
 	let raw = 0;
 	for (let i = 0; i < WINDOW; i++) {
-		let x = window[i]! - level;
+		const x = window[i]! - level;
+		const rest = taper[i]! * (x - mean * flat[i]! - slope * line[i]! - curvature * bow[i]!);
 		raw += x * x;
-		for (let r = 0; r < TREND; r++) x -= shares[r]! * trend[r]![i]!;
-		power += (taper[i]! * x) ** 2;
+		power += rest * rest;
 	}
 	return power > ROUNDING * raw ? WINDOW * power : 0;
 }

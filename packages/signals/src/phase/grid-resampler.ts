@@ -91,7 +91,8 @@ function emptySums(): Sums {
 }
 
 function clear(sums: Sums): Sums {
-	return Object.assign(sums, emptySums());
+	sums.count = sums.w = sums.t = sums.tt = sums.x = sums.tx = 0;
+	return sums;
 }
 
 /** Adds a sample `t` grid steps after the point. */

@@ -129,13 +129,13 @@ export class PhaseTrack {
 			return;
 		}
 		this.#run++;
+		this.#window.copyWithin(0, 1)[WINDOW - 1] = x;
 		if (this.#run < WINDOW) return;
-		for (let i = 0; i < WINDOW; i++) this.#window[i] = this.#grid.at(n - WINDOW + 1 + i);
 		if (n % SHARE_EVERY === 0 || this.#run === WINDOW) this.#share = bandShare(this.#window);
 		if (this.#share < BAND_SHARE) return;
 		readAnalytic(this.#window, this.#analytic);
 		const { re, im } = this.#analytic;
-		const size = Math.hypot(re, im);
+		const size = Math.sqrt(re * re + im * im);
 		if (size === 0) return;
 		if (!(n - this.#last <= MAX_INTERRUPTION)) this.#first = n - LOOKAHEAD;
 		this.#last = n;

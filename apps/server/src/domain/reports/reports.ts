@@ -1,5 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { phrase, SensoctoError, SYNCHRONY_KINDS } from "@sensocto/protocol";
+import { phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
@@ -132,8 +132,7 @@ export class Reports {
 		const stepMs = range.to - range.from > COARSE.aboveMs ? COARSE.stepMs : undefined;
 		const members: Signals[] = [];
 		if (group.length > 1) for (const member of group) members.push(await this.#signals(who, member, subject));
-		const results: Report["synchrony"] = [];
-		for (const kind of SYNCHRONY_KINDS) {
+		const compare = async (kind: SynchronyKind): Promise<Report["synchrony"]> => {
 			const sensorIds: string[] = [];
 			for (const signals of members) {
 				const signal = await firstWithSamples(
@@ -141,18 +140,18 @@ export class Reports {
 				);
 				if (signal !== undefined) sensorIds.push(signal.sensorId);
 			}
-			if (sensorIds.length < 2) continue;
+			if (sensorIds.length < 2) return [];
 			try {
 				const stored = await this.#context.synchrony.analyse(who, { kind, sensorIds, range, stepMs });
-				results.push(groupResults(stored, outline));
+				return [groupResults(stored, outline)];
 			} catch (error) {
 				if (!(error instanceof SensoctoError && error.code === "cannot_analyse")) throw error;
 				const missing = withheld("too_large");
 				const phases = outline.phases.map(() => ({ index: missing, minutes_in_sync: missing }));
-				results.push({ kind, people: sensorIds.length, points: [], phases });
+				return [{ kind, people: sensorIds.length, points: [], phases }];
 			}
-		}
-		return results;
+		};
+		return (await Promise.all(SYNCHRONY_KINDS.map(compare))).flat();
 	}
 }
 
