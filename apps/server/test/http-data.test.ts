@@ -44,6 +44,8 @@ describe("POST /api/sensors/:id/data", () => {
 		});
 		for (const headers of [{ "user-agent": "Mozilla/5.0" }, { "sec-fetch-site": "cross-site" }])
 			expect((await server.request(url, { headers })).status).toBe(403);
+		expect((await server.request("/api/sensors/polled/data?provenance=real")).status).toBe(422);
+		expect(JSON.stringify((await server.request("/api/unrecognised-messages")).body)).not.toContain("polled");
 	});
 
 	it("keeps a table's timestamps and the device's metadata", async () => {

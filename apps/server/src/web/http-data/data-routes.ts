@@ -15,6 +15,7 @@ import { isOriginAllowed, mayComeFromPage } from "../../policy/origin.ts";
 import type { Forwarder } from "../http/forwarder.ts";
 import { PRECISIONS } from "../payloads/line-protocol.ts";
 import type { MessageReader, ReadMessage } from "../payloads/message-reader.ts";
+import { unreadable } from "../payloads/payload-limits.ts";
 import type { DataReceipt, DataSenders } from "./data-senders.ts";
 
 /** Dependencies of the data routes. */
@@ -153,6 +154,8 @@ export async function dataRoutes(app: FastifyInstance, context: DataRoutesContex
 					if (forwarded !== undefined) return forwarded;
 					const topic = `/api/sensors/${encodeURIComponent(sensorId)}/data`;
 					const [body, values] = [bodyOf(request), valuesIn(request.url)];
+					// A monitor that polls the URL is not a device, so it is not listed as unrecognised.
+					if (method === "GET" && values.size === 0) throw unreadable("a query without values");
 					const payload = body.length > 0 ? body : values.toString();
 					const message = await reader.read(
 						{ sender: sender.identity, topic, payload },
