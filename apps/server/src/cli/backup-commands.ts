@@ -10,7 +10,7 @@ import { BackupFile } from "../storage/backup/backup-file.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
 import type { Installation } from "../storage/backup/installation.ts";
 import { lostFiles } from "../storage/backup/lost-files.ts";
-import { readManifest, restoreBackup } from "../storage/backup/restore-backup.ts";
+import { type RestoreOptions, readManifest, restoreBackup } from "../storage/backup/restore-backup.ts";
 import { unfinishedRestore } from "../storage/backup/state-files.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 import { bindStore, countUnknown, localStore, TAKEOVER } from "../storage/blobs/store-binding.ts";
@@ -74,7 +74,7 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
 			lost.length === 0 ? "intact" : `incomplete (missing or damaged stored files: ${lost.length})`;
 		console.log(`${file} is ${state}. Sensocto ${version} created it at ${createdAt}.`);
 		if (values.check) return lost.length === 0 ? 0 : 2;
-		const options = { replace: values.replace, dropUnknown: values["drop-unknown"] };
+		const options: RestoreOptions = { replace: values.replace, dropUnknown: values["drop-unknown"] };
 		return withInstallation(config, signal, async (installation) => {
 			const migrations = await restoreBackup(installation, backup, options).catch((error: unknown) => {
 				const problem = unfinishedRestore(config.dataDir);
@@ -150,7 +150,7 @@ function withInstallation(
 	signal: AbortSignal,
 	work: (installation: Installation) => Promise<number>,
 ): Promise<number> {
-	const installation = {
+	const installation: Omit<Installation, "pool"> = {
 		isEmbedded: !config.databaseUrl,
 		dataDir: config.dataDir,
 		sharedStorage: openSharedStorage(config, systemClock),

@@ -1,5 +1,5 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
-import type { FastifyBaseLogger, FastifyInstance } from "fastify";
+import type { FastifyBaseLogger, FastifyContextConfig, FastifyInstance } from "fastify";
 import type { ZodTypeProvider } from "fastify-type-provider-zod";
 
 /** The Fastify instance. It infers the types of each route's request and response from the route's Zod schemas. */
@@ -10,3 +10,6 @@ export type TypedApp = FastifyInstance<
 	FastifyBaseLogger,
 	ZodTypeProvider
 >;
+
+/** A route's permission and audit action. Check a constant with `satisfies`, because Fastify accepts unknown keys. */
+export type RouteConfig = FastifyContextConfig;

@@ -3,10 +3,10 @@ import { scenarioSchema, scenarioSummarySchema, simulatorSchema } from "@sensoct
 import { loadScenario, ScenarioError, SPEED_LIMITS, summarise } from "@sensocto/simulator";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import type { TypedApp } from "../infrastructure/typed-app.ts";
+import type { RouteConfig, TypedApp } from "../infrastructure/typed-app.ts";
 import { CONNECTOR_ACTIONS, type ScenarioStatus, type SimulatorControl } from "./simulator-control.ts";
 
-const CHANGE = { permission: "platform:change", audit: { exempt: "no personal data" } } as const;
+const CHANGE = { permission: "platform:change", audit: { exempt: "no personal data" } } satisfies RouteConfig;
 
 /** Dependencies of the simulator routes. */
 export interface SimulatorRoutesContext {

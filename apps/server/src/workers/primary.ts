@@ -10,7 +10,7 @@ import { signingSecret } from "../infrastructure/secret.ts";
 import { LocalNats } from "./local-nats.ts";
 import { WorkerProcesses } from "./worker-processes.ts";
 
-const UNLIMITED = { startMs: Number.POSITIVE_INFINITY, shutdownMs: Number.POSITIVE_INFINITY };
+const UNLIMITED = { startMs: Infinity, shutdownMs: Infinity } satisfies Partial<ChildSpec>;
 
 /**
  * Creates the primary process's supervisor for `WEB_CONCURRENCY`. It runs what the workers share, and then the workers,

@@ -1,7 +1,7 @@
 import type { AttributeType } from "./attribute-type.ts";
-import { EVENT_INTERVAL_MS, scalar, structured, vector } from "./define.ts";
+import { EVENT_INTERVAL_MS, type Options, scalar, structured, vector } from "./define.ts";
 
-const EVENT = { delivery: "event", intervalMs: EVENT_INTERVAL_MS, tile: "event" } as const;
+const EVENT = { delivery: "event", intervalMs: EVENT_INTERVAL_MS, tile: "event" } satisfies Options;
 
 const TEXTS: readonly (readonly [type: string, title: string])[] = [
 	["device_name", "Device name"],

@@ -1,7 +1,7 @@
 import type { AttributeType } from "./attribute-type.ts";
-import { EVENT_INTERVAL_MS, scalar, structured, vector } from "./define.ts";
+import { EVENT_INTERVAL_MS, type Options, scalar, structured, vector } from "./define.ts";
 
-const LENS = { lens: "environment", intervalMs: 10_000 } as const;
+const LENS = { lens: "environment", intervalMs: 10_000 } satisfies Options;
 
 /** Types for ambient air, light and sound. */
 export const ENVIRONMENT: readonly AttributeType[] = [

@@ -1,5 +1,5 @@
 import type { AttributeType } from "./attribute-type.ts";
-import { EVENT_INTERVAL_MS, scalar, vector } from "./define.ts";
+import { EVENT_INTERVAL_MS, type ScalarOptions, scalar, vector } from "./define.ts";
 
 const EVENT = {
 	delivery: "event",
@@ -8,7 +8,7 @@ const EVENT = {
 	digits: 0,
 	states: [false, true],
 	lens: "gaze",
-} as const;
+} satisfies ScalarOptions;
 
 /** Eye-tracking types. */
 export const EYE: readonly AttributeType[] = [

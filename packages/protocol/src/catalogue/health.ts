@@ -1,7 +1,7 @@
 import type { AttributeType } from "./attribute-type.ts";
-import { scalar, vector } from "./define.ts";
+import { type Options, scalar, vector } from "./define.ts";
 
-const WAVEFORM = { delivery: "every", tile: "waveform", waveform: true } as const;
+const WAVEFORM = { delivery: "every", tile: "waveform", waveform: true } satisfies Options;
 
 /** Physiological signals and measures. */
 export const HEALTH: readonly AttributeType[] = [

@@ -1,5 +1,5 @@
 import type { AttributeType } from "./attribute-type.ts";
-import { scalar } from "./define.ts";
+import { type ScalarOptions, scalar } from "./define.ts";
 
 const PERCENT = {
 	digits: 0,
@@ -7,7 +7,7 @@ const PERCENT = {
 	display: [0, 100],
 	intervalMs: 2000,
 	lens: "host",
-} as const;
+} satisfies ScalarOptions;
 
 /** Types for host computer metrics. */
 export const HOST: readonly AttributeType[] = [

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
 import { API_COOKIE, type Authenticator } from "../authenticator.ts";
@@ -17,7 +17,7 @@ import type { Auth } from "../users/auth.ts";
 import { setTokenCookie } from "../users/session.ts";
 import type { TokenStore } from "./token-store.ts";
 
-const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } as const;
+const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
 
 const COOKIE_S = 30 * 86_400;
 const tags = ["accounts"];

@@ -9,7 +9,7 @@ import {
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import { API_COOKIE, guestTokenOf, tokenOf } from "../authenticator.ts";
 import { setCookie } from "../cookies.ts";
@@ -25,7 +25,7 @@ import type { SignInLimits } from "./sign-in-limits.ts";
 /** The library parses and copies a body several times, which takes seconds for the general limit. */
 const MAX_BODY_BYTES = 32_000;
 
-const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } as const;
+const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
 
 /** Dependencies of {@link authRoutes}. */
 export interface AuthRoutesContext {

@@ -9,14 +9,14 @@ import {
 import { z } from "zod";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import type { Me } from "../me.ts";
 import { person } from "./person.ts";
 import type { UserStore } from "./user-store.ts";
 
-const READ = { permission: "self:see", audit: { exempt: "own data" } } as const;
-const CHANGE = { permission: "self:change", audit: { exempt: "own data" } } as const;
+const READ = { permission: "self:see", audit: { exempt: "own data" } } satisfies RouteConfig;
+const CHANGE = { permission: "self:change", audit: { exempt: "own data" } } satisfies RouteConfig;
 
 /** Dependencies of {@link profileRoutes}. */
 export interface ProfileRoutesContext {

@@ -7,13 +7,13 @@ import {
 import type { FastifyReply } from "fastify";
 import { z } from "zod";
 import { idList } from "../../infrastructure/id-list.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { rangeParameters, readRange } from "../exports/requested-range.ts";
 import { type ConditionsContext, conditionReport } from "./conditions.ts";
 import { csvOf, reportCsv } from "./report-csv.ts";
 import type { Reports } from "./reports.ts";
 
-const READ = { permission: "platform:see", audit: { inHandler: "read history" } } as const;
+const READ = { permission: "platform:see", audit: { inHandler: "read history" } } satisfies RouteConfig;
 const CSV = { description: "The file.", content: { "text/csv": { schema: z.string() } } };
 /** Maximum number of sensors in a report by condition. */
 const MAX_SENSORS = 100;

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { roomTopic } from "@sensocto/protocol";
-import { Ref, Supervisor } from "@sensocto/supervision";
+import { Ref, Supervisor, type SupervisorOptions } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
@@ -87,7 +87,7 @@ export function documentsPart(
 				worker(
 					"DocumentSyncSupervisor",
 					() => {
-						const options = { strategy: "one_for_one", stopTogether: true, ...UNBOUNDED } as const;
+						const options: SupervisorOptions = { strategy: "one_for_one", stopTogether: true, ...UNBOUNDED };
 						return new Supervisor("DocumentSyncSupervisor", options);
 					},
 					supervisor,

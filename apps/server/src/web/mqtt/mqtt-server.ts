@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
-import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { type AddressInfo, createServer, type Server, type ServerOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { createServer as createTlsServer } from "node:tls";
 import { LIMITS } from "@sensocto/protocol";
@@ -26,7 +26,7 @@ const SUBPROTOCOLS = ["mqtt", "mqttv3.1"];
 /** Interval of WebSocket pings, in ms. Proxies close idle connections sooner than many clients' keep-alive interval. */
 const PING_MS = 30_000;
 
-const TCP = { noDelay: true, keepAlive: true };
+const TCP = { noDelay: true, keepAlive: true } satisfies ServerOpts;
 
 /** Accepts MQTT clients over TCP, TLS and WebSockets. It is not a broker: it forwards stored samples, not messages. */
 export class MqttServer implements Worker {

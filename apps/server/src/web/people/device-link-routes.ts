@@ -9,7 +9,7 @@ import { setTokenCookie } from "../../accounts/users/session.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { roomParams } from "../rooms/room-routes.ts";
-import type { DeviceLinks } from "./device-links.ts";
+import type { Claims, DeviceLinks } from "./device-links.ts";
 
 /** Dependencies of the routes. */
 export interface DeviceLinkRoutesContext {
@@ -54,7 +54,7 @@ export function createDeviceLinkRoute(app: TypedApp, { links, me }: DeviceLinkRo
 			// In open mode, the guest must see the local user's name in the audit log.
 			const host: Identity =
 				identity.kind === "open" ? { kind: "user", id, name, role: "admin", sessionId: "" } : identity;
-			const claims = { roomId: params.id, hostId: id, hasFullAccess: body?.full_access === true };
+			const claims: Claims = { roomId: params.id, hostId: id, hasFullAccess: body?.full_access === true };
 			const { expiresAtMs, secret } = await links.create(host, params.person, claims);
 			return { path: `/new-device/${secret}`, expires_at: new Date(expiresAtMs).toISOString() };
 		},

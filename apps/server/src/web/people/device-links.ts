@@ -10,7 +10,7 @@ import { type GuestHoldings, mayLinkDevice } from "../../policy/device-links.ts"
 import { type Identity, withoutAdminRole } from "../../policy/identity.ts";
 import { may, readableRanges, seesEverything } from "../../policy/may.ts";
 import type { SensorThing } from "../../policy/things.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";
 
@@ -26,7 +26,7 @@ const PURPOSE = "device_link";
 const CREATED = "create a device link";
 const USED = "use a device link";
 
-interface Claims {
+export interface Claims {
 	readonly roomId: string;
 	readonly hostId: string;
 	/** Whether the sign-in is unrestricted. */
@@ -146,7 +146,7 @@ export class DeviceLinks {
 		guestId: string,
 		{ hasFullAccess, roomId }: Claims,
 	): Promise<void> {
-		const entry = {
+		const entry: AuditAction = {
 			action,
 			entity: "guests",
 			entityId: guestId,

@@ -8,7 +8,7 @@ import { GUEST_COOKIE, type Guests } from "../../accounts/guests/guests.ts";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
 import type { Room } from "../../domain/rooms/room.ts";
-import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { Joiner, RoomStore } from "../../domain/rooms/room-store.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { User } from "../../policy/identity.ts";
@@ -88,7 +88,7 @@ async function joinAs(
 	id: string,
 ): Promise<void> {
 	const role = room.members.get(guestId);
-	const joiner = {
+	const joiner: Joiner = {
 		id,
 		isGuest: false,
 		isAdmitted: true,

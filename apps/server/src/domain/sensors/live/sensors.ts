@@ -6,6 +6,7 @@ import {
 	type Scope,
 	SupervisionError,
 	Supervisor,
+	type SupervisorOptions,
 	type Worker,
 } from "@sensocto/supervision";
 import type { ModuleModes } from "../../../bio/module-modes.ts";
@@ -45,7 +46,7 @@ export interface SensorsContext extends Omit<SensorContext, "retire"> {
 const REFUSAL_INTERVAL_MS = 1_000;
 
 /** A sensor may crash this often within ten seconds before the failure escalates to its supervisor. */
-const SENSOR_RESTARTS = { maxRestarts: 5, withinMs: 10_000 };
+const SENSOR_RESTARTS = { maxRestarts: 5, withinMs: 10_000 } satisfies Partial<SupervisorOptions>;
 
 /**
  * Entry point for live sensors: attaches devices, and starts and stops the sensors' processes.
