@@ -1,9 +1,8 @@
 import { type CallNetwork, callTopic, type DashboardMetric } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
-import type { Config } from "../../config.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
-import { type Base, UNBOUNDED, worker } from "../../part.ts";
+import { type Base, type Config, UNBOUNDED, worker } from "../../part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import { CallHandle, type CallListener } from "./call-handle.ts";
 import { CallRegistry } from "./call-registry.ts";

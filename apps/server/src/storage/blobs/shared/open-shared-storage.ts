@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Clock } from "@sensocto/supervision";
-import type { Config } from "../../../config.ts";
+import type { Config } from "../../../part.ts";
 import { FolderStorage } from "./folder-storage.ts";
 import { S3Storage } from "./s3-storage.ts";
 import type { SharedStorage } from "./shared-storage.ts";
