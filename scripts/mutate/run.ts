@@ -39,7 +39,7 @@ const AREAS: Readonly<Record<string, { readonly code: string; readonly tests?: r
 const EXCLUDED_FILES = /\.(test|bench)\.ts$|\/(testing|conformance)\/|\/index\.ts$/;
 
 /** Property tests run once per fault, so they are limited to a few iterations. */
-const FEW_ROUNDS = { PROPERTY_RUNS: "40", C1_RUNS: "20", DELIVERY_RUNS: "5" };
+const FEW_ROUNDS = { PROPERTY_RUNS: "40", SUPERVISOR_RUNS: "20", DELIVERY_RUNS: "5" };
 
 const { positionals, values } = parseArgs({
 	allowPositionals: true,

@@ -5,7 +5,7 @@ import { BrowserSession, register } from "./harness/browser-session.ts";
 import { ChangingAccount } from "./harness/changing-account.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
-const CYCLES = Number(process.env.C9_CYCLES ?? 4);
+const CYCLES = Number(process.env.KILL_CYCLES ?? 4);
 /** Determines the crash times. It is part of the title, so that it is always reported. */
 const SEED = chosenSeed();
 const ACCOUNTS = 4;

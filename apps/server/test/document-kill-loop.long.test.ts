@@ -5,7 +5,7 @@ import { BusyDocument } from "./harness/busy-document.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
 /** A long run uses 30. */
-const CYCLES = Number(process.env.C9_DOCUMENT_CYCLES ?? 4);
+const CYCLES = Number(process.env.DOCUMENT_KILL_CYCLES ?? 4);
 const SEED = chosenSeed();
 const CYCLE_TIMEOUT_MS = 60_000;
 

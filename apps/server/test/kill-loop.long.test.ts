@@ -8,7 +8,7 @@ import { DurableWriter } from "./harness/durable-writer.ts";
 import { unlisted } from "./harness/listed-sensors.ts";
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 
-const CYCLES = Number(process.env.C9_CYCLES ?? 6);
+const CYCLES = Number(process.env.KILL_CYCLES ?? 6);
 /** Maximum startup time after a crash, in ms. */
 const READY_LIMIT_MS = 5_000;
 /** Determines the crash times. It is part of the title, so that it is always reported. */

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Answer, type BrowserSession, register } from "./harness/browser-session.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 
-const CYCLES = Number(process.env.C9_CYCLES ?? 4);
+const CYCLES = Number(process.env.KILL_CYCLES ?? 4);
 /** Determines the crash times and the changes. It is part of the title, so that it is always reported. */
 const SEED = chosenSeed();
 const ROOMS = 4;

@@ -8,7 +8,7 @@ import { IsolatedProcess, isolationProblem } from "./harness/isolated-process.ts
 import { differences, rowDifferences } from "./harness/stored-samples.ts";
 import { SERVER_COMMAND, serverSettings, spawnServer, TestServer } from "./launch-server.ts";
 
-const ROUNDS = Number(process.env.C26_ROUNDS ?? 1);
+const ROUNDS = Number(process.env.TWO_SERVERS_ROUNDS ?? 1);
 const READY = /ready at http:\/\/[^:]+:(\d+)/;
 /** Timeout of a step on a busy machine, in ms. */
 const STEP_MS = 90_000;

@@ -6,8 +6,8 @@ import { TestNetwork } from "./testing/test-network.ts";
 
 await loadAutomerge();
 
-/** Number of random runs. The environment variable C8_RUNS overrides it. */
-const RUNS = Number(process.env.C8_RUNS ?? 6);
+/** Number of random runs. The environment variable CONVERGENCE_RUNS overrides it. */
+const RUNS = Number(process.env.CONVERGENCE_RUNS ?? 6);
 
 /** Timeout per run on a busy machine, in ms. */
 const RUN_MS = 20_000;

@@ -6,7 +6,7 @@ import { Rig } from "./rig.ts";
 import { Script } from "./script.ts";
 import { type TreePlan, treePlan } from "./tree-plan.ts";
 
-const RUNS = Number(process.env.C1_RUNS ?? 1_000);
+const RUNS = Number(process.env.SUPERVISOR_RUNS ?? 1_000);
 const COMMANDS = 60;
 
 async function setUp(plan: TreePlan): Promise<{ model: Model; real: Rig }> {
