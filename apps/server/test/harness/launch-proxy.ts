@@ -45,8 +45,8 @@ export function localhostCertificate(): Certificate {
 
 /**
  * Starts a proxy on loopback with its configuration from `deploy`. Only addresses, paths and the account are changed.
+ * This process must trust the certificate.
  * @param servers ports of the Sensocto servers; only HAProxy uses more than the first
- * @param certificate must be trusted by this process
  */
 export async function launchProxy(
 	program: ProxyProgram,
