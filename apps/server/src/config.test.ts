@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ConfigError, configWarnings, isLoopback, readConfig, settings } from "./config.ts";
+import { ConfigError, configWarnings, readConfig, settings } from "./config.ts";
+import { isLoopback } from "./infrastructure/network-addresses.ts";
 
 function problemsOf(env: Record<string, string>): readonly string[] {
 	try {

@@ -1,8 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP, type Socket } from "node:net";
 import { hostname } from "node:os";
-import { isLoopback } from "../config.ts";
-import { localName } from "./network-addresses.ts";
+import { isLoopback, localName } from "./network-addresses.ts";
 
 /** An incoming request, or a connection without headers. */
 export interface Arrival {

@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
 
 /** Names of virtual interfaces: for containers, virtual machines and links between Apple devices. */
@@ -34,6 +35,12 @@ export function networkAddresses(
 export function localName(host = hostname()): string | undefined {
 	const [label = ""] = host.toLowerCase().split(".");
 	return /^[a-z0-9-]{1,63}$/.test(label) && label !== "localhost" ? `${label}.local` : undefined;
+}
+
+/** True when `host` can only be reached from this machine. */
+export function isLoopback(host: string): boolean {
+	const plain = host.replace(/^::ffff:/, "");
+	return plain === "localhost" || plain === "::1" || (isIP(plain) === 4 && plain.startsWith("127."));
 }
 
 function likelihood({

@@ -2,12 +2,7 @@ import type { AttributeType, Field } from "./attribute-type.ts";
 import { EVENT_INTERVAL_MS, fields, type Options, scalar, structured, vector } from "./define.ts";
 
 const EVERY = { delivery: "every", intervalMs: 100, lens: "motion" } satisfies Options;
-const EVENT = {
-	delivery: "event",
-	intervalMs: EVENT_INTERVAL_MS,
-	tile: "event",
-	digits: 0,
-} satisfies Options;
+const EVENT: Options = { delivery: "event", intervalMs: EVENT_INTERVAL_MS, tile: "event", digits: 0 };
 
 const IMU_FIELDS: readonly Field[] = [
 	...axes("accelerometer", "m/s²", ["acc", "accel"], true),

@@ -1,6 +1,6 @@
 import { Ref } from "@sensocto/supervision";
-import { isLoopback } from "../../config.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
+import { isLoopback } from "../../infrastructure/network-addresses.ts";
 import { type Base, worker } from "../../part.ts";
 import type { HttpPart } from "../http/part.ts";
 import { rootRoutes, shareRoutes } from "./share-routes.ts";

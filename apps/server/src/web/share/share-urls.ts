@@ -1,6 +1,5 @@
 import { isIP } from "node:net";
-import { isLoopback } from "../../config.ts";
-import { localName, networkAddresses } from "../../infrastructure/network-addresses.ts";
+import { isLoopback, localName, networkAddresses } from "../../infrastructure/network-addresses.ts";
 
 /** The URLs at which other devices reach the platform, such as `https://192.168.1.20:4443`. */
 export interface ShareUrls {
