@@ -1,4 +1,4 @@
-import { firstLook } from "../e2e/fixtures/first-look.ts";
+import { firstLook } from "../e2e/fixtures/measure-load.ts";
 import { manyPeople } from "../e2e/fixtures/scenario-text.ts";
 import type { BenchContext, Result } from "./benchmark.ts";
 import { startBrowser } from "./load/browser.ts";

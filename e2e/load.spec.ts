@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { BUSY, CHECKS_PERFORMANCE } from "@sensocto/testkit";
-import { firstLook } from "./fixtures/first-look.ts";
 import { tileOf } from "./fixtures/lobby.ts";
+import { firstLook } from "./fixtures/measure-load.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { manyPeople } from "./fixtures/scenario-text.ts";
 import { expect, test } from "./fixtures/test.ts";

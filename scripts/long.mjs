@@ -42,7 +42,7 @@ const VARIANTS = {
 			"apps/server/test/frame-fuzz.long.test.ts",
 			"apps/server/test/reconnect-storm.long.test.ts",
 			"apps/server/test/adaptive/memory-store.long.test.ts",
-			"apps/server/test/adaptive/scenario-15.long.test.ts",
+			"apps/server/test/adaptive/stalled-viewer.long.test.ts",
 		],
 		env: {
 			TEST_PERFORMANCE: "1",

@@ -11,9 +11,9 @@ import {
 } from "../src/infrastructure/database/temporary-database.ts";
 import { BrowserSession, register } from "./harness/browser-session.ts";
 import { DocumentPage } from "./harness/document-page.ts";
-import { answersOf } from "./harness/released-answers.ts";
 import { recordedResponse } from "./harness/released-responses.ts";
 import { missingFrom, type Surface, surfaceOf } from "./harness/released-surface.ts";
+import { answersOf } from "./harness/stable-responses.ts";
 import { totpCode } from "./harness/totp-code.ts";
 import { TestServer, temporaryDirectory } from "./launch-server.ts";
 

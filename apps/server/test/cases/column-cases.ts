@@ -1,7 +1,7 @@
 import { LIMITS } from "@sensocto/protocol";
 import { expect } from "vitest";
 import { type ConformanceCase, measurement } from "../harness/conformance-case.ts";
-import { history, onlyMarker } from "../harness/kept-samples.ts";
+import { history, onlyMarker } from "../harness/sample-assertions.ts";
 
 const T0 = 1_700_000_000_000;
 

@@ -2,7 +2,7 @@ import { LIMITS } from "@sensocto/protocol";
 import { expect } from "vitest";
 import { type CaseContext, type ConformanceCase, measurement } from "../harness/conformance-case.ts";
 import type { ConformanceChannel } from "../harness/conformance-client.ts";
-import { history, onlyMarker } from "../harness/kept-samples.ts";
+import { history, onlyMarker } from "../harness/sample-assertions.ts";
 
 /** Cases for measurements. An invalid value must not affect the other values of its frame. */
 export const MEASUREMENT_CASES: readonly ConformanceCase[] = [

@@ -13,7 +13,7 @@ import { PROTOCOLS } from "./protocols.ts";
 import { LoopbackNetwork, networkProblem } from "./testing/loopback-network.ts";
 
 const PROTOCOL = "sensocto/test/1";
-const RUDE_PEER = path.join(import.meta.dirname, "testing/rude-peer.ts");
+const HOSTILE_PEER = path.join(import.meta.dirname, "testing/hostile-peer.ts");
 
 let folder: string;
 const clock = new FakeClock();
@@ -149,7 +149,7 @@ describe.skipIf(problem !== undefined)(`a real node${problem ? ` (skipped: ${pro
 		const { pid } = node;
 		const closed = vi.fn();
 		node.accept(PROTOCOL, (link) => ({ received: (bytes) => link.write(bytes), closed }));
-		const rude = await launchProcess(...network.command(process.execPath, RUDE_PEER, ticket, PROTOCOL));
+		const rude = await launchProcess(...network.command(process.execPath, HOSTILE_PEER, ticket, PROTOCOL));
 		await rude.waitForOutput(/done/);
 		await waitUntil(() => closed.mock.calls.length > 0, { what: "the end of a stranger's link" });
 		const friend = await start({ launch: network.launch }, "b");

@@ -14,8 +14,8 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { describeApi } from "./api-docs.ts";
 import { answer, answerUnknownPath, installErrorAnswers } from "./errors.ts";
 import { checkJsonSize } from "./json-size.ts";
+import { type HttpContext, registerRoutes } from "./register-routes.ts";
 import { checkDeclarations } from "./route-declarations.ts";
-import { type HttpContext, registerRoutes } from "./routes.ts";
 
 /** Options of {@link HttpServer}. */
 export interface HttpServerOptions {

@@ -14,7 +14,7 @@ interface Reading {
 }
 
 const BLOCK_MS = 10_000;
-const PROGRAM = path.join(import.meta.dirname, "scenario-10-process.ts");
+const PROGRAM = path.join(import.meta.dirname, "blocked-loop-process.ts");
 
 /** Below this value, the load level can fall to normal. */
 const NORMAL_PRESSURE = 0.42;

@@ -69,7 +69,7 @@ it("a viewer that stops reading for 5 s costs little, and soon returns to the fu
 	await metronome.close();
 
 	report(
-		`scenario 15: unsent ${unsent} B; others' p95 ${before.age} → ${age} ms; snapshot ${snapshotAfter} ms, full rate ${fullAfter} ms after`,
+		`stalled viewer: unsent ${unsent} B; others' p95 ${before.age} → ${age} ms; snapshot ${snapshotAfter} ms, full rate ${fullAfter} ms after`,
 	);
 	expect(crowd.problems).toEqual([]);
 	expect(viewer.problems).toEqual([]);

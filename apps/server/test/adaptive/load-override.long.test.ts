@@ -54,7 +54,7 @@ describe("a manual load override of elevated, high and critical", () => {
 		socket.connect();
 		await Promise.all(ids.map(device));
 		await waitUntil(() => ids.every(last), { what: "the first configuration of every device" });
-		const viewer = new ViewerSession(socket, { viewId: "scenario 8" });
+		const viewer = new ViewerSession(socket, { viewId: "load override" });
 		await viewer.open();
 		viewer.attention({
 			add: [

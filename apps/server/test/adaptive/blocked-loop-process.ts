@@ -24,7 +24,7 @@ const root = new Supervisor("root", { strategy: "one_for_one" }, [
 ]);
 
 let began: number | undefined;
-wires.load.consume("scenario 10", ({ bottleneck, label, pressure, signals }) => {
+wires.load.consume("blocked loop", ({ bottleneck, label, pressure, signals }) => {
 	if (began === undefined) return;
 	const at = Math.round(performance.now() - began);
 	const strongest = Math.max(...Object.values(signals));
