@@ -41,7 +41,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 		const samples = await write(temporary, from);
 		const size = () => chunkBytes(temporary);
 		const before = await size();
-		const upkeep = new HistoryMaintenance({
+		const maintenance = new HistoryMaintenance({
 			database: temporary,
 			clock: systemClock,
 			logger: silentLogger,
@@ -50,7 +50,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 		});
 		const cpu = process.cpuUsage();
 		const startedAt = performance.now();
-		await upkeep.runOnce();
+		await maintenance.runOnce();
 		const compactionMs = performance.now() - startedAt;
 		const used = process.cpuUsage(cpu);
 		await temporary.database.pool.query("vacuum full sensor_attribute_chunks");
@@ -67,7 +67,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 			await timed(temporary, from, "accelerometer", DAY_MS, obtain),
 			await timed(temporary, from, "ecg", HOUR_MS, obtain),
 		];
-		log(`${samples} samples, ${upkeep.processed} series-hours`);
+		log(`${samples} samples, ${maintenance.processed} series-hours`);
 		const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
 			figures: {

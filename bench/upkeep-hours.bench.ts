@@ -29,7 +29,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 	try {
 		await fill(temporary);
 		log("stored one hour of samples");
-		const upkeep = new HistoryMaintenance({
+		const maintenance = new HistoryMaintenance({
 			database: temporary,
 			clock: systemClock,
 			logger: silentLogger,
@@ -39,10 +39,10 @@ export async function run({ log }: BenchContext): Promise<Result> {
 		const server = await postmaster(temporary);
 		const cpu = () => total([...treeUsage(server), processUsage(process.pid)], "cpuUs");
 		const [startedAt, cpuBefore] = [performance.now(), cpu()];
-		await upkeep.runOnce();
+		await maintenance.runOnce();
 		const minutes = ((performance.now() - startedAt) / 60_000 / HOURS) * restFactor(TIMES * HOURS);
 		const core = (TIMES * (cpu() - cpuBefore)) / 1_000 / HOUR_MS;
-		if (upkeep.processed !== HOURS) throw new Error(`Only ${upkeep.processed} hours were merged.`);
+		if (maintenance.processed !== HOURS) throw new Error(`Only ${maintenance.processed} hours were merged.`);
 		return {
 			figures: {
 				"10 000 sensors, CPU": { value: significant(100 * core, 3), unit: "% of a core" },

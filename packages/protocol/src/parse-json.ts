@@ -11,9 +11,9 @@ export function parseJson(text: string): unknown {
 	try {
 		return JSON.parse(text);
 	} catch (error) {
-		const mended = replaceBareTokens(text);
-		if (mended === undefined) throw error;
-		return JSON.parse(mended);
+		const repaired = replaceBareTokens(text);
+		if (repaired === undefined) throw error;
+		return JSON.parse(repaired);
 	}
 }
 

@@ -14,8 +14,8 @@ import type { SensorRecord } from "./live/sensor-record.ts";
 import { scalarType } from "./scalar-type.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
-/** Dependencies of {@link managingRoutes}. */
-export interface ManagingRoutesContext {
+/** Dependencies of {@link displayRoutes}. */
+export interface DisplayRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly givenNames: DisplaySettingsStore;
 	readonly ownership: Ownership;
@@ -71,7 +71,7 @@ const ofAttribute = z
 	});
 
 /** Registers the routes for a sensor's display settings and visibility. */
-export async function managingRoutes(app: TypedApp, context: ManagingRoutesContext): Promise<void> {
+export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext): Promise<void> {
 	const { directory, givenNames, ownership, registry } = context;
 	const tags = ["sensors"];
 

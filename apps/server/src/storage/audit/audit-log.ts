@@ -71,8 +71,8 @@ export class AuditLog {
 	}
 
 	/** Logs an action in the background. */
-	record(who: Identity, deed: AuditAction): void {
-		void this.write(who, deed);
+	record(who: Identity, entry: AuditAction): void {
+		void this.write(who, entry);
 	}
 
 	/**

@@ -89,7 +89,7 @@ const MORNING = [
 	[50, 55, undefined],
 ];
 
-function upkeep(retention: { waveform: number; scalar: number; rollup: number }): HistoryMaintenance {
+function maintenance(retention: { waveform: number; scalar: number; rollup: number }): HistoryMaintenance {
 	return new HistoryMaintenance({
 		database: history.temporary,
 		clock: systemClock,
@@ -168,11 +168,11 @@ describe("reasons of stored gaps", () => {
 	it("survive merging and summarising, and are retained as long as samples are", async () => {
 		const sensor = morning();
 		await history.pool.drain();
-		await upkeep({ waveform: 1, scalar: 2, rollup: 30 }).runOnce();
+		await maintenance({ waveform: 1, scalar: 2, rollup: 30 }).runOnce();
 		expect(await gapsOf(sensor, 100)).toEqual(MORNING);
-		await upkeep({ waveform: 0, scalar: 1, rollup: 1 }).runOnce();
+		await maintenance({ waveform: 0, scalar: 1, rollup: 1 }).runOnce();
 		expect(await pausesOf(sensor)).toHaveLength(1);
-		await upkeep({ waveform: 1, scalar: 1, rollup: 1 }).runOnce();
+		await maintenance({ waveform: 1, scalar: 1, rollup: 1 }).runOnce();
 		expect(await pausesOf(sensor)).toEqual([]);
 	});
 

@@ -75,15 +75,15 @@ class ZonedDatabase {
 	}
 
 	async lookAfter(waveformDays = 0): Promise<void> {
-		const upkeep = new HistoryMaintenance({
+		const maintenance = new HistoryMaintenance({
 			database: this,
 			clock: systemClock,
 			logger: silentLogger,
 			waiting: () => 0,
 			retention: { waveform: waveformDays, scalar: 0, rollup: 0 },
 		});
-		await upkeep.runOnce();
-		await upkeep.runOnce();
+		await maintenance.runOnce();
+		await maintenance.runOnce();
 	}
 
 	async read(attributeId: string, fromMs = T, toMs = T + 3 * DAY_MS, maxPoints = 20_000) {

@@ -41,18 +41,18 @@ export function sourcesOf(
 ): Sources {
 	const { bluetooth, geolocation, mediaDevices } = navigator;
 	const missing = (why: string) => ({ missing: window.isSecureContext ? why : NEEDS_HTTPS });
-	const ground = { access, window, clock, time };
+	const dependencies = { access, window, clock, time };
 	const moves = window.isSecureContext && window.DeviceMotionEvent !== undefined;
 	const motionless = missing("This browser does not support motion sensors.");
 	return {
-		breath: moves ? new BreathSource(ground) : motionless,
+		breath: moves ? new BreathSource(dependencies) : motionless,
 		pulse:
 			mediaDevices && canReadCamera()
 				? new PulseSource((take) => openFingerCamera(capture.devicesFor("sensor", mediaDevices), take), time)
 				: missing("This browser does not support camera access."),
 		belt: bluetooth ? new BeltSource(bluetooth, clock, time) : missing(whyNoBluetooth(navigator)),
-		motion: moves ? new MotionSource(ground) : motionless,
-		attitude: moves ? new AttitudeSource(ground) : motionless,
+		motion: moves ? new MotionSource(dependencies) : motionless,
+		attitude: moves ? new AttitudeSource(dependencies) : motionless,
 		position:
 			geolocation && window.isSecureContext
 				? new PositionSource(geolocation, time)

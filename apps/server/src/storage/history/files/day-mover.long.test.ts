@@ -42,7 +42,7 @@ afterAll(async () => {
 const obtain = async ({ hash }: Blob) =>
 	(await files.has(hash)) ? path.join(folder, files.relativePath(hash)) : undefined;
 
-const upkeep = (scalar = 0, waveform = 0) =>
+const maintenance = (scalar = 0, waveform = 0) =>
 	new HistoryMaintenance({
 		database: history.temporary,
 		clock,
@@ -115,7 +115,7 @@ it("moves old days of every series type, returns the same responses, and frees t
 	record(sensor, "text", { precision: "json", value: (k) => ({ text: `no. ${k}` }) });
 	const attributes = ["wave", "fine", "vector", "text"];
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	const readEach = () => Promise.all(attributes.map((attributeId) => readAll(sensor, attributeId)));
 	const before = await readEach();
 	expect(before.map(([, , , all]) => all?.samples)).toEqual([120_000, 4_800, 480, 480]);
@@ -135,7 +135,7 @@ it("stores the samples exactly once if the server is killed between writing the 
 	const sensor = history.newSensor();
 	record(sensor, "x");
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	const before = await readAll(sensor, "x");
 	const killed = async (body: AsyncIterable<Uint8Array>) => {
 		const blob = await blobs.store(body);
@@ -156,7 +156,7 @@ it("accepts late samples for a moved day", async () => {
 	const sensor = history.newSensor();
 	record(sensor, "x");
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	await move();
 	sensor.known("x")!.append(OLD + 5_000, 500);
 	sensor.known("x")!.append(OLD + 10_000, 600);
@@ -165,7 +165,7 @@ it("accepts late samples for a moved day", async () => {
 	expect(answer?.dt).toEqual([0, 5_000, 10_000, 20_000]);
 	expect(answer?.v.slice(1, 3)).toEqual([500, 600]);
 	const all = await readAll(sensor, "x");
-	await upkeep();
+	await maintenance();
 	expect((await rowsOf(sensor)).length).toBeGreaterThan(0);
 	expect((await readAll(sensor, "x")).map((each) => each?.samples)).toEqual(all.map((each) => each?.samples));
 	expect(await move()).toBe(1);
@@ -176,7 +176,7 @@ it("removes samples of moved days, restores them, and permanently deletes them w
 	const sensor = history.newSensor();
 	record(sensor, "x");
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	const before = await readAll(sensor, "x");
 	await move();
 	const request = { sensorId: sensor.descriptor.sensorId, attributeId: null, actorId: null };
@@ -187,7 +187,7 @@ it("removes samples of moved days, restores them, and permanently deletes them w
 		const removal = await removals().remove({ ...request, fromMs, toMs });
 		expect((await read(sensor, "x", 0, TODAY, 20_000))?.samples).toBe(left);
 		await removals().undo(request.sensorId, removal.id);
-		await upkeep();
+		await maintenance();
 		expect(await readAll(sensor, "x")).toEqual(before);
 		await move();
 	}
@@ -213,7 +213,7 @@ it("reports a missing file", async () => {
 	const sensor = history.newSensor();
 	record(sensor, "x");
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	await move();
 	const read = new HistoryReader(history.temporary).read({
 		sensorId: sensor.descriptor.sensorId,
@@ -231,17 +231,17 @@ it("unregisters files when their samples expire, and keeps the rollups", async (
 	record(sensor, "wave", { intervalMs: 40 });
 	const wave = sensor.known("wave")!;
 	await history.pool.drain();
-	await upkeep();
+	await maintenance();
 	await move();
 	const left = () =>
 		history.rows(
 			"select series_id from history_files join sensor_attributes a using (series_id) where a.sensor_id = $1",
 			[sensor.rowId],
 		);
-	await upkeep(3);
-	await upkeep(3);
+	await maintenance(3);
+	await maintenance(3);
 	expect(await left()).toEqual([{ series_id: wave.seriesId }]);
-	await upkeep(3, 3);
+	await maintenance(3, 3);
 	expect(await left()).toEqual([]);
 	for (const attributeId of ["x", "wave"]) {
 		const answer = await read(sensor, attributeId, OLD, OLD + DAY_MS, 100);

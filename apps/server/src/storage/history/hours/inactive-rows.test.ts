@@ -15,14 +15,14 @@ afterAll(() => history.stop());
 
 /** Runs maintenance as if it were this many days from now. */
 async function lookAfter(days: number): Promise<void> {
-	const upkeep = new HistoryMaintenance({
+	const maintenance = new HistoryMaintenance({
 		database: history.temporary,
 		logger: silentLogger,
 		waiting: () => 0,
 		clock: { ...systemClock, now: () => Date.now() + days * DAY_MS },
 		retention: { waveform: 0, scalar: 0, rollup: 0 },
 	});
-	await upkeep.runOnce();
+	await maintenance.runOnce();
 }
 
 function barrier(sensorId: string, seq: number): Promise<void> {

@@ -20,13 +20,13 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 	const query = async (text: string) => {
 		queries.push(text);
 		nowMs += QUERY_MS;
-		const total = wanted - upkeep.processed;
-		const [mark] = [{ series_id: upkeep.processed, hour: new Date(0), span_ms: 0, expired: true }];
+		const total = wanted - maintenance.processed;
+		const [mark] = [{ series_id: maintenance.processed, hour: new Date(0), span_ms: 0, expired: true }];
 		const returnsMark = /order by series_id limit|skip locked/.test(text) && total > 0;
 		return { rows: text.includes("as total") ? [{ total }] : returnsMark ? [mark] : [] };
 	};
 	const pool = { query, connect: async () => ({ query, release: () => {} }) } as unknown as pg.Pool;
-	const upkeep = new HistoryMaintenance({
+	const maintenance = new HistoryMaintenance({
 		logger: silentLogger,
 		waiting,
 		retention: { waveform: 0, scalar: 0, rollup: 0 },
@@ -34,7 +34,7 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 		clock: { ...systemClock, now: () => nowMs, monotonic: () => nowMs },
 		database: { get: () => ({ pool }) as DatabaseAccess },
 	});
-	upkeep.start({
+	maintenance.start({
 		signal: new AbortController().signal,
 		after: (ms: number, fn: () => unknown) => {
 			pauses.push(ms);
@@ -59,58 +59,72 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 	const runUntil = async (untilMs: number) => {
 		while (nowMs < untilMs) await run(1);
 	};
-	return { more, pauses, queries, run, runUntil, upkeep };
+	return { more, pauses, queries, run, runUntil, upkeep: maintenance };
 }
 
 describe("HistoryMaintenance at a busy time of day", () => {
 	it("waits for a quiet period and stops when it ends", async () => {
 		let quiet = false;
-		const { queries, run, runUntil, upkeep } = start(
+		const {
+			queries,
+			run,
+			runUntil,
+			upkeep: maintenance,
+		} = start(
 			() => 0,
 			() => quiet,
 		);
 		await runUntil(HISTORY.maintenanceDeferMs / 2);
 		expect(queries).toEqual([]);
 		quiet = true;
-		while (upkeep.processed === 0) await run(1);
+		while (maintenance.processed === 0) await run(1);
 		quiet = false;
 		await run(20);
-		expect(upkeep.processed).toBe(1);
+		expect(maintenance.processed).toBe(1);
 		quiet = true;
 		await run(4 + HOURS);
-		expect(upkeep.processed).toBe(HOURS);
+		expect(maintenance.processed).toBe(HOURS);
 	});
 
 	it("waits no longer than the limit, runs until the backlog is empty, then waits again", async () => {
-		const { more, queries, runUntil, upkeep } = start(
+		const {
+			more,
+			queries,
+			runUntil,
+			upkeep: maintenance,
+		} = start(
 			() => 0,
 			() => false,
 		);
 		await runUntil(HISTORY.maintenanceDeferMs - HISTORY.maintenancePauseMs);
 		expect(queries).toEqual([]);
 		await runUntil(HISTORY.maintenanceDeferMs + 3 * HISTORY.maintenancePauseMs);
-		expect(upkeep.processed).toBe(HOURS);
+		expect(maintenance.processed).toBe(HOURS);
 		more();
 		await runUntil(2 * HISTORY.maintenanceDeferMs - HISTORY.maintenancePauseMs);
-		expect(upkeep.processed).toBe(HOURS);
+		expect(maintenance.processed).toBe(HOURS);
 		await runUntil(2 * HISTORY.maintenanceDeferMs + 10 * HISTORY.maintenancePauseMs);
-		expect(upkeep.processed).toBe(2 * HOURS);
+		expect(maintenance.processed).toBe(2 * HOURS);
 	});
 
 	it("does not restart the wait after a short quiet period that left a backlog", async () => {
 		let quiet = false;
-		const { run, runUntil, upkeep } = start(
+		const {
+			run,
+			runUntil,
+			upkeep: maintenance,
+		} = start(
 			() => 0,
 			() => quiet,
 		);
 		await runUntil(HISTORY.maintenanceDeferMs / 2);
 		quiet = true;
-		while (upkeep.processed === 0) await run(1);
+		while (maintenance.processed === 0) await run(1);
 		quiet = false;
 		await runUntil(HISTORY.maintenanceDeferMs - HISTORY.maintenancePauseMs);
-		expect(upkeep.processed).toBe(1);
+		expect(maintenance.processed).toBe(1);
 		await runUntil(HISTORY.maintenanceDeferMs + 10 * HISTORY.maintenancePauseMs);
-		expect(upkeep.processed).toBe(HOURS);
+		expect(maintenance.processed).toBe(HOURS);
 	});
 });
 
@@ -119,11 +133,11 @@ describe("HistoryMaintenance's time budget", () => {
 		["minimum", HOURS, HISTORY.maintenanceShare.least],
 		["maximum", 2 * HISTORY.maintenanceShare.fullBacklog, HISTORY.maintenanceShare.most],
 	])("uses its %s share of the time for a backlog of %i hours", async (_, hours, share) => {
-		const { pauses, queries, run, upkeep } = start(() => 0, undefined, hours);
-		while (upkeep.processed === 0) await run(1);
+		const { pauses, queries, run, upkeep: maintenance } = start(() => 0, undefined, hours);
+		while (maintenance.processed === 0) await run(1);
 		const before = { pauses: pauses.length - 1, queries: queries.length };
 		await run(1);
-		expect(upkeep.processed).toBe(2);
+		expect(maintenance.processed).toBe(2);
 		const worked = (queries.length - before.queries) * QUERY_MS;
 		const rested = pauses.at(-1)!;
 		expect(pauses).toHaveLength(before.pauses + 2);

@@ -42,7 +42,7 @@ describe("HistoryMaintenance", () => {
 	});
 	afterAll(() => history.stop());
 
-	function upkeep(retention: RetentionDays = KEEP, now = Date.now()): HistoryMaintenance {
+	function maintenance(retention: RetentionDays = KEEP, now = Date.now()): HistoryMaintenance {
 		const clock: Clock = { ...systemClock, now: () => now };
 		return new HistoryMaintenance({
 			database: temporary,
@@ -101,7 +101,7 @@ describe("HistoryMaintenance", () => {
 		expect(answer.v).toEqual(times.map((_, k) => k));
 		expect(Math.max(...answer.dt.map((dt, k) => Math.abs(dt - k * 0.05)))).toBeLessThan(0.002);
 		expect(answer.gaps).toEqual([]);
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		expect(await read(sensor, T, T + 1_000, 20_000)).toEqual(answer);
 		expect((await read(sensor, T, T + HOUR_MS, 20)).samples).toBe(10_000);
 	});
@@ -120,7 +120,7 @@ describe("HistoryMaintenance", () => {
 		await pool.drain();
 		const before = await rows(sensor);
 		expect(await chunkCount(sensor)).toBe(4_350);
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		const merged = await chunkCount(sensor);
 		expect(merged).toBeLessThan(30);
 		const after = await rows(sensor);
@@ -133,7 +133,7 @@ describe("HistoryMaintenance", () => {
 			15,
 		);
 		await temporary.database.pool.query("update history_hours set dirty = true");
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		expect(await chunkCount(sensor)).toBe(merged);
 		expect(await rows(sensor)).toEqual(after);
 	});
@@ -147,14 +147,14 @@ describe("HistoryMaintenance", () => {
 			await pool.drain();
 		};
 		await correct(T + 5_000, -50);
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		expect(await rows(sensor)).toHaveLength(600);
 		await correct(T + 5_000, -60);
 		await correct(T + 7_500, 77);
 		const answer = await read(sensor, T + 4_000, T + 8_000);
 		expect(answer.dt).toEqual([0, 1_000, 2_000, 3_000, 3_500, 4_000]);
 		expect(answer.v[1]).toBe(-60);
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		const all = await rows(sensor);
 		expect(all).toHaveLength(601);
 		expect(all[5].value).toBe(-60);
@@ -180,7 +180,7 @@ describe("HistoryMaintenance", () => {
 		// A failed batch holds its row locks until its backend has exited, and a run skips locked rows.
 		const mergeUntil = (chunks: number): Promise<boolean> =>
 			waitUntil(async () => {
-				await upkeep().runOnce();
+				await maintenance().runOnce();
 				return (await chunkCount(sensor)) === chunks;
 			});
 		await mergeUntil(4 + 101);
@@ -195,7 +195,7 @@ describe("HistoryMaintenance", () => {
 		const sensor = history.newSensor();
 		fill(sensor, T, 100);
 		await pool.drain();
-		await upkeep(KEEP, T + HOUR_MS + 60_000).runOnce();
+		await maintenance(KEEP, T + HOUR_MS + 60_000).runOnce();
 		expect(await chunkCount(sensor)).toBe(100);
 	});
 
@@ -214,7 +214,7 @@ describe("HistoryMaintenance", () => {
 		const [from, to] = [T + 123_456, T + 3 * HOUR_MS - 7_777];
 		const exact = await read(sensor, from, to, 100);
 		const exactVectors = await read(sensor, from, to, 100, "v");
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		const rolled = await read(sensor, from, to, 100);
 		expect([rolled.samples, rolled.gaps, rolled.decimated]).toEqual([exact.samples, exact.gaps, true]);
 		expect(rolled.gaps).toHaveLength(2);
@@ -249,7 +249,7 @@ describe("HistoryMaintenance", () => {
 			fill(sensor, day, 120, wave);
 		}
 		await pool.drain();
-		await upkeep().runOnce();
+		await maintenance().runOnce();
 		const partitions = async () => {
 			const { rows: found } = await temporary.database.pool.query(
 				"select count(*)::int as n from pg_inherits where inhparent = 'sensor_attribute_chunks'::regclass",
@@ -266,8 +266,8 @@ describe("HistoryMaintenance", () => {
 		};
 		const before = await partitions();
 		const now = T + 4 * DAY_MS + 5 * HOUR_MS;
-		await upkeep({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
-		await upkeep({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
+		await maintenance({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
+		await maintenance({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
 		expect(await left()).toEqual([
 			[0, 0, 120, 120],
 			[0, 120, 120, 120],
@@ -280,9 +280,9 @@ describe("HistoryMaintenance", () => {
 		// A late sample for an expired hour is deleted. It must not replace the existing rollup.
 		sensor.series(wave).append(T + 1_500, 1e6);
 		await pool.drain();
-		await upkeep({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
+		await maintenance({ waveform: 2, scalar: 3, rollup: 0 }, now).runOnce();
 		expect(Math.max(...(await read(sensor, T, T + 300_000, 1_000, "w")).v.map(Number))).toBeLessThan(1e6);
-		await upkeep({ waveform: 2, scalar: 3, rollup: 3 }, now).runOnce();
+		await maintenance({ waveform: 2, scalar: 3, rollup: 3 }, now).runOnce();
 		expect((await read(sensor, T, T + 4 * DAY_MS, 1_000, "w")).samples).toBe(360);
 	});
 
@@ -294,7 +294,7 @@ describe("HistoryMaintenance", () => {
 		const exists = async (day: number): Promise<boolean> =>
 			(await history.rows("select from pg_class where relname = $1", [partitionName(day / DAY_MS)])).length >
 			0;
-		const expire = (): Promise<void> => upkeep({ waveform: 1, scalar: 1, rollup: 1 }, T).runOnce();
+		const expire = (): Promise<void> => maintenance({ waveform: 1, scalar: 1, rollup: 1 }, T).runOnce();
 		const vacuum = await temporary.database.pool.connect();
 		try {
 			await vacuum.query(

@@ -56,14 +56,14 @@ async function store(
 }
 
 async function lookAfter(): Promise<void> {
-	const upkeep = new HistoryMaintenance({
+	const maintenance = new HistoryMaintenance({
 		database: history.temporary,
 		clock: systemClock,
 		logger: silentLogger,
 		waiting: () => 0,
 		retention: { waveform: 0, scalar: 0, rollup: 0 },
 	});
-	await upkeep.runOnce();
+	await maintenance.runOnce();
 }
 
 /** Returns the time since HOUR and the value of every stored sample. */

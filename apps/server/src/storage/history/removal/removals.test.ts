@@ -25,7 +25,7 @@ const removals = () =>
 		stored: () => history.pool.drain(),
 	});
 
-const upkeep = () =>
+const maintenance = () =>
 	new HistoryMaintenance({
 		database: history.temporary,
 		clock: systemClock,
@@ -81,7 +81,7 @@ describe.each([
 ])("removed samples, %s", (_, isMerged) => {
 	it("disappear immediately from fine and coarse reads of the range, and are fully restored by undo", async () => {
 		const id = await recorded();
-		if (isMerged) await upkeep();
+		if (isMerged) await maintenance();
 		const before = [await read(id), await read(id, 100)];
 		// From the middle of the first hour to the middle of the last.
 		const [from, to] = [START + 1_800_000, START + 9_000_000];
@@ -94,11 +94,11 @@ describe.each([
 			expect(coarse!.samples).toBe(1_080 - 721);
 			expect(Math.max(...coarse!.dt.map((ms) => coarse!.t0 + ms).filter((t) => t < to))).toBeLessThan(from);
 			expect((await read(id, 20_000, "y"))!.samples).toBe(1_080);
-			await upkeep();
+			await maintenance();
 		}
 		expect(await removals().of(id)).toMatchObject([{ id: removal.id, fromMs: from, toMs: to }]);
 		await removals().undo(id, removal.id);
-		await upkeep();
+		await maintenance();
 		const after = [await read(id), await read(id, 100)];
 		expect(after[0]).toEqual(before[0]);
 		expect(after[1]!.samples).toBe(1_080);
@@ -127,7 +127,7 @@ describe.each([
 
 	it("are deleted from the database after ten minutes, without affecting other data", async () => {
 		const [id, other] = [await recorded(), await recorded()];
-		if (isMerged) await upkeep();
+		if (isMerged) await maintenance();
 		const removal = await removals().remove(request(id));
 		await removals().purge();
 		expect(await history.rows("select 1 from removed_series")).toHaveLength(2);

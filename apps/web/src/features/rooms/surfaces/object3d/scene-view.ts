@@ -1,4 +1,4 @@
-import type { Camera as Look, Object3DItem, Point } from "@sensocto/protocol";
+import type { Camera, Object3DItem, Point } from "@sensocto/protocol";
 import { SplatMesh } from "@sparkjsdev/spark";
 import { Box3, type Object3D, PerspectiveCamera, Sphere, Vector3 } from "three";
 import { OrbitControls } from "three/addons/controls/OrbitControls.js";
@@ -20,10 +20,10 @@ export class SceneView {
 	readonly #size: ResizeObserver;
 	readonly #bounds = new Sphere(new Vector3(), 1);
 	#frame = 0;
-	#glide: { readonly from: Look; readonly to: Look; readonly begin: number } | undefined;
+	#glide: { readonly from: Camera; readonly to: Camera; readonly begin: number } | undefined;
 
 	/** @param turned called when the user moves the camera */
-	constructor(place: HTMLElement, turned: (look: Look) => void) {
+	constructor(place: HTMLElement, turned: (look: Camera) => void) {
 		const { canvas } = this.#painter;
 		place.append(canvas);
 		this.#controls = new OrbitControls(this.#camera, canvas);
@@ -55,7 +55,7 @@ export class SceneView {
 	}
 
 	/** Returns a camera that frames the entire scene from one side. */
-	lookFrom(side: keyof typeof SIDES): Look {
+	lookFrom(side: keyof typeof SIDES): Camera {
 		const { center, radius } = this.#bounds;
 		const distance = (1.1 * Math.max(radius, 1e-3)) / Math.sin((this.#camera.fov / 360) * Math.PI);
 		const from = new Vector3(...SIDES[side]).setLength(distance).add(center);
@@ -63,7 +63,7 @@ export class SceneView {
 	}
 
 	/** Moves the camera immediately. */
-	place({ position, target }: Look): void {
+	place({ position, target }: Camera): void {
 		this.#isPlacing = true;
 		this.#camera.position.set(...position);
 		this.#controls.target.set(...target);
@@ -73,7 +73,7 @@ export class SceneView {
 	}
 
 	/** Animates the camera to a new pose. */
-	glide(to: Look): void {
+	glide(to: Camera): void {
 		this.#glide = { from: this.#look, to, begin: performance.now() };
 		this.#draw();
 	}
@@ -88,7 +88,7 @@ export class SceneView {
 
 	#isPlacing = false;
 
-	get #look(): Look {
+	get #look(): Camera {
 		return {
 			position: this.#camera.position.toArray() as Point,
 			target: this.#controls.target.toArray() as Point,
@@ -113,7 +113,7 @@ export class SceneView {
 		this.#camera.updateProjectionMatrix();
 	}
 
-	#move({ begin, from, to }: { from: Look; to: Look; begin: number }, now: number): void {
+	#move({ begin, from, to }: { from: Camera; to: Camera; begin: number }, now: number): void {
 		const part = Math.min(1, Math.max(0, (now - begin) / GLIDE_MS));
 		this.place(between(from, to, part));
 		if (part === 1) this.#glide = undefined;
@@ -121,7 +121,7 @@ export class SceneView {
 }
 
 /** Interpolates between two cameras, orbiting the target. */
-export function between(from: Look, to: Look, part: number): Look {
+export function between(from: Camera, to: Camera, part: number): Camera {
 	const target = new Vector3(...from.target).lerp(new Vector3(...to.target), part);
 	const [a, b] = [from, to].map((look) => new Vector3(...look.position).sub(new Vector3(...look.target)));
 	const length = a!.length() + (b!.length() - a!.length()) * part;
