@@ -1,7 +1,7 @@
 import type { Searchable } from "./domain/search/searchable.ts";
 import type { Channels, Part } from "./part.ts";
 import type { Thing } from "./policy/things.ts";
-import type { Resources } from "./resource.ts";
+import type { AdminResources } from "./resource.ts";
 import type { JoinHandler } from "./web/socket/channels/channel.ts";
 
 /** Prevents a part's own interface from using the keys of {@link Part}. */
@@ -31,7 +31,7 @@ export class Parts {
 	}
 
 	/** The admin resources of all parts. Complete at the same time as {@link all}. */
-	get resources(): Resources {
+	get resources(): AdminResources {
 		return Object.assign({}, ...this.#placed.map(({ resources }) => resources));
 	}
 

@@ -12,7 +12,7 @@ type RowOf<Table extends keyof Schema> = Readonly<Selectable<Schema[Table]>>;
  *
  * Only operators can view and edit it there. A table that no part declares is not shown.
  */
-export interface Resource<Table extends keyof Schema = keyof Schema> {
+export interface AdminResource<Table extends keyof Schema = keyof Schema> {
 	/** Plural display name. */
 	readonly title: string;
 	/** One-line description of a row. */
@@ -33,4 +33,4 @@ export interface Resource<Table extends keyof Schema = keyof Schema> {
 }
 
 /** A part's admin resources, by table. */
-export type Resources = { readonly [Table in keyof Schema]?: Resource<Table> };
+export type AdminResources = { readonly [Table in keyof Schema]?: AdminResource<Table> };

@@ -1,13 +1,19 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
 import { personOf } from "../policy/identity.ts";
-import type { Resources } from "../resource.ts";
+import type { AdminResources } from "../resource.ts";
 import type { AccessTokens } from "./tokens/access-tokens.ts";
 import { person } from "./users/person.ts";
 import type { UserStore } from "./users/user-store.ts";
 
 /** Declares the admin resources for users and their related rows. */
-export function accountResources({ tokens, users }: { tokens: AccessTokens; users: UserStore }): Resources {
+export function accountResources({
+	tokens,
+	users,
+}: {
+	tokens: AccessTokens;
+	users: UserStore;
+}): AdminResources {
 	return {
 		users: {
 			title: "Users",

@@ -1,11 +1,11 @@
 import type { connectorSchema, ResponseBody } from "@sensocto/protocol/schemas";
-import type { Resources } from "../../resource.ts";
+import type { AdminResources } from "../../resource.ts";
 
 /** A device or app that sends sensor data, as shown to its owner. */
 export type Connector = ResponseBody<typeof connectorSchema>;
 
 /** Admin resources for connectors. */
-export const connectorResources: Resources = {
+export const connectorResources: AdminResources = {
 	connectors: { title: "Connectors", about: "Devices and apps that send sensor data", label: "name" },
 	connector_sensor_types: {
 		title: "Sensor types by connector",

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Resources } from "../../resource.ts";
+import type { AdminResources } from "../../resource.ts";
 import type { Ownership } from "./ownership.ts";
 
 /** A sensor's owner and visibility. */
@@ -13,7 +13,7 @@ export const sensorAccess = z.object({
 });
 
 /** Returns the admin resources for sensors and their signals. */
-export function sensorResources(ownership: Ownership): Resources {
+export function sensorResources(ownership: Ownership): AdminResources {
 	return {
 		sensors: {
 			title: "Sensors",

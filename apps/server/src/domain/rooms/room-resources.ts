@@ -1,6 +1,6 @@
 import { roomPrivacySchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { Resources } from "../../resource.ts";
+import type { AdminResources } from "../../resource.ts";
 import type { Annotations } from "./annotations/annotations.ts";
 import type { RoomStore } from "./room-store.ts";
 import type { RoomSharing } from "./sharing/room-sharing.ts";
@@ -44,7 +44,7 @@ export function roomResources(
 	store: RoomStore,
 	sharing: Pick<RoomSharing, "remove" | "removeMember">,
 	annotations: Pick<Annotations, "removeRow">,
-): Resources {
+): AdminResources {
 	return {
 		rooms: {
 			title: "Rooms",

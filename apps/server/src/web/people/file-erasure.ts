@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Selectable } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import type { Resources } from "../../resource.ts";
+import type { AdminResources } from "../../resource.ts";
 import type { BlobStore } from "../../storage/blobs/blob-store.ts";
 import type { BlobRefsTable } from "../../storage/blobs/tables.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
@@ -44,7 +44,7 @@ export class FileErasure {
 	}
 
 	/** Admin tables in which deleting a row deletes the file. */
-	get resources(): Resources {
+	get resources(): AdminResources {
 		return {
 			blobs: {
 				title: "Stored files",

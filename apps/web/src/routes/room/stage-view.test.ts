@@ -5,7 +5,7 @@ const IDLE: StageFacts = {
 	hasScreen: false,
 	isPaced: false,
 	isVideoPlaying: false,
-	hasOnlyThings: false,
+	hasOnlyDevices: false,
 	followable: ["media"],
 	people: [],
 };
@@ -13,8 +13,8 @@ const IDLE: StageFacts = {
 describe("groupView", () => {
 	it.each<[Partial<StageFacts>, string]>([
 		[{}, "people"],
-		[{ hasOnlyThings: true }, "signals"],
-		[{ isVideoPlaying: true, hasOnlyThings: true }, "media"],
+		[{ hasOnlyDevices: true }, "signals"],
+		[{ isVideoPlaying: true, hasOnlyDevices: true }, "media"],
 		[{ isPaced: true, isVideoPlaying: true }, "pacer"],
 		[{ isPaced: true, people: [{ role: "admin", panel: "media" }] }, "media"],
 		[{ people: [{ role: "member", panel: "media" }] }, "people"],

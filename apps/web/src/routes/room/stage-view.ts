@@ -6,7 +6,7 @@ export interface StageFacts {
 	readonly isPaced: boolean;
 	readonly isVideoPlaying: boolean;
 	/** Whether the room has sensors, none of which measures a person, and no session runs. */
-	readonly hasOnlyThings: boolean;
+	readonly hasOnlyDevices: boolean;
 	/** The views that have something to show, and to which a host's choice takes the group. */
 	readonly followable: readonly string[];
 	readonly people: readonly Pick<PresentPerson, "role" | "panel">[];
@@ -21,5 +21,5 @@ export function groupView(facts: StageFacts): string {
 	if (chosen) return chosen;
 	if (facts.isPaced) return "pacer";
 	if (facts.isVideoPlaying) return "media";
-	return facts.hasOnlyThings ? "signals" : "people";
+	return facts.hasOnlyDevices ? "signals" : "people";
 }

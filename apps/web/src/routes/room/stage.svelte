@@ -81,7 +81,7 @@ const shared = $derived.by(() => {
 		hasScreen: screen !== undefined,
 		isPaced: live.isPaced,
 		isVideoPlaying: hasVideo && media?.player.state === "playing",
-		hasOnlyThings: !live.guided && live.sensors.length > 0 && peopleOf(live.sensors).length === 0,
+		hasOnlyDevices: !live.guided && live.sensors.length > 0 && peopleOf(live.sensors).length === 0,
 		followable: ["group", ...(hasVideo ? ["media"] : []), ...(hasScene ? ["object3d"] : [])],
 		people: [...live.people.values()],
 	});

@@ -3,7 +3,7 @@ import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Reads } from "../../../infrastructure/database/replica/reads.ts";
 import type { Identity } from "../../../policy/identity.ts";
-import type { Resource, Resources } from "../../../resource.ts";
+import type { AdminResource, AdminResources } from "../../../resource.ts";
 import { rowKey, rowValues } from "./row-key.ts";
 import { type Column, type Table, tableCatalogue } from "./table-catalogue.ts";
 
@@ -39,7 +39,7 @@ export interface Related {
 
 interface Declared {
 	readonly name: string;
-	readonly resource: Resource;
+	readonly resource: AdminResource;
 	readonly table: Table;
 	readonly columns: readonly Column[];
 }
@@ -51,13 +51,13 @@ const TIMEOUT_MS = 5_000;
 export class ResourceStore {
 	readonly #database: DatabaseRef;
 	readonly #reads: Pick<Reads, "query">;
-	readonly #resources: Readonly<Record<string, Resource>>;
+	readonly #resources: Readonly<Record<string, AdminResource>>;
 	/** Cached table metadata. The schema does not change while a server runs. */
 	#tables: ReturnType<typeof tableCatalogue> | undefined;
 
 	constructor(
 		{ reads, ref }: { readonly ref: DatabaseRef; readonly reads: Pick<Reads, "query"> },
-		resources: Resources,
+		resources: AdminResources,
 	) {
 		this.#database = ref;
 		this.#reads = reads;
