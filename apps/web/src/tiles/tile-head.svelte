@@ -39,7 +39,7 @@ const source = $derived(
 );
 /** A single ECG sample means nothing to a reader, so the heart rate takes its place. */
 const showsHeartRate = $derived(subject.type.type === "ecg" && secondary !== undefined);
-const isHeldInSight = $derived(viewClock.mode === "frozen" && subject.buffer !== undefined);
+const isFrozenOnScreen = $derived(viewClock.mode === "frozen" && subject.buffer !== undefined);
 /** A frozen view needs the secondary attribute's samples, because the directory has only its newest value. */
 const heldSecondary = new LiveSignal(
 	() =>
@@ -47,7 +47,7 @@ const heldSecondary = new LiveSignal(
 		(sensor.attributes.includes(secondary)
 			? { sensorId: sensor.sensor_id, attributeId: secondary.attribute_id }
 			: also),
-	() => isHeldInSight,
+	() => isFrozenOnScreen,
 );
 const secondaryText = $derived.by(() => {
 	// If the tile's own source has no value, the second source may still have one.
