@@ -137,16 +137,16 @@ test("two people share synchronised playback and a 3D scene, and hand over contr
 	await expect(entries.first(), "the list stays open after a change").toBeVisible();
 
 	// Independent playback ignores the room's pause and track changes.
-	const heard = () =>
+	const playback = () =>
 		page.getByTestId("media").evaluate(({ duration, paused }: HTMLMediaElement) => ({ duration, paused }));
 	await phone.getByTestId("play").click();
-	await expect.poll(heard).toEqual({ duration: 600, paused: false });
+	await expect.poll(playback).toEqual({ duration: 600, paused: false });
 	await page.getByLabel("Play independently").check();
 	await phone.getByTestId("play").click();
 	await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 	await entries.first().click();
 	await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
-	expect(await heard()).toEqual({ duration: 600, paused: false });
+	expect(await playback()).toEqual({ duration: 600, paused: false });
 
 	// The controller sees a request on every panel of the room.
 	await phone.getByRole("button", { name: "Signals", exact: true }).click();

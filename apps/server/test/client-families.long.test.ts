@@ -102,8 +102,8 @@ describe("existing clients", () => {
 			ref: "1",
 		});
 		expect(outcome(joined)).toEqual({ ok: {} });
-		const heard = await subscriber.received.next(({ event }) => event === "measurement");
-		expect(heard.payload).toEqual({ attribute_id: "heartrate", payload: 71, timestamp: T0 });
+		const forwarded = await subscriber.received.next(({ event }) => event === "measurement");
+		expect(forwarded.payload).toEqual({ attribute_id: "heartrate", payload: 71, timestamp: T0 });
 	});
 
 	it("Python and Unity: the plain configuration, regardless of their connector type", async () => {
