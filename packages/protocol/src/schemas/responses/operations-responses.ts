@@ -76,7 +76,7 @@ const wireSchema = z.object({
 	carried: z.int().describe("Number of values sent since the server started."),
 });
 
-const figureSchema = z.object({
+const metricSchema = z.object({
 	name: z.string(),
 	value: z.union([z.number(), z.string()]).nullable().describe("Null while unknown."),
 	limit: z.number().optional().describe("Maximum possible value."),
@@ -84,9 +84,9 @@ const figureSchema = z.object({
 	warning: z.string().optional().describe("Description of the problem, if any."),
 });
 
-const figuresSchema = z.object({
+const featureMetricsSchema = z.object({
 	title: z.string(),
-	figures: z.array(figureSchema),
+	figures: z.array(metricSchema),
 	missing: z.boolean().describe("Whether reading the metrics timed out."),
 });
 
@@ -142,7 +142,7 @@ export const overviewSchema = z.object({
 		node: z.string(),
 	}),
 	breakers: z.array(breakerSchema),
-	features: z.array(figuresSchema).describe("Metrics, grouped by feature."),
+	features: z.array(featureMetricsSchema).describe("Metrics, grouped by feature."),
 	jobs: z.array(jobSchema).describe("Recurring background jobs."),
 	wires: z.array(wireSchema).describe("Internal event topics between modules of the adaptive layer."),
 	tree: nodeSchema,
