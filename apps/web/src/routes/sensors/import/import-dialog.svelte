@@ -3,7 +3,7 @@ import { untrack } from "svelte";
 import { counted } from "../../../text/counted.ts";
 import Problem from "../../../ui/problem.svelte";
 import { FileImport } from "./file-import.svelte.ts";
-import Understood from "./import-preview.svelte";
+import ImportPreview from "./import-preview.svelte";
 import { problemText } from "./problem-text.ts";
 import { sensorHref } from "./sensor-href.ts";
 
@@ -51,7 +51,7 @@ function chosen({ currentTarget }: Event): void {
 		{/if}
 	</p>
 {:else if step.kind === "understood"}
-	<Understood {run} survey={step.survey} />
+	<ImportPreview {run} survey={step.survey} />
 {:else if step.kind === "sending"}
 	<label class="field"> {step.doing} … <progress max="1" value={step.share}></progress> </label>
 	<p>Nothing is stored until the import is complete.</p>
