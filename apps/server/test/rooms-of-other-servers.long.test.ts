@@ -185,9 +185,9 @@ describe.skipIf(problem !== undefined)(
 
 			await ask(bob!, "DELETE", `/api/rooms/${here.id}`);
 			const { web_url: again } = await ask(ann!, "GET", `/api/rooms/${there.id}/ticket?${WRITE_ACCESS}`);
-			const { room: anew } = await ask(bob!, "POST", "/api/rooms/join-ticket", { ticket: again });
+			const { room: rejoined } = await ask(bob!, "POST", "/api/rooms/join-ticket", { ticket: again });
 			const all = await notes(ann!, there);
-			await waitUntil(async () => String(await notes(bob!, anew)) === String(all), {
+			await waitUntil(async () => String(await notes(bob!, rejoined)) === String(all), {
 				what: "all in the new room",
 			});
 			expect(await notes(ann!, there)).toEqual(all);

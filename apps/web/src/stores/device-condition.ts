@@ -25,21 +25,22 @@ export function watchDevice(navigator: DeviceNavigator, report: (health: ClientH
 	const { signal } = listeners;
 	const { connection } = navigator;
 	if (connection !== undefined) {
-		const tell = (): void => {
+		const onConnection = (): void => {
 			const { effectiveType, saveData } = connection;
 			const type = effectiveType !== undefined && { networkEffectiveType: effectiveType };
 			report({ saveData: saveData === true, ...type });
 		};
-		tell();
-		connection.addEventListener("change", tell, { signal });
+		onConnection();
+		connection.addEventListener("change", onConnection, { signal });
 	}
 	navigator.getBattery?.().then(
 		(battery) => {
 			if (signal.aborted) return;
-			const tell = (): void => report({ batteryLevel: battery.level, batteryCharging: battery.charging });
-			tell();
+			const onBattery = (): void =>
+				report({ batteryLevel: battery.level, batteryCharging: battery.charging });
+			onBattery();
 			for (const event of ["levelchange", "chargingchange"])
-				battery.addEventListener(event, tell, { signal });
+				battery.addEventListener(event, onBattery, { signal });
 		},
 		() => {
 			// The permissions policy may block the battery API. No battery cap applies then.

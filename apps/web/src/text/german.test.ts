@@ -12,9 +12,9 @@ const sourcesOf = (pattern: string): string[] =>
 	globSync(path.join(root, pattern)).filter((file) => !file.includes(".test."));
 
 const dictionary: Readonly<Record<string, string>> = german;
-const isSaid = (text: string): boolean => /\p{L}{2}/u.test(text.replaceAll(/\{\w+\}/g, ""));
+const hasWords = (text: string): boolean => /\p{L}{2}/u.test(text.replaceAll(/\{\w+\}/g, ""));
 const untranslated = (texts: Iterable<string>): string[] =>
-	[...texts].filter((text) => isSaid(text) && !(text in dictionary));
+	[...texts].filter((text) => hasWords(text) && !(text in dictionary));
 
 /** All UI texts. `<0>` and `{0}` are placeholders for elements and values. */
 const pages = Promise.all(sourcesOf("apps/web/src/**/*.{svelte,ts}").map(textsOf)).then(

@@ -8,6 +8,6 @@ import { inLine, word } from "./word.ts";
 export function signalWord(english: string): string {
 	const [, signal = english, feature] = /^(.+) (strength|activity)$/.exec(english) ?? [];
 	const title = sentenceCase(signal);
-	const said = word(title) === title ? signal : inLine(title);
-	return feature === undefined ? said : `${said} ${word(feature)}`;
+	const name = word(title) === title ? signal : inLine(title);
+	return feature === undefined ? name : `${name} ${word(feature)}`;
 }

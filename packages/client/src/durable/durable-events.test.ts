@@ -14,9 +14,9 @@ describe("DurableStream: events", () => {
 			timestamp: 0,
 		});
 		const attributes = { alarm: { max_age_ms: 0, keep: "all" } };
-		const tell = (more: object) =>
+		const pushConfig = (more: object) =>
 			world.network.socket.deliver(null, null, TOPIC, "backpressure_config", { ...config, ...more });
-		tell({ attributes });
+		pushConfig({ attributes });
 		world.server.storesAtOnce = true;
 		world.record("hr", 50);
 		world.record("button", 2);
@@ -28,7 +28,7 @@ describe("DurableStream: events", () => {
 		expect([world.server.payloads("hr"), world.stream.pendingSamples]).toEqual([[], 53]);
 		await world.clock.advance(60_000);
 		expect(world.stream.pendingSamples).toBe(53);
-		tell({ paused: false });
+		pushConfig({ paused: false });
 		await world.stream.drained();
 		expect(world.server.payloads("hr")).toEqual(DurableWorld.values(0, 50));
 		expect(world.server.payloads("button")).toEqual(DurableWorld.values(0, 6));

@@ -239,8 +239,8 @@ describe("SimulationRun", () => {
 		await fresh.run.start();
 		await fresh.clock.advance(6_000);
 		await fresh.run.stop();
-		const anew = fresh.gateway.of("belt:1", "battery")[0]?.payload as { level: number };
-		expect(anew.level).toBeGreaterThanOrEqual(79);
+		const restarted = fresh.gateway.of("belt:1", "battery")[0]?.payload as { level: number };
+		expect(restarted.level).toBeGreaterThanOrEqual(79);
 	});
 
 	it("replays a recording at its rate and loops at the end", async () => {

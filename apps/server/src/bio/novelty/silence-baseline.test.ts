@@ -11,13 +11,13 @@ function reported(
 	silences = new SilenceBaseline(),
 ): boolean[] {
 	return lengthsS.map((length, i) => {
-		let said = 0;
+		let reports = 0;
 		for (let second = 6; second <= length; second++) {
-			if (silences.lasts(1_000 * second, i * everyMs + 1_000 * second)) said++;
+			if (silences.lasts(1_000 * second, i * everyMs + 1_000 * second)) reports++;
 		}
 		silences.ends(i * everyMs + 1_000 * length);
-		expect(said).toBeLessThanOrEqual(1);
-		return said === 1;
+		expect(reports).toBeLessThanOrEqual(1);
+		return reports === 1;
 	});
 }
 

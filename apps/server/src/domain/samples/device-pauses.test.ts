@@ -71,18 +71,18 @@ describe("DevicePauses", () => {
 		const devices = new SensorDevices(record, {
 			random: () => 0,
 			pacing: {
-				pace: () => tell("normal", 0),
-				config: () => tell("normal", 0),
+				pace: () => configAt("normal", 0),
+				config: () => configAt("normal", 0),
 			},
 			changed: () => {},
 			history: { paced: (_, paused, at) => paces.push([paused, at]) },
 		});
-		const tell = (load: "normal" | "critical", timestamp: number) =>
+		const configAt = (load: "normal" | "critical", timestamp: number) =>
 			backpressureConfig({ level: "none", load, memoryProtection: false, timestamp });
-		devices.send(tell("critical", 1));
+		devices.send(configAt("critical", 1));
 		record.store = new AttributeStore();
-		devices.send(tell("critical", 10));
-		devices.send(tell("normal", 20));
+		devices.send(configAt("critical", 10));
+		devices.send(configAt("normal", 20));
 		expect([record.store.pauses.since(20), record.store.pauses.since(21)]).toEqual([true, false]);
 		expect(paces).toEqual([
 			[true, 1],

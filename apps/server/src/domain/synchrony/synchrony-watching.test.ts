@@ -4,7 +4,7 @@ import { SynchronyWatches } from "./synchrony-watches.ts";
 import { SynchronyWatching } from "./synchrony-watching.ts";
 
 /** Sends an update to every listener of every group. */
-function tell(watches: SynchronyWatches): void {
+function publish(watches: SynchronyWatches): void {
 	for (const { kind, listeners } of watches.groups) for (const listener of listeners) listener(kind);
 }
 
@@ -17,7 +17,7 @@ describe("SynchronyWatching", () => {
 		for (let i = 1; i < SYNCHRONY_LIMITS.groups; i++) watches.watch("respiration", [`s${i}`], () => {});
 		expect(watching.replace({ kinds: ["respiration", "heart rate"], sensors: ["other"] })).toBe(false);
 		expect(watches.size).toBe(SYNCHRONY_LIMITS.groups);
-		tell(watches);
+		publish(watches);
 		expect(received).toEqual(["respiration"]);
 	});
 
@@ -27,7 +27,7 @@ describe("SynchronyWatching", () => {
 		const watching = new SynchronyWatching(watches, (json) => received.push(json));
 		watching.replace({ kinds: ["respiration"] });
 		watching.replace({ kinds: ["respiration", "heart rate"] });
-		tell(watches);
+		publish(watches);
 		expect(received).toEqual(["respiration", "heart rate"]);
 		watching.close();
 		expect(watches.size).toBe(0);

@@ -99,9 +99,9 @@ export class DataSenders implements Worker {
 				limit: `${this.#context.rateLimit} requests per second`,
 				retry_after: 1,
 			});
-		const said = await sender.line.takeAll(readings.events);
+		const outcome = await sender.line.takeAll(readings.events);
 		return {
-			...said,
+			...outcome,
 			accepted: readings.count,
 			backpressure_config: configOf(device.feeds),
 		};

@@ -81,9 +81,9 @@ it("renews its certificate without a restart, and only when the address that pho
 
 it("drops silent clients, and stops even while a handshake is in progress", async () => {
 	const { clock, ref } = await launch([]);
-	const open = (said: string) => {
+	const open = (request: string) => {
 		const socket = connectPlain(ref.get().port, "127.0.0.1").on("error", () => {});
-		socket.write(said);
+		socket.write(request);
 		return new Promise((resolve) => socket.on("close", resolve));
 	};
 	let isDropped = false;

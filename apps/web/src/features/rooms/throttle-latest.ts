@@ -1,7 +1,7 @@
 /** Throttles values: forwards the latest one at most once per `everyMs`. `stop` discards a pending value. */
 export function throttleLatest<T>(
 	everyMs: number,
-	tell: (value: T) => void,
+	send: (value: T) => void,
 ): { put(value: T): void; stop(): void } {
 	let latest: T;
 	let waiting: ReturnType<typeof setTimeout> | undefined;
@@ -10,7 +10,7 @@ export function throttleLatest<T>(
 			latest = value;
 			waiting ??= setTimeout(() => {
 				waiting = undefined;
-				tell(latest);
+				send(latest);
 			}, everyMs);
 		},
 		stop: () => clearTimeout(waiting),

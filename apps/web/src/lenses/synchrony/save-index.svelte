@@ -17,15 +17,15 @@ const { kind, roomId, title }: Props = $props();
 
 /** Duration of the export: long enough for an evening, and short enough for the file to open quickly. */
 
-let said = $state("");
+let message = $state("");
 let isSaving = $state(false);
 
 async function save(): Promise<void> {
 	isSaving = true;
-	said = "Loading the index …";
+	message = "Loading the index …";
 	const { attributeId: id, sensorId } = indexSeries(kind, roomId);
 	const now = session.serverNow();
-	said = await downloadCsv(
+	message = await downloadCsv(
 		{ sensor_id: sensorId, sensor_name: title, clock_offset_ms: 0, source: null },
 		{ attribute_id: id, unit: null, derived_from: null, provenance: "derived" },
 		typeOfAttribute({ attribute_id: id, attribute_type: id }),
@@ -46,5 +46,5 @@ async function save(): Promise<void> {
 	>
 		<Download size={16} aria-hidden="true" />CSV of the last 24 hours
 	</button>
-	<span class="text-caption" role="status">{said}</span>
+	<span class="text-caption" role="status">{message}</span>
 </p>

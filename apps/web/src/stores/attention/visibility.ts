@@ -2,7 +2,7 @@
 const DEBOUNCE_MS = 300;
 
 interface Watch {
-	tell: (visible: boolean) => void;
+	notify: (visible: boolean) => void;
 	visible: boolean;
 	/** True until the IntersectionObserver first reports this element. */
 	isNew: boolean;
@@ -30,8 +30,8 @@ const observer = new IntersectionObserver(
 );
 
 /** Calls back when an element becomes visible or hidden. Returns a function that stops observing. */
-export function onVisibilityChange(node: Element, tell: (visible: boolean) => void): () => void {
-	watches.set(node, { tell, visible: false, isNew: true, timer: undefined });
+export function onVisibilityChange(node: Element, notify: (visible: boolean) => void): () => void {
+	watches.set(node, { notify, visible: false, isNew: true, timer: undefined });
 	observer.observe(node);
 	return () => {
 		observer.unobserve(node);
@@ -50,6 +50,6 @@ function settle(node: Element, visible: boolean): void {
 	if (watch.visible === visible) return;
 	watch.timer = setTimeout(() => {
 		watch.visible = visible;
-		watch.tell(visible);
+		watch.notify(visible);
 	}, debounceMs);
 }

@@ -102,8 +102,8 @@ export class RoomDocument {
 	}
 
 	#listen(take: (message: DocumentMessage) => void, scope: Scope): void {
-		const hear = scope.bind((message: object) => take(message as DocumentMessage));
-		scope.defer(this.#context.bus.subscribe(documentTopic(this.#roomId), hear));
+		const receive = scope.bind((message: object) => take(message as DocumentMessage));
+		scope.defer(this.#context.bus.subscribe(documentTopic(this.#roomId), receive));
 	}
 
 	async #hasDocument(): Promise<boolean> {

@@ -279,8 +279,8 @@ describe.skipIf(postgresBin === undefined)("a data directory and two builds of P
 				expect(launch).toMatchObject({ attached: false, created: false });
 				expect(launch.programs).toBe(build.postgresBin ?? path.join(native, "bin"));
 				const byIndex = "-c enable_seqscan=off -c enable_sort=off";
-				const sortedAnew = "-c enable_indexscan=off -c enable_indexonlyscan=off -c enable_bitmapscan=off";
-				for (const way of [byIndex, sortedAnew]) expect(await query(launch, inOrder, way)).toEqual(before);
+				const bySorting = "-c enable_indexscan=off -c enable_indexonlyscan=off -c enable_bitmapscan=off";
+				for (const way of [byIndex, bySorting]) expect(await query(launch, inOrder, way)).toEqual(before);
 				await query(launch, "update words set word = word");
 				expect(readFileSync(launch.location.log, "utf8")).not.toMatch(/WARNING|ERROR|FATAL|PANIC/);
 			}
@@ -330,8 +330,8 @@ describe.runIf(isRoot)("EmbeddedPostgres under root", () => {
 		chownSync(home, 65_534, 65_534);
 		const native = copyPrograms(home);
 		const child = launchingProcess(path.join(home, "data"), { native }, 65_534);
-		const [said] = (await once(child.stdout!, "data")) as [Buffer];
-		expect(JSON.parse(said.toString())).toEqual({ created: true });
+		const [output] = (await once(child.stdout!, "data")) as [Buffer];
+		expect(JSON.parse(output.toString())).toEqual({ created: true });
 		const pid = readPostmaster(path.join(home, "data", "pg18"))!.pid;
 		expect(statSync(`/proc/${pid}`).uid).toBe(65_534);
 		await killed(child);

@@ -31,14 +31,14 @@ async function ask(
 	await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
 	const { port } = server.address() as AddressInfo;
 	const ca = new X509Certificate(root).toString();
-	const said = await new Promise<string>((resolve) => {
+	const outcome = await new Promise<string>((resolve) => {
 		const options = { host: "127.0.0.1", port, ca, servername: host, agent: false };
 		get(options, (response) => resolve(String(response.resume().statusCode))).on("error", (error) =>
 			resolve(error.message),
 		);
 	});
 	server.close();
-	return said;
+	return outcome;
 }
 
 describe("loadOrCreateCertificate", () => {
@@ -54,8 +54,8 @@ describe("loadOrCreateCertificate", () => {
 		const [certificate, root] = authority.split(/(?<=END CERTIFICATE-----\n)/);
 		const thief = { certificate: new X509Certificate(certificate!), key: createPrivateKey(authority) };
 		const forged = createServerCertificate(thief, ["bank.example"], NOW);
-		const said = await ask({ cert: forged, key: forged }, new X509Certificate(root!).raw, "bank.example");
-		expect(said).toBe("permitted subtree violation");
+		const outcome = await ask({ cert: forged, key: forged }, new X509Certificate(root!).raw, "bank.example");
+		expect(outcome).toBe("permitted subtree violation");
 	});
 
 	it("is readable only by its owner, and does not change while phones use the same address", () => {

@@ -21,7 +21,7 @@ class Alarms {
 		});
 		session.viewer.channel.on("alarms", (payload) => {
 			this.#all = (payload as { alarms: readonly Threshold[] }).alarms;
-			for (const threshold of this.#all) this.#tell(threshold);
+			for (const threshold of this.#all) this.#notify(threshold);
 			if (this.unseen.length === 0) this.#notificationProblem = "";
 		});
 	}
@@ -38,7 +38,7 @@ class Alarms {
 			.toSorted((a, b) => (b.alarm?.at ?? "").localeCompare(a.alarm?.at ?? ""));
 	}
 
-	#tell(threshold: Threshold): void {
+	#notify(threshold: Threshold): void {
 		const { alarm, id, sensor_id, sound } = threshold;
 		if (alarm === null || alarm.acknowledged || alarm.silent) return;
 		// A late alarm has often ended by the time it arrives.

@@ -22,15 +22,15 @@ export class BatterySource implements SignalSource {
 		const battery = await this.#battery();
 		const listening = new AbortController();
 		let timer: unknown;
-		const tell = (): void => {
+		const reportLevel = (): void => {
 			this.#clock.clearTimeout(timer);
-			timer = this.#clock.setTimeout(tell, REPEAT_MS);
+			timer = this.#clock.setTimeout(reportLevel, REPEAT_MS);
 			const level = Math.round(battery.level * 100);
 			output.record("battery", { level, charging: battery.charging }, this.#time.now());
 		};
-		tell();
+		reportLevel();
 		for (const event of ["levelchange", "chargingchange"])
-			battery.addEventListener(event, tell, { signal: listening.signal });
+			battery.addEventListener(event, reportLevel, { signal: listening.signal });
 		return () => {
 			this.#clock.clearTimeout(timer);
 			listening.abort();

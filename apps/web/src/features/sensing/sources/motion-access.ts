@@ -23,14 +23,14 @@ export class MotionAccess {
 	/** @param given called once if motion events arrive without a prompt */
 	constructor(window: MotionWindow, given: () => void = () => {}) {
 		this.#window = window;
-		const hear = (event: Event): void => {
+		const onMotion = (event: Event): void => {
 			// A device without sensors fires a single empty event.
 			if (typeof (event as DeviceMotionEvent).accelerationIncludingGravity?.x !== "number") return;
-			window.removeEventListener("devicemotion", hear);
+			window.removeEventListener("devicemotion", onMotion);
 			this.#isGiven = true;
 			given();
 		};
-		window.addEventListener("devicemotion", hear);
+		window.addEventListener("devicemotion", onMotion);
 	}
 
 	/**

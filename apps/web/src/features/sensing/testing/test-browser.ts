@@ -32,15 +32,15 @@ export class TestBrowser {
 	/** Emits acceleration in m/s² and rotation about x, y and z in degrees per second, as the W3C specifies. */
 	move([x, y, z]: readonly number[], [alpha, beta, gamma]: readonly number[] = [0, 0, 0]): void {
 		const motion = { accelerationIncludingGravity: { x, y, z }, rotationRate: { alpha, beta, gamma } };
-		this.#tell("devicemotion", motion);
+		this.#dispatch("devicemotion", motion);
 	}
 
 	/** Emits orientation angles in degrees. */
 	turn(beta: number, gamma = 0, alpha: number | null = 0): void {
-		this.#tell("deviceorientation", { alpha, beta, gamma });
+		this.#dispatch("deviceorientation", { alpha, beta, gamma });
 	}
 
-	#tell(name: string, values: object): void {
+	#dispatch(name: string, values: object): void {
 		const event = new Event(name);
 		Object.defineProperty(event, "timeStamp", { value: this.clock.monotonic() });
 		this.window.dispatchEvent(Object.assign(event, values));

@@ -51,7 +51,7 @@ export class YouTubePlayer implements Player {
 	constructor(frame: HTMLIFrameElement, news: PlayerEvents) {
 		this.#frame = frame;
 		this.#news = news;
-		window.addEventListener("message", (event) => this.#hear(event), { signal: this.#listening.signal });
+		window.addEventListener("message", (event) => this.#receive(event), { signal: this.#listening.signal });
 		this.#calling = setInterval(() => this.#send({ event: "listening" }), HANDSHAKE_INTERVAL_MS);
 	}
 
@@ -97,7 +97,7 @@ export class YouTubePlayer implements Player {
 		this.#frame.contentWindow?.postMessage(JSON.stringify({ ...message, id: 1, channel: "widget" }), ORIGIN);
 	}
 
-	#hear({ data, source }: MessageEvent): void {
+	#receive({ data, source }: MessageEvent): void {
 		if (source !== this.#frame.contentWindow || typeof data !== "string") return;
 		const { event, info } = JSON.parse(data) as { event: string; info?: Info | number };
 		clearInterval(this.#calling);
