@@ -127,7 +127,7 @@ function line(name: string, { core, cpu, p50, p99, received, seconds, usPerDeliv
 }
 
 function judge(
-	{ allDelivered, crowd, maxCore: mostCore, peers }: Comparison,
+	{ allDelivered, crowd, maxCore, peers }: Comparison,
 	subjects: readonly Subject[],
 	samples: Readonly<Record<string, readonly Sample[]>>,
 ): Pick<Result, "figures" | "met" | "acceptable" | "notes"> {
@@ -155,7 +155,7 @@ function judge(
 	}
 	figures[`${OURS} core`] = { value: significant(of(OURS, "core"), 3), unit: "of a core" };
 	figures[`${OURS} database`] = { value: significant(of(OURS, "databaseCore"), 3), unit: "of a core" };
-	if (mostCore !== undefined) shares.push(mostCore / of(OURS, "core"));
+	if (maxCore !== undefined) shares.push(maxCore / of(OURS, "core"));
 	const lost = Math.max(
 		...samples[OURS]!.map(({ allReceived, allSent }) => allSent * crowd.viewers - allReceived),
 	);

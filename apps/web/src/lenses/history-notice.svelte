@@ -17,8 +17,8 @@ const at = $derived.by(() => {
 const href = $derived.by(() => {
 	if (at === undefined) return "";
 	const [from, to] = [at - viewClock.windowMs, at].map((ms) => new Date(ms).toISOString());
-	const stretch = { from: from!, to: to!, sensors: sensors.map(({ sensor_id }) => sensor_id) };
-	return timeRangeHref(stretch, (id) => directory.get(id), session.serverNow());
+	const range = { from: from!, to: to!, sensors: sensors.map(({ sensor_id }) => sensor_id) };
+	return timeRangeHref(range, (id) => directory.get(id), session.serverNow());
 });
 </script>
 

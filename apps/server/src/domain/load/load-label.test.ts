@@ -4,10 +4,10 @@ import { describe, expect, it } from "vitest";
 import { LoadLabel } from "./load-label.ts";
 
 /** Feeds each pressure for a number of readings, 500 ms apart. Returns the label after each run. */
-function labels(...stretches: readonly (readonly [pressure: number, readings: number])[]): string[] {
+function labels(...phases: readonly (readonly [pressure: number, readings: number])[]): string[] {
 	const label = new LoadLabel();
 	let at = 0;
-	return stretches.map(([pressure, readings]) => {
+	return phases.map(([pressure, readings]) => {
 		for (let n = 0; n < readings; n++) {
 			label.update(pressure, at, false);
 			at += 500;

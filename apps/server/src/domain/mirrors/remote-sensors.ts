@@ -68,7 +68,7 @@ export class RemoteSensors {
 			connectorName: summary.connector_name,
 		};
 		const record = sensors.get().registerRemote(id, identity);
-		const isNews = record.status !== status || before?.node !== node;
+		const hasChanged = record.status !== status || before?.node !== node;
 		Object.assign(record, {
 			identity,
 			status,
@@ -82,8 +82,8 @@ export class RemoteSensors {
 		} satisfies Partial<SensorRecord>);
 		this.setOwner(record, node, notice, summary);
 		if (status === "offline") return this.setOffline(record);
-		changed(record, isNews ? "state" : what);
-		if (isNews) subscriptions.appeared(record);
+		changed(record, hasChanged ? "state" : what);
+		if (hasChanged) subscriptions.appeared(record);
 	}
 
 	setOwner(

@@ -76,7 +76,7 @@ export function roomsPart(
 		log,
 		files: blobs.files,
 		hostOf: (peer) => iroh.connection.hostOf(peer),
-		lent: blobs.lent,
+		downloads: blobs.downloads,
 		neighbours: () => iroh.mesh.neighbours,
 		network: iroh.connection,
 		rights: documents.rights,

@@ -67,7 +67,7 @@ export class DevicePauses {
 	}
 }
 
-function addInterval(stretches: Interval[], from: number, to: number): void {
-	stretches.push({ from, to });
-	if (stretches.length > MAX_INTERVALS) stretches.shift();
+function addInterval(intervals: Interval[], from: number, to: number): void {
+	intervals.push({ from, to });
+	if (intervals.length > MAX_INTERVALS) intervals.shift();
 }

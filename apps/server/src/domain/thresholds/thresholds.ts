@@ -327,9 +327,9 @@ export class Thresholds {
 		if (known && unsaved?.has(deliveryColumns))
 			merged = { ...merged, deliveries: known.deliveries, failure: known.failure };
 		if (isDeepStrictEqual(known, merged)) return;
-		const isAlarmNews =
+		const hasAlarmChanged =
 			known?.alarm?.at !== merged.alarm?.at || known?.alarm?.endedAt !== merged.alarm?.endedAt;
-		this.#take(merged, isAlarmNews ? "reloaded" : "changed");
+		this.#take(merged, hasAlarmChanged ? "reloaded" : "changed");
 	}
 
 	#take(threshold: Threshold, is: "raised" | "ended" | "changed" | "reloaded"): void {

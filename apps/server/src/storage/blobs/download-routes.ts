@@ -4,8 +4,8 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { DOWNLOAD_PATH, type OneTimeDownloads } from "./one-time-downloads.ts";
 
 /** Serves one-time downloads to servers that received a token over their direct connection. */
-export function downloadRoutes(app: TypedApp, lent: OneTimeDownloads): void {
-	lent.port = () => {
+export function downloadRoutes(app: TypedApp, downloads: OneTimeDownloads): void {
+	downloads.port = () => {
 		const address = app.server.address();
 		return typeof address === "object" ? address?.port : undefined;
 	};
@@ -22,7 +22,7 @@ export function downloadRoutes(app: TypedApp, lent: OneTimeDownloads): void {
 			},
 		},
 		({ params, url }, reply) => {
-			const file = lent.open(params.name);
+			const file = downloads.open(params.name);
 			if (file === undefined) throw new SensoctoError("not_found", { path: url });
 			// The downloading server does not reuse the connection.
 			return reply.header("connection", "close").type("application/octet-stream").send(file);

@@ -21,10 +21,10 @@ import {
 const folder = mkdtempSync(path.join(tmpdir(), "sensocto-lent-"));
 const clock = new FakeClock();
 const files = new BlobFiles(folder);
-const lent = new OneTimeDownloads(clock, files);
+const downloads = new OneTimeDownloads(clock, files);
 const content = randomBytes(300_000);
 let app: FastifyInstance;
-let lend: () => OneTimeDownload;
+let offer: () => OneTimeDownload;
 
 beforeAll(async () => {
 	await files.open(0);
@@ -33,41 +33,41 @@ beforeAll(async () => {
 			yield content;
 		})(),
 	);
-	expect(lent.offer(file)).toBeUndefined();
+	expect(downloads.offer(file)).toBeUndefined();
 	app = Fastify();
 	app.setValidatorCompiler(validatorCompiler);
 	app.setSerializerCompiler(serializerCompiler);
-	downloadRoutes(app, lent);
+	downloadRoutes(app, downloads);
 	await app.listen({ host: "127.0.0.1", port: 0 });
-	lend = () => lent.offer(file)!;
+	offer = () => downloads.offer(file)!;
 });
 afterAll(async () => {
 	await app.close();
 	rmSync(folder, { recursive: true });
 });
 
-const fetched = (loan: OneTimeDownload) => buffer(fetchDownload("127.0.0.1", loan, clock));
+const fetched = (download: OneTimeDownload) => buffer(fetchDownload("127.0.0.1", download, clock));
 
 it("serves a download once, for a limited time, and only readable with the key", async () => {
-	const loan = lend();
-	expect(readDownload(encodeDownload(loan))).toEqual(loan);
-	expect(await fetched(loan)).toEqual(content);
-	await expect(fetched(loan)).rejects.toThrow("404");
+	const download = offer();
+	expect(readDownload(encodeDownload(download))).toEqual(download);
+	expect(await fetched(download)).toEqual(content);
+	await expect(fetched(download)).rejects.toThrow("404");
 
-	const answer = await fetch(`http://127.0.0.1:${loan.port}${DOWNLOAD_PATH}${lend().name}`);
+	const answer = await fetch(`http://127.0.0.1:${download.port}${DOWNLOAD_PATH}${offer().name}`);
 	const sent = Buffer.from(await answer.arrayBuffer());
 	expect([sent.length, sent.equals(content)]).toEqual([content.length, false]);
 
-	const late = lend();
+	const late = offer();
 	await clock.advance(30_000);
 	await expect(fetched(late)).rejects.toThrow("404");
-	await expect(fetched({ ...lend(), size: 1_000 })).rejects.toThrow("more bytes than it announced");
+	await expect(fetched({ ...offer(), size: 1_000 })).rejects.toThrow("more bytes than it announced");
 });
 
 it("limits pending downloads, and accepts new ones after they expire", async () => {
 	await clock.advance(30_000);
-	const loans = Array.from({ length: 40 }, lend);
-	expect(loans.filter((loan) => loan !== undefined)).toHaveLength(32);
+	const offers = Array.from({ length: 40 }, offer);
+	expect(offers.filter((download) => download !== undefined)).toHaveLength(32);
 	await clock.advance(30_000);
-	expect(lend()).toBeDefined();
+	expect(offer()).toBeDefined();
 });

@@ -5,9 +5,9 @@ import type { Clock } from "@sensocto/supervision";
 import type { Blob, BlobFiles } from "./blob-files.ts";
 
 /** Lifetime of a one-time download, in ms. */
-const LOAN_MS = 30_000;
+const OFFER_MS = 30_000;
 /** Maximum number of pending one-time downloads. */
-const MAX_LOANS = 32;
+const MAX_OFFERS = 32;
 /** Timeout for the first HTTP response, in ms. A blocked port may never respond. */
 const CONNECT_TIMEOUT_MS = 2_000;
 /** A download is aborted if it stalls for this long, in ms. */
@@ -56,16 +56,16 @@ export function readDownload(bytes: Buffer): OneTimeDownload {
  * Offers files to other servers as one-time HTTP downloads. Iroh's binding converts data byte by byte, which costs a
  * second of CPU time for a few MB.
  *
- * 1. A token grants one download of one file within {@link LOAN_MS}. Token and key are sent over an encrypted
+ * 1. A token grants one download of one file within {@link OFFER_MS}. Token and key are sent over an encrypted
  *    connection.
  * 2. The file is encrypted in transit, because HTTP is not. The recipient verifies its hash.
  */
 export class OneTimeDownloads {
 	readonly #clock: Clock;
 	readonly #files: Pick<BlobFiles, "pathOf">;
-	readonly #loans = new Map<
+	readonly #offers = new Map<
 		string,
-		{ readonly loan: OneTimeDownload; readonly until: number; readonly isAllowed: () => boolean }
+		{ readonly download: OneTimeDownload; readonly until: number; readonly isAllowed: () => boolean }
 	>();
 	/** Returns the HTTP port for downloads, or undefined while the server is not listening. */
 	port: () => number | undefined = () => undefined;
@@ -82,23 +82,23 @@ export class OneTimeDownloads {
 	 */
 	offer(file: Blob, isAllowed = (): boolean => true): OneTimeDownload | undefined {
 		const now = this.#clock.monotonic();
-		for (const [name, { until }] of this.#loans) if (until <= now) this.#loans.delete(name);
+		for (const [name, { until }] of this.#offers) if (until <= now) this.#offers.delete(name);
 		const port = this.port();
-		if (port === undefined || this.#loans.size >= MAX_LOANS) return undefined;
+		if (port === undefined || this.#offers.size >= MAX_OFFERS) return undefined;
 		const [name, key] = [randomBytes(SECRET_BYTES), randomBytes(SECRET_BYTES)].map((each) =>
 			each.toString("hex"),
 		) as [string, string];
-		const loan = { ...file, port, name, key };
-		this.#loans.set(name, { loan, until: now + LOAN_MS, isAllowed });
-		return loan;
+		const download = { ...file, port, name, key };
+		this.#offers.set(name, { download, until: now + OFFER_MS, isAllowed });
+		return download;
 	}
 
 	/** Returns the encrypted file for a token, or undefined if the token is unknown, used, expired or revoked. */
 	open(name: string): Readable | undefined {
-		const lent = this.#loans.get(name);
-		this.#loans.delete(name);
-		if (lent === undefined || lent.until <= this.#clock.monotonic() || !lent.isAllowed()) return undefined;
-		const { hash, key } = lent.loan;
+		const offer = this.#offers.get(name);
+		this.#offers.delete(name);
+		if (offer === undefined || offer.until <= this.#clock.monotonic() || !offer.isAllowed()) return undefined;
+		const { hash, key } = offer.download;
 		const file = createReadStream(this.#files.pathOf(hash));
 		// The reader of the stream sees any error.
 		return pipeline(file, createCipheriv(CIPHER, Buffer.from(key, "hex"), IV), () => {});
@@ -108,18 +108,18 @@ export class OneTimeDownloads {
 /** Downloads and decrypts a file from `host`. @throws Error if the server is unreachable or the response is invalid */
 export async function* fetchDownload(
 	host: string,
-	loan: OneTimeDownload,
+	download: OneTimeDownload,
 	clock: Clock,
 ): AsyncGenerator<Buffer> {
 	const silence = new AbortController();
 	const giveUp = () => silence.abort(new Error("the HTTP download from the peer timed out"));
 	let timer = clock.setTimeout(giveUp, CONNECT_TIMEOUT_MS);
 	try {
-		const url = `http://${host}:${loan.port}${DOWNLOAD_PATH}${loan.name}`;
+		const url = `http://${host}:${download.port}${DOWNLOAD_PATH}${download.name}`;
 		const { body, status } = await fetch(url, { redirect: "error", signal: silence.signal });
 		if (status !== 200 || body === null) throw new Error(`the download failed with HTTP status ${status}`);
-		const decipher = createDecipheriv(CIPHER, Buffer.from(loan.key, "hex"), IV);
-		let left = loan.size;
+		const decipher = createDecipheriv(CIPHER, Buffer.from(download.key, "hex"), IV);
+		let left = download.size;
 		for await (const piece of body) {
 			clock.clearTimeout(timer);
 			left -= piece.length;

@@ -31,7 +31,7 @@ export function blobsPart(
 	const files = new BlobFiles(
 		sharedStorage ? workerFolder(config.dataDir, "blobs", config.worker) : path.join(config.dataDir, "blobs"),
 	);
-	const lent = new OneTimeDownloads(clock, files);
+	const downloads = new OneTimeDownloads(clock, files);
 	const shared = sharedStorage && new SharedFiles({ files, log, storage: sharedStorage });
 	const store: BlobStore = new BlobStore({
 		clock,
@@ -69,7 +69,7 @@ export function blobsPart(
 	return parts.make(
 		{
 			workers: [worker("BlobStorageWorker", () => storage)],
-			openRoutes: (app) => downloadRoutes(app, lent),
+			openRoutes: (app) => downloadRoutes(app, downloads),
 			routes: (app) =>
 				app.register((own) =>
 					blobRoutes(own, {
@@ -112,7 +112,7 @@ export function blobsPart(
 			/** The files on disk, each at its {@link BlobFiles.relativePath}. */
 			files,
 			/** One-time HTTP downloads for other servers. */
-			lent,
+			downloads,
 			/** File metadata and references. */
 			blobs: store,
 			/** Stores a file by its content. It must be referenced within 24 h. */

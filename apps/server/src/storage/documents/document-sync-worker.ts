@@ -283,8 +283,8 @@ export class DocumentSyncWorker implements Worker {
 			parts: this.#changedParts.size,
 		};
 		log.debug(merged, "merged a peer's changes into the document");
-		for (const news of this.#changedParts) {
-			const [part, id] = news.split("/");
+		for (const key of this.#changedParts) {
+			const [part, id] = key.split("/");
 			if (part === "participants") this.#publish({ kind: "people", people: this.#presence.elsewhere });
 			const list = LISTS.find((each) => each === part);
 			if (list !== undefined) {

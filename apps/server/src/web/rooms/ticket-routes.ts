@@ -88,13 +88,13 @@ async function give(
 	{ publicUrl, rights }: Pick<TicketRoutesContext, "publicUrl" | "rights">,
 	{ host, protocol }: FastifyRequest,
 	room: Room,
-	wish: TicketRequest,
+	wanted: TicketRequest,
 ): Promise<z.infer<typeof given>> {
 	const { details, id, isLobby } = room;
 	// The lobby's annotations refer to sensors that not everyone can see, so its document stays on the server.
 	if (isLobby) throw new SensoctoError("lobby_is_open");
 	if (mustWait(null, room)) throw new SensoctoError("has_waiting_room");
-	const ticket = await rights.issue({ id, name: details.name }, wish);
+	const ticket = await rights.issue({ id, name: details.name }, wanted);
 	// A host may have turned the waiting room on meanwhile.
 	if (mustWait(null, room)) {
 		await rights.revokeAll(id);

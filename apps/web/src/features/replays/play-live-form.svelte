@@ -9,7 +9,7 @@ import Problem from "../../ui/problem.svelte";
 import { roomApi } from "../rooms/room-api.ts";
 import { activeReplays } from "./active-replays.svelte.ts";
 
-interface Stretch {
+interface Span {
 	readonly fromMs: number;
 	readonly toMs: number;
 }
@@ -17,8 +17,8 @@ interface Stretch {
 interface Props {
 	name: string;
 	sensors: readonly string[];
-	span: Stretch | undefined;
-	shown: (() => Stretch) | undefined;
+	span: Span | undefined;
+	shown: (() => Span) | undefined;
 	close: () => void;
 }
 
@@ -32,7 +32,7 @@ let room = $state("");
 let speed = $state(1);
 let isLoop = $state(false);
 let isOnlyShown = $state(false);
-let isBroughtIn = $state(true);
+let addsToRoom = $state(true);
 let isBusy = $state(false);
 
 $effect(() => {
@@ -57,10 +57,10 @@ async function findHidden(ids: readonly string[]): Promise<void> {
 }
 
 async function play(): Promise<void> {
-	const stretch = isOnlyShown ? shown?.() : span;
+	const range = isOnlyShown ? shown?.() : span;
 	isBusy = true;
 	await attempt.run(async () => {
-		if (room !== "" && isBroughtIn) for (const id of hidden) await roomApi.bring(room, id);
+		if (room !== "" && addsToRoom) for (const id of hidden) await roomApi.bring(room, id);
 		await activeReplays.change(() =>
 			replayApi.play({
 				name: name.slice(0, 200),
@@ -68,9 +68,9 @@ async function play(): Promise<void> {
 				speed,
 				loop: isLoop,
 				...(room !== "" && { room_id: room }),
-				...(stretch && {
-					from: new Date(stretch.fromMs).toISOString(),
-					to: new Date(stretch.toMs).toISOString(),
+				...(range && {
+					from: new Date(range.fromMs).toISOString(),
+					to: new Date(range.toMs).toISOString(),
 				}),
 			}),
 		);
@@ -102,7 +102,7 @@ async function play(): Promise<void> {
 	</label>
 	{#if room !== "" && hidden.length > 0}
 		<label class="check hstack gap-2.5 touch-target">
-			<input type="checkbox" class="checkbox" bind:checked={isBroughtIn}>
+			<input type="checkbox" class="checkbox" bind:checked={addsToRoom}>
 			<span>
 				Also add the original sensors to the room, including all their stored data. Otherwise people in the
 				room see neither the originals nor the replay.

@@ -102,7 +102,7 @@ const remove = (id: SignalId): void => choose(ids.filter((each) => signalKey(eac
 <PageHeader title="Compare" sub={signals.all.length > 0 ? counted(signals.all.length, "signal") : ""}>
 	<AddSignals chosen={ids} {types} bind:isOpen={isAdding} onadd={(more) => choose([...ids, ...more])} />
 	{#if known.length > 0}
-		<ExportSignals {sensors} shown={() => axis.span()} stretch="shown" />
+		<ExportSignals {sensors} shown={() => axis.span()} period="shown" />
 	{/if}
 	{#if sensors.length > 1}
 		<DialogButton

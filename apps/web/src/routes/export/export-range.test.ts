@@ -4,8 +4,8 @@ import { exportRange } from "./export-range.ts";
 it("converts each choice to a time range", () => {
 	const now = Date.UTC(2026, 0, 1);
 	const shown = { fromMs: 1, toMs: 2 };
-	const range = (stretch: Parameters<typeof exportRange>[0]["stretch"], from = "", to = "") =>
-		exportRange({ stretch, from, to }, now, shown);
+	const range = (period: Parameters<typeof exportRange>[0]["period"], from = "", to = "") =>
+		exportRange({ period, from, to }, now, shown);
 	expect(range("all")).toEqual({});
 	expect(range("hour")).toEqual({ fromMs: now - 3_600_000 });
 	expect(range("shown")).toEqual(shown);

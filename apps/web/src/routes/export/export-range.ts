@@ -12,7 +12,7 @@ export type ExportRangeKind = keyof typeof EXPORT_RANGES;
 
 /** The user's selection. `from` and `to` are in this device's local time. */
 export interface ExportChoice {
-	readonly stretch: ExportRangeKind;
+	readonly period: ExportRangeKind;
 	readonly from: string;
 	readonly to: string;
 }
@@ -21,14 +21,14 @@ const LENGTH_MS: Partial<Record<ExportRangeKind, number>> = { hour: 3_600_000, d
 
 /** Returns the selected range in server time (ms): empty for all data, undefined for an incomplete selection. */
 export function exportRange(
-	{ from, stretch, to }: ExportChoice,
+	{ from, period, to }: ExportChoice,
 	nowMs: number,
 	shown: { readonly fromMs: number; readonly toMs: number } | undefined,
 ): { readonly fromMs?: number; readonly toMs?: number } | undefined {
-	const length = LENGTH_MS[stretch];
+	const length = LENGTH_MS[period];
 	if (length !== undefined) return { fromMs: nowMs - length };
-	if (stretch === "all") return {};
-	if (stretch === "shown") return shown;
+	if (period === "all") return {};
+	if (period === "shown") return shown;
 	const [fromMs, toMs] = [new Date(from).getTime(), new Date(to).getTime()];
 	return fromMs <= toMs ? { fromMs, toMs } : undefined;
 }

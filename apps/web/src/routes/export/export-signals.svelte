@@ -17,24 +17,24 @@ interface Props {
 	/** Returns the range that the plots currently show, in server time. Absent if there are no plots. */
 	shown?: () => { fromMs: number; toMs: number };
 	/** Initially selected time range. */
-	stretch?: ExportRangeKind;
+	period?: ExportRangeKind;
 	/** Set for a session, so that BIDS puts the sensors of one person together. */
 	sessionId?: string | undefined;
 }
 
-const { sensors, sessionId, shown, stretch = "all" }: Props = $props();
+const { sensors, sessionId, shown, period = "all" }: Props = $props();
 
 const only = $derived(sensors.length === 1 ? sensors[0] : undefined);
 const what = $derived(only?.sensor_name ?? counted(sensors.length, "sensor"));
-const stretches = $derived(
-	Object.entries(EXPORT_RANGES).filter(([stretch]) => stretch !== "shown" || shown !== undefined),
+const presets = $derived(
+	Object.entries(EXPORT_RANGES).filter(([period]) => period !== "shown" || shown !== undefined),
 );
 const attempt = new Attempt();
 let isBusy = $state(false);
 let format = $state<ExportFormat>("csv");
 let attribute = $state("");
 // svelte-ignore state_referenced_locally
-let choice = $state<{ stretch: ExportRangeKind; from: string; to: string }>({ stretch, from: "", to: "" });
+let choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
 
 async function save(close: () => void): Promise<void> {
 	const range = exportRange(choice, session.serverNow(), shown?.());
@@ -101,13 +101,13 @@ async function save(close: () => void): Promise<void> {
 			{/if}
 			<label class="field">
 				Time range
-				<select class="select" data-testid="export-stretch" bind:value={choice.stretch}>
-					{#each stretches as [each, span] (each)}
+				<select class="select" data-testid="export-stretch" bind:value={choice.period}>
+					{#each presets as [each, span] (each)}
 						<option value={each}>{word(span)}</option>
 					{/each}
 				</select>
 			</label>
-			{#if choice.stretch === "span"}
+			{#if choice.period === "span"}
 				<label class="field">
 					Start
 					<input class="input" type="datetime-local" step="1" required bind:value={choice.from}>

@@ -116,7 +116,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 							{sensors}
 							sessionId={recording.room_id && recording.id}
 							shown={() => spanOf(recording)}
-							stretch="shown"
+							period="shown"
 						/>
 					{:else if directory.known && recording.sensors.length > 0}
 						<small>Its sensors were deleted, or you no longer have access to them.</small>

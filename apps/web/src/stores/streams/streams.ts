@@ -203,9 +203,9 @@ export class Streams {
 		}, LINGER_MS);
 	}
 
-	#ask(key: string, wish: { seedMs: number; resubscribe: boolean }): void {
-		const resubscribe = wish.resubscribe || (this.#wanted.get(key)?.resubscribe ?? false);
-		this.#wanted.set(key, { ...wish, resubscribe });
+	#ask(key: string, wanted: { seedMs: number; resubscribe: boolean }): void {
+		const resubscribe = wanted.resubscribe || (this.#wanted.get(key)?.resubscribe ?? false);
+		this.#wanted.set(key, { ...wanted, resubscribe });
 		if (this.#flushing) return;
 		this.#flushing = true;
 		queueMicrotask(() => this.#flush());

@@ -67,7 +67,7 @@ interface DownloadTarget {
 /** Dependencies of {@link FileExchange}. */
 export interface FileExchangeOptions extends FileLinksOptions {
 	readonly log: { debug(fields: object, message: string): void };
-	readonly lent: Pick<OneTimeDownloads, "offer">;
+	readonly downloads: Pick<OneTimeDownloads, "offer">;
 	/** The IP address of a connected node. */
 	readonly hostOf: (peer: string) => Promise<string | undefined>;
 	readonly rights: Pick<DocumentRights, "opens" | "visitors">;
@@ -103,7 +103,7 @@ export class FileExchange {
 			const isAllowed = (): boolean => ticket === undefined || this.#options.rights.opens(ticket) === roomId;
 			if (file === undefined || !isAllowed()) throw new Error("file not found");
 			const loan =
-				borrows && file.size >= MIN_HTTP_BYTES ? this.#options.lent.offer(file, isAllowed) : undefined;
+				borrows && file.size >= MIN_HTTP_BYTES ? this.#options.downloads.offer(file, isAllowed) : undefined;
 			if (loan !== undefined) return link.write(Buffer.concat([DOWNLOAD_MARKER, encodeDownload(loan)]));
 			link.write(Buffer.from(file.hash, "hex"));
 			await this.#links.send(file.hash, link);
@@ -193,8 +193,8 @@ export class FileExchange {
 		question: unknown,
 		peer: string,
 	): Promise<{ address: string; borrows: boolean; roomId: string; ticket?: string }> {
-		const { address, borrows: wish, document, ticket } = isRecord(question) ? question : {};
-		const borrows = wish === true;
+		const { address, borrows: wantsHttp, document, ticket } = isRecord(question) ? question : {};
+		const borrows = wantsHttp === true;
 		if (typeof address === "string" && typeof ticket === "string") {
 			const roomId = this.#options.rights.opens(ticket);
 			if (roomId !== undefined) return { address, borrows, roomId, ticket };

@@ -83,7 +83,7 @@ async function server(identity: NodeIdentity, { led, visit }: Shares = {}, limit
 		network: network.node(identity.id),
 		// Large files try HTTP first, which is unreachable in this test.
 		hostOf: async () => undefined,
-		lent: { offer: (file) => ({ ...file, port: 1, name: "0".repeat(64), key: "0".repeat(64) }) },
+		downloads: { offer: (file) => ({ ...file, port: 1, name: "0".repeat(64), key: "0".repeat(64) }) },
 		rights: {
 			opens: (text) => (led !== undefined && text === encodeTicket(led.ticket) ? led.roomId : undefined),
 			visitors: (roomId) => (led?.roomId === roomId ? led.visitors : []),

@@ -36,13 +36,13 @@ export class FollowedSensor {
 			// The plausible range depends on the unit, so the reader is recreated in the next round.
 			if (followed.unit !== followed.attribute.meta.unit) this.#version = -1;
 			try {
-				const { hasNewSamples: hasNews } = followed;
-				if (hasNews) {
+				const { hasNewSamples } = followed;
+				if (hasNewSamples) {
 					if (offsetMs === undefined) offsetMs = record.clockOffsetMs;
 					followed.read(listener, now - (offsetMs ?? followed.lagMs) - MAX_AGE_MS);
 				}
 				if (windowMs === null) followed.resetSilence(now);
-				else if (hasNews) followed.recordArrival(windowMs);
+				else if (hasNewSamples) followed.recordArrival(windowMs);
 				else followed.silent(listener, now, windowMs);
 			} catch (error) {
 				// Crashing here would recur after every restart, until the supervisor of all sensors failed too.

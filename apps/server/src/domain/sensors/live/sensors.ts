@@ -167,9 +167,9 @@ export class Sensors implements Worker {
 		if (typeof message !== "string") return;
 		// A device may repeat the error with every sample, so a repeated rejection is published with the periodic update of
 		// the newest values instead of as a state change.
-		const isNews = clock.now() - (record.refusal?.at ?? 0) > REFUSAL_INTERVAL_MS;
+		const isDue = clock.now() - (record.refusal?.at ?? 0) > REFUSAL_INTERVAL_MS;
 		record.refusal = { at: clock.now(), message };
-		changed(record, isNews ? "state" : "activity");
+		changed(record, isDue ? "state" : "activity");
 	}
 
 	/** Returns the record of a sensor that another node has announced. */

@@ -105,14 +105,14 @@ async function visit(shown: string, topicId: string, ticket = shown) {
 }
 
 it("admits ticket holders with the ticket's rights and lifetime, and sends the room's name", async () => {
-	for (const wish of ["read", "write"] as const) {
-		const ticket = await give(ROOM!, { rights: wish });
+	for (const access of ["read", "write"] as const) {
+		const ticket = await give(ROOM!, { rights: access });
 		const { came, id } = await visit(encodeTicket(ticket), ticket.gossip_topic);
-		rights.rename(ROOM!, `For ${wish}`);
+		rights.rename(ROOM!, `For ${access}`);
 		await clock.flush();
-		expect(came.slice(1)).toEqual([`content of ${ROOM}`, `For ${wish}`]);
+		expect(came.slice(1)).toEqual([`content of ${ROOM}`, `For ${access}`]);
 		expect(calls.splice(0)).toEqual([
-			[ROOM, { kind: "connect", link: id, access: wish, writer: { kind: "peer" }, meets: false }],
+			[ROOM, { kind: "connect", link: id, access, writer: { kind: "peer" }, meets: false }],
 			[ROOM, { kind: "receive", link: id, frame: Buffer.from("hello").toString("base64") }],
 		]);
 	}

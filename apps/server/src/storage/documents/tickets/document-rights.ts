@@ -61,7 +61,7 @@ export class DocumentRights implements Worker {
 	/** Issues a ticket for a room's document. @throws SensoctoError `room_not_found`, `led_elsewhere` */
 	async issue(
 		room: { readonly id: string; readonly name: string },
-		wish: TicketRequest,
+		wanted: TicketRequest,
 	): Promise<RoomTicket> {
 		const { clock, issuers, node, relay, rows } = this.#context;
 		const now = clock.now();
@@ -78,17 +78,17 @@ export class DocumentRights implements Worker {
 			room_name: room.name,
 			docs_namespace: document.docId,
 			gossip_topic: topicOf(document),
-			...(wish.rights === "write" && { docs_secret: document.secret }),
+			...(wanted.rights === "write" && { docs_secret: document.secret }),
 			bootstrap_peers: [{ node_id: identity.id, addrs, relay_url: relay ?? null }],
 			...(relay !== undefined && { relay_url: relay }),
 			created_at: createdAt,
-			expires_at: createdAt + wish.lifetimeS,
-			rights: wish.rights,
+			expires_at: createdAt + wanted.lifetimeS,
+			rights: wanted.rights,
 		};
 		let ticket = signTicket(fields, identity);
 		// Tickets issued in the same second would be identical. Vary the expiry time, so that each issuer's ticket can be
 		// revoked separately.
-		while (!(await issuers.add(ticket, wish.issuer)))
+		while (!(await issuers.add(ticket, wanted.issuer)))
 			ticket = signTicket({ ...fields, expires_at: ticket.expires_at - 1 }, identity);
 		return ticket;
 	}

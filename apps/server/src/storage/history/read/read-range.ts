@@ -27,8 +27,7 @@ export async function readRange(
 	const decimated = await readDecimated(client, series, chunks, range);
 	if (decimated) return decimated;
 	const sink: NumericSink = new RangeSink(gapMs(series), collectorOf(series, range, false));
-	for (const stretch of chunks.hours.ranges(range.from, range.to))
-		await readSamples(series, chunks, stretch, sink);
+	for (const part of chunks.hours.ranges(range.from, range.to)) await readSamples(series, chunks, part, sink);
 	return sink.result();
 }
 

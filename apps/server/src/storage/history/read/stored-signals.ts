@@ -77,9 +77,9 @@ export async function* readSignal(
 		MIN_PAGE_MS,
 		Math.min(MAX_FIRST_PAGE_MS, (pageSamples * 1_000) / (signal.sampling_rate_hz ?? 1)),
 	);
-	for (const stretch of hours.ranges(range.from, range.to))
-		for (let from = stretch.from; from <= stretch.to; ) {
-			const to = Math.min(stretch.to, Math.floor(from + spanMs) - 1);
+	for (const part of hours.ranges(range.from, range.to))
+		for (let from = part.from; from <= part.to; ) {
+			const to = Math.min(part.to, Math.floor(from + spanMs) - 1);
 			const page = await reader.runQueued(sensor_id, async (client, obtain) => {
 				const own = await StoredHours.read(client, series_id, from, to);
 				return collect(signal, new SeriesChunks({ client, seriesId: series_id, hours: own, obtain }), {

@@ -18,7 +18,7 @@ const attempt = new Attempt();
 let isOpen = $state(false);
 let at = $state(0);
 let text = $state("");
-let stretch = $state(0);
+let duration = $state(0);
 let sensorId = $state("");
 let chosen = $state<AnnotationAudience>();
 /** If only hosts can see the signals, annotations default to hosts only as well. */
@@ -35,11 +35,11 @@ const save = (event: SubmitEvent, close: () => void) => {
 	return attempt.run(async () => {
 		const words = text.trim();
 		await live.annotations.add({
-			type: stretch > 0 ? "highlight" : words === "" ? "marker" : "note",
-			at: at - stretch,
+			type: duration > 0 ? "highlight" : words === "" ? "marker" : "note",
+			at: at - duration,
 			sensor_id: sensorId || null,
 			...(audience !== "room" && { audience }),
-			data: { ...(words !== "" && { text: words }), ...(stretch > 0 && { until: at }) },
+			data: { ...(words !== "" && { text: words }), ...(duration > 0 && { until: at }) },
 		});
 		text = "";
 		close();
@@ -65,7 +65,7 @@ const save = (event: SubmitEvent, close: () => void) => {
 			</label>
 			<label class="field">
 				Duration
-				<select class="select" bind:value={stretch}>
+				<select class="select" bind:value={duration}>
 					{#each DURATIONS as ms (ms)}
 						<option value={ms}>{ms === 0 ? "This moment" : `The last ${ms / 1_000} s`}</option>
 					{/each}

@@ -15,7 +15,7 @@ export type RemovalRangeKind = keyof typeof REMOVAL_RANGES;
 /** The user's selection. Times are input field values: local time with minute precision. */
 export interface RemovalChoice {
 	readonly attribute: string;
-	readonly stretch: RemovalRangeKind;
+	readonly period: RemovalRangeKind;
 	readonly from: string;
 	readonly to: string;
 }
@@ -23,9 +23,9 @@ export interface RemovalChoice {
 /** Returns the selected sample range, or undefined if a time is missing or the end is not after the start. */
 export function rangeOf(choice: RemovalChoice, nowMs: number): SampleRange | undefined {
 	const attribute = choice.attribute === "" ? {} : { attribute: choice.attribute };
-	if (choice.stretch === "all") return attribute;
-	if (choice.stretch !== "span")
-		return { ...attribute, from: nowMs - (choice.stretch === "hour" ? 1 : 24) * HOUR_MS, to: nowMs };
+	if (choice.period === "all") return attribute;
+	if (choice.period !== "span")
+		return { ...attribute, from: nowMs - (choice.period === "hour" ? 1 : 24) * HOUR_MS, to: nowMs };
 	const [from, to] = [Date.parse(choice.from), Date.parse(choice.to)];
 	return from < to ? { ...attribute, from, to } : undefined;
 }

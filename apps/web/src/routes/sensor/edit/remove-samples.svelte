@@ -12,7 +12,7 @@ const { sensor }: { sensor: SensorSummary } = $props();
 
 const attempt = new Attempt();
 const id = $derived(sensor.sensor_id);
-let choice = $state<RemovalChoice>({ attribute: "", stretch: "hour", from: "", to: "" });
+let choice = $state<RemovalChoice>({ attribute: "", period: "hour", from: "", to: "" });
 let isConfirming = $state(false);
 let removals = $state.raw<readonly Removal[]>([]);
 
@@ -62,13 +62,13 @@ const restore = (removal: string) =>
 		</label>
 		<label class="field">
 			Time range
-			<select class="select" bind:value={choice.stretch} data-testid="stretch">
-				{#each Object.entries(REMOVAL_RANGES) as [stretch, span] (stretch)}
-					<option value={stretch}>{word(span)}</option>
+			<select class="select" bind:value={choice.period} data-testid="stretch">
+				{#each Object.entries(REMOVAL_RANGES) as [period, span] (period)}
+					<option value={period}>{word(span)}</option>
 				{/each}
 			</select>
 		</label>
-		{#if choice.stretch === "span"}
+		{#if choice.period === "span"}
 			<label class="field">
 				Start
 				<input class="input" type="datetime-local" required bind:value={choice.from}>
@@ -80,7 +80,7 @@ const restore = (removal: string) =>
 		{/if}
 		{#if isConfirming}
 			<p role="alert">
-				Delete {word(REMOVAL_RANGES[choice.stretch])} of {what(choice.attribute)}? You can restore the samples
+				Delete {word(REMOVAL_RANGES[choice.period])} of {what(choice.attribute)}? You can restore the samples
 				for ten minutes. After that, they are permanently deleted.
 			</p>
 			<button type="button" class="btn btn-error" data-testid="remove-really" onclick={remove}>Delete</button>

@@ -4,21 +4,21 @@ import type { Player, PlayerEvents } from "./player.ts";
 export class FilePlayer implements Player {
 	readonly bends = true;
 	readonly #element: HTMLMediaElement;
-	readonly #news: PlayerEvents;
+	readonly #events: PlayerEvents;
 	readonly #listening = new AbortController();
 
-	constructor(element: HTMLMediaElement, source: string, news: PlayerEvents) {
+	constructor(element: HTMLMediaElement, source: string, events: PlayerEvents) {
 		this.#element = element;
-		this.#news = news;
+		this.#events = events;
 		const on = (event: string, listener: () => void) =>
 			element.addEventListener(event, listener, { signal: this.#listening.signal });
-		on("ended", () => news.ended());
-		on("play", () => news.blocked(false));
+		on("ended", () => events.ended());
+		on("play", () => events.blocked(false));
 		on("loadedmetadata", () => {
-			if (Number.isFinite(element.duration)) news.described({ duration_ms: element.duration * 1_000 });
+			if (Number.isFinite(element.duration)) events.described({ duration_ms: element.duration * 1_000 });
 		});
 		on("error", () =>
-			news.failed(
+			events.failed(
 				"This file cannot be played. It may have been deleted, or this browser may not support its format.",
 			),
 		);
@@ -37,7 +37,7 @@ export class FilePlayer implements Player {
 		if (!this.#element.paused || this.#element.ended) return;
 		this.#element.play().catch((error: Error) => {
 			// Other errors mean that playback was interrupted, or also cause an `error` event.
-			if (error.name === "NotAllowedError" && !this.#listening.signal.aborted) this.#news.blocked(true);
+			if (error.name === "NotAllowedError" && !this.#listening.signal.aborted) this.#events.blocked(true);
 		});
 	}
 

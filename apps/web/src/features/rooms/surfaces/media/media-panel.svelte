@@ -96,7 +96,7 @@ function toggle(): Promise<void> {
 }
 
 /** Returns the callbacks that forward player events to the room. */
-const newsOf = (id: string): RoomEvents => ({
+const eventsOf = (id: string): RoomEvents => ({
 	ended: () => {
 		if (!isSolo) reportEnd(id);
 	},
@@ -131,7 +131,7 @@ const newsOf = (id: string): RoomEvents => ({
 					{volume}
 					{isMuted}
 					{isSolo}
-					news={newsOf(shown.id)}
+					roomEvents={eventsOf(shown.id)}
 					onDrift={(ms) => (drift = ms)}
 				/>
 			{/key}

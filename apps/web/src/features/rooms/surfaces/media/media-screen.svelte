@@ -18,12 +18,12 @@ interface Props {
 	isMuted: boolean;
 	/** Plays independently of the room, with the player's own controls. */
 	isSolo: boolean;
-	news: RoomEvents;
+	roomEvents: RoomEvents;
 	/** Called a few times per second with how far the player is ahead of the room, in ms. */
 	onDrift: (driftMs: number | undefined) => void;
 }
 
-const { item, state: room, clock, volume, isMuted, isSolo, news, onDrift }: Props = $props();
+const { item, state: room, clock, volume, isMuted, isSolo, roomEvents, onDrift }: Props = $props();
 
 const LOOK_MS = 250;
 
@@ -44,7 +44,7 @@ $effect(() => {
 
 function makePlayer(at: HTMLElement): Player {
 	const events: PlayerEvents = {
-		...news,
+		...roomEvents,
 		failed: (reason) => (problem = reason),
 		blocked: (value) => (isBlocked = value),
 	};

@@ -16,8 +16,8 @@ function setUp() {
 			else commands.push([func, ...args]);
 		},
 	};
-	const news = { ended: vi.fn(), described: vi.fn(), failed: vi.fn(), blocked: vi.fn() };
-	const player = new YouTubePlayer({ contentWindow: source } as unknown as HTMLIFrameElement, news);
+	const events = { ended: vi.fn(), described: vi.fn(), failed: vi.fn(), blocked: vi.fn() };
+	const player = new YouTubePlayer({ contentWindow: source } as unknown as HTMLIFrameElement, events);
 	onTestFinished(() => {
 		player.close();
 		vi.unstubAllGlobals();
@@ -29,11 +29,11 @@ function setUp() {
 			Object.assign(new Event("message"), { source, data: JSON.stringify({ event, info }) }),
 		);
 	};
-	return { commands, emit, news, player };
+	return { commands, emit, events, player };
 }
 
 it("sets the volume once the YouTube player is ready, and reports the length and end once", () => {
-	const { commands, emit, news, player } = setUp();
+	const { commands, emit, events, player } = setUp();
 	player.setVolume(0.25);
 	player.setMuted(true);
 	emit("onReady");
@@ -42,8 +42,8 @@ it("sets the volume once the YouTube player is ready, and reports the length and
 
 	for (const playerState of [1, 1, 0, 0])
 		emit("infoDelivery", { playerState, duration: 60, videoData: { title: "Song" } });
-	expect(news.described.mock.calls).toEqual([[{ duration_ms: 60_000, title: "Song" }]]);
-	expect(news.ended).toHaveBeenCalledOnce();
+	expect(events.described.mock.calls).toEqual([[{ duration_ms: 60_000, title: "Song" }]]);
+	expect(events.ended).toHaveBeenCalledOnce();
 });
 
 it.each([
@@ -52,16 +52,16 @@ it.each([
 	[153, expect.stringContaining("referrer")],
 	[5, "YouTube cannot play this video."],
 ])("reports YouTube's error %i", (code, message) => {
-	const { emit, news } = setUp();
+	const { emit, events } = setUp();
 	emit("onReady");
 	emit("onError", code);
-	expect(news.failed.mock.calls).toEqual([[message]]);
+	expect(events.failed.mock.calls).toEqual([[message]]);
 });
 
 it("reports blocked playback until the video plays", () => {
-	const { emit, news } = setUp();
+	const { emit, events } = setUp();
 	emit("onReady");
 	emit("onAutoplayBlocked");
 	emit("infoDelivery", { playerState: 1 });
-	expect(news.blocked.mock.calls).toEqual([[true], [false]]);
+	expect(events.blocked.mock.calls).toEqual([[true], [false]]);
 });

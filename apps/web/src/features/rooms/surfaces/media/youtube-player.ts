@@ -39,7 +39,7 @@ export class YouTubePlayer implements Player {
 	// YouTube supports only a few fixed speeds.
 	readonly bends = false;
 	readonly #frame: HTMLIFrameElement;
-	readonly #news: PlayerEvents;
+	readonly #events: PlayerEvents;
 	readonly #listening = new AbortController();
 	readonly #calling: ReturnType<typeof setInterval>;
 	#state = -1;
@@ -48,9 +48,9 @@ export class YouTubePlayer implements Player {
 	#described: "nothing" | "length" | "all" = "nothing";
 	#lastPosition: { readonly positionMs: number; readonly at: number } | undefined;
 
-	constructor(frame: HTMLIFrameElement, news: PlayerEvents) {
+	constructor(frame: HTMLIFrameElement, events: PlayerEvents) {
 		this.#frame = frame;
-		this.#news = news;
+		this.#events = events;
 		window.addEventListener("message", (event) => this.#receive(event), { signal: this.#listening.signal });
 		this.#calling = setInterval(() => this.#send({ event: "listening" }), HANDSHAKE_INTERVAL_MS);
 	}
@@ -102,9 +102,9 @@ export class YouTubePlayer implements Player {
 		const { event, info } = JSON.parse(data) as { event: string; info?: Info | number };
 		clearInterval(this.#calling);
 		if (event === "onReady") this.#configure();
-		if (event === "onAutoplayBlocked") this.#news.blocked(true);
+		if (event === "onAutoplayBlocked") this.#events.blocked(true);
 		if (event === "onError")
-			this.#news.failed(word(ERROR_MESSAGES[info as number] ?? "YouTube cannot play this video."));
+			this.#events.failed(word(ERROR_MESSAGES[info as number] ?? "YouTube cannot play this video."));
 		if (typeof info === "object" && info !== null) this.#take(info);
 	}
 
@@ -122,14 +122,14 @@ export class YouTubePlayer implements Player {
 		const known = videoData?.title ? "all" : "length";
 		if (duration !== undefined && duration > 0 && this.#described !== known && this.#described !== "all") {
 			this.#described = known;
-			this.#news.described({
+			this.#events.described({
 				duration_ms: duration * 1_000,
 				...(videoData?.title && { title: videoData.title }),
 			});
 		}
 		if (playerState === undefined || playerState === this.#state) return;
 		this.#state = playerState;
-		if (playerState === PLAYING) this.#news.blocked(false);
-		if (playerState === ENDED) this.#news.ended();
+		if (playerState === PLAYING) this.#events.blocked(false);
+		if (playerState === ENDED) this.#events.ended();
 	}
 }
