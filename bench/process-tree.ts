@@ -52,6 +52,13 @@ export function processUsage(pid: number): ProcessUsage {
 	};
 }
 
+/** Returns how often the threads of a process have gone to sleep. Each of these sleeps ends with a wake-up. */
+export function sleepCount(pid: number): number {
+	const ofThread = (thread: string): number =>
+		Number(/^voluntary_ctxt_switches:\s+(\d+)/m.exec(read(`/proc/${pid}/task/${thread}/status`))?.[1] ?? 0);
+	return list(`/proc/${pid}/task`).reduce((sum, thread) => sum + ofThread(thread), 0);
+}
+
 /** Returns the usage of a process and of each of its descendants. */
 export function treeUsage(pid: number): ProcessUsage[] {
 	return processTree(pid).map(processUsage);

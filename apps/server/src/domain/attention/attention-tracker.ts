@@ -1,5 +1,6 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { InterestForecast, LoadReading, NoveltyAlarm, Wires } from "../../bio/wires.ts";
+import { everyWhile, IDLE_TICK_MS } from "../../infrastructure/idle-timers.ts";
 import type { AttentionTable } from "./attention-table.ts";
 import { WHEEL_TICK_MS } from "./timer-wheel.ts";
 
@@ -41,6 +42,8 @@ export class AttentionTracker implements Worker {
 		);
 		scope.defer(forecast.consume("AttentionTracker", foreseen));
 		scope.defer(attention.follow(scope.bind((change) => out.send({ at: clock.now(), ...change }))));
-		scope.every(WHEEL_TICK_MS, () => attention.wheel.advance(clock.monotonic()));
+		const { wheel } = attention;
+		const isDue = (): boolean => wheel.hasDue(clock.monotonic() + IDLE_TICK_MS);
+		everyWhile(scope, WHEEL_TICK_MS, isDue, () => wheel.advance(clock.monotonic()));
 	}
 }

@@ -45,6 +45,14 @@ export class TimerWheel {
 		if (timer !== null && this.#slot(timer.due).delete(timer)) this.#size--;
 	}
 
+	/** Returns whether a timer is due by `untilMs`. */
+	hasDue(untilMs: number): boolean {
+		const to = Math.ceil(untilMs / WHEEL_TICK_MS);
+		for (let tick = Math.max(this.#tick, to - SLOTS) + 1; tick <= to; tick++)
+			for (const { due } of this.#slot(tick)) if (due <= to) return true;
+		return false;
+	}
+
 	/** Advances the wheel to `nowMs`. @throws any error thrown by a timer's callback. */
 	advance(nowMs: number): void {
 		const to = Math.floor(nowMs / WHEEL_TICK_MS);

@@ -8,13 +8,16 @@ import { GarbageCollection } from "./signals/garbage-collection.ts";
 import { HeapUse } from "./signals/heap-use.ts";
 import { IngressSojourn } from "./signals/ingress-sojourn.ts";
 import { LoopDelays } from "./signals/loop-delays.ts";
-import { probeLoop } from "./signals/loop-probe.ts";
+import { type ProbeListener, probeLoop } from "./signals/loop-probe.ts";
 import { MemoryUse, memoryLimit } from "./signals/memory-use.ts";
 import type { SignalReader } from "./signals/signal-reader.ts";
 import type { SystemLoad } from "./system-load.ts";
 
 /** Interval between readings, in ms. */
 export const LOAD_INTERVAL_MS = 500;
+
+/** The event loop counts as idle below this utilisation. */
+const IDLE_USE = 0.03;
 
 /** Dependencies of {@link SystemLoadMonitor}. */
 export interface LoadMonitorContext {
@@ -57,14 +60,17 @@ export class SystemLoadMonitor implements Worker {
 		scope.defer(load.onInject((reading) => output.send(reading)));
 		for (const reader of this.#readers) reader.start?.(scope);
 		const delays = new LoopDelays(scope);
-		probeLoop(scope, (delayMs, at) => {
+		let use = 1;
+		const probe: ProbeListener = (delayMs, at) => {
 			this.#ingress.probe(delayMs, at);
 			this.#delay.probe(delayMs);
 			delays.probe(delayMs);
-		});
+		};
+		probeLoop(scope, probe, () => use > IDLE_USE);
 		scope.every(LOAD_INTERVAL_MS, () => {
 			const signals: Partial<Record<LoadSignal, number>> = {};
 			for (const reader of this.#readers) signals[reader.signal] = reader.read();
+			use = signals["event loop"] ?? 1;
 			output.send(
 				load.observe({
 					at: scope.clock.now(),

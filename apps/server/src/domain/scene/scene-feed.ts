@@ -1,5 +1,6 @@
 import { SCENE_LIMITS, type SceneUpdate, type SceneWatch, type SensorSummary } from "@sensocto/protocol";
 import type { Clock, Ref, Scope, Worker } from "@sensocto/supervision";
+import { everyWhile } from "../../infrastructure/idle-timers.ts";
 import type { FedViewer } from "../delivery/viewer-feed.ts";
 import type { SensorsStateAgent } from "../sensors/listing/sensors-state-agent.ts";
 import { sceneEntity } from "./scene-entity.ts";
@@ -38,7 +39,8 @@ export class SceneFeed implements Worker {
 	}
 
 	start(scope: Scope): void {
-		scope.every(SCENE_LIMITS.minEveryMs, () => {
+		const isWatched = (): boolean => this.#options.watchers.size > 0;
+		everyWhile(scope, SCENE_LIMITS.minEveryMs, isWatched, () => {
 			const directory = this.#options.directory.peek();
 			// The sensor directory is restarting. The update is sent at the next tick instead.
 			if (directory === undefined) return;

@@ -1,5 +1,6 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import MiniSearch from "minisearch";
+import { everyWhile } from "../../infrastructure/idle-timers.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { Searchable, SearchResult, SearchText } from "./searchable.ts";
 
@@ -58,15 +59,17 @@ export class SearchIndex implements Worker {
 	}
 
 	start(scope: Scope): void {
+		const hasChanges = (): boolean => this.#changed.size > 0;
+		const wake = everyWhile(scope, EVERY_MS, hasChanges, () => this.indexChanges(BATCH_SIZE));
 		for (const source of this.#sources()) {
 			const changed = (id: string): void => {
 				const key = `${source.kind} ${id}`;
 				this.#changed.set(key, { key, id, source });
+				wake();
 			};
 			for (const id of source.all()) changed(id);
 			scope.defer(source.onChange(changed));
 		}
-		scope.every(EVERY_MS, () => this.indexChanges(BATCH_SIZE));
 	}
 
 	/** Indexes up to `limit` changed items. */

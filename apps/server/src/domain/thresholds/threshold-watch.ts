@@ -1,5 +1,6 @@
 import type { AlarmCause } from "@sensocto/protocol/schemas";
 import type { Scope, Worker } from "@sensocto/supervision";
+import { everyWhile } from "../../infrastructure/idle-timers.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
@@ -44,7 +45,8 @@ export class ThresholdWatch implements Worker {
 		const watch = (threshold: Threshold) => void this.#watch(threshold, scope.clock.now());
 		scope.defer(thresholds.listeners.add(scope.bind(watch)));
 		for (const threshold of thresholds.all()) watch(threshold);
-		scope.every(POLL_MS, () => {
+		const hasWatches = (): boolean => this.#watches.size > 0;
+		everyWhile(scope, POLL_MS, hasWatches, () => {
 			for (const { id } of thresholds.all()) this.#evaluate(id, scope.clock.now());
 		});
 	}

@@ -172,6 +172,6 @@ function clustered(
 function shareMetrics(telemetry: Telemetry, peers: Peers, { index, startedAt }: WorkerSlot): void {
 	const kind = `metrics of ${hostname()} ${startedAt}`;
 	telemetry.registry.setDefaultLabels({ worker: index + 1 });
-	peers.on(kind, () => telemetry.registry.getMetricsAsJSON());
+	peers.on(kind, () => telemetry.json());
 	telemetry.siblings = () => peers.callAll(kind, null);
 }

@@ -1,6 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Worker } from "@sensocto/supervision";
 import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { ViewerMetrics } from "./viewer-metrics.ts";
+
+/** Sampling interval of the event-loop lag in ms: while the metrics are scraped, and before the first scrape. */
+const LAG_SAMPLE_MS = 10;
+const UNSCRAPED_MS = 86_400_000;
 
 /**
  * Metrics of the process, for `/metrics`.
@@ -24,9 +29,10 @@ export class Telemetry implements Worker, ViewerMetrics {
 		buckets: [5, 10, 20, 30, 45, 55, 60, 90, 120],
 		registers: [this.registry],
 	});
+	#sampling: Promise<void> | undefined;
 
 	constructor() {
-		collectDefaultMetrics({ register: this.registry });
+		collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: UNSCRAPED_MS });
 	}
 
 	/** Clears the registry, which releases its references to the parts. */
@@ -88,13 +94,32 @@ export class Telemetry implements Worker, ViewerMetrics {
 		this.#viewerFps.observe(fps);
 	}
 
+	/** Starts sampling the event-loop lag. That wakes the process 100 times per second, so it waits for the first scrape. */
+	async #sampleLag(): Promise<void> {
+		const sampled = new Registry();
+		collectDefaultMetrics({ register: sampled, eventLoopMonitoringPrecision: LAG_SAMPLE_MS });
+		for (const { name } of sampled.getMetricsAsArray()) {
+			if (!name.startsWith("nodejs_eventloop_lag")) continue;
+			this.registry.removeSingleMetric(name);
+			this.registry.registerMetric(sampled.getSingleMetric(name)!);
+		}
+		await sleep(3 * LAG_SAMPLE_MS);
+	}
+
+	/** Returns the metrics of this process, for aggregation with those of its siblings. */
+	async json(): Promise<object[]> {
+		this.#sampling ??= this.#sampleLag();
+		await this.#sampling;
+		return this.registry.getMetricsAsJSON();
+	}
+
 	/** Returns the metrics in the Prometheus text format, with the content type. */
 	async text(): Promise<{ body: string; contentType: string }> {
+		this.#sampling ??= this.#sampleLag();
+		await this.#sampling;
 		const others = (await this.siblings?.()) ?? [];
 		const registry =
-			others.length === 0
-				? this.registry
-				: AggregatorRegistry.aggregate([await this.registry.getMetricsAsJSON(), ...others]);
+			others.length === 0 ? this.registry : AggregatorRegistry.aggregate([await this.json(), ...others]);
 		return { body: await registry.metrics(), contentType: this.registry.contentType };
 	}
 }

@@ -1,5 +1,6 @@
 import type { Ref, Scope, Worker } from "@sensocto/supervision";
 import type { NoveltyDetector } from "../../../bio/novelty-detector.ts";
+import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { Registry } from "../../../registry/registry.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
@@ -38,7 +39,11 @@ export class StreamFeatures implements Worker {
 	}
 
 	start(scope: Scope): void {
-		scope.every(SLICE_MS, () => this.#readSlice(scope.clock.now()));
+		// A few sensors are read without noticeable delay in larger steps.
+		const hasMany = (): boolean => this.#round.length > SLICES;
+		everyWhile(scope, SLICE_MS, hasMany, (elapsedMs) => {
+			for (let ms = 0; ms < elapsedMs; ms += SLICE_MS) this.#readSlice(scope.clock.now());
+		});
 	}
 
 	#readSlice(now: number): void {

@@ -9,6 +9,7 @@ import {
 	sensorChange,
 } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
+import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { VisibleSensors } from "../../../policy/visible-sensors.ts";
 import type { Registry } from "../../../registry/registry.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
@@ -86,6 +87,7 @@ export class SensorsStateAgent implements Worker {
 	#heldIntervals = 0;
 	#turnBytes = 0;
 	#scope: Scope | undefined;
+	#wake: (() => void) | undefined;
 
 	readonly #noticed: (record: SensorRecord) => void;
 	readonly #redact: (summary: SensorSummary) => SensorSummary;
@@ -111,7 +113,8 @@ export class SensorsStateAgent implements Worker {
 
 	start(scope: Scope): void {
 		this.#scope = scope;
-		scope.every(STATE_INTERVAL_MS, () => {
+		const hasListeners = (): boolean => this.#listeners.size + this.#waiting.size > 0;
+		this.#wake = everyWhile(scope, STATE_INTERVAL_MS, hasListeners, () => {
 			if (this.#isWriting) return;
 			if (this.#isHeld && this.#isWanted && ++this.#heldIntervals < HELD_INTERVALS) {
 				this.#isWanted = this.#waiting.size > 0;
@@ -136,7 +139,9 @@ export class SensorsStateAgent implements Worker {
 	/** Records that a sensor has changed. Hot path for `activity`. */
 	changed(record: SensorRecord, what: SensorChangeKind): void {
 		(what === "activity" ? this.#active : what === "pace" ? this.#paced : this.#changed).add(record);
-		if (what === "state") this.#noticed(record);
+		if (what !== "state") return;
+		this.#wake?.();
+		this.#noticed(record);
 	}
 
 	/** Yields a summary of every visible sensor, computed lazily. */

@@ -1,0 +1,63 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { BenchContext, Result } from "./benchmark.ts";
+import { cpuUsedUs, isDatabase, sleepCount, treeUsage } from "./process-tree.ts";
+import { SensoctoServer } from "./sensocto-server.ts";
+import { significant, spreadOf } from "./statistics.ts";
+
+export const name = "idle";
+export const description =
+	"A server without clients, simulator and host sensor. Measures how often its threads wake up, and its CPU time";
+export const target = "≤ 10 wake-ups per second and ≤ 0.5 % of a core";
+
+const TARGETS = { wakeUps: 10, percent: 0.5 };
+const ACCEPTABLE = 0.6;
+
+/** Time for startup work, compilation and the first garbage collections to finish, in ms. */
+const SETTLE_MS = 45_000;
+const MEASURE_MS = 10_000;
+
+interface Sample {
+	wakeUps: number;
+	percent: number;
+	databasePercent: number;
+}
+
+async function measure(pid: number): Promise<Sample> {
+	const [before, sleepsBefore, startedAt] = [treeUsage(pid), sleepCount(pid), performance.now()];
+	await sleep(MEASURE_MS);
+	const after = treeUsage(pid);
+	const seconds = (performance.now() - startedAt) / 1_000;
+	const databaseUs = cpuUsedUs(before, after.filter(isDatabase));
+	return {
+		wakeUps: (sleepCount(pid) - sleepsBefore) / seconds,
+		percent: (cpuUsedUs(before, after) - databaseUs) / seconds / 1e4,
+		databasePercent: databaseUs / seconds / 1e4,
+	};
+}
+
+export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
+	const server = await SensoctoServer.start(root, { HOST_SENSOR: "false" });
+	const samples: Sample[] = [];
+	try {
+		await sleep(SETTLE_MS);
+		for (let turn = 0; turn < repeats; turn++) {
+			const sample = await measure(server.pid);
+			log(`${significant(sample.wakeUps, 3)} wake-ups/s, ${significant(sample.percent, 2)} % of a core`);
+			samples.push(sample);
+		}
+	} finally {
+		await server.stop();
+	}
+	const of = (key: keyof Sample, unit: string) =>
+		spreadOf(
+			samples.map((sample) => sample[key]),
+			unit,
+		);
+	const [wakeUps, cpu] = [of("wakeUps", "/s"), of("percent", "% of a core")];
+	const share = Math.min(TARGETS.wakeUps / wakeUps.value, TARGETS.percent / cpu.value);
+	return {
+		figures: { "wake-ups": wakeUps, "CPU time": cpu, database: of("databasePercent", "% of a core") },
+		met: share >= 1,
+		acceptable: share >= ACCEPTABLE,
+	};
+}
