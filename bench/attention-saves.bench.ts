@@ -6,6 +6,7 @@ import type { DeviceReport } from "./load/attention/device-crowd.ts";
 import { DeviceProcesses } from "./load/attention/device-processes.ts";
 import { LoadChild } from "./load/attention/load-child.ts";
 import { raisePriority } from "./load/attention/raise-priority.ts";
+import { unpacedDevices } from "./load/attention/unpaced-devices.ts";
 import type { Behaviour } from "./load/attention/watcher.ts";
 import { GENERATOR_BUSY_SHARE } from "./load/load-generator.ts";
 import { cpuUsedUs, isDatabase, treeUsage } from "./process-tree.ts";
@@ -14,7 +15,7 @@ import { interleave, median, significant, spreadOf } from "./statistics.ts";
 
 export const name = "attention-saves";
 export const description =
-	"1 000 sensors (50 ECGs at 100 Hz, 950 numbers at 10 Hz) and 20 viewers that replay a recorded attention trace. The baseline (“everything”) is the same server with every viewer watching every sensor closely. Measures traffic, the CPU time of server and database, and the freshness of watched values";
+	"1 000 sensors (50 ECGs at 100 Hz, 950 numbers at 10 Hz) and 20 viewers that replay a recorded attention trace. The baseline (“everything”) is the same server with every viewer watching every sensor closely. Measures traffic, the CPU time of server and database, and the freshness of watched values. A second case has 200 devices that ignore `backpressure_config`, with and without a viewer";
 export const target = "≥ 80 % of bytes and ≥ 70 % of CPU time saved, freshness reduced by at most 0.01";
 
 const SENSORS = 1_000;
@@ -157,7 +158,13 @@ async function unwatched(rig: Rig): Promise<number> {
 const sum = (reports: readonly DeviceReport[], key: "bytes" | "samples" | "dropped"): number =>
 	reports.reduce((total, report) => total + report[key], 0);
 
-export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
+export async function run(context: BenchContext): Promise<Result> {
+	const unpaced = await unpacedDevices(context);
+	const result = await pacedDevices(context);
+	return { ...result, figures: { ...result.figures, ...unpaced } };
+}
+
+function pacedDevices({ log, repeats, root }: BenchContext): Promise<Result> {
 	return withRig(root, async (rig) => {
 		const turns: Record<Behaviour, number> = { attention: 0, everything: 0 };
 		const measure = async (behaviour: Behaviour): Promise<Sample> => {

@@ -1,5 +1,6 @@
 import { type Ack, type DeliveryChoice, LIMITS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import { everyWhile } from "../../infrastructure/idle-timers.ts";
 import type { StreamCodecs } from "./codecs/stream-codec.ts";
 import { DeliveryControl, type DeliveryWires } from "./delivery-control.ts";
 import type { DeliveryState } from "./delivery-state.ts";
@@ -50,6 +51,7 @@ export class LensRouter implements Worker {
 	readonly #control: DeliveryControl;
 	readonly #outcome: OutcomeMeter;
 	readonly #sender: LaneSender;
+	#wake: (() => void) | undefined;
 
 	constructor(
 		{ codecs, epoch, groups, stalled, topics, viewers }: DeliveryState,
@@ -85,9 +87,10 @@ export class LensRouter implements Worker {
 	}
 
 	start(scope: Scope): void {
-		scope.every(TICK_MS, () => this.tick());
+		const hasViewers = (): boolean => this.#viewers.size > 0;
+		this.#wake = everyWhile(scope, TICK_MS, hasViewers, () => this.tick());
 		new PromptFlush(this.#topics, this).start(scope);
-		scope.every(PACE_STEP_MS, () => this.step());
+		everyWhile(scope, PACE_STEP_MS, hasViewers, () => this.step());
 		this.#control.start(scope);
 		this.#outcome.start(scope);
 	}
@@ -107,6 +110,7 @@ export class LensRouter implements Worker {
 
 	/** Sends all pending samples of a lane immediately. */
 	flush(lane: Lane): void {
+		if (this.#topics.dirty[lane]!.length > 0) this.#topics.beforeFlush.emit(LANES_MS[lane]!);
 		const dirty = this.#topics.takeDirty(lane);
 		if (dirty.length === 0) return;
 		this.#lastFlush[lane] = this.#clock.monotonic();
@@ -120,6 +124,7 @@ export class LensRouter implements Worker {
 		const known = wanted.map((topic) => viewer.watches.get(topic)).filter((watch) => watch !== undefined);
 		const lanes = lanesOf(known) | (1 << lane);
 		this.#viewers.add(viewer);
+		this.#wake?.();
 		if (viewer.isServed) this.#catchUp(this.#watches.moves(viewer, wanted, level, lane));
 		// Seeds (the initial samples of a stream) are large. A viewer that keeps requesting them without reading its socket
 		// is therefore stalled instead of being sent more.

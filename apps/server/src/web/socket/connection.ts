@@ -114,6 +114,10 @@ export class Connection implements ConnListener, ConnectionInfo {
 		return this.#conn.bufferedBytes;
 	}
 
+	get maxReadDelayMs(): number {
+		return this.#channels.maxReadDelayMs;
+	}
+
 	/** Number of joined channels. */
 	get channelCount(): number {
 		return this.#channels.size;

@@ -23,6 +23,8 @@ export class TopicTable {
 	readonly dirty: StreamTopic[][] = LANES_MS.map(() => []);
 	/** Called when a lane (the topics that are sent on one schedule) first has unsent samples, and when a topic has a burst. */
 	alert: ((lane: Lane, isBurst: boolean) => void) | null = null;
+	/** Emitted with a lane's window in ms before the lane is flushed. Samples that listeners append are sent with it. */
+	readonly beforeFlush: ListenerSet<[windowMs: number]> = new ListenerSet();
 	readonly #bySensor = new Map<string, Map<string, StreamTopic>>();
 	readonly #listeners = new ListenerSet<Parameters<AttributeListener>>();
 	readonly #numbers = new StreamNumbers();
@@ -92,6 +94,13 @@ export class TopicTable {
 	/** Returns an attribute's topic, if it is watched. */
 	find(sensorId: string, attributeId: string): StreamTopic | undefined {
 		return this.#bySensor.get(sensorId)?.get(attributeId);
+	}
+
+	/** Returns the shortest window in ms at which a sensor's samples are sent, or undefined if they are not sent. */
+	windowMs(sensorId: string): number | undefined {
+		let lanes = 0;
+		for (const { watched } of this.#bySensor.get(sensorId)?.values() ?? []) lanes |= watched;
+		return LANES_MS.find((_, lane) => (lanes & (1 << lane)) !== 0);
 	}
 
 	/** Returns the ids of a sensor's watched attributes. */

@@ -54,6 +54,8 @@ export class DeviceClock implements SampleClock {
 	setting: number;
 	/** Correction added to the device's times, in ms. 0 while they are used unchanged. */
 	addedMs = 0;
+	/** Whether the last frame had a correct date and the usual delay, so that its exact arrival time did not matter. */
+	isSteady = true;
 	readonly #keepsSamples: boolean;
 	readonly #late = new SetBackDetector();
 	/** Whether the device reports dates, and the unit of its timestamps in ms. */
@@ -105,7 +107,8 @@ export class DeviceClock implements SampleClock {
 		this.#lastArrival = arrived;
 		const delay = arrived - reported;
 		const beyond = delay - this.#minDelayMs;
-		if (this.addedMs === 0 && this.#unitMs === 1 && beyond > -EARLY_MS && beyond < LATE_MS) {
+		this.isSteady = this.addedMs === 0 && this.#unitMs === 1 && beyond > -EARLY_MS && beyond < LATE_MS;
+		if (this.isSteady) {
 			if (beyond < 0) this.#minDelayMs = delay;
 			this.#late.reset();
 			return true;

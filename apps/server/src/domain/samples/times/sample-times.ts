@@ -108,6 +108,11 @@ export class SampleTimes {
 		return this.#resolve(reported, sample, arrived, clock, stepMs);
 	}
 
+	/** Whether samples share timestamps and their rate is not yet known, so that arrival times may give their spacing. */
+	get usesArrivalTimes(): boolean {
+		return this.#packets?.measured.isKnown === false;
+	}
+
 	/** Ring position of the sample that the last duplicate repeated, or -1 if it is no longer in memory. */
 	get duplicateOf(): number {
 		return this.#repeated - 1;

@@ -30,7 +30,7 @@ export class SensorHandle {
 	clockSet: () => number = () => 0;
 	readonly #series = new Map<string, SeriesHandle>();
 	/** Attributes that their devices have withdrawn. The database may not reflect this yet. */
-	readonly #withdrawn = new Set<string>();
+	#withdrawn: Set<string> | undefined;
 	#isPersisted = false;
 	/** When the sensor came online, in server ms. Used only until the sensor is stored. */
 	#onlineSince: number | null = null;
@@ -85,11 +85,12 @@ export class SensorHandle {
 
 	/** Attributes to hide from lists, in the order they were withdrawn. */
 	get withdrawn(): ReadonlySet<string> {
-		return this.#withdrawn;
+		return this.#withdrawn ?? new Set();
 	}
 
 	/** Records that the device has withdrawn an attribute. Its history is retained. */
 	withdraw(attributeId: string): void {
+		this.#withdrawn ??= new Set();
 		this.#withdrawn.delete(attributeId);
 		this.#withdrawn.add(attributeId);
 		for (const first of this.#withdrawn) {
@@ -101,7 +102,7 @@ export class SensorHandle {
 
 	/** Creates an attribute's handle or updates its description. The change is stored with the next flush. */
 	series(descriptor: SeriesDescriptor): SeriesHandle {
-		if (this.#withdrawn.delete(descriptor.attributeId)) this.touch();
+		if (this.#withdrawn?.delete(descriptor.attributeId)) this.touch();
 		const known = this.#series.get(descriptor.attributeId);
 		if (known && isSame(known.descriptor, descriptor)) return known;
 		const sameShape = known?.descriptor.precision === descriptor.precision;

@@ -14,6 +14,8 @@ export interface ChannelReply {
 export interface Channel {
 	/** Limits broadcasts to channels with the same circle, since one topic can name resources of different users. */
 	readonly circle?: string | undefined;
+	/** How long its events may wait before they are read, in ms. The default is 0. */
+	readonly maxReadDelayMs?: number;
 	/** Handles an event. Returns null to send no reply, or to reply later. */
 	receive(message: Message): ChannelReply | null;
 	/**

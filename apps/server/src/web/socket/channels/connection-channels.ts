@@ -47,6 +47,8 @@ export class ConnectionChannels {
 	#fedAt = 0;
 	#pendingBytes = 0;
 	#closed = false;
+	/** Whether an event has ever had a reply, for which the client may wait. */
+	#hasReplied = false;
 
 	constructor(connection: Connection, context: ConnectionContext) {
 		this.#connection = connection;
@@ -56,6 +58,14 @@ export class ConnectionChannels {
 	/** Number of joined topics. */
 	get size(): number {
 		return this.#links.size;
+	}
+
+	/** How long the connection's frames may wait before they are read, in ms: the minimum over its channels. */
+	get maxReadDelayMs(): number {
+		if (this.#hasReplied) return 0;
+		let ms = Number.POSITIVE_INFINITY;
+		for (const { channel } of this.#links.values()) ms = Math.min(ms, channel?.maxReadDelayMs ?? 0);
+		return Number.isFinite(ms) ? ms : 0;
 	}
 
 	/**
@@ -128,6 +138,7 @@ export class ConnectionChannels {
 			this.#crash(link, error);
 			return;
 		}
+		this.#hasReplied ||= reply !== null;
 		if (reply !== null) this.#connection.reply(link.joinRef, message.ref, message.topic, reply);
 		else this.#learn(link, message);
 	}

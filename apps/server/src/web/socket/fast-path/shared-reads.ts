@@ -7,7 +7,7 @@ const READ_BYTES = 65_536;
  * The buffer shared by all sockets passed to {@link readShared}. Each read and its callback finish before the next read
  * starts.
  */
-const shared = Buffer.allocUnsafeSlow(READ_BYTES);
+export const SHARED_BUFFER: Buffer = Buffer.allocUnsafeSlow(READ_BYTES);
 
 /** Descriptions of the symbols under which Node stores a socket's `onread` option. */
 const FIELDS = { buffer: "kBuffer", callback: "kBufferCb", generator: "kBufferGen" } as const;
@@ -40,8 +40,8 @@ export function readShared(socket: Socket, take: (count: number, buffer: Buffer)
 	const handle: unknown = Reflect.get(socket, "_handle");
 	if (fields === null || !hasUserBuffer(handle)) return false;
 	Reflect.set(socket, fields.callback, take);
-	Reflect.set(socket, fields.buffer, shared);
-	handle.useUserBuffer(shared);
+	Reflect.set(socket, fields.buffer, SHARED_BUFFER);
+	handle.useUserBuffer(SHARED_BUFFER);
 	return true;
 }
 

@@ -24,6 +24,8 @@ export interface Conn {
 
 /** Receives the events of a connection from its transport. */
 export interface ConnListener {
+	/** How long incoming frames may wait before they are read, in ms. The default is 0. */
+	readonly maxReadDelayMs?: number;
 	/** Receives a text frame, validated as UTF-8. The buffer may be reused after the call. */
 	text(bytes: Buffer): void;
 	binary(bytes: Buffer): void;

@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import type { Clock } from "@sensocto/supervision";
 import type { WebSocket } from "ws";
+import { type ByteSink, type DeferredReads, DeferredSocket } from "../fast-path/deferred-reads.ts";
 import { readShared } from "../fast-path/shared-reads.ts";
 import { TextFrameReader, type TextFrameSinks } from "../fast-path/text-frame-reader.ts";
 import type { Conn, ConnListener } from "./conn.ts";
@@ -24,7 +25,7 @@ const leaveToClose = (): void => {};
  * viewer. Bypassing it is safe because no extension is negotiated and outgoing frames are never fragmented. Everything
  * else goes through the library.
  */
-export class WsConn implements Conn, TextFrameSinks {
+export class WsConn implements ByteSink, Conn, TextFrameSinks {
 	readonly carriesBinary = true;
 	readonly #ws: WebSocket;
 	readonly #socket: Socket;
@@ -37,11 +38,15 @@ export class WsConn implements Conn, TextFrameSinks {
 	#toLibrary!: (this: Socket, chunk: Buffer) => void;
 	/** Whether incoming bytes are in the shared buffer, which the next read overwrites. */
 	#readsShared = false;
+	readonly #deferredReads: DeferredReads | undefined;
+	/** Created on the first read into the shared buffer. */
+	#deferred: DeferredSocket | undefined;
 	#awaitsDrain = false;
 	/** Number of reasons for which reading is paused. */
 	#pauses = 0;
 
-	constructor(ws: WebSocket, socket: Socket, clock: Clock) {
+	constructor(ws: WebSocket, socket: Socket, clock: Clock, deferredReads?: DeferredReads) {
+		this.#deferredReads = deferredReads;
 		this.#ws = ws;
 		this.#socket = socket;
 		this.#clock = clock;
@@ -67,6 +72,7 @@ export class WsConn implements Conn, TextFrameSinks {
 
 	/** Passes other bytes to the library, which may retain them. */
 	rest(chunk: Buffer): void {
+		this.#deferred?.resume();
 		const isClosing = this.#ws.readyState !== this.#ws.OPEN;
 		this.#toLibrary.call(this.#socket, this.#readsShared ? Buffer.from(chunk) : chunk);
 		// The library pauses the socket if data arrives after the final frame. A paused socket would never report its end,
@@ -81,13 +87,13 @@ export class WsConn implements Conn, TextFrameSinks {
 		if (toLibrary === undefined) throw new Error("the WebSocket library does not listen to its socket");
 		this.#toLibrary = toLibrary;
 		socket.off("data", toLibrary);
-		socket.on("data", this.#read.bind(this));
+		socket.on("data", this.read.bind(this));
 		this.#readsShared = readShared(socket, this.#readShared.bind(this));
 		if (this.#readsShared) return;
 		const { push } = socket;
 		socket.push = (chunk: Buffer | null, encoding) => {
 			if (chunk === null || !this.#flows) return push.call(socket, chunk, encoding);
-			this.#read(chunk);
+			this.read(chunk);
 			return true;
 		};
 	}
@@ -97,14 +103,21 @@ export class WsConn implements Conn, TextFrameSinks {
 		return this.#socket.readableFlowing === true && this.#socket.readableLength === 0;
 	}
 
-	#read(chunk: Buffer, length = chunk.length): void {
+	get maxReadDelayMs(): number {
+		return this.#ws.readyState === this.#ws.OPEN ? (this.#listener.maxReadDelayMs ?? 0) : 0;
+	}
+
+	read(chunk: Buffer, length = chunk.length): void {
 		this.#listener.activity();
 		this.#reader.read(chunk, length);
 	}
 
 	#readShared(count: number, buffer: Buffer): boolean {
 		if (!this.#flows) return this.#socket.push(Buffer.from(buffer.subarray(0, count)));
-		this.#read(buffer, count);
+		this.read(buffer, count);
+		if (this.#deferredReads !== undefined)
+			this.#deferred ??= new DeferredSocket(this.#deferredReads, this.#socket, this);
+		this.#deferred?.observe(count);
 		return true;
 	}
 
@@ -153,6 +166,8 @@ export class WsConn implements Conn, TextFrameSinks {
 	/** Allocates a frame header (RFC 6455, 5.2) plus `headBytes` of space. Returns null if the connection is not open. */
 	#begin(opcode: number, headBytes: number, length: number): Buffer | null {
 		if (this.#ws.readyState !== this.#ws.OPEN) return null;
+		// A failed write destroys the socket, and its unread bytes with it.
+		this.#deferred?.resume();
 		writeTogether(this.#socket);
 		const header = length < 126 ? 2 : length < 65_536 ? 4 : 10;
 		const start = Buffer.allocUnsafe(header + headBytes);
@@ -185,6 +200,7 @@ export class WsConn implements Conn, TextFrameSinks {
 	}
 
 	#pause(): void {
+		this.#deferred?.resume();
 		if (this.#pauses++ === 0) this.#ws.pause();
 	}
 
@@ -193,6 +209,7 @@ export class WsConn implements Conn, TextFrameSinks {
 	}
 
 	close(code: number, reason: string): void {
+		this.#deferred?.resume();
 		this.#ws.close(code, reason);
 	}
 
@@ -203,6 +220,7 @@ export class WsConn implements Conn, TextFrameSinks {
 
 	ping(done: (rttMs: number) => void): void {
 		if (this.#ws.readyState !== this.#ws.OPEN) return;
+		this.#deferred?.resume();
 		if (this.#roundTrips === undefined) {
 			this.#roundTrips = new RoundTrips(this.#clock, () => this.#ws.ping());
 			this.#ws.on("pong", () => this.#roundTrips?.answered());
