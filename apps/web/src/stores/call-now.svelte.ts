@@ -1,3 +1,5 @@
+import { tabStorage } from "../api/browser-storage.ts";
+
 /** The room of a meeting. */
 export interface MeetingRoom {
 	readonly id: string;
@@ -13,7 +15,7 @@ class CallNow {
 	/** Whether anyone in the call is speaking. */
 	hasSpeech = $state(false);
 	/** The meeting that a reload interrupted, until the user rejoins or declines. */
-	interrupted = $state.raw(stored());
+	interrupted = $state.raw(tabStorage.getJson<MeetingRoom>(KEY));
 	#room = $state.raw<MeetingRoom>();
 
 	/** The room whose meeting this tab is in. */
@@ -25,26 +27,13 @@ class CallNow {
 	setRoom(room: MeetingRoom | undefined): void {
 		this.#room = room;
 		this.interrupted = undefined;
-		try {
-			if (room === undefined) sessionStorage.removeItem(KEY);
-			else sessionStorage.setItem(KEY, JSON.stringify(room));
-		} catch {
-			// Storage can be blocked; the user then joins from the room's page.
-		}
+		tabStorage.setJson(KEY, room);
 	}
 
 	/** Marks the meeting as interrupted, for a page that the browser may restore from its back/forward cache. */
 	interrupt(): void {
 		this.interrupted ??= this.#room;
 		this.#room = undefined;
-	}
-}
-
-function stored(): MeetingRoom | undefined {
-	try {
-		return JSON.parse(sessionStorage.getItem(KEY) ?? "null") ?? undefined;
-	} catch {
-		return undefined;
 	}
 }
 

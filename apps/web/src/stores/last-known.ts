@@ -1,21 +1,15 @@
+import { tabStorage } from "../api/browser-storage.ts";
+
 const PREFIX = "last-known:";
 
 /** Per-tab cache of the last server responses, used when the tab is reloaded while the server is unreachable. */
 export const lastKnown = {
 	keep(name: string, value: object): void {
-		try {
-			sessionStorage.setItem(PREFIX + name, JSON.stringify(value));
-		} catch {
-			// Without storage, nothing can be shown offline.
-		}
+		tabStorage.setJson(PREFIX + name, value);
 	},
 
 	read<T extends object>(name: string): T | undefined {
-		try {
-			return (JSON.parse(sessionStorage.getItem(PREFIX + name) ?? "null") as T | null) ?? undefined;
-		} catch {
-			return undefined;
-		}
+		return tabStorage.getJson<T>(PREFIX + name);
 	},
 
 	/** Clears the cache when the user is signed out. */

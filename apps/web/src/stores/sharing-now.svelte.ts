@@ -1,3 +1,5 @@
+import { tabStorage } from "../api/browser-storage.ts";
+
 /** What this device shares with a room. */
 export interface RoomShare {
 	readonly roomId: string;
@@ -16,7 +18,7 @@ class SharingNow {
 	/** Samples that the server has not stored yet. */
 	pending = $state(0);
 	#roomId = $state<string>();
-	#interrupted = $state.raw(stored());
+	#interrupted = $state.raw(tabStorage.getJson<RoomShare>(KEY));
 
 	/** The room that this device is sharing signals with. */
 	get roomId(): string | undefined {
@@ -32,20 +34,7 @@ class SharingNow {
 	setRoom(share: RoomShare | undefined): void {
 		this.#roomId = share?.roomId;
 		this.#interrupted = undefined;
-		try {
-			if (share === undefined) sessionStorage.removeItem(KEY);
-			else sessionStorage.setItem(KEY, JSON.stringify(share));
-		} catch {
-			// Storage can be blocked; the user then chooses the signals again.
-		}
-	}
-}
-
-function stored(): RoomShare | undefined {
-	try {
-		return JSON.parse(sessionStorage.getItem(KEY) ?? "null") ?? undefined;
-	} catch {
-		return undefined;
+		tabStorage.setJson(KEY, share);
 	}
 }
 

@@ -1,3 +1,5 @@
+import { deviceStorage } from "../api/browser-storage.ts";
+
 /** A number stored in this browser, such as a column width. */
 export class StoredNumber {
 	readonly #key: string;
@@ -5,7 +7,8 @@ export class StoredNumber {
 
 	constructor(name: string, fallback: number) {
 		this.#key = `sensocto.${name}`;
-		this.#value = read(this.#key) ?? fallback;
+		const stored = Number(deviceStorage.get(this.#key));
+		this.#value = Number.isFinite(stored) ? stored : fallback;
 	}
 
 	get value(): number {
@@ -14,19 +17,6 @@ export class StoredNumber {
 
 	set value(value: number) {
 		this.#value = value;
-		try {
-			localStorage.setItem(this.#key, String(value));
-		} catch {
-			// Storage is full or blocked; the value lasts until the tab is reloaded.
-		}
-	}
-}
-
-function read(key: string): number | undefined {
-	try {
-		const number = Number(localStorage.getItem(key) ?? Number.NaN);
-		return Number.isFinite(number) ? number : undefined;
-	} catch {
-		return undefined;
+		deviceStorage.set(this.#key, String(value));
 	}
 }

@@ -1,3 +1,4 @@
+import { deviceStorage } from "../../api/browser-storage.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { randomId } from "../../stores/random-id.ts";
 
@@ -5,20 +6,11 @@ const PREFIX = "sensocto:sense:";
 
 /** Returns a value that describes this device, and is therefore stored only in this browser; "" if there is none. */
 export function remembered(key: string): string {
-	try {
-		return localStorage.getItem(PREFIX + key) ?? "";
-	} catch {
-		// Storage can be blocked; the sensor then gets a new id each time.
-		return "";
-	}
+	return deviceStorage.get(PREFIX + key) ?? "";
 }
 
 export function remember(key: string, value: string): void {
-	try {
-		localStorage.setItem(PREFIX + key, value);
-	} catch {
-		// Storage can be blocked.
-	}
+	deviceStorage.set(PREFIX + key, value);
 }
 
 /** Returns the id of this device as a sensor. Each user of this browser has a separate one. */

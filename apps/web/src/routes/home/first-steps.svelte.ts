@@ -1,3 +1,4 @@
+import { deviceStorage } from "../../api/browser-storage.ts";
 import { preferences } from "../../stores/account/user-preferences.ts";
 
 const HIDDEN = "sensocto:first-steps-hidden";
@@ -5,8 +6,8 @@ const SAW_SENSOR = "sensocto:saw-sensor";
 
 /** The user's onboarding progress, stored on this device and, if there is one, in the account. */
 class FirstSteps {
-	hidden = $state(remembered(HIDDEN));
-	sawSensor = $state(remembered(SAW_SENSOR));
+	hidden = $state(deviceStorage.get(HIDDEN) !== undefined);
+	sawSensor = $state(deviceStorage.get(SAW_SENSOR) !== undefined);
 }
 
 /** Shared onboarding state. */
@@ -22,7 +23,7 @@ const keepSawSensor = preferences.register("saw_sensor", (isSeen) => {
 /** Hides the checklist permanently. */
 export function hideFirstSteps(): void {
 	firstSteps.hidden = true;
-	remember(HIDDEN);
+	deviceStorage.set(HIDDEN, "1");
 	keepHidden(true);
 }
 
@@ -30,23 +31,6 @@ export function hideFirstSteps(): void {
 export function noteSensorSeen(): void {
 	if (firstSteps.sawSensor) return;
 	firstSteps.sawSensor = true;
-	remember(SAW_SENSOR);
+	deviceStorage.set(SAW_SENSOR, "1");
 	keepSawSensor(true);
-}
-
-function remembered(key: string): boolean {
-	try {
-		return localStorage.getItem(key) !== null;
-	} catch {
-		// Storage may be blocked. The checklist is then shown every time.
-		return false;
-	}
-}
-
-function remember(key: string): void {
-	try {
-		localStorage.setItem(key, "1");
-	} catch {
-		// Storage may be blocked. The state then lasts until the page is reloaded.
-	}
 }

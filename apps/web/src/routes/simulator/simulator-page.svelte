@@ -2,6 +2,7 @@
 import Plus from "@lucide/svelte/icons/plus";
 import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
+import { tabStorage } from "../../api/browser-storage.ts";
 import { simulatorApi } from "../../api/simulator-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -40,16 +41,7 @@ const suggested = $derived(
 	board.scenarios.find((scenario) => scenario.name === "demo")?.name ?? board.scenarios[0]?.name,
 );
 
-const unsaved = new UnsavedDrafts(tabStorage());
-
-function tabStorage(): Storage | null {
-	try {
-		return sessionStorage;
-	} catch {
-		// Storage is blocked, so drafts last until the page is reloaded.
-		return null;
-	}
-}
+const unsaved = new UnsavedDrafts(tabStorage);
 
 /** Opens a scenario text in the editor and restores its unsaved changes. */
 function edit(address: string, name: string, text: string): void {

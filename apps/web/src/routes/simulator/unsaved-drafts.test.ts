@@ -1,13 +1,15 @@
 import { expect, it } from "vitest";
+import { BrowserStorage } from "../../api/browser-storage.ts";
 import { UnsavedDrafts } from "./unsaved-drafts.ts";
 
-function storage(stored: string | null = null): Pick<Storage, "getItem" | "setItem"> {
-	return {
+function storage(stored: string | null = null): BrowserStorage {
+	return new BrowserStorage(() => ({
+		removeItem: () => {},
 		getItem: () => stored,
 		setItem: (_, value) => {
 			stored = value;
 		},
-	};
+	}));
 }
 
 const draft = (name: string) => ({ name, text: `title: ${name}` });
@@ -22,7 +24,7 @@ it("restores an unsaved draft after a reload, until it is saved", () => {
 });
 
 it("keeps five drafts and evicts the least recently changed", () => {
-	const drafts = new UnsavedDrafts(null);
+	const drafts = new UnsavedDrafts(storage());
 	for (const name of ["a", "b", "c", "d", "e", "a", "f"]) drafts.keep(name, draft(name));
 	expect(drafts.all.map(([edit]) => edit)).toEqual(["c", "d", "e", "a", "f"]);
 });

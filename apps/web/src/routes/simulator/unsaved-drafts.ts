@@ -1,3 +1,6 @@
+import { BoundedMap } from "@sensocto/protocol";
+import type { BrowserStorage } from "../../api/browser-storage.ts";
+
 /** Maximum number of stored drafts. The least recently changed one is evicted. */
 const MAX_DRAFTS = 5;
 
@@ -11,13 +14,12 @@ export interface UnsavedDraft {
 
 /** This tab's unsaved drafts, keyed by the `edit` URL parameter. They survive navigation and reloads. */
 export class UnsavedDrafts {
-	readonly #storage: Pick<Storage, "getItem" | "setItem"> | null;
+	readonly #storage: BrowserStorage;
 	readonly #drafts: Map<string, UnsavedDraft>;
 
-	/** @param storage null if unavailable. Drafts then last until the page is reloaded. */
-	constructor(storage: Pick<Storage, "getItem" | "setItem"> | null) {
+	constructor(storage: BrowserStorage) {
 		this.#storage = storage;
-		this.#drafts = new Map(this.#read());
+		this.#drafts = new BoundedMap(MAX_DRAFTS, storage.getList(KEY, isEntry));
 	}
 
 	/** All drafts with their keys, most recently changed last. */
@@ -31,26 +33,9 @@ export class UnsavedDrafts {
 
 	/** Stores a draft, or deletes it if `draft` is undefined. */
 	keep(edit: string, draft: UnsavedDraft | undefined): void {
-		const isKnown = this.#drafts.delete(edit);
-		if (draft === undefined && !isKnown) return;
 		if (draft !== undefined) this.#drafts.set(edit, draft);
-		const [oldest] = this.#drafts.keys();
-		if (this.#drafts.size > MAX_DRAFTS && oldest !== undefined) this.#drafts.delete(oldest);
-		try {
-			this.#storage?.setItem(KEY, JSON.stringify([...this.#drafts]));
-		} catch {
-			// Storage is full or blocked, so drafts last until the page is reloaded.
-		}
-	}
-
-	#read(): [string, UnsavedDraft][] {
-		try {
-			const stored: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? "[]");
-			return Array.isArray(stored) ? stored.filter(isEntry) : [];
-		} catch {
-			// Ignore invalid stored data.
-			return [];
-		}
+		else if (!this.#drafts.delete(edit)) return;
+		this.#storage.setJson(KEY, this.all);
 	}
 }
 

@@ -1,3 +1,4 @@
+import { deviceStorage } from "../../api/browser-storage.ts";
 import { preferences } from "./user-preferences.ts";
 
 /** A user preference (one of a list of options, or any string), stored in this browser and in the account. */
@@ -14,7 +15,7 @@ export class StoredChoice<Option extends string = string> {
 	constructor(name: string, options?: readonly Option[]) {
 		this.#key = `sensocto:${name}`;
 		this.#options = options;
-		this.#value = this.#known(this.#stored());
+		this.#value = this.#known(deviceStorage.get(this.#key));
 		this.#keep = preferences.register(name, (value) => {
 			const option = this.#known(value);
 			if (option !== undefined) this.#set(option);
@@ -33,24 +34,12 @@ export class StoredChoice<Option extends string = string> {
 
 	#set(option: Option): void {
 		this.#value = option;
-		try {
-			localStorage.setItem(this.#key, option);
-		} catch {
-			// Storage can be blocked; the value then lasts until the tab is reloaded.
-		}
+		deviceStorage.set(this.#key, option);
 	}
 
 	/** Validates a stored value: another app version may have stored an option that no longer exists. */
 	#known(value: unknown): Option | undefined {
 		if (this.#options !== undefined) return this.#options.find((option) => option === value);
 		return typeof value === "string" ? (value as Option) : undefined;
-	}
-
-	#stored(): string | null {
-		try {
-			return localStorage.getItem(this.#key);
-		} catch {
-			return null;
-		}
 	}
 }

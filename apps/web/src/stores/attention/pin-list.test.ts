@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { BrowserStorage } from "../../api/browser-storage.ts";
 import { PinList } from "./pin-list.ts";
 
 function setUp(stored: string | null = null, isFull = false) {
 	const held: string[] = [];
 	const storage = {
 		text: stored,
+		removeItem: () => {},
 		getItem: () => storage.text,
 		setItem: (_key: string, text: string) => {
 			if (isFull) throw new Error("full");
@@ -15,7 +17,7 @@ function setUp(stored: string | null = null, isFull = false) {
 		held.push(id);
 		return () => void held.splice(held.indexOf(id), 1);
 	};
-	return { held, storage, open: () => new PinList(storage, hold) };
+	return { held, storage, open: () => new PinList(new BrowserStorage(() => storage), hold) };
 }
 
 describe("PinList", () => {

@@ -1,8 +1,7 @@
+import type { BrowserStorage } from "../../api/browser-storage.ts";
+
 /** Maximum number of pinned sensors per tab. The oldest pin is evicted first. */
 const MAX_PINS = 50;
-
-/** Storage that preserves pins across reloads, such as `sessionStorage`. */
-export type PinStorage = Pick<Storage, "getItem" | "setItem">;
 
 const KEY = "sensocto.pins";
 
@@ -12,18 +11,18 @@ const KEY = "sensocto.pins";
  * Pins last only as long as the tab: a pin keeps a device at full rate, so it must not outlive its viewer.
  */
 export class PinList {
-	readonly #storage: PinStorage | null;
+	readonly #storage: BrowserStorage;
 	readonly #hold: (sensorId: string) => () => void;
 	readonly #pins = new Map<string, () => void>();
 
 	/**
-	 * @param storage persists the pins; null if unavailable
+	 * @param storage persists the pins
 	 * @param hold acquires a pin's lease and returns a function that releases it
 	 */
-	constructor(storage: PinStorage | null, hold: (sensorId: string) => () => void) {
+	constructor(storage: BrowserStorage, hold: (sensorId: string) => () => void) {
 		this.#storage = storage;
 		this.#hold = hold;
-		for (const id of this.#read()) this.#add(id);
+		for (const id of storage.getList(KEY, (item) => typeof item === "string")) this.#add(id);
 	}
 
 	/** Pinned sensors, the oldest pin first. */
@@ -34,11 +33,7 @@ export class PinList {
 	/** Pins or unpins a sensor. */
 	toggle(sensorId: string): void {
 		if (!this.#drop(sensorId)) this.#add(sensorId);
-		try {
-			this.#storage?.setItem(KEY, JSON.stringify(this.ids));
-		} catch {
-			// Storage is full or blocked; the pins last until the tab is reloaded.
-		}
+		this.#storage.setJson(KEY, this.ids);
 	}
 
 	#add(sensorId: string): void {
@@ -51,15 +46,5 @@ export class PinList {
 	#drop(sensorId: string): boolean {
 		this.#pins.get(sensorId)?.();
 		return this.#pins.delete(sensorId);
-	}
-
-	#read(): string[] {
-		try {
-			const ids: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? "[]");
-			return Array.isArray(ids) ? ids.filter((id) => typeof id === "string") : [];
-		} catch {
-			// The stored value is invalid; start without pins.
-			return [];
-		}
 	}
 }

@@ -1,9 +1,10 @@
+import { tabStorage } from "../../api/browser-storage.ts";
 import { pin } from "./attention.ts";
-import { PinList, type PinStorage } from "./pin-list.ts";
+import { PinList } from "./pin-list.ts";
 
 /** The sensors that the user has pinned in this tab. */
 class Pins {
-	readonly #list = new PinList(tabStorage(), pin);
+	readonly #list = new PinList(tabStorage, pin);
 	#ids = $state.raw(this.#list.ids);
 
 	has(sensorId: string): boolean {
@@ -14,15 +15,6 @@ class Pins {
 	toggle(sensorId: string): void {
 		this.#list.toggle(sensorId);
 		this.#ids = this.#list.ids;
-	}
-}
-
-function tabStorage(): PinStorage | null {
-	try {
-		return sessionStorage;
-	} catch {
-		// Storage is blocked; pins last until the tab is reloaded.
-		return null;
 	}
 }
 
