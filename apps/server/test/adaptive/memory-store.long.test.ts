@@ -26,7 +26,7 @@ describe("samples in memory", () => {
 	it.each([
 		["ecg", 250],
 		["heartrate", 1],
-	] as const)("accept a million %s values per second, at 8 bytes each", (id, samplingRateHz) => {
+	] as const)("of type %s take 8 bytes each", (id, samplingRateHz) => {
 		const type = typeOfAttribute({ attribute_id: id, attribute_type: id });
 		const meta = { unit: null, displayName: null, provenance: "real", derivedFrom: null } as const;
 		const attribute = new Attribute(id, type, { ...meta, samplingRateHz });
@@ -91,7 +91,7 @@ describe("seeds on a real socket", () => {
 		return seededAt - requestedAt;
 	}
 
-	it("deliver ten minutes of 50 streams within 50 ms (p95), each sample once", async () => {
+	it("deliver ten minutes of 50 streams, each sample once", async () => {
 		const tookMs: number[] = [];
 		await openPage(-1); // Warm-up, so that one-time work is not measured.
 		for (let n = 0; n < OPENED; n++) tookMs.push(await openPage(n));

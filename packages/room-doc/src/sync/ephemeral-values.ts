@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import { isMap, type Json, type JsonMap } from "../values/json.ts";
 
 /** Maximum lifetime of a value. A peer must republish it in time to keep it. */
@@ -48,9 +49,9 @@ export class EphemeralValues {
 	readonly #session: string;
 	readonly #now: () => number;
 	/** By kind and id, with the most recently published one last. */
-	readonly #entries = new Map<string, Entry>();
+	readonly #entries = new BoundedMap<string, Entry>(MAX_VALUES);
 	/** Last sequence number, by session, kind and id. */
-	readonly #lastSeq = new Map<string, number>();
+	readonly #lastSeq = new BoundedMap<string, number>(MAX_TRACKED);
 	#seq = 0;
 
 	constructor(session: string, now: () => number) {
@@ -95,9 +96,9 @@ export class EphemeralValues {
 		const key = JSON.stringify([kind, id]);
 		const senderKey = `${session}${key}`;
 		if (seq <= (this.#lastSeq.get(senderKey) ?? 0)) return false;
-		putLast(this.#lastSeq, senderKey, seq, MAX_TRACKED);
+		this.#lastSeq.set(senderKey, seq);
 		if (value === null) this.#entries.delete(key);
-		else putLast(this.#entries, key, { message, expiresAt: this.#now() + lifetimeMs }, MAX_VALUES);
+		else this.#entries.set(key, { message, expiresAt: this.#now() + lifetimeMs });
 		return true;
 	}
 
@@ -106,12 +107,6 @@ export class EphemeralValues {
 		const now = this.#now();
 		for (const [key, { expiresAt }] of this.#entries) if (expiresAt <= now) this.#entries.delete(key);
 	}
-}
-
-function putLast<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
-	map.delete(key);
-	map.set(key, value);
-	if (map.size > limit) map.delete(map.keys().next().value!);
 }
 
 const isKey = (value: unknown): boolean =>

@@ -3,7 +3,7 @@ import type { preferencesSchema, ResponseBody } from "@sensocto/protocol/schemas
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { z } from "zod";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { languageOf, type MailLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { person } from "./person.ts";
@@ -37,12 +37,12 @@ const OLD_LOCAL_NAME = "You";
 
 /** Stores users and their related data, except for the data that better-auth manages. */
 export class UserStore {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #listeners = new Set<(userId: string) => Promise<void>>();
 	#localId: Promise<string> | undefined;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock) {
+	constructor(database: DatabaseRef, clock: Clock) {
 		this.#database = database;
 		this.#clock = clock;
 	}

@@ -1,4 +1,4 @@
-import { roundTo } from "@sensocto/protocol";
+import { BoundedMap, roundTo } from "@sensocto/protocol";
 
 /** Limits for the statistics on which sensors users view in succession. */
 export const CO_ACCESS = {
@@ -67,7 +67,7 @@ interface Focus {
  */
 export class CoAccess {
 	readonly #sensors = new Map<string, Focused>();
-	readonly #viewers = new Map<number, Focus[]>();
+	readonly #viewers = new BoundedMap<number, Focus[]>(CO_ACCESS.viewers);
 	/** Time at which an observation has weight 1, in ms. */
 	#origin = Number.NaN;
 	#total = 0;
@@ -88,7 +88,7 @@ export class CoAccess {
 			this.#pair(focus.sensorId, sensorId, this.#weight(focus.at));
 		}
 		recent.push({ sensorId, at, followedBy: new Set() });
-		this.#remember(viewer, recent.slice(-CO_ACCESS.focuses));
+		this.#viewers.set(viewer, recent.slice(-CO_ACCESS.focuses));
 	}
 
 	/** Returns up to five sensors that are typically viewed next, most likely first. */
@@ -195,12 +195,5 @@ export class CoAccess {
 		const { followers } = this.#sensors.get(sensorId)!;
 		this.#sensors.get(other)!.follows -= followers.get(other)!;
 		followers.delete(other);
-	}
-
-	#remember(viewer: number, focuses: Focus[]): void {
-		this.#viewers.delete(viewer);
-		this.#viewers.set(viewer, focuses);
-		if (this.#viewers.size <= CO_ACCESS.viewers) return;
-		this.#viewers.delete(this.#viewers.keys().next().value!);
 	}
 }

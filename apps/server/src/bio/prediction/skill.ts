@@ -1,4 +1,4 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "@sensocto/protocol";
 
 /** Length of the scoring window in days, including today. */
 const DAYS = 7;

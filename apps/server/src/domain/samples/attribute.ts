@@ -1,4 +1,10 @@
-import { type AttributeType, type JsonValue, type ValueReader, valueReader } from "@sensocto/protocol";
+import {
+	type AttributeType,
+	DAY_MS,
+	type JsonValue,
+	type ValueReader,
+	valueReader,
+} from "@sensocto/protocol";
 import type { SeriesHandle } from "../../storage/history/write/series-handle.ts";
 import { AttributePast } from "./attribute-past.ts";
 import { AttributeRing, type RingLimits } from "./attribute-ring.ts";
@@ -24,8 +30,6 @@ export interface AttributeMeta {
 	/** For a derived attribute, the attribute that it is computed from. */
 	readonly derivedFrom: string | null;
 }
-
-const DAY_MS = 86_400_000;
 
 const WAVEFORM: RingLimits = { keepMs: 60_000, maxSamples: 65_536 };
 const VECTOR: RingLimits = { keepMs: DAY_MS, maxSamples: 4_096 };

@@ -128,5 +128,3 @@ export const SECTION_MS = 300_000;
 
 /** Two samples are separated by a gap if they are more than this many expected sampling intervals apart. */
 export const GAP_INTERVALS = 3;
-
-export { HOUR_MS } from "@sensocto/protocol";

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { ListenerSet } from "@sensocto/protocol";
+import { backoffMs, ListenerSet } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type FileLock, lockFile } from "../../infrastructure/file-lock.ts";
 import { type EndpointHealth, NO_IROH } from "./endpoint/endpoint-messages.ts";
@@ -17,9 +17,8 @@ import { loadSocketAddress, saveSocketAddress } from "./saved-socket-address.ts"
 const HEALTH_MS = 30_000;
 /** Delay before the first health check, in ms. A reachable relay is connected by then. */
 const FIRST_HEALTH_MS = 3_000;
-/** Delay before restarting the endpoint, in ms. It doubles on each restart until a health check succeeds. */
-const MIN_RECONNECT_MS = 5_000;
-const MAX_RECONNECT_MS = 320_000;
+/** Delay before restarting the endpoint. A successful health check resets it. */
+const RESTART = { firstMs: 5_000, maxMs: 320_000 };
 
 /** Dependencies and settings of {@link IrohConnectionManager}. */
 export interface IrohOptions {
@@ -174,8 +173,7 @@ export class IrohConnectionManager implements Worker, PeerNetwork {
 				return;
 			}
 			this.#state = { kind: "down", reason: end.reason };
-			const delayMs = Math.min(MIN_RECONNECT_MS * 2 ** this.#failures, MAX_RECONNECT_MS);
-			this.#failures++;
+			const delayMs = backoffMs(RESTART, this.#failures++);
 			log.warn({ reason: end.reason, delayMs }, "the Iroh node has exited and will be restarted");
 			await new Promise<void>((resolve) => void scope.after(delayMs, resolve));
 			this.#restarts++;

@@ -1,14 +1,14 @@
 import { LIMITS, PROVENANCES, SensoctoError } from "@sensocto/protocol";
 import { dataReceiptSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
+import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { type Authenticator, headerTokenOf } from "../../accounts/authenticator.ts";
 import type { Ownership } from "../../domain/names/ownership.ts";
 import { sensorParams } from "../../domain/sensors/sensor-routes.ts";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { isOriginAllowed, mayComeFromPage } from "../../policy/origin.ts";
@@ -67,7 +67,7 @@ interface Sender {
 }
 
 /** The ingress endpoint for devices that send data in HTTP requests. */
-export async function dataRoutes(app: FastifyInstance, context: DataRoutesContext): Promise<void> {
+export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Promise<void> {
 	const { allowedOrigins, authenticator, forwarder, ownership, reader, senders } = context;
 
 	async function authenticate(request: FastifyRequest, token: string): Promise<Sender> {
@@ -124,12 +124,11 @@ export async function dataRoutes(app: FastifyInstance, context: DataRoutesContex
 		return receipts;
 	}
 
-	await app.register(async (plain) => {
-		plain.removeAllContentTypeParsers();
-		plain.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
-		const typed = plain.withTypeProvider<ZodTypeProvider>();
+	await app.register(async (scope: TypedApp) => {
+		scope.removeAllContentTypeParsers();
+		scope.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
 		for (const method of ["POST", "GET"])
-			typed.route({
+			scope.route({
 				method,
 				url: "/api/sensors/:id/data",
 				exposeHeadRoute: false,
@@ -168,7 +167,7 @@ export async function dataRoutes(app: FastifyInstance, context: DataRoutesContex
 				},
 			});
 		for (const topic of ["/write", "/api/v2/write"])
-			typed.post(
+			scope.post(
 				topic,
 				{
 					config: { permission: "in handler", audit: { exempt: "ingestion" }, changesNoCache: true },

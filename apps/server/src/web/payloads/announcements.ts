@@ -1,11 +1,11 @@
 import { hash } from "node:crypto";
+import { BoundedMap } from "@sensocto/protocol";
 import type { Kysely } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { matchesFilter } from "../mqtt/topic-filter.ts";
 import type { Entity } from "./discovery.ts";
 import { unreadable } from "./payload-limits.ts";
 import type { AnnouncementsTable } from "./tables.ts";
-import { touch } from "./unrecognised.ts";
 
 const MAX_PER_OWNER = 5_000;
 const MAX_TOTAL = 50_000;
@@ -30,7 +30,7 @@ export class Announcements {
 	readonly #byId = new Map<string, { row: AnnouncementsTable; entities: readonly Entity[] }>();
 	readonly #byOwner = new Map<string | null, Announced>();
 	readonly #unsaved = new Set<string>();
-	readonly #held = new Map<string, { readonly text: string; readonly at: number }>();
+	readonly #held = new BoundedMap<string, { readonly text: string; readonly at: number }>(HELD.messages);
 	readonly #onAnnounced: (owner: string | null, topic: string) => void;
 	#count = 0;
 	/** Called when there is a change to {@link save}. */
@@ -79,7 +79,7 @@ export class Announcements {
 	/** Remembers an unread message, because a broker may deliver a retained value before its announcement. */
 	hold(owner: string | null, topic: string, text: string, at: number): void {
 		const key = `${owner} ${topic}`;
-		if (key.length + text.length <= HELD.length) touch(this.#held, key, { text, at }, HELD.messages);
+		if (key.length + text.length <= HELD.length) this.#held.set(key, { text, at });
 	}
 
 	/** Returns the recent unread message on a topic. */

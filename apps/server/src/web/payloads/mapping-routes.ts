@@ -8,9 +8,8 @@ import {
 	unrecognisedMessageSchema,
 } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { FastifyInstance } from "fastify";
-import type { ZodTypeProvider } from "fastify-type-provider-zod";
 import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { type Action, may } from "../../policy/may.ts";
 import { ownerOf } from "./inbox.ts";
@@ -40,11 +39,9 @@ const view = ({ owner_id, ...mapping }: Mapping): MessageMapping => ({
 
 /** Registers the routes for unrecognised messages and their mappings. */
 export async function mappingRoutes(
-	plain: FastifyInstance,
+	app: TypedApp,
 	{ clock, mappings, unrecognised }: MappingRoutesContext,
 ): Promise<void> {
-	const app = plain.withTypeProvider<ZodTypeProvider>();
-
 	app.get(
 		"/api/unrecognised-messages",
 		{

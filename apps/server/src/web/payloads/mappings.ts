@@ -1,7 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isValidFilter, matchesFilter } from "../mqtt/topic-filter.ts";
@@ -18,12 +18,12 @@ const topicKey = (owner: string | null, topic: string): string =>
 
 /** The mappings of all owners. A change is stored before it takes effect. */
 export class Mappings {
-	readonly #database: { get(): DatabaseAccess };
+	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #byId = new Map<string, Mapping>();
 	#byTopic: Map<string, Mapping[]> | undefined;
 
-	constructor(database: { get(): DatabaseAccess }, clock: Clock) {
+	constructor(database: DatabaseRef, clock: Clock) {
 		this.#database = database;
 		this.#clock = clock;
 	}

@@ -1,5 +1,6 @@
 import {
 	type AttributeType,
+	HOUR_MS,
 	isRecord,
 	type JsonRecord,
 	LIMITS,
@@ -54,8 +55,6 @@ export interface SkippedField {
 	readonly path: JsonPath;
 	readonly value: unknown;
 }
-
-const HOUR_MS = 3_600_000;
 
 /** A message whose times span more than this (ms) is a recording. */
 const RECORDING_MS = HOUR_MS;

@@ -1,9 +1,8 @@
-import { isRecord, type JsonRecord, readTimestamp } from "@sensocto/protocol";
+import { DAY_MS, isRecord, type JsonRecord, readTimestamp } from "@sensocto/protocol";
 import { cached, DATE_NAMES, plainName, TIME_NAMES } from "./field-names.ts";
 import { valueAt } from "./json-path.ts";
 
 const EARLIEST_MS = Date.UTC(2010, 0);
-const DAY_MS = 86_400_000;
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;

@@ -1,8 +1,7 @@
+import { BoundedMap, HOUR_MS } from "@sensocto/protocol";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { isLocal, readDate } from "./record-time.ts";
-import { touch } from "./unrecognised.ts";
 
-const HOUR_MS = 3_600_000;
 const MAX_DEVICES = 50_000;
 
 /** The offsets from UTC that are in use, in ms. */
@@ -20,7 +19,9 @@ export type OffsetOf = (device: string, aheadMs: number | null, isNow: boolean) 
 
 /** Returns a function that learns the zones of devices from their local times. An unknown zone is UTC. */
 export function timeZones(now: () => number): OffsetOf {
-	const devices = new Map<string, { offset: number; next?: number | undefined; since?: number }>();
+	const devices = new BoundedMap<string, { offset: number; next?: number | undefined; since?: number }>(
+		MAX_DEVICES,
+	);
 	return (device, aheadMs, isNow) => {
 		if (aheadMs === null) return devices.get(device)?.offset ?? 0;
 		const zone = ZONES.find((each) => Math.abs(aheadMs - each) < NEAR_MS);
@@ -30,7 +31,7 @@ export function timeZones(now: () => number): OffsetOf {
 		if (zone !== undefined && (isConfirmed || zone > state.offset)) state.offset = zone;
 		// An offset that puts a sample into the future was learned from a backlog.
 		else if (state.offset < 0 && aheadMs - state.offset > 5 * NEAR_MS) state.offset = 0;
-		touch(devices, device, state, MAX_DEVICES);
+		devices.set(device, state);
 		return state.offset;
 	};
 }

@@ -1,3 +1,4 @@
+import { BoundedMap } from "@sensocto/protocol";
 import type { UnrecognisedMessage } from "@sensocto/protocol/schemas";
 import { isSecret } from "./field-names.ts";
 import { formatPath, type JsonPath } from "./json-path.ts";
@@ -28,7 +29,7 @@ const MAY_BE_SECRET = /pass|pwd|secret|token|key|auth/i;
  * Invariant: both maps are ordered from the least to the most recently active entry, which is evicted last.
  */
 export class UnrecognisedMessages {
-	readonly #byOwner = new Map<string | null, Map<string, Unrecognised>>();
+	readonly #byOwner = new BoundedMap<string | null, Map<string, Unrecognised>>(MAX_OWNERS);
 
 	/** Records the unread fields of a message. */
 	add(message: Omit<Unrecognised, "count" | "fields">, unread: readonly SkippedField[]): void {
@@ -41,10 +42,10 @@ export class UnrecognisedMessages {
 
 	/** Records a message whose sample has already been taken. */
 	put(message: Omit<Unrecognised, "count">): void {
-		const topics = this.#byOwner.get(message.owner) ?? new Map<string, Unrecognised>();
+		const topics = this.#byOwner.get(message.owner) ?? new BoundedMap<string, Unrecognised>(MAX_PER_OWNER);
 		const count = (topics.get(message.topic)?.count ?? 0) + 1;
-		touch(topics, message.topic, { ...message, count }, MAX_PER_OWNER);
-		touch(this.#byOwner, message.owner, topics, MAX_OWNERS);
+		topics.set(message.topic, { ...message, count });
+		this.#byOwner.set(message.owner, topics);
 	}
 
 	/** Returns an owner's topics of the last day, newest first. */
@@ -66,12 +67,6 @@ export class UnrecognisedMessages {
 }
 
 /** Sets the most recently used entry of a map, and evicts the least recently used one beyond a limit. */
-export function touch<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, limit: number): void {
-	map.delete(key);
-	map.set(key, value);
-	if (map.size > limit) map.delete(map.keys().next().value as Key);
-}
-
 function addLeaves(fields: Unrecognised["fields"], path: JsonPath, value: unknown): void {
 	if (typeof value === "object" && value !== null) {
 		for (const [key, member] of Array.isArray(value) ? value.entries() : Object.entries(value)) {

@@ -1,6 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { serverUrlsSchema } from "@sensocto/protocol/schemas";
-import type { FastifyInstance } from "fastify";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import type { ShareUrls } from "./share-urls.ts";
 
@@ -22,10 +22,7 @@ export interface ShareRoutesContext {
 export const ROOT_PATH = "/sensocto-root.crt";
 
 /** Registers the route that returns the URL for guests. Only operators see the URLs on other networks. */
-export async function shareRoutes(
-	app: FastifyInstance,
-	{ mqtt, places, root }: ShareRoutesContext,
-): Promise<void> {
+export async function shareRoutes(app: TypedApp, { mqtt, places, root }: ShareRoutesContext): Promise<void> {
 	const schema = {
 		summary: "Get the URLs at which other devices can connect",
 		tags: ["platform"],
@@ -50,10 +47,7 @@ export async function shareRoutes(
 }
 
 /** Serves the root certificate publicly. With this content type, iPhones offer it as a profile and Android saves it. */
-export async function rootRoutes(
-	app: FastifyInstance,
-	{ root }: Pick<ShareRoutesContext, "root">,
-): Promise<void> {
+export async function rootRoutes(app: TypedApp, { root }: Pick<ShareRoutesContext, "root">): Promise<void> {
 	app.get(
 		ROOT_PATH,
 		{ config: { permission: "public", audit: { exempt: "no personal data" } }, schema: { hide: true } },

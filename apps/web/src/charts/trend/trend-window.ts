@@ -1,4 +1,4 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "@sensocto/protocol";
 
 /** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h. Zooming gives other lengths. */
 export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, 3_600_000, DAY_MS];

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { SensorSummary, SynchronyKind } from "@sensocto/protocol";
+import { MINUTE_MS, type SensorSummary, type SynchronyKind } from "@sensocto/protocol";
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
@@ -17,7 +17,6 @@ interface Props {
 
 const { sensors, window, close }: Props = $props();
 
-const MINUTE_MS = 60_000;
 // A live window and the directory keep changing, which must not repeat the analysis.
 // svelte-ignore state_referenced_locally
 const [{ fromMs, toMs }, group] = [window, sensors];

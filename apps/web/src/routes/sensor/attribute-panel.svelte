@@ -1,5 +1,5 @@
 <script lang="ts">
-import { type AttributeSummary, type SensorSummary, typeOfAttribute } from "@sensocto/protocol";
+import { type AttributeSummary, HOUR_MS, type SensorSummary, typeOfAttribute } from "@sensocto/protocol";
 import { heartRateInstead } from "../../charts/readout/long-ecg.ts";
 import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
 import { isSlow, isSwitch } from "../../charts/readout/slow-signal.ts";
@@ -43,7 +43,6 @@ interface Props {
 const { sensor, attribute, axis, states }: Props = $props();
 
 const TRANSIT_MS = 250;
-const HOUR_MS = 3_600_000;
 
 // svelte-ignore state_referenced_locally
 const track = new AttributeTrack(sensor, attribute, axis.windowMs);

@@ -1,9 +1,7 @@
-import { readSwitch } from "@sensocto/protocol";
+import { HOUR_MS, readSwitch } from "@sensocto/protocol";
 
 /** A sample's device time and value. */
 export type Point = readonly [timeMs: number, value: number];
-
-const HOUR_MS = 3_600_000;
 
 /** The longest time span of a slow signal's trend. */
 export const MAX_SPAN_MS = 24 * HOUR_MS;

@@ -1,6 +1,7 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { type FetchFile, NO_FILES, restoreDay } from "../files/restore-day.ts";
-import { HISTORY, HOUR_MS } from "../history-limits.ts";
+import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { SERIES_COLUMNS, type StoredSeries } from "../read/stored-series.ts";
 import { setSeriesId } from "../write/copy-encoder.ts";

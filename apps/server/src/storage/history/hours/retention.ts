@@ -1,10 +1,10 @@
+import { DAY_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseLogger } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 
-const DAY_MS = 86_400_000;
 /** SQLSTATE of a lock timeout. */
 const LOCK_NOT_AVAILABLE = "55P03";
 const PARTITION = /^sensor_attribute_chunks_p(\d{4})(\d{2})(\d{2})$/;

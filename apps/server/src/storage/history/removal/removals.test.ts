@@ -1,7 +1,7 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
-import { HOUR_MS } from "../history-limits.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { RunningHistory } from "../testing/running-history.ts";
