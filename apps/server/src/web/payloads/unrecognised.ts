@@ -66,7 +66,6 @@ export class UnrecognisedMessages {
 	}
 }
 
-/** Sets the most recently used entry of a map, and evicts the least recently used one beyond a limit. */
 function addLeaves(fields: Unrecognised["fields"], path: JsonPath, value: unknown): void {
 	if (typeof value === "object" && value !== null) {
 		for (const [key, member] of Array.isArray(value) ? value.entries() : Object.entries(value)) {

@@ -1,22 +1,10 @@
 <script lang="ts">
 import { plotLoop } from "../../charts/sweep/plot-loop.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
-import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
 import { gazeTrail } from "./gaze-trail.ts";
+import type { MotionViewProps } from "./motion-view-props.ts";
 
-interface Props {
-	buffer: StreamBuffer;
-	/** Colour token of the sensor. */
-	token: string;
-	/** Playout delay. It covers the samples' transit time, so that the dot moves smoothly. */
-	delayMs: number;
-	/** Height in CSS pixels. */
-	height: number;
-	/** Sensor name, for the accessible label. */
-	name: string;
-}
-
-const { buffer, token, delayMs, height, name }: Props = $props();
+const { buffer, token, delayMs, height, name }: MotionViewProps = $props();
 
 /** Aspect ratio of the drawn field of view (4:3). */
 const ASPECT_RATIO = 1.33;

@@ -2,22 +2,10 @@
 import type { JsonValue } from "@sensocto/protocol";
 import { plotLoop } from "../../charts/sweep/plot-loop.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
-import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
+import type { MotionViewProps } from "./motion-view-props.ts";
 import { stickFigure } from "./stick-figure.ts";
 
-interface Props {
-	buffer: StreamBuffer;
-	/** Colour token of the sensor. */
-	token: string;
-	/** Playout delay. It covers the samples' transit time, so that the figure moves smoothly. */
-	delayMs: number;
-	/** Height in CSS pixels. */
-	height: number;
-	/** Sensor name, for the accessible label. */
-	name: string;
-}
-
-const { buffer, token, delayMs, height, name }: Props = $props();
+const { buffer, token, delayMs, height, name }: MotionViewProps = $props();
 
 let shown = $state.raw<{ t: number; value: JsonValue }>();
 const figure = $derived(stickFigure(shown?.value));

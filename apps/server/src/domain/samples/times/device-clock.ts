@@ -1,3 +1,4 @@
+import { DAY_MS } from "@sensocto/protocol";
 import { SetBackDetector } from "./set-back-detector.ts";
 
 /** The state of the clock that timestamps samples. */
@@ -14,7 +15,6 @@ export interface SampleClock {
 /** The clock for samples whose times need no correction. */
 export const SERVER_CLOCK: SampleClock = { frame: 0, setting: 0 };
 
-const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 
 /** No current device has measurements from before 2010, so a smaller timestamp does not count ms since 1970. */

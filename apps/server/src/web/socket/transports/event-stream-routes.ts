@@ -9,8 +9,8 @@ import { EventStreamConn } from "./event-stream-conn.ts";
 import { EventStreamSession } from "./event-stream-session.ts";
 import { acceptFrameBodies } from "./frame-requests.ts";
 
-/** Dependencies of the event stream routes. */
-export interface EventStreamContext {
+/** Dependencies of the event stream and long-poll routes. */
+export interface HttpTransportContext {
 	readonly clock: Clock;
 	readonly allowedOrigins: readonly string[];
 	readonly server: Ref<SocketServer>;
@@ -29,7 +29,7 @@ interface Posted {
  *
  * Clients are admitted by the same rules as for WebSockets. The session id is a secret shared by client and server.
  */
-export async function eventStreamRoutes(app: TypedApp, context: EventStreamContext): Promise<void> {
+export async function eventStreamRoutes(app: TypedApp, context: HttpTransportContext): Promise<void> {
 	const { allowedOrigins, clock, peers, server } = context;
 	const sessions = new Map<string, EventStreamSession>();
 

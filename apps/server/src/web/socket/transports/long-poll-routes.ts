@@ -1,22 +1,12 @@
 import { randomBytes } from "node:crypto";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
-import type { Clock, Ref } from "@sensocto/supervision";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import type { Peers } from "../../../infrastructure/cluster/peers.ts";
 import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import type { TypedApp } from "../../../infrastructure/typed-app.ts";
 import type { Connection } from "../connection.ts";
-import type { SocketServer } from "../socket-server.ts";
+import type { HttpTransportContext } from "./event-stream-routes.ts";
 import { acceptFrameBodies, framesOf } from "./frame-requests.ts";
 import { LongPollConn, type PollResponder } from "./long-poll-conn.ts";
-
-/** Dependencies of the long-poll routes. */
-export interface LongPollContext {
-	readonly clock: Clock;
-	readonly allowedOrigins: readonly string[];
-	readonly server: Ref<SocketServer>;
-	readonly peers: Pick<Peers, "stamp">;
-}
 
 interface Session {
 	readonly conn: LongPollConn;
@@ -35,7 +25,7 @@ const TEXT_STARTS = new Set([0x5b, 0x7b]);
  * As the official client expects, the HTTP status is 200 and the real status is in the body. 410 issues a new session or
  * asks the client to start one. 204 means that there are no messages.
  */
-export async function longPollRoutes(app: TypedApp, context: LongPollContext): Promise<void> {
+export async function longPollRoutes(app: TypedApp, context: HttpTransportContext): Promise<void> {
 	const { allowedOrigins, clock, peers, server } = context;
 	const sessions = new Map<string, Session>();
 
