@@ -8,8 +8,7 @@ import { CONNECTOR_ACTIONS, type ScenarioStatus, type SimulatorControl } from ".
 
 const CHANGE = { permission: "platform:change", audit: { exempt: "no personal data" } } satisfies RouteConfig;
 
-/** Dependencies of the simulator routes. */
-export interface SimulatorRoutesContext {
+interface SimulatorRoutesContext {
 	/** The simulator, or null if it is disabled. */
 	readonly simulator: Ref<SimulatorControl> | null;
 }

@@ -11,8 +11,7 @@ import { newAccountSchema } from "../users/confirmed-account.ts";
 import { setTokenCookie } from "../users/session.ts";
 import type { FirstAdmin } from "./first-admin.ts";
 
-/** Dependencies of {@link firstAdminRoutes}. */
-export interface FirstAdminRoutesContext {
+interface FirstAdminRoutesContext {
 	readonly audit: AuditLog;
 	readonly auth: Auth;
 	readonly authenticator: Authenticator;

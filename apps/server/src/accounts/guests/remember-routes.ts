@@ -9,8 +9,7 @@ import { setTokenCookie } from "../users/session.ts";
 import type { GuestUserStore } from "./guest-user-store.ts";
 import { GUEST_COOKIE, type Guests } from "./guests.ts";
 
-/** Dependencies of {@link rememberRoutes}. */
-export interface RememberRoutesContext {
+interface RememberRoutesContext {
 	readonly canRemember: boolean;
 	readonly guests: Pick<Guests, "remove">;
 	readonly guestStore: Pick<GuestUserStore, "remember" | "save">;

@@ -8,8 +8,7 @@ import { newAccountSchema } from "../users/confirmed-account.ts";
 import { setTokenCookie } from "../users/session.ts";
 import type { Invitations } from "./invitations.ts";
 
-/** Dependencies of the invitation routes. */
-export interface InvitationRoutesContext {
+interface InvitationRoutesContext {
 	readonly audit: AuditLog;
 	readonly auth: Auth;
 	readonly invitations: Invitations;

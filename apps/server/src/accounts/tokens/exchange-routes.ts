@@ -22,8 +22,7 @@ const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } 
 const COOKIE_S = 30 * 86_400;
 const tags = ["accounts"];
 
-/** Dependencies of {@link exchangeRoutes}. */
-export interface ExchangeRoutesContext {
+interface ExchangeRoutesContext {
 	readonly auth: Auth;
 	readonly authenticator: Authenticator;
 	readonly guests: Guests;

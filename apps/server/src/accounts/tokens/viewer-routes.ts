@@ -8,8 +8,7 @@ import { may } from "../../policy/may.ts";
 import { credentialOf } from "../credentials.ts";
 import { ownerTag, type ViewerTokens } from "./viewer-tokens.ts";
 
-/** Dependencies of {@link viewerRoutes}. */
-export interface ViewerRoutesContext {
+interface ViewerRoutesContext {
 	readonly ownership: Pick<Ownership, "thing">;
 	readonly viewerTokens: ViewerTokens;
 }

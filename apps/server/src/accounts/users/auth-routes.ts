@@ -27,8 +27,7 @@ const MAX_BODY_BYTES = 32_000;
 
 const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
 
-/** Dependencies of {@link authRoutes}. */
-export interface AuthRoutesContext {
+interface AuthRoutesContext {
 	readonly audit: Pick<AuditLog, "record">;
 	readonly auth: Auth;
 	readonly guests: Guests;

@@ -6,8 +6,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Me } from "../me.ts";
 import { PROVIDER_ID } from "./openid-provider.ts";
 
-/** Dependencies of {@link openIdRoutes}. */
-export interface OpenIdRoutesContext {
+interface OpenIdRoutesContext {
 	readonly database: DatabaseRef;
 	readonly me: Me;
 	/** Whether a user without a password can sign in with an emailed link. */

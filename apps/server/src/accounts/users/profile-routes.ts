@@ -18,8 +18,7 @@ import type { UserStore } from "./user-store.ts";
 const READ = { permission: "self:see", audit: { exempt: "own data" } } satisfies RouteConfig;
 const CHANGE = { permission: "self:change", audit: { exempt: "own data" } } satisfies RouteConfig;
 
-/** Dependencies of {@link profileRoutes}. */
-export interface ProfileRoutesContext {
+interface ProfileRoutesContext {
 	readonly me: Me;
 	readonly users: UserStore;
 	readonly ownership: Ownership;

@@ -28,8 +28,7 @@ const body = z
 		message: "to must not be before from, and only an exclusion can be a range",
 	});
 
-/** Dependencies of {@link correctionRoutes}. */
-export interface CorrectionRoutesContext {
+interface CorrectionRoutesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
 	readonly exports: Pick<Exports, "read">;

@@ -9,8 +9,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Connector } from "./connector-resources.ts";
 import type { Connectors } from "./connectors.ts";
 
-/** Dependencies of {@link connectorRoutes}. */
-export interface ConnectorRoutesContext {
+interface ConnectorRoutesContext {
 	readonly audit: AuditLog;
 	readonly connectors: Connectors;
 }

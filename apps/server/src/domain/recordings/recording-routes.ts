@@ -13,8 +13,7 @@ import { may, readableRanges } from "../../policy/may.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { Recordings } from "./recordings.ts";
 
-/** Dependencies of {@link recordingRoutes}. */
-export interface RecordingRoutesContext {
+interface RecordingRoutesContext {
 	readonly recordings: Recordings;
 	readonly ownership: Pick<Ownership, "resolveVisible" | "thing">;
 	/** Returns the caller's account id. @throws SensoctoError `account_needed` */

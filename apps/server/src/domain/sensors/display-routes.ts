@@ -14,8 +14,7 @@ import type { SensorRecord } from "./live/sensor-record.ts";
 import { scalarType } from "./scalar-type.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
-/** Dependencies of {@link displayRoutes}. */
-export interface DisplayRoutesContext {
+interface DisplayRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly givenNames: DisplaySettingsStore;
 	readonly ownership: Ownership;

@@ -18,8 +18,7 @@ import { checkReachable } from "./signal-level.ts";
 import { thresholdView } from "./threshold-view.ts";
 import type { Threshold, ThresholdSettings, Thresholds } from "./thresholds.ts";
 
-/** Dependencies of {@link thresholdRoutes}. */
-export interface ThresholdRoutesContext {
+interface ThresholdRoutesContext {
 	readonly clock: Clock;
 	readonly thresholds: Thresholds;
 	readonly notices: AlarmNotices;

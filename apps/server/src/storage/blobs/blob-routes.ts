@@ -26,8 +26,7 @@ const blobTicket = blobParams.extend({
 		.describe("Iroh ticket of the node that has the file; null while the node is not directly reachable."),
 });
 
-/** Dependencies of the routes of stored files. */
-export interface BlobRoutesContext {
+interface BlobRoutesContext {
 	readonly files: BlobFiles;
 	readonly store: Pick<BlobStore, "find" | "roomsWith">;
 	readonly worker: Pick<BlobStorageWorker, "obtain">;

@@ -2,8 +2,7 @@ import { type ClusterNode, clusterNodesSchema } from "@sensocto/protocol/schemas
 import type { Cluster } from "../../infrastructure/cluster/part.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
-/** Dependencies of {@link nodeRoutes}. */
-export interface NodeRoutesContext {
+interface NodeRoutesContext {
 	readonly cluster: Cluster;
 	/** Returns this node's load and its numbers of connections and sensors. */
 	readonly usage: () => Pick<

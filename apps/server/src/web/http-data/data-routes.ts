@@ -18,8 +18,7 @@ import type { MessageReader, ReadMessage } from "../payloads/message-reader.ts";
 import { unreadable } from "../payloads/payload-limits.ts";
 import type { DataReceipt, DataSenders } from "./data-senders.ts";
 
-/** Dependencies of the data routes. */
-export interface DataRoutesContext {
+interface DataRoutesContext {
 	readonly forwarder: Pick<Forwarder, "forward" | "nodeForData">;
 	readonly authenticator: Authenticator;
 	readonly allowedOrigins: readonly string[];

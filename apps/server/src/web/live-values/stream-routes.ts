@@ -10,8 +10,7 @@ import { STREAM_FORMATS, ValueStream, type ValueStreamContext } from "./value-st
 /** Maximum number of sensors per stream. */
 const MAX_SENSORS = 500;
 
-/** Dependencies of the stream route. */
-export interface StreamRoutesContext extends ValueStreamContext {
+interface StreamRoutesContext extends ValueStreamContext {
 	readonly ownership: Pick<Ownership, "resolveVisible">;
 	/** The open streams. */
 	readonly streams: Set<ValueStream>;

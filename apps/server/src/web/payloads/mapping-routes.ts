@@ -17,8 +17,7 @@ import { formatPath, type JsonPath, PLACEHOLDER, parsePath } from "./json-path.t
 import type { Mapping, Mappings } from "./mappings.ts";
 import type { UnrecognisedMessages } from "./unrecognised.ts";
 
-/** Dependencies of {@link mappingRoutes}. */
-export interface MappingRoutesContext {
+interface MappingRoutesContext {
 	readonly clock: Clock;
 	readonly mappings: Mappings;
 	readonly unrecognised: UnrecognisedMessages;

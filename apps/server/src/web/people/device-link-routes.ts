@@ -11,8 +11,7 @@ import type { Identity } from "../../policy/identity.ts";
 import { roomParams } from "../rooms/room-routes.ts";
 import type { Claims, DeviceLinks } from "./device-links.ts";
 
-/** Dependencies of the routes. */
-export interface DeviceLinkRoutesContext {
+interface DeviceLinkRoutesContext {
 	readonly authenticator: Pick<Authenticator, "identify">;
 	readonly guests: Pick<Guests, "byToken">;
 	readonly guestStore: Pick<GuestUserStore, "formerOwnerOf">;

@@ -11,8 +11,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may, mayKnowName } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 
-/** Dependencies of the routes. */
-export interface PeopleRoutesContext {
+interface PeopleRoutesContext {
 	readonly guests: Pick<Guests, "nameOf">;
 	readonly users: Pick<UserStore, "names">;
 	readonly ownership: Pick<Ownership, "thing">;

@@ -7,8 +7,7 @@ import type { OwnSensors } from "./own-sensors.ts";
 
 const MAX_READS = 200;
 
-/** Dependencies of {@link myDataRoutes}. */
-export interface MyDataRoutesContext {
+interface MyDataRoutesContext {
 	readonly audit: Pick<AuditLog, "readsOf">;
 	readonly me: Me;
 	readonly ownSensors: OwnSensors;

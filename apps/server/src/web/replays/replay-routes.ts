@@ -14,8 +14,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Replay } from "./replay.ts";
 import type { Replays } from "./replays.ts";
 
-/** Dependencies of the routes. */
-export interface ReplayRoutesContext {
+interface ReplayRoutesContext {
 	readonly clock: Clock;
 	readonly audit: Pick<AuditLog, "recordCopy">;
 	readonly replays: Ref<Replays>;

@@ -10,8 +10,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { roomParams } from "./room-routes.ts";
 import type { RoomViews } from "./room-views.ts";
 
-/** Dependencies of {@link annotationRoutes}. */
-export interface AnnotationRoutesContext {
+interface AnnotationRoutesContext {
 	readonly annotations: Annotations;
 	readonly me: Me;
 	readonly store: RoomStore;

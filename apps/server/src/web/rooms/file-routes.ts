@@ -23,8 +23,7 @@ const file = {
 	content: { "*/*": { schema: z.unknown() } },
 };
 
-/** Dependencies of {@link fileRoutes}. */
-export interface FileRoutesContext {
+interface FileRoutesContext {
 	readonly files: RoomFiles;
 	readonly uploads: Pick<Uploads, "receive">;
 	readonly store: Pick<RoomStore, "thing">;

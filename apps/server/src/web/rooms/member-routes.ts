@@ -11,8 +11,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { mayRemoveMember } from "../../policy/may.ts";
 import { roomParams } from "./room-routes.ts";
 
-/** Dependencies of {@link memberRoutes}. */
-export interface MemberRoutesContext {
+interface MemberRoutesContext {
 	readonly guests: Pick<Guests, "entries" | "nameOf">;
 	readonly me: Me;
 	readonly rows: RoomRows;

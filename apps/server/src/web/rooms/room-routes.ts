@@ -21,8 +21,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { CodeGuard } from "./code-guard.ts";
 import type { RoomViews } from "./room-views.ts";
 
-/** Dependencies of {@link roomRoutes}. */
-export interface RoomRoutesContext {
+interface RoomRoutesContext {
 	readonly guard: CodeGuard;
 	readonly me: Me;
 	readonly rows: RoomRows;

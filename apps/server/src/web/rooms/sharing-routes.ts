@@ -10,8 +10,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import { roomParams } from "./room-routes.ts";
 
-/** Dependencies of {@link sharingRoutes}. */
-export interface SharingRoutesContext {
+interface SharingRoutesContext {
 	readonly me: Me;
 	readonly ownership: Pick<Ownership, "resolveForReading" | "resolveVisible" | "thing">;
 	readonly sharing: RoomSharing;

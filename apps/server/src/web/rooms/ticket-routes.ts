@@ -31,8 +31,7 @@ import type { CodeGuard } from "./code-guard.ts";
 import { codeText, roomParams } from "./room-routes.ts";
 import type { RoomViews } from "./room-views.ts";
 
-/** Dependencies of the ticket routes. */
-export interface TicketRoutesContext {
+interface TicketRoutesContext {
 	readonly guard: CodeGuard;
 	readonly me: Me;
 	readonly audit: Pick<AuditLog, "record">;

@@ -13,8 +13,7 @@ import type { SensorsStateAgent } from "../listing/sensors-state-agent.ts";
 import { sensorParams } from "../sensor-routes.ts";
 import type { SensorRemovals } from "./sensor-removals.ts";
 
-/** Dependencies of {@link removalRoutes}. */
-export interface RemovalRoutesContext {
+interface RemovalRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly ownership: Ownership;
 	readonly removals: Removals;

@@ -11,8 +11,7 @@ import type { Identity } from "../../../policy/identity.ts";
 import type { AuditLog } from "../../../storage/audit/audit-log.ts";
 import type { ResourceStore, Row, ShownRow } from "./resource-store.ts";
 
-/** Dependencies of the routes. */
-export interface ResourceRoutesContext {
+interface ResourceRoutesContext {
 	readonly store: ResourceStore;
 	readonly audit: AuditLog;
 }
