@@ -14,7 +14,7 @@ let lastSerial = 0;
 export class VisibleSensors {
 	readonly #visible: Set<string>;
 	readonly #listeners = new ListenerSet<Parameters<VisibilityListener>>();
-	readonly #release: (sight: VisibleSensors) => void;
+	readonly #release: (visibleSensors: VisibleSensors) => void;
 	#key: string | null = null;
 	/** Unique number of this instance. */
 	readonly serial = ++lastSerial;
@@ -27,7 +27,7 @@ export class VisibleSensors {
 	/** @param visible Sensors that the viewer may see. Unknown sensors are hidden. */
 	constructor(
 		visible: Iterable<string>,
-		release: (sight: VisibleSensors) => void,
+		release: (visibleSensors: VisibleSensors) => void,
 		historyStart: VisibleSensors["historyStart"],
 		seesLatest: VisibleSensors["seesLatest"] = () => false,
 	) {

@@ -9,10 +9,10 @@ const ALERTS_AT_JOIN = 50;
 
 /** Sends a viewer the recent alerts, if any, and then each new one. */
 export function feedAlerts(alerts: Alerts, viewer: FedViewer, logRead: LogRead): ViewerFeed {
-	const { sight } = viewer;
-	const sees = (sensorId: string): boolean => sight?.sees(sensorId) ?? true;
+	const { visibleSensors } = viewer;
+	const sees = (sensorId: string): boolean => visibleSensors?.sees(sensorId) ?? true;
 	const sawThen = (sensorId: string, at: number): boolean =>
-		sight === null || sight.historyStart(sensorId) <= at;
+		visibleSensors === null || visibleSensors.historyStart(sensorId) <= at;
 	const whole = (): string => {
 		const update: AlertUpdate = { full: true, alerts: alerts.last(ALERTS_AT_JOIN, sawThen) };
 		for (const { sensor_id } of update.alerts) logRead(viewer.identity, sensor_id);

@@ -33,7 +33,7 @@ export class ViewerInterest {
 	readonly #table: AttentionTable;
 	readonly #clock: Clock;
 	readonly #serial: number;
-	readonly #sight: VisibleSensors | null;
+	readonly #visibleSensors: VisibleSensors | null;
 	readonly #held = new HeldLeases();
 	#tails = 0;
 	#hidden = false;
@@ -42,9 +42,9 @@ export class ViewerInterest {
 	#lastActivityMs = 0;
 	#deadline: WheelTimer | null = null;
 
-	/** @param sight the sensors visible to the viewer, or null for all. */
-	constructor(table: AttentionTable, clock: Clock, sight: VisibleSensors | null = null) {
-		this.#sight = sight;
+	/** @param visibleSensors the sensors visible to the viewer, or null for all. */
+	constructor(table: AttentionTable, clock: Clock, visibleSensors: VisibleSensors | null = null) {
+		this.#visibleSensors = visibleSensors;
 		this.#table = table;
 		this.#clock = clock;
 		this.#serial = table.newViewer();
@@ -231,7 +231,7 @@ export class ViewerInterest {
 	}
 
 	#countedKinds({ bits, sensorId, tails }: HeldLease): Kinds {
-		if (this.#lapsed || this.#sight?.sees(sensorId) === false) return 0;
+		if (this.#lapsed || this.#visibleSensors?.sees(sensorId) === false) return 0;
 		let kinds = bits & DECLARED;
 		if ((bits & SUBSCRIBED) !== 0) kinds |= KIND.view;
 		if (tails !== null) for (const kind of tails.keys()) kinds |= KIND[kind];

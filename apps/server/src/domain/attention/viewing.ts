@@ -53,24 +53,24 @@ export class Viewing {
 	/** Topics of sensors on other nodes (mirrors), queued so that they can be watched in one batch. */
 	readonly #mirrored: StreamTopic[] = [];
 	readonly #unlisten: (() => void)[];
-	readonly #sight: VisibleSensors | null;
+	readonly #visibleSensors: VisibleSensors | null;
 
-	/** @param sight the sensors visible to the viewer, or null for all. */
+	/** @param visibleSensors the sensors visible to the viewer, or null for all. */
 	constructor(
 		context: ViewingContext,
 		sink: ViewerSink,
 		encoding: Encoding,
 		who: Identity,
-		sight: VisibleSensors | null,
+		visibleSensors: VisibleSensors | null,
 	) {
 		this.#context = context;
-		this.#sight = sight;
-		this.#interest = new ViewerInterest(context.attention, context.clock, sight);
+		this.#visibleSensors = visibleSensors;
+		this.#interest = new ViewerInterest(context.attention, context.clock, visibleSensors);
 		this.#viewer = new Viewer(sink, encoding, this.#interest.serial);
-		if (sight !== null) {
-			this.#viewer.seesLatest = sight.seesLatest;
+		if (visibleSensors !== null) {
+			this.#viewer.seesLatest = visibleSensors.seesLatest;
 			this.#viewer.historyStart = (id) =>
-				sight.historyStart(id, context.registry.lookup(id)?.clockOffsetMs ?? 0);
+				visibleSensors.historyStart(id, context.registry.lookup(id)?.clockOffsetMs ?? 0);
 		}
 		this.#viewer.onCatchUp = (id, hasPast) => {
 			// The live samples of a replay are past samples of its original.
@@ -80,7 +80,7 @@ export class Viewing {
 		const appeared = context.topics.onAttribute((sensorId, attributeId, hasBacklog) =>
 			this.#attributeAppeared(sensorId, attributeId, hasBacklog),
 		);
-		const sighted = sight?.onChange((sensorId, isSeen) => this.#visibilityChanged(sensorId, isSeen));
+		const sighted = visibleSensors?.onChange((sensorId, isSeen) => this.#visibilityChanged(sensorId, isSeen));
 		this.#unlisten = sighted === undefined ? [appeared] : [appeared, sighted];
 	}
 
@@ -214,7 +214,7 @@ export class Viewing {
 		}
 		const seedMs = this.#wildcards.get(sensorId);
 		if (seedMs === undefined || this.streams >= LIMITS.subscriptionsPerViewer) return;
-		if (this.#sight?.sees(sensorId) === false) return;
+		if (this.#visibleSensors?.sees(sensorId) === false) return;
 		const topic = this.#topic(sensorId, attributeId);
 		if (this.#viewer.watches.has(topic)) return;
 		if (!hasBacklog) return this.#watch([topic], seedMs);
@@ -225,7 +225,7 @@ export class Viewing {
 
 	#watchMirrored(): void {
 		const seedOf = ({ sensorId }: StreamTopic) =>
-			this.#sight?.sees(sensorId) === false ? undefined : this.#wildcards.get(sensorId);
+			this.#visibleSensors?.sees(sensorId) === false ? undefined : this.#wildcards.get(sensorId);
 		const topics = this.#mirrored.splice(0);
 		const room = LIMITS.subscriptionsPerViewer - this.streams;
 		for (const [seedMs, group] of Map.groupBy(topics.slice(0, room), seedOf))
@@ -277,7 +277,7 @@ export class Viewing {
 	}
 
 	#expand({ sensor_id, attribute_id }: Subscription): StreamTopic[] {
-		if (this.#sight?.sees(sensor_id) === false) return [];
+		if (this.#visibleSensors?.sees(sensor_id) === false) return [];
 		if (attribute_id !== undefined) return [this.#topic(sensor_id, attribute_id)];
 		const attributes = this.#context.registry.lookup(sensor_id)?.store?.values() ?? [];
 		return Array.from(attributes, (attribute) => this.#topic(sensor_id, attribute.id));

@@ -8,7 +8,7 @@ export interface FedViewer {
 	readonly bufferedBytes: number;
 	readonly identity: Identity;
 	/** The sensors visible to the viewer, or null for all. */
-	readonly sight: VisibleSensors | null;
+	readonly visibleSensors: VisibleSensors | null;
 	/** Pushes an event whose payload is already serialised as JSON. */
 	pushJson(event: string, payloadJson: string): void;
 }

@@ -74,7 +74,7 @@ export class Ownership implements Worker {
 	readonly #byOwner = new Map<string, Set<string>>();
 	readonly #given = new TransferredIds();
 	readonly #unsaved = new Set<string>();
-	readonly #sights = new Map<VisibleSensors, Identity>();
+	readonly #visibleSets = new Map<VisibleSensors, Identity>();
 	readonly #listeners = new Map<string, Set<() => void>>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
 	readonly #anyListeners = new ListenerSet<[sensorId: string]>();
@@ -202,16 +202,16 @@ export class Ownership implements Worker {
 	}
 
 	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
-	sightOf(who: Identity): VisibleSensors | null {
+	visibleTo(who: Identity): VisibleSensors | null {
 		if (seesEverything(who)) return null;
-		const sight = new VisibleSensors(
+		const visibleSensors = new VisibleSensors(
 			[...this.#owned.keys()].filter((id) => may(who, "see", this.thing(id))),
-			(closed) => this.#sights.delete(closed),
+			(closed) => this.#visibleSets.delete(closed),
 			(id, clockOffsetMs) => historyStart(who, this.thing(id), clockOffsetMs),
 			(id, deviceMs) => seesLatest(who, this.thing(id), deviceMs),
 		);
-		this.#sights.set(sight, who);
-		return sight;
+		this.#visibleSets.set(visibleSensors, who);
+		return visibleSensors;
 	}
 
 	/** Assigns a new sensor to the caller that feeds it. Does nothing for a sensor that has been claimed. */
@@ -318,7 +318,7 @@ export class Ownership implements Worker {
 		this.#own(sensor, null);
 		this.#owned.delete(id);
 		this.#unsaved.delete(id);
-		for (const sight of this.#sights.keys()) sight.set(id, false);
+		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.set(id, false);
 	}
 
 	/** Subscribes to purged sensors. Returns a function that unsubscribes. */
@@ -423,7 +423,7 @@ export class Ownership implements Worker {
 
 	#notify(id: string): void {
 		const sensor = this.thing(id);
-		for (const [sight, who] of this.#sights) sight.set(id, may(who, "see", sensor));
+		for (const [visibleSensors, who] of this.#visibleSets) visibleSensors.set(id, may(who, "see", sensor));
 		for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
 		this.#anyListeners.emit(id);
 	}

@@ -63,7 +63,7 @@ describe("SceneFeed", () => {
 			const updates: SceneUpdate[] = [];
 			const pushJson = (_event: string, json: string): void =>
 				void updates.push(JSON.parse(json) as SceneUpdate);
-			const viewer = { bufferedBytes, identity: { kind: "open" } as const, sight: null, pushJson };
+			const viewer = { bufferedBytes, identity: { kind: "open" } as const, visibleSensors: null, pushJson };
 			watchers.add({ viewer, watch: { every_ms, ...(sensors && { sensors }) }, dueAt: 0 });
 			return updates;
 		};

@@ -117,9 +117,9 @@ export class SyncComputer implements Worker {
 			}
 			const json = JSON.stringify(update);
 			for (const listener of each.listeners) listener(json);
-			const { sensors, sight } = each;
+			const { sensors, visibleSensors } = each;
 			// Publish only the index of a complete lobby or room, not that of the subset of sensors that one viewer may see.
-			if (this.#steps % WIRE_EVERY === 0 && sight === null && (sensors === null || "id" in sensors))
+			if (this.#steps % WIRE_EVERY === 0 && visibleSensors === null && (sensors === null || "id" in sensors))
 				this.#publish(update, sensors?.id ?? null, clock.now());
 		}
 		for (const attribute of this.#members.keys()) if (!used.has(attribute)) this.#members.delete(attribute);
@@ -141,13 +141,13 @@ export class SyncComputer implements Worker {
 		return running;
 	}
 
-	#sensorsOf({ kind, sensors, sight }: WatchedGroup): SensorRecord[] {
+	#sensorsOf({ kind, sensors, visibleSensors }: WatchedGroup): SensorRecord[] {
 		const { registry } = this.#context;
 		const found: SensorRecord[] = [];
 		const named = sensors !== null && "id" in sensors ? sensors.sensors() : sensors;
 		const all = named === null ? registry.values() : Array.from(named, (id) => registry.lookup(id));
 		for (const record of all) {
-			if (record === undefined || sight?.sees(record.id) === false) continue;
+			if (record === undefined || visibleSensors?.sees(record.id) === false) continue;
 			const isRemote =
 				record.remote !== null &&
 				record.lastSummary?.attributes.some((each) => each.attribute_type === COMPARED_TYPES[kind]);

@@ -28,7 +28,8 @@ export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer):
 	/** The viewer's current subscription request, while it uses the unfiltered group that the room's viewers share. */
 	let shared: SynchronyWatch | undefined;
 	const seesAll = (of: Room): boolean =>
-		viewer.sight === null || roomInputs(of, ownership).every((sensor) => may(viewer.identity, "see", sensor));
+		viewer.visibleSensors === null ||
+		roomInputs(of, ownership).every((sensor) => may(viewer.identity, "see", sensor));
 	const watching: SynchronyWatching = new SynchronyWatching(
 		watches,
 		(json) => {
@@ -39,11 +40,11 @@ export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer):
 				return;
 			}
 			if (viewer.bufferedBytes > UNREAD_BYTES) return;
-			const allowed = viewer.sight === null ? json : withoutHiddenPast(json, viewer.sight);
+			const allowed = viewer.visibleSensors === null ? json : withoutHiddenPast(json, viewer.visibleSensors);
 			for (const sensorId of sensorsWithPast(allowed)) logRead(viewer.identity, sensorId);
 			viewer.pushJson("synchrony", allowed);
 		},
-		viewer.sight,
+		viewer.visibleSensors,
 	);
 	const groupOf = (of: Room): SynchronyRoom => ({
 		id: of.id,

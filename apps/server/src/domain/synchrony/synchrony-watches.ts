@@ -16,7 +16,7 @@ export interface WatchedGroup {
 	/** A list of sensor ids, a room, or null for all online sensors. */
 	readonly sensors: readonly string[] | SynchronyRoom | null;
 	/** The sensors that the viewers may see, or null for all. */
-	readonly sight: VisibleSensors | null;
+	readonly visibleSensors: VisibleSensors | null;
 	readonly listeners: Set<SynchronyListener>;
 	/** Whether the next update must include the trend, because a new viewer has subscribed. */
 	wantsPast: boolean;
@@ -51,14 +51,14 @@ export class SynchronyWatches {
 		kind: SynchronyKind,
 		sensors: readonly string[] | SynchronyRoom | null,
 		listener: SynchronyListener,
-		sight: VisibleSensors | null = null,
+		visibleSensors: VisibleSensors | null = null,
 	): (() => void) | undefined {
 		const members = sensors === null ? null : "id" in sensors ? sensors.id : [...sensors].sort();
-		const key = JSON.stringify([kind, members, sight?.serial ?? null]);
+		const key = JSON.stringify([kind, members, visibleSensors?.serial ?? null]);
 		let group = this.#groups.get(key);
 		if (group === undefined) {
 			if (this.#groups.size >= SYNCHRONY_LIMITS.groups) return undefined;
-			group = { kind, sensors, sight, listeners: new Set(), wantsPast: true };
+			group = { kind, sensors, visibleSensors, listeners: new Set(), wantsPast: true };
 			this.#groups.set(key, group);
 		}
 		group.wantsPast = true;

@@ -6,17 +6,21 @@ import type { SynchronyListener, SynchronyRoom, SynchronyWatches } from "./synch
 export class SynchronyWatching {
 	readonly #watches: SynchronyWatches;
 	readonly #listener: SynchronyListener;
-	readonly #sight: VisibleSensors | null;
+	readonly #visibleSensors: VisibleSensors | null;
 	readonly #unlisten: (() => void) | undefined;
 	#watched: SynchronyWatch | null = null;
 	#releases: (() => void)[] = [];
 
-	/** @param sight The sensors that the viewer may see, or null for all. */
-	constructor(watches: SynchronyWatches, listener: SynchronyListener, sight: VisibleSensors | null = null) {
+	/** @param visibleSensors The sensors that the viewer may see, or null for all. */
+	constructor(
+		watches: SynchronyWatches,
+		listener: SynchronyListener,
+		visibleSensors: VisibleSensors | null = null,
+	) {
 		this.#watches = watches;
 		this.#listener = listener;
-		this.#sight = sight;
-		this.#unlisten = sight?.onChange((sensorId) => {
+		this.#visibleSensors = visibleSensors;
+		this.#unlisten = visibleSensors?.onChange((sensorId) => {
 			if (this.#watched?.sensors?.includes(sensorId) === true) this.replace(this.#watched);
 		});
 	}
@@ -28,9 +32,9 @@ export class SynchronyWatching {
 	 * @param isFiltered Whether the room contains sensors that the viewer may not see.
 	 */
 	replace(watch: SynchronyWatch, room?: SynchronyRoom, isFiltered = false): boolean {
-		const sight = this.#sight;
+		const visibleSensors = this.#visibleSensors;
 		// Viewers that request a list of sensors share a group if they may see the same subset of that list.
-		const sensors = room ?? watch.sensors?.filter((id) => sight?.sees(id) ?? true) ?? null;
+		const sensors = room ?? watch.sensors?.filter((id) => visibleSensors?.sees(id) ?? true) ?? null;
 		const begun: (() => void)[] = [];
 		for (const kind of watch.kinds) {
 			// Each request gets its own listener, so that releasing the old subscription does not remove the new one.
@@ -39,7 +43,7 @@ export class SynchronyWatching {
 				kind,
 				sensors,
 				listener,
-				sensors === null || isFiltered ? sight : null,
+				sensors === null || isFiltered ? visibleSensors : null,
 			);
 			if (release === undefined) {
 				for (const each of begun) each();

@@ -22,7 +22,7 @@ export function feedAlarms(
 		if (owner === null) return;
 		const alarms = thresholds
 			.of(owner)
-			.filter(({ alarm, sensorId }) => alarm !== null && (viewer.sight?.sees(sensorId) ?? true))
+			.filter(({ alarm, sensorId }) => alarm !== null && (viewer.visibleSensors?.sees(sensorId) ?? true))
 			.map((threshold) => thresholdView(threshold, nameOf(threshold.sensorId)));
 		if (alarms.length === 0 && !hasSentAlarms) return;
 		hasSentAlarms = alarms.length > 0;

@@ -46,7 +46,7 @@ export interface Subscriber {
 /** Dependencies of {@link LiveValues}. */
 export interface LiveValuesContext extends ViewingContext {
 	readonly log: Logger;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "sightOf">;
+	readonly ownership: Pick<Ownership, "resolveForReading" | "visibleTo">;
 	onSensorChange(listener: (record: SensorRecord) => void): Release;
 }
 
@@ -60,7 +60,7 @@ export interface LiveValuesContext extends ViewingContext {
 export class LiveValues implements ViewerSink {
 	readonly #context: LiveValuesContext;
 	readonly #subscriber: Subscriber;
-	readonly #sight: VisibleSensors | null;
+	readonly #visibleSensors: VisibleSensors | null;
 	readonly #viewing: Viewing;
 	readonly #releases: Release[];
 	/** The subscribed attribute ids of each sensor. */
@@ -79,15 +79,15 @@ export class LiveValues implements ViewerSink {
 	constructor(context: LiveValuesContext, subscriber: Subscriber) {
 		this.#context = context;
 		this.#subscriber = subscriber;
-		this.#sight = context.ownership.sightOf(subscriber.identity);
-		this.#viewing = new Viewing(context, this, "columns", subscriber.identity, this.#sight);
+		this.#visibleSensors = context.ownership.visibleTo(subscriber.identity);
+		this.#viewing = new Viewing(context, this, "columns", subscriber.identity, this.#visibleSensors);
 		const person = personOf(subscriber.identity);
 		this.#releases = [
 			// A new sensor of the subscriber can change what one of its ids refers to.
 			context.onSensorChange(({ id, ownerId }) => {
 				if (this.#wildcards.length > 0 || (person !== null && ownerId === person.id)) this.#touch(id);
 			}),
-			this.#sight?.onChange((id) => this.#touch(id)) ?? (() => {}),
+			this.#visibleSensors?.onChange((id) => this.#touch(id)) ?? (() => {}),
 		];
 	}
 
@@ -115,7 +115,9 @@ export class LiveValues implements ViewerSink {
 	sees(sensorId: string): boolean {
 		const id = this.#context.ownership.resolveForReading(this.#subscriber.identity, sensorId);
 		return (
-			!this.#isClosed && this.#context.registry.lookup(id) !== undefined && this.#sight?.sees(id) !== false
+			!this.#isClosed &&
+			this.#context.registry.lookup(id) !== undefined &&
+			this.#visibleSensors?.sees(id) !== false
 		);
 	}
 
@@ -125,7 +127,7 @@ export class LiveValues implements ViewerSink {
 		this.#isClosed = true;
 		for (const release of this.#releases) release();
 		this.#viewing.close();
-		this.#sight?.close();
+		this.#visibleSensors?.close();
 	}
 
 	sendBatch(head: string, body: Buffer): void {
@@ -224,7 +226,8 @@ export class LiveValues implements ViewerSink {
 	/** Returns the attribute ids to subscribe to. A wildcard gives no attention to a sensor that lacks its attribute. */
 	#attributesOf(id: string): Set<string> {
 		const record = this.#context.registry.lookup(id);
-		const isListed = record !== undefined && record.status !== "offline" && this.#sight?.sees(id) !== false;
+		const isListed =
+			record !== undefined && record.status !== "offline" && this.#visibleSensors?.sees(id) !== false;
 		const applies = ({ attributeId, sensorId }: Selector): boolean =>
 			sensorId !== undefined ||
 			(isListed && (attributeId === undefined || hasAttribute(record, attributeId)));

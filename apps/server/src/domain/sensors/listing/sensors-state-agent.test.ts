@@ -12,14 +12,14 @@ import { type DirectoryListener, SensorsStateAgent } from "./sensors-state-agent
 /** A listener that maintains a sensor list from the updates it receives. */
 class Follower implements DirectoryListener {
 	readonly mode: "whole" | "changes";
-	readonly sight: VisibleSensors | null;
+	readonly visibleSensors: VisibleSensors | null;
 	readonly updates: DirectoryUpdate[] = [];
 	readonly list = new Map<string, SensorSummary>();
 	#agent: SensorsStateAgent | undefined;
 
-	constructor(mode: "whole" | "changes", sight: VisibleSensors | null = null) {
+	constructor(mode: "whole" | "changes", visibleSensors: VisibleSensors | null = null) {
 		this.mode = mode;
-		this.sight = sight;
+		this.visibleSensors = visibleSensors;
 	}
 
 	join(agent: SensorsStateAgent): this {
@@ -209,14 +209,14 @@ describe("SensorsStateAgent", () => {
 		const { add, agent, clock } = await start();
 		const record = add("mine");
 		add("public");
-		const sight = new VisibleSensors(
+		const visibleSensors = new VisibleSensors(
 			["public"],
 			() => {},
 			() => ALL_HISTORY,
 		);
 		const [some, whole] = [
-			new Follower("changes", sight).join(agent),
-			new Follower("whole", sight).join(agent),
+			new Follower("changes", visibleSensors).join(agent),
+			new Follower("whole", visibleSensors).join(agent),
 		];
 		const all = new Follower("changes").join(agent);
 		record.status = "online";
@@ -225,12 +225,12 @@ describe("SensorsStateAgent", () => {
 		expect([...some.list.keys()]).toEqual(["public"]);
 		expect([some.updates, whole.updates]).toEqual([[], []]);
 		expect(all.list.get("mine")!.status).toBe("online");
-		sight.set("mine", true);
+		visibleSensors.set("mine", true);
 		record.status = "offline";
 		agent.changed(record, "state");
 		await clock.advance(250);
 		for (const { list } of [some, whole]) expect(list.get("mine")!.status).toBe("offline");
-		sight.set("mine", false);
+		visibleSensors.set("mine", false);
 		await clock.advance(250);
 		for (const { list } of [some, whole]) expect([...list.keys()]).toEqual(["public"]);
 		expect(all.list.size).toBe(2);
@@ -238,16 +238,16 @@ describe("SensorsStateAgent", () => {
 
 	it("sends a new sensor in full to all listeners, even if one of them saw it first", async () => {
 		const { add, agent, clock } = await start();
-		const sight = new VisibleSensors(
+		const visibleSensors = new VisibleSensors(
 			[],
 			() => {},
 			() => ALL_HISTORY,
 		);
-		const some = new Follower("changes", sight).join(agent);
+		const some = new Follower("changes", visibleSensors).join(agent);
 		const all = new Follower("changes").join(agent);
 		const record = add("shared");
 		agent.changed(record, "state");
-		sight.set("shared", true);
+		visibleSensors.set("shared", true);
 		await clock.advance(250);
 		record.status = "online";
 		agent.changed(record, "state");

@@ -22,7 +22,7 @@ export interface DirectoryListener {
 	/** Whether the listener receives full summaries of changed sensors or only the changed fields. */
 	readonly mode: "whole" | "changes";
 	/** The sensors that the listener may see, or null if it may see all sensors. */
-	readonly sight: VisibleSensors | null;
+	readonly visibleSensors: VisibleSensors | null;
 	/** Receives the fields of a {@link DirectoryUpdate}, without the enclosing braces. */
 	update(fields: Buffer): void;
 	/** Signals that the listener can now request the full list, if it still needs it. */
@@ -145,9 +145,9 @@ export class SensorsStateAgent implements Worker {
 	}
 
 	/** Yields a summary of every visible sensor, computed lazily. */
-	*all(sight: VisibleSensors | null = null): Generator<SensorSummary> {
+	*all(visibleSensors: VisibleSensors | null = null): Generator<SensorSummary> {
 		for (const record of this.#registry.values())
-			if (sight?.sees(record.id) !== false) yield this.#redact(summarise(record, this.#attention));
+			if (visibleSensors?.sees(record.id) !== false) yield this.#redact(summarise(record, this.#attention));
 	}
 
 	/**
@@ -159,15 +159,15 @@ export class SensorsStateAgent implements Worker {
 		if (!this.#isHeld) this.#publishChanges(true);
 		if (this.#listeners.size === 0) this.#published.clear();
 		this.#listeners.add(listener);
-		const sighted = listener.sight?.onChange((id, isSeen) => this.#sighted(listener, id, isSeen));
+		const sighted = listener.visibleSensors?.onChange((id, isSeen) => this.#sighted(listener, id, isSeen));
 		if (sighted !== undefined) this.#unlisten.set(listener, sighted);
 		return this.fullList(listener);
 	}
 
 	/** Returns the full list for a listener that missed an update, or undefined as in {@link follow}. */
 	fullList(listener: DirectoryListener): Buffer | undefined {
-		const key = keyOf(listener.sight);
-		if (!this.#fullLists.has(key)) this.#beginWriting(listener.sight);
+		const key = keyOf(listener.visibleSensors);
+		if (!this.#fullLists.has(key)) this.#beginWriting(listener.visibleSensors);
 		const whole = this.#fullLists.get(key);
 		if (whole === undefined || this.#turnBytes > TURN_BYTES) {
 			this.#waiting.add(listener);
@@ -198,11 +198,11 @@ export class SensorsStateAgent implements Worker {
 	/**
 	 * Serialises the list of visible sensors. A long list is serialised in chunks, and changes are deferred meanwhile.
 	 */
-	#beginWriting(sight: VisibleSensors | null): void {
+	#beginWriting(visibleSensors: VisibleSensors | null): void {
 		if (this.#isWriting) return;
 		this.#isWriting = true;
 		const chunks: Buffer[] = [];
-		const writing = jsonChunks(this.#summaries(sight));
+		const writing = jsonChunks(this.#summaries(visibleSensors));
 		const isWritten = (): boolean => {
 			// Take two steps, so that a list of one chunk (the usual case) is completed in a single call.
 			for (let step = 0; step < 2; step++) {
@@ -211,7 +211,10 @@ export class SensorsStateAgent implements Worker {
 				else this.#isWriting = false;
 			}
 			if (!this.#isWriting)
-				this.#fullLists.set(keyOf(sight), joinChunks('"full":true,"sensors":[', chunks, '],"removed":[]'));
+				this.#fullLists.set(
+					keyOf(visibleSensors),
+					joinChunks('"full":true,"sensors":[', chunks, '],"removed":[]'),
+				);
 			return !this.#isWriting;
 		};
 		const resume = (): void => {
@@ -225,9 +228,9 @@ export class SensorsStateAgent implements Worker {
 	 * Yields the last published summary of each visible sensor, or a new summary if the sensor has no pending change.
 	 * Pending changes are sent later as differences from these summaries.
 	 */
-	*#summaries(sight: VisibleSensors | null): Generator<SensorSummary> {
+	*#summaries(visibleSensors: VisibleSensors | null): Generator<SensorSummary> {
 		for (const record of this.#registry.values()) {
-			if (sight?.sees(record.id) === false) continue;
+			if (visibleSensors?.sees(record.id) === false) continue;
 			const isUnpublished = this.#changed.has(record) || this.#paced.has(record);
 			const published = this.#published.get(record);
 			const summary =
@@ -310,14 +313,14 @@ export class SensorsStateAgent implements Worker {
 		const isEmpty = fresh.length + changes.length + removed.length === 0;
 		const ids = [...known.map(({ id }) => id), ...removed];
 		for (const listener of this.#listeners) {
-			const { mode, sight } = listener;
+			const { mode, visibleSensors } = listener;
 			if (mode === "changes" && isEmpty) continue;
-			if (sight === null || ids.every((id) => sight.sees(id)))
+			if (visibleSensors === null || ids.every((id) => visibleSensors.sees(id)))
 				listener.update(mode === "whole" ? whole() : differing());
 			else {
-				const seen = inSight(
+				const seen = onlyVisible(
 					mode === "whole" ? { sensors, removed } : { sensors: fresh, removed, changes },
-					sight,
+					visibleSensors,
 				);
 				if (seen !== undefined) listener.update(fields(seen)());
 			}
@@ -366,17 +369,17 @@ export class SensorsStateAgent implements Worker {
 	}
 }
 
-const keyOf = (sight: VisibleSensors | null): string => sight?.key ?? "";
+const keyOf = (visibleSensors: VisibleSensors | null): string => visibleSensors?.key ?? "";
 
 /** Returns the visible part of an update, or undefined if that is empty. */
-function inSight(
+function onlyVisible(
 	{ changes, removed, sensors }: DirectoryUpdate,
-	sight: VisibleSensors,
+	visibleSensors: VisibleSensors,
 ): DirectoryUpdate | undefined {
 	const seen = {
-		sensors: sensors.filter(({ sensor_id }) => sight.sees(sensor_id)),
-		removed: removed.filter((id) => sight.sees(id)),
-		...(changes && { changes: changes.filter(({ sensor_id }) => sight.sees(sensor_id)) }),
+		sensors: sensors.filter(({ sensor_id }) => visibleSensors.sees(sensor_id)),
+		removed: removed.filter((id) => visibleSensors.sees(id)),
+		...(changes && { changes: changes.filter(({ sensor_id }) => visibleSensors.sees(sensor_id)) }),
 	};
 	const count = seen.sensors.length + seen.removed.length + (seen.changes?.length ?? 0);
 	return count === 0 ? undefined : seen;
