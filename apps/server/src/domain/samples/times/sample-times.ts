@@ -263,8 +263,8 @@ export class SampleTimes {
 }
 
 /** Returns whether two values are equal, allowing for a stored number having been rounded to 32 bits. */
-function isEqual(kept: Sample, value: Sample): boolean {
-	if (typeof kept !== "number" || typeof value !== "number")
-		return JSON.stringify(kept) === JSON.stringify(value);
-	return Object.is(kept, value) || kept === Math.fround(value);
+function isEqual(stored: Sample, value: Sample): boolean {
+	if (typeof stored !== "number" || typeof value !== "number")
+		return JSON.stringify(stored) === JSON.stringify(value);
+	return Object.is(stored, value) || stored === Math.fround(value);
 }
