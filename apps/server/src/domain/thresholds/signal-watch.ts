@@ -34,7 +34,7 @@ export class SignalWatch implements SensorWatcher {
 	lastValue: number | null = null;
 	/** Server times at which the sensor was last online and the signal last had a sample, or watching began. */
 	onlineAt: number;
-	heardAt: number;
+	lastDataAt: number;
 	readonly #attributeId: string;
 	/** Schedules an evaluation. */
 	readonly #wake: () => void;
@@ -47,7 +47,7 @@ export class SignalWatch implements SensorWatcher {
 	#returnedAt: number | null = null;
 
 	constructor(attributeId: string, now: number, wake: () => void) {
-		this.onlineAt = this.heardAt = now;
+		this.onlineAt = this.lastDataAt = now;
 		this.#attributeId = attributeId;
 		this.#wake = wake;
 	}

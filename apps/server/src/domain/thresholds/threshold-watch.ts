@@ -63,11 +63,11 @@ export class ThresholdWatch implements Worker {
 		const hasData = samples.times.length > 0;
 		// A sleeping device may connect and leave between two evaluations.
 		watch.onlineAt = Math.max(status === "online" ? now : watch.onlineAt, record?.lastSeenAt ?? 0);
-		if (hasData) watch.heardAt = now;
+		if (hasData) watch.lastDataAt = now;
 		else if (!Number.isFinite(watch.newestTime)) watch.offsetMs = record?.clockOffsetMs ?? watch.offsetMs;
 		if (!hasData && !isResponsible(sensorId)) {
 			watch.newestTime = Number.NEGATIVE_INFINITY;
-			watch.heardAt = watch.onlineAt;
+			watch.lastDataAt = watch.onlineAt;
 			return;
 		}
 		const isActive = (...causes: AlarmCause[]): boolean => {
@@ -84,7 +84,7 @@ export class ThresholdWatch implements Worker {
 			thresholds.setState(id, { isArmed: false });
 			if (onOffline) raise("offline");
 		}
-		if (noDataS !== null && now - watch.heardAt >= noDataS * 1_000) raise("no_data");
+		if (noDataS !== null && now - watch.lastDataAt >= noDataS * 1_000) raise("no_data");
 	}
 
 	/** Returns a threshold's watch, or undefined if it was deleted or its owner may not see the sensor. */

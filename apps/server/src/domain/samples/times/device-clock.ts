@@ -168,9 +168,9 @@ export class DeviceClock implements SampleClock {
 
 	/** Returns whether a counter has continued without a reset. Backlogs and resent samples count as continuing. */
 	#continues(reported: number, arrived: number): boolean {
-		const heardFor = arrived - this.#setAt;
-		const unitMs = unitOf(heardFor / (reported - this.#firstReported));
-		if (heardFor >= UNIT_KNOWN_MS && unitMs !== undefined && unitMs !== this.#unitMs) {
+		const elapsedMs = arrived - this.#setAt;
+		const unitMs = unitOf(elapsedMs / (reported - this.#firstReported));
+		if (elapsedMs >= UNIT_KNOWN_MS && unitMs !== undefined && unitMs !== this.#unitMs) {
 			this.#unitMs = unitMs;
 			return false;
 		}

@@ -3,8 +3,8 @@ import { summarise } from "../listing/summarise.ts";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
 
 /** Creates a connection with the given join and last-message times. */
-const connection = (joinedAt: number, heardAt: number) =>
-	Object.assign(new TestDevice(), { joinedAt, heardAt });
+const connection = (joinedAt: number, lastFrameAt: number) =>
+	Object.assign(new TestDevice(), { joinedAt, lastFrameAt });
 const calm = { level: () => "none" as const };
 
 describe("a sensor's summary", () => {
@@ -16,9 +16,9 @@ describe("a sensor's summary", () => {
 		await join("s", second);
 		record.lastSeenAt = 6_000;
 		expect(summarise(record, calm)).not.toHaveProperty("connections");
-		first.heardAt = 6_500;
+		first.lastFrameAt = 6_500;
 		expect(summarise(record, calm).connections).toBe(2);
-		record.lastSeenAt = second.heardAt = 200_000;
+		record.lastSeenAt = second.lastFrameAt = 200_000;
 		expect(summarise(record, calm).connections).toBe(1);
 		sensors.get().detach(record, second);
 		expect(summarise(record, calm).connections).toBe(1);

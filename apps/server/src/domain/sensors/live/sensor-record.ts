@@ -36,7 +36,7 @@ export interface DeviceLink {
 	readonly clockOffset: OffsetEstimate | null;
 	/** Server times in ms of the join and of the last message. Absent if the channel does not track them. */
 	readonly joinedAt?: number;
-	readonly heardAt?: number;
+	readonly lastFrameAt?: number;
 }
 
 /** The other node that owns a sensor. */
@@ -132,7 +132,7 @@ export class SensorRecord {
 		for (const { joinedAt = 0 } of this.devices) since = Math.max(since, joinedAt);
 		since = Math.max(since, (this.lastSeenAt ?? 0) - FEEDING_MS);
 		let count = 0;
-		for (const { heardAt = 0 } of this.devices) if (heardAt > since) count++;
+		for (const { lastFrameAt = 0 } of this.devices) if (lastFrameAt > since) count++;
 		return count;
 	}
 
