@@ -6,8 +6,8 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
 /** Feeds one frame every `stepMs`, and returns the corrected times relative to the first arrival. */
-function interpret(clock: DeviceClock, told: readonly number[], stepMs: number, from = NOW): number[] {
-	return told.map((time, k) => {
+function interpret(clock: DeviceClock, reported: readonly number[], stepMs: number, from = NOW): number[] {
+	return reported.map((time, k) => {
 		clock.observeFrame(time, from + k * stepMs);
 		return clock.timeOf(time) - from;
 	});
@@ -55,14 +55,16 @@ describe("DeviceClock", () => {
 	it("aligns a frame by its newest sample", () => {
 		const clock = new DeviceClock();
 		clock.observeFrame(9_000, NOW);
-		expect([7_000, 8_000, 9_000].map((told) => clock.timeOf(told) - NOW)).toEqual([-2_000, -1_000, 0]);
+		expect([7_000, 8_000, 9_000].map((reported) => clock.timeOf(reported) - NOW)).toEqual([
+			-2_000, -1_000, 0,
+		]);
 	});
 
 	it("continues when an uptime wraps after 49 days, and when the device restarts", () => {
 		const clock = new DeviceClock();
 		const wrap = 2 ** 32;
-		const told = [wrap - 2_000, wrap - 1_000, 0, 1_000, 2_000];
-		expect(interpret(clock, told, 1_000)).toEqual([0, 1_000, 2_000, 3_000, 4_000]);
+		const reported = [wrap - 2_000, wrap - 1_000, 0, 1_000, 2_000];
+		expect(interpret(clock, reported, 1_000)).toEqual([0, 1_000, 2_000, 3_000, 4_000]);
 		expect(interpret(clock, every(1_000, 80, 3_000), 1_000, NOW + 5_000)).toEqual(every(1_000, 80, 0));
 		expect(interpret(clock, [300, 1_300], 1_000, NOW + 90_000)).toEqual([0, 1_000]);
 	});
@@ -118,8 +120,8 @@ describe("a clock that was set back", () => {
 	it("is not inferred from a backlog that follows live data, or from resent samples", () => {
 		const clock = new DeviceClock();
 		const { setting } = clock;
-		const told = [9, 0, 1, 2, 4, 3, 3, 4, 5, 6, 7, 8, 7, 8].map((n) => NOW - (9 - n) * 10_000);
-		expect(interpret(clock, told, 20)).toEqual(told.map((time) => time - NOW));
+		const reported = [9, 0, 1, 2, 4, 3, 3, 4, 5, 6, 7, 8, 7, 8].map((n) => NOW - (9 - n) * 10_000);
+		expect(interpret(clock, reported, 20)).toEqual(reported.map((time) => time - NOW));
 		expect(clock.setting).toBe(setting);
 	});
 

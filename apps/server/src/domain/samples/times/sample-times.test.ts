@@ -18,9 +18,9 @@ class Fed {
 	/** Feeds one frame of [time, value] samples. Returns their assigned times, with null for duplicates. */
 	frame(arrived: number, samples: readonly (readonly [number, Sample])[], stepMs = 0): (number | null)[] {
 		this.clock.frame++;
-		return samples.map(([told, sample], k) => {
+		return samples.map(([reported, sample], k) => {
 			const step = k === 0 ? 0 : stepMs;
-			const time = this.attribute.times.place(T + told, sample, T + arrived, this.clock, step);
+			const time = this.attribute.times.place(T + reported, sample, T + arrived, this.clock, step);
 			if (Number.isNaN(time)) return null;
 			this.attribute.append(time, sample, T + arrived);
 			return time - T;
@@ -61,10 +61,10 @@ describe("samples with the same timestamp", () => {
 		const belt = new Fed("ecg", 130);
 		const packet = 73 / 0.13;
 		for (let n = 0; n < 20; n++) {
-			const told = Math.round(n * packet) + (n % 3) * 15;
+			const reported = Math.round(n * packet) + (n % 3) * 15;
 			belt.frame(
-				told + 30,
-				Array.from({ length: 73 }, () => [told, 0.1] as const),
+				reported + 30,
+				Array.from({ length: 73 }, () => [reported, 0.1] as const),
 			);
 		}
 		const { times } = belt;
@@ -117,14 +117,14 @@ describe("samples with the same timestamp", () => {
 describe("samples with fractional timestamps", () => {
 	it("keep their fraction if they are less than a millisecond apart, even without a declared rate", () => {
 		const muscle = new Fed("emg");
-		const told = Array.from({ length: 4_096 }, (_, k) => (k * 1_000) / 2_048);
-		for (let k = 0; k < told.length; k += 64)
+		const reported = Array.from({ length: 4_096 }, (_, k) => (k * 1_000) / 2_048);
+		for (let k = 0; k < reported.length; k += 64)
 			muscle.frame(
-				told[k + 63]!,
-				told.slice(k, k + 64).map((time) => [time, 0] as const),
+				reported[k + 63]!,
+				reported.slice(k, k + 64).map((time) => [time, 0] as const),
 			);
 		expect(muscle.times).toHaveLength(4_096);
-		expect(Math.max(...muscle.times.map((time, k) => Math.abs(time - told[k]!)))).toBeLessThan(0.001);
+		expect(Math.max(...muscle.times.map((time, k) => Math.abs(time - reported[k]!)))).toBeLessThan(0.001);
 	});
 
 	it("are produced by spreading fast samples within the millisecond that the device reports", () => {

@@ -21,7 +21,7 @@ export interface TimedAttribute {
 /** The most recent late sample. */
 interface LateSample {
 	/** Its reported time and its assigned time, in ms. */
-	readonly told: number;
+	readonly reported: number;
 	readonly time: number;
 	readonly sample: Sample;
 	readonly frame: number;
@@ -200,14 +200,14 @@ export class SampleTimes {
 	/** Returns the time of a sample that is older than the newest one, or NaN if it is a resend. */
 	#placeLate(reported: number, sample: Sample, frame: number, stepMs: number): number {
 		const last = this.#late;
-		const isTogether = last !== null && last.told === reported;
+		const isTogether = last !== null && last.reported === reported;
 		const isNew = isTogether && last.isNew && last.frame === frame;
 		const position = isNew ? -1 : this.#find(reported, sample, isTogether);
 		const isSame = isTogether && last.frame !== frame && isEqual(last.sample, sample);
 		this.#repeated = position + 1;
 		const isKnown = position >= 0 || isSame;
 		const time = isTogether && !isKnown ? last.time + stepMs : reported;
-		this.#late = { told: reported, time, sample, frame, isNew: !isKnown };
+		this.#late = { reported, time, sample, frame, isNew: !isKnown };
 		return isKnown ? Number.NaN : this.#quantise(time);
 	}
 
