@@ -137,14 +137,14 @@ export class SampleTimes {
 		if (isSetBack) return this.#handleSetBack(reported, arrived);
 		if (reported > this.#reported) return this.#next(reported, sample);
 		if (reported < this.#reported || this.#repeatsNewest(reported, sample, isOther))
-			return this.#placeLate(reported, sample, clock.frame, stepMs || this.#usualStepMs(sample, arrived));
+			return this.#placeLate(reported, sample, clock.frame, stepMs || this.#typicalStepMs(sample, arrived));
 		this.#packets ??= new PacketTimes(
 			reported,
 			ring.lastTime,
 			ring.head - 1,
 			this.#mayBeFine ? CLOSEST_FINE_MS : CLOSEST_MS,
 		);
-		return this.#after(this.#packets.add(stepMs || this.#usualStepMs(sample, arrived)));
+		return this.#after(this.#packets.add(stepMs || this.#typicalStepMs(sample, arrived)));
 	}
 
 	/** Returns the time of a sample that is newer than all previous ones. */
@@ -238,7 +238,7 @@ export class SampleTimes {
 	}
 
 	/** Returns the spacing for a sample that has the same timestamp as the previous one. */
-	#usualStepMs(sample: Sample, arrived: number): number {
+	#typicalStepMs(sample: Sample, arrived: number): number {
 		const { arrivedAt, meta, type } = this.#attribute;
 		const beatMs = this.#beatMs(sample);
 		if (beatMs > 0) return beatMs;
