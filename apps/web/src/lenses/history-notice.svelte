@@ -10,10 +10,7 @@ import { session } from "../stores/session.svelte.ts";
 const { sensors }: { sensors: readonly SensorSummary[] } = $props();
 
 /** The time being viewed, if it is beyond the reach of the time control. Otherwise undefined. */
-const at = $derived.by(() => {
-	pulse.tick;
-	return viewClock.behindMs() > REACH_MS ? viewClock.end() : undefined;
-});
+const at = $derived(pulse.poll(() => (viewClock.behindMs() > REACH_MS ? viewClock.end() : undefined)));
 const href = $derived.by(() => {
 	if (at === undefined) return "";
 	const [from, to] = [at - viewClock.windowMs, at].map((ms) => new Date(ms).toISOString());

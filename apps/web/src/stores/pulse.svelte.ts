@@ -18,6 +18,12 @@ class Pulse {
 	get tick(): number {
 		return this.#tick;
 	}
+
+	/** Returns a value that is not reactive, such as the time, and makes the caller depend on the ticks. */
+	poll<T>(read: () => T): T {
+		this.#tick;
+		return read();
+	}
 }
 
 export const pulse = new Pulse();

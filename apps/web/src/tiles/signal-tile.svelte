@@ -104,10 +104,7 @@ const subject = $derived(
 // The server has no history of the playground's signals.
 const hasSlowTrend = $derived(subject?.isSlow === true && fields.length <= 1 && !playgroundClock);
 const drawable = $derived(type !== undefined && type.shape !== "structured" && type.tile !== "event");
-const facts = $derived.by(() => {
-	pulse.tick;
-	return factsNow();
-});
+const facts = $derived(pulse.poll(() => factsNow()));
 const transitMs = $derived((sensor?.window_ms ?? 0) + deliveryMs + TRANSIT_MS);
 // Updating the summary every two seconds is enough for screen readers.
 const slow = $derived(Math.floor(pulse.tick / 8));

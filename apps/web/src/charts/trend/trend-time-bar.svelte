@@ -23,10 +23,7 @@ const { axis, ownMs }: Props = $props();
 
 syncClockWithUrl({ isWindow: isTrendWindow, ownMs: () => ownMs });
 
-const behind = $derived.by(() => {
-	pulse.tick;
-	return viewClock.behindMs();
-});
+const behind = $derived(pulse.poll(() => viewClock.behindMs()));
 const step = $derived(axis.windowMs / 2);
 const windowText = (ms: number): string => (duration(ms) === "1 d" ? "24 h" : duration(ms));
 </script>

@@ -10,10 +10,7 @@ import { duration } from "../../text/duration.ts";
 syncClockWithUrl({ isWindow: (ms) => WINDOWS.includes(ms) });
 
 const live = $derived(viewClock.mode === "live");
-const behind = $derived.by(() => {
-	pulse.tick;
-	return viewClock.behindMs();
-});
+const behind = $derived(pulse.poll(() => viewClock.behindMs()));
 const step = $derived(viewClock.windowMs / 2);
 </script>
 

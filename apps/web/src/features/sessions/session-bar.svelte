@@ -16,10 +16,7 @@ const { live, isOnStage = false }: { live: RoomSession; isOnStage?: boolean } = 
 const { guided, lastGuidedId } = $derived(live);
 const asking = new Attempt();
 let dismissedId = $state<string>();
-const now = $derived.by(() => {
-	pulse.tick;
-	return session.serverNow();
-});
+const now = $derived(pulse.poll(() => session.serverNow()));
 const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === person.me?.id) === true);
 </script>
 

@@ -87,10 +87,7 @@ peopleNames.follow(() => compared);
 const names = $derived(personNames(memberIds, compared, (id) => peopleNames.of(id)));
 const name = (sensorId: string): string => names.get(sensorId) ?? sensorId;
 
-const now = $derived.by(() => {
-	pulse.tick;
-	return session.serverNow();
-});
+const now = $derived(pulse.poll(() => session.serverNow()));
 
 const old = $derived(update !== undefined && !held && now - receivedAt > STALE_MS);
 </script>

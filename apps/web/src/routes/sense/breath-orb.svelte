@@ -7,10 +7,7 @@ const { buffer }: { buffer: StreamBuffer } = $props();
 /** Scale of the orb at full exhalation, relative to full inhalation. */
 const EMPTY = 0.45;
 
-const size = $derived.by(() => {
-	pulse.tick;
-	return EMPTY + ((1 - EMPTY) * (buffer.latest() || 0)) / 100;
-});
+const size = $derived(pulse.poll(() => EMPTY + ((1 - EMPTY) * (buffer.latest() || 0)) / 100));
 </script>
 
 <span class="flex-none size-18 rounded-full border border-line" aria-hidden="true"

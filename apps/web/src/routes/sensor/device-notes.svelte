@@ -7,10 +7,7 @@ import { recentRefusal, sharedSensorWarning } from "./device-warnings.ts";
 
 const { sensor }: { sensor: SensorSummary } = $props();
 
-const now = $derived.by(() => {
-	pulse.tick;
-	return session.serverNow();
-});
+const now = $derived(pulse.poll(() => session.serverNow()));
 const refusal = $derived(recentRefusal(sensor, now));
 const shared = $derived(sharedSensorWarning(sensor));
 </script>

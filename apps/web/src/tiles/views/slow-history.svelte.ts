@@ -24,10 +24,7 @@ export class SlowHistory {
 		const sensorId = $derived(subject().sensor.sensor_id);
 		const attributeId = $derived(subject().attribute.attribute_id);
 		/** Number of days since 1970. Another request is needed only when this changes. */
-		const day = $derived.by(() => {
-			pulse.tick;
-			return Math.ceil(viewClock.end() / MAX_SPAN_MS);
-		});
+		const day = $derived(pulse.poll(() => Math.ceil(viewClock.end() / MAX_SPAN_MS)));
 		// Reading again after a reconnection fills in the samples that were missed.
 		const isConnected = $derived(session.state === "open");
 

@@ -16,10 +16,7 @@ const isSmall = new MediaQuery("(max-width: 760px), (max-height: 600px)");
 const maxShown = $derived(isSmall.current ? 1 : 3);
 
 const attempt = new Attempt();
-const now = $derived.by(() => {
-	pulse.tick;
-	return session.serverNow();
-});
+const now = $derived(pulse.poll(() => session.serverNow()));
 const others = $derived(alarms.unseen.length - maxShown);
 const seen = (id: string, more: ThresholdChange = {}) =>
 	attempt.run(() => thresholdApi.change(id, { acknowledged: true, ...more }));

@@ -41,10 +41,7 @@ function recentIntervals({ lastTime, offsetMs, ring }: StreamBuffer): number[] {
 	return rr;
 }
 
-const step = $derived.by(() => {
-	pulse.tick;
-	return Math.floor(session.serverNow() / COHERENCE.stepMs);
-});
+const step = $derived(pulse.poll(() => Math.floor(session.serverNow() / COHERENCE.stepMs)));
 const result = $derived.by(() => {
 	const current = sensorId === undefined ? undefined : buffer;
 	step;
