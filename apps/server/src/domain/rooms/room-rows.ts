@@ -1,6 +1,7 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Selectable } from "kysely";
 import { type Kysely, sql } from "kysely";
+import { jsonArrayFrom } from "kysely/helpers/postgres";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
@@ -10,7 +11,7 @@ import type { WithEvent } from "./room.ts";
 import { type Departure, Room, type RoomEvent, revokesTickets } from "./room.ts";
 import { RoomGuestRows } from "./room-guest-rows.ts";
 import { type RoomDetails, roomDetails } from "./room-resources.ts";
-import { GrantRows } from "./sharing/grant-rows.ts";
+import { GrantRows, selectGrants, toSharing } from "./sharing/grant-rows.ts";
 import type { RoomGuestsTable } from "./tables.ts";
 
 const UNIQUE_VIOLATION = "23505";
@@ -52,23 +53,42 @@ export class RoomRows {
 		this.#database = database;
 		this.#outbox = outbox;
 		const withEvent: WithEvent = (roomId, event) => this.#withOutbox(roomId, event);
-		this.guests = new RoomGuestRows(database, withEvent);
+		this.guests = new RoomGuestRows(withEvent);
 		this.grants = new GrantRows(database, outbox);
 	}
 
-	/** Returns all rooms that are not deleted, or one of them, with members and sensors. */
+	/**
+	 * Returns all rooms that are not deleted, or one of them, with members and sensors. Every node calls this for each
+	 * room event, so it is a single query, which also reads one consistent state.
+	 */
 	async read(id?: string): Promise<Room[]> {
+		const isInRoom = (table: string) => sql<boolean>`${sql.table(table)}.room_id = rooms.id`;
 		const rows = await this.#kysely
 			.selectFrom("rooms")
 			.select(["id", "owner_id", "join_code", "created_at", "updated_at", ...DETAILS])
-			.select(({ selectFrom }) =>
-				selectFrom("room_docs").select("ticket").whereRef("room_id", "=", "rooms.id").as("ticket"),
-			)
+			.select(({ selectFrom }) => [
+				selectFrom("room_docs").select("ticket").where(isInRoom("room_docs")).as("ticket"),
+				jsonArrayFrom(
+					selectFrom("room_memberships as m")
+						.select(["user_id", "role", "is_uninvited"])
+						.where(isInRoom("m")),
+				).as("members"),
+				jsonArrayFrom(
+					selectFrom("room_guests as g")
+						.innerJoin("guests", "guests.id", "guest_id")
+						.selectAll("g")
+						.where(isInRoom("g")),
+				).as("guests"),
+				jsonArrayFrom(
+					selectFrom("room_join_requests as r").selectAll().where(isInRoom("r")).orderBy("expires_at"),
+				).as("requests"),
+				jsonArrayFrom(selectGrants(this.#kysely).where(isInRoom("g"))).as("grants"),
+			])
 			.where("deleted_at", "is", null)
 			.$if(id !== undefined, (query) => query.where("id", "=", id!))
 			.execute();
-		const rooms = new Map<string, Room>();
-		for (const { created_at, id, join_code, owner_id, ticket, updated_at, ...details } of rows) {
+		return rows.map(({ grants, guests, members, requests, ticket, ...row }) => {
+			const { created_at, id, join_code, owner_id, updated_at, ...details } = row;
 			const room = new Room({
 				id,
 				details,
@@ -78,26 +98,16 @@ export class RoomRows {
 				ledElsewhere: ticket === null ? null : (readTicket(ticket)?.rights ?? null),
 			});
 			room.updatedAt = updated_at;
-			rooms.set(id, room);
-		}
-		const members = this.#kysely
-			.selectFrom("room_memberships")
-			.select(["room_id", "user_id", "role", "is_uninvited"])
-			.$if(id !== undefined, (query) => query.where("room_id", "=", id!));
-		for (const { is_uninvited, role, room_id, user_id } of await members.execute()) {
-			rooms.get(room_id)?.members.set(user_id, role);
-			if (is_uninvited) rooms.get(room_id)?.uninvited.add(user_id);
-		}
-		for (const row of await this.guests.read(id)) addGuest(rooms.get(row.room_id), row);
-		const requests = this.#kysely
-			.selectFrom("room_join_requests")
-			.selectAll()
-			.$if(id !== undefined, (query) => query.where("room_id", "=", id!))
-			.orderBy("expires_at");
-		for (const row of await requests.execute()) rooms.get(row.room_id)?.joinRequests.set(row.person_id, row);
-		for (const { roomId, sensorId, sharing } of await this.grants.read({ roomId: id }))
-			rooms.get(roomId)?.setSharing(sensorId, sharing);
-		return [...rooms.values()];
+			for (const { is_uninvited, role, user_id } of members) {
+				room.members.set(user_id, role);
+				if (is_uninvited) room.uninvited.add(user_id);
+			}
+			for (const guest of guests) addGuest(room, guest);
+			for (const request of requests)
+				room.joinRequests.set(request.person_id, { ...request, expires_at: new Date(request.expires_at) });
+			for (const grant of grants) room.setSharing(grant.sensor_id, toSharing(grant));
+			return room;
+		});
 	}
 
 	/** Returns the id of the room that has a join code. The room may be deleted. */
@@ -317,8 +327,7 @@ export class RoomRows {
 
 const isTaken = (error: unknown): boolean => (error as { code?: unknown }).code === UNIQUE_VIOLATION;
 
-function addGuest(room: Room | undefined, row: Selectable<RoomGuestsTable>): void {
-	if (room === undefined) return;
+function addGuest(room: Room, row: Selectable<RoomGuestsTable>): void {
 	const { blocked_code, guest_id, is_uninvited, role, was_viewer } = row;
 	if (role === null)
 		return void room.guestDepartures.set(guest_id, { wasViewer: was_viewer, blockedCode: blocked_code });

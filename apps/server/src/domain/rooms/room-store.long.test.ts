@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import path from "node:path";
 import { type RoomRole, SensoctoError } from "@sensocto/protocol";
 import { FakeClock, launchProcess, type SeededRng, withSeed } from "@sensocto/testkit";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
 import {
 	startTemporaryDatabase,
@@ -337,6 +337,32 @@ describe("RoomStore", () => {
 		const deleted = await near.make(accounts[0]!, DETAILS);
 		await near.remove(deleted);
 		expect(await far.loadByCode(deleted.joinCode)).toBeUndefined();
+	});
+
+	it("follows another node's event with one query, which restores the whole room", async () => {
+		const [near, far] = [await open(undefined, false), await open(undefined, false)];
+		const room = await near.store.make(accounts[0]!, DETAILS);
+		await near.store.join(room, { id: accounts[1]!, isGuest: false }, "viewer");
+		for (const sensorId of SENSORS) await near.sharing.beginVisit(room, sensorId);
+		await near.sharing.endVisit(room, "lamp");
+		const request = {
+			room_id: room.id,
+			person_id: "cy",
+			name: "Cy",
+			is_viewer: false,
+			is_declined: false,
+			expires_at: new Date(1_700_000_000_123),
+		};
+		const { kysely } = database.get();
+		await kysely.insertInto("room_join_requests").values(request).execute();
+
+		const queries = vi.spyOn(kysely.getExecutor(), "executeQuery");
+		await far.store.follow(room.id, { kind: "changed" });
+		expect(queries).toHaveBeenCalledOnce();
+		queries.mockRestore();
+		const { joinRequests, members, sharing } = far.store.get(room.id);
+		expect([members, sharing, [...joinRequests.values()]]).toEqual([room.members, room.sharing, [request]]);
+		expect(sharing.get("lamp")?.leftAt).toEqual(expect.any(Number));
 	});
 
 	it("keeps a visiting sensor that was added permanently meanwhile, and removes the others", async () => {

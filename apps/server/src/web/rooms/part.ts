@@ -117,8 +117,9 @@ export function roomEndpointsPart(
 		if (!room.isLobby) for (const channel of inLobby) channel.happened(room, event);
 	});
 	sensors.onChange(({ id }) => {
-		for (const [roomId, channels] of inRoom)
-			if (store.find(roomId)?.sensors.has(id)) for (const channel of channels) channel.sensorChanged(id);
+		for (const [{ id: roomId }] of ownership.thing(id).rooms)
+			if (store.find(roomId)?.sensors.has(id))
+				for (const channel of inRoom.get(roomId) ?? []) channel.sensorChanged(id);
 	});
 	annotations.onChange((roomId, event) => {
 		for (const channel of inRoom.get(roomId) ?? []) channel.annotationChanged(event);

@@ -1,4 +1,4 @@
-import { type Kysely, sql } from "kysely";
+import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
@@ -32,6 +32,32 @@ export interface SensorTransaction {
 	write(roomId: string, sharing: Sharing | undefined, event: RoomEvent): Promise<void>;
 }
 
+/** Starts a query for grants, as `g`. Permanent sensors come first, in the order in which they were added. */
+export const selectGrants = (db: Kysely<Schema>) =>
+	db
+		.selectFrom("sensor_grants as g")
+		.leftJoin("room_sensors as s", (join) =>
+			join.onRef("s.room_id", "=", "g.room_id").onRef("s.sensor_id", "=", "g.sensor_id"),
+		)
+		.selectAll("g")
+		.select("s.added_at")
+		.orderBy("s.added_at");
+
+type GrantRow = Omit<Selectable<Schema["sensor_grants"]>, "left_at"> &
+	Record<"added_at" | "left_at", Date | string | null>;
+
+/** Converts a row of {@link selectGrants}. Its dates are strings if it was aggregated as JSON. */
+export const toSharing = (row: GrantRow): Sharing => ({
+	owner: row.owner_id,
+	terms: row.terms,
+	grants: row.grants,
+	isPaused: row.is_paused,
+	isHidden: row.is_hidden,
+	wasStopped: row.was_stopped,
+	isPermanent: row.added_at !== null,
+	leftAt: row.left_at === null ? null : new Date(row.left_at).getTime(),
+});
+
 /** Database access for the grants in `sensor_grants`, and for the rooms' permanent sensors in `room_sensors`. */
 export class GrantRows {
 	readonly #database: DatabaseRef;
@@ -45,34 +71,19 @@ export class GrantRows {
 	/** Returns the matching rows, including those of deleted rooms. */
 	async read({ owner, roomId, sensorId }: GrantFilter, db = this.#kysely): Promise<StoredSharing[]> {
 		if (roomId !== undefined && !UUID.test(roomId)) return [];
-		const rows = await db
-			.selectFrom("sensor_grants as g")
+		const rows = await selectGrants(db)
 			.innerJoin("rooms", "rooms.id", "g.room_id")
-			.leftJoin("room_sensors as s", (join) =>
-				join.onRef("s.room_id", "=", "g.room_id").onRef("s.sensor_id", "=", "g.sensor_id"),
-			)
-			.selectAll("g")
-			.select(["rooms.name", "rooms.deleted_at", "s.added_at"])
+			.select(["rooms.name", "rooms.deleted_at"])
 			.$if(roomId !== undefined, (query) => query.where("g.room_id", "=", roomId!))
 			.$if(sensorId !== undefined, (query) => query.where("g.sensor_id", "=", sensorId!))
 			.$if(owner !== undefined, (query) => query.where("g.owner_id", "=", owner!))
-			.orderBy("s.added_at")
 			.execute();
 		return rows.map((row) => ({
 			roomId: row.room_id,
 			roomName: row.name,
 			roomDeletedAt: row.deleted_at?.getTime() ?? null,
 			sensorId: row.sensor_id,
-			sharing: {
-				owner: row.owner_id,
-				terms: row.terms,
-				grants: row.grants,
-				isPaused: row.is_paused,
-				isHidden: row.is_hidden,
-				wasStopped: row.was_stopped,
-				isPermanent: row.added_at !== null,
-				leftAt: row.left_at?.getTime() ?? null,
-			},
+			sharing: toSharing(row),
 		}));
 	}
 
