@@ -35,6 +35,21 @@ describe("BreathRate", () => {
 		}
 	});
 
+	it.each([4, 25])("tells random drift from slow breathing on top of it at %i samples per second", (rate) => {
+		const shareWithRate = (amplitude: number): number => {
+			const [breath, random] = [new BreathRate({ samplingRateHz: rate }), noise()];
+			let [drift, known] = [0, 0];
+			for (let index = 0; index < 3_600 * rate; index++) {
+				drift += random() / Math.sqrt(rate);
+				breath.push(drift + amplitude * wave(6)(index / rate));
+				if (breath.rate !== undefined) known++;
+			}
+			return known / (3_600 * rate);
+		};
+		expect(shareWithRate(0)).toBeLessThan(0.02);
+		expect(shareWithRate(4)).toBeGreaterThan(0.95);
+	});
+
 	it.each([4, 25, 125])(
 		"returns no rate for a square wave or for steps at %i samples per second",
 		(samplingRateHz) => {

@@ -1,5 +1,6 @@
 import { Biquad } from "./biquad.ts";
 import { median } from "./median.ts";
+import { SampleRing } from "./sample-ring.ts";
 
 /** Respiration band in Hz: 4 to 54 breaths per minute. */
 const BAND_HZ = [0.07, 0.9] as const;
@@ -23,6 +24,13 @@ const MAX_INTERVAL_S = 15;
 const STEP = { samples: 6, share: 0.7 } as const;
 /** Maximum deviation of most intervals from their median, as a fraction. Drift swings without a rhythm. */
 const MAX_DEVIATION = 0.2;
+/**
+ * Random drift sometimes swings regularly by chance, below `hz`. Such a slow rhythm needs either `share` of the band
+ * power that a sine wave would have, or slopes that repeat with this `correlation` over the last `cycles`.
+ */
+const SLOW = { hz: 0.25, share: 0.9, correlation: 0.5, cycles: 5 } as const;
+/** Approximate sampling rate at which cycles are compared, in Hz. */
+const TRACE_HZ = 5;
 /** Maximum time without a finite sample, in seconds. */
 const GAP_S = 2;
 
@@ -42,6 +50,9 @@ export class BreathRate {
 	readonly #lowPass: Biquad;
 	readonly #gain: number;
 	readonly #intervals: number[] = [];
+	/** Every `#stride`-th sample of the filtered signal. */
+	readonly #trace = new SampleRing((SLOW.cycles + 1) * MAX_INTERVAL_S * TRACE_HZ);
+	readonly #stride: number;
 	#samples = 0;
 	#missing = 0;
 	#started = false;
@@ -64,6 +75,7 @@ export class BreathRate {
 		this.#highPass = Biquad.highPass(this.#rateHz, BAND_HZ[0]);
 		this.#lowPass = Biquad.lowPass(this.#rateHz, BAND_HZ[1]);
 		this.#gain = 1 / (POWER_S * this.#rateHz);
+		this.#stride = Math.round(this.#rateHz / TRACE_HZ);
 	}
 
 	/** Adds one sample and returns whether a breath starts at it. A non-finite value counts as a gap. */
@@ -77,6 +89,7 @@ export class BreathRate {
 		if (!this.#started) this.#start(x);
 		this.#samples++;
 		const y = this.#lowPass.push(this.#highPass.push(x));
+		if (this.#samples % this.#stride === 0) this.#trace.push(y);
 		const all = this.#drift.push(x);
 		const gain = Math.max(this.#gain, 1 / this.#samples);
 		this.#bandPower += gain * (y * y - this.#bandPower);
@@ -119,6 +132,7 @@ export class BreathRate {
 		this.#drift.reset(level);
 		this.#highPass.reset(level);
 		this.#lowPass.reset();
+		this.#trace.reset();
 	}
 
 	#swing(y: number): boolean {
@@ -140,7 +154,30 @@ export class BreathRate {
 		const regular = this.#intervals.filter(
 			(each) => Math.abs(each - typical) <= Math.max(1, MAX_DEVIATION * typical),
 		);
-		this.#rate = regular.length > this.#intervals.length / 2 ? (60 * this.#rateHz) / typical : undefined;
+		const hasRhythm = regular.length > this.#intervals.length / 2 && !this.#mayBeDrift(typical);
+		this.#rate = hasRhythm ? (60 * this.#rateHz) / typical : undefined;
 		return true;
+	}
+
+	/** Whether swings with this period, in samples, may be random drift. */
+	#mayBeDrift(period: number): boolean {
+		const hz = this.#rateHz / period;
+		// The ratio of the two high-pass filters' power gains.
+		const sineShare = (hz ** 4 + DRIFT_HZ ** 4) / (hz ** 4 + BAND_HZ[0] ** 4);
+		if (hz >= SLOW.hz || this.quality >= SLOW.share * sineShare) return false;
+		// Unlike its values, the slopes of a random walk are uncorrelated.
+		const [trace, lag] = [this.#trace, Math.round(period / this.#stride)];
+		const span = Math.round(lag / 8);
+		let [product, power, earlierPower] = [0, 0, 0];
+		for (let i = Math.max(trace.oldest + lag + span, trace.next - SLOW.cycles * lag); i < trace.next; i++) {
+			const [slope, earlier] = [
+				trace.at(i) - trace.at(i - span),
+				trace.at(i - lag) - trace.at(i - lag - span),
+			];
+			product += slope * earlier;
+			power += slope * slope;
+			earlierPower += earlier * earlier;
+		}
+		return product <= SLOW.correlation * Math.sqrt(power * earlierPower);
 	}
 }
