@@ -106,6 +106,15 @@ describe("BeatDecider", () => {
 		expect(found.at(-1)).toBe(last + INTERVAL);
 	});
 
+	it("does not search back in a pause that recurs after every second beat", () => {
+		const { decider, found, last } = started();
+		const beats = [0.5, 2.2, 2.7].map((intervals) => last + intervals * INTERVAL);
+		for (const index of beats) decider.consider(candidate(index), true);
+		decider.consider(candidate(last + 3.5 * INTERVAL, { energy: 0.25, match: 0.6 }), true);
+		decider.advance(last + 4.3 * INTERVAL);
+		expect(found.slice(-3)).toEqual(beats);
+	});
+
 	it("stores only a bounded number of the latest rejected peaks", () => {
 		const { decider, found, last } = started();
 		decider.consider(candidate(last + 110, { energy: 0.3, match: 0.6 }), true);

@@ -137,6 +137,9 @@ export class BeatDecider {
 			this.#resolveDoubtful(undefined);
 			return;
 		}
+		// In bigeminy, short and long intervals alternate, so the median does not predict the next one.
+		const alternate = this.#intervals.at(-2) ?? 0;
+		if (this.#since(settled) < ON_TIME * alternate) return;
 		const found = this.#searchBack();
 		if (found) this.#accept(found);
 		else this.#fade(settled);

@@ -35,7 +35,16 @@ describe("WaveformIntervals", () => {
 
 	it("leaves out beats in heavy noise", () => {
 		const noisy = recordedEcg.noise0dB();
-		expect(runsOf(noisy.signal, noisy.samplingRateHz).flat().length).toBeLessThan(noisy.beats.length / 2);
+		const toMs = (index: number): number => (index * 1_000) / noisy.samplingRateHz;
+		const intervals = new WaveformIntervals(noisy.samplingRateHz);
+		intervals.push(
+			noisy.signal.map((_, index) => toMs(index)),
+			noisy.signal,
+		);
+		const used = intervals.ends.flat();
+		expect(used.length).toBeLessThan(0.55 * noisy.beats.length);
+		const wrong = used.filter((ms) => noisy.beats.every((beat) => Math.abs(toMs(beat) - ms) > 100));
+		expect(wrong.length).toBeLessThanOrEqual(1);
 	});
 });
 
