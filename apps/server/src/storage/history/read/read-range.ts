@@ -6,7 +6,7 @@ import { MIN_BUCKET_MS, readOverview } from "./overview.ts";
 import { findTooLong, readSampled } from "./partial-read.ts";
 import { bucketsOf, LastCollector, MinMaxCollector, type PointRange } from "./point-collector.ts";
 import { RangeSink, type RunResult } from "./range-sink.ts";
-import { SampleMerger, type SampleVisitor } from "./sample-merger.ts";
+import { SampleMerger, type SampleVisitor, type TimedValues } from "./sample-merger.ts";
 import type { SeriesChunks } from "./series-chunks.ts";
 import type { TimeRange } from "./stored-hours.ts";
 import { gapMs, isScalar, restride, type StoredSeries } from "./stored-series.ts";
@@ -75,7 +75,8 @@ function readExtremes(
 }
 
 /**
- * Visits every sample of a range (ms, inclusive) in time order. Its values start at index `at`.
+ * Visits every sample of a range (ms, inclusive) in time order. Its values start at index `at`. Numeric chunks that
+ * need neither merging nor clipping go to `visitChunk` instead, which saves a call per sample.
  *
  * For a numeric series, non-numeric samples that were stored as JSON are skipped.
  */
@@ -84,13 +85,21 @@ export async function readEvery(
 	chunks: SeriesChunks,
 	range: TimeRange,
 	visit: SampleVisitor<ArrayLike<unknown>>,
+	visitChunk: (chunk: TimedValues<ArrayLike<number>>) => void,
 ): Promise<void> {
 	const isJson = series.value_kind === "jsonb";
 	const { stride, valuesOf } = isJson ? STRUCTURED : numbersOf(series.stride);
 	for (const part of chunks.hours.ranges(range.from, range.to)) {
-		const merger = new SampleMerger<ArrayLike<unknown>>(stride, (t, values, at) => {
-			if (t >= part.from && t < part.to + 1) visit(t, values, at);
-		});
+		const isInside = (t: number): boolean => t >= part.from && t < part.to + 1;
+		const merger = new SampleMerger<ArrayLike<unknown>>(
+			stride,
+			(t, values, at) => isInside(t) && visit(t, values, at),
+			(chunk) => {
+				const isWhole = !isJson && isInside(chunk.t0) && isInside(chunk.t0 + chunk.dt.at(-1)!);
+				if (isWhole) visitChunk(chunk as TimedValues<ArrayLike<number>>);
+				return isWhole;
+			},
+		);
 		await chunks.each(chunks.hours.earliestStart(part.from), part.to, (chunk) => {
 			const values = valuesOf(chunk);
 			if (values) merger.add({ ...chunk, values });

@@ -35,11 +35,14 @@ export type SampleVisitor<V> = (t: number, values: V, at: number) => void;
 export class SampleMerger<V extends ArrayLike<unknown>> {
 	readonly #stride: number;
 	readonly #visit: SampleVisitor<V>;
+	readonly #takeWhole: ((chunk: TimedValues<V>) => boolean) | undefined;
 	#cluster: TimedValues<V>[] = [];
 	#clusterEnd = Number.NEGATIVE_INFINITY;
 	#ascends = true;
 
-	constructor(stride: number, visit: SampleVisitor<V>) {
+	/** @param takeWhole Is offered each chunk that needs no merging. If it returns true, the samples are not visited. */
+	constructor(stride: number, visit: SampleVisitor<V>, takeWhole?: (chunk: TimedValues<V>) => boolean) {
+		this.#takeWhole = takeWhole;
 		this.#stride = stride;
 		this.#visit = visit;
 	}
@@ -63,7 +66,7 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 		const [only] = cluster;
 		if (!only) return;
 		if (cluster.length > 1 || !this.#ascends) this.#merge(cluster);
-		else
+		else if (!this.#takeWhole?.(only))
 			for (let index = 0; index < only.dt.length; index += 1)
 				this.#visit(only.t0 + only.dt[index]!, only.values, index * this.#stride);
 		this.#cluster = [];

@@ -98,10 +98,20 @@ async function collect(signal: StoredSignal, chunks: SeriesChunks, range: TimeRa
 	const { stride, value_kind } = signal;
 	const times = new NumberList();
 	const values = value_kind === "jsonb" ? ([] as unknown[]) : new NumberList();
-	await readEvery(signal, chunks, range, (t, sample, at) => {
-		times.push(t);
-		for (let field = 0; field < stride; field++) values.push(sample[at + field] as number);
-	});
+	await readEvery(
+		signal,
+		chunks,
+		range,
+		(t, sample, at) => {
+			times.push(t);
+			for (let field = 0; field < stride; field++) values.push(sample[at + field] as number);
+		},
+		({ dt, t0, values: numbers }) => {
+			const added = times.append(dt);
+			for (let index = 0; index < added.length; index++) added[index]! += t0;
+			(values as NumberList).append(numbers);
+		},
+	);
 	return { times: times.all, values: values instanceof NumberList ? values.all : values };
 }
 
@@ -115,11 +125,23 @@ class NumberList {
 	}
 
 	push(value: number): void {
-		if (this.#length === this.#numbers.length) {
-			const full = this.#numbers;
-			this.#numbers = new Float64Array(2 * full.length);
-			this.#numbers.set(full);
-		}
+		this.#reserve(1);
 		this.#numbers[this.#length++] = value;
+	}
+
+	/** Appends numbers, and returns a view of their copies. */
+	append(numbers: ArrayLike<number>): Float64Array {
+		this.#reserve(numbers.length);
+		const from = this.#length;
+		this.#numbers.set(numbers, from);
+		this.#length += numbers.length;
+		return this.#numbers.subarray(from, this.#length);
+	}
+
+	#reserve(count: number): void {
+		if (this.#length + count <= this.#numbers.length) return;
+		const full = this.#numbers;
+		this.#numbers = new Float64Array(2 * full.length + count);
+		this.#numbers.set(full);
 	}
 }
