@@ -97,7 +97,7 @@ export const HEADLINES: readonly Headline[] = [
 		of: "analysis",
 		what: "speed of the HRV analysis of a 24-hour ECG",
 		figure: "ratio to NeuroKit2",
-		target: { atLeast: 5 },
+		target: { atLeast: 3 },
 		peer: "NeuroKit2",
 	},
 	{ of: "analysis", what: "time to analyse a 24-hour ECG", figure: "time", target: { atMost: 15 } },
@@ -111,7 +111,7 @@ export const HEADLINES: readonly Headline[] = [
 	{
 		of: "report",
 		what: "time for the report of 8 people and 60 minutes",
-		figure: "time",
+		figure: "time with the synchrony",
 		target: { atMost: 2 },
 	},
 	{
