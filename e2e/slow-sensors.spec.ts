@@ -37,6 +37,14 @@ test("slow sensors and switches show their last value, its age and the last hour
 	await expect(tile("cuff").getByTestId("slow-trend")).toContainText("64 bpm");
 	await expect(tile("cuff").getByTestId("tile-value")).toHaveText(/64\s*bpm/);
 
+	await tile("shed")
+		.getByRole("button", { name: /^Arrange/ })
+		.click();
+	await page.getByRole("button", { name: "Collapse" }).click();
+	await expect(page.getByTestId("collapsed-tile")).toHaveText(/\d (s|min) old.*21\.5\s*°C/s);
+	await page.goto("/lobby/people");
+	await expect(page.getByTestId("person-card")).toContainText(/64\s*bpm\s*\d.* old/);
+
 	await page.goto("/sensors/pump");
 	await expect(page.getByTestId("slow-trend")).toContainText("4 changes");
 	await platform.api("/api/sensors/pump/data", "POST", { state: "OFF" });

@@ -1,5 +1,6 @@
 import { untrack } from "svelte";
 import { catalogued } from "../charts/readout/primary-attribute.ts";
+import { isSlow } from "../charts/readout/slow-signal.ts";
 import { type TileFacts, type TileSubject, tileFacts } from "../charts/readout/tile-facts.ts";
 import { viewClock } from "../stores/clock/view-clock.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
@@ -56,6 +57,7 @@ export class LiveSignal {
 			buffer: this.#stream.buffer,
 			connected: !session.announced,
 			deliveryMs: delivery.notice.interval_ms,
+			isSlow: isSlow(sensor, attribute),
 		};
 	}
 

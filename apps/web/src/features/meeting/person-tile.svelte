@@ -53,7 +53,10 @@ let pinButton = $state<HTMLElement>();
 const inSight = (): boolean => isVisible;
 const curve = new LiveSignal(() => body?.signals.breathing ?? body?.signals.beats, inSight);
 const breaths = new LiveSignal(() => body?.signals.breaths, inSight);
-const breathingRate = $derived(breaths.facts?.value.text ?? "");
+// The tile has no space for the age of an old value.
+const breathingRate = $derived(
+	breaths.facts?.state === "live" || breaths.facts?.state === "late" ? breaths.facts.value.text : "",
+);
 
 $effect(() => {
 	const shown = other;

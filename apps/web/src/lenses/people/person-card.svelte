@@ -4,7 +4,6 @@ import Battery from "@lucide/svelte/icons/battery";
 import Heart from "@lucide/svelte/icons/heart";
 import Wind from "@lucide/svelte/icons/wind";
 import { heartRates } from "../../charts/readout/primary-attribute.ts";
-import type { TileFacts } from "../../charts/readout/tile-facts.ts";
 import { avatarText } from "../../charts/series-color.ts";
 import { attend } from "../../stores/attention/attention.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
@@ -57,11 +56,14 @@ const isLow = $derived(charge <= LOW_BATTERY);
 
 {#snippet figure(
 	name: string,
-	facts: TileFacts | undefined,
+	{ facts, subject }: LiveSignal,
 )}
 	<span class="figure" data-measure={name}>
 		<b class:unknown={facts === undefined || facts.value.text === "—"}>{facts?.value.text || "—"}</b>
 		<small class="text-caption">{facts?.value.unit}</small>
+		{#if subject?.isSlow}
+			<small class="block whitespace-normal text-caption">{facts?.note}</small>
+		{/if}
 	</span>
 {/snippet}
 
@@ -85,14 +87,14 @@ const isLow = $derived(charge <= LOW_BATTERY);
 		<div class="line">
 			<span class="name"><Heart size={15} aria-hidden="true" />Heart</span>
 			<div class="trace"><PersonTrace signal={beats} {token} height={46} /></div>
-			{@render figure("heart", heart.facts)}
+			{@render figure("heart", heart)}
 		</div>
 	{/if}
 	{#if person.signals.breathing}
 		<div class="line">
 			<span class="name"><Wind size={15} aria-hidden="true" />Breath</span>
 			<div class="trace"><PersonTrace signal={breathing} {token} height={46} /></div>
-			{@render figure("breath", breaths.facts)}
+			{@render figure("breath", breaths)}
 		</div>
 	{/if}
 	<footer class="flex flex-wrap gap-y-1 gap-x-4.5 min-h-5.5 mt-auto">

@@ -68,11 +68,15 @@ const origins = $derived(
 					<StateMark state={facts.state} />
 					·
 				{/if}
+				{#if subject.isSlow}
+					{facts.note}
+					·
+				{/if}
 				{[attributeLabel(subject.attribute), ...origins.map(word)].join(" · ")}
 			</small>
 		</div>
 		{@render handle()}
-		{#if subject.type.shape !== "structured"}
+		{#if subject.type.shape !== "structured" || subject.isSlow}
 			<span class="value whitespace-nowrap"
 				><b class="text-strong text-xl font-heading">{facts.value.text}</b
 				><small class="text-xs">{facts.value.unit}</small></span
