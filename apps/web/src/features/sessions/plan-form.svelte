@@ -8,6 +8,7 @@ import { audio } from "../../stores/audio.svelte.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
+import Problem from "../../ui/problem.svelte";
 import RhythmEditor from "../rooms/surfaces/pacer/rhythm-editor.svelte";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
 import { sessionApi } from "./session-api.ts";
@@ -122,9 +123,7 @@ function start(event: SubmitEvent): Promise<void> {
 		A phase without minutes lasts until you start the next one. Everyone who is sharing sees that they are
 		being recorded.
 	</p>
-	{#if attempt.problem}
-		<p class="problem" role="alert">{attempt.problem}</p>
-	{/if}
+	<Problem message={attempt.problem} />
 	<button type="submit" class="btn btn-primary">Start session</button>
 </form>
 

@@ -4,6 +4,7 @@ import type { GuidedSession, Recording } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
+import Problem from "../../ui/problem.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
 import { reportHref, sessionApi } from "./session-api.ts";
@@ -69,9 +70,7 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 		</ul>
 	{/if}
 {/if}
-{#if attempt.problem}
-	<p class="problem" role="alert">{attempt.problem}</p>
-{/if}
+<Problem message={attempt.problem} />
 <div class="modal-action">
 	<a class="btn btn-ghost" href="/recordings">All recordings</a>
 	<button type="button" class="btn" onclick={close}>Close</button>

@@ -15,6 +15,7 @@ import { screenHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import Problem from "../../ui/problem.svelte";
 import { pageCode } from "../page-code.svelte.ts";
 import type { PageProps } from "../pages.ts";
 
@@ -128,7 +129,7 @@ async function enter(): Promise<void> {
 	</JoinForm>
 {:catch error}
 	<AccountForm title="Cannot join with this code" action="Try again" send={async () => location.reload()}>
-		<p role="alert">{ApiError.from(error).message}</p>
+		<Problem message={ApiError.from(error).message} />
 		{#snippet foot()}
 			<a class="btn btn-ghost" href="/rooms">Enter another code</a>
 		{/snippet}

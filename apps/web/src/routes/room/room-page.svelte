@@ -27,6 +27,7 @@ import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.sve
 import { shareLimits } from "../../tiles/view-limits.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
+import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
 import AddSensors from "./add-sensors.svelte";
 import HomeServerNotice from "./home-server-notice.svelte";
@@ -174,9 +175,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 	{#if room.led_elsewhere}
 		<HomeServerNotice id={room.id} rights={room.led_elsewhere} />
 	{/if}
-	{#if joining.problem}
-		<p class="page" role="alert">{joining.problem}</p>
-	{/if}
+	<Problem message={joining.problem} class="page" />
 	<Workspace {live} {lens}>{@render signals()}</Workspace>
 {/if}
 

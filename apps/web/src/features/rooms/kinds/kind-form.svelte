@@ -8,6 +8,7 @@ import { entriesByLens } from "../../../lenses/lens-entries.ts";
 import { LENSES } from "../../../lenses/registry.ts";
 import { kindName, sentenceCase } from "../../../text/readable-name.ts";
 import { word } from "../../../text/word.ts";
+import Problem from "../../../ui/problem.svelte";
 import { kindApi } from "./kind-api.ts";
 import { savedLimits, tileUnits, typedLimits } from "./typed-limits.ts";
 
@@ -85,9 +86,7 @@ const save = (event: SubmitEvent) => {
 		></label
 	>
 	<button type="submit" class="btn" aria-label="Save {name}">{saved ? "Saved" : "Save"}</button>
-	{#if attempt.problem}
-		<p class="problem" role="alert">{attempt.problem}</p>
-	{/if}
+	<Problem message={attempt.problem} class="basis-full" />
 </form>
 
 <style>
@@ -104,9 +103,5 @@ form label {
 
 form label:has(.select) {
 	min-width: 180px;
-}
-
-.problem {
-	flex: 1 0 100%;
 }
 </style>
