@@ -11,6 +11,13 @@ test.use({
 	launchOptions: { executablePath: chromiumPath(), args: [...CHROMIUM_ARGS, ...fakeMediaArgs(2)] },
 });
 
+declare global {
+	interface Window {
+		/** Every microphone track that the page has opened. */
+		microphones: MediaStreamTrack[];
+	}
+}
+
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const ownTile = (page: Page) => page.getByTestId("person-tile").filter({ hasText: "(you)" });
 
@@ -154,6 +161,48 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	await expect(page.getByTestId("session")).toContainText("1 person");
 	await expect(page.getByLabel("Template")).toHaveValue(/^Same as/);
 	await context.close();
+});
+
+test("original sound turns off noise suppression, and is remembered", async ({ page, platform }) => {
+	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Bowls" });
+	await page.addInitScript(() => {
+		window.microphones = [];
+		const { mediaDevices } = navigator;
+		const getUserMedia = mediaDevices.getUserMedia.bind(mediaDevices);
+		mediaDevices.getUserMedia = async (constraints) => {
+			const stream = await getUserMedia(constraints);
+			window.microphones.push(...stream.getAudioTracks());
+			return stream;
+		};
+	});
+	const expectProcessing = (isOn: boolean) =>
+		expect
+			.poll(() =>
+				page.evaluate(() =>
+					window.microphones
+						.filter(({ readyState }) => readyState === "live")
+						.map((track) => track.getSettings()),
+				),
+			)
+			.toMatchObject([{ autoGainControl: isOn, echoCancellation: true, noiseSuppression: isOn }]);
+
+	await page.goto(`/rooms/${room.id}/session`);
+	await page.getByTestId("use-devices").click();
+	await button(page, "Join").click();
+	await expectProcessing(true);
+	await page.getByTestId("more").click();
+	await page.getByLabel("Original sound").check();
+	await expectProcessing(false);
+
+	await page.reload();
+	await button(page, "Join").click();
+	await expectProcessing(false);
+	await button(page, "Mute").click();
+	await page.getByTestId("more").click();
+	await page.getByLabel("Original sound").uncheck();
+	await expectProcessing(true);
+	// Reopening the microphone must not unmute it.
+	await expect(ownTile(page).getByLabel("Microphone off")).toBeVisible();
 });
 
 test("a newcomer waits until the host admits them", async ({ browser, page, platform }) => {
