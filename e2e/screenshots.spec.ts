@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { devices, type Locator, type Page } from "@playwright/test";
 import { readPlots } from "./fixtures/chart-probe.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
+import { joinAsGuest } from "./fixtures/room.ts";
 import { DEMO } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -96,6 +97,23 @@ test("invitation, room and privacy settings", async ({ page, platform }) => {
 	await save("room-privacy", page.getByRole("region", { name: "Privacy" }));
 });
 
+test("a session", async ({ page, platform }) => {
+	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: ROOM_NAME });
+	for (const n of [1, 2, 3]) await platform.api(`/api/rooms/${room.id}/sensors/demo-person-${n}`, "POST");
+	await page.setViewportSize({ width: 1360, height: 860 });
+	await page.goto(`/rooms/${room.id}/session`);
+	await page.getByTestId("send").click();
+	await page.getByTestId("sessions").click();
+	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
+	await page.getByRole("button", { name: "Next: Paced breathing" }).click();
+	await expect(page.getByTestId("breathing-rate")).toHaveCount(3, { timeout: 90_000 });
+	await fillPlots(page, 10);
+	await page.mouse.move(0, 0);
+	await expect(page.getByTestId("pacer-stage")).toHaveText("Breathe in");
+	await page.getByTestId("pacer-stage").getByText("Breathe out").waitFor();
+	await save("session", page);
+});
+
 test("a guest's phone", async ({ browser, platform }) => {
 	const { address } = await platform.api<{ address: string }>("/api/share");
 	const { room } = await platform.api<{ room: { join_code: string } }>("/api/rooms", "POST", {
@@ -110,14 +128,11 @@ test("a guest's phone", async ({ browser, platform }) => {
 	await emulatePhone(phone);
 	const guest = await phone.newPage();
 	await guest.goto(`${address}/R/${room.join_code}`);
-	await guest.getByTestId("guest-name").fill("Guest");
-	await guest.getByTestId("send").click();
-	await expect(guest.getByRole("heading", { name: ROOM_NAME })).toBeVisible();
-	await guest.getByTestId("share-here").click();
+	await guest.getByTestId("measure-breath").check();
+	await save("join", guest);
+	await joinAsGuest(guest, guest.url(), "Guest", ["breath"]);
+	await guest.getByTestId("my-signals").click();
 	await guest.getByRole("link", { name: "More signals" }).click();
-	const breathing = guest.getByTestId("source-breath");
-	await breathing.getByRole("button", { name: "Measure" }).click();
-	await breathing.getByRole("button", { name: "Share", exact: true }).click();
 	await expect(guest.getByTestId("sharing")).toContainText("Live");
 	// A controlled clock keeps the emulated motion events regular on a busy machine.
 	await phone.clock.pauseAt((await guest.evaluate(() => Date.now())) + 5_000);
