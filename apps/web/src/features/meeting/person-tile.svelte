@@ -157,7 +157,7 @@ function focus(isOn: boolean): void {
 						<Wind size={13} aria-hidden="true" />
 						<span class="hint">Breathing rate</span>
 						<b>{breathingRate}</b>
-						<span class="text-soft">/min</span>
+						<span class="text-soft max-[350px]:sr-only">/min</span>
 					</span>
 				{/if}
 			</TilePulse>

@@ -71,7 +71,7 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 	{/if}
 {/if}
 <Problem message={attempt.problem} />
-<div class="modal-action">
+<div class="modal-action flex-wrap">
 	<a class="btn btn-ghost" href="/recordings">All recordings</a>
 	<button type="button" class="btn" onclick={close}>Close</button>
 </div>

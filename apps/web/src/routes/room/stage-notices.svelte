@@ -15,6 +15,13 @@ const { live }: { live: RoomSession } = $props();
 
 const { call, sensor, sources } = $derived(meeting);
 const views = $derived(sensor ? sources.map((id) => sensor.view(id)) : []);
+/** Hints share one line, so that a small phone has space for the pacer. */
+const hint = $derived(
+	views
+		.map(({ note }) => word(note))
+		.join(" ")
+		.trim() || (navigator.maxTouchPoints > 0 ? awakeScreen.problem : ""),
+);
 const isInterrupted = $derived.by(() => {
 	pulse.tick;
 	return meeting.isInterrupted;
@@ -40,17 +47,14 @@ const recordedText = $derived.by(() => {
 			{recordedText}
 		</p>
 	{/if}
-	{#if views.length > 0}
+	{#if views.length > 0 || hint}
 		<!-- The line keeps its height, so that the pacer does not jump when a hint appears. -->
-		<p class="min-h-lh">{views.map(({ note }) => word(note)).join(" ")}</p>
+		<p class="min-h-lh">{hint}</p>
 	{/if}
 	{#each views as { missing, problem }, index (index)}
 		<Problem message={word(problem || missing)} />
 	{/each}
 	<Problem message={meeting.connecting.problem || (sensor?.problem ?? "")} />
-	{#if awakeScreen.problem && navigator.maxTouchPoints > 0}
-		<p>{awakeScreen.problem}</p>
-	{/if}
 	{#if isInterrupted}
 		<p>Sound or sharing has stopped.</p>
 		<button type="button" class="btn btn-primary" data-testid="restore" onclick={meeting.restore}>

@@ -91,7 +91,7 @@ $effect(() => {
 {#if buffers.beats && !prefersReducedMotion.current}
 	<div class="beat" data-testid="beat" bind:this={border}></div>
 {/if}
-<div class="cluster absolute top-1.5 left-1.5 gap-1">
+<div class="hstack absolute top-1.5 left-1.5 gap-1">
 	{#if rate !== undefined}
 		<span class="hstack gap-1 rounded-full bg-surface-0 px-2 py-0.5 text-xs" data-testid="heart-rate">
 			<Heart class="text-crit" size={13} fill="currentColor" aria-hidden="true" />
