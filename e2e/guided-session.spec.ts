@@ -157,6 +157,12 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	await button(page, "End session").click();
 	await button(page, "End now?").click();
 	await expect(phone.getByRole("link", { name: "Open my report" })).toHaveAttribute("href", /^\/reports\//);
+	await phone.getByRole("link", { name: "Open my report" }).tap();
+	await expect(phone.getByTestId("report-summary")).toContainText(
+		"The pacer was set to 6 breaths per minute.",
+	);
+	await expect(phone.getByText("Pauses are left out of the results.")).toBeVisible();
+	await expect(phone.getByText("Details", { exact: true })).toHaveCount(0);
 	await page.getByTestId("sessions").click();
 	await expect(page.getByTestId("session")).toContainText("1 person");
 	await expect(page.getByLabel("Template")).toHaveValue(/^Same as/);

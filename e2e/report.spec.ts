@@ -49,6 +49,9 @@ test("a host reads a report, and prints and exports one client's part with earli
 	expect(await graveFindings(page)).toEqual([]);
 
 	await page.getByLabel("Report for").selectOption({ label: "Mira" });
+	await expect(page.getByTestId("report-summary")).toContainText(
+		"You slowed from 12 to 6 breaths per minute.",
+	);
 	await page.getByRole("button", { name: "Compare sessions" }).click();
 	const comparison = page.getByTestId("report-comparison");
 	await expect(comparison.getByRole("rowheader")).toHaveCount(6);
@@ -56,6 +59,8 @@ test("a host reads a report, and prints and exports one client's part with earli
 	await expect(comparison.getByRole("rowheader")).toHaveCount(10);
 	await page.setViewportSize({ width: 390, height: 800 });
 	expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+	for (const table of await page.getByRole("table").all())
+		expect(await table.evaluate((node) => node.parentElement!.scrollWidth)).toBeLessThan(390);
 	expect(await graveFindings(page)).toEqual([]);
 	const download = page.waitForEvent("download");
 	await page.getByRole("button", { name: "Export CSV" }).click();

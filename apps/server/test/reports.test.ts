@@ -1,7 +1,15 @@
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { AUTH_REQUIRED, Caller } from "./harness/access-fixture.ts";
-import { backdate, breathingPerson, PLAN, type Shared } from "./harness/past-session.ts";
+import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
+import {
+	backdate,
+	breathingPerson,
+	PLAN,
+	RESONANCE_RATES,
+	resonatingPerson,
+	type Shared,
+} from "./harness/past-session.ts";
+import { queryDatabase } from "./harness/query-database.ts";
 import { TestServer } from "./launch-server.ts";
 
 const WEEK_MS = 7 * 86_400_000;
@@ -77,6 +85,8 @@ it("gives the host each person's results by phase, the group's synchrony and the
 	expect(first![1]!.sdnn.value).toBeGreaterThan(3 * first![0]!.sdnn.value!);
 	expect(second![0]!.heart_rate.value).toBeCloseTo(70, 0);
 	expect(second![0]!.rmssd).toEqual({ value: null, problem: "no_beats" });
+	expect(second![0]!.coherence).toEqual(second![0]!.rmssd);
+	expect(first![1]!.coherence.value).toBeGreaterThan(75);
 
 	// Ann's two sensors count as one person, and only she has beat-to-beat intervals.
 	expect(report.synchrony).toMatchObject([{ kind: "respiration", people: 2 }]);
@@ -109,7 +119,7 @@ it("leaves other people and private notes out of the part that a host hands over
 
 it("exports one value per row, and keeps names as text", async () => {
 	const rows = ((await host.ok("GET", path("/csv"))) as string).trim().split("\r\n");
-	expect(rows).toHaveLength(1 + 3 * (2 * 6 + 2));
+	expect(rows).toHaveLength(1 + 3 * (2 * 8 + 2));
 	expect(new Set(rows.map((row) => row.split(",").length))).toEqual(new Set([15]));
 	expect(rows.join("\n")).toMatch(/,'=Bob,2,Slow breathing,true,.*,rmssd,,ms,no_beats,,none$/m);
 });
@@ -146,6 +156,90 @@ it("reports a plain recording as one phase, to its owner only", async () => {
 	});
 	expect(await host.status(short)).toBe(404);
 	expect(await ann.status(await record(WEEK_MS))).toBe(422);
+});
+
+it("leaves a pause out of the results of people and of the group", async () => {
+	const pause = JSON.stringify([{ from: START + 120_000, to: START + 470_000 }]);
+	const update = (phases: string) =>
+		queryDatabase(server.dataDir, `update recordings set phases = ${phases} where id = '${sessions[1]}'`);
+	// The paced phase now has 10 s of slow breathing and 120 s of rest.
+	await update(`jsonb_set(phases, '{1,paused}', '${pause}')`);
+	const { people, synchrony } = await read(host);
+	await update("phases #- '{1,paused}'");
+	const { phases, timeline } = people[0]!;
+	expect(phases[1]!.breathing_rate.value).toBeCloseTo(12, -0.5);
+	expect(phases[1]!.heart_quality.value).toBeGreaterThan(95);
+	expect(timeline[4]!.heart_rate).toEqual({ value: null, problem: "no_data" });
+	expect(synchrony[0]!.points.find(({ at_ms }) => at_ms >= 400_000)).toMatchObject({
+		index: null,
+		in_sync: false,
+	});
+});
+
+it("names the resonance rate of each person, or none", async () => {
+	const start = START - 2 * WEEK_MS;
+	const plan = RESONANCE_RATES.map((rate) => ({
+		name: `${rate}`,
+		duration_s: 120,
+		paced: true,
+		pacer_rate: { min: rate, max: rate },
+	}));
+	const own = await host.room();
+	const sensors = { peaked: [60, 75, 100, 80, 60], flat: [70, 70, 70, 70, 70] };
+	for (const [id, amplitudes] of Object.entries(sensors)) {
+		await host.feed(id, resonatingPerson(start, amplitudes));
+		await host.feed(id, `time,battery\n${Date.now()},90`);
+	}
+	const { session } = await host.ok("POST", `${own.path}/sessions`, { name: "Resonance", plan: PLAN });
+	const resonanceWith = async (id: string) => {
+		await backdate(server.dataDir, session.id, start, [id], plan);
+		return (await host.ok("GET", `/api/reports/${session.id}`)).report.people[0].resonance;
+	};
+	expect(await resonanceWith("peaked")).toEqual({ rate: 5.5, problem: null });
+	expect(await resonanceWith("flat")).toEqual({ rate: null, problem: null });
+});
+
+it("does not change when a device's clock is corrected later", async () => {
+	const own = await host.room(ann);
+	const topic = "sensor:ann-watch";
+	const connect = async (skewMs: number) => {
+		const socket = await ann.socket();
+		await push(socket, topic, "phx_join");
+		const send = () =>
+			push(socket, topic, "data", { data: { heartrate: 70 }, timestamp: Date.now() + skewMs });
+		await send();
+		return { send, socket };
+	};
+	const behind = await connect(-600_000);
+	await ann.ok("POST", `${own.path}/sensors/ann-watch`);
+	const { session } = await host.ok("POST", `${own.path}/sessions`, { name: "Clock", plan: PLAN });
+	const people = async (reader: Caller) =>
+		(await reader.ok("GET", `/api/reports/${session.id}`)).report.people;
+	const within = { timeout: 30_000, interval: 200 };
+	await expect
+		.poll(async () => {
+			await behind.send();
+			return JSON.stringify(
+				await queryDatabase(
+					server.dataDir,
+					`select clock_offsets from recordings where id = '${session.id}'`,
+				),
+			);
+		}, within)
+		.toContain("ann-watch");
+	await behind.send();
+	await behind.send();
+	await host.ok("PATCH", `${own.path}/sessions/${session.id}`, { ended: true });
+	await behind.send();
+	const before = [await people(host), await people(ann)];
+	expect(before[0][0].phases[0].heart_quality.value).toBeGreaterThan(0);
+	await push(behind.socket, topic, "phx_leave");
+	const corrected = await connect(0);
+	await corrected.send();
+	expect(Math.abs((await ann.ok("GET", "/api/sensors/ann-watch")).sensor.clock_offset_ms)).toBeLessThan(
+		60_000,
+	);
+	expect([await people(host), await people(ann)]).toEqual(before);
 });
 
 it("computes no group result from a person whose history is hidden", async () => {

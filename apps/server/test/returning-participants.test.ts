@@ -69,6 +69,25 @@ it("moves a guest to a new device once, and ends everything that the old device 
 	expect((await browser.post("/api/auth/exchange", { token: again })).body.user.id).toBe(guest.id);
 });
 
+it("lets members pass a waiting room on any device, and keeps requests across a crash", async () => {
+	const { guest, link, room } = await participant();
+	const [newcomer, join] = [await Caller.guest(rig.server, "Nia"), { code: room.code }];
+	const ask = async (who: Caller) => (await who.send("POST", "/api/rooms/join", join)).body;
+	const waiting = async () => (await host.ok("GET", room.path)).room.waiting;
+	await host.ok("PATCH", room.path, { waiting_room: true });
+	for (const each of [newcomer, stranger]) expect((await ask(each)).error).toBe("waiting_for_host");
+	await rig.restart(true);
+	for (const caller of [guest, host, newcomer, stranger]) caller.server = rig.server;
+	expect(await waiting()).toMatchObject([{ name: "Nia" }, { name: "Eve" }]);
+	expect((await ask(guest)).role).toBe("member");
+	const { browser: phone } = await open(await link());
+	expect((await phone.post("/api/rooms/join", join)).body.role).toBe("member");
+	await host.ok("PUT", `${room.path}/waiting/${newcomer.id}`);
+	expect((await ask(newcomer)).role).toBe("member");
+	await host.ok("PATCH", room.path, { waiting_room: false });
+	expect([await waiting(), (await ask(stranger)).role]).toEqual([undefined, "member"]);
+});
+
 /** Returns a participant who is also in a second room of the host, and the device that opened the host's link. */
 async function linked() {
 	const person = await participant();

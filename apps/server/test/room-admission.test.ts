@@ -118,6 +118,21 @@ it.each(["user", "guest"] as const)("keeps a %s in the waiting room until a host
 	expect([(await join()).error, await waiting()]).toEqual(["admission_declined", []]);
 });
 
+it.each(["user", "guest"] as const)("lets a removed %s wait only with a new code", async (kind) => {
+	const person = await Caller[kind](server);
+	const { code, path } = await host.room(person);
+	const join = async (code: string) => (await person.send("POST", "/api/rooms/join", { code })).body;
+	await host.ok("PATCH", path, { waiting_room: true });
+	await host.ok("PUT", `${path}/members/${person.id}`, { role: "viewer" });
+	await host.ok("DELETE", `${path}/members/${person.id}`);
+	expect((await join(code)).error).toBe("removed_from_room");
+	expect((await host.ok("GET", path)).room.waiting).toEqual([]);
+	const { join_code } = await host.ok("POST", `${path}/code`);
+	expect((await join(join_code)).error).toBe("waiting_for_host");
+	await host.ok("PUT", `${path}/waiting/${person.id}`);
+	expect((await join(join_code)).role).toBe("viewer");
+});
+
 it("removes an erased person from the waiting room", async () => {
 	const person = await Caller.user(server);
 	const { code, path } = await host.room();

@@ -39,16 +39,33 @@ export function breathingPerson(startMs: number, restingRate: number, shared: re
 	return lines.join("\n");
 }
 
-/** Moves a session that was started with {@link PLAN} into the past, and sets its sensors. */
+/** The pacer rates of a resonance test, for 2 minutes each. */
+export const RESONANCE_RATES = [6.5, 6, 5.5, 5, 4.5];
+
+/** Returns a CSV file of a person whose intervals follow {@link RESONANCE_RATES}, with one amplitude in ms per rate. */
+export function resonatingPerson(startMs: number, amplitudes: readonly number[]): string {
+	const lines = ["time,rr"];
+	for (let [ms, turns] = [-60_000, 0]; ms < 610_000; ) {
+		const phase = Math.min(4, Math.max(0, Math.floor(ms / 120_000)));
+		const interval = Math.round(900 + amplitudes[phase]! * Math.sin(2 * Math.PI * turns) + 10 * Math.sin(ms));
+		turns += (RESONANCE_RATES[phase]! * interval) / 60_000;
+		ms += interval;
+		lines.push(`${startMs + ms},${interval}`);
+	}
+	return lines.join("\n");
+}
+
+/** Moves a session of 10 minutes into the past, and sets its sensors and optionally its stored phases. */
 export async function backdate(
 	dataDir: string,
 	id: string,
 	startMs: number,
 	sensors: string[],
+	phases?: readonly object[],
 ): Promise<void> {
 	await queryDatabase(
 		dataDir,
 		`update recordings set from_at = to_timestamp(${startMs / 1_000}), to_at = to_timestamp(${startMs / 1_000 + 600}),
-			sensors = '${JSON.stringify(sensors)}' where id = '${id}'`,
+			sensors = '${JSON.stringify(sensors)}' ${phases ? `, phases = '${JSON.stringify(phases)}'` : ""} where id = '${id}'`,
 	);
 }

@@ -23,6 +23,8 @@ export interface SynchronyRequest {
 	readonly range: TimeRange;
 	/** Time between two points, in ms. Default: 5 s. */
 	readonly stepMs?: number | undefined;
+	/** See {@link Exports.read}. */
+	readonly clockOffsets?: ReadonlyMap<string, number>;
 }
 
 /** Computes the synchrony of stored signals, for callers who may export them. */
@@ -43,7 +45,7 @@ export class SynchronyAnalyser {
 	 */
 	async analyse(
 		who: Identity,
-		{ kind, range, sensorIds, stepMs }: SynchronyRequest,
+		{ clockOffsets, kind, range, sensorIds, stepMs }: SynchronyRequest,
 	): Promise<StoredSynchrony> {
 		const count = new Set(sensorIds).size;
 		if (count > SYNCHRONY_LIMITS.members)
@@ -58,7 +60,14 @@ export class SynchronyAnalyser {
 		return this.#queue(who, async () => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
 			for (const asked of new Set(sensorIds)) {
-				const all = await this.#exports.read(who, asked, undefined, neededRange(range), "server");
+				const all = await this.#exports.read(
+					who,
+					asked,
+					undefined,
+					neededRange(range),
+					"server",
+					clockOffsets,
+				);
 				const signals = kind === "respiration" ? all : await preferCorrected(all);
 				const suitable = signals.filter(({ attributeType }) => attributeType === COMPARED_TYPES[kind]);
 				const corrected =

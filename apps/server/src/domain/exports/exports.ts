@@ -110,6 +110,7 @@ export class Exports {
 	/**
 	 * Opens one or all stored signals of a sensor for analysis, under the same permissions as an export.
 	 * @param clock The clock of `range`. The samples always have device times.
+	 * @param clockOffsets The clock offsets of that time in ms, by sensor id. Default: each sensor's latest.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `storage_unavailable`
 	 */
 	async read(
@@ -118,12 +119,14 @@ export class Exports {
 		attributeId: string | undefined,
 		range: TimeRange,
 		clock: "device" | "server" = "device",
+		clockOffsets?: ReadonlyMap<string, number>,
 	): Promise<ExportedSignal[]> {
 		const { audit, ownership } = this.#context;
 		const { found, offsets } = await this.#find(
 			who,
 			[sensorId],
 			attributeId === undefined ? undefined : [attributeId],
+			clockOffsets,
 		);
 		for (const id of offsets.keys()) audit.recordRead(who, ownership.thing(id));
 		return found.map((readable) => {
@@ -141,6 +144,7 @@ export class Exports {
 		who: Identity,
 		sensorIds: readonly string[],
 		attributeIds: ExportRequest["attributeIds"],
+		clockOffsets?: ReadonlyMap<string, number>,
 	): Promise<{ found: Readable[]; offsets: Map<string, number> }> {
 		const found: Readable[] = [];
 		const offsets = new Map<string, number>();
@@ -153,12 +157,13 @@ export class Exports {
 			const [first] = signals;
 			if (first === undefined) continue;
 			const [sensor] = await this.#context.stored.find([first.sensor_id]);
-			const offsetMs = sensor?.clockOffsetMs ?? null;
+			const recordedMs = clockOffsets?.get(first.sensor_id);
+			const offsetMs = recordedMs ?? sensor?.clockOffsetMs ?? null;
 			const { ownership, registry } = this.#context;
 			const ranges = readableRanges(
 				who,
 				ownership.thing(first.sensor_id),
-				registry.lookup(first.sensor_id)?.clockOffsetMs ?? offsetMs ?? 0,
+				recordedMs ?? registry.lookup(first.sensor_id)?.clockOffsetMs ?? offsetMs ?? 0,
 			);
 			if (ranges.length === 0) throw new SensoctoError("history_not_shared");
 			found.push(...signals.map((signal) => ({ signal, offsetMs, ranges })));

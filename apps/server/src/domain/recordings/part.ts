@@ -26,7 +26,7 @@ export function recordingsPart(
 		accounts: { me, onGone, roles },
 		attention,
 		database,
-		names: { ownership },
+		names: { ownership, registry },
 		rooms: { store },
 	}: Dependencies,
 ) {
@@ -34,7 +34,9 @@ export function recordingsPart(
 		clock,
 		database: database.ref,
 		attention: attention.table,
+		log,
 		ownership,
+		registry,
 		store,
 		identityOf: (id) => roles.identityOf(id),
 	});

@@ -9,9 +9,11 @@ import { type RowLimit, withinLimits } from "../../infrastructure/database/row-l
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, may, NO_HISTORY } from "../../policy/may.ts";
+import type { Registry } from "../../registry/registry.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
+import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { RecordingRow } from "./tables.ts";
 
 /** Maximum number of recordings per user. */
@@ -27,12 +29,17 @@ export const recordingLimit = (owner: string): RowLimit => ({
 /** Interval for checking that owners of running recordings still have access, in ms. */
 const CHECK_MS = 1_000;
 
+/** A sensor's clock offset is stored again when it has changed by more than this, in ms. */
+const OFFSET_TOLERANCE_MS = 250;
+
 /** Dependencies of {@link Recordings}. */
 export interface RecordingsContext {
 	readonly clock: Clock;
 	readonly database: { get(): DatabaseAccess };
 	readonly attention: AttentionTable;
 	readonly ownership: Pick<Ownership, "thing">;
+	readonly log: { warn(fields: object, message: string): void };
+	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly store: Pick<RoomStore, "find">;
 	/** Returns the current permissions of a user. */
 	readonly identityOf: (userId: string) => Identity;
@@ -61,7 +68,12 @@ export class Recordings implements Worker {
 	/** Resumes the recordings that were running when the server stopped. */
 	async start(scope: Scope): Promise<void> {
 		scope.defer(() => this.#setRunning([]));
-		scope.every(CHECK_MS, () => this.#update());
+		scope.every(CHECK_MS, () => {
+			this.#update();
+			this.#storeOffsets().catch((err: unknown) =>
+				this.#context.log.warn({ err }, "failed to store clock offsets; retrying"),
+			);
+		});
 		await this.load();
 	}
 
@@ -135,6 +147,19 @@ export class Recordings implements Worker {
 		return row && viewOf(row);
 	}
 
+	/**
+	 * Returns the clock offsets of a recording's sensors in ms, by sensor id. They keep its samples in place if a device's
+	 * clock changes later.
+	 */
+	async clockOffsets(id: string): Promise<ReadonlyMap<string, number>> {
+		const row = await this.#kysely
+			.selectFrom("recordings")
+			.select("clock_offsets")
+			.where("id", "=", id)
+			.executeTakeFirst();
+		return new Map(Object.entries(row?.clock_offsets ?? {}));
+	}
+
 	/** Starts a recording, or creates one from a past time range. @throws SensoctoError `too_many_recordings` */
 	async add(
 		owner: string,
@@ -149,6 +174,7 @@ export class Recordings implements Worker {
 					owner_id: owner,
 					name,
 					sensors: JSON.stringify(sensors),
+					clock_offsets: JSON.stringify(Object.fromEntries(this.#offsetsOf(sensors))),
 					from_at: new Date(from ?? clock.now()),
 					to_at: to ? new Date(to) : null,
 				})
@@ -188,6 +214,33 @@ export class Recordings implements Worker {
 			.executeTakeFirst();
 		if (row === undefined) throw new SensoctoError("recording_not_found", { id });
 		await this.load();
+	}
+
+	/** Stores the offsets of the recorded devices that are connected to this node. */
+	readonly #storeOffsets = coalesce(async () => {
+		for (const { clock_offsets, id, sensors } of this.#running) {
+			const local = sensors.filter((each) => this.#context.registry.lookup(each)?.devices.size);
+			const changed = this.#offsetsOf(local).filter(
+				([each, ms]) => !(Math.abs(ms - clock_offsets[each]!) <= OFFSET_TOLERANCE_MS),
+			);
+			if (changed.length === 0) continue;
+			await this.#kysely
+				.updateTable("recordings")
+				.set({ clock_offsets: sql`clock_offsets || ${JSON.stringify(Object.fromEntries(changed))}::jsonb` })
+				.where("id", "=", id)
+				.where("to_at", "is", null)
+				// A sensor may have been erased meanwhile.
+				.where(sql<boolean>`sensors ?& ${changed.map(([each]) => each)}::text[]`)
+				.execute();
+			await this.load();
+		}
+	});
+
+	#offsetsOf(sensors: readonly string[]): [sensorId: string, ms: number][] {
+		return sensors.flatMap((id) => {
+			const ms = this.#context.registry.lookup(id)?.clockOffsetMs ?? null;
+			return ms === null ? [] : [[id, ms]];
+		});
 	}
 
 	#setRunning(rows: readonly RecordingRow[]): void {

@@ -17,6 +17,8 @@ export interface RecordingsTable extends Stamped {
 	from_at: Date;
 	/** Null while the recording is running. */
 	to_at: Date | null;
+	/** Server time minus device time in ms while the recording ran or when it was created, by sensor id. */
+	clock_offsets: ColumnType<Record<string, number>, string | undefined, string>;
 	/** Null unless the recording is a session. The columns below apply only to sessions. */
 	room_id: string | null;
 	phases: ColumnType<StoredPhase[], string | undefined, string>;

@@ -1,5 +1,6 @@
 import type { Report, StoredSynchrony } from "@sensocto/protocol/schemas";
 import { found, MIN_USABLE_MS, withheld } from "./measures.ts";
+import { pausesOf } from "./pauses.ts";
 import { rangeOf, type Subject } from "./subjects.ts";
 
 /** Divides the synchrony of a whole session into its phases. */
@@ -7,12 +8,17 @@ export function groupResults(
 	{ from, in_sync, index, kind, members, p_value, step_ms }: StoredSynchrony,
 	outline: Subject["outline"],
 ): Report["synchrony"][number] {
-	const points = index.map((value, number) => ({
-		at: from + number * step_ms,
-		value,
-		isTested: p_value[number] !== null,
-		isInSync: in_sync[number]!,
-	}));
+	const pauses = pausesOf(outline);
+	const points = index.map((value, number) => {
+		const at = from + number * step_ms;
+		const counts = !pauses.some((pause) => at > pause.from && at <= pause.to);
+		return {
+			at,
+			value: counts ? value : null,
+			isTested: p_value[number] !== null,
+			isInSync: counts && in_sync[number]!,
+		};
+	});
 	const phases = outline.phases.map(rangeOf).map((phase) => {
 		const known = points.filter(({ at, value }) => at > phase.from && at <= phase.to && value !== null);
 		const knownMs = known.length * step_ms;

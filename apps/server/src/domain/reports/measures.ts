@@ -30,7 +30,7 @@ export function measure(
 	tracks: readonly Track[],
 	range: TimeRange,
 	options: HrvOptions = {},
-): { measures: Measures; hrv: Hrv | null; sources: string[] } {
+): { measures: Measures; hrv: Hrv | null; beats: readonly Span[]; sources: string[] } {
 	const usesPulse = beatSourceOf(tracks) === "ppg";
 	const beats = excerpt(
 		tracks.filter(({ attributeType }) => usesPulse || attributeType !== "ppg"),
@@ -70,6 +70,7 @@ export function measure(
 			breathing_quality: quality(breaths),
 		},
 		hrv,
+		beats: beats.spans,
 		sources: [beats, ...(hrv ? [] : [pulse]), breaths].flatMap(({ track }) => track?.sensorName ?? []),
 	};
 }

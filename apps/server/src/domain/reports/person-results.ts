@@ -1,9 +1,11 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import type { Measures, Report } from "@sensocto/protocol/schemas";
+import type { Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
+import { phaseCoherence, resonanceOf } from "./coherence-results.ts";
 import { MIN_USABLE_MS, measure } from "./measures.ts";
+import { pausesOf, withoutPauses } from "./pauses.ts";
 import { type Member, rangeOf, type Subject } from "./subjects.ts";
 import { beatSourceOf, readTracks, type Track } from "./tracks.ts";
 
@@ -54,25 +56,33 @@ function personResults(
 ): Results {
 	const options = { detrend: detrend !== "none", timeDomainOnly: true };
 	const used = new Set<string>();
-	const measureEach = (ranges: readonly TimeRange[]): Measures[] =>
+	const pauses = pausesOf(outline);
+	const measureEach = (ranges: readonly TimeRange[]) =>
 		ranges.map((range) => {
-			const { measures, sources } = measure(tracks, range, options);
-			for (const source of sources) used.add(source);
-			return measures;
+			const result = measure(...withoutPauses(tracks, range, pauses), options);
+			for (const source of result.sources) used.add(source);
+			return result;
 		});
 	const session = rangeOf(outline);
 	const steps: TimeRange[] = [];
 	for (let from = session.from; from + MIN_USABLE_MS <= session.to; from += stepMs)
 		steps.push({ from, to: Math.min(session.to, from + stepMs) });
 	const phases = measureEach(outline.phases.map(rangeOf));
-	const timeline = measureEach(steps);
+	const timeline = measureEach(steps).map(({ measures }) => measures);
+	const waves = phases.map(({ beats, measures }) => phaseCoherence(beats, measures.rmssd));
+	const resonance = resonanceOf(outline, waves);
 	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
 	return {
 		...member,
 		sources: [...used],
 		beat_source: beatSourceOf(tracks),
 		clock_shift_ms,
-		phases,
+		phases: waves.map(({ coherence, heart_swing }, index) => ({
+			...phases[index]!.measures,
+			coherence,
+			heart_swing,
+		})),
+		...(resonance && { resonance }),
 		timeline,
 	};
 }

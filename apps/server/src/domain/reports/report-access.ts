@@ -18,7 +18,7 @@ export interface ReportAccessContext {
 	readonly identityOf: (personId: string) => Identity;
 	readonly annotations: Pick<Annotations, "ofSensor" | "read">;
 	readonly ownership: Pick<Ownership, "thing">;
-	readonly recordings: Pick<Recordings, "findPlain">;
+	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly sessions: Pick<Sessions, "get" | "inRoom" | "ofPerson">;
 	readonly store: Pick<RoomStore, "thing">;
@@ -45,6 +45,11 @@ export class ReportAccess {
 			.map((each) => ({ user_id: null, name: registry.lookup(each)?.name ?? each, sensors: [each] }));
 		const phases = [{ name, from, to, paced: false }];
 		return subjectOf({ id, name, from, to, room_id: null, participants, phases }, clock.now());
+	}
+
+	/** Returns the clock offsets that applied during a session or recording in ms, by sensor id. */
+	clockOffsets({ outline }: Subject): Promise<ReadonlyMap<string, number>> {
+		return this.#context.recordings.clockOffsets(outline.id);
 	}
 
 	/** Returns the people whose results a reader gets: all for a host, and their own for a participant. */

@@ -30,13 +30,13 @@ export function reportCsv({ detrend, id, name, people, phases, synchrony }: Repo
 	};
 	for (const { beat_source, id: person_id, name: person, phases: results } of people)
 		for (const [index, measures] of results.entries())
-			for (const [key, unit] of Object.entries(UNITS))
+			for (const [key, unit] of Object.entries({ ...UNITS, coherence: "%", heart_swing: "bpm" }))
 				add(index, key, unit, {
 					person_id,
 					person,
 					beat_source,
 					detrend,
-					...measures[key as keyof Measures],
+					...measures[key as keyof typeof measures],
 				});
 	for (const { kind, phases: results } of synchrony) {
 		const signal = kind === "respiration" ? "breathing" : "heart";

@@ -118,10 +118,11 @@ export class Reports {
 	}
 
 	/** Leaves out a sensor that has been deleted, has stored nothing or is no longer shared. */
-	async #signals(who: Identity, { sensors }: Member, { outline }: Subject): Promise<Signals> {
-		const { from, to } = rangeOf(outline);
+	async #signals(who: Identity, { sensors }: Member, subject: Subject): Promise<Signals> {
+		const { from, to } = rangeOf(subject.outline);
+		const offsets = await this.#context.access.clockOffsets(subject);
 		const range = { from: from - LEAD_IN_MS, to };
-		const read = (id: string) => this.#context.exports.read(who, id, undefined, range, "server");
+		const read = (id: string) => this.#context.exports.read(who, id, undefined, range, "server", offsets);
 		return Promise.all(sensors.map((id) => read(id).catch(unlessMissing)));
 	}
 
@@ -130,6 +131,7 @@ export class Reports {
 		const { outline } = subject;
 		const range = rangeOf(outline);
 		const stepMs = range.to - range.from > COARSE.aboveMs ? COARSE.stepMs : undefined;
+		const clockOffsets = await this.#context.access.clockOffsets(subject);
 		const members: Signals[] = [];
 		if (group.length > 1) for (const member of group) members.push(await this.#signals(who, member, subject));
 		const compare = async (kind: SynchronyKind): Promise<Report["synchrony"]> => {
@@ -142,7 +144,13 @@ export class Reports {
 			}
 			if (sensorIds.length < 2) return [];
 			try {
-				const stored = await this.#context.synchrony.analyse(who, { kind, sensorIds, range, stepMs });
+				const stored = await this.#context.synchrony.analyse(who, {
+					kind,
+					sensorIds,
+					range,
+					stepMs,
+					clockOffsets,
+				});
 				return [groupResults(stored, outline)];
 			} catch (error) {
 				if (!(error instanceof SensoctoError && error.code === "cannot_analyse")) throw error;

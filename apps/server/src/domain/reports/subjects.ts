@@ -20,14 +20,15 @@ export interface Subject {
 /** The fields of a session that a report uses. A plain recording has no room and one phase. */
 export type Source = Pick<GuidedSession, "from" | "id" | "name" | "participants" | "phases" | "to"> & {
 	readonly room_id: string | null;
+	readonly paused_at?: string | null;
 };
 
 /** Returns the subject of a report. A running session ends at `nowMs`. */
 export function subjectOf(
-	{ from, id, name, participants, phases, room_id, to }: Source,
+	{ from, id, name, participants, paused_at, phases, room_id, to }: Source,
 	nowMs: number,
 ): Subject {
-	const end = to ?? new Date(Math.max(nowMs, Date.parse(phases.at(-1)!.from))).toISOString();
+	const end = to ?? new Date(Math.max(nowMs, Date.parse(paused_at ?? phases.at(-1)!.from))).toISOString();
 	return {
 		outline: {
 			id,
@@ -35,7 +36,12 @@ export function subjectOf(
 			from,
 			to: end,
 			is_running: to === null,
-			phases: phases.map((phase) => ({ ...phase, to: phase.to ?? end })),
+			phases: phases.map((phase) => ({
+				...phase,
+				to: phase.to ?? end,
+				...(phase.to === null &&
+					paused_at && { paused: [...(phase.paused ?? []), { from: paused_at, to: end }] }),
+			})),
 		},
 		roomId: room_id,
 		members: participants.map(({ name, sensors, user_id }) => ({

@@ -63,7 +63,7 @@ export class WaitingRooms implements Worker {
 		const { id, name } = joiner;
 		try {
 			const role = await store.join(room, { ...joiner, isAdmitted: may(who, "change", room) }, offered);
-			await this.#remove(room, id);
+			await this.#discard(room, id);
 			return role;
 		} catch (error) {
 			if (!(error instanceof SensoctoError && error.code === "waiting_for_host")) throw error;
@@ -80,7 +80,7 @@ export class WaitingRooms implements Worker {
 		const role = this.#request(room, id).is_viewer ? "viewer" : "member";
 		const joiner = { id, isGuest: isGuestId(id), code: room.joinCode, isAdmitted: true };
 		await this.#context.store.join(room, joiner, role);
-		await this.#remove(room, id);
+		await this.#discard(room, id);
 	}
 
 	/** @throws SensoctoError `not_waiting` */
@@ -100,13 +100,16 @@ export class WaitingRooms implements Worker {
 	}
 
 	#sweep(isObsolete: (request: RoomJoinRequestsTable) => boolean): void {
-		const { log, store } = this.#context;
-		for (const room of store.all())
+		for (const room of this.#context.store.all())
 			for (const request of room.joinRequests.values())
-				if (isObsolete(request))
-					this.#remove(room, request.person_id).catch((error: unknown) =>
-						log.warn({ err: error }, "failed to delete a request to join a room"),
-					);
+				if (isObsolete(request)) void this.#discard(room, request.person_id);
+	}
+
+	/** Deletes an obsolete request. A failure is only logged, because a guest can join during a database outage. */
+	#discard(room: Room, id: string): Promise<void> {
+		return this.#remove(room, id).catch((error: unknown) =>
+			this.#context.log.warn({ err: error }, "failed to delete a request to join a room; it will expire"),
+		);
 	}
 
 	#request(room: Room, id: string): RoomJoinRequestsTable {

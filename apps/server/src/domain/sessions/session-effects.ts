@@ -66,7 +66,7 @@ export class SessionEffects {
 			await this.#update(row, { announced_phases: phases.length, announced_pauses: pauseChanges });
 		}
 		if (end !== null) await this.#update(row, { to_at: new Date(end), pauses: "{}" });
-		else await this.#recordRate(row, room, phases.length - 1);
+		else if (pausedAt({ end, phases }) === undefined) await this.#recordRate(row, room, phases.length - 1);
 	}
 
 	/** Stops the pacer if a session was ended or deleted during a paced phase. */

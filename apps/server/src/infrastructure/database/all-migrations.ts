@@ -67,6 +67,7 @@ import { beatCorrectionsMigration } from "./migrations/0104-beat-corrections.ts"
 import { sessionPausesMigration } from "./migrations/0106-session-pauses.ts";
 import { waitingRoomsMigration } from "./migrations/0107-waiting-rooms.ts";
 import { deviceFormatsMigration } from "./migrations/0108-device-formats.ts";
+import { recordingClocksMigration } from "./migrations/0110-recording-clocks.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -149,4 +150,5 @@ export const MIGRATIONS: Migrations = {
 	"0106-session-pauses": sessionPausesMigration,
 	"0107-waiting-rooms": waitingRoomsMigration,
 	"0108-device-formats": deviceFormatsMigration,
+	"0110-recording-clocks": recordingClocksMigration,
 };

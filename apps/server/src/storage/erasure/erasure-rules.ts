@@ -45,6 +45,8 @@ export const ERASURE_RULES = {
 		"room_annotations.sensor_id": DELETE,
 		"removals.sensor_id": "update removals set purge_at = 'epoch' where sensor_id = any($1)",
 		"recordings.sensors": "update recordings set sensors = sensors - $1::text[] where sensors ?| $1",
+		"recordings.clock_offsets":
+			"update recordings set clock_offsets = clock_offsets - $1::text[] where clock_offsets ?| $1",
 		// A mapping names the id that the device sends, without the per-user suffix.
 		"message_mappings.sensor_id": `delete from message_mappings m using sensors s
 			where s.external_id = any($1) and m.owner_id is not distinct from s.owner_id and s.guest_id is null

@@ -38,6 +38,10 @@ export function minuteTicks(lengthMs: number): { x: number; label: string }[] {
 export const lengthOf = ({ from, to }: { from: string; to: string }): number =>
 	Date.parse(to) - Date.parse(from);
 
+/** Returns the length of a phase without its pauses, in ms. */
+export const activeLengthOf = (phase: Report["phases"][number]): number =>
+	(phase.paused ?? []).reduce((ms, pause) => ms - lengthOf(pause), lengthOf(phase));
+
 /** Returns the position of each phase on the session's axis; none if there is only one phase. */
 export function phaseBands(report: Report): (Band & { name: string; paced: boolean })[] {
 	if (report.phases.length === 1) return [];

@@ -6,6 +6,7 @@ import { phaseRows } from "./phase-rows.ts";
 import ReportChart from "./report-chart.svelte";
 import { chartedMeasures, personColumns } from "./report-words.ts";
 import ResultsTable from "./results-table.svelte";
+import { resonanceText } from "./summary.ts";
 
 const { report, person }: { report: Report; person: Report["people"][number] } = $props();
 
@@ -18,10 +19,13 @@ const phases = $derived(phaseBands(report).map((band, index) => ({ ...band, name
 
 <section class="block" data-testid="report-person">
 	<h2>{person.name}</h2>
+	{#if person.resonance && report.people.length > 1}
+		<p>{resonanceText(person.resonance)}</p>
+	{/if}
 	<ResultsTable
 		label="Results for {person.name}"
 		heading="Phase"
-		columns={personColumns()}
+		columns={personColumns(person.resonance !== undefined)}
 		rows={phaseRows(report, person.phases)}
 		source={person.beat_source}
 	/>

@@ -1,5 +1,5 @@
 <script lang="ts">
-const { hasGroup }: { hasGroup: boolean } = $props();
+const { hasGroup, hasSwing }: { hasGroup: boolean; hasSwing: boolean } = $props();
 </script>
 
 <section class="block">
@@ -19,6 +19,17 @@ const { hasGroup }: { hasGroup: boolean } = $props();
 			How much the time between heartbeats varies over the whole phase, in milliseconds. Compare only phases
 			of similar length.
 		</dd>
+		<dt>Coherence</dt>
+		<dd>
+			How much of the heart rhythm follows one slow wave. It tends to be high during slow, even breathing.
+		</dd>
+		{#if hasSwing}
+			<dt>Heart rate swing</dt>
+			<dd>
+				How far the heart rate rises and falls with each breath. One session gives only an estimate of the
+				rate at which it is largest.
+			</dd>
+		{/if}
 		<dt>Breathing rate</dt>
 		<dd>The typical number of breaths per minute.</dd>
 		<dt>Signal quality</dt>

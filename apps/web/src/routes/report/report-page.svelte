@@ -1,11 +1,13 @@
 <script lang="ts">
 import type { Report } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { reportApi } from "../../api/report-api.ts";
 import { timeRangeHref } from "../../charts/compare/time-range-href.ts";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { person as reader } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -13,12 +15,15 @@ import { dateTimeText, timeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
+import Loading from "../../ui/loading.svelte";
+import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
 import { lengthOf } from "./chart-scale.ts";
 import GroupResults from "./group-results.svelte";
 import PersonResults from "./person-results.svelte";
 import ReportGuide from "./report-guide.svelte";
 import SessionComparison from "./session-comparison.svelte";
+import { summaryOf } from "./summary.ts";
 import "./report.css";
 
 const { params }: PageProps = $props();
@@ -35,6 +40,9 @@ const group = $derived(new Loaded(reportApi.read(id, chosen, "synchrony")));
 const groups = $derived(group.value?.synchrony ?? []);
 const everyone = $derived(whole.value?.people ?? []);
 const only = $derived(report?.room_id && report.people.length === 1 ? report.people[0]!.id : null);
+const isParticipant = $derived(chosen === null && only !== null && only === reader.me?.id);
+// A person's part is handed to that person.
+const isOwn = $derived(isParticipant || (only !== null && chosen !== null));
 // Someone else may have worn a lent sensor last week, so its sessions are compared only on request.
 let confirmed = $state<string>();
 const needsConfirmation = $derived(only?.startsWith("sensor:") && confirmed !== only);
@@ -44,6 +52,7 @@ const comparison = $derived(
 const isIncomplete = $derived([group, comparison].some((each) => each && !each.value && !each.error));
 
 const attempt = new Attempt();
+const messageOf = ({ error }: { error: unknown }) => (error ? ApiError.from(error).message : undefined);
 const signalsHref = (each: Report): string =>
 	timeRangeHref(each, (sensorId) => directory.get(sensorId), session.serverNow());
 </script>
@@ -65,7 +74,6 @@ const signalsHref = (each: Report): string =>
 				{/each}
 			</select>
 		{/if}
-		<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
 		{#if report}
 			<button type="button" class="btn btn-primary" disabled={isIncomplete} onclick={() => print()}>
 				Print
@@ -84,17 +92,21 @@ const signalsHref = (each: Report): string =>
 				<a class="btn" href="/rooms/{report.room_id}">Open room</a>
 			{/if}
 		{/if}
-		{#if attempt.problem}
-			<p role="alert">{attempt.problem}</p>
-		{/if}
+		<Problem message={attempt.problem} />
 	</div>
 	{#if report}
 		<div class="title">
 			<h2>{report.name}</h2>
 			<p>{dateTimeText(report.from)} · {duration(lengthOf(report))}</p>
+			{#if report.people.length > 0}
+				<p class="my-2 text-lg" data-testid="report-summary">{summaryOf(report, isOwn).join(" ")}</p>
+			{/if}
 			<p class="remark">Not a medical device. This report is not a diagnosis.</p>
 			{#if report.detrend !== "none"}
 				<p>Slow trends were removed (smoothness priors, λ = 500).</p>
+			{/if}
+			{#if report.phases.some(({ paused }) => paused)}
+				<p class="remark">Pauses are left out of the results.</p>
 			{/if}
 			{#if report.is_running}
 				<p>Still recording. These are the results up to {timeText(report.to)}.</p>
@@ -119,17 +131,15 @@ const signalsHref = (each: Report): string =>
 				</p>
 			</div>
 		{:else if comparison?.error}
-			<p role="alert">{ApiError.from(comparison.error).message}</p>
+			<Problem message={messageOf(comparison)} />
 		{:else if everyone.length > 1 && chosen === null && report.room_id}
 			<p class="tools remark">Select a person above to print their part, or to compare their sessions.</p>
 		{/if}
 		{#each groups as synchrony (synchrony.kind)}
 			<GroupResults {report} {synchrony} />
 		{/each}
-		{#if group.error}
-			<p role="alert">{ApiError.from(group.error).message}</p>
-		{:else if isIncomplete}
-			<p role="status">Analysing …</p>
+		{#if group.error || isIncomplete}
+			<Loading problem={messageOf(group)}>Analysing …</Loading>
 		{/if}
 		{#if report.notes.length > 0}
 			<section class="block long" data-testid="report-notes">
@@ -148,11 +158,15 @@ const signalsHref = (each: Report): string =>
 			</section>
 		{/if}
 		{#if report.people.length > 0}
-			<ReportGuide hasGroup={groups.length > 0} />
+			<ReportGuide hasGroup={groups.length > 0} hasSwing={report.people[0]!.resonance !== undefined} />
+			{#if !isParticipant || detrend !== null}
+				<details class="print:hidden" open={untrack(() => detrend !== null)}>
+					<summary class="touch-target content-center text-link">Details</summary>
+					<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
+				</details>
+			{/if}
 		{/if}
-	{:else if shown.error}
-		<p role="alert">{ApiError.from(shown.error).message}</p>
 	{:else}
-		<p role="status">Analysing …</p>
+		<Loading problem={messageOf(shown)}>Analysing …</Loading>
 	{/if}
 </div>

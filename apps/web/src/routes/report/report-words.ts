@@ -5,7 +5,10 @@ export const problemTexts = (): Record<ReportProblem, readonly [label: string, e
 	no_data: ["No data", "This signal was not shared or not stored for this time."],
 	too_short: ["Too short", "There was not enough signal in this time for a reliable result."],
 	too_noisy: ["Too noisy", "The signal was too disturbed or irregular, for example because of movement."],
-	no_beats: ["Pulse only", "The sensor sent a heart rate, but RMSSD and SDNN need the time of each beat."],
+	no_beats: [
+		"Pulse only",
+		"The sensor sent a heart rate, but RMSSD, SDNN and coherence need the time of each beat.",
+	],
 	low_sampling_rate: ["Too coarse", "The sensor sent too few samples per second to detect beats or breaths."],
 	too_few_people: ["Too few people", "Synchrony needs clear signals from at least two people."],
 	too_large: ["Too much data", "The group is too large, or the recording too long, to compute synchrony."],
@@ -21,11 +24,13 @@ export const chartedMeasures = () =>
 		{ key: "breathing_rate", title: "Breaths per minute", minSpan: 4 },
 	] as const;
 
-/** Returns the columns of a person's results. */
-export const personColumns = () => [
+/** Returns the columns of a person's results. The swing is shown only for a resonance test. */
+export const personColumns = (hasSwing = false) => [
 	{ key: "heart_rate", title: "Heart rate", unit: "bpm", digits: 0 },
 	{ key: "rmssd", title: "RMSSD", unit: "ms", digits: 0 },
 	{ key: "sdnn", title: "SDNN", unit: "ms", digits: 0 },
+	{ key: "coherence", title: "Coherence", unit: "%", digits: 0 },
+	...(hasSwing ? [{ key: "heart_swing", title: "Heart rate swing", unit: "bpm", digits: 1 }] : []),
 	{ key: "breathing_rate", title: "Breathing rate", unit: "/min", digits: 1 },
 	{ key: "heart_quality", title: "Signal quality", unit: "heart, %", digits: 0 },
 	{ key: "breathing_quality", title: "Signal quality", unit: "breathing, %", digits: 0 },

@@ -40,7 +40,7 @@ const { label, heading, columns, rows, source }: Props = $props();
 
 /** A signal that was never shared would only fill its columns with "No data". */
 const shown = $derived(
-	columns.filter(({ key }) => rows.some(({ cells }) => cells[key]!.problem !== "no_data")),
+	columns.filter(({ key }) => rows.some(({ cells }) => cells[key] && cells[key].problem !== "no_data")),
 );
 const problems = $derived(
 	new Set(rows.flatMap(({ cells }) => shown.flatMap(({ key }) => cells[key]!.problem ?? []))),
@@ -77,9 +77,9 @@ const problems = $derived(
 								<span class="tag">{word("paced")}</span>
 							{/if}
 						</th>
-						{#each shown as { key, digits } (key)}
+						{#each shown as { key, digits, title, unit } (key)}
 							{@const cell = row.cells[key]!}
-							<td class:text-caption={cell.problem}>
+							<td class:text-caption={cell.problem} data-title={title} data-unit={unit}>
 								{cell.problem ? problemTexts()[cell.problem][0] : numberText(cell.value!, digits)}
 							</td>
 						{/each}
@@ -102,3 +102,39 @@ const problems = $derived(
 		</ul>
 	{/if}
 {/if}
+
+<style>
+/* On a phone, each row becomes a grid of labelled values. Screen readers keep the column headings. */
+@media screen and (max-width: 560px) {
+	table,
+	tbody {
+		display: block;
+	}
+
+	thead {
+		display: block;
+		height: 0;
+		overflow: hidden;
+	}
+
+	tbody tr {
+		display: grid;
+		grid-template-columns: repeat(3, minmax(0, 1fr));
+		text-align: left;
+	}
+
+	tbody th {
+		grid-column: 1 / -1;
+		max-width: none;
+	}
+
+	td::before {
+		content: attr(data-title) "\a" attr(data-unit) / "";
+		display: block;
+		color: var(--text-2);
+		font-size: 12px;
+		white-space: pre-line;
+		overflow-wrap: anywhere;
+	}
+}
+</style>

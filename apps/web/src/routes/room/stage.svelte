@@ -145,7 +145,10 @@ $effect(() => {
 		attributes.some(({ attribute_type }) => attribute_type === "rr"),
 	)}
 		{#await import("../../features/rooms/coherence/coherence-ring.svelte") then { default: CoherenceRing }}
-			<div class="flex justify-center px-3 [--ring-size:36px] phone:[--ring-size:28px]">
+			<!-- A low screen needs the space for the pacer. The ring is also under My signals. -->
+			<div
+				class="flex justify-center px-3 [@media(max-height:600px)]:hidden [--ring-size:36px] phone:[--ring-size:28px]"
+			>
 				<CoherenceRing sensors={tiles[0].body.sensors} />
 			</div>
 		{/await}

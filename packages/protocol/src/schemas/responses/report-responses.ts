@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { annotationSchema } from "./room-responses.ts";
+import { sessionPhaseSchema } from "./session-responses.ts";
 
 const problemSchema = z.enum([
 	"no_data",
@@ -47,7 +48,7 @@ const outlineSchema = z.object({
 	name: z.string(),
 	...range,
 	is_running: z.boolean().describe("If true, `to` is the time of the request."),
-	phases: z.array(z.object({ name: z.string(), ...range, paced: z.boolean() })),
+	phases: z.array(sessionPhaseSchema.extend(range)),
 });
 
 const personSchema = z.object({
@@ -56,7 +57,20 @@ const personSchema = z.object({
 	sources: z.array(z.string()).describe("Names of the sensors that the results come from."),
 	beat_source: beatSource,
 	clock_shift_ms: z.number().describe("The largest estimated clock offset by which a signal was shifted."),
-	phases: z.array(measuresSchema).describe("One entry per phase."),
+	phases: z
+		.array(
+			measuresSchema.extend({
+				coherence: measurementSchema.describe("Mean, in percent. See docs/sessions.md."),
+				heart_swing: measurementSchema.describe("Height of the heart rate's main wave, in beats per minute."),
+			}),
+		)
+		.describe("One entry per phase."),
+	resonance: z
+		.object({ rate: z.number().nullable(), problem: problemSchema.nullable() })
+		.optional()
+		.describe(
+			"In a resonance test, the pacer rate with the largest swing. Both fields are null if none stood out.",
+		),
 	timeline: z.array(measuresSchema).describe("One entry per `step_ms` from the start."),
 });
 
