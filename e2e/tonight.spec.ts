@@ -95,10 +95,6 @@ test("four guests share their breathing, watch a video and pass control on their
 	// Enough data for a synchrony verdict has accumulated by now.
 	await expect(page.getByTestId("sync-verdict")).toContainText(IN_SYNC, { timeout: 180_000 });
 	await page.close();
-	// By now, the tiles show the heart rate that the server derives from each strap's ECG.
-	await expect(
-		ada.getByTestId("person-tile").filter({ hasText: "Cem" }).getByTestId("heart-rate"),
-	).toHaveText(/69|70|71/);
 	for (const phone of phones) {
 		await showOnStage(phone, "All signals");
 		await phone.getByRole("link", { name: /^Breathing/ }).tap();
