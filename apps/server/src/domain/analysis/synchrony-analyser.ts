@@ -1,5 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } from "@sensocto/protocol";
+import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } from "@sensocto/protocol";
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
@@ -10,7 +10,6 @@ import { preferCorrected } from "./read-beats.ts";
 import { type SignalInfo, servePages } from "./signal-pages.ts";
 import { neededRange, synchronyThreads } from "./stored-synchrony.ts";
 
-const HOUR_MS = 3_600_000;
 /** Maximum length of a range, and of the range times the number of sensors. The CPU time grows with the latter. */
 const MAX_HOURS = 24;
 const MAX_SENSOR_HOURS = 100;

@@ -4,7 +4,7 @@ import type { Recording } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import { coalesce } from "../../infrastructure/coalesce.ts";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -35,7 +35,7 @@ const OFFSET_TOLERANCE_MS = 250;
 /** Dependencies of {@link Recordings}. */
 export interface RecordingsContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly attention: AttentionTable;
 	readonly ownership: Pick<Ownership, "thing">;
 	readonly log: { warn(fields: object, message: string): void };

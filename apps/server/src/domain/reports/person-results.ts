@@ -1,4 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
+import { MINUTE_MS } from "@sensocto/protocol";
 import type { Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
@@ -9,7 +10,6 @@ import { pausesOf, withoutPauses } from "./pauses.ts";
 import { type Member, rangeOf, type Subject } from "./subjects.ts";
 import { beatSourceOf, readTracks, type Track } from "./tracks.ts";
 
-const MINUTE_MS = 60_000;
 /** The possible steps of a timeline, in minutes. */
 const STEPS = [1, 2, 5, 10, 30, 60, 120];
 

@@ -1,5 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
+import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
@@ -14,7 +14,6 @@ import type { ReportAccess } from "./report-access.ts";
 import type { ReportQuery } from "./report-routes.ts";
 import { findMember, type Member, rangeOf, type Subject } from "./subjects.ts";
 
-export const HOUR_MS = 3_600_000;
 /** Returns the maximum length of a report of this many sensors, in hours. */
 export const maxHours = (sensors: number): number => Math.min(24, 500 / sensors);
 /** Maximum number of sessions in a comparison. */

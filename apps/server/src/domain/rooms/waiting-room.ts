@@ -1,7 +1,7 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -23,7 +23,7 @@ const SWEEP_MS = 60_000;
 /** Dependencies of {@link WaitingRooms}. */
 export interface WaitingRoomsContext {
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly log: { warn(fields: object, message: string): void };
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "all" | "follow" | "join">;

@@ -2,7 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql, type UpdateObject } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -25,7 +25,7 @@ const PACER_GRACE_MS = 3_000;
 export interface SessionEffectsContext extends Pick<SessionsContext, "recordable"> {
 	readonly annotations: Pick<Annotations, "add">;
 	readonly clock: Clock;
-	readonly database: { get(): DatabaseAccess };
+	readonly database: DatabaseRef;
 	readonly identityOf: (userId: string) => Identity;
 	readonly live: { get(): Pick<LiveRooms, "pace" | "pacer"> };
 	readonly log: Logger;
