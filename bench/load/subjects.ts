@@ -8,8 +8,8 @@ export interface Crowd {
 	viewers: number;
 	/** Size of a published message's WebSocket or broker payload, in bytes. */
 	messageBytes: number;
-	/** Attention that Sensocto viewers declare: the streams are either visible or focused. */
-	attention: "view" | "focus";
+	/** Attention that Sensocto viewers declare: the streams are visible, focused or not subscribed. */
+	attention: "view" | "focus" | "none";
 }
 
 /** Builds the load plan of a workload for one kind of server. */
@@ -74,7 +74,7 @@ export const sensocto: Planner = ({ attention, messageBytes, publishers, viewers
 		upgrade(plan, "/socket/websocket?vsn=2.0.0", port);
 		const topic = `viewer:bench-${k}`;
 		const messages: [string, object][] = [["phx_join", { encoding: "binary" }]];
-		for (let from = 0; from < ids.length; from += SUBSCRIPTIONS_PER_MESSAGE) {
+		for (let from = 0; from < ids.length && attention !== "none"; from += SUBSCRIPTIONS_PER_MESSAGE) {
 			const some = ids.slice(from, from + SUBSCRIPTIONS_PER_MESSAGE);
 			messages.push([
 				"subscribe",

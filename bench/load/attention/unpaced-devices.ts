@@ -10,16 +10,13 @@ const PACE = { mode: "rate", amount: 10 * PUBLISHERS, warmMs: 2_000, measureMs: 
 
 /**
  * Measures devices that ignore `backpressure_config` and send each sample at 10 Hz on their own connection. Returns the
- * CPU time that the server saves when their one viewer is absent.
+ * CPU time that the server saves when their one viewer does not subscribe to them.
  */
 export async function unpacedDevices({ log, repeats, root }: BenchContext): Promise<Record<string, Figure>> {
 	const server = await SensoctoServer.start(root, { RATE_LIMIT: "0", HOST_SENSOR: "false" });
 	const generator = LoadGenerator.build(root);
-	const cores = async (viewers: number): Promise<number> => {
-		const plan = sensocto(
-			{ publishers: PUBLISHERS, viewers, messageBytes: 200, attention: "view" },
-			server.port,
-		);
+	const cores = async (attention: "view" | "none"): Promise<number> => {
+		const plan = sensocto({ publishers: PUBLISHERS, viewers: 1, messageBytes: 200, attention }, server.port);
 		let before: ProcessUsage[] = [];
 		let usedUs = 0;
 		const { seconds } = await generator.run(plan, server.port, PACE, {
@@ -30,13 +27,13 @@ export async function unpacedDevices({ log, repeats, root }: BenchContext): Prom
 				usedUs = cpuUsedUs(before, treeUsage(server.pid));
 			},
 		});
-		log(`unpaced devices, ${viewers} viewers: ${(usedUs / seconds / 1e6).toFixed(3)} of a core`);
+		log(`unpaced devices, attention ${attention}: ${(usedUs / seconds / 1e6).toFixed(3)} of a core`);
 		return usedUs / seconds / 1e6;
 	};
 	try {
-		for (const viewers of [1, 0]) await cores(viewers);
+		for (const attention of ["view", "none"] as const) await cores(attention);
 		const { unwatched, watched } = await interleave(
-			{ watched: () => cores(1), unwatched: () => cores(0) },
+			{ watched: () => cores("view"), unwatched: () => cores("none") },
 			repeats,
 		);
 		const saved = unwatched.map((core, turn) => 100 * (1 - core / watched[turn]!));
