@@ -4,7 +4,7 @@ import { pipeline } from "node:stream";
 import { expect, type Page, test } from "@playwright/test";
 import { ClusterRig, LACKS_NATS } from "../apps/server/test/harness/cluster-rig.ts";
 import type { TestServer } from "../apps/server/test/launch-server.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { FRAMES_PER_SECOND, limitFrameRate } from "./fixtures/limit-frame-rate.ts";
 import { silence } from "./fixtures/listening.ts";
 import { VirtualDevice } from "./fixtures/virtual-device.ts";

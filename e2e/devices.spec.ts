@@ -1,4 +1,4 @@
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test("a device can be renamed, lists its sensors and can be removed when offline", async ({

@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import type { RoomView } from "@sensocto/protocol";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { DEMO, ROOM_ROUTES, ROUTES } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";

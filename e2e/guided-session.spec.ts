@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { CHROMIUM_ARGS, chromiumPath, fakeMediaArgs } from "./fixtures/chromium.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
 import { countTaps, showOnStage, visibleControls } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";
 

@@ -1,6 +1,6 @@
 import { freePort } from "@sensocto/testkit";
 import mqtt from "mqtt";
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 const port = await freePort();

@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { totpCode } from "../apps/server/test/harness/totp-code.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
 import { tileOf } from "./fixtures/lobby.ts";
 import { joinAsGuest, openMoreSignals } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";

@@ -1,5 +1,5 @@
 import { backdate, breathingPerson, PLAN } from "../apps/server/test/harness/past-session.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 const WEEK_MS = 7 * 86_400_000;

@@ -1,4 +1,4 @@
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test("an operator finds a sensor in the tables, edits it and sees the audit entry", async ({

@@ -1,5 +1,5 @@
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { contentShare } from "./fixtures/content-share.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
 import { silence } from "./fixtures/listening.ts";
 import { openSurface } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";

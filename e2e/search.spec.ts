@@ -1,4 +1,4 @@
-import { violations } from "./fixtures/grave-findings.ts";
+import { violations } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test("Ctrl+K finds signals, pages and actions", async ({ page, device }) => {

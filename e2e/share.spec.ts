@@ -1,5 +1,5 @@
 import type { BrowserContext, Page } from "@playwright/test";
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { refuseWebSockets } from "./fixtures/refuse-web-sockets.ts";
 import { DEMO } from "./fixtures/routes.ts";
 import { expect, test } from "./fixtures/test.ts";

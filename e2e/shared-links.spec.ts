@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { readPlots } from "./fixtures/chart-probe.ts";
-import { graveFindings } from "./fixtures/grave-findings.ts";
 import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { expect, test } from "./fixtures/test.ts";
 

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { graveFindings } from "./fixtures/grave-findings.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
 import { driftOf, silence } from "./fixtures/listening.ts";
 import { joinAsGuest, openSurface } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";

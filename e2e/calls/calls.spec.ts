@@ -5,7 +5,7 @@ import { expect, test } from "@playwright/test";
 import { SensorStream } from "@sensocto/client";
 import type { CallState, CallTopology } from "@sensocto/protocol";
 import { findProgram } from "@sensocto/testkit";
-import { graveFindings } from "../fixtures/grave-findings.ts";
+import { graveFindings } from "../fixtures/axe-violations.ts";
 import { showOnStage } from "../fixtures/room.ts";
 import {
 	allConnected,

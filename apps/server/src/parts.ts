@@ -1,6 +1,6 @@
 import type { Searchable } from "./domain/search/searchable.ts";
 import type { Channels, Part } from "./part.ts";
-import type { Thing } from "./policy/things.ts";
+import type { Thing } from "./policy/resources.ts";
 import type { AdminResources } from "./resource.ts";
 import type { JoinHandler } from "./web/socket/channels/channel.ts";
 

@@ -1,7 +1,7 @@
 import type { Identity } from "./identity.ts";
 import { may, mayRemoveMember, readableRanges, seesEverything } from "./may.ts";
+import type { NoteThing, SensorThing } from "./resources.ts";
 import type { RoomThing } from "./rooms.ts";
-import type { NoteThing, SensorThing } from "./things.ts";
 
 /** Everything that a guest has, and that signing in as that guest would reveal. */
 export interface GuestHoldings {

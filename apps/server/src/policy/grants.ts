@@ -1,8 +1,8 @@
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
+import type { SensorThing } from "./resources.ts";
 import type { RoomThing } from "./rooms.ts";
 import { effectiveTerms, isInAudience, type Terms } from "./sharing.ts";
-import type { SensorThing } from "./things.ts";
 
 /**
  * A period of a sensor's samples that its owner has shared with a room.

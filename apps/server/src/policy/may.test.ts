@@ -3,9 +3,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ANONYMOUS, type Identity, OPEN, personOf } from "./identity.ts";
 import { type Action, may, mayKnowName, mayRemoveMember, maySeeInLobby, seesEverything } from "./may.ts";
+import { type NoteThing, PLATFORM, type SensorThing, type Thing } from "./resources.ts";
 import { mayKick } from "./rooms.ts";
 import { allowed, GUEST, room, sensor, shared, user } from "./testing/fixtures.ts";
-import { type NoteThing, PLATFORM, type SensorThing, type Thing } from "./things.ts";
 
 const THINGS: readonly Thing[] = [
 	PLATFORM,

@@ -1,8 +1,8 @@
 import { grantsFor, isSharedLive, isWithheld, mergeRanges, type ReadableRange, rangeOf } from "./grants.ts";
 import { type Identity, type Person, personOf } from "./identity.ts";
+import type { NoteThing, ProfileThing, SensorThing, Thing } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
 import { mayInRoom, mayKick, type RoomAction, type RoomThing } from "./rooms.ts";
-import type { NoteThing, ProfileThing, SensorThing, Thing } from "./things.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.

@@ -1,6 +1,6 @@
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { Action } from "./may.ts";
-import type { Thing } from "./things.ts";
+import type { Thing } from "./resources.ts";
 
 /**
  * The most that a restricted sign-in may do, by kind of resource. Such a sign-in comes from a host's link, so the host

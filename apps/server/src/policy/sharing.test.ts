@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import type { Grant, Sharing } from "./grants.ts";
 import { ANONYMOUS, OPEN } from "./identity.ts";
 import { ALL_HISTORY, historyStart, may, NO_HISTORY, readableRanges, seesLatest } from "./may.ts";
+import type { SensorThing } from "./resources.ts";
 import type { RoomThing } from "./rooms.ts";
 import { effectiveTerms, NO_CONSENT, needsConsent, type Terms, termsOf } from "./sharing.ts";
 import { FULL_CONSENT, room, sensor, shared, user } from "./testing/fixtures.ts";
-import type { SensorThing } from "./things.ts";
 
 const CIRCLE = room(false, { owner: "owner", host: "admin", member: "member" });
 

@@ -3,7 +3,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Searchable } from "../../domain/search/searchable.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { may } from "../../policy/may.ts";
-import type { ProfileThing } from "../../policy/things.ts";
+import type { ProfileThing } from "../../policy/resources.ts";
 import type { UserStore } from "./user-store.ts";
 
 /** Dependencies of {@link PublicPeople}. */

@@ -1,5 +1,5 @@
 import type { AttentionLevel, SensorSummary } from "@sensocto/protocol";
-import type { Visibility } from "../../policy/things.ts";
+import type { Visibility } from "../../policy/resources.ts";
 import type { AttributeMeta } from "../samples/attribute.ts";
 
 /** When and how a node became the owner of a sensor. */

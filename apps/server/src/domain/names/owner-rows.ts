@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isGuestId } from "../../policy/identity.ts";
-import type { SensorThing, Visibility } from "../../policy/things.ts";
+import type { SensorThing, Visibility } from "../../policy/resources.ts";
 
 /** The values stored for a sensor whose device may not have sent any data yet. */
 export interface Introduced {

@@ -8,8 +8,8 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../infrastructure/database/temporary-database.ts";
+import { PUBLIC } from "../../policy/resources.ts";
 import type { RoomThing } from "../../policy/rooms.ts";
-import { PUBLIC } from "../../policy/things.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";

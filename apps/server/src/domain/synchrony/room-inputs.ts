@@ -1,4 +1,4 @@
-import type { SensorThing } from "../../policy/things.ts";
+import type { SensorThing } from "../../policy/resources.ts";
 import type { Ownership } from "../names/ownership.ts";
 import type { Room } from "../rooms/room.ts";
 import { SYNC_PREFIX } from "./sync-recorder.ts";

@@ -2,9 +2,9 @@ import type { RoomRole } from "@sensocto/protocol";
 import type { Grant, Sharing } from "../grants.ts";
 import type { Identity } from "../identity.ts";
 import { may } from "../may.ts";
+import type { SensorThing, Thing } from "../resources.ts";
 import type { RoomThing } from "../rooms.ts";
 import type { Terms } from "../sharing.ts";
-import type { SensorThing, Thing } from "../things.ts";
 
 /** Returns a signed-in user. */
 export const user = (id: string, role: "user" | "admin" = "user"): Identity => ({

@@ -7,7 +7,7 @@ import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import type { SensorThing } from "../../policy/things.ts";
+import type { SensorThing } from "../../policy/resources.ts";
 import { DELETED_USER } from "../erasure/erasure-rules.ts";
 
 /** An action to record in the audit log. */

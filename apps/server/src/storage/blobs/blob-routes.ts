@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { Thing } from "../../policy/things.ts";
+import type { Thing } from "../../policy/resources.ts";
 import type { BlobFiles } from "./blob-files.ts";
 import type { BlobStorageWorker } from "./blob-storage-worker.ts";
 import type { BlobStore } from "./blob-store.ts";

@@ -9,7 +9,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type GuestHoldings, mayLinkDevice } from "../../policy/device-links.ts";
 import { type Identity, withoutAdminRole } from "../../policy/identity.ts";
 import { may, readableRanges, seesEverything } from "../../policy/may.ts";
-import type { SensorThing } from "../../policy/things.ts";
+import type { SensorThing } from "../../policy/resources.ts";
 import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";

@@ -1,7 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import { PUBLIC } from "../../policy/things.ts";
+import { PUBLIC } from "../../policy/resources.ts";
 import type { StoredSignal } from "../../storage/history/read/stored-signals.ts";
 import { Originals, type OriginalsContext } from "./originals.ts";
 

@@ -12,7 +12,7 @@ import { duration } from "../../text/duration.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
-import { personColumns, problemTexts } from "../report/report-words.ts";
+import { personColumns, problemTexts } from "../report/report-labels.ts";
 import ResultsTable from "../report/results-table.svelte";
 
 const BANDS = ["lf", "hf"].map((key) => ({ key, title: key.toUpperCase(), unit: "ms²", digits: 0 }));

@@ -4,7 +4,7 @@ import { duration } from "../../text/duration.ts";
 import { lengthOf, minuteTicks, phaseBands, stepPoints } from "./chart-scale.ts";
 import { phaseRows } from "./phase-rows.ts";
 import ReportChart from "./report-chart.svelte";
-import { chartedMeasures, personColumns } from "./report-words.ts";
+import { chartedMeasures, personColumns } from "./report-labels.ts";
 import ResultsTable from "./results-table.svelte";
 import { resonanceText } from "./summary.ts";
 

@@ -23,7 +23,7 @@ export interface Column {
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import ScrollRegion from "../../ui/scroll-region.svelte";
-import { problemTexts } from "./report-words.ts";
+import { problemTexts } from "./report-labels.ts";
 
 interface Props {
 	/** Accessible name of the table. */

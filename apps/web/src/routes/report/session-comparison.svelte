@@ -6,7 +6,7 @@ import { rangeText } from "../../text/number-text.ts";
 import { alignByPhase } from "./align-sessions.ts";
 import { lengthOf, minuteTicks, type Point, stepPoints } from "./chart-scale.ts";
 import ReportChart from "./report-chart.svelte";
-import { chartedMeasures, personColumns } from "./report-words.ts";
+import { chartedMeasures, personColumns } from "./report-labels.ts";
 import ResultsTable, { type Row } from "./results-table.svelte";
 
 const { comparison }: { comparison: Comparison } = $props();

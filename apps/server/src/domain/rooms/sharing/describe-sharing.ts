@@ -1,9 +1,9 @@
 import type { Audience, SensorSharing } from "@sensocto/protocol/schemas";
 import { isActive, type Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
+import type { Visibility } from "../../../policy/resources.ts";
 import type { RoomThing } from "../../../policy/rooms.ts";
 import { effectiveTerms, needsConsent } from "../../../policy/sharing.ts";
-import type { Visibility } from "../../../policy/things.ts";
 
 /** A room in which a sensor is shared. */
 interface DescribedRoom {

@@ -8,8 +8,8 @@ import {
 	type TemporaryDatabase,
 } from "../../../infrastructure/database/temporary-database.ts";
 import { may, readableRanges } from "../../../policy/may.ts";
+import type { SensorThing } from "../../../policy/resources.ts";
 import { room, sensor, user } from "../../../policy/testing/fixtures.ts";
-import type { SensorThing } from "../../../policy/things.ts";
 import { GrantRows } from "./grant-rows.ts";
 
 const [ROOM, HOST, OWNER] = [randomUUID(), randomUUID(), randomUUID()];

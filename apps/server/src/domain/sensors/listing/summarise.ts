@@ -6,7 +6,7 @@ import {
 	type SensorSummary,
 } from "@sensocto/protocol";
 import { isWithheld } from "../../../policy/grants.ts";
-import type { SensorThing } from "../../../policy/things.ts";
+import type { SensorThing } from "../../../policy/resources.ts";
 import { higher } from "../../attention/attention-kind.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import { payloadAt } from "../../delivery/codecs/rows-fragment.ts";
