@@ -74,7 +74,7 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 		summary: ({ id }) => summaries.get(id)!,
 		onChange: () => () => {},
 		ownership: {
-			thing: (id) => ({
+			resource: (id) => ({
 				...{ kind: "sensor", id, owner: "bob", rooms: [] },
 				visibility: Number(id.at(-1)) % 4 < 2 ? "public" : "private",
 			}),

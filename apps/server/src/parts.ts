@@ -1,6 +1,6 @@
 import type { Searchable } from "./domain/search/searchable.ts";
 import type { Channels, Part } from "./part.ts";
-import type { Thing } from "./policy/resources.ts";
+import type { Resource } from "./policy/resources.ts";
 import type { AdminResources } from "./resource.ts";
 import type { JoinHandler } from "./web/socket/channels/channel.ts";
 
@@ -41,9 +41,9 @@ export class Parts {
 	}
 
 	/** Looks up the resource (such as a sensor or room) that a permission check refers to. */
-	thing(kind: Thing["kind"], id: string): Thing {
-		for (const { things } of this.#placed) {
-			const find = things?.[kind];
+	resource(kind: Resource["kind"], id: string): Resource {
+		for (const { resourceLookups } of this.#placed) {
+			const find = resourceLookups?.[kind];
 			if (find !== undefined) return find(id);
 		}
 		throw new Error(`No part provides a lookup for resources of the kind "${kind}".`);

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ANONYMOUS, type Identity } from "../src/policy/identity.ts";
 import { type Action, may, mayRemoveMember } from "../src/policy/may.ts";
-import { PLATFORM, type Thing } from "../src/policy/resources.ts";
-import type { RoomThing } from "../src/policy/rooms.ts";
+import { PLATFORM, type Resource } from "../src/policy/resources.ts";
+import type { RoomResource } from "../src/policy/rooms.ts";
 import { type ApiOperation, operationsOf } from "./harness/api-description.ts";
 import { type Answer, BrowserSession, deviceToken, register } from "./harness/browser-session.ts";
 import { outcome, RawSocket } from "./harness/raw-socket.ts";
@@ -253,7 +253,7 @@ const names = (payload: unknown, sensor: string): boolean => JSON.stringify(payl
 
 /** REST requests for platform administration. `validate` and `start` are jobs. */
 const REQUESTS: readonly (readonly [
-	thing: Thing,
+	resource: Resource,
 	action: Action,
 	method: string,
 	path: string,
@@ -297,7 +297,7 @@ it("includes other users' imports, even of the same file", async () => {
 });
 
 /** The equivalent channel requests. */
-const TOPICS: readonly (readonly [thing: Thing, action: Action, topic: string])[] = [
+const TOPICS: readonly (readonly [resource: Resource, action: Action, topic: string])[] = [
 	[PLATFORM, "see", "sensocto:lvntest:1"],
 	[{ kind: "view", id: "v" }, "see", "viewer:v"],
 	[{ kind: "connector", id: "c", owner: null }, "feed", "connector:c"],
@@ -317,23 +317,23 @@ it("includes platform administration and jobs, unless `may` allows them", async 
 	const expected: string[] = [];
 	for (const [who, token] of cast) {
 		const name = "name" in who ? who.name : who.kind;
-		const note = (what: string, is: boolean, thing: Thing, action: Action) => {
+		const note = (what: string, is: boolean, resource: Resource, action: Action) => {
 			found.push(`${name}: ${what}: ${is}`);
-			expected.push(`${name}: ${what}: ${may(who, action, thing)}`);
+			expected.push(`${name}: ${what}: ${may(who, action, resource)}`);
 		};
 		const shown: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
-		for (const [thing, action, method, path, body] of REQUESTS) {
+		for (const [resource, action, method, path, body] of REQUESTS) {
 			const headers = { ...shown, ...(body && { "content-type": "application/json" }) };
 			const init = { method, headers, ...(body && { body: JSON.stringify(body) }) };
 			const { body: answer, status } = await server.request(path, init);
 			const isRefused = status === 401 || (answer as { error?: string }).error === "forbidden";
-			note(`${method} ${path}`, !isRefused, thing, action);
+			note(`${method} ${path}`, !isRefused, resource, action);
 		}
 		const query = token === undefined ? "vsn=2.0.0" : `vsn=2.0.0&token=${encodeURIComponent(token)}`;
 		const socket = await RawSocket.open(server.socketUrl(query), 2);
-		for (const [thing, action, topic] of TOPICS) {
+		for (const [resource, action, topic] of TOPICS) {
 			const join = await socket.ask({ topic, event: "phx_join", ref: topic, joinRef: topic });
-			note(topic, statusOf(outcome(join)) === "ok", thing, action);
+			note(topic, statusOf(outcome(join)) === "ok", resource, action);
 		}
 		await socket.close();
 	}
@@ -377,7 +377,7 @@ it("includes a room's REST routes and channel, unless `may` allows them", async 
 	for (const is_public of [true, false]) {
 		for (const name of ROLES) {
 			const { id, join_code } = (await owner.post("/api/rooms", { name: "Stage", is_public })).body.room;
-			const members: RoomThing["members"] = new Map([
+			const members: RoomResource["members"] = new Map([
 				[ids.get("owner")!, "owner"],
 				...(["admin", "member", "viewer"] as const).map((role) => [ids.get(role)!, role] as const),
 				[victimId, "member"],
@@ -387,7 +387,7 @@ it("includes a room's REST routes and channel, unless `may` allows them", async 
 				await owner.send("PUT", `/api/rooms/${id}/members/${ids.get(role)}`, { role });
 			}
 			await victim.post("/api/rooms/join", { code: join_code });
-			const room: RoomThing = { kind: "room", id, isPublic: is_public, members };
+			const room: RoomResource = { kind: "room", id, isPublic: is_public, members };
 			const who = identityOf(name, ids.get(name) ?? "");
 			const note = (what: string, is: unknown, should: unknown) => {
 				const line = `${is_public ? "public" : "private"}, ${name}: ${what}`;

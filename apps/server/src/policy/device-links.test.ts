@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type GuestHoldings, mayLinkDevice } from "./device-links.ts";
 import type { Grant } from "./grants.ts";
-import type { RoomThing } from "./rooms.ts";
+import type { RoomResource } from "./rooms.ts";
 import { room, sensor, shared, user } from "./testing/fixtures.ts";
 
 const HOSTED = room(false, { ann: "admin", bob: "member", guest_1: "member" });
@@ -32,7 +32,7 @@ describe("mayLinkDevice", () => {
 	});
 
 	it("requires that the caller can already read the whole history of every sensor", () => {
-		const withSensor = (...shares: [RoomThing, Partial<Grant>][]): boolean => {
+		const withSensor = (...shares: [RoomResource, Partial<Grant>][]): boolean => {
 			const rooms = shares.map(([there, grant]) => [there, shared("guest_1", {}, [grant])] as const);
 			return annMay({ sensors: [sensor({ owner: "guest_1", visibility: "room", rooms })] });
 		};

@@ -1,15 +1,15 @@
 import type { Identity } from "./identity.ts";
 import { may, mayRemoveMember, readableRanges, seesEverything } from "./may.ts";
-import type { NoteThing, SensorThing } from "./resources.ts";
-import type { RoomThing } from "./rooms.ts";
+import type { NoteResource, SensorResource } from "./resources.ts";
+import type { RoomResource } from "./rooms.ts";
 
 /** Everything that a guest has, and that signing in as that guest would reveal. */
 export interface GuestHoldings {
 	readonly id: string;
 	/** The rooms that the guest is in or has been in. */
-	readonly rooms: readonly RoomThing[];
-	readonly sensors: readonly SensorThing[];
-	readonly notes: readonly NoteThing[];
+	readonly rooms: readonly RoomResource[];
+	readonly sensors: readonly SensorResource[];
+	readonly notes: readonly NoteResource[];
 }
 
 /**
@@ -30,7 +30,7 @@ export function mayLinkDevice(who: Identity, { id, notes, rooms, sensors }: Gues
 	);
 }
 
-function readsWholeSensor(who: Identity, sensor: SensorThing): boolean {
+function readsWholeSensor(who: Identity, sensor: SensorResource): boolean {
 	const shares = [...sensor.rooms];
 	if (!shares.every(([room]) => may(who, "change", room))) return false;
 	// An open grant shows whether samples preceded it. For closed grants, the caller must check the stored samples.

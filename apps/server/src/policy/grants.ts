@@ -1,7 +1,7 @@
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
-import type { SensorThing } from "./resources.ts";
-import type { RoomThing } from "./rooms.ts";
+import type { SensorResource } from "./resources.ts";
+import type { RoomResource } from "./rooms.ts";
 import { effectiveTerms, isInAudience, type Terms } from "./sharing.ts";
 
 /**
@@ -58,13 +58,13 @@ export const openGrant = ({ grants }: Sharing): Grant | undefined =>
 	grants.at(-1)?.until === null ? grants.at(-1) : undefined;
 
 /** Returns the rooms that can use their grants of a sensor. */
-function usableSharing({ owner, rooms, visibility }: SensorThing): (readonly [RoomThing, Sharing])[] {
+function usableSharing({ owner, rooms, visibility }: SensorResource): (readonly [RoomResource, Sharing])[] {
 	if (visibility === "private") return [];
 	return [...rooms].filter(([, each]) => each.owner === owner && each.leftAt === null && !each.isHidden);
 }
 
 /** Whether an open grant lets a person see a sensor live. */
-export function isSharedLive(person: Person, sensor: SensorThing): boolean {
+export function isSharedLive(person: Person, sensor: SensorResource): boolean {
 	return usableSharing(sensor).some(
 		([room, sharing]) =>
 			openGrant(sharing) !== undefined &&
@@ -73,7 +73,7 @@ export function isSharedLive(person: Person, sensor: SensorThing): boolean {
 }
 
 /** Returns the grants that let a person read a sensor's history. */
-export function grantsFor(person: Person, sensor: SensorThing): Grant[] {
+export function grantsFor(person: Person, sensor: SensorResource): Grant[] {
 	return usableSharing(sensor).flatMap(([room, { grants, terms }]) =>
 		grants.filter(({ audience }) =>
 			isInAudience(person, effectiveTerms(room, { ...terms, history: audience }).history, room),
@@ -124,7 +124,7 @@ export function clipRanges(ranges: readonly ReadableRange[], limits: ReadableRan
  * Whether a sample must not be shown as its signal's latest value, because it was measured while sharing was stopped.
  * Any other latest value counts as live, even if no grant covers it.
  */
-export function isWithheld(sensor: SensorThing, deviceMs: number): boolean {
+export function isWithheld(sensor: SensorResource, deviceMs: number): boolean {
 	const time = Math.floor(deviceMs);
 	// Runs for every signal of every listed sensor, so the common case allocates nothing.
 	for (const [, sharing] of sensor.rooms) {

@@ -3,11 +3,11 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ANONYMOUS, type Identity, OPEN, personOf } from "./identity.ts";
 import { type Action, may, mayKnowName, mayRemoveMember, maySeeInLobby, seesEverything } from "./may.ts";
-import { type NoteThing, PLATFORM, type SensorThing, type Thing } from "./resources.ts";
+import { type NoteResource, PLATFORM, type Resource, type SensorResource } from "./resources.ts";
 import { mayKick } from "./rooms.ts";
 import { allowed, GUEST, room, sensor, shared, user } from "./testing/fixtures.ts";
 
-const THINGS: readonly Thing[] = [
+const RESOURCES: readonly Resource[] = [
 	PLATFORM,
 	{ kind: "operations" },
 	{ kind: "self" },
@@ -22,9 +22,9 @@ const THINGS: readonly Thing[] = [
 describe("may", () => {
 	it("denies everything to anonymous callers, and allows everything to operators, admins and in open mode", () => {
 		const trusted: Identity[] = [OPEN, { kind: "token", name: "lab" }, user("eve", "admin")];
-		for (const thing of THINGS) {
-			expect(allowed(ANONYMOUS, thing)).toBe("");
-			for (const who of trusted) expect(allowed(who, thing)).toBe("see feed change");
+		for (const resource of RESOURCES) {
+			expect(allowed(ANONYMOUS, resource)).toBe("");
+			for (const who of trusted) expect(allowed(who, resource)).toBe("see feed change");
 		}
 		expect(trusted.every(seesEverything)).toBe(true);
 		expect([ANONYMOUS, user("ann"), GUEST].some(seesEverything)).toBe(false);
@@ -60,7 +60,8 @@ describe("may", () => {
 	});
 
 	it("shows a replay only to callers who can see the original, even if they own the replay", () => {
-		const replay = (original: Partial<SensorThing>) => sensor({ owner: "ann", original: sensor(original) });
+		const replay = (original: Partial<SensorResource>) =>
+			sensor({ owner: "ann", original: sensor(original) });
 		expect(allowed(user("ann"), replay({ owner: "ann", visibility: "private" }))).toBe("see feed change");
 		expect(allowed(user("bob"), replay({ owner: "ann", visibility: "private" }))).toBe("");
 		expect(allowed(user("bob"), replay({ owner: "ann" }))).toBe("see");
@@ -82,7 +83,7 @@ describe("may", () => {
 
 	it("gives a personal token its owner's permissions", () => {
 		const token: Identity = { kind: "token", name: "belt", person: { id: "ann", role: "user" } };
-		for (const thing of THINGS) expect(allowed(token, thing)).toBe(allowed(user("ann"), thing));
+		for (const resource of RESOURCES) expect(allowed(token, resource)).toBe(allowed(user("ann"), resource));
 	});
 
 	it("shows a computed sensor only to callers who can see all of its inputs", () => {
@@ -91,12 +92,15 @@ describe("may", () => {
 	});
 
 	it("reserves connectors, messages and private profiles for their owner", () => {
-		for (const thing of [
+		for (const resource of [
 			{ kind: "connector", id: "c", owner: "ann" },
 			{ kind: "messages", owner: "ann" },
 			{ kind: "profile", id: "ann", isPublic: false },
 		] as const)
-			expect([allowed(user("ann"), thing), allowed(user("bob"), thing)]).toEqual(["see feed change", ""]);
+			expect([allowed(user("ann"), resource), allowed(user("bob"), resource)]).toEqual([
+				"see feed change",
+				"",
+			]);
 		expect(allowed(user("ann"), { kind: "connector", id: "c", owner: null })).toBe("feed");
 		expect(allowed(user("ann"), { kind: "messages", owner: null })).toBe("");
 		expect(allowed(GUEST, { kind: "messages", owner: "guest_1" })).toBe("see");
@@ -151,9 +155,9 @@ describe("rooms", () => {
 
 describe("notes and guided sessions", () => {
 	const there = room(false, { host: "admin", author: "member", member: "member", viewer: "viewer" });
-	const whoMay = (action: Action, thing: Thing): string =>
-		[...there.members.keys(), "stranger"].filter((id) => may(user(id), action, thing)).join(" ");
-	const note: NoteThing = { kind: "note", authorId: "author", audience: "room", room: there };
+	const whoMay = (action: Action, resource: Resource): string =>
+		[...there.members.keys(), "stranger"].filter((id) => may(user(id), action, resource)).join(" ");
+	const note: NoteResource = { kind: "note", authorId: "author", audience: "room", room: there };
 
 	it.each([
 		["room", "host author member viewer", "host author"],
@@ -174,7 +178,7 @@ describe("notes and guided sessions", () => {
 	});
 
 	it("a session is visible to the room and to former participants, and only hosts change it", () => {
-		const session: Thing = { kind: "session", room: there, sensors: [sensor({ owner: "member" })] };
+		const session: Resource = { kind: "session", room: there, sensors: [sensor({ owner: "member" })] };
 		expect(whoMay("see", session)).toBe("host author member viewer");
 		const attended = { ...session, sensors: [sensor({ owner: "stranger" })] };
 		expect(whoMay("see", attended)).toBe("host author member viewer stranger");

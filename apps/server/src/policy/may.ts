@@ -1,8 +1,8 @@
 import { grantsFor, isSharedLive, isWithheld, mergeRanges, type ReadableRange, rangeOf } from "./grants.ts";
 import { type Identity, type Person, personOf } from "./identity.ts";
-import type { NoteThing, ProfileThing, SensorThing, Thing } from "./resources.ts";
+import type { NoteResource, ProfileResource, Resource, SensorResource } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
-import { mayInRoom, mayKick, type RoomAction, type RoomThing } from "./rooms.ts";
+import { mayInRoom, mayKick, type RoomAction, type RoomResource } from "./rooms.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.
@@ -22,12 +22,13 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
  *    who can also see the original sensor.
  * 3. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
-export function may(who: Identity, action: Action, thing: Thing): boolean {
+export function may(who: Identity, action: Action, resource: Resource): boolean {
 	if (who.kind === "anonymous") return false;
 	const isRead = action === "see" || action === "see past";
-	if (who.kind === "view" && (!isRead || thing.kind !== "sensor" || !isNamed(who, thing.id))) return false;
+	if (who.kind === "view" && (!isRead || resource.kind !== "sensor" || !isNamed(who, resource.id)))
+		return false;
 	const person = personOf(who);
-	return person === null || person.role === "admin" || mayPerson(person, action, thing);
+	return person === null || person.role === "admin" || mayPerson(person, action, resource);
 }
 
 /** Result of {@link historyStart} without a restriction. */
@@ -45,7 +46,7 @@ const ALL_TIME: readonly ReadableRange[] = [{ from: ALL_HISTORY, to: Number.POSI
  */
 export function readableRanges(
 	who: Identity,
-	sensor: SensorThing,
+	sensor: SensorResource,
 	clockOffsetMs?: number,
 ): readonly ReadableRange[] {
 	if (!may(who, "see past", sensor)) return [];
@@ -54,7 +55,7 @@ export function readableRanges(
 }
 
 /** Whether a caller may read any of a sensor's samples between two server times in ms. */
-export function readsBetween(who: Identity, sensor: SensorThing, from: number, to: number): boolean {
+export function readsBetween(who: Identity, sensor: SensorResource, from: number, to: number): boolean {
 	return readableRanges(who, sensor).some((range) => range.from <= to && range.to >= from);
 }
 
@@ -64,25 +65,25 @@ export function readsBetween(who: Identity, sensor: SensorThing, from: number, t
  *
  * @param clockOffsetMs See {@link readableRanges}.
  */
-export function historyStart(who: Identity, sensor: SensorThing, clockOffsetMs?: number): number {
+export function historyStart(who: Identity, sensor: SensorResource, clockOffsetMs?: number): number {
 	const last = readableRanges(who, sensor, clockOffsetMs).at(-1);
 	return last?.to === Number.POSITIVE_INFINITY ? last.from : NO_HISTORY;
 }
 
 /** Whether a caller who sees a sensor live gets a signal's newest sample, which has this device time in ms. */
-export function seesLatest(who: Identity, sensor: SensorThing, deviceMs: number): boolean {
+export function seesLatest(who: Identity, sensor: SensorResource, deviceMs: number): boolean {
 	return may(who, "share", sensor) || !isWithheld(sensor, deviceMs);
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */
-export function mayRemoveMember(who: Identity, other: string, room: RoomThing): boolean {
+export function mayRemoveMember(who: Identity, other: string, room: RoomResource): boolean {
 	const person = personOf(who);
 	if (person !== null && person.role !== "admin") return mayKick(person, other, room);
 	return may(who, "change", room) && room.members.get(other) !== "owner";
 }
 
 /** Whether a caller may see a person's name: if the profile is visible to the caller, or if they share a room. */
-export function mayKnowName(who: Identity, profile: ProfileThing, rooms: Iterable<RoomThing>): boolean {
+export function mayKnowName(who: Identity, profile: ProfileResource, rooms: Iterable<RoomResource>): boolean {
 	if (may(who, "see", profile)) return true;
 	const person = personOf(who);
 	if (person !== null)
@@ -98,7 +99,7 @@ export function mayKnowName(who: Identity, profile: ProfileThing, rooms: Iterabl
 export function maySeeInLobby(
 	who: Identity,
 	person: { readonly id: string; readonly isGuest: boolean },
-	rooms: readonly RoomThing[],
+	rooms: readonly RoomResource[],
 ): boolean {
 	return (
 		!person.isGuest ||
@@ -117,25 +118,25 @@ function isNamed({ sensors }: { sensors: ReadonlySet<string> | null }, id: strin
 	return sensors?.has(id) ?? true;
 }
 
-function mayPerson(person: Person, action: Action, thing: Thing): boolean {
-	if (!restrictionAllows(person, action, thing)) return false;
-	switch (thing.kind) {
+function mayPerson(person: Person, action: Action, resource: Resource): boolean {
+	if (!restrictionAllows(person, action, resource)) return false;
+	switch (resource.kind) {
 		case "sensor":
-			return mayWithSensor(person, action, thing);
+			return mayWithSensor(person, action, resource);
 		case "room":
-			return mayInRoom(person, action as RoomAction, thing);
+			return mayInRoom(person, action as RoomAction, resource);
 		case "note":
-			return mayWithNote(person, action, thing);
+			return mayWithNote(person, action, resource);
 		case "session":
 			// A participant keeps access after leaving the room.
-			if (action === "see" && thing.sensors.some(({ owner }) => owner === person.id)) return true;
-			return mayInRoom(person, action === "see" ? "see" : "change", thing.room);
+			if (action === "see" && resource.sensors.some(({ owner }) => owner === person.id)) return true;
+			return mayInRoom(person, action === "see" ? "see" : "change", resource.room);
 		case "connector":
-			return thing.owner === person.id || (thing.owner === null && action === "feed");
+			return resource.owner === person.id || (resource.owner === null && action === "feed");
 		case "messages":
-			return thing.owner === person.id && (action === "see" || person.role !== "guest");
+			return resource.owner === person.id && (action === "see" || person.role !== "guest");
 		case "profile":
-			return thing.id === person.id || (action === "see" && thing.isPublic);
+			return resource.id === person.id || (action === "see" && resource.isPublic);
 		case "self":
 			return action === "see" || person.role !== "guest";
 		case "view":
@@ -146,7 +147,7 @@ function mayPerson(person: Person, action: Action, thing: Thing): boolean {
 	}
 }
 
-function mayWithSensor(person: Person, action: Action, sensor: SensorThing): boolean {
+function mayWithSensor(person: Person, action: Action, sensor: SensorResource): boolean {
 	if (action === "see past")
 		return mayWithSensor(person, "see", sensor) || rangesFor(person, sensor, undefined).length > 0;
 	if (action === "see" && !seesOriginal(person, sensor)) return false;
@@ -157,7 +158,7 @@ function mayWithSensor(person: Person, action: Action, sensor: SensorThing): boo
 	return sensor.visibility === "public" || isSharedLive(person, sensor);
 }
 
-function seesOriginal(person: Person, { original, replayed }: SensorThing): boolean {
+function seesOriginal(person: Person, { original, replayed }: SensorResource): boolean {
 	if (original === undefined) return true;
 	if (replayed === undefined) return mayWithSensor(person, "see", original);
 	const readable = rangesFor(person, original, replayed.clockOffsetMs);
@@ -168,7 +169,7 @@ function seesOriginal(person: Person, { original, replayed }: SensorThing): bool
 
 function rangesFor(
 	person: Person,
-	sensor: SensorThing,
+	sensor: SensorResource,
 	clockOffsetMs: number | undefined,
 ): readonly ReadableRange[] {
 	if (!seesOriginal(person, sensor)) return [];
@@ -182,7 +183,7 @@ function rangesFor(
 function mayWithNote(
 	person: Person,
 	action: Action,
-	{ audience, authorId, room, sensor }: NoteThing,
+	{ audience, authorId, room, sensor }: NoteResource,
 ): boolean {
 	if (!mayInRoom(person, action === "see" ? "see" : "take part", room)) return false;
 	const isAuthor = authorId === person.id;

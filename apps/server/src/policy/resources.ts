@@ -1,48 +1,48 @@
 import type { AnnotationAudience } from "@sensocto/protocol/schemas";
 import type { ReadableRange, Sharing } from "./grants.ts";
-import type { RoomThing } from "./rooms.ts";
+import type { RoomResource } from "./rooms.ts";
 
 /** Who may see a sensor besides its owner: no one, the members of rooms that it is shared with, or everyone. */
 export type Visibility = "private" | "room" | "public";
 
 /** A sensor in a permission check. */
-export interface SensorThing {
+export interface SensorResource {
 	readonly kind: "sensor";
 	readonly id: string;
 	/** Id of the owning user or guest; null if the sensor belongs to the platform. */
 	readonly owner: string | null;
 	readonly visibility: Visibility;
 	/** Rooms that it is or was shared with. */
-	readonly rooms: Iterable<readonly [RoomThing, Sharing]>;
+	readonly rooms: Iterable<readonly [RoomResource, Sharing]>;
 	/** True if the sensor has never received data. The first sender becomes its owner. */
 	readonly isNew?: boolean;
 	/** For a replay, the original sensor. A caller must be able to see it too. */
-	readonly original?: SensorThing;
+	readonly original?: SensorResource;
 	/** The replayed device times, and the original's clock offset in ms. Viewers need that part of the original's history. */
 	readonly replayed?: { readonly ranges: readonly ReadableRange[]; readonly clockOffsetMs: number };
 	/** Sensors that this one is computed from. A caller must be able to see all of them. */
-	readonly inputs?: readonly SensorThing[];
+	readonly inputs?: readonly SensorResource[];
 }
 
 /** An annotation in a room. */
-export interface NoteThing {
+export interface NoteResource {
 	readonly kind: "note";
 	readonly authorId: string;
 	readonly audience: AnnotationAudience;
-	readonly room: RoomThing;
+	readonly room: RoomResource;
 	/** The sensor that it is about, if any. */
-	readonly sensor?: SensorThing;
+	readonly sensor?: SensorResource;
 }
 
 /** A guided session. Seeing it gives access to its name and phases, but not to its sensors. */
-interface SessionThing {
+interface SessionResource {
 	readonly kind: "session";
-	readonly room: RoomThing;
-	readonly sensors: readonly SensorThing[];
+	readonly room: RoomResource;
+	readonly sensors: readonly SensorResource[];
 }
 
 /** A user's profile in a permission check. */
-export interface ProfileThing {
+export interface ProfileResource {
 	readonly kind: "profile";
 	readonly id: string;
 	/** Whether the user has made the profile public. */
@@ -50,12 +50,12 @@ export interface ProfileThing {
 }
 
 /** The resource of a permission check. */
-export type Thing =
-	| SensorThing
-	| RoomThing
-	| NoteThing
-	| SessionThing
-	| ProfileThing
+export type Resource =
+	| SensorResource
+	| RoomResource
+	| NoteResource
+	| SessionResource
+	| ProfileResource
 	/** A device or client that provides sensors. */
 	| { readonly kind: "connector"; readonly id: string; readonly owner: string | null }
 	/** The unrecognised messages of one owner's devices, and their mappings. Null stands for senders without an account. */
@@ -73,4 +73,4 @@ export type Thing =
 export const PUBLIC = { kind: "sensor", owner: null, visibility: "public", rooms: [] } as const;
 
 /** The platform as a whole. */
-export const PLATFORM: Thing = { kind: "platform" };
+export const PLATFORM: Resource = { kind: "platform" };

@@ -1,12 +1,12 @@
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { Action } from "./may.ts";
-import type { Thing } from "./resources.ts";
+import type { Resource } from "./resources.ts";
 
 /**
  * The most that a restricted sign-in may do, by kind of resource. Such a sign-in comes from a host's link, so the host
  * may be the one who uses it. It can participate in the link's room, but cannot act as the owner of the guest's data.
  */
-const ACTIONS: Readonly<Partial<Record<Thing["kind"], readonly Action[]>>> = {
+const ACTIONS: Readonly<Partial<Record<Resource["kind"], readonly Action[]>>> = {
 	sensor: ["see", "see past", "feed", "share"],
 	room: ["see", "take part", "share"],
 	// Hosts can delete annotations anyway.
@@ -79,10 +79,12 @@ export const RESTRICTED_ROUTES: Readonly<
 };
 
 /** Whether a person's restriction, if any, leaves an action open. The person's other permissions still apply. */
-export function restrictionAllows({ restrictedTo }: Person, action: Action, thing: Thing): boolean {
+export function restrictionAllows({ restrictedTo }: Person, action: Action, resource: Resource): boolean {
 	if (restrictedTo === undefined) return true;
-	const room = thing.kind === "room" ? thing : "room" in thing ? thing.room : undefined;
-	return (room === undefined || room.id === restrictedTo) && ACTIONS[thing.kind]?.includes(action) === true;
+	const room = resource.kind === "room" ? resource : "room" in resource ? resource.room : undefined;
+	return (
+		(room === undefined || room.id === restrictedTo) && ACTIONS[resource.kind]?.includes(action) === true
+	);
 }
 
 /** Whether a caller's sign-in may use a room. All but restricted sign-ins may. */

@@ -4,7 +4,7 @@ import type { Person } from "./identity.ts";
 import { restrictionAllows } from "./restricted.ts";
 
 /** A room in a permission check. */
-export interface RoomThing {
+export interface RoomResource {
 	readonly kind: "room";
 	readonly id: string;
 	readonly isPublic: boolean;
@@ -47,14 +47,14 @@ const ALLOWED: Readonly<Record<RoomRole, readonly RoomAction[]>> = {
  *
  * @param personId Null for a caller who is not identified, such as the holder of a ticket.
  */
-export const mustWait = (personId: string | null, { hasWaitingRoom, members }: RoomThing): boolean =>
+export const mustWait = (personId: string | null, { hasWaitingRoom, members }: RoomResource): boolean =>
 	hasWaitingRoom === true && (personId === null || !members.has(personId));
 
 /** Whether everyone can see a room. */
-export const isOpenToAll = (room: RoomThing): boolean => room.isPublic && !mustWait(null, room);
+export const isOpenToAll = (room: RoomResource): boolean => room.isPublic && !mustWait(null, room);
 
 /** Whether a person may perform an action in a room. */
-export function mayInRoom(person: Person, action: RoomAction, room: RoomThing): boolean {
+export function mayInRoom(person: Person, action: RoomAction, room: RoomResource): boolean {
 	if (!restrictionAllows(person, action, room)) return false;
 	const role = room.members.get(person.id);
 	if (room.isLobby === true) return action === "see" || action === "take part";
@@ -63,7 +63,7 @@ export function mayInRoom(person: Person, action: RoomAction, room: RoomThing): 
 }
 
 /** Whether a person may remove a member. The owner can remove anyone else; an admin can remove members and viewers. */
-export function mayKick({ id, restrictedTo }: Person, other: string, { members }: RoomThing): boolean {
+export function mayKick({ id, restrictedTo }: Person, other: string, { members }: RoomResource): boolean {
 	if (restrictedTo !== undefined) return false;
 	const [role, theirs] = [members.get(id), members.get(other)];
 	if (theirs === undefined || theirs === "owner" || other === id) return false;

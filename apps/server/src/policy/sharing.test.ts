@@ -3,21 +3,21 @@ import { describe, expect, it } from "vitest";
 import type { Grant, Sharing } from "./grants.ts";
 import { ANONYMOUS, OPEN } from "./identity.ts";
 import { ALL_HISTORY, historyStart, may, NO_HISTORY, readableRanges, seesLatest } from "./may.ts";
-import type { SensorThing } from "./resources.ts";
-import type { RoomThing } from "./rooms.ts";
+import type { SensorResource } from "./resources.ts";
+import type { RoomResource } from "./rooms.ts";
 import { effectiveTerms, NO_CONSENT, needsConsent, type Terms, termsOf } from "./sharing.ts";
 import { FULL_CONSENT, room, sensor, shared, user } from "./testing/fixtures.ts";
 
 const CIRCLE = room(false, { owner: "owner", host: "admin", member: "member" });
 
-const withPrivacy = (privacy: Partial<RoomPrivacy>): RoomThing => ({
+const withPrivacy = (privacy: Partial<RoomPrivacy>): RoomResource => ({
 	...CIRCLE,
 	privacy: { live_audience: "everyone", history_audience: "everyone", guest_retention: "always", ...privacy },
 });
 
-const ofBob = (there: RoomThing, sharing: Sharing): SensorThing =>
+const ofBob = (there: RoomResource, sharing: Sharing): SensorResource =>
 	sensor({ owner: "bob", visibility: "room", rooms: [[there, sharing]] });
-const sharedWith = (there: RoomThing, terms: Partial<Terms>) => ofBob(there, shared("bob", terms));
+const sharedWith = (there: RoomResource, terms: Partial<Terms>) => ofBob(there, shared("bob", terms));
 const granted = (...grants: Partial<Grant>[]) => ofBob(CIRCLE, shared("bob", {}, grants));
 
 describe("sharing terms", () => {
@@ -58,7 +58,7 @@ describe("sharing terms", () => {
 		["members", "owner host member"],
 		["public", "owner host member uninvited stranger"],
 	] as const)("with the audience %s show a sensor to: %s", (live, expected) => {
-		const there: RoomThing = {
+		const there: RoomResource = {
 			...room(true, { owner: "owner", host: "admin", member: "member", uninvited: "member" }),
 			uninvited: new Set(["uninvited"]),
 		};

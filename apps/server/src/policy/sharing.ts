@@ -1,7 +1,7 @@
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
 import { isGuestId } from "./identity.ts";
-import { mustWait, type RoomThing } from "./rooms.ts";
+import { mustWait, type RoomResource } from "./rooms.ts";
 
 /** Sharing terms: either those that a room's settings ask for, or those that a sensor's owner agreed to. */
 export interface Terms {
@@ -19,7 +19,7 @@ const WIDTH: Readonly<Record<Audience, number>> = { none: 0, hosts: 1, members: 
 const narrower = (a: Audience, b: Audience): Audience => (WIDTH[a] <= WIDTH[b] ? a : b);
 
 /** Returns the terms that a room's current settings ask for. */
-export function termsOf({ isPublic, privacy }: RoomThing): Terms {
+export function termsOf({ isPublic, privacy }: RoomResource): Terms {
 	const everyone = isPublic ? "public" : "members";
 	const live = privacy?.live_audience === "hosts" ? "hosts" : everyone;
 	return {
@@ -30,7 +30,7 @@ export function termsOf({ isPublic, privacy }: RoomThing): Terms {
 }
 
 /** Returns the terms in force. Stricter room settings apply immediately; wider ones need the owner's consent. */
-export function effectiveTerms(room: RoomThing, agreed: Terms): Terms {
+export function effectiveTerms(room: RoomResource, agreed: Terms): Terms {
 	const { history, isStored, live } = termsOf(room);
 	return {
 		live: narrower(live, agreed.live),
@@ -40,7 +40,7 @@ export function effectiveTerms(room: RoomThing, agreed: Terms): Terms {
 }
 
 /** Whether a room's settings ask for more than the owner of a sensor agreed to. */
-export function needsConsent(room: RoomThing, agreed: Terms, owner: string | null): boolean {
+export function needsConsent(room: RoomResource, agreed: Terms, owner: string | null): boolean {
 	const [required, given] = [termsOf(room), effectiveTerms(room, agreed)];
 	return (
 		required.live !== given.live ||
@@ -50,7 +50,7 @@ export function needsConsent(room: RoomThing, agreed: Terms, owner: string | nul
 }
 
 /** Whether a person belongs to an audience. Joining a public room without its code does not make a stranger one of its `members`. */
-export function isInAudience({ id, restrictedTo }: Person, audience: Audience, room: RoomThing): boolean {
+export function isInAudience({ id, restrictedTo }: Person, audience: Audience, room: RoomResource): boolean {
 	if (restrictedTo !== undefined && restrictedTo !== room.id) return false;
 	if (mustWait(id, room)) return false;
 	const role = room.members.get(id);

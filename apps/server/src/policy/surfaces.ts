@@ -1,5 +1,5 @@
 /** A room's shared surface, such as the media player, in a permission check. */
-export interface SurfaceThing {
+export interface SurfaceResource {
 	/** Whether the room's settings enable the surface. */
 	readonly isOn: boolean;
 	/** The person who has control, or null if control is free. */
@@ -13,7 +13,7 @@ export interface SurfaceThing {
  * @param personId Null if the author is unknown, as for a change from another server.
  */
 export function surfaceRefusal(
-	{ controllerId, isOn }: SurfaceThing,
+	{ controllerId, isOn }: SurfaceResource,
 	personId: string | null,
 	needsControl: boolean,
 ): "forbidden" | "not_in_control" | undefined {

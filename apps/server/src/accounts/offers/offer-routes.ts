@@ -53,7 +53,7 @@ export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): P
 			},
 		},
 		async ({ identity, params: { id } }) => ({
-			offer: may(identity, "change", names.ownership.thing(id)) ? await offers.of(id) : null,
+			offer: may(identity, "change", names.ownership.resource(id)) ? await offers.of(id) : null,
 		}),
 	);
 
@@ -74,7 +74,7 @@ export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): P
 			if (names.registry.lookup(id) === undefined)
 				throw new SensoctoError("sensor_not_found", { sensor_id: id });
 			const from = await me.view(identity);
-			const offer = await offers.make(id, email, names.ownership.thing(id).owner);
+			const offer = await offers.make(id, email, names.ownership.resource(id).owner);
 			// The recipient may not have an account yet, so the sender's language is the best guess.
 			const language = languageOf(headers["accept-language"]);
 			const page = new URL("/settings", publicUrl()).href;

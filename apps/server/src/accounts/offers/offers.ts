@@ -85,7 +85,7 @@ export class Offers {
 			.where(this.#isFor(userId))
 			.returning("from_id")
 			.executeTakeFirst();
-		const { owner } = this.#ownership.thing(sensorId);
+		const { owner } = this.#ownership.resource(sensorId);
 		const isStillTheirs = owner === null || owner === offer?.from_id;
 		if (offer === undefined || (isAccepted && !isStillTheirs))
 			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });

@@ -9,7 +9,7 @@ import { credentialOf } from "../credentials.ts";
 import { ownerTag, type ViewerTokens } from "./viewer-tokens.ts";
 
 interface ViewerRoutesContext {
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly viewerTokens: ViewerTokens;
 }
 
@@ -54,7 +54,7 @@ export async function viewerRoutes(app: TypedApp, context: ViewerRoutesContext):
 			const { id, role } = personOf(request.identity) ?? {};
 			const person = id === undefined || role === undefined ? undefined : { id, role };
 			const owners = request.body?.sensors
-				?.map((sensorId) => context.ownership.thing(sensorId))
+				?.map((sensorId) => context.ownership.resource(sensorId))
 				.map((sensor) =>
 					sensor.isNew !== true && may(request.identity, "see", sensor) ? ownerTag(sensor) : null,
 				);

@@ -116,7 +116,7 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 		},
 		async ({ identity }) => {
 			const ids = await users.favorites(await me.account(identity));
-			return { favorites: ids.filter((id) => may(identity, "see", ownership.thing(id))) };
+			return { favorites: ids.filter((id) => may(identity, "see", ownership.resource(id))) };
 		},
 	);
 
@@ -127,7 +127,7 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 			schema: { summary: "Add a sensor to my favourites", tags, params: sensorParams, response: done },
 		},
 		async ({ identity, params: { id } }) => {
-			const isSeen = may(identity, "see", ownership.thing(id));
+			const isSeen = may(identity, "see", ownership.resource(id));
 			if (!isSeen || !(await users.addFavorite(await me.account(identity), id)))
 				throw new SensoctoError("sensor_not_found", { sensor_id: id });
 			return { ok: true };
@@ -164,7 +164,7 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 		},
 		async ({ identity }) => {
 			const data = await users.exportOf(await me.account(identity));
-			const isShown = (id: string): boolean => may(identity, "see past", ownership.thing(id));
+			const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 			const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));
 			return { ...data, recordings };
 		},

@@ -3,7 +3,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Searchable } from "../../domain/search/searchable.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { may } from "../../policy/may.ts";
-import type { ProfileThing } from "../../policy/resources.ts";
+import type { ProfileResource } from "../../policy/resources.ts";
 import type { UserStore } from "./user-store.ts";
 
 /** Dependencies of {@link PublicPeople}. */
@@ -51,12 +51,12 @@ export class PublicPeople implements Worker, Searchable {
 	}
 
 	/** Returns a profile as the resource of a permission check. */
-	thing(id: string): ProfileThing {
+	resource(id: string): ProfileResource {
 		return { kind: "profile", id, isPublic: this.#names.has(id) };
 	}
 
 	isVisibleTo(...[who, id]: Parameters<Searchable["isVisibleTo"]>): boolean {
-		return may(who, "see", this.thing(id));
+		return may(who, "see", this.resource(id));
 	}
 
 	show(id: string) {

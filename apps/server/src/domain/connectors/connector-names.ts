@@ -7,7 +7,7 @@ import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 /** Dependencies of {@link ConnectorNames}. */
 export interface ConnectorNamesContext {
 	readonly database: DatabaseRef;
-	readonly ownership: Pick<Ownership, "onOwner" | "thing">;
+	readonly ownership: Pick<Ownership, "onOwner" | "resource">;
 	readonly registry: Registry<SensorRecord>;
 	/** Subscribes to sensor changes other than new values. */
 	readonly onChange: (listener: (record: SensorRecord) => void) => () => void;
@@ -76,7 +76,7 @@ export class ConnectorNames implements Worker {
 	}
 
 	#apply(record: SensorRecord): void {
-		const { owner } = this.#context.ownership.thing(record.id);
+		const { owner } = this.#context.ownership.resource(record.id);
 		if (owner !== null || record.ownerId !== undefined) record.ownerId = owner;
 		record.givenConnectorName = this.#names.get(keyOf(owner, record.identity.connectorId)) ?? null;
 	}

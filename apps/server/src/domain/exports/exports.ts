@@ -58,7 +58,7 @@ export interface ExportsContext {
 	readonly audit: Pick<AuditLog, "recordCopy" | "recordRead">;
 	readonly reader: HistoryReader;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveForReading" | "resource">;
 	readonly stored: Pick<SensorStore, "find">;
 	/** Resolves once all samples ingested so far are stored. */
 	readonly settled: () => Promise<void>;
@@ -128,7 +128,7 @@ export class Exports {
 			attributeId === undefined ? undefined : [attributeId],
 			clockOffsets,
 		);
-		for (const id of offsets.keys()) audit.recordRead(who, ownership.thing(id));
+		for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
 		return found.map((readable) => {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
 			return this.#exported(
@@ -162,7 +162,7 @@ export class Exports {
 			const { ownership, registry } = this.#context;
 			const ranges = readableRanges(
 				who,
-				ownership.thing(first.sensor_id),
+				ownership.resource(first.sensor_id),
 				recordedMs ?? registry.lookup(first.sensor_id)?.clockOffsetMs ?? offsetMs ?? 0,
 			);
 			if (ranges.length === 0) throw new SensoctoError("history_not_shared");
@@ -182,7 +182,7 @@ export class Exports {
 		const { ownership, reader } = this.#context;
 		const sensorId = ownership.resolveForReading(who, asked);
 		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: asked });
-		if (!may(who, "see past", ownership.thing(sensorId))) throw notFound();
+		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
 		const signals = await findSignals(reader, sensorId, attributeIds);
 		if (
 			signals.length === 0 &&

@@ -42,7 +42,7 @@ export class ImportTargets {
 	async find(who: Identity, asked: string): Promise<string> {
 		const { ownership, registry, stored } = this.#context;
 		const sensorId = ownership.resolveForFeeding(who, asked);
-		if (!may(who, "feed", ownership.thing(sensorId))) throw new SensoctoError("unauthorized");
+		if (!may(who, "feed", ownership.resource(sensorId))) throw new SensoctoError("unauthorized");
 		const connectorId =
 			registry.lookup(sensorId)?.identity.connectorId ?? (await stored.find([sensorId]))[0]?.connectorId;
 		// Imported samples must never be mistaken for data sent by a device.

@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isGuestId } from "../../policy/identity.ts";
-import type { SensorThing, Visibility } from "../../policy/resources.ts";
+import type { SensorResource, Visibility } from "../../policy/resources.ts";
 
 /** The values stored for a sensor whose device may not have sent any data yet. */
 export interface Introduced {
@@ -23,7 +23,7 @@ export type OwnerRow = Pick<
 /** The original sensor of a replay, and the part of its history that is replayed. */
 export interface ReplayLink {
 	readonly originalId: string;
-	readonly replayed: SensorThing["replayed"];
+	readonly replayed: SensorResource["replayed"];
 }
 
 /** A new owner (null for none) or visibility. */

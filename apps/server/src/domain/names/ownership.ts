@@ -6,20 +6,20 @@ import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, type Person, personOf } from "../../policy/identity.ts";
 import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
-import type { SensorThing, Visibility } from "../../policy/resources.ts";
-import type { RoomThing } from "../../policy/rooms.ts";
+import type { SensorResource, Visibility } from "../../policy/resources.ts";
+import type { RoomResource } from "../../policy/rooms.ts";
 import { VisibleSensors } from "../../policy/visible-sensors.ts";
 import type { SensorDescriptor } from "../../storage/history/write/descriptors.ts";
 import { ownId, TransferredIds } from "./own-id.ts";
 import type { Introduced, OwnerChange, OwnerRow, OwnerRows, ReplayLink } from "./owner-rows.ts";
 
 /** Owner and sharing state of one sensor. */
-interface Owned extends SensorThing {
+interface Owned extends SensorResource {
 	owner: string | null;
 	visibility: Visibility;
-	readonly rooms: Map<RoomThing, Sharing>;
-	original?: SensorThing;
-	replayed?: NonNullable<SensorThing["replayed"]>;
+	readonly rooms: Map<RoomResource, Sharing>;
+	original?: SensorResource;
+	replayed?: NonNullable<SensorResource["replayed"]>;
 	/** For a replay, unsubscribes from visibility changes of the original sensor. */
 	unfollow?: () => void;
 	/** True while only a room or a replay refers to the id, and no device has claimed it. */
@@ -81,7 +81,7 @@ export class Ownership implements Worker {
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
 	readonly #claiming = new Set<{ readonly id: string; readonly owner: string }>();
-	#computed: (sensorId: string) => SensorThing | undefined = () => undefined;
+	#computed: (sensorId: string) => SensorResource | undefined = () => undefined;
 	/** Set by the rooms part, which starts later. */
 	changeWithGrants: ChangeWithGrants | undefined;
 
@@ -99,7 +99,7 @@ export class Ownership implements Worker {
 		const rows = await this.#context.rows.read(ids);
 		for (const row of rows) {
 			const { external_id: id } = row;
-			const [owner, before] = [row.owner_id ?? row.guest_id, this.thing(id).owner];
+			const [owner, before] = [row.owner_id ?? row.guest_id, this.resource(id).owner];
 			// The history writer inserts the row of a guest's sensor without an owner. Keep the owner in memory, since it is
 			// about to be stored.
 			if (owner === null && this.#unsaved.has(id)) continue;
@@ -149,12 +149,12 @@ export class Ownership implements Worker {
 	}
 
 	/** Sets the function that describes server-computed sensors. It must return undefined for all other sensors. */
-	describeComputed(computed: (sensorId: string) => SensorThing | undefined): void {
+	describeComputed(computed: (sensorId: string) => SensorResource | undefined): void {
 		this.#computed = computed;
 	}
 
 	/** Returns a sensor as a resource for permission checks. */
-	thing(id: string): SensorThing {
+	resource(id: string): SensorResource {
 		const owned = this.#computed(id) ?? this.#owned.get(id);
 		if (owned !== undefined) return owned;
 		return {
@@ -175,7 +175,7 @@ export class Ownership implements Worker {
 	 */
 	resolveForFeeding(who: Identity, id: string): string {
 		const person = personOf(who);
-		const sensor = this.thing(id);
+		const sensor = this.resource(id);
 		if (person === null || sensor.owner === person.id) return id;
 		const own = this.#ownId(id, person);
 		const needsOwnId = !may(who, "feed", sensor) || (this.#context.areIdsSecret && sensor.isNew === true);
@@ -187,7 +187,7 @@ export class Ownership implements Worker {
 	 */
 	resolveForReading(who: Identity, id: string): string {
 		const person = personOf(who);
-		const sensor = this.thing(id);
+		const sensor = this.resource(id);
 		if (person === null || (sensor.isNew !== true && may(who, "see past", sensor))) return id;
 		const own = this.#ownId(id, person);
 		return this.#owned.has(own) ? own : id;
@@ -195,7 +195,7 @@ export class Ownership implements Worker {
 
 	/** Resolves an id to a sensor that the caller may see. @throws SensoctoError `sensor_not_found` */
 	resolveVisible(who: Identity, id: string, action: "see" | "see past" = "see"): string {
-		const sensor = this.thing(this.resolveForReading(who, id));
+		const sensor = this.resource(this.resolveForReading(who, id));
 		if (!may(who, action, sensor) || sensor.isNew === true)
 			throw new SensoctoError("sensor_not_found", { sensor_id: id });
 		return sensor.id;
@@ -205,10 +205,10 @@ export class Ownership implements Worker {
 	visibleTo(who: Identity): VisibleSensors | null {
 		if (seesEverything(who)) return null;
 		const visibleSensors = new VisibleSensors(
-			[...this.#owned.keys()].filter((id) => may(who, "see", this.thing(id))),
+			[...this.#owned.keys()].filter((id) => may(who, "see", this.resource(id))),
 			(closed) => this.#visibleSets.delete(closed),
-			(id, clockOffsetMs) => historyStart(who, this.thing(id), clockOffsetMs),
-			(id, deviceMs) => seesLatest(who, this.thing(id), deviceMs),
+			(id, clockOffsetMs) => historyStart(who, this.resource(id), clockOffsetMs),
+			(id, deviceMs) => seesLatest(who, this.resource(id), deviceMs),
 		);
 		this.#visibleSets.set(visibleSensors, who);
 		return visibleSensors;
@@ -218,7 +218,7 @@ export class Ownership implements Worker {
 	async claim(sensor: Introduced, who: Identity): Promise<void> {
 		const person = personOf(who);
 		const isReserved = person === null && this.#owned.get(sensor.id)?.isUnclaimed === true;
-		if (this.thing(sensor.id).isNew !== true && !isReserved) return;
+		if (this.resource(sensor.id).isNew !== true && !isReserved) return;
 		if (this.#context.isShared && person !== null && (await this.#claimInDatabase(sensor, person.id))) return;
 		this.#assign(sensor.id, person?.id ?? null, this.#initialVisibility(sensor, who)).introduced = sensor;
 		this.#notify(sensor.id);
@@ -249,7 +249,7 @@ export class Ownership implements Worker {
 		id: string,
 		originalId: string,
 		isForAll: boolean,
-		replayed?: SensorThing["replayed"],
+		replayed?: SensorResource["replayed"],
 	): Promise<void> {
 		const sensor = this.#entry(id);
 		const visibility = isForAll ? "public" : "room";
@@ -277,14 +277,14 @@ export class Ownership implements Worker {
 	}
 
 	/** Records how a sensor is shared with a room. This changes memory only; `GrantStore` persists it. */
-	share(id: string, room: RoomThing, sharing: Sharing | undefined): void {
+	share(id: string, room: RoomResource, sharing: Sharing | undefined): void {
 		if (sharing !== undefined) this.#entry(id).rooms.set(room, sharing);
 		else this.#owned.get(id)?.rooms.delete(room);
 		this.#notify(id);
 	}
 
 	/** Re-evaluates the visibility of a room's sensors after its membership has changed. */
-	roomChanged(room: RoomThing): void {
+	roomChanged(room: RoomResource): void {
 		for (const { id, rooms } of this.#owned.values()) if (rooms.has(room)) this.#notify(id);
 	}
 
@@ -373,7 +373,7 @@ export class Ownership implements Worker {
 			await this.reload([id]);
 			return true;
 		} catch {
-			return this.thing(id).isNew !== true;
+			return this.resource(id).isNew !== true;
 		} finally {
 			this.#claiming.delete(claim);
 		}
@@ -422,7 +422,7 @@ export class Ownership implements Worker {
 	}
 
 	#notify(id: string): void {
-		const sensor = this.thing(id);
+		const sensor = this.resource(id);
 		for (const [visibleSensors, who] of this.#visibleSets) visibleSensors.set(id, may(who, "see", sensor));
 		for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
 		this.#anyListeners.emit(id);

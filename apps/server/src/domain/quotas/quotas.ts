@@ -29,7 +29,7 @@ export interface QuotasContext {
 	/** Whether the heap is too full for further sensors and signals. */
 	readonly isHeapFull: () => boolean;
 	readonly identityOf: (personId: string) => Identity;
-	readonly ownership: Pick<Ownership, "ownedBy" | "thing">;
+	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 	readonly storedBytes: (personIds: readonly string[]) => Promise<ReadonlyMap<string, number>>;
 }
@@ -71,7 +71,7 @@ export class Quotas implements Worker {
 		const [limits, personId] = [this.limitsOf(who), personOf(who)?.id];
 		if (limits !== null && personId !== undefined) {
 			if (this.#full.has(personId)) return storageExceeded(limits);
-			if (ownership.thing(sensorId).isNew === true && this.#sensorsOf(personId) >= limits.sensors)
+			if (ownership.resource(sensorId).isNew === true && this.#sensorsOf(personId) >= limits.sensors)
 				return sensorsExceeded(limits);
 		}
 		if (!registry.lookup(sensorId)?.store && isHeapFull()) return heapFull();
@@ -84,7 +84,7 @@ export class Quotas implements Worker {
 	refuseSignals(
 		sensorId: string,
 		attributeIds: readonly string[],
-		ownerId = this.#context.ownership.thing(sensorId).owner,
+		ownerId = this.#context.ownership.resource(sensorId).owner,
 	): SensoctoError | null {
 		const { identityOf, isHeapFull, registry } = this.#context;
 		const record = registry.lookup(sensorId);
@@ -109,7 +109,7 @@ export class Quotas implements Worker {
 		for (const [id, attributeIds] of sensors) {
 			const known =
 				registry.lookup(id)?.lastSummary?.attributes.map(({ attribute_id }) => attribute_id) ?? [];
-			if (ownership.thing(id).isNew === true) added.sensors++;
+			if (ownership.resource(id).isNew === true) added.sensors++;
 			added.signals += attributeIds.filter((attributeId) => !known.includes(attributeId)).length;
 		}
 		if (added.sensors > 0 && this.#sensorsOf(personId) + added.sensors > limits.sensors)

@@ -15,7 +15,7 @@ import type { Recordings } from "./recordings.ts";
 
 interface RecordingRoutesContext {
 	readonly recordings: Recordings;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
 	/** Returns the caller's account id. @throws SensoctoError `account_needed` */
 	readonly account: (who: Identity) => Promise<string>;
 }
@@ -32,7 +32,7 @@ export async function recordingRoutes(
 	/** Omits the sensors whose data was withdrawn from the caller. */
 	const shown = (who: Identity, recording: Recording): Recording => ({
 		...recording,
-		sensors: recording.sensors.filter((id) => may(who, "see past", ownership.thing(id))),
+		sensors: recording.sensors.filter((id) => may(who, "see past", ownership.resource(id))),
 	});
 
 	app.get(
@@ -66,7 +66,7 @@ export async function recordingRoutes(
 		async ({ body: { from, name, sensors, to }, identity }) => {
 			const owner = await account(identity);
 			const ids = sensors.map((id) => ownership.resolveVisible(identity, id, "see past"));
-			if (ids.some((id) => readableRanges(identity, ownership.thing(id)).length === 0))
+			if (ids.some((id) => readableRanges(identity, ownership.resource(id)).length === 0))
 				throw new SensoctoError("history_not_shared");
 			const recording = await recordings.add(owner, {
 				name,

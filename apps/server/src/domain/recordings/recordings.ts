@@ -37,7 +37,7 @@ export interface RecordingsContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
 	readonly attention: AttentionTable;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly log: { warn(fields: object, message: string): void };
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly store: Pick<RoomStore, "find">;
@@ -106,7 +106,7 @@ export class Recordings implements Worker {
 		const room = store.find(room_id);
 		return (
 			room !== undefined &&
-			may(who, action, { kind: "session", room, sensors: sensors.map((id) => ownership.thing(id)) })
+			may(who, action, { kind: "session", room, sensors: sensors.map((id) => ownership.resource(id)) })
 		);
 	}
 
@@ -254,7 +254,7 @@ export class Recordings implements Worker {
 		const [before, now] = [this.#recorders, new Map<string, Set<string>>()];
 		for (const { owner_id: owner, sensors } of this.#running)
 			for (const id of sensors)
-				if (historyStart(identityOf(owner), ownership.thing(id)) !== NO_HISTORY)
+				if (historyStart(identityOf(owner), ownership.resource(id)) !== NO_HISTORY)
 					now.set(id, (now.get(id) ?? new Set<string>()).add(owner));
 		this.#recorders = now;
 		for (const id of new Set([...before.keys(), ...now.keys()])) {

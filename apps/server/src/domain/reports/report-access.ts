@@ -17,11 +17,11 @@ export interface ReportAccessContext {
 	readonly accountOf: (who: Identity) => Promise<string | null>;
 	readonly identityOf: (personId: string) => Identity;
 	readonly annotations: Pick<Annotations, "ofSensor" | "read">;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly sessions: Pick<Sessions, "get" | "inRoom" | "ofPerson">;
-	readonly store: Pick<RoomStore, "thing">;
+	readonly store: Pick<RoomStore, "resource">;
 }
 
 /** Applies the policy to reports: which sessions, people and notes a reader gets. */
@@ -55,8 +55,8 @@ export class ReportAccess {
 	/** Returns the people whose results a reader gets: all for a host, and their own for a participant. */
 	shown(who: Identity, { members, roomId }: Subject): readonly Member[] {
 		const { ownership, store } = this.#context;
-		if (roomId === null || may(who, "change", store.thing(roomId))) return members;
-		return members.filter(({ sensors }) => sensors.every((id) => may(who, "share", ownership.thing(id))));
+		if (roomId === null || may(who, "change", store.resource(roomId))) return members;
+		return members.filter(({ sensors }) => sensors.every((id) => may(who, "share", ownership.resource(id))));
 	}
 
 	/** Returns the group for a person's part, which is handed to that person: only those whom the person may read too. */
@@ -100,7 +100,7 @@ export class ReportAccess {
 		const isByHost = ({ author }: Annotation): boolean =>
 			roomId === null
 				? author.id === personOf(who)?.id
-				: may(identityOf(author.id), "change", store.thing(roomId));
+				: may(identityOf(author.id), "change", store.resource(roomId));
 		const belongs = (note: Annotation): boolean =>
 			part === undefined ||
 			((note.sensor_id === null || part.sensors.includes(note.sensor_id)) &&
@@ -113,6 +113,6 @@ export class ReportAccess {
 	#reads(who: Identity, sensorId: string, { from, to }: { from: string; to: string | null }): boolean {
 		const { clock, ownership } = this.#context;
 		const end = to === null ? clock.now() : Date.parse(to) - 1;
-		return readsBetween(who, ownership.thing(sensorId), Date.parse(from), end);
+		return readsBetween(who, ownership.resource(sensorId), Date.parse(from), end);
 	}
 }

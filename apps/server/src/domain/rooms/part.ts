@@ -171,7 +171,7 @@ export function roomsPart(
 			resources: roomResources(store, sharing, annotations),
 			caches: { outbox: () => outbox.poll((id, event) => store.follow(id, event)) },
 			searchables: [searchableRooms(store)],
-			things: { room: (id) => store.thing(id) },
+			resourceLookups: { room: (id) => store.resource(id) },
 			metrics: (telemetry) => {
 				telemetry.gauge("sensocto_rooms", "Rooms", () => store.size);
 				telemetry.gauge(

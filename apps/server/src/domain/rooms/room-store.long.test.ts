@@ -9,7 +9,7 @@ import {
 	type TemporaryDatabase,
 } from "../../infrastructure/database/temporary-database.ts";
 import { PUBLIC } from "../../policy/resources.ts";
-import type { RoomThing } from "../../policy/rooms.ts";
+import type { RoomResource } from "../../policy/rooms.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
@@ -53,7 +53,7 @@ afterAll(() => database.stop());
 
 /** Maps sensor ids to their owners. All other sensors belong to the platform. */
 const ownedBy = (owners: Readonly<Record<string, string>>) => ({
-	thing: (id: string) => ({ ...PUBLIC, id, owner: owners[id] ?? null }),
+	resource: (id: string) => ({ ...PUBLIC, id, owner: owners[id] ?? null }),
 });
 
 /** Opens a store as a server does at startup. */
@@ -61,7 +61,7 @@ async function open(clock = new FakeClock(), isAlone = true) {
 	const outbox = new Outbox<RoomEvent>({ clock, database, log: { warn: () => {} }, topic: "rooms" });
 	const rows = new RoomRows(database, outbox);
 	/** Rooms through which each sensor is shared. */
-	const shared = new Map<string, Set<RoomThing>>();
+	const shared = new Map<string, Set<RoomResource>>();
 	const codes: number[] = [];
 	const store = new RoomStore({
 		clock,

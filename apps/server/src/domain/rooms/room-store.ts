@@ -13,7 +13,7 @@ import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { Sharing } from "../../policy/grants.ts";
-import { isOpenToAll, mustWait, type RoomThing } from "../../policy/rooms.ts";
+import { isOpenToAll, mustWait, type RoomResource } from "../../policy/rooms.ts";
 import type { Ownership } from "../names/ownership.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
@@ -126,7 +126,7 @@ export class RoomStore implements Worker {
 	}
 
 	/** Returns a room for permission checks. An unknown room has no members. */
-	thing(id: string): RoomThing {
+	resource(id: string): RoomResource {
 		return this.find(id) ?? { kind: "room", id, isPublic: false, members: new Map() };
 	}
 

@@ -3,7 +3,7 @@ import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import type { QueryCreator } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { isActive, type Sharing } from "../../policy/grants.ts";
-import type { RoomThing } from "../../policy/rooms.ts";
+import type { RoomResource } from "../../policy/rooms.ts";
 import type { RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomJoinRequestsTable } from "./tables.ts";
@@ -21,7 +21,7 @@ export interface RoomStart {
 }
 
 /** A room in memory. It mirrors the database. */
-export class Room implements RoomThing {
+export class Room implements RoomResource {
 	readonly kind = "room";
 	readonly id: string;
 	/** Topic for calls to the room's live server and for its broadcasts. */

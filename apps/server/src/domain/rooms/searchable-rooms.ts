@@ -12,7 +12,7 @@ export function searchableRooms(store: RoomStore): Searchable {
 			const details = store.find(id)?.details;
 			return details && { name: details.name, about: details.description ?? "" };
 		},
-		isVisibleTo: (who, id) => may(who, "see", store.thing(id)),
+		isVisibleTo: (who, id) => may(who, "see", store.resource(id)),
 		show: (id) => {
 			const room = store.find(id);
 			return room && { kind: "room", id, title: room.details.name, path: `/rooms/${id}` };

@@ -10,7 +10,7 @@ const LOST_MS = 30_000;
 /** Dependencies of {@link VisitingSensors}. */
 export interface VisitingSensorsContext {
 	readonly clock: Clock;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly sharing: Pick<RoomSharing, "beginVisit" | "endVisit">;
 	readonly store: Pick<RoomStore, "all" | "onChange">;
 	/** Whether this node acts for a sensor; default: always. */
@@ -86,7 +86,7 @@ export class VisitingSensors {
 		const role = room.members.get(personId);
 		const shares = role !== undefined && role !== "viewer";
 		for (const sensorId of new Set([...(this.#visits.get(room.id)?.keys() ?? []), ...room.visitors])) {
-			if (ownership.thing(sensorId).owner !== personId) continue;
+			if (ownership.resource(sensorId).owner !== personId) continue;
 			if (shares && this.#context.isResponsible?.(sensorId) === false) continue;
 			const moved = shares ? sharing.beginVisit(room, sensorId) : sharing.endVisit(room, sensorId);
 			// If the room is full or was deleted meanwhile, the sensor is skipped.

@@ -124,7 +124,7 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 			},
 		},
 		({ identity, params }): ResponseBody<typeof sensorAccessSchema> => {
-			const sensor = ownership.thing(params.id);
+			const sensor = ownership.resource(params.id);
 			const isMine = sensor.owner !== null && sensor.owner === personOf(identity)?.id;
 			const start = readableRanges(identity, sensor)[0]?.from ?? null;
 			return {

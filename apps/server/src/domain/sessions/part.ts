@@ -40,7 +40,7 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 		[...room.sensors.keys()].filter(
 			(id) =>
 				sensors.directory.peek()?.get(id)?.status === "online" &&
-				historyStart(identityOf(hostId), ownership.thing(id)) !== NO_HISTORY,
+				historyStart(identityOf(hostId), ownership.resource(id)) !== NO_HISTORY,
 		);
 	const participants = new Participants({ guests, ownership, registry, store, users });
 	const shared = { clock, database: database.ref, participants, recordable, recordings, store };

@@ -15,7 +15,7 @@ const MAX_WORN_SENSORS = 3;
 export interface ParticipantsContext {
 	readonly guests: { nameOf(id: string): string | undefined };
 	readonly users: { names(ids: readonly string[]): Promise<ReadonlyMap<string, string>> };
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly store: Pick<RoomStore, "of">;
 }
@@ -54,7 +54,7 @@ export class Participants {
 		return rows.map(({ from_at, sensors, to_at }) =>
 			[...Map.groupBy(sensors, (id) => this.#wearerOf(id))].flatMap(([user_id, all]) => {
 				const readable = all.filter((id) =>
-					readsBetween(who, ownership.thing(id), from_at.getTime(), (to_at?.getTime() ?? Infinity) - 1),
+					readsBetween(who, ownership.resource(id), from_at.getTime(), (to_at?.getTime() ?? Infinity) - 1),
 				);
 				const name = user_id === null || all.length > MAX_WORN_SENSORS ? undefined : names.get(user_id);
 				if (name !== undefined) return readable.length === 0 ? [] : [{ user_id, name, sensors: readable }];
@@ -71,6 +71,8 @@ export class Participants {
 	#wearerOf(sensorId: string): string | null {
 		const { ownership, registry } = this.#context;
 		const provenance = registry.lookup(sensorId)?.identity.provenance;
-		return provenance === "simulated" || provenance === "replayed" ? null : ownership.thing(sensorId).owner;
+		return provenance === "simulated" || provenance === "replayed"
+			? null
+			: ownership.resource(sensorId).owner;
 	}
 }

@@ -18,7 +18,7 @@ export interface SynchronyFeedContext {
 	readonly watches: SynchronyWatches;
 	readonly findRoom: (id: string) => Room | undefined;
 	readonly logRead: LogRead;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 }
 
 /** Sends a viewer the readings of the groups that it subscribes to. */

@@ -84,7 +84,7 @@ export function thresholdsPart(
 			);
 	});
 	const maySee = ({ owner, sensorId }: Threshold): boolean =>
-		may(roles.identityOf(owner), "see", ownership.thing(sensorId));
+		may(roles.identityOf(owner), "see", ownership.resource(sensorId));
 	const shared = { clock, log, thresholds, ownership, nameOf };
 	const sender = new AlarmSender({
 		...shared,
@@ -112,7 +112,7 @@ export function thresholdsPart(
 		graceMs: config.settings.SENSOR_GRACE_MS,
 		isResponsible: mirrors.isResponsible,
 		seesSample: ({ owner, sensorId }, deviceMs) =>
-			seesLatest(roles.identityOf(owner), ownership.thing(sensorId), deviceMs),
+			seesLatest(roles.identityOf(owner), ownership.resource(sensorId), deviceMs),
 	});
 	const tests = cluster.attemptCounter("alarm tests", TESTS_PER_MINUTE, 60_000);
 	return parts.make({

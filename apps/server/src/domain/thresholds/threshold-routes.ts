@@ -24,7 +24,7 @@ interface ThresholdRoutesContext {
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
 	readonly tests: AttemptCounter;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
 	readonly attributeOf: (sensorId: string, attributeId: string) => AttributeSummary | undefined;
 	readonly nameOf: (sensorId: string) => string;
 	/** Returns the caller's account id. @throws SensoctoError `account_needed` */
@@ -45,7 +45,8 @@ export async function thresholdRoutes(
 	const find = async (who: Identity, id: string): Promise<Threshold> => {
 		const owner = await account(who);
 		const threshold = thresholds.find(id);
-		if (threshold?.owner === owner && may(who, "see", ownership.thing(threshold.sensorId))) return threshold;
+		if (threshold?.owner === owner && may(who, "see", ownership.resource(threshold.sensorId)))
+			return threshold;
 		throw new SensoctoError("threshold_not_found", { id });
 	};
 
@@ -62,7 +63,7 @@ export async function thresholdRoutes(
 		async ({ identity }) => ({
 			thresholds: thresholds
 				.of(await account(identity))
-				.filter(({ sensorId }) => may(identity, "see", ownership.thing(sensorId)))
+				.filter(({ sensorId }) => may(identity, "see", ownership.resource(sensorId)))
 				.map(view),
 		}),
 	);

@@ -2,8 +2,8 @@ import type { RoomRole } from "@sensocto/protocol";
 import type { Grant, Sharing } from "../grants.ts";
 import type { Identity } from "../identity.ts";
 import { may } from "../may.ts";
-import type { SensorThing, Thing } from "../resources.ts";
-import type { RoomThing } from "../rooms.ts";
+import type { Resource, SensorResource } from "../resources.ts";
+import type { RoomResource } from "../rooms.ts";
 import type { Terms } from "../sharing.ts";
 
 /** Returns a signed-in user. */
@@ -18,7 +18,7 @@ export const user = (id: string, role: "user" | "admin" = "user"): Identity => (
 export const GUEST: Identity = { kind: "guest", id: "guest_1", name: "Bo" };
 
 /** Returns a sensor that is public and has no owner, unless `more` overrides that. */
-export const sensor = (more: Partial<SensorThing> = {}): SensorThing => ({
+export const sensor = (more: Partial<SensorResource> = {}): SensorResource => ({
 	kind: "sensor",
 	id: "a",
 	owner: null,
@@ -28,7 +28,7 @@ export const sensor = (more: Partial<SensorThing> = {}): SensorThing => ({
 });
 
 /** Returns a room with these roles, by person id. */
-export const room = (isPublic: boolean, members: Record<string, RoomRole> = {}): RoomThing => ({
+export const room = (isPublic: boolean, members: Record<string, RoomRole> = {}): RoomResource => ({
 	kind: "room",
 	id: "r",
 	isPublic,
@@ -64,5 +64,5 @@ export function shared(
 }
 
 /** Lists the general actions that a caller may perform, separated by spaces. */
-export const allowed = (who: Identity, thing: Thing): string =>
-	(["see", "feed", "change"] as const).filter((action) => may(who, action, thing)).join(" ");
+export const allowed = (who: Identity, resource: Resource): string =>
+	(["see", "feed", "change"] as const).filter((action) => may(who, action, resource)).join(" ");

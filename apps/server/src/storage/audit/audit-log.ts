@@ -7,7 +7,7 @@ import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import type { SensorThing } from "../../policy/resources.ts";
+import type { SensorResource } from "../../policy/resources.ts";
 import { DELETED_USER } from "../erasure/erasure-rules.ts";
 
 /** An action to record in the audit log. */
@@ -79,7 +79,7 @@ export class AuditLog {
 	 * Logs that a caller read another person's sensor history: one entry per reader, sensor and hour. Reading a replay or
 	 * a computed sensor also reads the sensors that it is made from.
 	 */
-	recordRead(who: Identity, sensor: SensorThing): void {
+	recordRead(who: Identity, sensor: SensorResource): void {
 		for (const source of sensor.inputs ?? []) this.recordRead(who, source);
 		if (sensor.original !== undefined) this.recordRead(who, sensor.original);
 		if (!isLoggedRead(who, sensor)) return;
@@ -195,7 +195,7 @@ export class AuditLog {
 }
 
 /** Reads of one's own sensor and of public sensors without an owner, such as simulated ones, are not logged. */
-function isLoggedRead(who: Identity, { owner, visibility }: SensorThing): boolean {
+function isLoggedRead(who: Identity, { owner, visibility }: SensorResource): boolean {
 	if (owner !== null) return owner !== personOf(who)?.id;
 	return visibility !== "public" && who.kind !== "open";
 }

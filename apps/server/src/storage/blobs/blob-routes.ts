@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { Thing } from "../../policy/resources.ts";
+import type { Resource } from "../../policy/resources.ts";
 import type { BlobFiles } from "./blob-files.ts";
 import type { BlobStorageWorker } from "./blob-storage-worker.ts";
 import type { BlobStore } from "./blob-store.ts";
@@ -34,7 +34,7 @@ interface BlobRoutesContext {
 	readonly publicUrl: string | undefined;
 	/** Returns the Iroh ticket for connecting to this node, or null while it is not directly reachable. */
 	readonly endpoint: () => string | null;
-	readonly room: (id: string) => Thing;
+	readonly room: (id: string) => Resource;
 }
 
 /** Serves files by content hash, with range requests, to callers who can see a room that references them. */

@@ -78,7 +78,7 @@ export function blobsPart(
 						worker: storage,
 						publicUrl: config.settings.PUBLIC_URL,
 						endpoint: () => (connection.state.kind === "up" ? connection.state.ticket : null),
-						room: (id) => parts.thing("room", id),
+						room: (id) => parts.resource("room", id),
 					}),
 				),
 

@@ -24,7 +24,7 @@ interface DataRoutesContext {
 	readonly allowedOrigins: readonly string[];
 	readonly reader: MessageReader;
 	readonly senders: Ref<DataSenders>;
-	readonly ownership: Pick<Ownership, "resolveForFeeding" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
 }
 
 const name = z.string().max(LIMITS.nameLength).optional();
@@ -81,7 +81,7 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 	/** Returns the id of the sensor that a device feeds under this id. @throws SensoctoError `unauthorized` */
 	function resolve({ identity }: Sender, sensorId: string): string {
 		const feeds = ownership.resolveForFeeding(identity, sensorId);
-		if (!may(identity, "feed", ownership.thing(feeds))) throw new SensoctoError("unauthorized");
+		if (!may(identity, "feed", ownership.resource(feeds))) throw new SensoctoError("unauthorized");
 		return feeds;
 	}
 

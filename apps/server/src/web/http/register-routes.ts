@@ -8,7 +8,7 @@ import type { Parts } from "../../part.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { isOriginAllowed } from "../../policy/origin.ts";
-import type { Thing } from "../../policy/resources.ts";
+import type { Resource } from "../../policy/resources.ts";
 import { mayCallRoute, type RouteRequest } from "../../policy/restricted.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Forwarder } from "./forwarder.ts";
@@ -56,12 +56,12 @@ export async function registerRoutes(
 			if (who === null) throw new SensoctoError("unauthorized");
 			if (!mayCallRoute(who, request.method, request.routeOptions.url!))
 				throw new SensoctoError("restricted_sign_in");
-			const [resource, action] = splitPermission(request.routeOptions.config.permission);
+			const [kind, action] = splitPermission(request.routeOptions.config.permission);
 			const params = request.params as { id: string };
-			if (resource === "sensor") params.id = resolveSensorId(who, params.id);
-			const thing: Thing =
-				resource === "sensor" || resource === "room" ? parts.thing(resource, params.id) : { kind: resource };
-			if (!may(who, action, thing)) throw refusalFor(who, thing);
+			if (kind === "sensor") params.id = resolveSensorId(who, params.id);
+			const resource: Resource =
+				kind === "sensor" || kind === "room" ? parts.resource(kind, params.id) : { kind };
+			if (!may(who, action, resource)) throw refusalFor(who, resource);
 			request.identity = who;
 		});
 		api.addHook("preHandler", async (request) => {
@@ -106,9 +106,9 @@ const withoutSecrets = (key: string, value: unknown): unknown =>
 function note({ body, identity, params, query, routeOptions }: FastifyRequest, audit: AuditLog): void {
 	const { audit: action, permission } = routeOptions.config;
 	if (typeof action !== "string") return;
-	const [resource] = splitPermission(permission);
+	const [kind] = splitPermission(permission);
 	const { id = null, ...others } = params as { id?: string };
-	const isSelf = resource === "self";
+	const isSelf = kind === "self";
 	const { schema = {} } = routeOptions;
 	// Input without a schema is unchecked. The parameters of an upload name the file, which must be erasable.
 	const input =
@@ -118,17 +118,17 @@ function note({ body, identity, params, query, routeOptions }: FastifyRequest, a
 	const fields = JSON.parse(JSON.stringify(input, withoutSecrets));
 	audit.record(identity, {
 		action,
-		entity: ENTITIES[resource],
+		entity: ENTITIES[kind],
 		entityId: isSelf ? (personOf(identity)?.id ?? null) : id,
 		changes: { ...(isSelf ? { id } : {}), ...others, ...fields },
 	});
 }
 
 /** A resource that the caller may not see is reported as not found. */
-function refusalFor(who: Identity, thing: Thing): SensoctoError {
-	if (thing.kind === "sensor" && !may(who, "see", thing))
-		return new SensoctoError("sensor_not_found", { sensor_id: thing.id });
-	if (thing.kind === "room" && !may(who, "see", thing))
-		return new SensoctoError("room_not_found", { room_id: thing.id });
+function refusalFor(who: Identity, resource: Resource): SensoctoError {
+	if (resource.kind === "sensor" && !may(who, "see", resource))
+		return new SensoctoError("sensor_not_found", { sensor_id: resource.id });
+	if (resource.kind === "room" && !may(who, "see", resource))
+		return new SensoctoError("room_not_found", { room_id: resource.id });
 	return new SensoctoError("forbidden");
 }

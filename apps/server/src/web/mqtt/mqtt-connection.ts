@@ -227,8 +227,8 @@ export class MqttConnection {
 			return this.#reject(2, REASONS.badClientId);
 		const token = packet.password?.toString() || null;
 		const identity = await identify(token, this.#isAtThisMachine);
-		const thing = { kind: "connector", id: packet.clientId, owner: null } as const;
-		if (identity === null || !may(identity, "feed", thing)) {
+		const resource = { kind: "connector", id: packet.clientId, owner: null } as const;
+		if (identity === null || !may(identity, "feed", resource)) {
 			const isBad = identity === null;
 			return this.#reject(isBad ? 4 : 5, isBad ? REASONS.badPassword : REASONS.notAuthorized);
 		}

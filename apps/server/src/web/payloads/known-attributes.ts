@@ -15,7 +15,7 @@ export function knownAttributes(
 	return (sensorId, name) => {
 		if (!records.has(sensorId)) {
 			const id = ownership.resolveForFeeding(sender, sensorId);
-			records.set(sensorId, may(sender, "feed", ownership.thing(id)) ? registry.lookup(id) : undefined);
+			records.set(sensorId, may(sender, "feed", ownership.resource(id)) ? registry.lookup(id) : undefined);
 		}
 		const record = records.get(sensorId);
 		const id = record && readAttributeName(name)?.id;

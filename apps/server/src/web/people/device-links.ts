@@ -9,7 +9,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type GuestHoldings, mayLinkDevice } from "../../policy/device-links.ts";
 import { type Identity, withoutAdminRole } from "../../policy/identity.ts";
 import { may, readableRanges, seesEverything } from "../../policy/may.ts";
-import type { SensorThing } from "../../policy/resources.ts";
+import type { SensorResource } from "../../policy/resources.ts";
 import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";
@@ -48,9 +48,9 @@ export interface DeviceLinksContext {
 	readonly guests: Pick<Guests, "entries">;
 	readonly guestStore: Pick<GuestUserStore, "replaceDevices">;
 	readonly identityOf: (personId: string) => Identity;
-	readonly ownership: Pick<Ownership, "ownedBy" | "thing">;
+	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly reader: HistoryReader;
-	readonly store: Pick<RoomStore, "of" | "thing">;
+	readonly store: Pick<RoomStore, "of" | "resource">;
 	readonly tokens: Pick<TokenStore, "issue" | "redeem" | "verify">;
 }
 
@@ -158,7 +158,7 @@ export class DeviceLinks {
 	async #allows(who: Identity, guestId: string, { hasFullAccess, roomId }: Claims): Promise<boolean> {
 		if (hasFullAccess && !seesEverything(who)) return false;
 		const { guests, store } = this.#context;
-		const room = store.thing(roomId);
+		const room = store.resource(roomId);
 		if (!guests.entries.get(guestId)?.guest.isRemembered || !room.members.has(guestId)) return false;
 		const holdings = await this.#holdingsOf(guestId);
 		if (!may(who, "change", room) || !mayLinkDevice(who, holdings)) return false;
@@ -183,19 +183,19 @@ export class DeviceLinks {
 			.execute();
 		return {
 			id,
-			rooms: [...store.of(id), ...stored.map(({ room_id }) => store.thing(room_id))],
-			sensors: ownership.ownedBy(id).map((sensorId) => ownership.thing(sensorId)),
+			rooms: [...store.of(id), ...stored.map(({ room_id }) => store.resource(room_id))],
+			sensors: ownership.ownedBy(id).map((sensorId) => ownership.resource(sensorId)),
 			notes: notes.map(({ audience, room_id }) => ({
 				kind: "note",
 				authorId: id,
 				audience,
-				room: store.thing(room_id),
+				room: store.resource(room_id),
 			})),
 		};
 	}
 
 	/** Whether a sensor has stored samples that the host may not read: from a pause, or uploaded with earlier times. */
-	async #hasHiddenSamples(who: Identity, sensor: SensorThing): Promise<boolean> {
+	async #hasHiddenSamples(who: Identity, sensor: SensorResource): Promise<boolean> {
 		const { reader } = this.#context;
 		const hidden: { from: number; to: number }[] = [];
 		let from = 0;

@@ -14,7 +14,7 @@ import type { Registry } from "../../registry/registry.ts";
 interface PeopleRoutesContext {
 	readonly guests: Pick<Guests, "nameOf">;
 	readonly users: Pick<UserStore, "names">;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly people: PublicPeople;
 	readonly registry: Pick<Registry<SensorRecord>, "values">;
 	readonly rooms: Pick<RoomStore, "of">;
@@ -47,7 +47,7 @@ export async function peopleRoutes(app: TypedApp, context: PeopleRoutesContext):
 			},
 		},
 		async ({ identity, query }) => {
-			const known = query.ids.filter((id) => mayKnowName(identity, people.thing(id), rooms.of(id)));
+			const known = query.ids.filter((id) => mayKnowName(identity, people.resource(id), rooms.of(id)));
 			const names = await users.names(known);
 			return {
 				people: known.flatMap((id) => {
@@ -71,11 +71,11 @@ export async function peopleRoutes(app: TypedApp, context: PeopleRoutesContext):
 		},
 		async ({ identity, params: { id }, url }) => {
 			const name = people.nameOf(id);
-			if (name === undefined || !may(identity, "see", people.thing(id)))
+			if (name === undefined || !may(identity, "see", people.resource(id)))
 				throw new SensoctoError("not_found", { path: url });
 			const sensors = Array.from(registry.values()).filter((record) => {
-				const thing = ownership.thing(record.id);
-				return thing.owner === id && record.given?.isHidden !== true && may(identity, "see", thing);
+				const resource = ownership.resource(record.id);
+				return resource.owner === id && record.given?.isHidden !== true && may(identity, "see", resource);
 			});
 			return {
 				person: {

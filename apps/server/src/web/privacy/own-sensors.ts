@@ -15,7 +15,7 @@ type OwnSensor = ResponseBody<typeof myDataSchema>["sensors"][number];
 
 /** Dependencies of {@link OwnSensors}. */
 export interface OwnSensorsContext {
-	readonly ownership: Pick<Ownership, "ownedBy" | "thing">;
+	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly recordings: Pick<Recordings, "recordersOf">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly grantRows: Pick<GrantRows, "read">;
@@ -51,7 +51,7 @@ export class OwnSensors {
 	#inMemory(personId: string): OwnSensor[] {
 		const { ownership, recordings, registry, store } = this.#context;
 		return ownership.ownedBy(personId).map((sensorId) => {
-			const { rooms, visibility } = ownership.thing(sensorId);
+			const { rooms, visibility } = ownership.resource(sensorId);
 			const own = [...rooms].filter(([, { owner }]) => owner === personId);
 			return {
 				sensor_id: sensorId,
@@ -72,7 +72,7 @@ export class OwnSensors {
 
 	/** Updates the owner's viewers after a sensor's sharing or recording state may have changed. */
 	changed(sensorId: string): void {
-		const { owner } = this.#context.ownership.thing(sensorId);
+		const { owner } = this.#context.ownership.resource(sensorId);
 		if (owner === null || !this.#feeds.has(owner)) return;
 		// Batch the updates, because a single change to a room calls this method once for each of the room's sensors.
 		if (this.#changedOwners.size === 0) queueMicrotask(() => this.#flush());

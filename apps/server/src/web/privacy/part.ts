@@ -38,7 +38,7 @@ export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 
 	const isRestricted = new WeakMap<SensorRecord, boolean>();
 	sensors.recorder.shouldStore = (record) => {
-		const { owner, rooms } = ownership.thing(record.id);
+		const { owner, rooms } = ownership.resource(record.id);
 		if (owner === null || !isGuestId(owner)) return true;
 		const terms = Array.from(rooms, ([room, sharing]) => effectiveTerms(room, sharing.terms));
 		// If the sensor is in no room, keep the previous value: the storage terms of its last room still apply.

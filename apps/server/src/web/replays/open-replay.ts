@@ -31,7 +31,7 @@ export interface OpenReplayContext {
 	/** Embeds this node's id in an id, so that other nodes can forward requests for it. See `Peers.stamp`. */
 	readonly stamp?: (id: string) => string;
 	readonly originals: Pick<Originals, "nameOf" | "read">;
-	readonly ownership: Pick<Ownership, "claim" | "replays" | "thing">;
+	readonly ownership: Pick<Ownership, "claim" | "replays" | "resource">;
 }
 
 /** The parameters of a new replay. */
@@ -88,7 +88,7 @@ export async function openReplay(
 			sensors.push(sensor);
 			await claim(context, who, sensorId, original);
 			// An owner who replays a sensor into a room thereby allows the room to see that part of its history.
-			const isShown = room !== undefined && may(who, "change", context.ownership.thing(originalId));
+			const isShown = room !== undefined && may(who, "change", context.ownership.resource(originalId));
 			await context.ownership.replays(
 				sensorId,
 				originalId,

@@ -47,7 +47,7 @@ export interface Original {
 export interface OriginalsContext {
 	readonly clock: Clock;
 	readonly log: Logger;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
 	readonly reader: HistoryReader;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly removals: Pick<SensorRemovals, "stored">;
@@ -80,7 +80,7 @@ export class Originals {
 		const offsetMs = stored.clockOffsetMs ?? 0;
 		const { from = ALL_TIME.from, to = ALL_TIME.to } = range;
 		const clockOffsetMs = registry.lookup(sensorId)?.clockOffsetMs ?? offsetMs;
-		const shared = readableRanges(who, ownership.thing(sensorId), clockOffsetMs);
+		const shared = readableRanges(who, ownership.resource(sensorId), clockOffsetMs);
 		if (shared.length === 0) throw new SensoctoError("history_not_shared");
 		const ranges = clipRanges(shared, { from: from - offsetMs, to: to - offsetMs });
 		const all = await findSignals(reader, sensorId, undefined);

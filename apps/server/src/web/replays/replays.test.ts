@@ -5,7 +5,7 @@ import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { personOf } from "../../policy/identity.ts";
-import { PUBLIC, type SensorThing } from "../../policy/resources.ts";
+import { PUBLIC, type SensorResource } from "../../policy/resources.ts";
 import { shared } from "../../policy/testing/fixtures.ts";
 import { Registry } from "../../registry/registry.ts";
 import type { StoredPage, StoredSignal } from "../../storage/history/read/stored-signals.ts";
@@ -59,7 +59,7 @@ const ORIGINAL: Original = {
 
 async function launch(more: Partial<ReplaysContext> = {}) {
 	const clock = new FakeClock();
-	const things = new Map<string, SensorThing>([["belt", { ...PUBLIC, id: "belt", owner: "ann" }]]);
+	const resources = new Map<string, SensorResource>([["belt", { ...PUBLIC, id: "belt", owner: "ann" }]]);
 	const registry = new Registry<SensorRecord>();
 	const joins: { id: string; params: Record<string, unknown>; isOpen: boolean; socket: ChannelSocket }[] = [];
 	/** The sent samples: attribute, live time in ms since the start, and payload. */
@@ -107,9 +107,9 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 		},
 		ownership: {
 			claim: async ({ id }, who) =>
-				void things.set(id, { ...PUBLIC, id, owner: personOf(who)?.id ?? null, visibility: "room" }),
+				void resources.set(id, { ...PUBLIC, id, owner: personOf(who)?.id ?? null, visibility: "room" }),
 			replays: async () => {},
-			thing: (id) => things.get(id) ?? { ...PUBLIC, id },
+			resource: (id) => resources.get(id) ?? { ...PUBLIC, id },
 		},
 		removals: {
 			stored: async (requested) => requested.filter((id) => stored.has(id)) as never,
@@ -146,7 +146,7 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 		stored.delete(id);
 		for (const listener of listeners) listener({ id } as SensorRecord);
 	};
-	return { clock, gone, joins, play, ref, registry, removed, root, sent, things };
+	return { clock, gone, joins, play, ref, registry, removed, root, sent, resources };
 }
 
 const heartbeats = (sent: readonly [string, number, unknown][]) =>
@@ -233,7 +233,7 @@ it("resumes at the same position after system sleep", async () => {
 });
 
 it("stops when the original is removed or hidden from the starter, or the live sensor is removed", async () => {
-	const { clock, gone, joins, play, ref, things } = await launch();
+	const { clock, gone, joins, play, ref, resources } = await launch();
 	await play();
 	gone("another");
 	await clock.advance(SECOND);
@@ -243,7 +243,7 @@ it("stops when the original is removed or hidden from the starter, or the live s
 	expect([ref.get().of(ANN), joins[0]!.isOpen]).toEqual([[], false]);
 
 	await play();
-	things.set("belt", { ...PUBLIC, id: "belt", owner: "bob", visibility: "private" });
+	resources.set("belt", { ...PUBLIC, id: "belt", owner: "bob", visibility: "private" });
 	await clock.advance(SECOND);
 	expect([ref.get().of(ANN), joins[1]!.isOpen]).toEqual([[], false]);
 });
@@ -256,12 +256,12 @@ it("can be stopped only by its starter and the hosts of its room", async () => {
 		["bob", "member"],
 	]);
 	const there = { ...room, members } as never;
-	const { clock, play, ref, things } = await launch({ rooms: { find: () => there } });
+	const { clock, play, ref, resources } = await launch({ rooms: { find: () => there } });
 	const { options } = await play({ roomId: "r" });
 	const live = options.sensors[0]!.sensorId;
 	expect(() => ref.get().end(person("bob"), options.id)).toThrow(/There is no replay with this id/);
-	things.set(live, {
-		...things.get(live)!,
+	resources.set(live, {
+		...resources.get(live)!,
 		rooms: [[there, shared("ann")]],
 	});
 	expect(() => ref.get().end(person("bob"), options.id)).toThrow(/do not have permission/);

@@ -42,7 +42,7 @@ export interface ReplayRequest {
 /** Dependencies of {@link Replays}. */
 export interface ReplaysContext extends OpenReplayContext, EndedSensorsContext {
 	readonly originals: Pick<Originals, "find" | "nameOf" | "read">;
-	readonly ownership: Pick<Ownership, "claim" | "replays" | "thing">;
+	readonly ownership: Pick<Ownership, "claim" | "replays" | "resource">;
 	readonly removals: Pick<SensorRemovals, "removeSensor" | "stored">;
 	readonly rooms: Pick<RoomStore, "find">;
 	/** Subscribes to changed and removed sensors. Returns an unsubscribe function. */
@@ -111,14 +111,14 @@ export class Replays implements Worker {
 	/** Returns the live sensors of a replay that the caller can see. */
 	seen(who: Identity, { sensors }: Replay): ReplayedSensor[] {
 		const { ownership } = this.#context;
-		return [...sensors].filter(({ sensorId }) => may(who, "see", ownership.thing(sensorId)));
+		return [...sensors].filter(({ sensorId }) => may(who, "see", ownership.resource(sensorId)));
 	}
 
 	/** Whether the caller may pause and stop a replay. The user who started it and the hosts of its room may. */
 	mayChange(who: Identity, { options: { room, sensors } }: Replay): boolean {
 		const { ownership } = this.#context;
 		if (room !== undefined && may(who, "change", room)) return true;
-		return sensors.some(({ sensorId }) => may(who, "change", ownership.thing(sensorId)));
+		return sensors.some(({ sensorId }) => may(who, "change", ownership.resource(sensorId)));
 	}
 
 	/**
@@ -217,7 +217,7 @@ export class Replays implements Worker {
 		for (const replay of this.#all) {
 			const { room, who } = replay.options;
 			const isRoomClosed = room !== undefined && rooms.find(room.id) !== room;
-			const isHidden = (id: string) => !may(who, "see past", ownership.thing(id));
+			const isHidden = (id: string) => !may(who, "see past", ownership.resource(id));
 			this.#drop(
 				replay,
 				({ isClosed, originalId, sensorId }) =>

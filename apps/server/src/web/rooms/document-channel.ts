@@ -2,7 +2,7 @@ import { documentTopic, isRecord, LIMITS, type Message, SensoctoError } from "@s
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { RoomThing } from "../../policy/rooms.ts";
+import type { RoomResource } from "../../policy/rooms.ts";
 import type { DocumentWriter } from "../../storage/documents/document-guard.ts";
 import type { DocumentCall, DocumentMessage } from "../../storage/documents/document-messages.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
@@ -28,7 +28,7 @@ export interface DocumentChannelContext {
 }
 
 /** Returns a caller's access level for a room's document. */
-const accessOf = (identity: Identity, room: RoomThing) =>
+const accessOf = (identity: Identity, room: RoomResource) =>
 	may(identity, "take part", room) ? "write" : "read";
 
 /** Maximum length of a WebRTC signalling message, in characters. */
@@ -40,7 +40,7 @@ const MAX_SIGNAL = 16_384;
  */
 export class DocumentChannel implements Channel {
 	readonly #socket: ChannelSocket;
-	readonly #room: RoomThing;
+	readonly #room: RoomResource;
 	readonly #context: DocumentChannelContext;
 	readonly #access: "read" | "write";
 	#unsubscribe: () => void = () => {};
@@ -48,7 +48,7 @@ export class DocumentChannel implements Channel {
 	#endSession: () => void = () => {};
 	#hasLeft = false;
 
-	constructor(socket: ChannelSocket, room: RoomThing, context: DocumentChannelContext) {
+	constructor(socket: ChannelSocket, room: RoomResource, context: DocumentChannelContext) {
 		this.#socket = socket;
 		this.#room = room;
 		this.#context = context;

@@ -26,7 +26,7 @@ const file = {
 interface FileRoutesContext {
 	readonly files: RoomFiles;
 	readonly uploads: Pick<Uploads, "receive">;
-	readonly store: Pick<RoomStore, "thing">;
+	readonly store: Pick<RoomStore, "resource">;
 	/** The files on disk. */
 	readonly stored: BlobFiles;
 }
@@ -88,7 +88,7 @@ export async function fileRoutes(
 		},
 		async ({ identity, params }, reply) => {
 			const path = `${FILES_PATH}${params.id}/${params.file}`;
-			const found = await files.find(path, (roomId) => may(identity, "see", store.thing(roomId)));
+			const found = await files.find(path, (roomId) => may(identity, "see", store.resource(roomId)));
 			if (found === undefined) throw new SensoctoError("not_found", { path });
 			return reply
 				.type(mediaType(params.file))

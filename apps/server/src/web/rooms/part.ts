@@ -117,7 +117,7 @@ export function roomEndpointsPart(
 		if (!room.isLobby) for (const channel of inLobby) channel.happened(room, event);
 	});
 	sensors.onChange(({ id }) => {
-		for (const [{ id: roomId }] of ownership.thing(id).rooms)
+		for (const [{ id: roomId }] of ownership.resource(id).rooms)
 			if (store.find(roomId)?.sensors.has(id))
 				for (const channel of inRoom.get(roomId) ?? []) channel.sensorChanged(id);
 	});
@@ -135,7 +135,7 @@ export function roomEndpointsPart(
 	async function joinRoom(socket: ChannelSocket, params: unknown): Promise<JoinOutcome> {
 		const { connection, topic } = socket;
 		if (!UUID.test(topic.id)) return new SensoctoError("invalid_room_id");
-		if (!may(connection.identity, "see", store.thing(topic.id))) return new SensoctoError("unauthorized");
+		if (!may(connection.identity, "see", store.resource(topic.id))) return new SensoctoError("unauthorized");
 		const room = store.find(topic.id);
 		// For compatibility with the Elixir server, a client may join a room that does not exist yet.
 		if (room === undefined) return { channel: { receive: () => null, left: () => {} } };

@@ -24,7 +24,7 @@ export interface RoomViewsContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly notePermissions: Pick<AnnotationPermissions, "allows">;
 	readonly store: Pick<RoomStore, "of">;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "values">;
 }
 
@@ -66,7 +66,7 @@ export class RoomViews {
 	lists(room: Room, sensorId: string, who: Identity): boolean {
 		if (room.holds(sensorId)) return this.sees(who, sensorId);
 		const sharing = room.sharing.get(sensorId);
-		const sensor = this.#context.ownership.thing(sensorId);
+		const sensor = this.#context.ownership.resource(sensorId);
 		return (
 			sensor.visibility === "private" &&
 			sharing?.leftAt === null &&
@@ -77,7 +77,7 @@ export class RoomViews {
 
 	/** Whether the caller can see a sensor. */
 	sees(who: Identity, sensorId: string): boolean {
-		return may(who, "see", this.#context.ownership.thing(sensorId));
+		return may(who, "see", this.#context.ownership.resource(sensorId));
 	}
 
 	seesAnnotation(who: Identity, room: Room, note: Annotation): boolean {

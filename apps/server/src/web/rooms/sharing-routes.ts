@@ -12,7 +12,7 @@ import { roomParams } from "./room-routes.ts";
 
 interface SharingRoutesContext {
 	readonly me: Me;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "resolveVisible" | "thing">;
+	readonly ownership: Pick<Ownership, "resolveForReading" | "resolveVisible" | "resource">;
 	readonly sharing: RoomSharing;
 	readonly store: Pick<RoomStore, "get">;
 }
@@ -171,7 +171,7 @@ export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: 
 		async ({ identity, params }) => {
 			const room = store.get(params.id);
 			const sensorId = ownership.resolveForReading(identity, params.sensor);
-			if (!may(identity, "change", room) && !may(identity, "change", ownership.thing(sensorId)))
+			if (!may(identity, "change", room) && !may(identity, "change", ownership.resource(sensorId)))
 				throw new SensoctoError("forbidden");
 			await sharing.remove(room, sensorId);
 			return { ok: true };

@@ -10,10 +10,10 @@ import type { RoomStore } from "../room-store.ts";
 /** Dependencies of {@link AnnotationPermissions}. */
 export interface AnnotationPermissionsContext {
 	readonly identityOf: (personId: string) => Identity;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	/** The server's signing secret. */
 	readonly secret: string;
-	readonly store: Pick<RoomStore, "find" | "thing">;
+	readonly store: Pick<RoomStore, "find" | "resource">;
 }
 
 /** The fields of an annotation that decide who may access it. */
@@ -43,8 +43,8 @@ export class AnnotationPermissions {
 			kind: "note",
 			authorId: author.id,
 			audience: audience ?? "room",
-			room: store.thing(roomId),
-			...(sensor_id !== null && { sensor: ownership.thing(sensor_id) }),
+			room: store.resource(roomId),
+			...(sensor_id !== null && { sensor: ownership.resource(sensor_id) }),
 		});
 	}
 
@@ -62,17 +62,17 @@ export class AnnotationPermissions {
 		return {
 			mayAdd: ({ author, sensor_id }) => {
 				const who = whoIs(author.id);
-				if (!may(who, "take part", store.thing(roomId))) return false;
+				if (!may(who, "take part", store.resource(roomId))) return false;
 				// An annotation that was written offline can arrive after its sensor has left the room.
 				return (
 					sensor_id === null ||
-					may(who, "see", ownership.thing(sensor_id)) ||
+					may(who, "see", ownership.resource(sensor_id)) ||
 					store.find(roomId)?.sharing.has(sensor_id) === true
 				);
 			},
 			mayRemove: (personId, note) =>
 				this.allows(whoIs(personId), "change", roomId, { ...note, audience: undefined }),
-			isMember: (personId) => store.thing(roomId).members.has(personId),
+			isMember: (personId) => store.resource(roomId).members.has(personId),
 			keyOf: (person) => this.keyOf(roomId, person),
 		};
 	}

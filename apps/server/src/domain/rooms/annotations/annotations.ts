@@ -66,7 +66,7 @@ export class Annotations {
 	readonly #database: DatabaseRef;
 	readonly #document: DocumentRegistry["call"];
 	readonly #rooms: Rooms;
-	readonly #ownership: Pick<Ownership, "thing">;
+	readonly #ownership: Pick<Ownership, "resource">;
 	readonly #permissions: AnnotationPermissions;
 	/** Upper bound of the number of annotations, for as long as a room exists. Avoids a count query for each new one. */
 	readonly #counts = new WeakMap<Room, number>();
@@ -82,7 +82,7 @@ export class Annotations {
 		database: DatabaseRef,
 		document: DocumentRegistry["call"],
 		rooms: Rooms,
-		ownership: Pick<Ownership, "thing">,
+		ownership: Pick<Ownership, "resource">,
 		permissions: AnnotationPermissions,
 	) {
 		this.#clock = clock;
@@ -133,7 +133,7 @@ export class Annotations {
 		// A sensor that is computed for a room is not in any room's sensor list, but is shared with that room.
 		const present = [
 			...this.#rooms.with(sensorId),
-			...Array.from(this.#ownership.thing(sensorId).rooms, ([room]) => room),
+			...Array.from(this.#ownership.resource(sensorId).rooms, ([room]) => room),
 		].map(({ id }) => id);
 		const { kysely } = this.#database.get();
 		const earlier = await kysely
@@ -394,7 +394,7 @@ export class Annotations {
 				: [],
 		);
 		return [...new Set([...stayed, ...marked.map(({ sensor_id }) => sensor_id)])].filter((id) =>
-			readsBetween(who, this.#ownership.thing(id), at, at),
+			readsBetween(who, this.#ownership.resource(id), at, at),
 		);
 	}
 

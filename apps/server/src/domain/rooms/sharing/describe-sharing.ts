@@ -2,7 +2,7 @@ import type { Audience, SensorSharing } from "@sensocto/protocol/schemas";
 import { isActive, type Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
 import type { Visibility } from "../../../policy/resources.ts";
-import type { RoomThing } from "../../../policy/rooms.ts";
+import type { RoomResource } from "../../../policy/rooms.ts";
 import { effectiveTerms, needsConsent } from "../../../policy/sharing.ts";
 
 /** A room in which a sensor is shared. */
@@ -10,7 +10,7 @@ interface DescribedRoom {
 	readonly id: string;
 	readonly name: string;
 	/** Undefined if the room is deleted. */
-	readonly settings: RoomThing | undefined;
+	readonly settings: RoomResource | undefined;
 }
 
 const toIso = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());

@@ -27,7 +27,7 @@ export type SharingChange = (sharing: Sharing | undefined, now: Moment) => Shari
 export interface GrantStoreContext {
 	readonly clock: Clock;
 	readonly log: { warn(fields: object, message: string): void };
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: GrantRows;
 	readonly store: Pick<RoomStore, "all" | "enqueue" | "find" | "follow" | "setSharing">;
@@ -118,7 +118,7 @@ export class GrantStore {
 		const events = new Map<string, RoomEvent>();
 		await rows.lock(sensorId, async (transaction) => {
 			const { isPrivate } = transaction;
-			const isNewOwner = owner !== undefined && owner !== ownership.thing(sensorId).owner;
+			const isNewOwner = owner !== undefined && owner !== ownership.resource(sensorId).owner;
 			const reveals = isPrivate && (visibility ?? "private") !== "private" && !keepsRoomsHidden;
 			for (const [roomId, before] of await this.#read(transaction, sensorId)) {
 				let after = this.#apply(sensorId, before, (same) => same, now, isPrivate || visibility === "private");
@@ -146,7 +146,7 @@ export class GrantStore {
 		now: Moment,
 		isPrivate: boolean,
 	): Sharing | undefined {
-		const { isNew, owner, visibility } = this.#context.ownership.thing(sensorId);
+		const { isNew, owner, visibility } = this.#context.ownership.resource(sensorId);
 		const own = sharing?.owner === owner ? sharing : undefined;
 		const after = change(own, now);
 		// Grants of another owner are void, but this node may only be late in learning of a transfer.

@@ -8,7 +8,7 @@ import {
 	type TemporaryDatabase,
 } from "../../../infrastructure/database/temporary-database.ts";
 import { may, readableRanges } from "../../../policy/may.ts";
-import type { SensorThing } from "../../../policy/resources.ts";
+import type { SensorResource } from "../../../policy/resources.ts";
 import { room, sensor, user } from "../../../policy/testing/fixtures.ts";
 import { GrantRows } from "./grant-rows.ts";
 
@@ -33,7 +33,7 @@ const SENSORS: Record<
 };
 
 let database: TemporaryDatabase;
-const migrated = new Map<string, SensorThing>();
+const migrated = new Map<string, SensorResource>();
 beforeAll(async () => {
 	database = await startTemporaryDatabase();
 	const { kysely } = database.get();

@@ -34,7 +34,7 @@ export interface SharingUpdate {
 /** Dependencies of {@link RoomSharing}. */
 export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
-	readonly ownership: Pick<Ownership, "change" | "thing">;
+	readonly ownership: Pick<Ownership, "change" | "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
 	readonly store: Pick<RoomStore, "find" | "get" | "leave" | "restore">;
@@ -54,7 +54,7 @@ export class RoomSharing {
 	async add(who: Identity, room: Room, sensorId: string, history?: SharedHistory): Promise<void> {
 		const { grants, ownership, registry } = this.#context;
 		this.#checkChangeable(room);
-		const sensor = ownership.thing(sensorId);
+		const sensor = ownership.resource(sensorId);
 		if (!may(who, "share", sensor))
 			// Without its owner's consent, the room loses access as soon as the sensor is no longer public.
 			return grants.change(room.id, sensorId, (before) => {
@@ -87,7 +87,7 @@ export class RoomSharing {
 	async addUnowned(room: Room, sensorId: string): Promise<void> {
 		const { grants, ownership } = this.#context;
 		this.#checkChangeable(room);
-		if (ownership.thing(sensorId).owner !== null) return;
+		if (ownership.resource(sensorId).owner !== null) return;
 		await grants.change(room.id, sensorId, (before) =>
 			before?.isPermanent ? before : newSharing(null, termsOf(room), true),
 		);
@@ -102,7 +102,7 @@ export class RoomSharing {
 		const { agree, history, paused } = update;
 		const room = store.find(roomId);
 		// Resuming also reopens a room that lost the sensor when it was private. A sensor that is still private stays hidden.
-		const unhides = agree || (paused === false && may(who, "change", ownership.thing(sensorId)));
+		const unhides = agree || (paused === false && may(who, "change", ownership.resource(sensorId)));
 		const change = (before: Sharing | undefined): Sharing => {
 			if (before === undefined || (before.leftAt !== null && !before.isPaused && paused === undefined))
 				throw new SensoctoError("not_in_room", { id: sensorId });
@@ -123,7 +123,7 @@ export class RoomSharing {
 	/** Pauses a sensor in all rooms, including deleted ones, and ends its public visibility. */
 	async pauseEverywhere(sensorId: string): Promise<void> {
 		const { ownership, rows } = this.#context;
-		const { rooms, visibility } = ownership.thing(sensorId);
+		const { rooms, visibility } = ownership.resource(sensorId);
 		if (visibility === "public") await ownership.change(sensorId, { visibility: "room" });
 		const stored = await rows.grants.read({ sensorId });
 		for (const roomId of new Set([
@@ -156,7 +156,7 @@ export class RoomSharing {
 	/** Starts the visit of a device that connects with a room's id. Reconnecting neither resumes sharing nor is consent. */
 	async beginVisit(room: Room, sensorId: string): Promise<void> {
 		const { grants, ownership } = this.#context;
-		const first = newSharing(ownership.thing(sensorId).owner, termsOf(room), false);
+		const first = newSharing(ownership.resource(sensorId).owner, termsOf(room), false);
 		await grants.change(room.id, sensorId, (before, now) => (before ? comeBack(before, now) : first), true);
 	}
 
@@ -199,7 +199,7 @@ export class RoomSharing {
 	async settingsChanged(who: Identity, room: Room): Promise<void> {
 		const { grants, ownership } = this.#context;
 		for (const [sensorId, { terms }] of [...room.sensors]) {
-			const sensor = ownership.thing(sensorId);
+			const sensor = ownership.resource(sensorId);
 			// An admin may change every sensor, but cannot consent for its owner.
 			const isOwn = sensor.owner === null ? may(who, "change", sensor) : sensor.owner === personOf(who)?.id;
 			if (isOwn && terms.live !== "none" && needsConsent(room, terms, sensor.owner))
@@ -226,7 +226,7 @@ export class RoomSharing {
 	/** Lets one room see a private sensor. The other rooms stay without access. */
 	async #reveal(sensorId: string): Promise<void> {
 		const { ownership } = this.#context;
-		if (ownership.thing(sensorId).visibility === "private")
+		if (ownership.resource(sensorId).visibility === "private")
 			await ownership.change(sensorId, { visibility: "room", keepsRoomsHidden: true });
 	}
 }

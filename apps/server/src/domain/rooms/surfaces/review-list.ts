@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { MediaItem, Object3DItem, Object3DState, PlayerState } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { type SurfaceThing, surfaceRefusal } from "../../../policy/surfaces.ts";
+import { type SurfaceResource, surfaceRefusal } from "../../../policy/surfaces.ts";
 import type { ListState } from "../../../storage/documents/document-messages.ts";
 import { isTime } from "../live/read-request.ts";
 import { MediaPlayer } from "./media/media-player.ts";
@@ -87,7 +87,7 @@ const isSameExceptTime = (a: object, b: object): boolean =>
 export function reviewList(
 	before: ListState,
 	after: ListState,
-	{ clock, personId, surface }: { clock: Clock; personId: string | null; surface: SurfaceThing },
+	{ clock, personId, surface }: { clock: Clock; personId: string | null; surface: SurfaceResource },
 ): ListState {
 	if (surfaceRefusal(surface, personId, false) !== undefined) return before;
 	const type: ListType<Item, ListState["player"]> = before.list === "media" ? MEDIA : SCENES;

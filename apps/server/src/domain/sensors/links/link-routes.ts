@@ -29,7 +29,7 @@ export async function linkRoutes(
 		},
 		async ({ identity, params: { id } }) => {
 			const links = (await linked.of(id)).filter(({ sensor_id }) =>
-				may(identity, "see", ownership.thing(sensor_id)),
+				may(identity, "see", ownership.resource(sensor_id)),
 			);
 			return {
 				links: links.map((link) => ({

@@ -23,7 +23,7 @@ export interface FoundSensor extends SearchResult {
 /** Dependencies of {@link searchableSensors}. */
 export interface SearchableSensorsContext {
 	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
-	readonly ownership: Pick<Ownership, "thing">;
+	readonly ownership: Pick<Ownership, "resource">;
 	/** Returns a sensor's list summary. */
 	readonly summary: (record: SensorRecord) => SensorSummary;
 	/** Subscribes to sensor changes other than new values. */
@@ -56,7 +56,7 @@ export function searchableSensors(context: SearchableSensorsContext): Searchable
 				}
 			);
 		},
-		isVisibleTo: (who, id) => may(who, "see", ownership.thing(id)),
+		isVisibleTo: (who, id) => may(who, "see", ownership.resource(id)),
 		show: (id, matches) => {
 			const sensor = summaryOf(id);
 			return (

@@ -6,7 +6,7 @@ import {
 	type SensorSummary,
 } from "@sensocto/protocol";
 import { isWithheld } from "../../../policy/grants.ts";
-import type { SensorThing } from "../../../policy/resources.ts";
+import type { SensorResource } from "../../../policy/resources.ts";
 import { higher } from "../../attention/attention-kind.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import { payloadAt } from "../../delivery/codecs/rows-fragment.ts";
@@ -60,7 +60,7 @@ export function summarise(
 }
 
 /** Removes the last values that were measured while sharing was stopped. All viewers share one summary. */
-export function withoutWithheldValues(summary: SensorSummary, sensor: SensorThing): SensorSummary {
+export function withoutWithheldValues(summary: SensorSummary, sensor: SensorResource): SensorSummary {
 	const isHidden = ({ last_value }: AttributeSummary): boolean =>
 		last_value !== null && isWithheld(sensor, last_value.timestamp);
 	if (!summary.attributes.some(isHidden)) return summary;

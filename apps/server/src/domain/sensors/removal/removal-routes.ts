@@ -133,7 +133,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 			},
 		},
 		async ({ identity, params }) => {
-			if (!may(identity, "change", ownership.thing(params.id))) return { removals: [] };
+			if (!may(identity, "change", ownership.resource(params.id))) return { removals: [] };
 			return { removals: (await removals.of(params.id)).map(view) };
 		},
 	);
