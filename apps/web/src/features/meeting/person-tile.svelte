@@ -50,9 +50,9 @@ const provenance = $derived(body?.sensors[0]?.provenance ?? "real");
 let isVisible = $state(false);
 let pinButton = $state<HTMLElement>();
 
-const inSight = (): boolean => isVisible;
-const curve = new LiveSignal(() => body?.signals.breathing ?? body?.signals.beats, inSight);
-const breaths = new LiveSignal(() => body?.signals.breaths, inSight);
+const isOnScreen = (): boolean => isVisible;
+const curve = new LiveSignal(() => body?.signals.breathing ?? body?.signals.beats, isOnScreen);
+const breaths = new LiveSignal(() => body?.signals.breaths, isOnScreen);
 // The tile has no space for the age of an old value.
 const breathingRate = $derived(
 	breaths.facts?.state === "live" || breaths.facts?.state === "late" ? breaths.facts.value.text : "",
