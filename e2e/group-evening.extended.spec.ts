@@ -84,11 +84,11 @@ test("four guests share their breathing, watch a video and pass control on their
 	await expect(ada.getByText("You have control.")).toBeVisible();
 	await expect(bo.getByText("Ada has control.")).toBeVisible();
 	// An unanswered request is granted after 30 s.
-	const askedAt = performance.now();
+	const requestedAt = performance.now();
 	await cem.getByRole("button", { name: "Request control" }).tap();
 	await expect(ada.getByRole("button", { name: "Decline" })).toBeInViewport({ ratio: 1 });
 	await expect(cem.getByText("You have control.")).toBeVisible({ timeout: 60_000 });
-	expect(performance.now() - askedAt).toBeGreaterThan(29_000);
+	expect(performance.now() - requestedAt).toBeGreaterThan(29_000);
 	await page.getByRole("button", { name: "Take control" }).click();
 	await expect(bo.getByText("Host has control.")).toBeVisible();
 

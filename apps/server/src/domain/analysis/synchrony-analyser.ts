@@ -58,10 +58,10 @@ export class SynchronyAnalyser {
 			});
 		return this.#queue(who, async () => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
-			for (const asked of new Set(sensorIds)) {
+			for (const requestedId of new Set(sensorIds)) {
 				const all = await this.#exports.read(
 					who,
-					asked,
+					requestedId,
 					undefined,
 					neededRange(range),
 					"server",
@@ -74,7 +74,7 @@ export class SynchronyAnalyser {
 				const signal =
 					suitable.find(({ provenance }) => provenance !== "derived") ?? suitable[0] ?? corrected;
 				// Two ids can resolve to the same sensor, which would be in sync with itself.
-				members.set(signal?.sensorId ?? asked, { sensorId: asked, signal });
+				members.set(signal?.sensorId ?? requestedId, { sensorId: requestedId, signal });
 			}
 			const [infos, calls] = servePages([...members.values()].flatMap(({ signal }) => signal ?? []));
 			const group = Array.from(members.values(), ({ sensorId, signal }): [string, SignalInfo | undefined] => [

@@ -152,8 +152,8 @@ export class Exports {
 		// back.
 		await this.#context.stored.find(sensorIds.slice(0, 1));
 		await this.#context.settled();
-		for (const asked of sensorIds) {
-			const signals = await this.#signalsOf(who, asked, attributeIds);
+		for (const requestedId of sensorIds) {
+			const signals = await this.#signalsOf(who, requestedId, attributeIds);
 			const [first] = signals;
 			if (first === undefined) continue;
 			const [sensor] = await this.#context.stored.find([first.sensor_id]);
@@ -176,12 +176,12 @@ export class Exports {
 
 	async #signalsOf(
 		who: Identity,
-		asked: string,
+		requestedId: string,
 		attributeIds: ExportRequest["attributeIds"],
 	): Promise<StoredSignal[]> {
 		const { ownership, reader } = this.#context;
-		const sensorId = ownership.resolveForReading(who, asked);
-		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: asked });
+		const sensorId = ownership.resolveForReading(who, requestedId);
+		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: requestedId });
 		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
 		const signals = await findSignals(reader, sensorId, attributeIds);
 		if (
@@ -225,13 +225,13 @@ export class Exports {
 
 	#exported(
 		{ offsetMs: clockOffsetMs, ranges, signal }: Readable,
-		asked: TimeRange,
+		requested: TimeRange,
 		pageSamples: number,
 	): ExportedSignal {
 		const { reader, registry } = this.#context;
 		const { attribute_id: attributeId, attribute_type: attributeType, stride, value_kind } = signal;
 		const type = typeOfAttribute(signal);
-		const readable = clipRanges(ranges, asked);
+		const readable = clipRanges(ranges, requested);
 		const isVector = value_kind !== "jsonb" && type.shape === "vector";
 		return {
 			sensorId: signal.sensor_id,

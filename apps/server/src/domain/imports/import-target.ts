@@ -39,15 +39,15 @@ export class ImportTargets {
 	 * Resolves the id of the sensor to import into. The sensor need not exist.
 	 * @throws SensoctoError `unauthorized`, `sensor_not_imported`
 	 */
-	async find(who: Identity, asked: string): Promise<string> {
+	async find(who: Identity, requestedId: string): Promise<string> {
 		const { ownership, registry, stored } = this.#context;
-		const sensorId = ownership.resolveForFeeding(who, asked);
+		const sensorId = ownership.resolveForFeeding(who, requestedId);
 		if (!may(who, "feed", ownership.resource(sensorId))) throw new SensoctoError("unauthorized");
 		const connectorId =
 			registry.lookup(sensorId)?.identity.connectorId ?? (await stored.find([sensorId]))[0]?.connectorId;
 		// Imported samples must never be mistaken for data sent by a device.
 		if (connectorId !== undefined && connectorId !== IMPORTER.connectorId)
-			throw new SensoctoError("sensor_not_imported", { sensor_id: asked });
+			throw new SensoctoError("sensor_not_imported", { sensor_id: requestedId });
 		return sensorId;
 	}
 

@@ -69,12 +69,12 @@ export class Originals {
 	 */
 	async find(
 		who: Identity,
-		asked: string,
+		requestedId: string,
 		range: Partial<TimeRange>,
 		speed: number,
 	): Promise<Original | undefined> {
 		const { ownership, reader, registry, removals } = this.#context;
-		const sensorId = ownership.resolveVisible(who, asked, "see past");
+		const sensorId = ownership.resolveVisible(who, requestedId, "see past");
 		const [stored] = await removals.stored([sensorId]);
 		if (stored === undefined) return undefined;
 		const offsetMs = stored.clockOffsetMs ?? 0;
