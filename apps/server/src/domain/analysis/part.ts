@@ -1,9 +1,9 @@
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
+import { analysisRoutes } from "../../routes/history/analysis-routes.ts";
+import { correctionRoutes } from "../../routes/history/correction-routes.ts";
 import type { ExportsPart } from "../exports/part.ts";
 import { analysisQueue } from "./analysis-queue.ts";
-import { analysisRoutes } from "./analysis-routes.ts";
-import { correctionRoutes } from "./correction-routes.ts";
 import { HrvAnalyser } from "./hrv-analyser.ts";
 import { SynchronyAnalyser } from "./synchrony-analyser.ts";
 

@@ -1,10 +1,10 @@
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { recordingRoutes } from "../../routes/history/recording-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { NamesPart } from "../names/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
-import { recordingRoutes } from "./recording-routes.ts";
 import { Recordings } from "./recordings.ts";
 
 interface Dependencies {

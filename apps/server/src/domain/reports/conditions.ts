@@ -4,13 +4,13 @@ import type { ConditionReport } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import type { Identity } from "../../policy/identity.ts";
+import type { ConditionQuery } from "../../routes/history/report-routes.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./event-phases.ts";
 import { found, measure, withheld } from "./measures.ts";
 import { UNITS } from "./report-csv.ts";
-import type { ConditionQuery } from "./report-routes.ts";
 import { LEAD_IN_MS, maxHours, type ReportsContext, unlessMissing } from "./reports.ts";
 import { beatSourceOf, readTracks } from "./tracks.ts";
 

@@ -1,6 +1,7 @@
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { reportRoutes } from "../../routes/history/report-routes.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
 import { ImportStore } from "../imports/import-store.ts";
@@ -9,7 +10,6 @@ import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SessionsPart } from "../sessions/part.ts";
 import { ReportAccess } from "./report-access.ts";
-import { reportRoutes } from "./report-routes.ts";
 import { Reports } from "./reports.ts";
 
 interface Dependencies {

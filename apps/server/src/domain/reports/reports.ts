@@ -2,6 +2,7 @@ import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
+import type { ReportQuery } from "../../routes/history/report-routes.ts";
 import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
 import { hasSamples } from "../analysis/read-beats.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
@@ -11,7 +12,6 @@ import { groupResults } from "./group-results.ts";
 import { withheld } from "./measures.ts";
 import { analysePerson, stepOf } from "./person-results.ts";
 import type { ReportAccess } from "./report-access.ts";
-import type { ReportQuery } from "./report-routes.ts";
 import { findMember, type Member, rangeOf, type Subject } from "./subjects.ts";
 
 /** Returns the maximum length of a report of this many sensors, in hours. */

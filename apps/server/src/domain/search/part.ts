@@ -1,7 +1,7 @@
 import { Ref } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
+import { searchRoutes } from "../../routes/sensors/search-routes.ts";
 import { SearchIndex } from "./search-index.ts";
-import { searchRoutes } from "./search-routes.ts";
 
 /** Full-text search over everything that parts declare as searchable. */
 export function searchPart({ parts }: Base) {

@@ -3,6 +3,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../policy/may.ts";
+import { type SessionRoutesContext, sessionRoutes } from "../../routes/rooms/session-routes.ts";
 import type { NamesPart } from "../names/part.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
@@ -11,7 +12,6 @@ import type { SensorsPart } from "../sensors/part.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
-import { type SessionRoutesContext, sessionRoutes } from "./session-routes.ts";
 import { Sessions } from "./sessions.ts";
 
 interface Dependencies {

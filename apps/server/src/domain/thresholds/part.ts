@@ -9,6 +9,7 @@ import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may, seesLatest } from "../../policy/may.ts";
+import { thresholdRoutes } from "../../routes/sensors/threshold-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
 import type { NamesPart } from "../names/part.ts";
@@ -16,7 +17,6 @@ import { summarise } from "../sensors/listing/summarise.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender, type Recipient } from "./alarm-sender.ts";
 import { feedAlarms } from "./threshold-feed.ts";
-import { thresholdRoutes } from "./threshold-routes.ts";
 import { ThresholdWatch } from "./threshold-watch.ts";
 import { type Threshold, Thresholds } from "./thresholds.ts";
 

@@ -2,9 +2,9 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { MailDelivery } from "@sensocto/protocol/schemas";
 import { Ref } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
+import { mailboxRoutes } from "../../routes/admin/mailbox-routes.ts";
 import { PermanentFailure } from "../outbound/permanent-failure.ts";
 import { type Mail, Mailbox } from "./mailbox.ts";
-import { mailboxRoutes } from "./mailbox-routes.ts";
 import { Mailer, type Transport } from "./mailer.ts";
 
 /** Sends mail by SMTP. Without a mail server, development stores it in a mailbox and production sends none. */

@@ -7,8 +7,8 @@ import { FakeClock } from "@sensocto/testkit";
 import Fastify, { type FastifyInstance } from "fastify";
 import { serializerCompiler, validatorCompiler } from "fastify-type-provider-zod";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { downloadRoutes } from "../../routes/blobs/download-routes.ts";
 import { BlobFiles } from "./blob-files.ts";
-import { downloadRoutes } from "./download-routes.ts";
 import {
 	DOWNLOAD_PATH,
 	encodeDownload,

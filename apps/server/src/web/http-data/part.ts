@@ -2,10 +2,10 @@ import { Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { NamesPart } from "../../domain/names/part.ts";
 import { type Base, worker } from "../../part.ts";
+import { dataRoutes } from "../../routes/devices/data-routes.ts";
 import type { DevicesPart } from "../devices/part.ts";
 import type { HttpPart } from "../http/part.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
-import { dataRoutes } from "./data-routes.ts";
 import { DataSenders } from "./data-senders.ts";
 
 interface Dependencies {

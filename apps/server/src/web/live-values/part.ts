@@ -4,9 +4,9 @@ import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { Base } from "../../part.ts";
+import { streamRoutes } from "../../routes/sensors/stream-routes.ts";
 import type { SocketsPart } from "../socket/part.ts";
 import { LiveValues, type Subscriber } from "./live-values.ts";
-import { streamRoutes } from "./stream-routes.ts";
 import type { ValueStream } from "./value-stream.ts";
 
 interface Dependencies {

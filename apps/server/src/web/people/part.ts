@@ -11,16 +11,16 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { type Base, worker } from "../../part.ts";
+import { createDeviceLinkRoute, openDeviceLinkRoutes } from "../../routes/accounts/device-link-routes.ts";
+import { guestMergeRoute } from "../../routes/accounts/guest-merge-routes.ts";
+import { peopleRoutes } from "../../routes/accounts/people-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { BlobsPart } from "../../storage/blobs/part.ts";
 import type { DocumentsPart } from "../../storage/documents/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
-import { createDeviceLinkRoute, openDeviceLinkRoutes } from "./device-link-routes.ts";
 import { DeviceLinks } from "./device-links.ts";
 import { Erasure } from "./erasure.ts";
 import { FileErasure } from "./file-erasure.ts";
-import { guestMergeRoute } from "./guest-merge.ts";
-import { peopleRoutes } from "./people-routes.ts";
 
 interface Dependencies {
 	readonly accounts: AccountsPart;

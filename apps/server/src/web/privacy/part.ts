@@ -8,8 +8,8 @@ import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { effectiveTerms } from "../../policy/sharing.ts";
+import { myDataRoutes } from "../../routes/accounts/my-data-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
-import { myDataRoutes } from "./my-data-routes.ts";
 import { OwnSensors } from "./own-sensors.ts";
 
 interface Dependencies {

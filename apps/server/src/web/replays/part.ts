@@ -6,11 +6,11 @@ import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
+import { replayRoutes } from "../../routes/history/replay-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { DevicesPart } from "../devices/part.ts";
 import { Originals } from "./originals.ts";
-import { replayRoutes } from "./replay-routes.ts";
 import { Replays } from "./replays.ts";
 
 interface Dependencies {

@@ -2,8 +2,8 @@ import { Ref } from "@sensocto/supervision";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import { isLoopback } from "../../infrastructure/network-addresses.ts";
 import { type Base, worker } from "../../part.ts";
+import { rootRoutes, shareRoutes } from "../../routes/devices/share-routes.ts";
 import type { HttpPart } from "../http/part.ts";
-import { rootRoutes, shareRoutes } from "./share-routes.ts";
 import { ShareServer } from "./share-server.ts";
 import { hostsOf, type ShareUrls, shareUrlsOf } from "./share-urls.ts";
 

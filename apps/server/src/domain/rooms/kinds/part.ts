@@ -1,7 +1,7 @@
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import type { Base } from "../../../part.ts";
+import { kindRoutes } from "../../../routes/rooms/kind-routes.ts";
 import type { RoomsPart } from "../part.ts";
-import { kindRoutes } from "./kind-routes.ts";
 import { RoomKinds } from "./room-kinds.ts";
 
 /** Per-room display settings for sensor types. */

@@ -1,0 +1,186 @@
+import { MINUTE_MS, SensoctoError } from "@sensocto/protocol";
+import { meSchema } from "@sensocto/protocol/schemas";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { z } from "zod";
+import { API_COOKIE, type Authenticator } from "../../accounts/authenticator.ts";
+import { setCookie } from "../../accounts/cookies.ts";
+import { credentialOf } from "../../accounts/credentials.ts";
+import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
+import { type Guests, signInOf } from "../../accounts/guests/guests.ts";
+import type { Me } from "../../accounts/me.ts";
+import type { TokenStore } from "../../accounts/tokens/token-store.ts";
+import type { Auth } from "../../accounts/users/auth.ts";
+import { setTokenCookie } from "../../accounts/users/session.ts";
+import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
+import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+import { isGuestId } from "../../policy/identity.ts";
+import { isCrossSiteRequest } from "../../policy/origin.ts";
+
+const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
+
+const COOKIE_S = 30 * 86_400;
+const tags = ["accounts"];
+
+interface ExchangeRoutesContext {
+	readonly auth: Auth;
+	readonly authenticator: Authenticator;
+	readonly guests: Guests;
+	readonly guestStore: Pick<GuestUserStore, "save">;
+	readonly me: Me;
+	readonly store: TokenStore;
+	/** Public URL of the server, if the operator has set one. */
+	readonly publicUrl: string | undefined;
+	/** Enables `/api/auth/debug`. */
+	readonly isDevelopment: boolean;
+}
+
+const bearerOf = ({ headers }: FastifyRequest): string | undefined =>
+	/^bearer\s+(.+)$/i.exec(headers.authorization ?? "")?.[1];
+
+const codeBody = z
+	.object({ minutes: z.int().min(1).max(10).default(5).describe("Lifetime of the code.") })
+	.nullish();
+
+const tokenBody = z.object({ token: z.string().max(2_048).optional() }).nullish();
+
+const codeResponse = z.object({
+	code: z.string(),
+	expires_at: z.iso.datetime(),
+	deep_link: z.string().describe("Deep link for mobile apps: `sensocto://auth?token=…`."),
+});
+
+const session = z.object({ ok: z.boolean(), token: z.string(), user: meSchema });
+const exchanged = session.extend({
+	socket_token: z.string().describe("Token for socket connections. Same value as `token`."),
+});
+
+/** Registers the routes with which native apps get one-time codes and exchange them for session tokens. */
+export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesContext): Promise<void> {
+	const { auth, authenticator, guests, me, store } = context;
+	/** Returns a new session token for a one-time code. A valid token is returned unchanged. */
+	const exchange = async (presented: string, request: FastifyRequest): Promise<string | null> => {
+		const subject = await store.redeem(presented, "session");
+		if (subject === undefined) return (await authenticator.identify(presented)) === null ? null : presented;
+		if (!isGuestId(subject)) return auth.createSession(subject, request);
+		const token = guests.anotherToken(subject);
+		await context.guestStore.save();
+		return token;
+	};
+
+	app.post(
+		"/api/auth/code",
+		{
+			config: SIGN_IN,
+			schema: {
+				summary: "Create a code to sign in on a phone",
+				tags,
+				body: codeBody,
+				response: { 200: codeResponse },
+			},
+		},
+		async (request) => {
+			const identity = await authenticator.request(request.headers, isAtThisMachine(request));
+			if (identity === null) throw new SensoctoError("unauthorized");
+			// An access token must not create a session, which would outlive the token's revocation.
+			if (identity.kind === "token") throw new SensoctoError("forbidden");
+			const subject = identity.kind === "guest" ? signInOf(identity) : await me.account(identity);
+			const ttlMs = (request.body?.minutes ?? 5) * MINUTE_MS;
+			const parent = credentialOf(identity, () => true);
+			const { expiresAtMs, secret } = await store.issue({ purpose: "session", subject, parent, ttlMs });
+			const { display_name: user, id: user_id } = await me.view(identity);
+			const server = context.publicUrl ?? `${request.protocol}://${request.host}`;
+			return {
+				code: secret,
+				expires_at: new Date(expiresAtMs).toISOString(),
+				deep_link: deepLink({ token: secret, user, user_id, server }),
+			};
+		},
+	);
+
+	app.post(
+		"/api/auth/exchange",
+		{
+			config: SIGN_IN,
+			schema: {
+				summary: "Exchange a code for a session",
+				tags,
+				body: tokenBody,
+				response: { 200: exchanged },
+			},
+		},
+		async (request) => {
+			const presented = request.body?.token || bearerOf(request);
+			if (presented === undefined) throw new SensoctoError("bad_request", { received: "no token" });
+			const token = await exchange(presented, request);
+			const identity = token === null ? null : await authenticator.identify(token);
+			if (token === null || identity === null) throw new SensoctoError("invalid_session");
+			return { ok: true, token, socket_token: token, user: await me.view(identity) };
+		},
+	);
+
+	app.post(
+		"/api/auth/refresh",
+		{
+			config: SIGN_IN,
+			schema: { summary: "Store the bearer token in a cookie", tags, response: { 200: session } },
+		},
+		async (request, reply) => {
+			const token = bearerOf(request);
+			const identity = token === undefined ? null : await authenticator.identify(token);
+			if (token === undefined || identity === null) throw new SensoctoError("invalid_session");
+			setCookie(request, reply, { name: API_COOKIE, value: token, maxAgeS: COOKIE_S, path: "/api" });
+			return { ok: true, token, user: await me.view(identity) };
+		},
+	);
+
+	if (context.isDevelopment)
+		app.post(
+			"/api/auth/debug",
+			{ config: SIGN_IN, schema: { hide: true, body: tokenBody } },
+			async ({ body }) => {
+				if (!body?.token) throw new SensoctoError("bad_request", { received: "no token" });
+				const identity = await authenticator.identify(body.token);
+				if (identity === null) throw new SensoctoError("invalid_session");
+				return { ok: true, user: await me.view(identity) };
+			},
+		);
+
+	/** The native app opens this URL with the token from a deep link. */
+	const enter = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
+		const { token: presented } = { ...(request.query as object), ...(request.body as object | null) } as {
+			token?: unknown;
+		};
+		const isAllowed =
+			typeof presented === "string" && presented !== "" && !isCrossSiteRequest(request.headers);
+		const token = isAllowed ? await exchange(presented, request) : null;
+		if (token === null) return reply.redirect("/sign-in");
+		setTokenCookie(request, reply, token);
+		return reply.redirect("/lobby");
+	};
+	await app.register(async (scope) => {
+		scope.addContentTypeParser<Buffer>(
+			"application/x-www-form-urlencoded",
+			{ parseAs: "buffer" },
+			({ headers }, body, done) =>
+				done(
+					bodyTextError(body, headers["content-type"]),
+					Object.fromEntries(new URLSearchParams(body.toString())),
+				),
+		);
+		scope.route({
+			method: ["GET", "POST"],
+			url: "/lvn-auth",
+			config: SIGN_IN,
+			schema: { hide: true },
+			handler: enter,
+		});
+	});
+}
+
+/** Builds the deep link from which mobile apps read the token, the server and the user. */
+function deepLink(parameters: Readonly<Record<string, string>>): string {
+	// Not `URLSearchParams`: it encodes spaces as plus signs, which the apps do not decode.
+	const query = Object.entries(parameters).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+	return `sensocto://auth?${query.join("&")}`;
+}

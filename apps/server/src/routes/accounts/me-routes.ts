@@ -1,0 +1,42 @@
+import { SensoctoError } from "@sensocto/protocol";
+import { meSchema } from "@sensocto/protocol/schemas";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { z } from "zod";
+import { type Authenticator, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
+import type { Me } from "../../accounts/me.ts";
+import { setTokenCookie } from "../../accounts/users/session.ts";
+import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+
+const OWN = { permission: "in handler", audit: { exempt: "own data" } } satisfies RouteConfig;
+
+interface MeRoutesContext {
+	readonly authenticator: Authenticator;
+	readonly me: Me;
+}
+
+/** Registers the routes that return the current user. The browser client uses them to check whether it must sign in. */
+export async function meRoutes(app: TypedApp, { authenticator, me }: MeRoutesContext): Promise<void> {
+	const handler = async (request: FastifyRequest, reply: FastifyReply) => {
+		const identity = await authenticator.request(request.headers, isAtThisMachine(request));
+		if (identity === null)
+			return reply.code(401).send({ ok: false, ...new SensoctoError("unauthorized").toJSON() });
+		const token = guestTokenOf(request.headers);
+		// Every page load renews the cookie of a remembered guest.
+		if (
+			identity.kind === "guest" &&
+			identity.isRemembered &&
+			token !== null &&
+			token === tokenOf(request.headers)
+		)
+			setTokenCookie(request, reply, token, true);
+		return { ok: true, user: await me.view(identity) };
+	};
+	const described = {
+		tags: ["accounts"],
+		response: { 200: z.object({ ok: z.boolean(), user: meSchema }) },
+	};
+	app.get("/api/me", { config: OWN, schema: { summary: "Get the current user", ...described } }, handler);
+	app.get("/api/auth/verify", { config: OWN, schema: { summary: "Verify a token", ...described } }, handler);
+	app.post("/api/auth/verify", { config: OWN, schema: { summary: "Verify a token", ...described } }, handler);
+}

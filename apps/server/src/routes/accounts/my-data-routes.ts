@@ -1,0 +1,40 @@
+import { myDataSchema } from "@sensocto/protocol/schemas";
+import type { Me } from "../../accounts/me.ts";
+import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { OwnSensors } from "../../web/privacy/own-sensors.ts";
+
+const MAX_READS = 200;
+
+interface MyDataRoutesContext {
+	readonly audit: Pick<AuditLog, "readsOf">;
+	readonly me: Me;
+	readonly ownSensors: OwnSensors;
+	readonly quotas: Pick<Quotas, "usage">;
+}
+
+/** The "My data" overview, for users and guests. */
+export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: MyDataRoutesContext): void {
+	app.get(
+		"/api/me/data",
+		{
+			config: { permission: "self:see", audit: { exempt: "own data" } },
+			schema: {
+				summary: "List my sensors, who can see them and who has read their history",
+				tags: ["accounts"],
+				response: { 200: myDataSchema },
+			},
+		},
+		async ({ identity }) => {
+			const { id } = await me.view(identity);
+			const sensors = await ownSensors.list(id);
+			const reads = await audit.readsOf(
+				sensors.map(({ sensor_id }) => sensor_id),
+				id,
+				MAX_READS,
+			);
+			return { sensors, reads, usage: await quotas.usage(identity) };
+		},
+	);
+}

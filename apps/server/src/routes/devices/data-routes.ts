@@ -1,0 +1,222 @@
+import { LIMITS, PROVENANCES, SensoctoError } from "@sensocto/protocol";
+import { dataReceiptSchema } from "@sensocto/protocol/schemas";
+import type { Ref } from "@sensocto/supervision";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import { z } from "zod";
+import { type Authenticator, headerTokenOf } from "../../accounts/authenticator.ts";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
+import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+import { isOriginAllowed, mayComeFromPage } from "../../policy/origin.ts";
+import type { Forwarder } from "../../web/http/forwarder.ts";
+import type { DataReceipt, DataSenders } from "../../web/http-data/data-senders.ts";
+import { PRECISIONS } from "../../web/payloads/line-protocol.ts";
+import type { MessageReader, ReadMessage } from "../../web/payloads/message-reader.ts";
+import { unreadable } from "../../web/payloads/payload-limits.ts";
+import { sensorParams } from "../sensors/sensor-routes.ts";
+
+interface DataRoutesContext {
+	readonly forwarder: Pick<Forwarder, "forward" | "nodeForData">;
+	readonly authenticator: Authenticator;
+	readonly allowedOrigins: readonly string[];
+	readonly reader: MessageReader;
+	readonly senders: Ref<DataSenders>;
+	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
+}
+
+const name = z.string().max(LIMITS.nameLength).optional();
+
+const querystring = z.object({
+	token: z
+		.string()
+		.max(LIMITS.tokenLength)
+		.optional()
+		.describe("Alternative to the `Authorization: Bearer` header."),
+	sensor_name: name.describe("Display name. Default: the sensor's id."),
+	sensor_type: name,
+	connector_id: name.describe("Id of the device or client that sends the sensor's data."),
+	connector_name: name,
+	connector_type: name,
+	provenance: z.enum(PROVENANCES).optional().describe("Where the samples come from. Default: real."),
+	source: z.string().max(LIMITS.sourceLength).optional().describe("Attribution of a recording."),
+});
+
+const writeQuery = z.object({
+	token: querystring.shape.token,
+	p: querystring.shape.token.describe("The access token, as InfluxDB 1 clients send a password."),
+	precision: z
+		.enum(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[])
+		.optional()
+		.describe("Unit of the timestamps. Default: inferred from their magnitude."),
+});
+
+const DESCRIPTION =
+	'The body is JSON such as {"temp": 23.5}, which may be nested, form fields, CSV with a header row, SenML or InfluxDB line ' +
+	"protocol. It may be compressed with gzip or deflate. The time of a row goes in `timestamp`. The content type is ignored. " +
+	"Without a body, each query parameter that is not listed here is a value. " +
+	"`backpressure_config` in the response specifies how often the device should currently send.";
+
+/** An authenticated device. */
+interface Sender {
+	readonly identity: Identity;
+	readonly bearer: string;
+}
+
+/** The ingress endpoint for devices that send data in HTTP requests. */
+export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Promise<void> {
+	const { allowedOrigins, authenticator, forwarder, ownership, reader, senders } = context;
+
+	async function authenticate(request: FastifyRequest, token: string): Promise<Sender> {
+		const { headers, raw } = request;
+		if (!isOriginAllowed(raw, allowedOrigins))
+			throw new SensoctoError("origin_not_allowed", { origin: headers.origin });
+		const bearer = headerTokenOf(headers.authorization) ?? token;
+		const sender = await authenticator.socket(null, isAtThisMachine(request));
+		return { bearer, identity: await authenticator.feeder(sender ?? ANONYMOUS, bearer) };
+	}
+
+	/** Returns the id of the sensor that a device feeds under this id. @throws SensoctoError `unauthorized` */
+	function resolve({ identity }: Sender, sensorId: string): string {
+		const feeds = ownership.resolveForFeeding(identity, sensorId);
+		if (!may(identity, "feed", ownership.resource(feeds))) throw new SensoctoError("unauthorized");
+		return feeds;
+	}
+
+	/** Passes a request on to the node that has a sensor. Returns undefined if this node should handle it. */
+	function forward(
+		request: FastifyRequest,
+		reply: FastifyReply,
+		sender: Sender,
+		sensorId: string | undefined,
+	) {
+		const node =
+			sensorId === undefined ? undefined : forwarder.nodeForData(request, resolve(sender, sensorId));
+		return node === undefined ? undefined : forwarder.forward(node, request, reply);
+	}
+
+	/**
+	 * Stores the values of every sensor in a message.
+	 *
+	 * @param paramsOf Returns the join parameters of a sensor.
+	 * @throws SensoctoError the first rejection, after all sensors were tried
+	 */
+	async function store(message: ReadMessage, sender: Sender, paramsOf: (sensorId: string) => object) {
+		const { bearer, identity } = sender;
+		const receipts: DataReceipt[] = [];
+		const refusals: unknown[] =
+			message.problem === undefined ? [] : [new SensoctoError(message.problem.code, message.problem.details)];
+		for (const readings of message.sensors) {
+			const { id: sensorId, name } = readings;
+			const params = { ...(name && { sensor_name: name }), ...paramsOf(sensorId), bearer_token: bearer };
+			try {
+				const device = { sensorId, identity, params, feeds: resolve(sender, sensorId) };
+				receipts.push(await senders.get().receive(device, readings));
+			} catch (error) {
+				refusals.push(error);
+				await yieldIfBusy();
+			}
+		}
+		if (refusals.length > 0) throw refusals[0];
+		return receipts;
+	}
+
+	await app.register(async (scope: TypedApp) => {
+		scope.removeAllContentTypeParsers();
+		scope.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
+		for (const method of ["POST", "GET"])
+			scope.route({
+				method,
+				url: "/api/sensors/:id/data",
+				exposeHeadRoute: false,
+				config: { permission: "in handler", audit: { exempt: "ingestion" }, changesNoCache: true },
+				schema: {
+					summary: method === "GET" ? "Send a sensor's data in the query" : "Send a sensor's data",
+					description: DESCRIPTION,
+					tags: ["sensors"],
+					params: sensorParams,
+					querystring,
+					...(method === "POST" && { body: z.unknown().meta({ examples: [{ temp: 23.5 }] }) }),
+					response: { 200: dataReceiptSchema },
+				},
+				handler: async (request, reply) => {
+					const { id: sensorId } = request.params;
+					const { token = "", ...introduction } = request.query;
+					const { sensor_name: _, ...shared } = introduction;
+					const sender = await authenticate(request, token);
+					if (method === "GET" && sender.bearer === "" && mayComeFromPage(request.headers))
+						throw new SensoctoError("origin_not_allowed", { origin: "a web page" });
+					const forwarded = forward(request, reply, sender, sensorId);
+					if (forwarded !== undefined) return forwarded;
+					const topic = `/api/sensors/${encodeURIComponent(sensorId)}/data`;
+					const [body, values] = [bodyOf(request), valuesIn(request.url)];
+					// A monitor that polls the URL is not a device, so it is not listed as unrecognised.
+					if (method === "GET" && values.size === 0) throw unreadable("a query without values");
+					const payload = body.length > 0 ? body : values.toString();
+					const message = await reader.read(
+						{ sender: sender.identity, topic, payload },
+						{ kind: "any", sensorId },
+					);
+					if (body.length > 0) message.skipped.push(...[...values.keys()].map((key) => `?${key}`));
+					const paramsOf = (id: string) => (id === sensorId ? introduction : shared);
+					const other = forward(request, reply, sender, message.sensors[0]?.id);
+					return other ?? receiptOf(message, await store(message, sender, paramsOf));
+				},
+			});
+		for (const topic of ["/write", "/api/v2/write"])
+			scope.post(
+				topic,
+				{
+					config: { permission: "in handler", audit: { exempt: "ingestion" }, changesNoCache: true },
+					schema: {
+						summary: `Send InfluxDB line protocol, as to InfluxDB ${topic === "/write" ? 1 : 2}`,
+						description:
+							"Each series (a measurement with its tag values) is a sensor, and each field is a signal.",
+						tags: ["sensors"],
+						querystring: writeQuery,
+						body: z.unknown().meta({ examples: ["climate,room=lab temperature=20.5"] }),
+						response: { 204: z.undefined().describe("All values were accepted.") },
+					},
+				},
+				async (request, reply) => {
+					const { p, precision, token } = request.query;
+					const influxToken = /^token\s+(.+)$/i.exec(request.headers.authorization ?? "")?.[1];
+					const sender = await authenticate(request, influxToken ?? token ?? p ?? "");
+					if (!may(sender.identity, "feed", { kind: "connector", id: topic, owner: null }))
+						throw new SensoctoError("unauthorized");
+					const message = await reader.read(
+						{ sender: sender.identity, topic, payload: bodyOf(request) },
+						{ kind: "lines", precision },
+					);
+					const forwarded = forward(request, reply, sender, message.sensors[0]?.id);
+					if (forwarded !== undefined) return forwarded;
+					await store(message, sender, () => ({ connector_name: "InfluxDB line protocol" }));
+					return reply.code(204).send();
+				},
+			);
+	});
+}
+
+/** Returns the parameters of a URL's query that are not options of the route. */
+function valuesIn(url: string): URLSearchParams {
+	const values = new URLSearchParams(/\?.*/.exec(url)?.[0]);
+	if (values.size > 0) for (const option in querystring.shape) values.delete(option);
+	return values;
+}
+
+const bodyOf = ({ body }: FastifyRequest): Buffer | string => (Buffer.isBuffer(body) ? body : "");
+
+/** Merges the receipts of a message's sensors, and reports what was guessed or left out. */
+function receiptOf({ notes, sensors, skipped }: ReadMessage, receipts: readonly DataReceipt[]) {
+	const text = [...receipts.flatMap(({ message }) => message ?? []), ...notes].join(" ");
+	const isOwn = sensors.length <= 1 && sensors[0]?.gateway === undefined;
+	return {
+		...receipts[0],
+		accepted: receipts.reduce((sum, { accepted }) => sum + accepted, 0),
+		...(text !== "" && { message: text }),
+		...(skipped.length > 0 && { skipped }),
+		...(!isOwn && { sensors: sensors.map(({ id }) => id) }),
+	};
+}

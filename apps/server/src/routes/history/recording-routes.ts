@@ -1,0 +1,118 @@
+import { SensoctoError } from "@sensocto/protocol";
+import {
+	doneSchema,
+	newRecordingSchema,
+	type Recording,
+	recordingChangeSchema,
+	recordingSchema,
+} from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Recordings } from "../../domain/recordings/recordings.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { may, readableRanges } from "../../policy/may.ts";
+
+interface RecordingRoutesContext {
+	readonly recordings: Recordings;
+	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
+	/** Returns the caller's account id. @throws SensoctoError `account_needed` */
+	readonly account: (who: Identity) => Promise<string>;
+}
+
+const tags = ["recordings"];
+const params = z.object({ id: z.uuid().describe("The recording's id.") });
+const answer = { 200: z.object({ recording: recordingSchema }) };
+
+/** Registers the routes for the caller's recordings. */
+export async function recordingRoutes(
+	app: TypedApp,
+	{ account, ownership, recordings }: RecordingRoutesContext,
+): Promise<void> {
+	/** Omits the sensors whose data was withdrawn from the caller. */
+	const shown = (who: Identity, recording: Recording): Recording => ({
+		...recording,
+		sensors: recording.sensors.filter((id) => may(who, "see past", ownership.resource(id))),
+	});
+
+	app.get(
+		"/api/recordings",
+		{
+			config: { permission: "self:see", audit: { exempt: "own data" } },
+			schema: {
+				summary: "List my recordings, newest first",
+				tags,
+				response: { 200: z.object({ recordings: z.array(recordingSchema) }) },
+			},
+		},
+		async ({ identity }) => ({
+			recordings: (await recordings.of(identity, await account(identity))).map((each) =>
+				shown(identity, each),
+			),
+		}),
+	);
+
+	app.post(
+		"/api/recordings",
+		{
+			config: { permission: "self:change", audit: "begin a recording" },
+			schema: {
+				summary: "Start a recording, or create one from a past time range",
+				tags,
+				body: newRecordingSchema,
+				response: answer,
+			},
+		},
+		async ({ body: { from, name, sensors, to }, identity }) => {
+			const owner = await account(identity);
+			const ids = sensors.map((id) => ownership.resolveVisible(identity, id, "see past"));
+			if (ids.some((id) => readableRanges(identity, ownership.resource(id)).length === 0))
+				throw new SensoctoError("history_not_shared");
+			const recording = await recordings.add(owner, {
+				name,
+				sensors: [...new Set(ids)],
+				...(from !== undefined && { from: Date.parse(from) }),
+				...(to && { to: Date.parse(to) }),
+			});
+			return { recording };
+		},
+	);
+
+	app.patch(
+		"/api/recordings/:id",
+		{
+			config: { permission: "self:change", audit: "change a recording" },
+			schema: {
+				summary: "Stop or rename a recording",
+				tags,
+				params,
+				body: recordingChangeSchema,
+				response: answer,
+			},
+		},
+		async ({ body, identity, params: { id } }) => {
+			const owner = await account(identity);
+			await recordings.checkChange(identity, owner, id);
+			return { recording: shown(identity, await recordings.change(owner, id, body)) };
+		},
+	);
+
+	app.delete(
+		"/api/recordings/:id",
+		{
+			config: { permission: "self:change", audit: "forget a recording" },
+			schema: {
+				summary: "Delete a recording (its samples are kept)",
+				tags,
+				params,
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ identity, params: { id } }) => {
+			const owner = await account(identity);
+			await recordings.checkChange(identity, owner, id);
+			await recordings.remove(owner, id);
+			return { ok: true };
+		},
+	);
+}

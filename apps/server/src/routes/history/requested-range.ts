@@ -1,0 +1,22 @@
+import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { instant } from "./instant.ts";
+
+/** The range of valid sample times, in ms. */
+const ALWAYS = { from: -62_135_596_800_000, to: LIMITS.timestampMs };
+
+/** Query parameters for a time range that defaults to all stored samples. */
+export const rangeParameters = {
+	from: instant.optional().describe("Start of the range, in device time. Default: the first sample."),
+	to: instant.optional().describe("End of the range. Default: the last sample."),
+};
+
+/** @throws SensoctoError `invalid_range` */
+export function readRange(query: { from?: number | undefined; to?: number | undefined }): TimeRange {
+	const { from = ALWAYS.from, to = ALWAYS.to } = query;
+	if (from <= to) return { from, to };
+	throw new SensoctoError("invalid_range", {
+		from: new Date(from).toISOString(),
+		to: new Date(to).toISOString(),
+	});
+}

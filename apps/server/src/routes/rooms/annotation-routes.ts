@@ -1,0 +1,144 @@
+import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { annotationAudienceSchema, annotationSchema, doneSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Me } from "../../accounts/me.ts";
+import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { RoomViews } from "../../web/rooms/room-views.ts";
+import { instant } from "../history/instant.ts";
+import { sensorParams } from "../sensors/sensor-routes.ts";
+import { roomParams } from "./room-routes.ts";
+
+interface AnnotationRoutesContext {
+	readonly annotations: Annotations;
+	readonly me: Me;
+	readonly store: RoomStore;
+	readonly views: Pick<RoomViews, "nameIn" | "sees">;
+}
+
+const tags = ["rooms"];
+
+const moment = z.union([z.number().min(0).max(LIMITS.timestampMs), instant]);
+
+const body = z.object({
+	type: z.enum(["marker", "note", "highlight"]).default("marker"),
+	at: moment.describe("Time of the annotation: ms since 1970, or ISO 8601."),
+	sensor_id: z.string().min(1).max(LIMITS.idBytes).nullable().default(null).describe("Null for all signals."),
+	data: z
+		.object({
+			text: z.string().trim().max(2_000).optional(),
+			until: moment.optional().describe("End of the time range."),
+		})
+		.default({}),
+	audience: annotationAudienceSchema.default("room").describe("Who can read it besides the author."),
+});
+
+const rangeQuery = z.object({ from: instant.optional(), to: instant.optional() });
+
+const listed = { 200: z.object({ annotations: z.array(annotationSchema) }) };
+
+const rangeOf = ({ from = 0, to = LIMITS.timestampMs }: z.infer<typeof rangeQuery>) => ({ from, to });
+
+/** Routes for annotations, which appear on the plots of everyone in the room. */
+export async function annotationRoutes(
+	app: TypedApp,
+	{ annotations, me, store, views }: AnnotationRoutesContext,
+): Promise<void> {
+	app.get(
+		"/api/rooms/:id/annotations",
+		{
+			config: { permission: "room:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List a room's annotations",
+				tags,
+				params: roomParams,
+				querystring: rangeQuery,
+				response: listed,
+			},
+		},
+		async ({ identity, params, query }) => ({
+			annotations: await annotations.read(identity, store.get(params.id).id, rangeOf(query)),
+		}),
+	);
+
+	app.get(
+		"/api/rooms/:id/annotated-sensors",
+		{
+			config: { permission: "room:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List the sensors that were in a room at the time of an annotation",
+				description: "Omits sensors whose history at that time you may not read.",
+				tags,
+				params: roomParams,
+				querystring: z.object({ at: instant.describe("The annotation's time.") }),
+				response: { 200: z.object({ sensors: z.array(z.string()) }) },
+			},
+		},
+		async ({ identity, params, query }) => ({
+			sensors: await annotations.sensorsAt(identity, store.get(params.id).id, query.at),
+		}),
+	);
+
+	app.get(
+		"/api/sensors/:id/annotations",
+		{
+			config: { permission: "sensor:see past", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List the annotations about a sensor, from all rooms",
+				tags: ["sensors"],
+				params: sensorParams,
+				querystring: rangeQuery,
+				response: listed,
+			},
+		},
+		async ({ identity, params, query }) => ({
+			annotations: await annotations.ofSensor(identity, params.id, rangeOf(query)),
+		}),
+	);
+
+	app.post(
+		"/api/rooms/:id/annotations",
+		{
+			config: { permission: "room:take part", audit: { exempt: "stored with its author" } },
+			schema: {
+				summary: "Add an annotation",
+				tags,
+				params: roomParams,
+				body,
+				response: { 201: z.object({ annotation: annotationSchema }) },
+			},
+		},
+		async ({ body, identity, params }, reply) => {
+			const room = store.get(params.id);
+			const { audience, ...note } = body;
+			if (note.sensor_id !== null && !views.sees(identity, note.sensor_id))
+				throw new SensoctoError("sensor_not_found", { sensor_id: body.sensor_id });
+			const { display_name: name, id } = await me.view(identity);
+			reply.code(201);
+			return {
+				annotation: await annotations.add(room.id, views.nameIn(room, { id, name }), {
+					...note,
+					...(audience !== "room" && { audience }),
+				}),
+			};
+		},
+	);
+
+	app.delete(
+		"/api/rooms/:id/annotations/:annotation",
+		{
+			config: { permission: "room:take part", audit: "delete an annotation" },
+			schema: {
+				summary: "Delete an annotation",
+				tags,
+				params: roomParams.extend({ annotation: z.uuid() }),
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ identity, params }) => {
+			await annotations.remove(identity, store.get(params.id).id, params.annotation);
+			return { ok: true };
+		},
+	);
+}

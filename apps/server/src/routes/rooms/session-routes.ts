@@ -1,0 +1,147 @@
+import { SensoctoError } from "@sensocto/protocol";
+import {
+	doneSchema,
+	guidedSessionSchema,
+	newSessionSchema,
+	nextPhaseSchema,
+	sessionChangeSchema,
+} from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Recordings } from "../../domain/recordings/recordings.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { Sessions } from "../../domain/sessions/sessions.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+
+/** Dependencies of {@link sessionRoutes}. */
+export interface SessionRoutesContext {
+	readonly me: {
+		/** @throws SensoctoError `account_needed` */
+		account(who: Identity): Promise<string>;
+		view(who: Identity): Promise<{ readonly id: string; readonly display_name: string }>;
+	};
+	readonly recordings: Pick<Recordings, "change" | "remove">;
+	readonly sessions: Sessions;
+	readonly store: Pick<RoomStore, "get">;
+}
+
+const tags = ["sessions"];
+const sessionId = z.uuid().describe("The session's id.");
+const roomParams = z.object({ id: z.uuid().describe("The room's id.") });
+const params = roomParams.extend({ session: sessionId });
+const one = { 200: z.object({ session: guidedSessionSchema }) };
+const list = { 200: z.object({ sessions: z.array(guidedSessionSchema) }) };
+const done = { 200: doneSchema };
+
+/** Registers the routes of sessions. Only a room's hosts can start and change them. */
+export async function sessionRoutes(
+	app: TypedApp,
+	{ me, recordings, sessions, store }: SessionRoutesContext,
+): Promise<void> {
+	app.get(
+		"/api/sessions",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: { summary: "List the sessions that I took part in, newest first", tags, response: list },
+		},
+		async ({ identity }) => ({ sessions: await sessions.ofPerson(identity, (await me.view(identity)).id) }),
+	);
+
+	app.get(
+		"/api/sessions/:id",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: { summary: "Get a session", tags, params: z.object({ id: sessionId }), response: one },
+		},
+		async ({ identity, params: { id } }) => ({ session: await sessions.get(identity, id) }),
+	);
+
+	app.get(
+		"/api/rooms/:id/sessions",
+		{
+			config: { permission: "room:see", audit: { exempt: "no past samples" } },
+			schema: { summary: "List a room's sessions, newest first", tags, params: roomParams, response: list },
+		},
+		async ({ identity, params: { id } }) => ({ sessions: await sessions.inRoom(identity, store.get(id).id) }),
+	);
+
+	app.post(
+		"/api/rooms/:id/sessions",
+		{
+			config: { permission: "room:change", audit: "start a session" },
+			schema: { summary: "Start a session", tags, params: roomParams, body: newSessionSchema, response: one },
+		},
+		async ({ body: { name, plan }, identity, params: { id } }) => {
+			const room = store.get(id);
+			if (room.isLobby) throw new SensoctoError("forbidden");
+			if (room.ledElsewhere === "read") throw new SensoctoError("looking_only");
+			const started = await sessions.start(room, await me.account(identity), name, plan);
+			return { session: await sessions.get(identity, started) };
+		},
+	);
+
+	app.post(
+		"/api/rooms/:id/sessions/:session/next",
+		{
+			config: { permission: "room:change", audit: "start the next phase" },
+			schema: {
+				summary: "Start the next phase; after the last phase, end the session",
+				tags,
+				params,
+				body: nextPhaseSchema,
+				response: one,
+			},
+		},
+		async ({ body: { current, phase }, identity, params: { id, session } }) => {
+			await sessions.advance(id, session, current, phase);
+			return { session: await sessions.get(identity, session) };
+		},
+	);
+
+	app.patch(
+		"/api/rooms/:id/sessions/:session",
+		{
+			config: { permission: "room:change", audit: "change a session" },
+			schema: {
+				summary: "Pause, resume, end or rename a session",
+				tags,
+				params,
+				body: sessionChangeSchema,
+				response: one,
+			},
+		},
+		async ({ body, identity, params: { id, session } }) => {
+			if (body.paused !== undefined) await sessions.setPaused(id, session, body.paused);
+			await recordings.change(await sessions.ownerOf(id, session), session, body);
+			return { session: await sessions.get(identity, session) };
+		},
+	);
+
+	app.delete(
+		"/api/rooms/:id/sessions/:session",
+		{
+			config: { permission: "room:change", audit: "delete a session" },
+			schema: { summary: "Delete a session (its samples are kept)", tags, params, response: done },
+		},
+		async ({ params: { id, session } }) => {
+			await recordings.remove(await sessions.ownerOf(id, session), session);
+			return { ok: true };
+		},
+	);
+
+	for (const [method, summary] of [
+		["PUT", "Ask the hosts for a pause"],
+		["DELETE", "Withdraw my request for a pause"],
+	] as const)
+		app.route({
+			method,
+			url: "/api/rooms/:id/sessions/:session/pause",
+			config: { permission: "room:take part", audit: "pause or resume in a session" },
+			schema: { summary, tags, params, response: done },
+			handler: async ({ identity, params }) => {
+				const { display_name: name, id } = await me.view(identity);
+				await sessions.setPause(params.id, params.session, { id, name }, method === "PUT");
+				return { ok: true as const };
+			},
+		});
+}

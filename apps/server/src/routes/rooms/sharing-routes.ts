@@ -1,0 +1,180 @@
+import { SensoctoError } from "@sensocto/protocol";
+import { doneSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Me } from "../../accounts/me.ts";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { may } from "../../policy/may.ts";
+import { sensorParams } from "../sensors/sensor-routes.ts";
+import { roomParams } from "./room-routes.ts";
+
+interface SharingRoutesContext {
+	readonly me: Me;
+	readonly ownership: Pick<Ownership, "resolveForReading" | "resolveVisible" | "resource">;
+	readonly sharing: RoomSharing;
+	readonly store: Pick<RoomStore, "get">;
+}
+
+const tags = ["rooms"];
+const done = { 200: doneSchema };
+const history = z
+	.enum(["all", "since_added"])
+	.optional()
+	.describe(
+		"How much history the room can read. Default: `all` for imported sensors, otherwise `since_added`.",
+	);
+const paused = z
+	.boolean()
+	.describe("`true` pauses sharing: the room keeps the earlier times. `false` resumes it from now on.");
+const sharedParams = sensorParams.extend({ room: roomParams.shape.id });
+const inRoom = roomParams.extend({ sensor: sensorParams.shape.id });
+const FOR_ANY_ROOM =
+	"Also available to viewers, to former or removed members, and for a deleted room. The response is the same for every room id.";
+
+/** Routes that share sensors with rooms, pause sharing and withdraw data. */
+export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: SharingRoutesContext): void {
+	app.post(
+		"/api/rooms/:id/sensors/:sensor",
+		{
+			config: { permission: "room:share", audit: "bring a sensor in" },
+			schema: {
+				summary: "Add a sensor to a room, or resume sharing it",
+				tags,
+				params: inRoom,
+				body: z.object({ history }).nullish(),
+				response: done,
+			},
+		},
+		async ({ body, identity, params }) => {
+			const sensorId = ownership.resolveVisible(identity, params.sensor);
+			await sharing.add(identity, store.get(params.id), sensorId, body?.history);
+			return { ok: true };
+		},
+	);
+
+	app.patch(
+		"/api/sensors/:id/rooms/:room",
+		{
+			config: { permission: "sensor:share", audit: "change sharing" },
+			schema: {
+				summary:
+					"Pause or resume sharing with a room, agree to its settings, or change how much history it can read",
+				tags,
+				params: sharedParams,
+				body: z.object({
+					agree: z
+						.literal(true)
+						.optional()
+						.describe("Consents to the room's current privacy settings, and resumes sharing."),
+					paused: paused.optional(),
+					history,
+				}),
+				response: done,
+			},
+		},
+		async ({ body, identity, params }) => {
+			await sharing.update(identity, params.room, params.id, body);
+			return { ok: true };
+		},
+	);
+
+	app.post(
+		"/api/sensors/:id/pause",
+		{
+			config: { permission: "sensor:share", audit: "pause sharing" },
+			schema: {
+				summary: "Pause sharing a sensor with all rooms",
+				description: "The rooms keep the earlier times. A public sensor gets the visibility `room`.",
+				tags,
+				params: sensorParams,
+				response: done,
+			},
+		},
+		async ({ params }) => {
+			await sharing.pauseEverywhere(params.id);
+			return { ok: true };
+		},
+	);
+
+	app.delete(
+		"/api/sensors/:id/rooms/:room",
+		{
+			config: { permission: "sensor:change", audit: "remove from a room" },
+			schema: {
+				summary: "Withdraw my sensor and all its data from a room",
+				description: FOR_ANY_ROOM,
+				tags,
+				params: sharedParams,
+				response: done,
+			},
+		},
+		async ({ params }) => {
+			await sharing.withdraw(params.room, params.id);
+			return { ok: true };
+		},
+	);
+
+	app.patch(
+		"/api/me/rooms/:id/sensors",
+		{
+			config: { permission: "self:see", audit: "change sharing" },
+			schema: {
+				summary: "Pause or resume sharing all my sensors with a room",
+				description:
+					"Pausing is also available to viewers, to former or removed members, and for a deleted room.",
+				tags,
+				params: roomParams,
+				body: z.object({ paused }),
+				response: done,
+			},
+		},
+		async ({ body, identity, params }) => {
+			for (const sensorId of await sharing.sensorsOf((await me.view(identity)).id, params.id))
+				await sharing.update(identity, params.id, sensorId, body);
+			return { ok: true };
+		},
+	);
+
+	app.delete(
+		"/api/me/rooms/:id/sensors",
+		{
+			config: { permission: "self:see", audit: "take own sensors out of a room" },
+			schema: {
+				summary: "Withdraw all my sensors and their data from a room",
+				description: FOR_ANY_ROOM,
+				tags,
+				params: roomParams,
+				response: done,
+			},
+		},
+		async ({ identity, params }) => {
+			for (const sensorId of await sharing.sensorsOf((await me.view(identity)).id, params.id))
+				await sharing.withdraw(params.id, sensorId);
+			return { ok: true };
+		},
+	);
+
+	app.delete(
+		"/api/rooms/:id/sensors/:sensor",
+		{
+			config: { permission: "room:share", audit: "take a sensor out" },
+			schema: {
+				summary: "Remove a sensor from a room",
+				description: "The room also loses the sensor's history.",
+				tags,
+				params: inRoom,
+				response: done,
+			},
+		},
+		async ({ identity, params }) => {
+			const room = store.get(params.id);
+			const sensorId = ownership.resolveForReading(identity, params.sensor);
+			if (!may(identity, "change", room) && !may(identity, "change", ownership.resource(sensorId)))
+				throw new SensoctoError("forbidden");
+			await sharing.remove(room, sensorId);
+			return { ok: true };
+		},
+	);
+}

@@ -1,0 +1,274 @@
+import { DAY_S, SensoctoError } from "@sensocto/protocol";
+import {
+	doneSchema,
+	roomHomeServerSchema,
+	roomMemberSchema,
+	roomSchema,
+	roomTicketSchema,
+} from "@sensocto/protocol/schemas";
+import type { FastifyRequest } from "fastify";
+import { z } from "zod";
+import { credentialOf } from "../../accounts/credentials.ts";
+import type { Me } from "../../accounts/me.ts";
+import type { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
+import type { Room } from "../../domain/rooms/room.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+import { mustWait } from "../../policy/rooms.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
+import {
+	encodeTicket,
+	isExpired,
+	MAX_TICKET_LENGTH,
+	type RoomTicket,
+	readTicket,
+} from "../../storage/documents/tickets/room-ticket.ts";
+import type { CodeGuard } from "../../web/rooms/code-guard.ts";
+import type { RoomViews } from "../../web/rooms/room-views.ts";
+import { codeText, roomParams } from "./room-routes.ts";
+
+interface TicketRoutesContext {
+	readonly guard: CodeGuard;
+	readonly me: Me;
+	readonly audit: Pick<AuditLog, "record">;
+	readonly now: () => number;
+	readonly others: RemoteRooms;
+	/** Public base URL of this server. If undefined, it is derived from the request. */
+	readonly publicUrl: string | undefined;
+	readonly rights: DocumentRights;
+	readonly store: RoomStore;
+	readonly views: RoomViews;
+	readonly waiting: WaitingRooms;
+}
+
+const tags = ["rooms"];
+
+const lifetime = z
+	.string()
+	.regex(/^\d{1,8}$/)
+	.transform(Number)
+	.pipe(
+		z
+			.number()
+			.min(60)
+			.max(366 * DAY_S),
+	)
+	.default(DAY_S)
+	.describe("Lifetime of the ticket in seconds, from one minute to one year.");
+
+const given = z.object({
+	ok: z.literal(true),
+	ticket: roomTicketSchema,
+	encoded: z.string().describe("The ticket encoded as a single string."),
+	deep_link: z.string().describe("Opens the room in an app."),
+	web_url: z
+		.string()
+		.describe("Opens the room on this server. Pasting it on another server joins the room from there."),
+});
+
+const ticketText = z.object({
+	ticket: z.string().min(1).max(MAX_TICKET_LENGTH).describe("A ticket, or a link that contains one."),
+});
+
+/** Adds `ok` and `valid` to error responses, because clients of the Elixir server expect them. */
+function addOkToErrors(app: TypedApp): void {
+	app.addHook("preSerialization", async (_request, reply, payload) => {
+		if (reply.statusCode < 400) return payload;
+		const refusal = payload as { readonly error?: string };
+		return { ok: false, ...(refusal.error === "invalid_ticket" && { valid: false }), ...refusal };
+	});
+}
+
+async function give(
+	{ publicUrl, rights }: Pick<TicketRoutesContext, "publicUrl" | "rights">,
+	{ host, protocol }: FastifyRequest,
+	room: Room,
+	wanted: TicketRequest,
+): Promise<z.infer<typeof given>> {
+	const { details, id, isLobby } = room;
+	// The lobby's annotations refer to sensors that not everyone can see, so its document stays on the server.
+	if (isLobby) throw new SensoctoError("lobby_is_open");
+	if (mustWait(null, room)) throw new SensoctoError("has_waiting_room");
+	const ticket = await rights.issue({ id, name: details.name }, wanted);
+	// A host may have turned the waiting room on meanwhile.
+	if (mustWait(null, room)) {
+		await rights.revokeAll(id);
+		throw new SensoctoError("has_waiting_room");
+	}
+	const encoded = encodeTicket(ticket);
+	return {
+		ok: true,
+		ticket,
+		encoded,
+		deep_link: `sensocto://room?ticket=${encoded}`,
+		web_url: `${publicUrl ?? `${protocol}://${host}`}/rooms/join?ticket=${encoded}`,
+	};
+}
+
+/** The public route that exchanges a room code for a ticket. */
+export async function openTicketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
+	addOkToErrors(app);
+	app.get(
+		"/api/rooms/by-code/:code/ticket",
+		{
+			config: { permission: "in handler", audit: { exempt: "authentication" } },
+			schema: {
+				summary: "Issue a read-only ticket for a room code",
+				tags,
+				params: z.object({ code: codeText }),
+				response: { 200: given },
+			},
+		},
+		async (request) => {
+			const room = await context.guard.open(context.store, request.params.code, request.ip);
+			return give(context, request, room, { rights: "read", lifetimeS: DAY_S });
+		},
+	);
+}
+
+/** Routes for sharing rooms with other servers and joining theirs. */
+export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
+	const { me, now, others, rights, store, views } = context;
+	addOkToErrors(app);
+	const read = async (text: string): Promise<RoomTicket> => {
+		const ticket = readTicket(text);
+		if (ticket === undefined) throw new SensoctoError("invalid_ticket");
+		await rights.refresh(ticket);
+		return ticket;
+	};
+
+	app.get(
+		"/api/rooms/:id/ticket",
+		{
+			config: { permission: "room:see", audit: "issue a ticket" },
+			schema: {
+				summary: "Issue a ticket for joining a room from another server or client",
+				tags,
+				params: roomParams,
+				querystring: z.object({
+					include_secret: z
+						.stringbool()
+						.default(false)
+						.describe(
+							"Whether the ticket grants write access to the room's shared content. Requires permission to edit the room.",
+						),
+					expires_in: lifetime,
+				}),
+				response: { 200: given },
+			},
+		},
+		(request) => {
+			const { identity, params, query } = request;
+			const room = store.get(params.id);
+			const mayIssue = (who: Identity): boolean => may(who, query.include_secret ? "change" : "see", room);
+			if (!mayIssue(identity)) throw new SensoctoError("forbidden");
+			const parent = credentialOf(identity, mayIssue);
+			return give(context, request, room, {
+				rights: query.include_secret ? "write" : "read",
+				lifetimeS: query.expires_in,
+				issuer: parent === null ? undefined : { id: personOf(identity)?.id ?? parent, parent },
+			});
+		},
+	);
+
+	app.get(
+		"/api/rooms/:id/leader",
+		{
+			config: { permission: "room:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "Get a room's connections to other servers",
+				tags,
+				params: roomParams,
+				response: { 200: roomHomeServerSchema },
+			},
+		},
+		async ({ params }) => {
+			const { id } = store.get(params.id);
+			return { leader: await others.leader(id), guests: rights.visitors(id).length };
+		},
+	);
+
+	app.delete(
+		"/api/rooms/:id/ticket",
+		{
+			config: { permission: "room:change", audit: "take tickets back" },
+			schema: {
+				summary: "Revoke all of a room's tickets and disconnect the peers that used them",
+				tags,
+				params: roomParams,
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ params }) => {
+			await rights.revokeAll(store.get(params.id).id);
+			return { ok: true };
+		},
+	);
+
+	app.post(
+		"/api/rooms/verify-ticket",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "Decode a ticket and check whether it is valid",
+				tags,
+				body: ticketText,
+				response: {
+					200: z.object({
+						ok: z.literal(true),
+						valid: z
+							.boolean()
+							.describe(
+								"For another server's ticket, revocation is not checked: only the issuing server knows it.",
+							),
+						expired: z.boolean(),
+						is_own: z.boolean().describe("Whether this server issued the ticket."),
+						ticket: roomTicketSchema,
+					}),
+				},
+			},
+		},
+		async ({ body }) => {
+			const ticket = await read(body.ticket);
+			const expired = isExpired(ticket, now());
+			const is_own = rights.isOwn(ticket);
+			const valid = is_own ? rights.isValid(ticket) : !expired;
+			return { ok: true as const, valid, expired, is_own, ticket };
+		},
+	);
+
+	app.post(
+		"/api/rooms/join-ticket",
+		{
+			config: { permission: "platform:see", audit: { inHandler: "join" } },
+			schema: {
+				summary: "Join a room with a ticket; a room of another server gets a local copy",
+				tags,
+				body: ticketText,
+				response: { 200: z.object({ room: roomSchema, role: roomMemberSchema.shape.role }) },
+			},
+		},
+		async ({ body, identity }) => {
+			const ticket = await read(body.ticket);
+			const room = await others.open(ticket, () => me.account(identity));
+			const { display_name: name, id, is_guest } = await me.view(identity);
+			const role = await context.waiting.join(
+				identity,
+				room,
+				{ id, name, isGuest: is_guest },
+				ticket.rights === "write" ? "member" : "viewer",
+			);
+			context.audit.record(identity, {
+				action: "join",
+				entity: "rooms",
+				entityId: room.id,
+				changes: { by: "ticket" },
+			});
+			return { room: views.room(room, identity, id), role };
+		},
+	);
+}

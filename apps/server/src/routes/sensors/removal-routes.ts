@@ -1,0 +1,169 @@
+import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
+import type { Ref } from "@sensocto/supervision";
+import type { FastifyRequest } from "fastify";
+import { z } from "zod";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
+import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+import type { Removal, Removals } from "../../storage/history/removal/removals.ts";
+import { instant } from "../history/instant.ts";
+import { sensorParams } from "./sensor-routes.ts";
+
+interface RemovalRoutesContext {
+	readonly directory: Ref<SensorsStateAgent>;
+	readonly ownership: Ownership;
+	readonly removals: Removals;
+	readonly sensorRemovals: SensorRemovals;
+}
+
+const tags = ["sensors"];
+
+const range = z.object({
+	attribute: z.string().min(1).max(LIMITS.idBytes).optional(),
+	from: instant.optional(),
+	to: instant.optional(),
+});
+
+const RANGE_TEXT =
+	"Without `attribute`, deletes samples of all attributes. Without `from` and `to`, deletes the entire history. Deleted samples " +
+	"can no longer be read. A disconnected sensor with no remaining samples is removed from lists.";
+
+const undoUntil = removalSchema.pick({ undo_until: true });
+
+/** Registers the routes for deleting and restoring samples and sensors. */
+export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
+	const { directory, ownership, removals, sensorRemovals } = context;
+	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
+		const { id } = params as z.infer<typeof sensorParams>;
+		const { attribute, from, to } = query as z.infer<typeof range>;
+		const record = await sensorRemovals.find(id);
+		const attributes = directory.get().get(id)?.attributes ?? [];
+		if (attribute !== undefined && !attributes.some(({ attribute_id }) => attribute_id === attribute))
+			throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
+		if (from !== undefined && to !== undefined && from > to)
+			throw new SensoctoError("invalid_range", {
+				from: new Date(from).toISOString(),
+				to: new Date(to).toISOString(),
+			});
+		return sensorRemovals.removeSamples(record, accountOf(identity), {
+			...(attribute !== undefined && { attributeId: attribute }),
+			...(from !== undefined && { fromMs: from }),
+			...(to !== undefined && { toMs: to }),
+		});
+	};
+
+	app.delete(
+		"/api/sensors/:id/samples",
+		{
+			config: { permission: "sensor:change", audit: "remove samples" },
+			schema: {
+				summary: "Delete samples and return the removal",
+				description: RANGE_TEXT,
+				tags,
+				params: sensorParams,
+				querystring: range,
+				response: { 200: z.object({ removal: removalSchema }) },
+			},
+		},
+		async (request) => ({ removal: view(await removeSamples(request)) }),
+	);
+
+	app.delete(
+		"/api/sensors/:id/data",
+		{
+			config: { permission: "sensor:change", audit: "remove samples" },
+			schema: {
+				summary: "Delete samples (restorable for ten minutes)",
+				description: RANGE_TEXT,
+				tags,
+				params: sensorParams,
+				querystring: range,
+				response: { 200: undoUntil },
+			},
+		},
+		async (request) => untilOf(await removeSamples(request)),
+	);
+
+	app.delete(
+		"/api/sensors/:id",
+		{
+			config: { permission: "sensor:change", audit: "remove" },
+			schema: {
+				summary: "Delete a sensor and its history (restorable for ten minutes)",
+				description: "If the device keeps sending, the sensor is recreated without its history.",
+				tags,
+				params: sensorParams,
+				response: { 200: undoUntil },
+			},
+		},
+		async ({ identity, params }) =>
+			untilOf(await sensorRemovals.removeSensor(await sensorRemovals.find(params.id), accountOf(identity))),
+	);
+
+	app.post(
+		"/api/sensors/:id/restore",
+		{
+			config: { permission: "sensor:change", audit: "put back" },
+			schema: {
+				summary: "Restore all of a sensor's data deleted in the last ten minutes",
+				tags,
+				params: sensorParams,
+				response: { 200: sensorResponseSchema },
+			},
+		},
+		async ({ params }) => {
+			await sensorRemovals.restore(params.id);
+			return { sensor: directory.get().show(params.id) };
+		},
+	);
+
+	app.get(
+		"/api/sensors/:id/removals",
+		{
+			config: { permission: "sensor:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List deleted samples that can be restored",
+				tags,
+				params: sensorParams,
+				response: { 200: z.object({ removals: z.array(removalSchema) }) },
+			},
+		},
+		async ({ identity, params }) => {
+			if (!may(identity, "change", ownership.resource(params.id))) return { removals: [] };
+			return { removals: (await removals.of(params.id)).map(view) };
+		},
+	);
+
+	app.post(
+		"/api/sensors/:id/removals/:removal/undo",
+		{
+			config: { permission: "sensor:change", audit: "put samples back" },
+			schema: {
+				summary: "Restore deleted samples",
+				tags,
+				params: sensorParams.extend({ removal: z.uuid() }),
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ params }) => {
+			await sensorRemovals.undo(params.id, params.removal);
+			return { ok: true };
+		},
+	);
+}
+
+const accountOf = (who: Identity): string | null => (who.kind === "user" ? who.id : null);
+
+const untilOf = ({ purgeAt }: Removal) => ({ undo_until: new Date(purgeAt).toISOString() });
+
+const view = (removal: Removal) => ({
+	id: removal.id,
+	attribute_id: removal.attributeId,
+	from: new Date(removal.fromMs).toISOString(),
+	to: new Date(removal.toMs).toISOString(),
+	...untilOf(removal),
+});

@@ -1,0 +1,177 @@
+import { HISTORY_GAP_REASONS, LIMITS, readAttributeName, SensoctoError } from "@sensocto/protocol";
+import { historySchema, sensorResponseSchema, sensorSummarySchema } from "@sensocto/protocol/schemas";
+import type { Ref } from "@sensocto/supervision";
+import { z } from "zod";
+import type { SystemLoad } from "../../domain/load/system-load.ts";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
+import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
+import { withoutWithheldValues } from "../../domain/sensors/listing/summarise.ts";
+import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
+import { findStoredSensor } from "../../domain/sensors/recall/known-sensors.ts";
+import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { clipRanges } from "../../policy/grants.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { readableRanges } from "../../policy/may.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
+import type { SensorStore } from "../../storage/history/sensor-store.ts";
+import { instant } from "../history/instant.ts";
+
+interface SensorRoutesContext {
+	readonly directory: Ref<SensorsStateAgent>;
+	/** Stored sensors, for finding those that were evicted from the registry. */
+	readonly sensorStore: Pick<SensorStore, "find">;
+	readonly historyReader: Pick<HistoryReader, "read">;
+	readonly load: SystemLoad;
+	readonly now: () => number;
+	readonly ownership: Pick<Ownership, "visibleTo" | "resource">;
+	readonly audit: Pick<AuditLog, "recordRead">;
+	/** Server time minus device time of a sensor in ms; 0 if unknown. */
+	readonly clockOffset: (sensorId: string) => number;
+	/** Returns the offsets between a sensor's sample times and server time during the last hour, in ms. */
+	readonly clockOffsets: (sensorId: string) => readonly number[];
+}
+
+/** Retry delay for a history request that was rejected because memory is low, in s. */
+const MEMORY_RETRY_S = 10;
+
+const DEFAULT_POINTS = 1_000;
+
+/** Lists of at least this size are compressed if the client accepts gzip. */
+const COMPRESSED_FROM_BYTES = 16_384;
+
+/** Parameters of a route about one sensor. */
+export const sensorParams = z.object({
+	id: z.string().min(1).max(LIMITS.idBytes).describe("The sensor's id (`sensor_id`)."),
+});
+
+const historyParams = sensorParams.extend({
+	attribute: z
+		.string()
+		.min(1)
+		.max(LIMITS.nameLength)
+		.describe("Attribute id, or the name its device gave it."),
+});
+
+const historyQuery = z.object({
+	from: instant
+		.optional()
+		.describe(
+			"Start of the range in device time, as ISO 8601 or ms since 1970. Default: one hour before `to`.",
+		),
+	to: instant.optional().describe("End of the range. Default: now, in device time."),
+	max_points: z.coerce
+		.number()
+		.int()
+		.min(2)
+		.max(LIMITS.historyPoints)
+		.default(DEFAULT_POINTS)
+		.describe("A range with more samples is downsampled to the minimum and maximum of equal intervals."),
+});
+
+const HISTORY_TEXT =
+	"The response is columnar. Sample i was taken at t0 + dt[i] (ms, device time). Its values are in v, in the order of fields. gaps lists " +
+	"the time ranges {from, to, reason?} that have no samples for more than three expected intervals. The reason, if known, is one of: " +
+	`${HISTORY_GAP_REASONS.join("; ")}.`;
+
+/** Registers the routes for reading sensors and their history. */
+export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext): Promise<void> {
+	/** Pending lists by `VisibleSensors.key`. Callers that see the same sensors share one. */
+	const lists = new Map<string, SharedList>();
+	const listFor = async (who: Identity): Promise<SerialisedList> => {
+		const visibleSensors = context.ownership.visibleTo(who);
+		const key = visibleSensors?.key ?? "";
+		const list =
+			lists.get(key) ?? new SharedList("sensors", () => context.directory.get().all(visibleSensors));
+		lists.set(key, list);
+		try {
+			return await list.get();
+		} finally {
+			visibleSensors?.close();
+			if (lists.get(key) === list && !list.isAwaited) lists.delete(key);
+		}
+	};
+
+	// The list is serialised once for all waiting callers.
+	app.get<{ Reply: Buffer }>(
+		"/api/sensors",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" }, listsSensors: true },
+			schema: {
+				summary: "List all sensors",
+				tags: ["sensors"],
+				response: { 200: z.object({ sensors: z.array(sensorSummarySchema) }) },
+			},
+		},
+		async ({ headers, identity }, reply) => {
+			const written = await listFor(identity);
+			reply.type("application/json; charset=utf-8").header("vary", "accept-encoding");
+			const accepted = headers["accept-encoding"] ?? "";
+			if (written.json.length < COMPRESSED_FROM_BYTES || !accepted.includes("gzip")) return written.json;
+			reply.header("content-encoding", "gzip");
+			return written.compressed();
+		},
+	);
+
+	app.get(
+		"/api/sensors/:id",
+		{
+			config: { permission: "sensor:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "Get a sensor",
+				tags: ["sensors"],
+				params: sensorParams,
+				response: { 200: sensorResponseSchema },
+			},
+		},
+		async (request) => {
+			const { id } = request.params;
+			const sensor = context.directory.get().get(id) ?? (await findStoredSensor(context.sensorStore, id));
+			if (sensor === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
+			return { sensor: withoutWithheldValues(sensor, context.ownership.resource(id)) };
+		},
+	);
+
+	app.get(
+		"/api/sensors/:id/attributes/:attribute/history",
+		{
+			config: { permission: "sensor:see past", audit: { inHandler: "read history" } },
+			schema: {
+				summary: "Get an attribute's history",
+				description: HISTORY_TEXT,
+				tags: ["sensors"],
+				params: historyParams,
+				querystring: historyQuery,
+				response: { 200: historySchema },
+			},
+		},
+		async (request) => {
+			const { id, attribute } = request.params;
+			const { max_points, ...range } = request.query;
+			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
+			if (from > to)
+				throw new SensoctoError("invalid_range", {
+					from: new Date(from).toISOString(),
+					to: new Date(to).toISOString(),
+				});
+			if (context.load.memoryCritical)
+				throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
+			const sensor = context.ownership.resource(id);
+			const readable = readableRanges(request.identity, sensor, context.clockOffset(id));
+			const ranges = clipRanges(readable, { from, to });
+			const attributeId = readAttributeName(attribute)?.id ?? attribute;
+			const answer = await readRanges(
+				context.historyReader,
+				{ sensorId: id, attributeId, maxPoints: max_points },
+				ranges,
+			);
+			if (answer === undefined || answer === null)
+				throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
+			if (ranges.length > 0) context.audit.recordRead(request.identity, sensor);
+			const start = readable[0]?.from ?? null;
+			return { ...answer, from, to, ...((start === null || start > from) && { shared_from: start }) };
+		},
+	);
+}

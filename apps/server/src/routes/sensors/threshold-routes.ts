@@ -1,0 +1,163 @@
+import type { AttributeSummary } from "@sensocto/protocol";
+import { readAttributeName, SensoctoError } from "@sensocto/protocol";
+import {
+	doneSchema,
+	newThresholdSchema,
+	thresholdChangeSchema,
+	thresholdSchema,
+} from "@sensocto/protocol/schemas";
+import type { Clock } from "@sensocto/supervision";
+import { z } from "zod";
+import type { Ownership } from "../../domain/names/ownership.ts";
+import type { AlarmNotices } from "../../domain/thresholds/alarm-notices.ts";
+import { checkReachable } from "../../domain/thresholds/signal-level.ts";
+import { thresholdView } from "../../domain/thresholds/threshold-view.ts";
+import type { Threshold, ThresholdSettings, Thresholds } from "../../domain/thresholds/thresholds.ts";
+import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+
+interface ThresholdRoutesContext {
+	readonly clock: Clock;
+	readonly thresholds: Thresholds;
+	readonly notices: AlarmNotices;
+	/** The rate limit for test notifications, by account id. */
+	readonly tests: AttemptCounter;
+	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
+	readonly attributeOf: (sensorId: string, attributeId: string) => AttributeSummary | undefined;
+	readonly nameOf: (sensorId: string) => string;
+	/** Returns the caller's account id. @throws SensoctoError `account_needed` */
+	readonly account: (who: Identity) => Promise<string>;
+}
+
+const tags = ["sensors"];
+const params = z.object({ id: z.uuid().describe("The threshold's id.") });
+const answer = { 200: z.object({ threshold: thresholdSchema }) };
+
+/** Registers the routes for the caller's thresholds. */
+export async function thresholdRoutes(
+	app: TypedApp,
+	{ account, attributeOf, clock, nameOf, notices, ownership, tests, thresholds }: ThresholdRoutesContext,
+): Promise<void> {
+	const view = (threshold: Threshold) => thresholdView(threshold, nameOf(threshold.sensorId));
+	// Requires access to the sensor, because responses and notifications contain its value at the last alarm.
+	const find = async (who: Identity, id: string): Promise<Threshold> => {
+		const owner = await account(who);
+		const threshold = thresholds.find(id);
+		if (threshold?.owner === owner && may(who, "see", ownership.resource(threshold.sensorId)))
+			return threshold;
+		throw new SensoctoError("threshold_not_found", { id });
+	};
+
+	app.get(
+		"/api/me/thresholds",
+		{
+			config: { permission: "self:see", audit: { exempt: "own data" } },
+			schema: {
+				summary: "List my thresholds and their alarms",
+				tags,
+				response: { 200: z.object({ thresholds: z.array(thresholdSchema) }) },
+			},
+		},
+		async ({ identity }) => ({
+			thresholds: thresholds
+				.of(await account(identity))
+				.filter(({ sensorId }) => may(identity, "see", ownership.resource(sensorId)))
+				.map(view),
+		}),
+	);
+
+	app.post(
+		"/api/me/thresholds",
+		{
+			config: { permission: "self:change", audit: "set a threshold" },
+			schema: {
+				summary: "Create a threshold for a signal",
+				tags,
+				body: newThresholdSchema,
+				response: answer,
+			},
+		},
+		async ({ body: { attribute_id, sensor_id, ...choice }, identity }) => {
+			const owner = await account(identity);
+			const sensorId = ownership.resolveVisible(identity, sensor_id);
+			const attributeId = readAttributeName(attribute_id)?.id ?? attribute_id;
+			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
+			const threshold = await thresholds.add({ owner, sensorId, attributeId }, choiceOf(choice));
+			return { threshold: view(await notices.saved(threshold)) };
+		},
+	);
+
+	app.patch(
+		"/api/me/thresholds/:id",
+		{
+			config: { permission: "self:change", audit: "change a threshold" },
+			schema: {
+				summary: "Change or mute a threshold, or acknowledge its alarm",
+				tags,
+				params,
+				body: thresholdChangeSchema,
+				response: answer,
+			},
+		},
+		async ({ body: { acknowledged, muted_for_min, ...choice }, identity, params: { id } }) => {
+			const change = {
+				...choiceOf(choice),
+				...(acknowledged && { isAcknowledged: acknowledged }),
+				...(muted_for_min !== undefined && {
+					mutedUntil: muted_for_min === 0 ? null : clock.now() + muted_for_min * 60_000,
+				}),
+			};
+			const threshold = await find(identity, id);
+			if ("above" in choice || "below" in choice)
+				checkReachable({ ...threshold, ...choice }, attributeOf(threshold.sensorId, threshold.attributeId));
+			const changed = await thresholds.change(threshold.owner, id, change);
+			return { threshold: view(await notices.saved(changed, threshold)) };
+		},
+	);
+
+	app.post(
+		"/api/me/thresholds/:id/test",
+		{
+			config: { permission: "self:change", audit: "test a threshold" },
+			schema: {
+				summary: "Send a test notification on each of a threshold's channels",
+				tags,
+				params,
+				response: { 200: thresholdSchema.pick({ deliveries: true }) },
+			},
+		},
+		async ({ identity, params: { id } }) => {
+			const threshold = await find(identity, id);
+			const retry_after = tests.retryAfter(threshold.owner);
+			if (retry_after > 0) throw new SensoctoError("too_many_attempts", { retry_after });
+			tests.count(threshold.owner);
+			return { deliveries: await notices.test(threshold) };
+		},
+	);
+
+	app.delete(
+		"/api/me/thresholds/:id",
+		{
+			config: { permission: "self:change", audit: "remove a threshold" },
+			schema: { summary: "Delete a threshold", tags, params, response: { 200: doneSchema } },
+		},
+		async ({ identity, params: { id } }) => {
+			await thresholds.remove(await account(identity), id);
+			return { ok: true };
+		},
+	);
+}
+
+function choiceOf(body: z.infer<typeof thresholdChangeSchema>): Partial<ThresholdSettings> {
+	const { for_s, no_data_s, offline, pause_s, webhook_format, ...same } = body;
+	return {
+		...same,
+		...(offline !== undefined && { onOffline: offline }),
+		...(no_data_s !== undefined && { noDataS: no_data_s }),
+		...(for_s !== undefined && { forS: for_s }),
+		...(pause_s !== undefined && { pauseS: pause_s }),
+		...(webhook_format !== undefined && { webhookFormat: webhook_format }),
+	};
+}
