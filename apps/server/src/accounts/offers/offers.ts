@@ -1,7 +1,7 @@
 import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 
 /** Lifetime of an offer, in ms. */

@@ -2,7 +2,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { connectorRoutes } from "../../routes/devices/connector-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
-import type { NamesPart } from "../names/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { ConnectorNames } from "./connector-names.ts";
 import { connectorResources } from "./connector-resources.ts";

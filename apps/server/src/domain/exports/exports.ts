@@ -18,8 +18,8 @@ import type { HistoryReader } from "../../storage/history/read/history-reader.ts
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import { findSignals, readSignal, type StoredSignal } from "../../storage/history/read/stored-signals.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
-import type { Ownership } from "../names/ownership.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 /** Maximum number of signals per file. Each is a column, and all columns are read concurrently. */

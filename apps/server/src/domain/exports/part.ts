@@ -3,8 +3,8 @@ import { exportRoutes } from "../../routes/history/export-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import type { NamesPart } from "../names/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import { Exports } from "./exports.ts";
 
 interface Dependencies {

@@ -3,7 +3,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, type Part, worker } from "../../part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { DeliveryPart } from "../delivery/part.ts";
-import type { NamesPart } from "../names/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { Mirrors } from "./mirrors.ts";
 

@@ -4,7 +4,7 @@ import type { Base } from "../../part.ts";
 import { worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { heapLimit } from "../load/signals/heap-use.ts";
-import type { NamesPart } from "../names/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import { ConnectionQuota } from "./connection-quota.ts";
 import { Quotas } from "./quotas.ts";
 import { storedBytes } from "./stored-bytes.ts";

@@ -3,7 +3,7 @@ import type { myDataSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Registry } from "../../registry/registry.ts";
-import type { Ownership } from "../names/ownership.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 /** Interval for finding people whose storage should be measured again, in ms. */

@@ -3,8 +3,8 @@ import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { recordingRoutes } from "../../routes/history/recording-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
-import type { NamesPart } from "../names/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import { Recordings } from "./recordings.ts";
 
 interface Dependencies {

@@ -11,8 +11,8 @@ import type { Identity } from "../../policy/identity.ts";
 import { historyStart, may, NO_HISTORY } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
-import type { Ownership } from "../names/ownership.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { RecordingRow } from "./tables.ts";
 

@@ -13,7 +13,7 @@ import type { DocumentsPart } from "../../storage/documents/part.ts";
 import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import type { NamesPart } from "../names/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
 import type { AnnotationEvent } from "./annotations/annotations.ts";
 import { Annotations } from "./annotations/annotations.ts";

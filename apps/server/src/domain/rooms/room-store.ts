@@ -14,7 +14,7 @@ import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { isOpenToAll, mustWait, type RoomResource } from "../../policy/rooms.ts";
-import type { Ownership } from "../names/ownership.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
 import type { RoomDetails } from "./room-resources.ts";

@@ -1,5 +1,5 @@
 import type { Clock } from "@sensocto/supervision";
-import type { Ownership } from "../names/ownership.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Room } from "./room.ts";
 import type { RoomStore } from "./room-store.ts";
 import type { RoomSharing } from "./sharing/room-sharing.ts";

@@ -3,8 +3,8 @@ import type { Identity } from "../../policy/identity.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { mayKnowName, readsBetween } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
-import type { Ownership } from "../names/ownership.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { SessionRow } from "./timeline.ts";
 

@@ -6,11 +6,11 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { Ownership } from "../names/ownership.ts";
 import { type Recordings, recordingLimit } from "../recordings/recordings.ts";
 import type { StoredPhase } from "../recordings/tables.ts";
 import type { RoomPerson } from "../rooms/live/presence.ts";
 import type { Room } from "../rooms/room.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Participants } from "./participants.ts";
 import { pausedAt, progressOf, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
 

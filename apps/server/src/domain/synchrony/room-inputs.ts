@@ -1,6 +1,6 @@
 import type { SensorResource } from "../../policy/resources.ts";
-import type { Ownership } from "../names/ownership.ts";
 import type { Room } from "../rooms/room.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import { SYNC_PREFIX } from "./sync-recorder.ts";
 
 /** Returns the sensors from which a room's synchrony is computed. */

@@ -12,7 +12,7 @@ import { may, seesLatest } from "../../policy/may.ts";
 import { thresholdRoutes } from "../../routes/sensors/threshold-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import type { NamesPart } from "../names/part.ts";
+import type { NamesPart } from "../sensor-index/part.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender, type Recipient } from "./alarm-sender.ts";

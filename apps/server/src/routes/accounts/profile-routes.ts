@@ -10,7 +10,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import { person } from "../../accounts/users/person.ts";
 import type { UserStore } from "../../accounts/users/user-store.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";

@@ -3,7 +3,7 @@ import { LIMITS } from "@sensocto/protocol";
 import { z } from "zod";
 import { credentialOf } from "../../accounts/credentials.ts";
 import { ownerTag, type ViewerTokens } from "../../accounts/tokens/viewer-tokens.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";

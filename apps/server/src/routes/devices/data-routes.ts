@@ -4,7 +4,7 @@ import type { Ref } from "@sensocto/supervision";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { type Authenticator, headerTokenOf } from "../../accounts/authenticator.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";

@@ -7,8 +7,8 @@ import {
 	recordingSchema,
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Recordings } from "../../domain/recordings/recordings.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may, readableRanges } from "../../policy/may.ts";

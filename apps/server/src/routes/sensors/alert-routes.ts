@@ -2,7 +2,7 @@ import { LIMITS } from "@sensocto/protocol";
 import { alertSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import { type Alerts, MAX_ALERTS } from "../../domain/alerts/alerts.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { historyStart } from "../../policy/may.ts";
 import type { LogRead } from "../../storage/audit/audit-log.ts";

@@ -2,9 +2,12 @@ import { LIMITS, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import { type ResponseBody, sensorAccessSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import type { DisplaySettingsChange, DisplaySettingsStore } from "../../domain/names/display-settings.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
-import { sensorAccess } from "../../domain/names/sensor-resources.ts";
+import type {
+	DisplaySettingsChange,
+	DisplaySettingsStore,
+} from "../../domain/sensor-index/display-settings.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import { sensorAccess } from "../../domain/sensor-index/sensor-resources.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";

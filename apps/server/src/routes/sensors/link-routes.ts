@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, linkedSensorSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { NamesPart } from "../../domain/names/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { LinkedSensors } from "../../domain/sensors/links/linked-sensors.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";

@@ -3,8 +3,8 @@ import { doneSchema, receivedOfferSchema, sentOfferSchema } from "@sensocto/prot
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Offers } from "../../accounts/offers/offers.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import { type InEachLanguage, languageOf } from "../../infrastructure/mail/mail-language.ts";
 import type { MailPart } from "../../infrastructure/mail/part.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";

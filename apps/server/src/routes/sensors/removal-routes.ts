@@ -3,7 +3,7 @@ import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/proto
 import type { Ref } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";

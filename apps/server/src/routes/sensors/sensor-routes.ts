@@ -3,7 +3,7 @@ import { historySchema, sensorResponseSchema, sensorSummarySchema } from "@senso
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
 import { withoutWithheldValues } from "../../domain/sensors/listing/summarise.ts";

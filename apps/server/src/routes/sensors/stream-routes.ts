@@ -1,7 +1,7 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { ConnectionQuota } from "../../domain/quotas/connection-quota.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { beginStream } from "../../web/http/streaming-response.ts";

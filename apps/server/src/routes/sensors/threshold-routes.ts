@@ -8,7 +8,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { AlarmNotices } from "../../domain/thresholds/alarm-notices.ts";
 import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import { thresholdView } from "../../domain/thresholds/threshold-view.ts";

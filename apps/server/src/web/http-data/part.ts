@@ -1,6 +1,6 @@
 import { Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { dataRoutes } from "../../routes/devices/data-routes.ts";
 import type { DevicesPart } from "../devices/part.ts";

@@ -4,7 +4,7 @@ import type { Logger } from "pino";
 import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
 import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";

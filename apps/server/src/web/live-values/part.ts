@@ -1,6 +1,6 @@
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { Base } from "../../part.ts";

@@ -1,7 +1,7 @@
 import { type ChildSpec, Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";

@@ -1,7 +1,7 @@
 import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { OwnerRows } from "../../domain/names/owner-rows.ts";
-import { Ownership } from "../../domain/names/ownership.ts";
+import { OwnerRows } from "../../domain/sensor-index/owner-rows.ts";
+import { Ownership } from "../../domain/sensor-index/ownership.ts";
 import { at, GRACE_MS, liveSensors, TestDevice } from "../../domain/sensors/testing/live-sensors.ts";
 import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
 import { user } from "../../policy/testing/fixtures.ts";

@@ -1,6 +1,6 @@
 import { readAttributeName, typeOfAttribute } from "@sensocto/protocol";
 import { payloadAt } from "../../domain/delivery/codecs/rows-fragment.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";

@@ -1,6 +1,6 @@
 import type { Release, Scope } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { mappingRoutes } from "../../routes/devices/mapping-routes.ts";

@@ -1,10 +1,10 @@
 import type { Scope } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { MirrorsPart } from "../../domain/mirrors/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { RecordingsPart } from "../../domain/recordings/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";

@@ -1,10 +1,10 @@
 import type { myDataSchema, PrivacyNotices, ResponseBody } from "@sensocto/protocol/schemas";
 import type { FedViewer, ViewerFeed } from "../../domain/delivery/viewer-feed.ts";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Recordings } from "../../domain/recordings/recordings.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { describeSharing } from "../../domain/rooms/sharing/describe-sharing.ts";
 import type { GrantRows } from "../../domain/rooms/sharing/grant-rows.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { personOf } from "../../policy/identity.ts";
 import type { Registry } from "../../registry/registry.ts";

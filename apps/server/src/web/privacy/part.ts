@@ -1,8 +1,8 @@
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { RecordingsPart } from "../../domain/recordings/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";

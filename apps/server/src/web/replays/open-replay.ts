@@ -1,7 +1,7 @@
 import { LIMITS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { Room } from "../../domain/rooms/room.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";

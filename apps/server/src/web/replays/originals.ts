@@ -1,7 +1,7 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import type { Ownership } from "../../domain/names/ownership.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import { LIVE_ECG_HZ } from "../../domain/sensors/derived/derived-heart.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";

@@ -1,7 +1,7 @@
 import { Ref } from "@sensocto/supervision";
 import type { MirrorsPart } from "../../domain/mirrors/part.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";

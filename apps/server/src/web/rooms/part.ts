@@ -1,11 +1,11 @@
 import { isRecord, SensoctoError } from "@sensocto/protocol";
 import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
-import type { NamesPart } from "../../domain/names/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
 import { revokesTickets } from "../../domain/rooms/room.ts";
+import type { NamesPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { SessionsPart } from "../../domain/sessions/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";

@@ -1,12 +1,12 @@
 import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import type { Ownership } from "../../domain/names/ownership.ts";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
 import type { RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { waitingIn } from "../../domain/rooms/waiting-room.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { Identity } from "../../policy/identity.ts";

@@ -4,7 +4,7 @@ import type { Identity } from "../../../policy/identity.ts";
 import { OPEN } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
-import type { Ownership } from "../../names/ownership.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { RoomStore } from "../room-store.ts";
 
 /** Dependencies of {@link AnnotationPermissions}. */

@@ -16,7 +16,7 @@ import type { Identity } from "../../../policy/identity.ts";
 import { may, readsBetween } from "../../../policy/may.ts";
 import { MAX_ANNOTATIONS } from "../../../storage/documents/document-guard.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
-import type { Ownership } from "../../names/ownership.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { RoomPerson } from "../live/presence.ts";
 import type { Room } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";

@@ -5,7 +5,7 @@ import { may } from "../../../policy/may.ts";
 import { NO_CONSENT, needsConsent, termsOf } from "../../../policy/sharing.ts";
 import type { Registry } from "../../../registry/registry.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
-import type { Ownership } from "../../names/ownership.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";

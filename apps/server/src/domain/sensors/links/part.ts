@@ -1,7 +1,7 @@
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import type { Base } from "../../../part.ts";
 import { linkRoutes } from "../../../routes/sensors/link-routes.ts";
-import type { NamesPart } from "../../names/part.ts";
+import type { NamesPart } from "../../sensor-index/part.ts";
 import { LinkedSensors } from "./linked-sensors.ts";
 
 /** Links between sensors: pairs, and sensors derived from others. */

@@ -1,8 +1,8 @@
 import { type AttributeSummary, type SensorSummary, typeOfAttribute } from "@sensocto/protocol";
 import { may } from "../../../policy/may.ts";
 import type { Registry } from "../../../registry/registry.ts";
-import type { Ownership } from "../../names/ownership.ts";
 import type { Matches, Searchable, SearchResult } from "../../search/searchable.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** A signal that matches the search terms. */

@@ -10,9 +10,9 @@ import type { SensorResource } from "../../../policy/resources.ts";
 import { higher } from "../../attention/attention-kind.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import { payloadAt } from "../../delivery/codecs/rows-fragment.ts";
-import type { DisplaySettings } from "../../names/display-settings.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
+import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
 import type { LastSummary, SensorRecord } from "../live/sensor-record.ts";
 import { listedValue } from "./listed-value.ts";
 

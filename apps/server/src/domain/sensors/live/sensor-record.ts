@@ -1,8 +1,8 @@
 import type { BackpressureConfig, SensorRefusal, SensorSummary } from "@sensocto/protocol";
-import type { DisplaySettings } from "../../names/display-settings.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { OffsetEstimate } from "../../samples/times/clock-offset.ts";
 import type { DeviceClock } from "../../samples/times/device-clock.ts";
+import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
 import type { Sensor } from "./sensor.ts";
 
 /** A sensor's identity, as reported by its device. */

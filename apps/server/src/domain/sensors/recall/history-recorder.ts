@@ -1,8 +1,8 @@
 import type { SensorDescriptor } from "../../../storage/history/write/descriptors.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../../../storage/history/write/sensor-handle.ts";
-import type { Ownership } from "../../names/ownership.ts";
 import { type Attribute, type Sample, storageKind, strideOf } from "../../samples/attribute.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 

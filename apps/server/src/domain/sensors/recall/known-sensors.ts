@@ -7,7 +7,7 @@ import {
 } from "@sensocto/protocol";
 import type { Registry } from "../../../registry/registry.ts";
 import type { SensorStore, StoredAttribute, StoredSensor } from "../../../storage/history/sensor-store.ts";
-import type { DisplaySettingsStore } from "../../names/display-settings.ts";
+import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
 import { summarise } from "../listing/summarise.ts";
 import { type LastSummary, type SensorIdentity, SensorRecord } from "../live/sensor-record.ts";
 

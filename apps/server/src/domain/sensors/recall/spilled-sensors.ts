@@ -1,6 +1,6 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
-import type { Ownership } from "../../names/ownership.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRemovals } from "../removal/sensor-removals.ts";
 
 /** Dependencies of {@link SpilledSensors}. */

@@ -3,7 +3,7 @@ import type { Ref } from "@sensocto/supervision";
 import type { Registry } from "../../../registry/registry.ts";
 import type { Removal, RemovalRequest, Removals } from "../../../storage/history/removal/removals.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
-import type { DisplaySettingsStore } from "../../names/display-settings.ts";
+import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
 import type { SensorsStateAgent } from "../listing/sensors-state-agent.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
