@@ -2,7 +2,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { connectorRoutes } from "../../routes/devices/connector-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { ConnectorNames } from "./connector-names.ts";
 import { connectorResources } from "./connector-resources.ts";
@@ -11,29 +11,29 @@ import { Connectors } from "./connectors.ts";
 interface Dependencies {
 	readonly audit: AuditPart;
 	readonly database: DatabasePart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
 }
 
 /** The devices and apps that send sensor data, as shown to their owners. */
 export function connectorsPart(
 	{ clock, log, parts }: Base,
-	{ audit, database: { ref: database }, names: { ownership, registry }, sensors }: Dependencies,
+	{ audit, database: { ref: database }, sensorIndex: { ownership, registry }, sensors }: Dependencies,
 ) {
 	const { directory, onChange } = sensors;
-	const names = new ConnectorNames({
+	const connectorNames = new ConnectorNames({
 		database,
 		ownership,
 		registry,
 		onChange,
 		changed: (record) => directory.peek()?.changed(record, "state"),
 	});
-	const connectors = new Connectors({ clock, log, database, names, registry });
+	const connectors = new Connectors({ clock, log, database, sensorIndex: connectorNames, registry });
 	return parts.make(
 		{
-			workers: [worker("ConnectorNames", () => names)],
+			workers: [worker("ConnectorNames", () => connectorNames)],
 			routes: (app) => connectorRoutes(app, { audit: audit.log, connectors }),
-			caches: { owned_connectors: (ids) => names.reload(ids) },
+			caches: { owned_connectors: (ids) => connectorNames.reload(ids) },
 			resources: connectorResources,
 		},
 		{ connectors },

@@ -4,26 +4,29 @@ import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { Exports } from "./exports.ts";
 
 interface Dependencies {
 	readonly mirrors: MirrorsPart;
 	readonly audit: AuditPart;
 	readonly history: HistoryPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
 }
 
 /** Export of stored signals as files. */
-export function exportsPart({ clock, parts }: Base, { mirrors, audit, history, names, rooms }: Dependencies) {
+export function exportsPart(
+	{ clock, parts }: Base,
+	{ mirrors, audit, history, sensorIndex, rooms }: Dependencies,
+) {
 	const exports = new Exports({
 		clock,
 		audit: audit.log,
 		reader: history.reader,
-		registry: names.registry,
-		ownership: names.ownership,
-		stored: names.stored,
+		registry: sensorIndex.registry,
+		ownership: sensorIndex.ownership,
+		stored: sensorIndex.stored,
 		settled: mirrors.flushHistory,
 		annotations: rooms.annotations,
 	});

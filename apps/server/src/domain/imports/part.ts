@@ -6,7 +6,7 @@ import { type Base, worker } from "../../part.ts";
 import { importRoutes } from "../../routes/history/import-routes.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { QuotasPart } from "../quotas/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { ImportStore } from "./import-store.ts";
 import { ImportTargets } from "./import-target.ts";
@@ -18,7 +18,7 @@ interface Dependencies {
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
 	readonly history: HistoryPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly quotas: QuotasPart;
 	readonly sensors: SensorsPart;
 }
@@ -26,7 +26,7 @@ interface Dependencies {
 /** Import of recordings from files. */
 export function importsPart(
 	{ clock, config, log, parts }: Base,
-	{ accounts, cluster, database, history, names, quotas, sensors }: Dependencies,
+	{ accounts, cluster, database, history, sensorIndex, quotas, sensors }: Dependencies,
 ) {
 	const newId = () => uuidV7(clock.now());
 	const store = new ImportStore(database.ref);
@@ -39,7 +39,7 @@ export function importsPart(
 		admission: quotas.uploads,
 		store,
 		targets: new ImportTargets({
-			...names,
+			...sensorIndex,
 			newId,
 			sensors: sensors.ref,
 			unownedVisibility: config.settings.SENSOR_UNOWNED_VISIBILITY,

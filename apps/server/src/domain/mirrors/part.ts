@@ -3,7 +3,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, type Part, worker } from "../../part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { DeliveryPart } from "../delivery/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { Mirrors } from "./mirrors.ts";
 
@@ -15,7 +15,7 @@ interface Dependencies {
 	readonly database: DatabasePart;
 	readonly delivery: DeliveryPart;
 	readonly history: HistoryPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
 }
 
@@ -39,7 +39,7 @@ export interface SensorPlacement {
 /** Makes the sensors of other nodes available on this one. */
 export function mirrorsPart(
 	{ config, parts }: Base,
-	{ cluster, database, delivery, history: { pool }, names, sensors }: Dependencies,
+	{ cluster, database, delivery, history: { pool }, sensorIndex, sensors }: Dependencies,
 ): SensorPlacement & Part {
 	const { node, peers } = cluster;
 	if (node === undefined)
@@ -49,7 +49,7 @@ export function mirrorsPart(
 			refresh: async () => {},
 			flushHistory: () => pool.drain(),
 			counts: () => ({
-				sensors: [...names.registry.values()].filter(({ sensor }) => sensor !== null).length,
+				sensors: [...sensorIndex.registry.values()].filter(({ sensor }) => sensor !== null).length,
 				mirrors: 0,
 			}),
 		} satisfies SensorPlacement);
@@ -60,8 +60,8 @@ export function mirrorsPart(
 		graceMs: config.settings.SENSOR_GRACE_MS,
 		ledger: delivery.ledger,
 		membership: node.membership,
-		ownership: names.ownership,
-		stored: names.stored,
+		ownership: sensorIndex.ownership,
+		stored: sensorIndex.stored,
 		flushHistory: async (record) => {
 			await pool.drain();
 			if (record.remote !== null) pool.evict(record.id);
@@ -84,7 +84,9 @@ export function mirrorsPart(
 			take: (id) => mirrors.moves.take(id),
 			isResponsible: (id) =>
 				mirrors.owned.get(id) !== undefined ||
-				(!names.registry.lookup(id)?.remote && mirrors.isComplete && peers.linked.every((n) => n > peers.id)),
+				(!sensorIndex.registry.lookup(id)?.remote &&
+					mirrors.isComplete &&
+					peers.linked.every((n) => n > peers.id)),
 			refresh: mirrors.refresh,
 			flushHistory: async () => {
 				await Promise.all([pool.drain(), peers.callAll("history.flush", null, FLUSH_MS)]);

@@ -4,7 +4,7 @@ import type { Base } from "../../part.ts";
 import { worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { heapLimit } from "../load/signals/heap-use.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { ConnectionQuota } from "./connection-quota.ts";
 import { Quotas } from "./quotas.ts";
 import { storedBytes } from "./stored-bytes.ts";
@@ -13,13 +13,13 @@ import { Uploads } from "./uploads.ts";
 interface Dependencies {
 	readonly accounts: { readonly roles: { identityOf(personId: string): Identity } };
 	readonly database: DatabasePart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 }
 
 /** Keeps one person from using up the memory, disk space and connections that all share. */
 export function quotasPart(
 	{ clock, config: { dataDir, settings }, parts }: Base,
-	{ accounts, database, names }: Dependencies,
+	{ accounts, database, sensorIndex }: Dependencies,
 ) {
 	const maxHeapBytes = (heapLimit() * settings.HEAP_LIMIT_PERCENT) / 100;
 	const quotas = new Quotas({
@@ -44,8 +44,8 @@ export function quotasPart(
 		},
 		isHeapFull: () => getHeapStatistics().used_heap_size > maxHeapBytes,
 		identityOf: (id) => accounts.roles.identityOf(id),
-		ownership: names.ownership,
-		registry: names.registry,
+		ownership: sensorIndex.ownership,
+		registry: sensorIndex.registry,
 		storedBytes: (ids) => storedBytes(database.ref.get(), ids),
 	});
 	const uploads = new Uploads({

@@ -4,13 +4,13 @@ import type { Identity } from "../../policy/identity.ts";
 import { recordingRoutes } from "../../routes/history/recording-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { Recordings } from "./recordings.ts";
 
 interface Dependencies {
 	readonly attention: AttentionPart;
 	readonly database: DatabasePart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
 	readonly accounts: {
 		readonly me: { account(who: Identity): Promise<string> };
@@ -26,7 +26,7 @@ export function recordingsPart(
 		accounts: { me, onGone, roles },
 		attention,
 		database,
-		names: { ownership, registry },
+		sensorIndex: { ownership, registry },
 		rooms: { store },
 	}: Dependencies,
 ) {

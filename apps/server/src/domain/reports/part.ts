@@ -7,7 +7,7 @@ import type { ExportsPart } from "../exports/part.ts";
 import { ImportStore } from "../imports/import-store.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SessionsPart } from "../sessions/part.ts";
 import { ReportAccess } from "./report-access.ts";
 import { Reports } from "./reports.ts";
@@ -20,7 +20,7 @@ interface Dependencies {
 	readonly analysis: AnalysisPart;
 	readonly database: DatabasePart;
 	readonly exports: ExportsPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
 	readonly sessions: SessionsPart;
@@ -29,16 +29,16 @@ interface Dependencies {
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
 	{ clock, parts }: Base,
-	{ accounts, analysis, database, exports, names, recordings, rooms, sessions }: Dependencies,
+	{ accounts, analysis, database, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
 		accountOf: (who) => accounts.me.accountOf(who),
 		identityOf: (id) => accounts.roles.identityOf(id),
 		annotations: rooms.annotations,
-		ownership: names.ownership,
+		ownership: sensorIndex.ownership,
 		recordings: recordings.recordings,
-		registry: names.registry,
+		registry: sensorIndex.registry,
 		sessions: sessions.sessions,
 		store: rooms.store,
 	});

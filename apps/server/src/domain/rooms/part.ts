@@ -13,7 +13,7 @@ import type { DocumentsPart } from "../../storage/documents/part.ts";
 import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
 import type { AnnotationEvent } from "./annotations/annotations.ts";
 import { Annotations } from "./annotations/annotations.ts";
@@ -45,13 +45,13 @@ interface Dependencies {
 	readonly database: DatabasePart;
 	readonly documents: DocumentsPart;
 	readonly iroh: IrohPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 }
 
 /** Rooms: their members, sensors and live state. */
 export function roomsPart(
 	{ clock, config, log, parts }: Base,
-	{ mirrors, accounts, blobs, cluster, database, documents, iroh, names }: Dependencies,
+	{ mirrors, accounts, blobs, cluster, database, documents, iroh, sensorIndex }: Dependencies,
 ) {
 	const { bus, owners, peers } = cluster;
 	const outbox = new Outbox<RoomEvent>({ database: database.ref, clock, log, topic: "rooms" });
@@ -61,15 +61,15 @@ export function roomsPart(
 		log,
 		outbox,
 		rows,
-		ownership: names.ownership,
+		ownership: sensorIndex.ownership,
 		bytes: randomBytes,
 		isAlone: cluster.isAlone,
-		refreshValues: async (id) => (names.registry.lookup(id)?.remote ? mirrors.refresh() : undefined),
+		refreshValues: async (id) => (sensorIndex.registry.lookup(id)?.remote ? mirrors.refresh() : undefined),
 	});
-	names.ownership.onPurged((sensorId) => store.forgetSensor(sensorId));
-	const grants = new GrantStore({ ...names, clock, log, rows: rows.grants, store });
-	names.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const sharing = new RoomSharing({ ...names, grants, rows, store });
+	sensorIndex.ownership.onPurged((sensorId) => store.forgetSensor(sensorId));
+	const grants = new GrantStore({ ...sensorIndex, clock, log, rows: rows.grants, store });
+	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
+	const sharing = new RoomSharing({ ...sensorIndex, grants, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
 	const exchange = new FileExchange({
 		clock,
@@ -117,7 +117,7 @@ export function roomsPart(
 	});
 	const notePermissions = new AnnotationPermissions({
 		identityOf: (id) => accounts.roles.identityOf(id),
-		ownership: names.ownership,
+		ownership: sensorIndex.ownership,
 		secret: accounts.secret,
 		store,
 	});
@@ -126,7 +126,7 @@ export function roomsPart(
 		database.ref,
 		(...call) => phase.ask(...call),
 		store,
-		names.ownership,
+		sensorIndex.ownership,
 		notePermissions,
 	);
 	annotations.relay = (roomId, event) => peers.broadcast("rooms.annotation", { roomId, event });
@@ -135,7 +135,7 @@ export function roomsPart(
 	);
 	const visiting = new VisitingSensors({
 		clock,
-		ownership: names.ownership,
+		ownership: sensorIndex.ownership,
 		sharing,
 		store,
 		isResponsible: mirrors.isResponsible,

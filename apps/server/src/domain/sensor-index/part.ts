@@ -16,7 +16,7 @@ import { Ownership } from "./ownership.ts";
 import { sensorResources } from "./sensor-resources.ts";
 
 /** The registry of live and stored sensors, with their display settings and owners. */
-export function namesPart(
+export function sensorIndexPart(
 	{ clock, config, log, parts }: Base,
 	{ audit, cluster, database }: { audit: AuditPart; cluster: ClusterPart; database: DatabasePart },
 ) {
@@ -31,11 +31,11 @@ export function namesPart(
 		areIdsSecret: config.settings.SENSOR_IDS_SECRET,
 		isShared: cluster.node !== undefined,
 	});
-	const load = async (names: typeof registry): Promise<void> => {
+	const load = async (target: typeof registry): Promise<void> => {
 		await given.load();
 		await ownership.load();
 		if (cluster.isAlone()) await stored.closeOpenConnections();
-		await loadKnownSensors(stored, names, given);
+		await loadKnownSensors(stored, target, given);
 	};
 	const logRead: LogRead = (who, sensorId) => audit.log.recordRead(who, ownership.resource(sensorId));
 	return parts.make(
@@ -61,4 +61,4 @@ export function namesPart(
 	);
 }
 
-export type NamesPart = ReturnType<typeof namesPart>;
+export type SensorIndexPart = ReturnType<typeof sensorIndexPart>;

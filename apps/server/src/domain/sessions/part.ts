@@ -7,7 +7,7 @@ import { type SessionRoutesContext, sessionRoutes } from "../../routes/rooms/ses
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { Room } from "../rooms/room.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
@@ -21,7 +21,7 @@ interface Dependencies {
 	};
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
 	readonly sensors: SensorsPart;
@@ -29,9 +29,9 @@ interface Dependencies {
 
 /** Guided sessions: recordings in a room, with named phases. */
 export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependencies) {
-	const { accounts, cluster, database, names, rooms, sensors } = dependencies;
+	const { accounts, cluster, database, sensorIndex, rooms, sensors } = dependencies;
 	const { guests, me, roles, users } = accounts;
-	const { ownership, registry } = names;
+	const { ownership, registry } = sensorIndex;
 	const { annotations, live, store } = rooms;
 	const { recordings } = dependencies.recordings;
 	const identityOf = (id: string): Identity => roles.identityOf(id);

@@ -12,7 +12,7 @@ import { may, seesLatest } from "../../policy/may.ts";
 import { thresholdRoutes } from "../../routes/sensors/threshold-routes.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import type { NamesPart } from "../sensor-index/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender, type Recipient } from "./alarm-sender.ts";
@@ -29,7 +29,7 @@ interface Dependencies {
 	readonly attention: AttentionPart;
 	readonly database: DatabasePart;
 	readonly mail: MailPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly accounts: {
 		readonly me: {
 			account(who: Identity): Promise<string>;
@@ -55,10 +55,10 @@ export function thresholdsPart(
 		attention,
 		database,
 		mail,
-		names,
+		sensorIndex,
 	}: Dependencies,
 ) {
-	const { ownership, registry } = names;
+	const { ownership, registry } = sensorIndex;
 	const thresholds = new Thresholds(database.ref, clock, log, cluster.peers);
 	const nameOf = (sensorId: string): string => registry.lookup(sensorId)?.name ?? sensorId;
 	const unitOf = ({ attributeId, sensorId }: Threshold): string => {
@@ -108,7 +108,7 @@ export function thresholdsPart(
 		registry,
 		maySee,
 		attention: attention.table,
-		watchers: names.watchers,
+		watchers: sensorIndex.watchers,
 		graceMs: config.settings.SENSOR_GRACE_MS,
 		isResponsible: mirrors.isResponsible,
 		seesSample: ({ owner, sensorId }, deviceMs) =>

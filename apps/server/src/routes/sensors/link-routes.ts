@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema, linkedSensorSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { LinkedSensors } from "../../domain/sensors/links/linked-sensors.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
@@ -14,7 +14,7 @@ const done = { 200: doneSchema };
 /** Registers the routes for links between sensors. */
 export async function linkRoutes(
 	app: TypedApp,
-	{ linked, names: { ownership, registry } }: { linked: LinkedSensors; names: NamesPart },
+	{ linked, sensorIndex: { ownership, registry } }: { linked: LinkedSensors; sensorIndex: SensorIndexPart },
 ): Promise<void> {
 	app.get(
 		"/api/sensors/:id/links",

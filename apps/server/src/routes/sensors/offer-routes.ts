@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Offers } from "../../accounts/offers/offers.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import { type InEachLanguage, languageOf } from "../../infrastructure/mail/mail-language.ts";
 import type { MailPart } from "../../infrastructure/mail/part.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -14,7 +14,7 @@ import { sensorParams } from "./sensor-routes.ts";
 /** Dependencies of {@link offerRoutes}. */
 export interface OfferRoutesContext {
 	readonly me: Me;
-	readonly names: Pick<NamesPart, "ownership" | "registry">;
+	readonly sensorIndex: Pick<SensorIndexPart, "ownership" | "registry">;
 	readonly offers: Offers;
 	readonly receiveSensors: Quotas["receive"];
 	readonly mail: Pick<MailPart, "delivery" | "post">;
@@ -38,8 +38,8 @@ const params = sensorParams;
 
 /** Registers the routes for transferring a sensor: the owner offers it, and the recipient accepts or declines. */
 export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): Promise<void> {
-	const { mail, me, names, offers, publicUrl } = context;
-	const nameOf = (sensorId: string): string => names.registry.lookup(sensorId)?.name ?? sensorId;
+	const { mail, me, sensorIndex, offers, publicUrl } = context;
+	const nameOf = (sensorId: string): string => sensorIndex.registry.lookup(sensorId)?.name ?? sensorId;
 
 	app.get(
 		"/api/sensors/:id/offer",
@@ -53,7 +53,7 @@ export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): P
 			},
 		},
 		async ({ identity, params: { id } }) => ({
-			offer: may(identity, "change", names.ownership.resource(id)) ? await offers.of(id) : null,
+			offer: may(identity, "change", sensorIndex.ownership.resource(id)) ? await offers.of(id) : null,
 		}),
 	);
 
@@ -71,10 +71,10 @@ export async function offerRoutes(app: TypedApp, context: OfferRoutesContext): P
 			},
 		},
 		async ({ body: { email }, headers, identity, params: { id } }) => {
-			if (names.registry.lookup(id) === undefined)
+			if (sensorIndex.registry.lookup(id) === undefined)
 				throw new SensoctoError("sensor_not_found", { sensor_id: id });
 			const from = await me.view(identity);
-			const offer = await offers.make(id, email, names.ownership.resource(id).owner);
+			const offer = await offers.make(id, email, sensorIndex.ownership.resource(id).owner);
 			// The recipient may not have an account yet, so the sender's language is the best guess.
 			const language = languageOf(headers["accept-language"]);
 			const page = new URL("/settings", publicUrl()).href;

@@ -18,7 +18,7 @@ export function callEndpointsPart(
 	{ clock, parts }: Base,
 	{ accounts, calls, rooms: { store } }: Dependencies,
 ) {
-	const names = new RecentNames(clock, accounts.me);
+	const recentNames = new RecentNames(clock, accounts.me);
 	const byRoom = new Map<string, Set<CallChannel>>();
 	store.onChange((room, event) => {
 		for (const channel of [...(byRoom.get(room.id) ?? [])]) channel.roomChanged(event);
@@ -29,7 +29,7 @@ export function callEndpointsPart(
 		const roomId = socket.topic.id;
 		const early = callRefusal(identity, store.find(roomId));
 		if (early !== undefined) return early;
-		const { id: personId, name } = await names.of(identity);
+		const { id: personId, name } = await recentNames.of(identity);
 		// The room may have changed while the name was loading.
 		const room = store.find(roomId);
 		const late = callRefusal(identity, room);

@@ -1,6 +1,6 @@
 import { Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { dataRoutes } from "../../routes/devices/data-routes.ts";
 import type { DevicesPart } from "../devices/part.ts";
@@ -12,14 +12,14 @@ interface Dependencies {
 	readonly http: HttpPart;
 	readonly accounts: AccountsPart;
 	readonly devices: DevicesPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly payloads: PayloadsPart;
 }
 
 /** The ingress endpoint for devices that send data in HTTP requests. */
 export function httpDataPart(
 	{ clock, config, parts }: Base,
-	{ http, accounts, devices, names, payloads }: Dependencies,
+	{ http, accounts, devices, sensorIndex, payloads }: Dependencies,
 ) {
 	const { ALLOWED_ORIGINS: allowedOrigins, RATE_LIMIT: rateLimit } = config.settings;
 	const senders = new Ref<DataSenders>("the HTTP data endpoint");
@@ -34,7 +34,7 @@ export function httpDataPart(
 				forwarder: http.forwarder,
 				reader: payloads.reader,
 				senders,
-				ownership: names.ownership,
+				ownership: sensorIndex.ownership,
 			}),
 	});
 }

@@ -1,6 +1,6 @@
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { Base } from "../../part.ts";
@@ -11,7 +11,7 @@ import type { ValueStream } from "./value-stream.ts";
 
 interface Dependencies {
 	readonly accounts: AccountsPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly quotas: QuotasPart;
 	readonly sensors: SensorsPart;
 	readonly sockets: SocketsPart;
@@ -20,7 +20,7 @@ interface Dependencies {
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(
 	{ clock, config, log, parts }: Base,
-	{ accounts: { whileValid }, names: { ownership }, quotas, sensors, sockets }: Dependencies,
+	{ accounts: { whileValid }, sensorIndex: { ownership }, quotas, sensors, sockets }: Dependencies,
 ) {
 	const context = { ...sensors.viewing, log, ownership, onSensorChange: sensors.onChange };
 	const liveValues = (subscriber: Subscriber): LiveValues => new LiveValues(context, subscriber);

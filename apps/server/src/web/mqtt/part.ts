@@ -1,7 +1,7 @@
 import { type ChildSpec, Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";
@@ -17,7 +17,7 @@ interface Dependencies {
 	readonly cluster: ClusterPart;
 	readonly devices: DevicesPart;
 	readonly liveValues: LiveValuesPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly payloads: PayloadsPart;
 	readonly quotas: QuotasPart;
 }
@@ -30,7 +30,7 @@ export function mqttPart(
 		cluster,
 		devices,
 		liveValues,
-		names,
+		sensorIndex,
 		payloads,
 		quotas,
 	}: Dependencies,
@@ -49,7 +49,7 @@ export function mqttPart(
 		whileValid,
 		join: devices.joinSensor,
 		liveValues: liveValues.open,
-		resolveForFeeding: (who: Identity, id: string) => names.ownership.resolveForFeeding(who, id),
+		resolveForFeeding: (who: Identity, id: string) => sensorIndex.ownership.resolveForFeeding(who, id),
 	};
 
 	const server = new Ref<MqttServer>("the MQTT server");

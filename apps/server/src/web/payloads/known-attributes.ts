@@ -1,6 +1,6 @@
 import { readAttributeName, typeOfAttribute } from "@sensocto/protocol";
 import { payloadAt } from "../../domain/delivery/codecs/rows-fragment.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -8,7 +8,7 @@ import type { KnownAttribute, KnownAttributes } from "./readings.ts";
 
 /** Returns the attribute lookup for one message. It covers only the sensors that the sender may feed. */
 export function knownAttributes(
-	{ ownership, registry }: Pick<NamesPart, "ownership" | "registry">,
+	{ ownership, registry }: Pick<SensorIndexPart, "ownership" | "registry">,
 	sender: Identity,
 ): KnownAttributes {
 	const records = new Map<string, SensorRecord | undefined>();

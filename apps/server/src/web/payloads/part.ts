@@ -1,6 +1,6 @@
 import type { Release, Scope } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { mappingRoutes } from "../../routes/devices/mapping-routes.ts";
@@ -13,14 +13,14 @@ import { UnrecognisedMessages } from "./unrecognised.ts";
 interface Dependencies {
 	readonly accounts: AccountsPart;
 	readonly database: DatabasePart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 }
 
 const EXPIRE_MS = 600_000;
 const SAVE_MS = 1_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
-export function payloadsPart({ clock, log, parts }: Base, { accounts, database, names }: Dependencies) {
+export function payloadsPart({ clock, log, parts }: Base, { accounts, database, sensorIndex }: Dependencies) {
 	const mappings = new Mappings(database.ref, clock);
 	const unrecognised = new UnrecognisedMessages();
 	const announcements = new Announcements((owner, topic) => unrecognised.remove(owner, topic));
@@ -29,7 +29,7 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 		clock,
 		mappings,
 		unrecognised,
-		attributesOf: (who) => knownAttributes(names, who),
+		attributesOf: (who) => knownAttributes(sensorIndex, who),
 	});
 	accounts.onGone((personId) => {
 		mappings.release(personId);
@@ -39,7 +39,7 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 	const load = (ids?: readonly string[]) => announcements.load(database.ref.get().kysely, ids);
 	const reload = (ids: string[], run: typeof load): unknown =>
 		ids.length > 0 && run(ids).catch((err: unknown) => log.warn({ err }, "failed to reload device formats"));
-	names.ownership.onPurged((sensorId) => {
+	sensorIndex.ownership.onPurged((sensorId) => {
 		const mapped = mappings.all().map(({ id }) => id);
 		const announced = announcements.find(({ sensor_id }) => sensorId.startsWith(sensor_id));
 		reload(mapped, (ids) => mappings.load(ids));

@@ -4,7 +4,7 @@ import type { MirrorsPart } from "../../domain/mirrors/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { RecordingsPart } from "../../domain/recordings/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
@@ -24,7 +24,7 @@ import { FileErasure } from "./file-erasure.ts";
 
 interface Dependencies {
 	readonly accounts: AccountsPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
 	readonly audit: AuditPart;
 	readonly blobs: BlobsPart;
@@ -44,8 +44,8 @@ const ERASE_EVERY_MS = 30_000;
 /** Public profiles, moving a guest to a new device or to an account, and the erasure of personal data. */
 export function peoplePart({ clock, log, parts }: Base, dependencies: Dependencies) {
 	const { accounts, audit, blobs, cluster, database, documents, history } = dependencies;
-	const { mail, mirrors, names, quotas, recordings, rooms, sensors } = dependencies;
-	const { ownership, registry } = names;
+	const { mail, mirrors, sensorIndex, quotas, recordings, rooms, sensors } = dependencies;
+	const { ownership, registry } = sensorIndex;
 	const files = new FileErasure({
 		blobs: blobs.blobs,
 		database: database.ref,
@@ -63,7 +63,7 @@ export function peoplePart({ clock, log, parts }: Base, dependencies: Dependenci
 		mailbox: mail.mailbox,
 		removals: sensors.removals,
 		reload: async (sensorIds) => {
-			await names.given.load(sensorIds);
+			await sensorIndex.given.load(sensorIds);
 			await sensors.removals.reload(sensorIds);
 			await recordings.recordings.load();
 		},

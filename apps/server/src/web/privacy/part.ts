@@ -2,7 +2,7 @@ import type { AccountsPart } from "../../accounts/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { RecordingsPart } from "../../domain/recordings/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";
@@ -15,7 +15,7 @@ import { OwnSensors } from "./own-sensors.ts";
 interface Dependencies {
 	readonly accounts: AccountsPart;
 	readonly audit: AuditPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly quotas: QuotasPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
@@ -27,13 +27,13 @@ export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 	const {
 		accounts,
 		audit,
-		names,
+		sensorIndex,
 		quotas,
 		recordings: { recordings },
 		rooms: { rows, store },
 		sensors,
 	} = dependencies;
-	const { ownership, registry } = names;
+	const { ownership, registry } = sensorIndex;
 	const ownSensors = new OwnSensors({ grantRows: rows.grants, ownership, recordings, registry, store });
 
 	const isRestricted = new WeakMap<SensorRecord, boolean>();

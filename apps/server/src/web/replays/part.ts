@@ -1,7 +1,7 @@
 import { Ref } from "@sensocto/supervision";
 import type { MirrorsPart } from "../../domain/mirrors/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -19,7 +19,7 @@ interface Dependencies {
 	readonly audit: AuditPart;
 	readonly devices: DevicesPart;
 	readonly history: HistoryPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
 	readonly sensors: SensorsPart;
 }
@@ -27,7 +27,16 @@ interface Dependencies {
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(
 	{ clock, log, parts }: Base,
-	{ cluster, mirrors, audit, devices, history, names: { ownership, registry }, rooms, sensors }: Dependencies,
+	{
+		cluster,
+		mirrors,
+		audit,
+		devices,
+		history,
+		sensorIndex: { ownership, registry },
+		rooms,
+		sensors,
+	}: Dependencies,
 ) {
 	const { removals } = sensors;
 	const replays = new Ref<Replays>("the replay service");

@@ -5,7 +5,7 @@ import type { QuotasPart } from "../../domain/quotas/part.ts";
 import { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
 import { revokesTickets } from "../../domain/rooms/room.ts";
-import type { NamesPart } from "../../domain/sensor-index/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { SessionsPart } from "../../domain/sessions/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
@@ -41,7 +41,7 @@ interface Dependencies {
 	readonly codeGuard: CodeGuard;
 	readonly documents: DocumentsPart;
 	readonly iroh: IrohPart;
-	readonly names: NamesPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
 	readonly quotas: QuotasPart;
 	readonly sensors: SensorsPart;
@@ -59,7 +59,7 @@ export function roomEndpointsPart(
 		codeGuard: guard,
 		documents,
 		iroh,
-		names: sensorNames,
+		sensorIndex,
 		quotas,
 		rooms,
 		sensors,
@@ -68,7 +68,7 @@ export function roomEndpointsPart(
 ) {
 	const { guests, me } = accounts;
 	const { annotations, files, live, rows, sharing, store, waiting } = rooms;
-	const { ownership, registry } = sensorNames;
+	const { ownership, registry } = sensorIndex;
 	const views = new RoomViews({
 		directory: sensors.directory,
 		notePermissions: rooms.notePermissions,
@@ -76,7 +76,7 @@ export function roomEndpointsPart(
 		registry,
 		store,
 	});
-	const names = new RecentNames(clock, me);
+	const recentNames = new RecentNames(clock, me);
 	const { registry: shared, rights, tickets } = documents;
 	const others = new RemoteRooms({
 		clock,
@@ -143,7 +143,7 @@ export function roomEndpointsPart(
 			store,
 			views,
 			sessions: sessions.running,
-			person: await names.of(connection.identity),
+			person: await recentNames.of(connection.identity),
 			handle: await live.get().open(room),
 			isLive: isRecord(params) && params.live === true,
 		});
