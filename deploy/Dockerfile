@@ -17,7 +17,7 @@ COPY --from=build /src/dist dist
 COPY --from=build /src/package package
 COPY --from=build /src/package.json /src/LICENSE ./
 # A new volume inherits the owner of its mount point.
-RUN ln -s /app/package/sensocto.mjs /usr/local/bin/sensocto && install -d -o node -g node -m 700 /data /files
+RUN ln -s /app/bin/sensocto.mjs /usr/local/bin/sensocto && install -d -o node -g node -m 700 /data /files
 ENV NODE_ENV=production DATA_DIR=/data PORT=4000
 USER node
 VOLUME /data

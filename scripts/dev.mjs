@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { launchNode } from "../package/launch.mjs";
+import { launchNode } from "../bin/launch.mjs";
 import { COMPILE_CACHE, install, ROOT } from "./prepare.mjs";
 
 // `npm run dev`. This file runs on Node 20; the development server needs the platform's Node.

@@ -4,7 +4,7 @@ import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { constants, setPriority } from "node:os";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { COMPILE_CACHE, ROOT } from "./prepare.mjs";
 
 const LOWEST = constants.priority.PRIORITY_LOW;

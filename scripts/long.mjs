@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { install, ROOT } from "./prepare.mjs";
 
 /** Long variants of tests that CI runs in a shorter form: the test files, and the variables that extend them. */

@@ -8,7 +8,7 @@ import {
 	writeFileSync,
 } from "node:fs";
 import path from "node:path";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { buildWeb, ROOT, requirePlatformNode, run, runTool } from "./prepare.mjs";
 
 const DIST = path.join(ROOT, "dist");

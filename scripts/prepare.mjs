@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { isInstalled } from "./is-installed.mjs";
 import { isWebBuildCurrent } from "./web-inputs.mjs";
 

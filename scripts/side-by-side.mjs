@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import path from "node:path";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { ROOT } from "./prepare.mjs";
 
 /** Maximum number of concurrent jobs. Each job uses a full core. */

@@ -1,4 +1,4 @@
-import { launch } from "../package/launch.mjs";
+import { launch } from "../bin/launch.mjs";
 import { buildWeb, COMPILE_CACHE, install, ROOT } from "./prepare.mjs";
 
 // Installs dependencies and builds the web UI if needed, then starts the server with the demo scenario.

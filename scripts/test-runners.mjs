@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { platformNode } from "../package/platform-node.mjs";
+import { platformNode } from "../bin/platform-node.mjs";
 import { findChromium } from "./find-chromium.mjs";
 import { startInBackground } from "./in-background.mjs";
 import { COMPILE_CACHE, ROOT } from "./prepare.mjs";

@@ -49,8 +49,8 @@ it("runs the command from source in a checkout, and compiled otherwise", () => {
 		writeFileSync(path.join(folder, root, "src/cli", script), `process.stdout.write("${says}")`);
 	};
 	const run = () =>
-		execFileSync(process.execPath, [path.join(folder, "package/sensocto.mjs")], { encoding: "utf8" });
-	cpSync(path.join(import.meta.dirname, "../../../package"), path.join(folder, "package"), {
+		execFileSync(process.execPath, [path.join(folder, "bin/sensocto.mjs")], { encoding: "utf8" });
+	cpSync(path.join(import.meta.dirname, "../../../bin"), path.join(folder, "bin"), {
 		recursive: true,
 	});
 	put("apps/server", "sensocto.ts", "source");

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 
-const LAUNCH = new URL("../../../package/launch.mjs", import.meta.url).href;
+const LAUNCH = new URL("../../../bin/launch.mjs", import.meta.url).href;
 
 it.each([
 	["process.exit(70)", 70],

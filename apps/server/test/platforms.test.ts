@@ -179,7 +179,7 @@ describe.skipIf(process.platform === "win32")("emulated macOS", () => {
 
 it("explains what to install on musl", async () => {
 	vi.spyOn(process.report, "getReport").mockReturnValue({ header: {} });
-	const { platformNode } = await import(repositoryFile("package/platform-node.mjs"));
+	const { platformNode } = await import(repositoryFile("bin/platform-node.mjs"));
 	const alpine = { platform: "linux", arch: "x64", execPath: "/usr/bin/node", report: process.report };
 	expect(() => platformNode({ ...alpine, version: "v22.0.0" })).toThrow(/Alpine.*Install Node 24/);
 	expect(platformNode({ ...alpine, version: "v24.0.0" })).toBe("/usr/bin/node");

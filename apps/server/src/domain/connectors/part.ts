@@ -28,7 +28,7 @@ export function connectorsPart(
 		onChange,
 		changed: (record) => directory.peek()?.changed(record, "state"),
 	});
-	const connectors = new Connectors({ clock, log, database, sensorIndex: connectorNames, registry });
+	const connectors = new Connectors({ clock, log, database, names: connectorNames, registry });
 	return parts.make(
 		{
 			workers: [worker("ConnectorNames", () => connectorNames)],
