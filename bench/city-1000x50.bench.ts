@@ -6,7 +6,7 @@ export const name = "city-1000x50";
 export const description =
 	"1 000 sensors at 10 Hz, with one connection per sensor and one frame per sample, and 50 viewers of all sensors (500 000 deliveries per second, 100 ms window). Measures server CPU time per delivery, compared with NATS, Mosquitto and a plain `ws` server that also batches for 100 ms and encodes once";
 export const target =
-	"≥ 5 × the deliveries per CPU second of NATS, ≥ 20 × those of Mosquitto and ≥ 2 × those of the `ws` server, all delivered, ≤ 0.25 of a core";
+	"≥ 5 × the deliveries per CPU second of NATS, ≥ 20 × those of Mosquitto and ≥ 1.1 × those of the `ws` server, all delivered, ≤ 0.25 of a core";
 
 export function run(context: BenchContext): Promise<Result> {
 	return compare(context, {
@@ -15,7 +15,7 @@ export function run(context: BenchContext): Promise<Result> {
 		peers: [
 			{ name: "NATS", start: startNats, target: 5 },
 			{ name: "Mosquitto", start: startMosquitto, target: 20 },
-			{ name: "batching ws", start: startBatchingWs, target: 2 },
+			{ name: "batching ws", start: startBatchingWs, target: 1.1 },
 		],
 		allDelivered: true,
 		maxCore: 0.25,

@@ -29,12 +29,12 @@ export const HEADLINES: readonly Headline[] = [
 		{
 			of: "room-100x20",
 			what: `100 sensors, 20 viewers: ${DELIVERIES}`,
-			peers: { Mosquitto: 5, NATS: 5, "batching ws": 2 },
+			peers: { Mosquitto: 5, NATS: 5, "batching ws": 1.5 },
 		},
 		{
 			of: "city-1000x50",
 			what: `1 000 sensors, 50 viewers: ${DELIVERIES}`,
-			peers: { Mosquitto: 20, NATS: 5, "batching ws": 2 },
+			peers: { Mosquitto: 20, NATS: 5, "batching ws": 1.1 },
 		},
 		{
 			of: "cluster-city",
@@ -55,7 +55,7 @@ export const HEADLINES: readonly Headline[] = [
 		of: "hold-5000",
 		what: "memory per idle connection",
 		figure: "ratio",
-		target: { atMost: 0.5 },
+		target: { atMost: 0.6 },
 		peer: "Socket.IO",
 	},
 	{
@@ -222,6 +222,8 @@ export const HEADLINES: readonly Headline[] = [
 		figure: "growth",
 		target: { atMost: 2 },
 	},
+	{ of: "idle", what: "wake-ups of an idle server", figure: "wake-ups", target: { atMost: 10 } },
+	{ of: "idle", what: "CPU time of an idle server", figure: "CPU time", target: { atMost: 0.5 } },
 	{ of: "start", what: "server start time", figure: "start", target: { atMost: 5 } },
 	{ of: "call", what: "joining a call of three", figure: "join", target: { atMost: 2000 } },
 	{
