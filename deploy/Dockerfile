@@ -14,6 +14,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends nats-server tin
 WORKDIR /app
 COPY --from=build /src/node_modules node_modules
 COPY --from=build /src/dist dist
+COPY --from=build /src/bin bin
 COPY --from=build /src/package package
 COPY --from=build /src/package.json /src/LICENSE ./
 # A new volume inherits the owner of its mount point.
