@@ -154,7 +154,7 @@ const old = $derived(update !== undefined && !held && now - receivedAt > STALE_M
 		{#if update && !verdictStyle().isPlain}
 			<details>
 				<summary
-					class="inline-flex items-center min-h-8 text-link text-sm phone:touch-target"
+					class="inline-flex items-center min-h-8 text-link text-sm phone:touch-square"
 					data-testid="sync-details"
 				>
 					Details
