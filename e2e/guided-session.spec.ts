@@ -225,7 +225,12 @@ test("a newcomer waits until the host admits them", async ({ browser, page, plat
 	const guest = await context.newPage();
 	await guest.goto(`${address}/R/${room.join_code}`);
 	await guest.getByTestId("guest-name").fill("Bo");
+	// Motion access is granted only during a tap, so Join must wait for the sensors' code on a slow network.
+	const network = Promise.withResolvers<void>();
+	await guest.route(/device-sensor.*\.js/, (route) => network.promise.then(() => route.continue()));
 	await guest.getByTestId("measure-breath").check();
+	await expect(button(guest, "Join")).toBeDisabled();
+	network.resolve();
 	await button(guest, "Join").click();
 	await expect(guest.getByText("Waiting for the host to admit you.")).toBeVisible();
 	await expect(page.getByTestId("person-tile")).toHaveCount(1);

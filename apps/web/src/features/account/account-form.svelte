@@ -9,6 +9,8 @@ interface Props {
 	action: string;
 	/** Called on submit. A thrown error is displayed. */
 	send: () => Promise<unknown>;
+	/** Whether the form cannot be submitted yet. */
+	isLoading?: boolean;
 	children?: Snippet;
 	/** Rendered below the button. */
 	foot?: Snippet;
@@ -16,7 +18,7 @@ interface Props {
 	after?: Snippet;
 }
 
-const { title, action, send, children, foot, after }: Props = $props();
+const { title, action, send, isLoading = false, children, foot, after }: Props = $props();
 
 let busy = $state(false);
 let problem = $state("");
@@ -42,7 +44,9 @@ async function submit(event: SubmitEvent): Promise<void> {
 		<h1>{title}</h1>
 		{@render children?.()}
 		<Problem message={problem} />
-		<button type="submit" class="btn btn-primary" disabled={busy} data-testid="send">{action}</button>
+		<button type="submit" class="btn btn-primary" disabled={busy || isLoading} data-testid="send">
+			{action}
+		</button>
 		{@render foot?.()}
 	</form>
 	{@render after?.()}

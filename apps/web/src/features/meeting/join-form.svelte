@@ -42,6 +42,7 @@ onMount(() => {
 $effect(() => {
 	if (sources.length > 0) void loading.run(() => meeting.loadSensor());
 });
+const isLoading = $derived(sources.length > 0 && meeting.sensor === undefined && loading.problem === "");
 
 const turnOn = () => loading.run(() => meeting.turnOnMedia());
 
@@ -70,7 +71,7 @@ function send(): Promise<void> {
 {/snippet}
 
 <div class="join-form">
-	<AccountForm title={room.name} {action} {send} {foot}>
+	<AccountForm title={room.name} {action} {send} {isLoading} {foot}>
 		{@render children()}
 		{#if hasCall && media}
 			<div
