@@ -49,7 +49,7 @@ test("a host reads a report, and prints and exports one client's part with earli
 	expect(await graveFindings(page)).toEqual([]);
 
 	await page.getByLabel("Report for").selectOption({ label: "Mira" });
-	// The paced rate wanders between 4 and 8 per minute, and its slowest stretches get no rate.
+	// The paced rate varies between 4 and 8 per minute, and its slowest periods get no rate.
 	await expect(page.getByTestId("report-summary")).toContainText(
 		/You slowed from 12 to 6(\.5)? breaths per minute\./,
 	);

@@ -17,7 +17,7 @@ export function defaultWindow(intervalsMs: readonly number[]): number {
 	const fastest = Math.min(...intervalsMs, Number.POSITIVE_INFINITY);
 	if (fastest <= 50) return 10_000;
 	if (fastest <= 2_000) return 60_000;
-	// An interval of a day stands for events, which have no rate.
+	// Events have no rate, and report an interval of one day.
 	if (fastest > 90_000 && fastest < DAY_MS) return DAY_MS;
 	return fastest <= 10_000 ? 300_000 : 3_600_000;
 }

@@ -68,7 +68,12 @@ const save = (event: SubmitEvent) => {
 	if (globalThis.Notification?.permission === "default") void Notification.requestPermission();
 	const time_zone = old?.quiet?.time_zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 	const settings = {
-		...{ ...bounds, for_s, offline, sound, mail, webhook_format },
+		...bounds,
+		for_s,
+		offline,
+		sound,
+		mail,
+		webhook_format,
 		no_data_s: noDataMin ? Math.round(noDataMin * 60) : null,
 		pause_s: Math.max(1, Math.round(pauseMin * 60)),
 		...(margin != null &&
