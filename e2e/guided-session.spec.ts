@@ -234,6 +234,10 @@ test("a newcomer waits until the host admits them", async ({ browser, page, plat
 	await button(guest, "Join").click();
 	await expect(guest.getByText("Waiting for the host to admit you.")).toBeVisible();
 	await expect(page.getByTestId("person-tile")).toHaveCount(1);
+	await page.setViewportSize({ width: 320, height: 568 });
+	await expect(button(page, "Admit")).toBeInViewport({ ratio: 1 });
+	await expect(button(page, "Leave")).toBeInViewport({ ratio: 1 });
+	expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(568);
 	await page.getByRole("button", { name: /^Admit/ }).click();
 	await expect(page.getByTestId("person-tile").filter({ hasText: "Bo" }).getByTestId("curve")).toBeVisible();
 });

@@ -165,7 +165,8 @@ $effect(() => {
 	display: flex;
 	flex: 1;
 	flex-direction: column;
-	min-height: 540px;
+	/* The smallest phones (568 px) also have space for the waiting room above the stage. */
+	min-height: 480px;
 }
 
 .view:not([hidden]),
