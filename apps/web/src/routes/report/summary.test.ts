@@ -45,6 +45,17 @@ it("uses the medians of a group, and no withheld value", () => {
 	);
 });
 
+it("states the length only if there is one other sentence, and then last", () => {
+	const phases = [{ ...minutes(0, 10), paced: false }];
+	const of = (pulse: number | null) =>
+		summaryOf({ people: [person("Ann", [12], [pulse])], phases } as unknown as Report, true);
+	expect(of(70)).toEqual([
+		"You took about 12 breaths per minute.",
+		"Your pulse was about 70 beats per minute.",
+	]);
+	expect(of(null)[1]).toMatch(/^This report covers 10.min\.$/);
+});
+
 it("names the result of a resonance test", () => {
 	const result = (rate: number | null) =>
 		summary([person("Ann", [null, null], [70, 64], { rate, problem: null })], true, 6.5);

@@ -20,19 +20,21 @@ export function summaryOf(report: Report, isOwn: boolean): string[] {
 	const [first, second] = report.people;
 	// A resonance test has no main phase.
 	if (first?.resonance)
-		return [pacerText(report), second ? "Each person's result is below." : resonanceText(first.resonance)];
+		return [
+			pacerText(report) ?? lengthText(report),
+			second ? "Each person's result is below." : resonanceText(first.resonance),
+		];
 	const [breathing, heart] = [
 		changeOf(report, "breathing_rate", isOwn),
 		changeOf(report, "heart_rate", isOwn),
 	];
-	const sentences = [
-		breathing && breathingText(breathing),
-		pacerText(report),
-		heart && heartText(heart),
-	].filter((each) => each !== undefined);
-	return sentences.length > 1
-		? sentences
-		: [...sentences, "There was too little clear signal to describe breathing or pulse."];
+	const pacer = pacerText(report);
+	if (!breathing && !heart)
+		return [pacer ?? lengthText(report), "There was too little clear signal to describe breathing or pulse."];
+	const sentences = [breathing && breathingText(breathing), pacer, heart && heartText(heart)].filter(
+		(each) => each !== undefined,
+	);
+	return sentences.length > 1 ? sentences : [...sentences, lengthText(report)];
 }
 
 /** Describes a person's result in a resonance test. */
@@ -94,10 +96,13 @@ function heartText({ before, during, who }: Change): string {
 		: `${who} went from a pulse of ${before} to ${during} beats per minute.`;
 }
 
-function pacerText({ phases }: Report): string {
+function lengthText({ phases }: Report): string {
+	return `This report covers ${duration(phases.reduce((sum, each) => sum + activeLengthOf(each), 0))}.`;
+}
+
+function pacerText({ phases }: Report): string | undefined {
 	const rates = phases.flatMap(({ pacer_rate }) => (pacer_rate ? [pacer_rate.min, pacer_rate.max] : []));
-	if (rates.length === 0)
-		return `This report covers ${duration(phases.reduce((sum, each) => sum + activeLengthOf(each), 0))}.`;
+	if (rates.length === 0) return undefined;
 	const [min, max] = [roundedText(Math.min(...rates), 1), roundedText(Math.max(...rates), 1)];
 	return min === max
 		? `The pacer was set to ${min} breaths per minute.`
