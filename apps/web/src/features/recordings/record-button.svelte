@@ -9,6 +9,7 @@ import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
+import Problem from "../../ui/problem.svelte";
 import { activeRecording } from "./active-recording.svelte.ts";
 
 interface Props {
@@ -63,9 +64,7 @@ function begin(): Promise<void> {
 {#if done && !now}
 	<a class="btn btn-sm btn-ghost" href="/reports/{done.id}" data-testid="recorded"> View recording </a>
 {/if}
-{#if attempt.problem}
-	<small class="text-crit" role="alert">{attempt.problem}</small>
-{/if}
+<Problem message={attempt.problem} class="text-xs" />
 
 <style>
 .btn {

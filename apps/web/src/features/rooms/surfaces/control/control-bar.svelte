@@ -2,6 +2,7 @@
 import type { ControlState } from "@sensocto/protocol";
 import { Attempt } from "../../../../api/attempt.svelte.ts";
 import { person as self } from "../../../../stores/account/me.svelte.ts";
+import Problem from "../../../../ui/problem.svelte";
 
 interface Props {
 	control: ControlState;
@@ -95,9 +96,7 @@ function cancel(): Promise<void> {
 				</button>
 			{/if}
 		{/if}
-		{#if attempt.problem}
-			<span class="problem text-crit" role="alert">{attempt.problem}</span>
-		{/if}
+		<Problem message={attempt.problem} />
 	</div>
 {/if}
 
