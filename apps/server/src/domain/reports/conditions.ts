@@ -4,20 +4,28 @@ import type { ConditionReport } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { ConditionQuery } from "../../routes/history/report-routes.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./event-phases.ts";
 import { found, measure, withheld } from "./measures.ts";
 import { UNITS } from "./report-csv.ts";
-import { LEAD_IN_MS, maxHours, type ReportsContext, unlessMissing } from "./reports.ts";
+import { LEAD_IN_MS, maxHours, type ReportQuery, type ReportsContext, unlessMissing } from "./reports.ts";
 import { beatSourceOf, readTracks } from "./tracks.ts";
 
 /** Maximum number of conditions per sensor. */
 const MAX_CONDITIONS = 200;
 /** The measures that only this kind of report has, with their units. */
 const MORE = { pnn50: "%", lf: "ms2", hf: "ms2", lf_hf: "", sd1: "ms", sd2: "ms", dfa_alpha1: "" };
+
+/** Options of a report by condition. The route describes them. */
+interface ConditionQuery extends Pick<ReportQuery, "detrend"> {
+	readonly sensors: readonly string[];
+	readonly markers?: readonly string[] | undefined;
+	readonly attribute?: string | undefined;
+	readonly event?: string | readonly string[] | undefined;
+	readonly length_s?: number | undefined;
+}
 
 type Job = ConditionQuery & { readonly infos: SignalInfo[]; readonly notes: NamedEvent[] };
 /** `open` replaces the signals that `page` reads by those of the measured sensor. */

@@ -2,7 +2,6 @@ import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
-import type { ReportQuery } from "../../routes/history/report-routes.ts";
 import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
 import { hasSamples } from "../analysis/read-beats.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
@@ -31,6 +30,15 @@ export interface ReportsContext {
 	readonly exports: Pick<Exports, "read">;
 	readonly queue: AnalysisQueue;
 	readonly synchrony: Pick<SynchronyAnalyser, "analyse">;
+}
+
+/** Options of a report. */
+export interface ReportQuery {
+	/** Limits the report to this person. */
+	readonly person?: string | undefined;
+	/** Computes only this list, and leaves the other empty. */
+	readonly only?: "people" | "synchrony" | undefined;
+	readonly detrend: Report["detrend"];
 }
 
 /** The stored signals of a member, by sensor. */

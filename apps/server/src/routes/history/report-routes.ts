@@ -44,10 +44,6 @@ const byCondition = z
 		"markers must name one sensor, or one for each of the sensors",
 	);
 
-/** The options of a session's report, and of a report by condition. */
-export type ReportQuery = z.infer<typeof whole>;
-export type ConditionQuery = z.infer<typeof byCondition>;
-
 const route = <Input, Output>(summary: string, input: Input, output: Output) => ({
 	config: READ,
 	schema: { summary, description, tags: ["recordings"], ...input, response: { 200: output } },
