@@ -1,3 +1,4 @@
+import { type Backoff, backoffMs } from "@sensocto/protocol";
 import { type Clock, systemClock, type Timer } from "@sensocto/supervision";
 import { type Kysely, sql } from "kysely";
 import { version } from "../version.ts";
@@ -15,8 +16,8 @@ const LOCK = 7_351_017;
  */
 const LOCK_TIMEOUT_MS = 500;
 
-/** Delays between attempts in ms; the last one repeats. */
-const RETRY_MS = [500, 1_000, 2_000, 5_000];
+/** Delays between attempts. */
+const RETRY: Backoff = { firstMs: 500, maxMs: 5_000 };
 
 /** SQLSTATEs `lock_not_available` and `deadlock_detected`. */
 const LOCK_CONFLICTS: readonly unknown[] = ["55P03", "40P01"];
@@ -90,7 +91,7 @@ export async function migrate(
 					throw new Error(`The database could not be migrated: ${message}`, { cause: cause ?? error });
 			}
 			pid = undefined;
-			await pause(clock, RETRY_MS[attempt] ?? RETRY_MS.at(-1)!);
+			await pause(clock, backoffMs(RETRY, attempt));
 		}
 	} finally {
 		stopWatching();
