@@ -128,15 +128,13 @@ async function removeFromRoom(removed: Caller, others: readonly Caller[]): Promi
 /** Streams a steady heart and breath as a member's private sensor. */
 async function streamBody(caller: Caller): Promise<() => void> {
 	const stream = new SensorStream(room.socket(caller), {
-		...{
-			sensorId: "belt",
-			sensorName: "Belt",
-			sensorType: "belt",
-			connectorId: "belt",
-			connectorName: "Belt",
-			connectorType: "test",
-			provenance: "real" as const,
-		},
+		sensorId: "belt",
+		sensorName: "Belt",
+		sensorType: "belt",
+		connectorId: "belt",
+		connectorName: "Belt",
+		connectorType: "test",
+		provenance: "real" as const,
 		attributes: {
 			rr: { attribute_type: "rr", sampling_rate: 1 },
 			respiration: { attribute_type: "respiration", sampling_rate: 10 },

@@ -147,13 +147,11 @@ it("answers any sequence of events without crashing, and never exceeds its limit
 		fc.oneof({ arbitrary: valid, weight: 8 }, { arbitrary: fc.jsonValue(), weight: 1 });
 	const data = fc.record({
 		kind: junk(fc.constantFrom("signal", "publish", "answer", "want", "arrived", "unreachable")),
-		...{
-			to: junk(id),
-			of: junk(id),
-			signal: junk(fc.constant({})),
-			sdp: junk(fc.constant("v=0")),
-			quality: junk(fc.constant("low")),
-		},
+		to: junk(id),
+		of: junk(id),
+		signal: junk(fc.constant({})),
+		sdp: junk(fc.constant("v=0")),
+		quality: junk(fc.constant("low")),
 	});
 	const step = fc.record({
 		who: fc.nat(11),

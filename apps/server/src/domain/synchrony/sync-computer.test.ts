@@ -51,13 +51,11 @@ describe("SyncComputer", () => {
 		const before = rig.clock.now();
 		for (const id of ["a", "b", "c"]) rig.add(id, "respiration", 100, breath(rig, 0.25));
 		rig.stored = ({ attributeId, sensorId }) => ({
-			...{
-				sensor_id: sensorId,
-				attribute_id: attributeId,
-				attribute_type: "respiration",
-				unit: null,
-				fields: [],
-			},
+			sensor_id: sensorId,
+			attribute_id: attributeId,
+			attribute_type: "respiration",
+			unit: null,
+			fields: [],
 			from: 0,
 			to: 0,
 			samples: 3_000,

@@ -11,9 +11,21 @@ import { type Alarm, Thresholds } from "./thresholds.ts";
 
 const ID = "threshold";
 const ROW = {
-	...{ id: ID, owner_id: "ann", sensor_id: "oven", attribute_id: "temp", above: 100, below: null },
-	...{ by_mail: true, webhook: "https://example.org/", webhook_format: "auto", pause_s: 60 },
-	...{ quiet: null, muted_until: null, raised_at: null, failure: null, deliveries: {} },
+	id: ID,
+	owner_id: "ann",
+	sensor_id: "oven",
+	attribute_id: "temp",
+	above: 100,
+	below: null,
+	by_mail: true,
+	webhook: "https://example.org/",
+	webhook_format: "auto",
+	pause_s: 60,
+	quiet: null,
+	muted_until: null,
+	raised_at: null,
+	failure: null,
+	deliveries: {},
 };
 const ANN: Recipient = { email: "ann@example.org", is_local: false, language: "en", time_zone: null };
 const log = pino({ level: "silent" });

@@ -39,14 +39,12 @@ function setUp() {
 	const sources: Sources = {
 		belt,
 		breath,
-		...{
-			pulse: missing,
-			motion: missing,
-			attitude: missing,
-			position: missing,
-			loudness: missing,
-			battery: missing,
-		},
+		pulse: missing,
+		motion: missing,
+		attitude: missing,
+		position: missing,
+		loudness: missing,
+		battery: missing,
 	};
 	let changes = 0;
 	const sensing = new Sensing(sources, target, () => changes++);

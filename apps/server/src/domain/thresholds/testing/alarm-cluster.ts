@@ -61,24 +61,29 @@ export class AlarmCluster {
 	constructor(rng: SeededRng, settings: object = {}) {
 		this.#rng = rng;
 		this.#row = {
-			...{
-				id: ID,
-				owner_id: "ann",
-				sensor_id: "tank",
-				attribute_id: "level",
-				above: 100,
-				below: null,
-				margin: 2,
-			},
-			...{
-				by_mail: false,
-				webhook: "https://example.org/",
-				webhook_format: "auto",
-				pause_s: 60,
-				quiet: null,
-			},
-			...{ on_offline: true, no_data_s: null, for_s: null, is_armed: false, pending: null, state_version: 0 },
-			...{ muted_until: null, raised_at: null, failure: null, deliveries: {}, ...settings },
+			id: ID,
+			owner_id: "ann",
+			sensor_id: "tank",
+			attribute_id: "level",
+			above: 100,
+			below: null,
+			margin: 2,
+			by_mail: false,
+			webhook: "https://example.org/",
+			webhook_format: "auto",
+			pause_s: 60,
+			quiet: null,
+			on_offline: true,
+			no_data_s: null,
+			for_s: null,
+			is_armed: false,
+			pending: null,
+			state_version: 0,
+			muted_until: null,
+			raised_at: null,
+			failure: null,
+			deliveries: {},
+			...settings,
 		};
 	}
 
@@ -223,7 +228,11 @@ export class AlarmCluster {
 		};
 		const same = (): object => query;
 		const query = {
-			...{ selectFrom: same, selectAll: same, orderBy: same, updateTable: same, where: same },
+			selectFrom: same,
+			selectAll: same,
+			orderBy: same,
+			updateTable: same,
+			where: same,
 			set: (changed: Record<string, unknown>) => {
 				columns = changed;
 				return query;
