@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BIO_MODULES } from "../apps/server/src/bio/decision-log.ts";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import type { WatchPlan } from "./load/attention/audience.ts";
 import { DeviceProcesses } from "./load/attention/device-processes.ts";
 import { LoadChild } from "./load/attention/load-child.ts";
@@ -128,9 +128,9 @@ function judge({ off, on }: Record<Mode, readonly Sample[]>, monitor: number): R
 	const parts = (part: Part): number[] => on.flatMap(({ shares }) => (shares === null ? [] : [shares[part]]));
 	const modules = median(parts("modules"));
 	const costliest = Math.max(monitor, median(parts("monitor")));
-	const core = (value: number): Figure => ({ value: percent(value), unit: "% of a core" });
+	const core = (value: number): Metric => ({ value: percent(value), unit: "% of a core" });
 	return {
-		figures: {
+		metrics: {
 			"modules, by profile": core(modules),
 			"load monitor, by profile": core(median(parts("monitor"))),
 			"load monitor in isolation": core(monitor),

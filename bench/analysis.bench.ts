@@ -53,8 +53,8 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 			if (isCompared) peerRuns.push(await neurokit(file));
 			log(JSON.stringify([runs.at(-1), peerRuns.at(-1)]));
 		}
-		const of = (figure: keyof (typeof runs)[number]) => median(runs.map((each) => each[figure]));
-		const ofPeer = (figure: keyof Analysed) => median(peerRuns.map((each) => each[figure]));
+		const of = (metric: keyof (typeof runs)[number]) => median(runs.map((each) => each[metric]));
+		const ofPeer = (metric: keyof Analysed) => median(peerRuns.map((each) => each[metric]));
 		if (isCompared && Math.abs(ofPeer("rmssd") / of("rmssd") - 1) > 0.05)
 			throw new Error(`RMSSD is ${of("rmssd")} ms, but ${ofPeer("rmssd")} ms in NeuroKit2`);
 		const ratio = isCompared ? ratioOf(peerRuns, runs, ({ seconds }) => seconds) : undefined;
@@ -65,17 +65,17 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 			share * megabytes <= LIMITS.megabytes &&
 			share * of("blockMs") <= LIMITS.blockMs &&
 			(ratio === undefined || ratio.value >= share * LIMITS.ratio);
-		const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
+		const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
-			figures: {
-				time: figure(of("seconds"), "s"),
-				"CPU time": figure(of("cpuSeconds"), "s"),
-				memory: figure(megabytes, "MB"),
-				"longest block": figure(of("blockMs"), "ms"),
-				"import with beat detection": figure(importSeconds, "s"),
+			metrics: {
+				time: metric(of("seconds"), "s"),
+				"CPU time": metric(of("cpuSeconds"), "s"),
+				memory: metric(megabytes, "MB"),
+				"longest block": metric(of("blockMs"), "ms"),
+				"import with beat detection": metric(importSeconds, "s"),
 				...(ratio && {
-					NeuroKit2: figure(ofPeer("seconds"), "s"),
-					"NeuroKit2, CPU time": figure(ofPeer("cpuSeconds"), "s"),
+					NeuroKit2: metric(ofPeer("seconds"), "s"),
+					"NeuroKit2, CPU time": metric(ofPeer("cpuSeconds"), "s"),
 					"ratio to NeuroKit2": ratio,
 				}),
 			},

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import type { AudienceReport, WatchPlan } from "./load/attention/audience.ts";
 import type { DeviceReport } from "./load/attention/device-crowd.ts";
 import { DeviceProcesses } from "./load/attention/device-processes.ts";
@@ -161,7 +161,7 @@ const sum = (reports: readonly DeviceReport[], key: "bytes" | "samples" | "dropp
 export async function run(context: BenchContext): Promise<Result> {
 	const unpaced = await unpacedDevices(context);
 	const result = await pacedDevices(context);
-	return { ...result, figures: { ...result.figures, ...unpaced } };
+	return { ...result, metrics: { ...result.metrics, ...unpaced } };
 }
 
 function pacedDevices({ log, repeats, root }: BenchContext): Promise<Result> {
@@ -189,7 +189,7 @@ function pacedDevices({ log, repeats, root }: BenchContext): Promise<Result> {
 }
 
 function judge({ attention, everything }: Record<Behaviour, readonly Sample[]>, idleCore: number): Result {
-	const saved = (key: "bytesPerSecond" | "core"): Figure =>
+	const saved = (key: "bytesPerSecond" | "core"): Metric =>
 		spreadOf(
 			attention.map((sample, turn) => 100 * (1 - sample[key] / everything[turn]![key])),
 			"%",
@@ -202,13 +202,13 @@ function judge({ attention, everything }: Record<Behaviour, readonly Sample[]>, 
 	const dropped = all.filter((sample) => sample.dropped > 0).length;
 	const isFresh = lost <= TARGETS.freshness;
 	return {
-		figures: {
+		metrics: {
 			"bytes saved": bytesSaved,
 			"CPU time saved": cpuSaved,
 			"freshness lost": { value: significant(lost, 2), unit: "" },
 			"no viewers: server": { value: significant(idleCore, 3), unit: "of a core" },
-			...figures("attention", attention),
-			...figures("everything", everything),
+			...metrics("attention", attention),
+			...metrics("everything", everything),
 		},
 		met: isFresh && bytes >= TARGETS.bytes && cpu >= TARGETS.cpu,
 		acceptable: isFresh && bytes >= ACCEPTABLE * TARGETS.bytes && cpu >= ACCEPTABLE * TARGETS.cpu,
@@ -227,10 +227,10 @@ function judge({ attention, everything }: Record<Behaviour, readonly Sample[]>, 
 	};
 }
 
-function figures(label: Behaviour, samples: readonly Sample[]): Record<string, Figure> {
+function metrics(label: Behaviour, samples: readonly Sample[]): Record<string, Metric> {
 	const of = (key: keyof Sample): number => median(samples.map((sample) => sample[key]));
-	const bytes = (key: keyof Sample): Figure => ({ value: significant(of(key) / 1e3, 3), unit: "kB/s" });
-	const plain = (key: keyof Sample, unit: string): Figure => ({ value: significant(of(key), 3), unit });
+	const bytes = (key: keyof Sample): Metric => ({ value: significant(of(key) / 1e3, 3), unit: "kB/s" });
+	const plain = (key: keyof Sample, unit: string): Metric => ({ value: significant(of(key), 3), unit });
 	return {
 		[`${label}: from devices`]: bytes("fromDevices"),
 		[`${label}: samples to viewers`]: bytes("samplesToViewers"),

@@ -1,5 +1,5 @@
 /** A measured value. `unit` is empty for a ratio. */
-export interface Figure {
+export interface Metric {
 	value: number;
 	unit: string;
 	/** The lowest and highest value of the turns whose median is `value`. */
@@ -8,7 +8,7 @@ export interface Figure {
 
 /** Result of a benchmark run. */
 export interface Result {
-	figures: Record<string, Figure>;
+	metrics: Record<string, Metric>;
 	/** Whether the target is met. */
 	met: boolean;
 	/**

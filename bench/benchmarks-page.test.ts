@@ -21,7 +21,7 @@ const result: ResultFile = {
 	outcome: "missed",
 	met: false,
 	acceptable: true,
-	figures: {
+	metrics: {
 		ratio: { value: 1.5, unit: "" },
 		cost: { value: 12_000, unit: "µs" },
 		"a: b": { value: 3, unit: "B" },
@@ -41,12 +41,12 @@ describe("docs/benchmarks.md", () => {
 	it("starts with a headline result for every benchmark, with its target and peer", () => {
 		const judged = new Set(HEADLINES.map(({ of }) => of));
 		expect(readResults(root).map(({ name }) => name)).toEqual([...judged].sort());
-		const headline = { of: "fan", what: "fans", figure: "ratio", peer: "NATS" };
+		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS" };
 		const table = headlineTable(
 			[result],
 			[
 				{ ...headline, target: { atLeast: 2 } },
-				{ of: "fan", what: "cost", figure: "cost", target: { atMost: 20_000 } },
+				{ of: "fan", what: "cost", metric: "cost", target: { atMost: 20_000 } },
 			],
 		);
 		expect(table.split("\n").slice(2)).toEqual([
@@ -57,7 +57,7 @@ describe("docs/benchmarks.md", () => {
 
 	it("has the same results as the README, which shows no targets", () => {
 		expect(readFileSync(join(root, "README.md"), "utf8")).toBe(readmePage(root));
-		const headline = { of: "fan", what: "fans", figure: "ratio", peer: "NATS", target: { atLeast: 2 } };
+		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS", target: { atLeast: 2 } };
 		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual(["| fans | **1.5 ×** | NATS |"]);
 	});
 
@@ -76,12 +76,12 @@ describe("docs/benchmarks.md", () => {
 			"1.5 at 12 000 µs, 3 B",
 		);
 		expect(() => fillTemplate("{{fan: other}}", [result])).toThrow(
-			'no figure "other" of the benchmark "fan"',
+			'no metric "other" of the benchmark "fan"',
 		);
 	});
 });
 
-it("prints all figures of a run", () => {
+it("prints all metrics of a run", () => {
 	expect(detailSections([result])).toBe(
 		"### Results of `fan`\n\nFans out.\n\nTarget: ≥ 2 ×. Outcome: missed, 2026-01-01.\n\n" +
 			"| Metric | Value |\n| --- | --- |\n| ratio | 1.5 |\n| cost | 12 000 µs |\n| a: b | 3 B |",

@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { HEADLINES, README_HEADLINES } from "./headlines.ts";
 import { type ResultFile, readResults } from "./result-file.ts";
-import { figureOf, figureText, headlineTable, machinesOf, summaryTable } from "./table.ts";
+import { headlineTable, machinesOf, metricOf, metricText, summaryTable } from "./table.ts";
 
-/** Matches `{{headlines}}`, `{{machines}}` and `{{benchmark: figure}}` (one value with its unit). */
+/** Matches `{{headlines}}`, `{{machines}}` and `{{benchmark: metric}}` (one value with its unit). */
 const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 /** Matches the performance table of the README. */
@@ -12,7 +12,7 @@ const README_TABLE = /^\| Metric \|.*(\n\|.*)*/m;
 
 function valueText(results: readonly ResultFile[], reference: string): string {
 	const colon = reference.indexOf(":");
-	return figureText(figureOf(results, reference.slice(0, colon).trim(), reference.slice(colon + 1).trim()));
+	return metricText(metricOf(results, reference.slice(0, colon).trim(), reference.slice(colon + 1).trim()));
 }
 
 const PARTS: Readonly<Record<string, (results: readonly ResultFile[]) => string>> = {

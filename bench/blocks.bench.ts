@@ -1,4 +1,4 @@
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { channelCases } from "./blocks/channel-cases.ts";
 import { documentCases } from "./blocks/document-cases.ts";
 import { httpCases, mqttCases } from "./blocks/payload-cases.ts";
@@ -38,14 +38,14 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		await rig.server.stop();
 	}
 	const cases = rig.cases.toSorted((a, b) => b.blockMs - a.blockMs);
-	const ms = (value: number): Figure => ({ value: Math.round(value), unit: "ms" });
+	const ms = (value: number): Metric => ({ value: Math.round(value), unit: "ms" });
 	const over = cases.filter(({ blockMs }) => blockMs > LIMIT_MS);
 	const groups = [...Map.groupBy(cases, ({ group }) => group)].map(([group, [worst]]) => [
 		group,
 		ms(worst!.blockMs),
 	]);
 	return {
-		figures: {
+		metrics: {
 			"longest block": ms(cases[0]!.blockMs),
 			...Object.fromEntries(groups),
 			cases: { value: cases.length, unit: "" },
@@ -54,7 +54,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		met: over.length === 0,
 		acceptable: 0.6 * cases[0]!.blockMs <= LIMIT_MS,
 		notes: [
-			`Each figure is the slowest case of its group. Runs per case: ${RUNS} (BLOCKS_RUNS), of which the median counts. Garbage collection on the main thread is included.`,
+			`Each metric is the slowest case of its group. Runs per case: ${RUNS} (BLOCKS_RUNS), of which the median counts. Garbage collection on the main thread is included.`,
 			...over.map(
 				({ blockMs, group, name }) => `Over the target: ${group}, ${name}: ${Math.round(blockMs)} ms.`,
 			),

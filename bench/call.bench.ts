@@ -34,7 +34,7 @@ export async function run({ root, repeats }: BenchContext): Promise<Result> {
 		janusMs ? median(janusMs) / JANUS_MS : 0,
 	];
 	return {
-		figures: {
+		metrics: {
 			join: ms(median(joinMs)),
 			"join, slowest": ms(Math.max(...joinMs)),
 			"pulse to picture": ms(median(errors)),

@@ -1,4 +1,4 @@
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { Unavailable } from "./benchmark.ts";
 import { GENERATOR_BUSY_SHARE, LoadGenerator, type LoadReport, type Pace } from "./load/load-generator.ts";
 import { type Crowd, sensocto } from "./load/subjects.ts";
@@ -130,19 +130,19 @@ function judge(
 	{ allDelivered, crowd, maxCore, peers }: Comparison,
 	subjects: readonly Subject[],
 	samples: Readonly<Record<string, readonly Sample[]>>,
-): Pick<Result, "figures" | "met" | "acceptable" | "notes"> {
+): Pick<Result, "metrics" | "met" | "acceptable" | "notes"> {
 	const of = (name: string, key: keyof Sample): number => median(samples[name]!.map((sample) => sample[key]));
-	const figures: Record<string, Figure> = {};
+	const metrics: Record<string, Metric> = {};
 	const notes: string[] = [];
 	const shares: number[] = [];
 	for (const { name, version } of subjects) {
-		figures[name] = { value: significant(of(name, "usPerDelivery"), 3), unit: "µs/delivery" };
-		figures[`${name} deliveries`] = {
+		metrics[name] = { value: significant(of(name, "usPerDelivery"), 3), unit: "µs/delivery" };
+		metrics[`${name} deliveries`] = {
 			value: significant(of(name, "received") / of(name, "seconds"), 3),
 			unit: "/s",
 		};
-		figures[`${name} p50`] = { value: of(name, "p50"), unit: "ms" };
-		figures[`${name} p99`] = { value: of(name, "p99"), unit: "ms" };
+		metrics[`${name} p50`] = { value: of(name, "p50"), unit: "ms" };
+		metrics[`${name} p99`] = { value: of(name, "p99"), unit: "ms" };
 		const busiest = Math.max(...samples[name]!.map((sample) => sample.cpu));
 		if (busiest > GENERATOR_BUSY_SHARE)
 			notes.push(`${name}: the load generator used ${significant(busiest, 2)} of a core.`);
@@ -150,20 +150,20 @@ function judge(
 		const target = peers.find((peer) => peer.name === name)?.target;
 		if (target === undefined) continue;
 		const ratio = ratioOf(samples[name]!, samples[OURS]!, (sample) => sample.usPerDelivery);
-		figures[`ratio to ${name}`] = ratio;
+		metrics[`ratio to ${name}`] = ratio;
 		shares.push(ratio.value / target);
 	}
-	figures[`${OURS} core`] = { value: significant(of(OURS, "core"), 3), unit: "of a core" };
-	figures[`${OURS} database`] = { value: significant(of(OURS, "databaseCore"), 3), unit: "of a core" };
+	metrics[`${OURS} core`] = { value: significant(of(OURS, "core"), 3), unit: "of a core" };
+	metrics[`${OURS} database`] = { value: significant(of(OURS, "databaseCore"), 3), unit: "of a core" };
 	if (maxCore !== undefined) shares.push(maxCore / of(OURS, "core"));
 	const lost = Math.max(
 		...samples[OURS]!.map(({ allReceived, allSent }) => allSent * crowd.viewers - allReceived),
 	);
-	if (allDelivered) figures[`${OURS} undelivered`] = { value: lost, unit: "" };
+	if (allDelivered) metrics[`${OURS} undelivered`] = { value: lost, unit: "" };
 	const complete = peers.length === subjects.length - 1;
 	const delivered = !(allDelivered && lost !== 0);
 	return {
-		figures,
+		metrics,
 		notes,
 		met: complete && delivered && shares.every((share) => share >= 1),
 		acceptable: delivered && shares.every((share) => share >= ACCEPTABLE),

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { AttentionLevel, BackpressureConfig } from "@sensocto/protocol";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { BudgetPolicy } from "./replay/budget-policy.ts";
 import { type Outcome, simulate, type Workload } from "./replay/plant.ts";
 import {
@@ -82,7 +82,7 @@ function closedLoop(
 	};
 }
 
-function loopFigures(who: string, when: string, means: Means): Record<string, Figure> {
+function loopMetrics(who: string, when: string, means: Means): Record<string, Metric> {
 	const label = (what: string): string => `${what}, ${who}${when}`;
 	return {
 		[label("overloaded")]: { value: significant(100 * means.overloaded, 3), unit: "%" },
@@ -94,7 +94,7 @@ function loopFigures(who: string, when: string, means: Means): Record<string, Fi
 }
 
 /** Breaks down the weighted age for the recorded trace by attention level. */
-function ageFigures(who: string, { ages }: Means): Record<string, Figure> {
+function ageMetrics(who: string, { ages }: Means): Record<string, Metric> {
 	return Object.fromEntries(
 		ages.map(([what, ageMs]) => [
 			`age of values ${what}, ${who}, recorded visitors`,
@@ -104,7 +104,7 @@ function ageFigures(who: string, { ages }: Means): Record<string, Figure> {
 }
 
 /** Returns the extreme results over all combinations of load steps. */
-function spread(who: string, createPolicy: () => BudgetPolicy | StepMultipliers): Record<string, Figure> {
+function spread(who: string, createPolicy: () => BudgetPolicy | StepMultipliers): Record<string, Metric> {
 	const outcomes = FIRST_STEPS.flatMap((first) =>
 		SECOND_STEPS.map((second) => simulate(createPolicy(), twoSteps(SEEDS[0]!, { first, second }))),
 	);
@@ -120,7 +120,7 @@ function spread(who: string, createPolicy: () => BudgetPolicy | StepMultipliers)
 }
 
 /** Returns the closed-loop results of both policies for the target load, a heavier load and the recorded trace. */
-function loops(root: string, defaultLoad: Means): Record<string, Figure> {
+function loops(root: string, defaultLoad: Means): Record<string, Metric> {
 	const trace = readTrace(join(root, TRACE));
 	const multipliers = (): StepMultipliers => new StepMultipliers();
 	const tableSteps = (seed: number): Workload => twoSteps(seed, DEFAULT_STEPS);
@@ -130,26 +130,26 @@ function loops(root: string, defaultLoad: Means): Record<string, Figure> {
 	const [recorded, recordedOther] = [closedLoop(ours, visitors), closedLoop(multipliers, visitors)];
 	const unpaused = closedLoop(() => new UnpausedBudget(), visitors);
 	return {
-		...loopFigures(OURS, "", defaultLoad),
-		...loopFigures(OTHER, "", closedLoop(multipliers, tableSteps)),
-		...loopFigures(OURS, ", heavier second step", closedLoop(ours, heavySteps)),
-		...loopFigures(OTHER, ", heavier second step", closedLoop(multipliers, heavySteps)),
-		...loopFigures(OURS, ", recorded visitors", recorded),
-		...ageFigures(OURS, recorded),
+		...loopMetrics(OURS, "", defaultLoad),
+		...loopMetrics(OTHER, "", closedLoop(multipliers, tableSteps)),
+		...loopMetrics(OURS, ", heavier second step", closedLoop(ours, heavySteps)),
+		...loopMetrics(OTHER, ", heavier second step", closedLoop(multipliers, heavySteps)),
+		...loopMetrics(OURS, ", recorded visitors", recorded),
+		...ageMetrics(OURS, recorded),
 		"weighted age without pauses, budget, recorded visitors": {
 			value: Math.round(unpaused.ageMs),
 			unit: "ms",
 		},
-		...loopFigures(OTHER, ", recorded visitors", recordedOther),
-		...ageFigures(OTHER, recordedOther),
+		...loopMetrics(OTHER, ", recorded visitors", recordedOther),
+		...ageMetrics(OTHER, recordedOther),
 		...spread(OURS, ours),
 		...spread(OTHER, multipliers),
 	};
 }
 
 /** Returns the results of the open-loop comparison of allocations. */
-function shares(focusedMs: number, ageMs: number): Record<string, Figure> {
-	const ageOf = (rates: Rates): Figure => ({
+function shares(focusedMs: number, ageMs: number): Record<string, Metric> {
+	const ageOf = (rates: Rates): Metric => ({
 		value: Math.round(weightedAgeMs(POPULATION, rates)),
 		unit: "ms",
 	});
@@ -175,7 +175,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 	const maxChanges = Math.max(...changes.map((each) => each.ours));
 	const focusedMs = allocatedWindowMs(SENSORS_ON_IDLE_SERVER);
 	const ageMs = weightedAgeMs(POPULATION, allocatedRates(POPULATION, BUDGET));
-	const figures = {
+	const metrics = {
 		...loops(root, defaultLoad),
 		[`load level changes, ${OURS}`]: { value: maxChanges, unit: "/h" },
 		[`load level changes, ${OTHER}`]: {
@@ -184,7 +184,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		},
 		...shares(focusedMs, ageMs),
 	};
-	for (const [what, { unit, value }] of Object.entries(figures)) log(`${what}: ${value} ${unit}`);
+	for (const [what, { unit, value }] of Object.entries(metrics)) log(`${what}: ${value} ${unit}`);
 	const reaches = (share: number): boolean =>
 		defaultLoad.overloaded <= 0.01 / share &&
 		defaultLoad.pushes <= 12_000 / share &&
@@ -193,7 +193,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		focusedMs <= 100 / share &&
 		ageMs <= 345 / share;
 	return {
-		figures,
+		metrics,
 		met: reaches(1),
 		acceptable: reaches(ACCEPTABLE),
 		notes: [

@@ -22,7 +22,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	const worst = Math.max(...results.map(({ worstLiveMs }) => worstLiveMs));
 	const isServed = results.every((result) => result.isServed);
 	return {
-		figures: Object.assign({}, ...results.map(({ figures }) => figures)) as Result["figures"],
+		metrics: Object.assign({}, ...results.map(({ metrics }) => metrics)) as Result["metrics"],
 		met: isServed && worst <= WORST_MS,
 		acceptable: isServed && worst <= WORST_MS / 0.6,
 	};

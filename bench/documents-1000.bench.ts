@@ -30,7 +30,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	const memory = median(bytes);
 	const block = median(blocks);
 	return {
-		figures: {
+		metrics: {
 			"1 000 documents": { value: significant(memory / 1_000_000, 3), unit: "MB" },
 			"longest block": { value: significant(block, 2), unit: "ms" },
 		},

@@ -12,7 +12,7 @@ function result(changed: Partial<ResultFile>): ResultFile {
 		outcome: "missed",
 		met: false,
 		acceptable: true,
-		figures: {},
+		metrics: {},
 		missingPeers: [],
 		notes: [],
 		date: "2026-01-01T00:00:00Z",
@@ -27,7 +27,7 @@ const MISSING = "NATS (nats-server is not installed)";
 
 describe("verdicts", () => {
 	it("fails a result below the threshold with its values, and a benchmark that threw with its message", () => {
-		expect(verdicts(result({ acceptable: false, figures: ratio }))).toEqual([
+		expect(verdicts(result({ acceptable: false, metrics: ratio }))).toEqual([
 			{ name: "fan", verdict: "failed", reason: "below 60 % of the target: ratio to Mosquitto 2" },
 		]);
 		expect(verdicts(result({ outcome: "failed", acceptable: false, notes: ["it broke"] }))).toEqual([
@@ -36,7 +36,7 @@ describe("verdicts", () => {
 	});
 
 	it("passes a result that misses its target but reaches the threshold", () => {
-		expect(verdicts(result({ figures: ratio }))).toEqual([{ name: "fan", verdict: "passed" }]);
+		expect(verdicts(result({ metrics: ratio }))).toEqual([{ name: "fan", verdict: "passed" }]);
 	});
 
 	it("skips a benchmark that cannot be started and gives the reason", () => {
@@ -47,12 +47,12 @@ describe("verdicts", () => {
 
 	it("judges a comparison by the available peers and skips the missing one", () => {
 		const skipped = { name: "fan against a peer", verdict: "skipped", reason: MISSING };
-		expect(verdicts(result({ figures: ratio, missingPeers: [MISSING] }))).toEqual([
+		expect(verdicts(result({ metrics: ratio, missingPeers: [MISSING] }))).toEqual([
 			{ name: "fan", verdict: "passed" },
 			skipped,
 		]);
 		expect(verdicts(result({ missingPeers: [MISSING] }))).toEqual([skipped]);
-		expect(verdicts(result({ figures: ratio, acceptable: false, missingPeers: [MISSING] }))).toMatchObject([
+		expect(verdicts(result({ metrics: ratio, acceptable: false, missingPeers: [MISSING] }))).toMatchObject([
 			{ verdict: "failed" },
 			skipped,
 		]);

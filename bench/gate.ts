@@ -14,21 +14,21 @@ export interface Verdict {
  * A benchmark or peer that could not be started is skipped, with the reason. A comparison whose peers are all missing
  * does not count as passed.
  */
-export function verdicts({ acceptable, figures, missingPeers, name, notes, outcome }: ResultFile): Verdict[] {
+export function verdicts({ acceptable, metrics, missingPeers, name, notes, outcome }: ResultFile): Verdict[] {
 	if (outcome === "unavailable") return [{ name, verdict: "skipped", reason: notes.join(" ") }];
 	if (outcome === "failed") return [{ name, verdict: "failed", reason: notes.join(" ") }];
 	const missing = missingPeers.map(
 		(reason): Verdict => ({ name: `${name} against a peer`, verdict: "skipped", reason }),
 	);
 	if (!acceptable) {
-		const values = Object.entries(figures).map(([figure, { unit, value }]) =>
-			`${figure} ${value} ${unit}`.trim(),
+		const values = Object.entries(metrics).map(([metric, { unit, value }]) =>
+			`${metric} ${value} ${unit}`.trim(),
 		);
 		return [
 			{ name, verdict: "failed", reason: `below 60 % of the target: ${values.join("; ")}` },
 			...missing,
 		];
 	}
-	const compared = Object.keys(figures).some((figure) => figure.startsWith("ratio"));
+	const compared = Object.keys(metrics).some((metric) => metric.startsWith("ratio"));
 	return missing.length > 0 && !compared ? missing : [{ name, verdict: "passed" }, ...missing];
 }

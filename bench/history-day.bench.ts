@@ -68,22 +68,22 @@ export async function run({ log }: BenchContext): Promise<Result> {
 			await timed(temporary, from, "ecg", HOUR_MS, obtain),
 		];
 		log(`${samples} samples, ${maintenance.processed} series-hours`);
-		const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
+		const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
-			figures: {
-				"24 h of the waveform": figure(waveform, "ms"),
-				"24 h of the vector": figure(vector, "ms"),
-				"bytes per sample as written": figure(before / samples, "B"),
-				"bytes per sample merged": figure(after / samples, "B"),
-				"1 h of the waveform, every sample read": figure(hour, "ms"),
-				"24 h of the waveform, from files": figure(fileWaveform, "ms"),
-				"24 h of the vector, from files": figure(fileVector, "ms"),
-				"1 h of the waveform, every sample read, from files": figure(fileHour, "ms"),
-				"bytes per sample in files": figure(files.bytes / samples, "B"),
-				"bytes per sample left in the database": figure(left / samples, "B"),
-				"moving a sample to files, elapsed time": figure((moveMs * 1_000) / samples, "µs"),
-				"maintenance per sample, elapsed time": figure((compactionMs * 1_000) / samples, "µs"),
-				"maintenance per sample, CPU time of this process": figure((used.user + used.system) / samples, "µs"),
+			metrics: {
+				"24 h of the waveform": metric(waveform, "ms"),
+				"24 h of the vector": metric(vector, "ms"),
+				"bytes per sample as written": metric(before / samples, "B"),
+				"bytes per sample merged": metric(after / samples, "B"),
+				"1 h of the waveform, every sample read": metric(hour, "ms"),
+				"24 h of the waveform, from files": metric(fileWaveform, "ms"),
+				"24 h of the vector, from files": metric(fileVector, "ms"),
+				"1 h of the waveform, every sample read, from files": metric(fileHour, "ms"),
+				"bytes per sample in files": metric(files.bytes / samples, "B"),
+				"bytes per sample left in the database": metric(left / samples, "B"),
+				"moving a sample to files, elapsed time": metric((moveMs * 1_000) / samples, "µs"),
+				"maintenance per sample, elapsed time": metric((compactionMs * 1_000) / samples, "µs"),
+				"maintenance per sample, CPU time of this process": metric((used.user + used.system) / samples, "µs"),
 			},
 			met: waveform <= 200 && vector <= 200,
 			acceptable: waveform <= 333 && vector <= 333,

@@ -45,7 +45,7 @@ export async function run({ log, repeats }: BenchContext): Promise<Result> {
 		const ratio = ratioOf(times[`${slowest} days`]!, times["0 days"]!, (time) => time);
 		const isSame = locks.every((count) => count === locks[0]);
 		return {
-			figures: {
+			metrics: {
 				ratio,
 				...Object.fromEntries(
 					DAYS.flatMap((days, index) => [

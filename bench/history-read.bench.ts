@@ -50,7 +50,7 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 		await summarise(temporary);
 		const summarised = await timed(async () => (await reader.read(query))?.v.length ?? 0);
 		return {
-			figures: {
+			metrics: {
 				ratio,
 				chunks: { value: significant(chunks, 3), unit: "ms" },
 				rows: { value: significant(rows, 3), unit: "ms" },

@@ -170,20 +170,20 @@ async function writeRows({ database }: TemporaryDatabase, from: number): Promise
 }
 
 function summarise(chunks: Sample[], rows: Sample[]): Result {
-	const of = (samples: Sample[], figure: keyof Sample) => median(samples.map((sample) => sample[figure]));
+	const of = (samples: Sample[], metric: keyof Sample) => median(samples.map((sample) => sample[metric]));
 	const rate = ratioOf(chunks, rows, (sample) => sample.samplesPerSecond);
 	const size = of(chunks, "bytes") / of(rows, "bytes");
-	const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
+	const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 	return {
-		figures: {
+		metrics: {
 			"rate ratio": rate,
-			"size ratio": figure(size, ""),
-			"chunks, samples/s": figure(of(chunks, "samplesPerSecond"), "1/s"),
-			"rows, samples/s": figure(of(rows, "samplesPerSecond"), "1/s"),
-			"chunks, bytes per sample": figure(of(chunks, "bytes"), "B"),
-			"rows, bytes per sample": figure(of(rows, "bytes"), "B"),
-			"chunks, CPU per sample": figure(of(chunks, "cpuUs"), "µs"),
-			"rows, CPU per sample": figure(of(rows, "cpuUs"), "µs"),
+			"size ratio": metric(size, ""),
+			"chunks, samples/s": metric(of(chunks, "samplesPerSecond"), "1/s"),
+			"rows, samples/s": metric(of(rows, "samplesPerSecond"), "1/s"),
+			"chunks, bytes per sample": metric(of(chunks, "bytes"), "B"),
+			"rows, bytes per sample": metric(of(rows, "bytes"), "B"),
+			"chunks, CPU per sample": metric(of(chunks, "cpuUs"), "µs"),
+			"rows, CPU per sample": metric(of(rows, "cpuUs"), "µs"),
 		},
 		met: rate.value >= 10 && size <= 0.1,
 		acceptable: rate.value >= 6 && size <= 0.1 / 0.6,

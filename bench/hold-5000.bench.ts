@@ -130,7 +130,7 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 		peers.length === ours.length ? ratioOf(ours, peers, (sample) => sample.bytesPerConnection) : undefined;
 	const busiest = Math.max(...[...ours, ...peers].map((sample) => sample.generatorShare));
 	return {
-		figures: {
+		metrics: {
 			Sensocto: { value: significant(own / 1_024), unit: "KiB/connection" },
 			...(ratio && {
 				"Socket.IO": { value: significant(other / 1_024), unit: "KiB/connection" },

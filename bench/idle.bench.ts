@@ -56,7 +56,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	const [wakeUps, cpu] = [of("wakeUps", "/s"), of("percent", "% of a core")];
 	const share = Math.min(TARGETS.wakeUps / wakeUps.value, TARGETS.percent / cpu.value);
 	return {
-		figures: { "wake-ups": wakeUps, "CPU time": cpu, database: of("databasePercent", "% of a core") },
+		metrics: { "wake-ups": wakeUps, "CPU time": cpu, database: of("databasePercent", "% of a core") },
 		met: share >= 1,
 		acceptable: share >= ACCEPTABLE,
 	};

@@ -145,12 +145,12 @@ function writeCsv(folder: string, samples: number, turn: number, rowOf: typeof p
 }
 
 function summarise(formats: Readonly<Record<string, readonly Imported[]>>, large: Imported): Result {
-	const of = (all: readonly Imported[], figure: keyof Imported) => median(all.map((each) => each[figure]));
+	const of = (all: readonly Imported[], metric: keyof Imported) => median(all.map((each) => each[metric]));
 	const slowest = Math.min(...Object.values(formats).map((all) => of(all, "samplesPerSecond")));
 	const memory = large.grownBytes / MB;
 	const rate = (value: number) => ({ value: significant(value, 3), unit: "1/s" });
 	return {
-		figures: {
+		metrics: {
 			...Object.fromEntries(
 				Object.entries(formats).flatMap(([format, all]) => [
 					[`${format}, samples/s`, rate(of(all, "samplesPerSecond"))],

@@ -104,7 +104,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			const of = (key: keyof Visit): number => median(visits.map((visit) => visit[key]));
 			const shares = [of("ms") / TARGET_MS, of("bytes") / TARGET_BYTES];
 			return {
-				figures: {
+				metrics: {
 					"join form shown": { value: significant(of("promptMs"), 3), unit: "ms" },
 					"first live value": { value: significant(of("ms"), 3), unit: "ms" },
 					loaded: { value: significant(of("bytes") / 1_000, 3), unit: "kB gzip" },

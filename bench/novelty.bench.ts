@@ -2,7 +2,7 @@ import { recordedEcg } from "../packages/signals/src/fixtures/recorded-ecg.ts";
 import { RobustNovelty } from "../packages/signals/src/novelty/robust-novelty.ts";
 import { WelfordNovelty } from "../packages/signals/src/novelty/welford-novelty.ts";
 import { SeededRng } from "../packages/testkit/src/index.ts";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { falseAlarms, type MakeMethod, STREAM_NAMES, shift, spikeRecall } from "./novelty/detection.ts";
 import { eventsFound } from "./novelty/events.ts";
 import { type NodeLoad, nodeLoad } from "./novelty/node-load.ts";
@@ -43,7 +43,7 @@ const METHODS: Record<string, MakeMethod> = {
 	Welford: () => new WelfordNovelty(),
 };
 
-const figure = (value: number, unit = ""): Figure => ({ value: significant(value, 3), unit });
+const metric = (value: number, unit = ""): Metric => ({ value: significant(value, 3), unit });
 
 function microsecondsPerStep(make: MakeMethod): number {
 	const rng = new SeededRng(1);
@@ -54,46 +54,46 @@ function microsecondsPerStep(make: MakeMethod): number {
 	return ((performance.now() - started) * 1_000) / STEPS;
 }
 
-function quality(label: string, make: MakeMethod, figures: Record<string, Figure>): boolean {
+function quality(label: string, make: MakeMethod, metrics: Record<string, Metric>): boolean {
 	let met = true;
 	for (const stream of STREAM_NAMES) {
 		const rate = falseAlarms(make, stream, SEEDS);
-		figures[`${label}: false alerts, ${stream}`] = figure(rate, "/h");
+		metrics[`${label}: false alerts, ${stream}`] = metric(rate, "/h");
 		met &&= rate <= (stream === "t3" ? FALSE_ALARMS.heavyTails : FALSE_ALARMS.most);
 	}
 	const recall = spikeRecall(make, "gaussian", EVENT_SEEDS);
 	const lasting = shift(make, "gaussian", EVENT_SEEDS);
-	figures[`${label}: spikes found`] = figure(recall);
-	figures[`${label}: shift found`] = figure(lasting.found);
-	figures[`${label}: shift, median`] = figure(lasting.medianDelayS, "s");
-	figures[`${label}: shift, slowest`] = figure(lasting.slowestS, "s");
-	figures[`${label}: alerts in the hour after a shift`] = figure(lasting.alarms);
+	metrics[`${label}: spikes found`] = metric(recall);
+	metrics[`${label}: shift found`] = metric(lasting.found);
+	metrics[`${label}: shift, median`] = metric(lasting.medianDelayS, "s");
+	metrics[`${label}: shift, slowest`] = metric(lasting.slowestS, "s");
+	metrics[`${label}: alerts in the hour after a shift`] = metric(lasting.alarms);
 	const prompt = lasting.found === 1 && lasting.slowestS <= 10 && lasting.exactlyOnce;
 	return met && recall >= 0.95 && prompt;
 }
 
 /** Measures the detector's known weaknesses. */
-function weakSpots(make: MakeMethod, figures: Record<string, Figure>): void {
-	figures["limitation: 8 sd spikes found in t3"] = figure(spikeRecall(make, "t3", EVENT_SEEDS));
-	figures["limitation: 1 sd shift found, AR(1) .95"] = figure(shift(make, "AR(1) .95", EVENT_SEEDS, 1).found);
-	figures["limitation: 1 sd shift found, gaussian"] = figure(shift(make, "gaussian", EVENT_SEEDS, 1).found);
+function weakSpots(make: MakeMethod, metrics: Record<string, Metric>): void {
+	metrics["limitation: 8 sd spikes found in t3"] = metric(spikeRecall(make, "t3", EVENT_SEEDS));
+	metrics["limitation: 1 sd shift found, AR(1) .95"] = metric(shift(make, "AR(1) .95", EVENT_SEEDS, 1).found);
+	metrics["limitation: 1 sd shift found, gaussian"] = metric(shift(make, "gaussian", EVENT_SEEDS, 1).found);
 }
 
 /** Measures alarms on recorded ECGs. Returns whether the calm ECG stays within the false alarm limit. */
 function recorded(
 	label: string,
 	make: MakeMethod,
-	figures: Record<string, Figure>,
+	metrics: Record<string, Metric>,
 	notes: string[],
 ): boolean {
 	const calm = alarmsPerHour(make, recordedEcg.calm());
-	figures[`${label}: calm ECG`] = figure(calm, "alerts/h");
-	figures[`${label}: ectopic ECG`] = figure(alarmsPerHour(make, recordedEcg.ectopic()), "alerts/h");
+	metrics[`${label}: calm ECG`] = metric(calm, "alerts/h");
+	metrics[`${label}: ectopic ECG`] = metric(alarmsPerHour(make, recordedEcg.ectopic()), "alerts/h");
 	const noisy = { 0: recordedEcg.noise0dB(), 12: recordedEcg.noise12dB() };
 	for (const [decibels, record] of Object.entries(noisy)) {
 		const seconds = noiseDetectionDelayS(make, record);
 		if (seconds === undefined) notes.push(`${label}: electrode noise at ${decibels} dB is not detected.`);
-		else figures[`${label}: noise at ${decibels} dB detected after`] = figure(seconds, "s");
+		else metrics[`${label}: noise at ${decibels} dB detected after`] = metric(seconds, "s");
 	}
 	return calm <= FALSE_ALARMS.most;
 }
@@ -102,45 +102,45 @@ function recorded(
  * Runs built-in scenarios without and then with anomalies. Returns whether the former stay within the false alarm
  * limit.
  */
-async function scenarios({ log }: BenchContext, figures: Record<string, Figure>): Promise<boolean> {
+async function scenarios({ log }: BenchContext, metrics: Record<string, Metric>): Promise<boolean> {
 	let quiet = true;
 	for (const scenario of [...TUNING_SCENARIOS, ...HELD_OUT]) {
 		log(scenario);
 		const rate = await alarmsPerStreamHour(scenario, SCENARIO_HOURS);
 		const label = HELD_OUT.includes(scenario) ? "held-out scenario" : "scenario";
-		figures[`${label} ${scenario}`] = figure(rate, "alerts/stream/h");
+		metrics[`${label} ${scenario}`] = metric(rate, "alerts/stream/h");
 		quiet &&= rate <= FALSE_ALARMS.most;
 	}
 	log("events");
 	const { found, medianS, slowestS } = await eventsFound();
-	figures["events in scenarios detected within a minute"] = figure(found);
-	figures["event detection delay, median"] = figure(medianS, "s");
-	figures["event detection delay, slowest"] = figure(slowestS, "s");
+	metrics["events in scenarios detected within a minute"] = metric(found);
+	metrics["event detection delay, median"] = metric(medianS, "s");
+	metrics["event detection delay, slowest"] = metric(slowestS, "s");
 	return quiet;
 }
 
 export async function run(context: BenchContext): Promise<Result> {
-	const figures: Record<string, Figure> = {};
+	const metrics: Record<string, Metric> = {};
 	const notes: string[] = [];
 	let met = false;
 	for (const [label, make] of Object.entries(METHODS)) {
 		context.log(label);
-		const good = quality(label, make, figures);
-		const calm = recorded(label, make, figures, notes);
+		const good = quality(label, make, metrics);
+		const calm = recorded(label, make, metrics, notes);
 		if (label === "robust") met = good && calm;
 		microsecondsPerStep(make);
 		const cost = median(Array.from({ length: context.repeats }, () => microsecondsPerStep(make)));
-		figures[`${label}: cost`] = figure(cost, "µs/step");
+		metrics[`${label}: cost`] = metric(cost, "µs/step");
 	}
-	weakSpots(METHODS.robust!, figures);
-	met = (await scenarios(context, figures)) && met;
+	weakSpots(METHODS.robust!, metrics);
+	met = (await scenarios(context, metrics)) && met;
 	context.log(`${SENSORS} sensors`);
 	const loads: NodeLoad[] = [];
 	for (let i = 0; i < context.repeats; i++) loads.push(await nodeLoad(SENSORS));
 	const core = median(loads.map((load) => load.core));
-	figures["streams monitored"] = figure(loads[0]!.streams);
-	figures["share of a core"] = figure(100 * core, "%");
-	figures["longest time slice"] = figure(median(loads.map((load) => load.longestMs)), "ms");
+	metrics["streams monitored"] = metric(loads[0]!.streams);
+	metrics["share of a core"] = metric(100 * core, "%");
+	metrics["longest time slice"] = metric(median(loads.map((load) => load.longestMs)), "ms");
 	// CPU usage depends on the machine and on what `npm test` runs concurrently, so it is not gated.
-	return { figures, notes, met: met && core < 0.02, acceptable: met };
+	return { metrics, notes, met: met && core < 0.02, acceptable: met };
 }

@@ -94,7 +94,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	await sleep(2 * SETTLE_MS + repeats * MEASURE_MS);
 	const changes = await Promise.all(pages.map((page) => page.evaluate(() => window.pacerChanges)));
 
-	const figures: Result["figures"] = {};
+	const metrics: Result["metrics"] = {};
 	const medians = (["shown", "heard"] as const).map((output) => {
 		const all = spreads(
 			changes.map((each) => each[output]),
@@ -105,12 +105,12 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		if (all.length === 0) throw new Error(`no change of stage was ${output}`);
 		const label = output === "shown" ? "animation" : "sound";
 		const share = all.filter((ms) => ms <= TARGET_MS).length / all.length;
-		figures[label] = { value: significant(median(all), 3), unit: "ms" };
-		figures[`${label}, changes within 50 ms`] = { value: Math.round(100 * share), unit: "%" };
+		metrics[label] = { value: significant(median(all), 3), unit: "ms" };
+		metrics[`${label}, changes within 50 ms`] = { value: Math.round(100 * share), unit: "%" };
 		return median(all);
 	});
 	return {
-		figures,
+		metrics,
 		met: medians.every((ms) => ms <= TARGET_MS),
 		acceptable: medians.every((ms) => ms <= TARGET_MS / 0.6),
 		notes: ["The browsers have no display or speaker, so the latency of real hardware is not included."],

@@ -12,7 +12,7 @@ import {
 	weekTraffic,
 } from "../apps/server/src/bio/testing/week-traffic.ts";
 import { SeededRng } from "../packages/testkit/src/seeded-rng.ts";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { hourlyMeanOfEvents } from "./hourly-mean-of-events.ts";
 import { median, significant } from "./statistics.ts";
 
@@ -125,10 +125,10 @@ export async function run(context: BenchContext): Promise<Result> {
 	const mse = (rule: Rule): number => median(weeks.map((week) => week.mse[rule]));
 	microsecondsPerMinute();
 	const cost = median(Array.from({ length: context.repeats }, () => microsecondsPerMinute()));
-	const plain = (value: number): Figure => ({ value: significant(value), unit: "" });
+	const plain = (value: number): Metric => ({ value: significant(value), unit: "" });
 	const rules: Rule[] = ["hourly mean of events", "last week", "persistence", "ours"];
 	return {
-		figures: {
+		metrics: {
 			...Object.fromEntries(rules.map((rule) => [`MSE ${rule}`, plain(mse(rule))])),
 			...Object.fromEntries(
 				TRAFFIC_KINDS.map((kind, i) => [

@@ -80,17 +80,17 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			)
 				throw new Error("the report is incomplete");
 		}
-		const of = (figure: keyof (typeof runs)[number]) => median(runs.map((each) => each[figure]));
+		const of = (metric: keyof (typeof runs)[number]) => median(runs.map((each) => each[metric]));
 		const reaches = (share: number): boolean =>
 			share * of("groupSeconds") <= LIMITS.seconds && share * of("blockMs") <= LIMITS.blockMs;
-		const figure = (value: number, unit: string) => ({ value: significant(value, 3), unit });
+		const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
-			figures: {
-				time: figure(of("seconds"), "s"),
-				"time with the synchrony": figure(of("groupSeconds"), "s"),
-				"time of the first request": figure(runs[0]!.seconds, "s"),
-				"CPU time": figure(of("cpuSeconds"), "s"),
-				"longest block": figure(of("blockMs"), "ms"),
+			metrics: {
+				time: metric(of("seconds"), "s"),
+				"time with the synchrony": metric(of("groupSeconds"), "s"),
+				"time of the first request": metric(runs[0]!.seconds, "s"),
+				"CPU time": metric(of("cpuSeconds"), "s"),
+				"longest block": metric(of("blockMs"), "ms"),
 			},
 			met: reaches(1),
 			acceptable: reaches(0.6),

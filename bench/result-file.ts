@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Figure } from "./benchmark.ts";
+import type { Metric } from "./benchmark.ts";
 import type { Machine } from "./machine.ts";
 
 /** Outcome of a run: `unavailable` if the system under test could not be started, `failed` if the run threw. */
@@ -15,7 +15,7 @@ export interface ResultFile {
 	met: boolean;
 	/** Whether the result passes in CI. */
 	acceptable: boolean;
-	figures: Record<string, Figure>;
+	metrics: Record<string, Metric>;
 	missingPeers: readonly string[];
 	notes: readonly string[];
 	/** ISO 8601. */

@@ -112,7 +112,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		const [kill, drain] = [median(samples.kill), median(samples.drain)];
 		const share = Math.min(TARGET_S.SIGKILL / kill, TARGET_S.SIGTERM / drain);
 		return {
-			figures: {
+			metrics: {
 				"after a kill": { value: significant(kill, 3), unit: "s" },
 				"after a drain": { value: significant(drain, 3), unit: "s" },
 			},

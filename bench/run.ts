@@ -46,7 +46,7 @@ async function measure(benchmark: Benchmark, choice: Choice): Promise<ResultFile
 	const machine = describeMachine();
 	const started = performance.now();
 	let outcome: Outcome;
-	let result: Result = { figures: {}, met: false };
+	let result: Result = { metrics: {}, met: false };
 	try {
 		result = await benchmark.run({ ...choice, root, log: (line) => console.error(`  ${line}`) });
 		outcome = result.met ? "met" : "missed";
@@ -62,7 +62,7 @@ async function measure(benchmark: Benchmark, choice: Choice): Promise<ResultFile
 		outcome,
 		met: result.met,
 		acceptable: result.acceptable ?? result.met,
-		figures: result.figures,
+		metrics: result.metrics,
 		missingPeers: result.missingPeers ?? [],
 		notes: result.notes ?? [],
 		date: new Date().toISOString(),

@@ -75,7 +75,10 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 		onChange: () => () => {},
 		ownership: {
 			resource: (id) => ({
-				...{ kind: "sensor", id, owner: "bob", rooms: [] },
+				kind: "sensor",
+				id,
+				owner: "bob",
+				rooms: [],
 				visibility: Number(id.at(-1)) % 4 < 2 ? "public" : "private",
 			}),
 		},
@@ -102,7 +105,7 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 	for (const each of [times, costs]) each.sort((a, b) => a - b);
 	const at = (share: number, of = times): number => of[Math.floor(of.length * share)]!;
 	return {
-		figures: {
+		metrics: {
 			p50: { value: significant(at(0.5), 2), unit: "ms" },
 			p95: { value: significant(at(0.95), 2), unit: "ms" },
 			"p95 of CPU time": { value: significant(at(0.95, costs), 2), unit: "ms" },

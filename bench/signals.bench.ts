@@ -6,7 +6,7 @@ import {
 	recordedEcg,
 } from "../packages/signals/src/fixtures/recorded-ecg.ts";
 import { EcgMonitor } from "../packages/signals/src/index.ts";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "signals";
@@ -18,7 +18,7 @@ export const target =
 /** Number of passes over a recording per measurement. */
 const PASSES = 20;
 
-const share = (value: number): Figure => ({ value: significant(value), unit: "" });
+const share = (value: number): Metric => ({ value: significant(value), unit: "" });
 
 function f1(record: RecordedEcg, untilS = Number.POSITIVE_INFINITY): number {
 	const end = untilS * record.samplingRateHz;
@@ -78,7 +78,7 @@ export async function run(context: BenchContext): Promise<Result> {
 	const right = Math.min(at12.right, at0.right);
 	const knownClean = Math.min(at12.knownClean, at0.knownClean);
 	return {
-		figures: {
+		metrics: {
 			cost: { value: significant(cost, 3), unit: "µs/sample" },
 			"F1 noise-free": share(clean),
 			"F1 at 12 dB": share(noisy),

@@ -67,7 +67,7 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 			log(`start: ${warm[i]!.toFixed(2)} s`);
 		}
 		return {
-			figures: {
+			metrics: {
 				start: { value: significant(median(warm), 3), unit: "s" },
 				"first start": { value: significant(first, 3), unit: "s" },
 			},

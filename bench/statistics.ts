@@ -1,4 +1,4 @@
-import type { Figure } from "./benchmark.ts";
+import type { Metric } from "./benchmark.ts";
 
 /** Returns the median, ignoring NaN values. Returns NaN if there are no values. */
 export function median(values: readonly number[]): number {
@@ -18,7 +18,7 @@ export function ratioOf<Sample>(
 	dividends: readonly Sample[],
 	divisors: readonly Sample[],
 	measure: (sample: Sample) => number,
-): Figure {
+): Metric {
 	return spreadOf(
 		dividends.map((sample, turn) => measure(sample) / measure(divisors[turn]!)),
 		"",
@@ -26,7 +26,7 @@ export function ratioOf<Sample>(
 }
 
 /** Returns the median of the turns' values, with their range. */
-export function spreadOf(values: readonly number[], unit: string): Figure {
+export function spreadOf(values: readonly number[], unit: string): Metric {
 	const range = { min: significant(Math.min(...values), 3), max: significant(Math.max(...values), 3) };
 	return { value: significant(median(values), 3), unit, ...(values.length > 1 && { range }) };
 }

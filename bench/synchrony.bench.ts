@@ -16,7 +16,7 @@ import {
 	watchBelts,
 } from "../packages/signals/src/synchrony/fixtures/breathers.ts";
 import { SeededRng } from "../packages/testkit/src/seeded-rng.ts";
-import type { BenchContext, Figure, Result } from "./benchmark.ts";
+import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "synchrony";
@@ -35,7 +35,7 @@ const PAIRS = 300;
 const STEADY_S = 335;
 const MEMBERS = 10;
 
-const figure = (value: number, unit = ""): Figure => ({ value: significant(value, 3), unit });
+const metric = (value: number, unit = ""): Metric => ({ value: significant(value, 3), unit });
 const random = new SeededRng(9);
 const test = new ShiftTest(() => random.next(), MEMBERS);
 
@@ -258,7 +258,7 @@ export async function run(context: BenchContext): Promise<Result> {
 	const [index, called] = [worst((group) => Math.abs(group.index)), worst((group) => group.called)];
 	const sizes = [...groups].map(([members, group]) => [
 		`${members} strangers in sync`,
-		figure(100 * group.called, "%"),
+		metric(100 * group.called, "%"),
 	]);
 	const met =
 		error <= 8 &&
@@ -269,30 +269,30 @@ export async function run(context: BenchContext): Promise<Result> {
 		together >= 0.9 &&
 		share <= 1;
 	return {
-		figures: {
-			"phase error": figure(error, "° rms"),
-			"strangers' index, worst of 2 to 10": figure(index),
-			"strangers' plain R at 2": figure(groups.get(2)!.rawR),
-			...(Object.fromEntries(sizes) as Record<string, Figure>),
-			"coupled pairs detected": figure(100 * detected, "%"),
-			"pairs coupled for 5 minutes, detected": figure(100 * steady, "%"),
-			"rate constant to 2 %: detected": figure(100 * rigid.found, "%"),
-			"rate constant to 2 %: missed and not flagged as too regular": figure(100 * rigid.unexplained, "%"),
-			"rate constant to 0.5 %: detected": figure(100 * rigidest.found, "%"),
-			"rate constant to 0.5 %: missed and not flagged as too regular": figure(
+		metrics: {
+			"phase error": metric(error, "° rms"),
+			"strangers' index, worst of 2 to 10": metric(index),
+			"strangers' plain R at 2": metric(groups.get(2)!.rawR),
+			...(Object.fromEntries(sizes) as Record<string, Metric>),
+			"coupled pairs detected": metric(100 * detected, "%"),
+			"pairs coupled for 5 minutes, detected": metric(100 * steady, "%"),
+			"rate constant to 2 %: detected": metric(100 * rigid.found, "%"),
+			"rate constant to 2 %: missed and not flagged as too regular": metric(100 * rigid.unexplained, "%"),
+			"rate constant to 0.5 %: detected": metric(100 * rigidest.found, "%"),
+			"rate constant to 0.5 %: missed and not flagged as too regular": metric(
 				100 * rigidest.unexplained,
 				"%",
 			),
-			"same-rate strangers with p ≤ 0.05": figure(100 * wrong.shifted, "%"),
-			"same-rate strangers with p ≤ 0.05, 1 % rate drift": figure(100 * wandering.shifted, "%"),
-			"same-rate strangers with p ≤ 0.05, rotating only 30 s": figure(100 * wrong.rotated, "%"),
-			"phase error of a masked transform": figure(phaseError(masked), "° rms"),
-			"phase locking of strangers": figure(locking.mean),
-			"strangers with phase locking ≥ 0.7": figure(100 * locking.high, "%"),
-			"index of a pair at different rates": figure(alone),
-			"index of that pair after 60 s in phase": figure(together),
-			cost: figure(perMember, "µs/member-second"),
-			"ten people": figure(share, "% of a core"),
+			"same-rate strangers with p ≤ 0.05": metric(100 * wrong.shifted, "%"),
+			"same-rate strangers with p ≤ 0.05, 1 % rate drift": metric(100 * wandering.shifted, "%"),
+			"same-rate strangers with p ≤ 0.05, rotating only 30 s": metric(100 * wrong.rotated, "%"),
+			"phase error of a masked transform": metric(phaseError(masked), "° rms"),
+			"phase locking of strangers": metric(locking.mean),
+			"strangers with phase locking ≥ 0.7": metric(100 * locking.high, "%"),
+			"index of a pair at different rates": metric(alone),
+			"index of that pair after 60 s in phase": metric(together),
+			cost: metric(perMember, "µs/member-second"),
+			"ten people": metric(share, "% of a core"),
 		},
 		met,
 		acceptable:

@@ -1,4 +1,4 @@
-import type { Figure } from "./benchmark.ts";
+import type { Metric } from "./benchmark.ts";
 import type { Headline } from "./headlines.ts";
 import type { ResultFile } from "./result-file.ts";
 
@@ -6,9 +6,9 @@ const spaced = (x: number): string =>
 	Math.abs(x) >= 10_000 ? Math.round(x).toLocaleString("en").replaceAll(",", " ") : String(x);
 
 /** Formats a value with its unit. */
-export const figureText = ({ unit, value }: Figure): string => `${spaced(value)}${unit ? ` ${unit}` : ""}`;
+export const metricText = ({ unit, value }: Metric): string => `${spaced(value)}${unit ? ` ${unit}` : ""}`;
 
-const rangeText = ({ range }: Figure): string =>
+const rangeText = ({ range }: Metric): string =>
 	range ? ` (${spaced(range.min)} to ${spaced(range.max)})` : "";
 
 const row = (cells: readonly string[]): string =>
@@ -24,28 +24,28 @@ function verdict(result: ResultFile): string {
 }
 
 /**
- * Returns one figure of a benchmark.
+ * Returns one metric of a benchmark.
  *
  * @throws Error if the results do not contain it
  */
-export function figureOf(results: readonly ResultFile[], benchmark: string, figure: string): Figure {
-	const found = results.find(({ name }) => name === benchmark)?.figures[figure];
+export function metricOf(results: readonly ResultFile[], benchmark: string, metric: string): Metric {
+	const found = results.find(({ name }) => name === benchmark)?.metrics[metric];
 	if (found === undefined)
-		throw new Error(`bench/results has no figure "${figure}" of the benchmark "${benchmark}"`);
+		throw new Error(`bench/results has no metric "${metric}" of the benchmark "${benchmark}"`);
 	return found;
 }
 
-function headlineCells(results: readonly ResultFile[], { figure, of, peer, target }: Headline) {
-	const found = figureOf(results, of, figure);
+function headlineCells(results: readonly ResultFile[], { metric, of, peer, target }: Headline) {
+	const found = metricOf(results, of, metric);
 	const unit = found.unit === "" && peer !== undefined ? "×" : found.unit;
 	const [sign, limit, isMet] =
 		"atLeast" in target
 			? ["≥", target.atLeast, found.value >= target.atLeast]
 			: ["≤", target.atMost, found.value <= target.atMost];
 	return {
-		result: `**${figureText({ value: found.value, unit })}**${rangeText(found)}`,
+		result: `**${metricText({ value: found.value, unit })}**${rangeText(found)}`,
 		baseline: peer ?? "—",
-		target: `${sign} ${figureText({ value: limit, unit })}${isMet ? "" : ", missed"}`,
+		target: `${sign} ${metricText({ value: limit, unit })}${isMet ? "" : ", missed"}`,
 	};
 }
 
@@ -72,10 +72,10 @@ export function summaryTable(results: readonly ResultFile[], headlines: readonly
 export function detailSections(results: readonly ResultFile[]): string {
 	return results
 		.map((result) => {
-			const { date, description, figures, name, notes, target } = result;
-			const rows = Object.entries(figures).map(([figure, value]) => [
-				figure,
-				figureText(value) + rangeText(value),
+			const { date, description, metrics, name, notes, target } = result;
+			const rows = Object.entries(metrics).map(([metric, value]) => [
+				metric,
+				metricText(value) + rangeText(value),
 			]);
 			const facts =
 				`Target: ${target}. Outcome: ${verdict(result)}, ${date.slice(0, 10)}. ${notes.join(" ")}`.trimEnd();

@@ -48,7 +48,7 @@ export async function run({ root, log }: BenchContext): Promise<Result> {
 			const perFrame = median(use.perFrameMs);
 			log(`${perFrame.toFixed(2)} ms per frame at ${median(use.frames)} frames/s`);
 			return {
-				figures: {
+				metrics: {
 					"main thread": { value: significant(perFrame, 3), unit: "ms/frame" },
 					"busiest second": { value: significant(Math.max(...use.perFrameMs), 3), unit: "ms/frame" },
 					plots: { value: significant(frameMs.p50, 3), unit: "ms/frame" },

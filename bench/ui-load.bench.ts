@@ -51,7 +51,7 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 				scriptBytes / SCRIPT_BYTES,
 			];
 			return {
-				figures: {
+				metrics: {
 					"first reading": { value: significant(median(readings), 3), unit: "ms" },
 					interactive: { value: significant(median(interactive), 3), unit: "ms" },
 					scripts: { value: significant(scriptBytes / 1000, 3), unit: "kB gzip" },

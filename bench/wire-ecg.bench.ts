@@ -40,7 +40,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 				[seen.binary, BYTES_TARGET],
 			].every(([value = Number.NaN, target = 0]) => value <= target / share);
 		return {
-			figures: {
+			metrics: {
 				binary: bytesPerSecond(seen.binary),
 				"JSON rows": bytesPerSecond(seen.rows),
 				"deflated rows": bytesPerSecond(seen.deflated),

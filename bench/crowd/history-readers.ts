@@ -1,4 +1,4 @@
-import type { Figure } from "../benchmark.ts";
+import type { Metric } from "../benchmark.ts";
 import { LiveProbe } from "../load/live-probe.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { median, significant } from "../statistics.ts";
@@ -15,7 +15,7 @@ export interface CrowdResult {
 	worstLiveMs: number;
 	/** Whether every request succeeded. */
 	isServed: boolean;
-	figures: Record<string, Figure>;
+	metrics: Record<string, Metric>;
 }
 
 /** Sends 200 concurrent requests for the last hour of one 25 Hz signal, each with a slightly different range. */
@@ -46,7 +46,7 @@ export async function historyReaders(root: string, repeats: number): Promise<Cro
 		return {
 			worstLiveMs,
 			isServed: refused === 0 && isReady,
-			figures: {
+			metrics: {
 				"history readers: worst /health/live": { value: significant(worstLiveMs, 3), unit: "ms" },
 				"history readers: all served after": { value: significant(median(durations), 3), unit: "ms" },
 				"history readers: rejected": { value: refused, unit: "" },

@@ -55,7 +55,7 @@ export async function manyPages(root: string, repeats: number): Promise<CrowdRes
 		return {
 			worstLiveMs,
 			isServed: true,
-			figures: {
+			metrics: {
 				"many clients: worst /health/live": { value: significant(worstLiveMs, 3), unit: "ms" },
 				"many clients: all connected after": time(pages),
 				"many clients: all lists received after": time(lists),

@@ -68,15 +68,13 @@ async function timeJoin(caller: Caller): Promise<number> {
 /** Sends the beats at which the member's camera flashes, each 200 ms late, as a chest strap does. */
 async function streamHeart(room: CallRoom, caller: Caller): Promise<() => void> {
 	const stream = new SensorStream(room.socket(caller), {
-		...{
-			sensorId: "heart",
-			sensorName: "Heart",
-			sensorType: "belt",
-			connectorId: "belt",
-			connectorName: "Belt",
-			connectorType: "test",
-			provenance: "real" as const,
-		},
+		sensorId: "heart",
+		sensorName: "Heart",
+		sensorType: "belt",
+		connectorId: "belt",
+		connectorName: "Belt",
+		connectorType: "test",
+		provenance: "real" as const,
 		attributes: { rr: { attribute_type: "rr", sampling_rate: 1 } },
 	});
 	await stream.open();

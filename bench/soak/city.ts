@@ -96,7 +96,7 @@ function resultOf(soaked: Soaked, startedAt: number): ResultFile {
 		outcome: met ? "met" : "missed",
 		met,
 		acceptable: met,
-		figures: {
+		metrics: {
 			growth: { value: significant(soaked.growth, 3), unit: "MiB/h" },
 			"resident memory": { value: significant(soaked.rss, 3), unit: "MiB" },
 			heap: { value: significant(soaked.heap, 3), unit: "MiB" },

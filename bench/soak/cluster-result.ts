@@ -1,4 +1,4 @@
-import type { Figure } from "../benchmark.ts";
+import type { Metric } from "../benchmark.ts";
 import type { Machine } from "../machine.ts";
 import type { ResultFile } from "../result-file.ts";
 import { significant } from "../statistics.ts";
@@ -44,7 +44,7 @@ export function isClean(run: ClusterRun): boolean {
 /** Returns the stored form of a run. */
 export function resultOf(run: ClusterRun, machine: Machine, durationMs: number): ResultFile {
 	const met = isClean(run) && run.growth <= MAX_GROWTH;
-	const count = (value: number): Figure => ({ value, unit: "" });
+	const count = (value: number): Metric => ({ value, unit: "" });
 	return {
 		name: "cluster-soak",
 		description: `Runs two nodes for ${run.minutes} minutes with devices, viewers, rooms (${run.roomsPerSecond} created, used and deleted per second), call signalling without media, imports, and a fault every ${run.faultMinutes} minutes. Measures the memory growth of the node that is never restarted, with a forced garbage collection every minute, and counts the resources of both nodes before and after the load`,
@@ -52,7 +52,7 @@ export function resultOf(run: ClusterRun, machine: Machine, durationMs: number):
 		outcome: met ? "met" : "missed",
 		met,
 		acceptable: met,
-		figures: {
+		metrics: {
 			growth: { value: significant(run.growth, 3), unit: "MiB/h" },
 			"heap growth": { value: significant(run.heapGrowth, 3), unit: "MiB/h" },
 			"resident memory": { value: significant(run.rss / MIB, 3), unit: "MiB" },

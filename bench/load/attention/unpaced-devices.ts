@@ -1,4 +1,4 @@
-import type { BenchContext, Figure } from "../../benchmark.ts";
+import type { BenchContext, Metric } from "../../benchmark.ts";
 import { cpuUsedUs, type ProcessUsage, treeUsage } from "../../process-tree.ts";
 import { SensoctoServer } from "../../sensocto-server.ts";
 import { interleave, spreadOf } from "../../statistics.ts";
@@ -12,7 +12,7 @@ const PACE = { mode: "rate", amount: 10 * PUBLISHERS, warmMs: 2_000, measureMs: 
  * Measures devices that ignore `backpressure_config` and send each sample at 10 Hz on their own connection. Returns the
  * CPU time that the server saves when their one viewer does not subscribe to them.
  */
-export async function unpacedDevices({ log, repeats, root }: BenchContext): Promise<Record<string, Figure>> {
+export async function unpacedDevices({ log, repeats, root }: BenchContext): Promise<Record<string, Metric>> {
 	const server = await SensoctoServer.start(root, { RATE_LIMIT: "0", HOST_SENSOR: "false" });
 	const generator = LoadGenerator.build(root);
 	const cores = async (attention: "view" | "none"): Promise<number> => {

@@ -59,18 +59,13 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 	const runUntil = async (untilMs: number) => {
 		while (nowMs < untilMs) await run(1);
 	};
-	return { more, pauses, queries, run, runUntil, upkeep: maintenance };
+	return { more, pauses, queries, run, runUntil, maintenance };
 }
 
 describe("HistoryMaintenance at a busy time of day", () => {
 	it("waits for a quiet period and stops when it ends", async () => {
 		let quiet = false;
-		const {
-			queries,
-			run,
-			runUntil,
-			upkeep: maintenance,
-		} = start(
+		const { queries, run, runUntil, maintenance } = start(
 			() => 0,
 			() => quiet,
 		);
@@ -87,12 +82,7 @@ describe("HistoryMaintenance at a busy time of day", () => {
 	});
 
 	it("waits no longer than the limit, runs until the backlog is empty, then waits again", async () => {
-		const {
-			more,
-			queries,
-			runUntil,
-			upkeep: maintenance,
-		} = start(
+		const { more, queries, runUntil, maintenance } = start(
 			() => 0,
 			() => false,
 		);
@@ -109,11 +99,7 @@ describe("HistoryMaintenance at a busy time of day", () => {
 
 	it("does not restart the wait after a short quiet period that left a backlog", async () => {
 		let quiet = false;
-		const {
-			run,
-			runUntil,
-			upkeep: maintenance,
-		} = start(
+		const { run, runUntil, maintenance } = start(
 			() => 0,
 			() => quiet,
 		);
@@ -133,7 +119,7 @@ describe("HistoryMaintenance's time budget", () => {
 		["minimum", HOURS, HISTORY.maintenanceShare.least],
 		["maximum", 2 * HISTORY.maintenanceShare.fullBacklog, HISTORY.maintenanceShare.most],
 	])("uses its %s share of the time for a backlog of %i hours", async (_, hours, share) => {
-		const { pauses, queries, run, upkeep: maintenance } = start(() => 0, undefined, hours);
+		const { pauses, queries, run, maintenance } = start(() => 0, undefined, hours);
 		while (maintenance.processed === 0) await run(1);
 		const before = { pauses: pauses.length - 1, queries: queries.length };
 		await run(1);

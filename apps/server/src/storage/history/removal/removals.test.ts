@@ -86,7 +86,7 @@ describe.each([
 		// From the middle of the first hour to the middle of the last.
 		const [from, to] = [START + 1_800_000, START + 9_000_000];
 		const removal = await removals().remove(request(id, from, to, "x"));
-		for (const look of ["at once", "after upkeep"]) {
+		for (const look of ["at once", "after maintenance"]) {
 			const left = await read(id);
 			expect(left!.samples, look).toBe(1_080 - 721);
 			expect(left!.dt.some((ms) => left!.t0 + ms >= from && left!.t0 + ms <= to)).toBe(false);

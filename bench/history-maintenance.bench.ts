@@ -12,7 +12,7 @@ import type { BenchContext, Result } from "./benchmark.ts";
 import { processUsage, total, treeUsage } from "./process-tree.ts";
 import { significant } from "./statistics.ts";
 
-export const name = "upkeep-hours";
+export const name = "history-maintenance";
 export const description =
 	"Merges and summarises one hour of 1 000 sensors with four attributes at 1 Hz, sent every ten seconds. The results are extrapolated to 10 000 sensors";
 export const target = "one hour of 10 000 sensors is processed in less than an hour, with ≤ 25 % of a core";
@@ -44,7 +44,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 		const core = (TIMES * (cpu() - cpuBefore)) / 1_000 / HOUR_MS;
 		if (maintenance.processed !== HOURS) throw new Error(`Only ${maintenance.processed} hours were merged.`);
 		return {
-			figures: {
+			metrics: {
 				"10 000 sensors, CPU": { value: significant(100 * core, 3), unit: "% of a core" },
 				"10 000 sensors, with pauses": { value: significant(minutes, 3), unit: "min" },
 				"CPU time per series and hour": {
