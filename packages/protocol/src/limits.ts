@@ -1,3 +1,5 @@
+import { HOUR_MS } from "./time-units.ts";
+
 /**
  * Limits on everything that a remote party can make the server or a client store.
  *
@@ -56,7 +58,7 @@ export const LIMITS = {
 	 */
 	leasesPerViewer: 4096,
 	/** Longest time range of past samples (the seed) that a viewer may request when it subscribes: one hour. */
-	seedMs: 3_600_000,
+	seedMs: HOUR_MS,
 	/** Maximum number of measurements that a client buffers while offline. */
 	offlineMeasurements: 10_000,
 	/** Maximum number of points in one history response. */

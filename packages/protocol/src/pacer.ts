@@ -1,3 +1,5 @@
+import { DAY_MS, HOUR_MS } from "./time-units.ts";
+
 /** Relative lengths of the stages of a breath. */
 export interface BreathRatio {
 	readonly inhale: number;
@@ -61,8 +63,8 @@ export type PacerRequest =
 export const PACER_LIMITS = {
 	rate: [2, 30],
 	from_rate: [2, 30],
-	ramp_ms: [0, 3_600_000],
-	duration_ms: [1, 86_400_000],
+	ramp_ms: [0, HOUR_MS],
+	duration_ms: [1, DAY_MS],
 	inhale: [1, 20],
 	hold: [0, 20],
 	exhale: [1, 20],

@@ -1,8 +1,9 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import type { BioStates } from "../storage/bio/bio-state-store.ts";
 
 /** Interval between saves, in ms. An abrupt exit loses at most this much learning. */
-const SAVE_MS = 3_600_000;
+const SAVE_MS = HOUR_MS;
 
 /** Delay before a failed load is retried, in ms. */
 const RETRY_MS = 60_000;

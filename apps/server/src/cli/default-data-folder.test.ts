@@ -3,7 +3,7 @@ import { defaultDataFolder } from "./default-data-folder.ts";
 
 const here = { env: {}, platform: "linux", home: "/home/ada" } as const;
 
-describe.skipIf(process.platform === "win32")("usualDataFolder", () => {
+describe.skipIf(process.platform === "win32")("defaultDataFolder", () => {
 	it("is .data of the current folder in a checkout", () => {
 		const program = "/home/ada/sensocto/apps/server/src/cli";
 		expect(defaultDataFolder({ ...here, program, current: "/home/ada/sensocto" })).toBe(

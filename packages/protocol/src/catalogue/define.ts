@@ -1,7 +1,8 @@
+import { DAY_MS } from "../time-units.ts";
 import type { AttributeType, Field } from "./attribute-type.ts";
 
 /** Expected interval of event attributes: up to a day without samples is normal. */
-export const EVENT_INTERVAL_MS = 86_400_000;
+export const EVENT_INTERVAL_MS = DAY_MS;
 
 /** Options of a type definition. Omitted options get the default for the type's shape. */
 export type Options = Partial<Omit<AttributeType, "type" | "title" | "unit" | "shape" | "fields">>;

@@ -1,3 +1,4 @@
+import { DAY_MS } from "../time-units.ts";
 import type { AttributeType } from "./attribute-type.ts";
 import { type Options, scalar, vector } from "./define.ts";
 
@@ -154,7 +155,7 @@ export const HEALTH: readonly AttributeType[] = [
 	}),
 	scalar("body_location", "Body location", null, {
 		digits: 0,
-		intervalMs: 86_400_000,
+		intervalMs: DAY_MS,
 		states: ["other", "chest", "wrist", "finger", "hand", "ear lobe", "foot"],
 		tile: "text",
 	}),

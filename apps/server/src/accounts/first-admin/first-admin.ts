@@ -1,4 +1,4 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -8,7 +8,7 @@ import { createConfirmedAccount, type NewAccount } from "../users/confirmed-acco
 import type { PasswordHashing } from "../users/password-hashing.ts";
 
 /** Lifetime of an invitation, in ms. */
-const INVITATION_MS = 86_400_000;
+const INVITATION_MS = DAY_MS;
 
 const PURPOSE = "first_admin";
 

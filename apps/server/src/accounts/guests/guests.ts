@@ -1,5 +1,5 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Guest } from "../../policy/identity.ts";
 import { GUEST_ID_PREFIX } from "../../policy/identity.ts";
@@ -168,7 +168,7 @@ export class Guests {
 		const entry = this.#entries.get(id);
 		if (entry === undefined) return undefined;
 		const { rememberDays = REMEMBER_DAYS } = this.#limits;
-		const idleMs = entry.guest.isRemembered ? rememberDays * 86_400_000 : GUEST_IDLE_MS;
+		const idleMs = entry.guest.isRemembered ? rememberDays * DAY_MS : GUEST_IDLE_MS;
 		return this.#clock.now() - entry.seen <= idleMs ? entry : undefined;
 	}
 

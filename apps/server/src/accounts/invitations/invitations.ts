@@ -1,4 +1,4 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { SignupMode } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseAccess, DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -9,7 +9,7 @@ import { createConfirmedAccount, type NewAccount } from "../users/confirmed-acco
 import type { PasswordHashing } from "../users/password-hashing.ts";
 
 /** Lifetime of an invitation, in ms. */
-const LIFETIME_MS = 7 * 86_400_000;
+const LIFETIME_MS = 7 * DAY_MS;
 
 const PURPOSE = "invitation";
 

@@ -1,4 +1,4 @@
-import { BoundedMap } from "@sensocto/protocol";
+import { BoundedMap, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Release } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
 import type { TokenStore } from "./token-store.ts";
@@ -10,7 +10,7 @@ const CACHE_MS = 2_000;
 const MAX_CACHED = 10_000;
 
 /** Time after its last use for which a token is recent, and time for which it waits for the database, in ms. */
-const RECENT_MS = 2 * 3_600_000;
+const RECENT_MS = 2 * HOUR_MS;
 const WAIT_MS = 1_000;
 
 /**

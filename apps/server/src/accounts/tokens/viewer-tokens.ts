@@ -1,4 +1,5 @@
 import { createHmac, hash, timingSafeEqual } from "node:crypto";
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Person } from "../../policy/identity.ts";
@@ -21,7 +22,7 @@ export interface ViewerClaims {
 }
 
 /** Lifetime of a viewer token, in ms. */
-export const VIEWER_TOKEN_MS = 3_600_000;
+export const VIEWER_TOKEN_MS = HOUR_MS;
 
 const claimsSchema = z.object({
 	viewId: z.string(),

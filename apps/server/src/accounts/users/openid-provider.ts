@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { isRecord, SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, isRecord, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { createRemoteJWKSet } from "jose";
 import type { Logger } from "pino";
@@ -27,7 +27,7 @@ const CLIENT_METHODS = ["client_secret_basic", "client_secret_post"];
 
 const REQUEST_TIMEOUT_MS = 5_000;
 const TOKEN_TIMEOUT_MS = 15_000;
-const REFRESH_MS = 3_600_000;
+const REFRESH_MS = HOUR_MS;
 const CLOCK_TOLERANCE_S = 60;
 
 /** Provider metadata, as in OpenID Connect Discovery 1.0, section 3. */

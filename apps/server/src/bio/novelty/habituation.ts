@@ -1,10 +1,10 @@
-import { backoffMs } from "@sensocto/protocol";
+import { backoffMs, HOUR_MS } from "@sensocto/protocol";
 
 /** Suppression period after the first alarm of a kind, and its maximum, in ms. */
 const QUIET = { firstMs: 30_000, maxMs: 900_000 };
 
 /** Time without an alarm after which the suppression period resets, in ms. */
-const FORGET_MS = 3_600_000;
+const FORGET_MS = HOUR_MS;
 
 /** An alarm bypasses the extended suppression if its score is this many times the highest one reported so far. */
 const BYPASS_FACTOR = 1.5;

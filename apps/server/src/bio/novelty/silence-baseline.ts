@@ -1,3 +1,5 @@
+import { DAY_MS } from "@sensocto/protocol";
+
 /** A silence is reported if it is more than this many times as long as the typical one. */
 const LONGER = 2;
 
@@ -5,7 +7,7 @@ const LONGER = 2;
 const GAIN = 0.25;
 
 /** Time without a silence after which the learned duration resets, in ms. */
-const FORGET_MS = 86_400_000;
+const FORGET_MS = DAY_MS;
 
 /**
  * Learns the typical duration of an attribute's silences, e.g. when glasses are taken off or a belt loses contact.

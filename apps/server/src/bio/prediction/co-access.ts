@@ -1,4 +1,4 @@
-import { BoundedMap, roundTo } from "@sensocto/protocol";
+import { BoundedMap, DAY_MS, roundTo } from "@sensocto/protocol";
 
 /** Limits for the statistics on which sensors users view in succession. */
 export const CO_ACCESS = {
@@ -15,7 +15,7 @@ export const CO_ACCESS = {
 	/** Maximum time between two focuses that count as a pair, in ms. */
 	withinMs: 60_000,
 	/** Half-life of an observation, in ms. */
-	halfLifeMs: 7 * 86_400_000,
+	halfLifeMs: 7 * DAY_MS,
 	/** Minimum `lift` and `support` of a {@link Companion}, and the maximum number of companions returned. */
 	companion: { lift: 2, support: 5, count: 5 },
 } as const;

@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { DecisionLog } from "../decision-log.ts";
 import type { InterestForecast } from "../wires.ts";
 import { HORIZON_MS } from "./interest-forecaster.ts";
@@ -8,7 +9,7 @@ import type { ModelledSensor } from "./modelled-sensors.ts";
 export const MAX_FORECASTS = 200;
 
 /** Interval at which an unchanged forecast is resent, in ms. Consumers expire forecasts that are not renewed. */
-const RENEWED_MS = 3_600_000;
+const RENEWED_MS = HOUR_MS;
 
 export interface ForecastBookOptions {
 	readonly decisions: DecisionLog;

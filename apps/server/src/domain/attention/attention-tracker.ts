@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { InterestForecast, LoadReading, NoveltyAlarm, Wires } from "../../bio/wires.ts";
 import { everyWhile, IDLE_TICK_MS } from "../../infrastructure/idle-timers.ts";
@@ -5,7 +6,7 @@ import type { AttentionTable } from "./attention-table.ts";
 import { WHEEL_TICK_MS } from "./timer-wheel.ts";
 
 /** How long a forecast adds weight unless it is renewed, in ms. */
-export const FORECAST_TTL_MS = 6 * 3_600_000;
+export const FORECAST_TTL_MS = 6 * HOUR_MS;
 
 /**
  * Expires grace periods, unresponsive viewers and granted leases, and publishes attention changes to the adaptive layer.

@@ -1,4 +1,4 @@
-import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -15,7 +15,7 @@ import type { RoomJoinRequestsTable } from "./tables.ts";
 const MAX_REQUESTS = 100;
 
 /** Lifetime of a request, and the time for which a declined person cannot ask again, in ms. */
-const [REQUEST_MS, DECLINED_MS] = [3_600_000, 60_000];
+const [REQUEST_MS, DECLINED_MS] = [HOUR_MS, 60_000];
 
 /** Interval for deleting expired requests, in ms. */
 const SWEEP_MS = 60_000;

@@ -1,9 +1,10 @@
+import { DAY_MS } from "@sensocto/protocol";
 import { z } from "zod";
 import { flag, integer } from "../../setting-kinds.ts";
 
 /** Settings for the grace period, visibility and ids of sensors. */
 export const sensorSettings = {
-	SENSOR_GRACE_MS: integer(0, 86_400_000)
+	SENSOR_GRACE_MS: integer(0, DAY_MS)
 		.default(120_000)
 		.describe("How long a sensor without a connection stays online, in ms."),
 	SENSOR_UNOWNED_VISIBILITY: z

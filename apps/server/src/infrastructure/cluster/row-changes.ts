@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { coalesce } from "../coalesce.ts";
@@ -12,7 +13,7 @@ import type { Peers } from "./peers.ts";
 const POLL_MS = 500;
 /** Longest time that a request waits for other nodes to reload, in ms. */
 const SYNC_MS = 1_000;
-const PURGE_MS = 3_600_000;
+const PURGE_MS = HOUR_MS;
 
 /** Reloads cached rows from the database. It must be idempotent, and treat a missing row as deleted. */
 type Reload = (keys: readonly string[]) => Promise<unknown>;

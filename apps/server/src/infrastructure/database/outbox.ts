@@ -1,3 +1,4 @@
+import { DAY_MS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import { type Insertable, type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "./database.ts";
@@ -26,7 +27,7 @@ const OVERLAP_MS = 10_000;
 const BATCH = 500;
 
 /** Retention of events, in ms. A server that was disconnected for longer must restart. */
-const RETENTION_MS = 86_400_000;
+const RETENTION_MS = DAY_MS;
 
 /**
  * A transactional outbox: each event is stored in the same transaction as its change, so no event is lost.

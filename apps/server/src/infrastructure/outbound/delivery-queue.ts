@@ -1,4 +1,4 @@
-import { backoffMs } from "@sensocto/protocol";
+import { backoffMs, DAY_MS } from "@sensocto/protocol";
 import type { Release, Scope } from "@sensocto/supervision";
 import { coalesce } from "../coalesce.ts";
 import { uuidV7 } from "../database/uuid-v7.ts";
@@ -8,7 +8,7 @@ import { PermanentFailure } from "./permanent-failure.ts";
 const RETRY = { firstMs: 1_000, maxMs: 300_000 };
 
 /** A message that is still undelivered after this long fails, in ms. */
-const MAX_AGE_MS = 86_400_000;
+const MAX_AGE_MS = DAY_MS;
 
 /** Maximum length of a lane, so that one unreachable recipient cannot fill the disk. */
 const MAX_PER_LANE = 100;

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { DAY_MS } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
 import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { ViewerMetrics } from "./viewer-metrics.ts";
 
 /** Sampling interval of the event-loop lag in ms: while the metrics are scraped, and before the first scrape. */
 const LAG_SAMPLE_MS = 10;
-const UNSCRAPED_MS = 86_400_000;
+const UNSCRAPED_MS = DAY_MS;
 
 /**
  * Metrics of the process, for `/metrics`.

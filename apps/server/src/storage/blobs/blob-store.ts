@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -8,7 +8,7 @@ import type { MarkedStore } from "./shared/shared-storage.ts";
 import { bindStore, NOT_ADOPTED } from "./store-binding.ts";
 
 /** Time that an unreferenced file is kept, in ms. */
-const GRACE_MS = 24 * 3_600_000;
+const GRACE_MS = DAY_MS;
 /** Number of files per database query. */
 const BATCH = 1_000;
 /** `unreferenced_at` of a row that only remains until its file is deleted from shared storage. */

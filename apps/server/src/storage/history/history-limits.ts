@@ -1,4 +1,5 @@
 import { availableParallelism } from "node:os";
+import { HOUR_MS } from "@sensocto/protocol";
 
 /** Limits and timing of the history writer and reader. */
 export const HISTORY = {
@@ -76,11 +77,11 @@ export const HISTORY = {
 	/** Delay after an import's last samples before maintenance resumes, in ms. Another file often follows. */
 	maintenanceAfterImportMs: 10_000,
 	/** Maximum time maintenance waits for a quiet time of day, in ms. It then runs until the backlog is empty. */
-	maintenanceDeferMs: 6 * 3_600_000,
+	maintenanceDeferMs: 6 * HOUR_MS,
 	/** Interval between checks for expired samples, in ms. */
-	retentionMs: 3_600_000,
+	retentionMs: HOUR_MS,
 	/** Interval between checks for days to move into files, in ms, and the fraction of time that moving may take. */
-	moveMs: 3_600_000,
+	moveMs: HOUR_MS,
 	moveShare: 0.25,
 	/** Days of inactivity after which rows of writers, device sessions, spill files and learned sensor state are deleted. */
 	inactiveDays: { writers: 7, sessions: 30, spills: 90, learned: 30 },

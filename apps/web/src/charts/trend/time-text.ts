@@ -1,3 +1,4 @@
+import { DAY_MS } from "@sensocto/protocol";
 import { dateText } from "../../text/date-text.ts";
 import { perLocale } from "../../text/per-locale.ts";
 
@@ -13,7 +14,7 @@ export function tickText(timeMs: number, stepMs: number): string {
 	if (stepMs < 60_000) return toSecond().format(timeMs);
 	const at = new Date(timeMs);
 	const isMidnight = at.getHours() === 0 && at.getMinutes() === 0;
-	return (isMidnight || stepMs >= 86_400_000 ? day() : toMinute()).format(timeMs);
+	return (isMidnight || stepMs >= DAY_MS ? day() : toMinute()).format(timeMs);
 }
 
 /** Formats a time to the millisecond, for a readout. Includes the date unless it is today. */

@@ -1,7 +1,7 @@
-import { DAY_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 
 /** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h. Zooming gives other lengths. */
-export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, 3_600_000, DAY_MS];
+export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, HOUR_MS, DAY_MS];
 
 /** Zoom limits: the minimum and maximum window length. */
 export const MIN_WINDOW_MS = 1_000;
@@ -19,5 +19,5 @@ export function defaultWindow(intervalsMs: readonly number[]): number {
 	if (fastest <= 2_000) return 60_000;
 	// Events have no rate, and report an interval of one day.
 	if (fastest > 90_000 && fastest < DAY_MS) return DAY_MS;
-	return fastest <= 10_000 ? 300_000 : 3_600_000;
+	return fastest <= 10_000 ? 300_000 : HOUR_MS;
 }

@@ -1,9 +1,11 @@
 <script lang="ts" module>
+import { HOUR_MS } from "@sensocto/protocol";
+
 /** Maximum number of tracks on the map. More would be hard to distinguish. */
 export const MAX_TRACKS = 60;
 
 /** Duration of the trail shown on the map. */
-export const TRAIL_MS = 3_600_000;
+export const TRAIL_MS = HOUR_MS;
 </script>
 
 <script lang="ts">

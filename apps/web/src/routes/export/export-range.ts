@@ -1,3 +1,5 @@
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+
 /** Labels of the exportable time ranges. */
 export const EXPORT_RANGES = {
 	all: "all stored data",
@@ -17,7 +19,7 @@ export interface ExportChoice {
 	readonly to: string;
 }
 
-const LENGTH_MS: Partial<Record<ExportRangeKind, number>> = { hour: 3_600_000, day: 86_400_000 };
+const LENGTH_MS: Partial<Record<ExportRangeKind, number>> = { hour: HOUR_MS, day: DAY_MS };
 
 /** Returns the selected range in server time (ms): empty for all data, undefined for an incomplete selection. */
 export function exportRange(

@@ -1,4 +1,10 @@
-import { type AttentionLevel, BACKPRESSURE, type DeliveryLoad, type SensorSummary } from "@sensocto/protocol";
+import {
+	type AttentionLevel,
+	BACKPRESSURE,
+	DAY_MS,
+	type DeliveryLoad,
+	type SensorSummary,
+} from "@sensocto/protocol";
 import { sparesBattery } from "../../stores/device-battery.ts";
 import { busyText } from "../../stores/streams/delivery-text.ts";
 import { duration } from "../../text/duration.ts";
@@ -28,7 +34,7 @@ export function sendRateText(
 /** Clock offsets below this are measurement noise, in ms. */
 const CLOCK_TOLERANCE_MS = 50;
 
-const YEAR_MS = 365 * 86_400_000;
+const YEAR_MS = 365 * DAY_MS;
 
 /** Describes the offset between device and server clocks. `setMs` is the correction added to the device's times. */
 export function clockOffsetText(offsetMs: number | null, setMs: number | null = null): string {

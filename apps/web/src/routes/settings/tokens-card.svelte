@@ -1,4 +1,5 @@
 <script lang="ts">
+import { DAY_MS } from "@sensocto/protocol";
 import { accountApi, type TokenEntry } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
@@ -10,7 +11,7 @@ let name = $state("");
 let days = $state<number | null>(90);
 let made = $state("");
 
-const WARNING_MS = 3 * 86_400_000;
+const WARNING_MS = 3 * DAY_MS;
 const msLeft = ({ expires_at }: TokenEntry): number => new Date(expires_at).getTime() - Date.now();
 const neverExpires = ({ expires_at }: TokenEntry): boolean => new Date(expires_at).getUTCFullYear() === 9999;
 

@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { preferences } from "../account/user-preferences.ts";
 import { session } from "../session.svelte.ts";
 
@@ -11,7 +12,7 @@ const DEFAULT_WINDOW_MS = 10_000;
 export const MEMORY_MS = 300_000;
 
 /** Time span of the server's in-memory buffer, which seeds live plots, in ms. */
-export const REACH_MS = 3_600_000;
+export const REACH_MS = HOUR_MS;
 
 /** Controls that use the space bar themselves. */
 const SPACE_KEY_TARGETS = "input, textarea, select, button, summary, [contenteditable], dialog";

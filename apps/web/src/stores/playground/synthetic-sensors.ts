@@ -3,6 +3,7 @@ import {
 	type AttributeType,
 	CATALOGUE,
 	findAttributeType,
+	HOUR_MS,
 	present,
 	type SensorSummary,
 } from "@sensocto/protocol";
@@ -74,7 +75,7 @@ function sensor(
 		provenance: "simulated",
 		source: null,
 		status: "online",
-		online_since: PLAYGROUND_START - 3_600_000,
+		online_since: PLAYGROUND_START - HOUR_MS,
 		last_seen_at: PLAYGROUND_START,
 		attention_level: "high",
 		window_ms: 0,

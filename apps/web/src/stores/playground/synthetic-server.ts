@@ -2,6 +2,7 @@ import {
 	type AttributeType,
 	attributeType,
 	ByteWriter,
+	DAY_MS,
 	decodeFrame,
 	encodeBinaryPush,
 	encodeFrame,
@@ -20,7 +21,7 @@ import { stepOf, syntheticNumbers, syntheticStructured } from "./synthetic-signa
 import { syntheticSynchrony } from "./synthetic-synchrony.ts";
 
 /** Time of sample number 0, which is earlier than any time a client requests. */
-const FIRST_AT = PLAYGROUND_START - 86_400_000;
+const FIRST_AT = PLAYGROUND_START - DAY_MS;
 
 /** Interval between synchrony updates. */
 const SYNCHRONY_MS = 500;

@@ -1,6 +1,8 @@
+import { HOUR_MS } from "@sensocto/protocol";
+
 /** Time zone offsets differ by multiples of `ZONE_MS`, and by at most `ZONES_MS`. */
 const ZONE_MS = 900_000;
-const ZONES_MS = 26 * 3_600_000;
+const ZONES_MS = 26 * HOUR_MS;
 
 /** How close a frame's timestamp must be to the current time in some time zone, in ms. */
 const NEAR_MS = 2_000;

@@ -1,7 +1,8 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** Length of the range if a request has no start, in ms. */
-const DEFAULT_SPAN_MS = 3_600_000;
+const DEFAULT_SPAN_MS = HOUR_MS;
 
 /** Clock offsets below this are treated as zero, in ms. */
 const TOLERANCE_MS = 2_000;

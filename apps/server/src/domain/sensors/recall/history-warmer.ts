@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { SeedWarmer } from "../../../bio/predictive-load-balancer.ts";
 import type { Registry } from "../../../registry/registry.ts";
@@ -12,7 +13,7 @@ export interface HistoryWarmerContext {
 }
 
 /** Length of the time range that a sensor's chart view (lens) shows initially, in ms. */
-const RANGE_MS = 3_600_000;
+const RANGE_MS = HOUR_MS;
 
 /** Minimum time before a sensor is prefetched again, in ms. */
 const WARM_MS = 600_000;

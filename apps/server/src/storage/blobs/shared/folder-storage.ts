@@ -2,12 +2,13 @@ import { createReadStream } from "node:fs";
 import { glob, open, realpath, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { Readable } from "node:stream";
+import { DAY_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Blob, BlobFiles } from "../blob-files.ts";
 import type { SharedStorage } from "./shared-storage.ts";
 
 /** Age at which an incomplete file can no longer belong to a running upload of another node, in ms. */
-const ABANDONED_MS = 24 * 3_600_000;
+const ABANDONED_MS = DAY_MS;
 
 /** Dependencies of {@link FolderStorage}. */
 export interface FolderStorageOptions {

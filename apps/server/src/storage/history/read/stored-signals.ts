@@ -1,4 +1,5 @@
 import type { BeatCorrection } from "@sensocto/formats";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { HistoryReader } from "./history-reader.ts";
 import { readEvery } from "./read-range.ts";
 import { SeriesChunks } from "./series-chunks.ts";
@@ -25,8 +26,8 @@ export interface StoredPage {
 }
 
 /** Maximum duration of one page, in ms. The first page covers at most an hour. */
-const MAX_PAGE_MS = 30 * 86_400_000;
-const MAX_FIRST_PAGE_MS = 3_600_000;
+const MAX_PAGE_MS = 30 * DAY_MS;
+const MAX_FIRST_PAGE_MS = HOUR_MS;
 /** Minimum duration of one page, in ms. Chunks are not split more finely than this. */
 const MIN_PAGE_MS = 60_000;
 

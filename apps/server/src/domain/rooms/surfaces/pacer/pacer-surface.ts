@@ -2,6 +2,7 @@ import {
 	BREATH_STAGES,
 	type BreathRatio,
 	breathFraction,
+	HOUR_MS,
 	isRecord,
 	PACER_LIMITS,
 	type PacerRequest,
@@ -22,7 +23,7 @@ const INITIAL: SharedPacer = { rate: 6, ratio: { inhale: 4, hold: 0, exhale: 6 }
 const LEAD_MS = 1_000;
 
 /** Default duration in ms. A pacer that the host forgets to stop must not be running at the next meeting. */
-const DURATION_MS = 3_600_000;
+const DURATION_MS = HOUR_MS;
 
 /**
  * A room's breathing pacer.
