@@ -10,6 +10,7 @@ import type { FileSource, ReadFile } from "./recording.ts";
 import { isEmpatica, readEmpatica } from "./table/read-empatica.ts";
 import { isLabChart, readLabChart } from "./table/read-labchart.ts";
 import { readTable } from "./table/read-table.ts";
+import { columnOfRow } from "./table/single-row.ts";
 import { vendorHeaderOf } from "./table/vendor-headers.ts";
 import { isBinary, linesOf, textOf, unknownBinary } from "./text-stream.ts";
 import { unreadable } from "./unreadable.ts";
@@ -92,19 +93,27 @@ export async function detectFormat(file: FileSource, bytes: Uint8Array, hasRate:
 	if (/^\s*</.test(text)) return xmlFormat(file, text);
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];
-	return tableFormat(lines, hasRate);
+	const column = columnOfRow(file, lines);
+	if (column === undefined) return tableFormat(file, lines, hasRate);
+	const [name, read] = await generatedFormat(column, hasRate);
+	return [name, (_, reading) => read(column, reading)];
 }
 
 /** Detects the format of a tab-separated table that was generated from a sheet or from JSON. */
 export async function generatedFormat(file: FileSource, hasRate: boolean): Promise<Format> {
-	return tableFormat(await firstLines(file), hasRate, "\t");
+	return tableFormat(file, await firstLines(file), hasRate, "\t");
 }
 
-function tableFormat(lines: readonly string[], hasRate: boolean, separator?: string): Format {
+function tableFormat(
+	{ name }: FileSource,
+	lines: readonly string[],
+	hasRate: boolean,
+	separator?: string,
+): Format {
 	if (isLabChart(lines)) return ["LabChart", readLabChart];
 	const vendor = vendorHeaderOf(lines);
 	if (vendor !== undefined) return [vendor.format, (file, reading) => readTable(file, reading, vendor)];
-	const layout = hasRate ? undefined : rrLayoutOf(lines);
+	const layout = hasRate ? undefined : rrLayoutOf(lines, name);
 	if (layout !== undefined) return ["RR intervals", (file, reading) => readRr(file, reading, layout)];
 	return ["Table", (file, reading) => readTable(file, reading, separator === undefined ? {} : { separator })];
 }

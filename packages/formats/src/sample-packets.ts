@@ -49,8 +49,13 @@ export async function* unpacked(blocks: AsyncIterable<SampleBlock>, file: string
 /** Returns the sample interval in ms, NaN if there are no packets, or 0 for beat intervals, which end at the timestamp. */
 function stepOf({ signal, times, values }: SampleBlock, file: string, reading: Reading): number {
 	const lengths = Array.from(values.slice(0, 100), (value) => numbersOf(value).length);
-	if (signal.type !== undefined || !lengths.some(Boolean)) return Number.NaN;
 	const { name } = signal;
+	if (signal.type === undefined && typeof values[0] === "string" && /^\[\s*[{[]/.test(values[0]))
+		reading.note(
+			"layout_assumed",
+			phrase`${file}: the nested lists in "${name}" were stored as text, not as samples.`,
+		);
+	if (signal.type !== undefined || !lengths.some(Boolean)) return Number.NaN;
 	if (BEAT_NAME.test(name)) return 0;
 	// A short list can be the components of one sample, such as a quaternion.
 	const isWave = typicalInterval(lengths) > 4 && guessSignalType(signal) !== undefined;

@@ -19,13 +19,23 @@ function contradicts(name: string, values: Float64Array): boolean {
 	return typical < plausible[0] || typical > plausible[1];
 }
 
+const stemOf = (file: string): string => file.replace(/^.*\/|\.[^.]*$/g, "");
+
+/** Returns the type of waveform that the name of a file denotes. Unlike a column name, it often has further words. */
+export function waveformOfFile(file: string, rateHz: number | null = null): string | undefined {
+	const name = stemOf(file);
+	if (/(?<![a-z])(?:rri|nni?|ppi)(?![a-z])/i.test(name)) return undefined;
+	const guess = (text: string) => guessSignalType({ name: text, rateHz, unit: null });
+	return guess(name) ?? guess(name.replace(/^.*(?=pulse)/i, ""));
+}
+
 /** Guesses the type of a signal from the name of its file. Ascending values are sample numbers or times. */
 function typeOfFile(file: string, values: Float64Array, rateHz: number | null): string | undefined {
 	if (values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length)
 		return undefined;
-	const name = file.replace(/^.*\/|\.[^.]*$/g, "");
+	const name = stemOf(file);
 	const isHeartRate = /heart.?rate|(?<![a-z])hr(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
-	if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) return guessSignalType({ name, rateHz, unit: null });
+	if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) return waveformOfFile(file, rateHz);
 	return isHeartRate && !contradicts("heartrate", values) ? "heartrate" : undefined;
 }
 
@@ -54,6 +64,11 @@ export async function* withTypes(
 		// People also call the raw signal of a heart rate sensor "heart rate".
 		const isVague = isMisnamed ? findAttributeType(name)?.type === "heartrate" : GENERIC_NAME.test(name);
 		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
+		if (type === undefined && GENERIC_NAME.test(name) && (hz ?? 0) >= MIN_WAVEFORM_HZ)
+			reading.note(
+				"type_assumed",
+				phrase`${file}: the type of "${name}" is unknown. To analyse it, set its type.`,
+			);
 		if (type === undefined) return isMisnamed ? { ...signal, type: OTHER_NUMBER.type } : signal;
 		if (name.toLowerCase() !== type) guesses.add(`${name} (${type})`);
 		return { ...signal, type };

@@ -1,13 +1,14 @@
 import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
+import { waveformOfFile } from "../signal-types.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { isComment } from "../table/cells.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { BEAT_NAME, isBeatInterval, RR, typicalInterval } from "./beat-signals.ts";
 
 /** An interval, optionally preceded by the time of its beat. */
-const LINE = /^\s*(?:(\d[\d.,]*)[ \t]+)?"?([\d.,]+)"?[;\s]*$/;
+const LINE = /^\s*(?:(\d[\d.,]*(?:e[-+]?\d+)?)[ \t]+)?"?([\d.,]+(?:e[-+]?\d+)?)"?[;\s]*$/i;
 
 /** A column header for intervals: `RR`, `RR interval (ms)`, `IBI`. */
 const TITLE = /^\s*"?(?:r-?ri?|ibi|nn)(?![a-z])[^,;\t]*$/i;
@@ -27,7 +28,7 @@ export interface RrLayout {
 }
 
 /** Returns the layout if the lines are beat-to-beat intervals in ms or s. */
-export function rrLayoutOf(lines: readonly string[]): RrLayout | undefined {
+export function rrLayoutOf(lines: readonly string[], file: string): RrLayout | undefined {
 	// Waveforms in raw ADC counts can look like intervals. A comment that mentions sampling indicates a waveform.
 	if (lines.some((line) => /^#.*sampl/i.test(line))) return undefined;
 	// Below a commented header such as `# time,hr`, a comma separates columns.
@@ -44,7 +45,9 @@ export function rrLayoutOf(lines: readonly string[]): RrLayout | undefined {
 	)
 		return undefined;
 	if (!isTitled && isSmooth(intervals)) return undefined;
-	if (Number.isNaN(rows[0]!.time)) return { isTitled, scale, timeScale: null };
+	// A noisy waveform is not smooth, so only the name of its file distinguishes it from intervals.
+	if (Number.isNaN(rows[0]!.time))
+		return isTitled || waveformOfFile(file) === undefined ? { isTitled, scale, timeScale: null } : undefined;
 	const timeScale = [1, 1_000].find((factor) => {
 		const fitting = rows
 			.slice(1)

@@ -96,3 +96,73 @@ it("spaces packets with pauses between them at the specified rate", async () => 
 	const { named } = await read(["time_s,value", '0,"[60,61]"', '30,"[62,63]"'], "t.csv", options);
 	expect(named.value!.times).toEqual([0, 1_000, 30_000, 31_000]);
 });
+
+describe("a list of numbers", () => {
+	const intervals = Array.from({ length: 30 }, (_, at) => 800 + ((at * 37) % 90));
+
+	it.each([" ", ",", ", ", ";", "\t"])("may be one line, separated by %j", async (separator) => {
+		expect((await read([intervals.join(separator), ""])).named.RR!.values).toEqual(intervals);
+		const { signals } = await read([intervals.join(separator)], "ecg.csv", { rateHz: 100 });
+		expect(signals).toMatchObject([{ signal: { type: "ecg", rateHz: 100 }, values: intervals }]);
+	});
+
+	it("may have decimal commas or exponents", async () => {
+		const seconds = intervals.map((ms) => `0,${ms}`).join(" ");
+		expect((await read([seconds])).named.RR!.values).toEqual(intervals);
+		expect((await read(intervals.map((ms) => ms.toExponential(18)))).named.RR!.values).toEqual(intervals);
+	});
+
+	it("is not joined with a second long line", async () => {
+		const line = "512.25,".repeat(12_000);
+		await expect(read([line, line], "t.csv", { rateHz: 100 })).rejects.toThrow("one row per signal");
+	});
+
+	it("is not read as intervals if its file is named after a waveform", async () => {
+		const lines = intervals.map(String);
+		await expect(read(lines, "ecg_data.csv")).rejects.toThrow("no sampling rate");
+		for (const file of ["ecg_rr.csv", "ecg_rri.csv", "pulse.csv"])
+			expect((await read(lines, file)).named.RR!.values).toEqual(intervals);
+		expect((await read(["RR", ...lines], "ecg_data.csv")).named.RR!.values).toEqual(intervals);
+	});
+});
+
+it.each([
+	["time", 7.8125, 7.8125],
+	["time", 2.5, 2_500],
+	["time", 5.002, 5_002],
+	["reltime", 0.25, 250],
+	["sampleTimeMs", 4, 4],
+])("reads a column %s with steps of %d as %d ms", async (title, step, stepMs) => {
+	const { named } = await read([`${title},x`, ...rows(12, (at) => `${at * step},1`)]);
+	expect(named.x!.times[1]).toBeCloseTo(stepMs);
+});
+
+it("does not take measured durations as the time", async () => {
+	await expect(read(["reactionTime,x", ...rows(12, (at) => `${at % 5},1`)])).rejects.toThrow(
+		"no time column",
+	);
+});
+
+it.each([
+	["sensor_id", [[60], [90]]],
+	["iSensor", [[60], [90]]],
+	["sensor", [[60, 90]]],
+])("separates alternating devices by a numeric column %s only if it is an ID", async (title, values) => {
+	const { signals } = await read([
+		`time_s,${title},hr`,
+		...rows(12, (at) => `${at},${at % 2},${at % 2 ? 90 : 60}`),
+	]);
+	const rates = signals.filter(({ signal }) => signal.name === "hr");
+	expect(rates.map((each) => [...new Set(each.values)])).toEqual(values);
+});
+
+it("types a raw waveform by a word of its file name, or reports that it has no type", async () => {
+	const lines = ["time_ms,RAW", ...rows(30, (at) => `${at},${500 + (at % 3)}`)];
+	expect((await read(lines, "MyPulseSensor.txt")).named.RAW!.signal.type).toBe("ppg");
+	expect((await read(lines)).messages).toContain('the type of "RAW" is unknown');
+});
+
+it("reports records that are nested in a cell", async () => {
+	const { messages } = await read(["time_s,x,readings", '0,1,"[{""hrv"": 80}]"', '9,2,"[{""hrv"": 70}]"']);
+	expect(messages).toContain('the nested lists in "readings" were stored as text');
+});

@@ -9,6 +9,10 @@ export const PERSON_TITLE =
 export const ID_TITLE =
 	/^(?:[ps]?id|vpn?|subj|mac|(?:person|user|athlete|player|animal|record|device|sensor|node|station)(?:[-_ ]?(?:id|n[or]|name|number|code))?)$/i;
 
+/** Headers of a column that numbers participants or devices, and cannot be a measurement or a row number. */
+const NUMBER_TITLE =
+	/^(?:i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
+
 /**
  * Finds the column that separates the rows of several participants or devices.
  *
@@ -23,12 +27,14 @@ export function findPersonColumn(
 	if (named !== -1) return named;
 	const isOverlapping = times !== null && new Set(times).size <= 0.75 * rows.length;
 	const found = columns.find(({ index, kind, name }) => {
-		const isId = ID_TITLE.test(name);
+		const isId = ID_TITLE.test(name) || NUMBER_TITLE.test(name);
 		if (!(isId || (kind === "text" && isOverlapping))) return false;
 		const ids = rows.map((row) => row[index]?.trim() ?? "");
 		const count = new Set(ids).size;
 		if (count > rows.length / 2 || ids.filter((id) => id === "").length > rows.length / 10) return false;
 		if (!columns.some((other) => other.index !== index && other.kind === "number")) return false;
+		// Devices with their own clocks never share a timestamp.
+		if (times !== null && count > 1 && NUMBER_TITLE.test(name)) return true;
 		// A table that is sorted by participant may contain only one participant in the sampled rows.
 		if (isId && (kind === "text" || count === 1)) return count > 1 || rows.length >= 100;
 		return (

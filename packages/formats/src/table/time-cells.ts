@@ -128,8 +128,7 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	const stated = unitOf(context) ?? unit;
 	if (UNITS[stated].ns < UNITS[unit].ns && (stated !== "ms" || middle < MAX_UPTIME_MS)) return undefined;
 	// Long identifiers have the magnitude of Unix timestamps.
-	const ascends = numbers.at(-1)! > numbers[0]! && steps(numbers).every((step) => step >= 0);
-	if (!TIME_NAME.test(context.name) && (!ascends || ID_NAME.test(context.name))) return undefined;
+	if (!TIME_NAME.test(context.name) && (!ascends(numbers) || ID_NAME.test(context.name))) return undefined;
 	const inMs = toMs(unit);
 	const isEarly = inMs(middle) < EARLY_MS;
 	const epochMs = isEarly && unit === "ns" ? EPOCH_2000_MS : 0;
@@ -145,12 +144,17 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 /** Handles numbers that are not Unix timestamps. They count as times only if the header identifies a time column. */
 function countedTimes(numbers: readonly number[], context: TimeContext): TimeCells | undefined {
 	const { clock, name, number } = context;
-	if (!TIME_NAME.test(name)) return undefined;
+	// A compound such as `reltime` or `reactionTime` can also be a measured duration, which does not ascend.
+	const isCompound = /time(?:_?[mun]?s)?$/i.test(name) && numbers.length >= 10 && ascends(numbers);
+	if (!TIME_NAME.test(name) && !isCompound) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
 	// If no unit is stated, integers that increase by more than 1 per row or 60 per packet are assumed to be ms.
 	const step = median(steps(numbers)) || median(steps(numbers).filter(Boolean)) / 60;
-	const isMillis = numbers.every(Number.isInteger) && step > 1;
+	// So are even steps such as 7.8125: they come from a rate in Hz, whereas slow loggers use round numbers of seconds.
+	const isOdd = Math.abs(step * 2 - Math.round(step * 2)) > 0.04 && step < 100 && numbers.length >= 10;
+	const isComputed = isOdd && steps(numbers).every((each) => Math.abs(each - step) < step / 500);
+	const isMillis = step > 1 && (isComputed || numbers.every(Number.isInteger));
 	const unit = stated ?? (isMillis ? "ms" : mayBeDays ? "d" : "s");
 	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
 	const inMs = toMs(unit);
@@ -163,6 +167,9 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 
 const steps = (numbers: readonly number[]): number[] =>
 	numbers.slice(1).map((value, index) => value - numbers[index]!);
+
+const ascends = (numbers: readonly number[]): boolean =>
+	numbers.at(-1)! > numbers[0]! && steps(numbers).every((step) => step >= 0);
 
 const median = (numbers: readonly number[]): number =>
 	numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;

@@ -171,7 +171,7 @@ describe("rows", () => {
 	});
 
 	it("with more columns than a spreadsheet allows are rejected", async () => {
-		await expect(read([`1${";1".repeat(20_000)}`])).rejects.toThrow("more than 16384 columns");
+		await expect(read([`1${";1".repeat(20_000)}`, "1;1"])).rejects.toThrow("more than 16384 columns");
 	});
 
 	it("may have numbers as headers", async () => {
