@@ -33,7 +33,7 @@ describe("types from names", () => {
 	});
 
 	it("does not take a pulse rate for a pulse wave", async () => {
-		expect(await typesOf([table(["Pulse"], 1_000)])).toEqual([undefined]);
+		expect(await typesOf([table(["Pulse"], 1_000)])).toEqual(["other_number"]);
 	});
 
 	it("reports each guess, also in a preview, but not a type that the user chose", async () => {

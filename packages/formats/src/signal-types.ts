@@ -7,6 +7,13 @@ import type { Reading, SampleBlock, Signal } from "./recording.ts";
 const GENERIC_NAME =
 	/^(?:(?:raw|adc|sensor)[-_ ]?)?(?:values?|val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
 
+/** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, are excluded. */
+const UNIT_SUFFIX = /(?<=.)[-_ ](?:[muµ][Vv]|[uµ]S|bpm|BPM|mmHg|[hk]Pa)$/;
+
+/** Names of a heart rate that the catalogue does not list. */
+const HEART_RATE_NAME =
+	/^(?:(?:avg|average|mean|inst(?:ant(?:aneous)?)?)[-_ ]?)?(?:hr|pulse?|(?:heart|pulse)[-_ ]?rate)(?:[-_ ]?(?:avg|average|mean|value|bpm))?$/i;
+
 /** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
 const MIN_WAVEFORM_HZ = 3.5;
 
@@ -17,6 +24,14 @@ function contradicts(name: string, values: Float64Array): boolean {
 		return false;
 	const typical = typicalInterval(values.filter((value) => !fields[0]?.unknown?.includes(value)));
 	return typical < plausible[0] || typical > plausible[1];
+}
+
+/** Returns a signal with the unit that ends its name, and the name without that unit. */
+function splitUnit(signal: Signal): [Signal, string] {
+	const suffix = signal.unit === null && !signal.attributeId && UNIT_SUFFIX.exec(signal.name);
+	if (!suffix) return [signal, signal.name];
+	const unit = suffix[0].slice(1).replace("v", "V").replace("u", "µ").replace("BPM", "bpm");
+	return [{ ...signal, unit }, signal.name.slice(0, suffix.index)];
 }
 
 const stemOf = (file: string): string => file.replace(/^.*\/|\.[^.]*$/g, "");
@@ -34,7 +49,8 @@ function typeOfFile(file: string, values: Float64Array, rateHz: number | null): 
 	if (values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length)
 		return undefined;
 	const name = stemOf(file);
-	const isHeartRate = /heart.?rate|(?<![a-z])hr(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
+	const isHeartRate =
+		/heart.?rate|(?<![a-z])(?:hr|bpm|pulse?)(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
 	if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) return waveformOfFile(file, rateHz);
 	return isHeartRate && !contradicts("heartrate", values) ? "heartrate" : undefined;
 }
@@ -47,7 +63,8 @@ export async function* withTypes(
 ): AsyncGenerator<SampleBlock> {
 	const signals = new Map<Signal, Signal>();
 	const guesses = new Set<string>();
-	const typed = ({ signal, times, values }: SampleBlock): Signal => {
+	const typed = ({ signal: read, times, values }: SampleBlock): Signal => {
+		const [signal, bare] = values instanceof Float64Array ? splitUnit(read) : [read, read.name];
 		const { fields, name, rateHz } = signal;
 		const chosen = reading.correctionOf(name)?.type;
 		const isNumeric = values instanceof Float64Array && fields === undefined;
@@ -57,14 +74,22 @@ export async function* withTypes(
 		reading.hasLeads ||= isEcgLead(name);
 		if (!isNumeric || signal.type !== undefined) return signal;
 		const hz = rateHz ?? measuredRateHz(times);
-		const named = guessSignalType({ ...signal, rateHz: hz }, reading.hasLeads);
+		const isUnlisted = !signal.attributeId && findAttributeType(name.replaceAll(" ", "_")) === undefined;
+		const isHeartRate =
+			isUnlisted && HEART_RATE_NAME.test(bare) && /^(?:bpm|.*min)?$/i.test(signal.unit ?? "");
+		const named =
+			guessSignalType({ ...signal, name: bare, rateHz: hz }, reading.hasLeads) ??
+			(isHeartRate ? "heartrate" : undefined);
 		const isMisnamed = signal.unit === null && !signal.attributeId && contradicts(named ?? name, values);
 		if (isMisnamed)
 			reading.note("type_assumed", phrase`${file}: the values of "${name}" do not fit its name.`);
 		// People also call the raw signal of a heart rate sensor "heart rate".
-		const isVague = isMisnamed ? findAttributeType(name)?.type === "heartrate" : GENERIC_NAME.test(name);
+		const isRaw = isMisnamed && findAttributeType(named ?? name)?.type === "heartrate";
+		// A column without a header is named after its file.
+		const isUntitled = named === undefined && isUnlisted && name.replace(/ \d+$/, "") === stemOf(file);
+		const isVague = isMisnamed ? isRaw : isUntitled || GENERIC_NAME.test(bare);
 		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
-		if (type === undefined && GENERIC_NAME.test(name) && (hz ?? 0) >= MIN_WAVEFORM_HZ)
+		if (type === undefined && GENERIC_NAME.test(bare) && (hz ?? 0) >= MIN_WAVEFORM_HZ)
 			reading.note(
 				"type_assumed",
 				phrase`${file}: the type of "${name}" is unknown. To analyse it, set its type.`,

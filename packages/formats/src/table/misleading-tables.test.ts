@@ -77,6 +77,18 @@ describe("signal types", () => {
 		["ecg.csv", "temperature", 2, 2_500, "other_number"],
 		["t.csv", "heartrate", 2, 500, "other_number"],
 		["t.csv", "AVR", 8, 1, "ecg"],
+		["t.csv", "ECG Amplitude", 2, 1, "ecg"],
+		["t.csv", "RSP_Amplitude", 2, 1, undefined],
+		["ecg_log.csv", "voltage_mV", 2, 1, "ecg"],
+		["t.csv", "HeartRate_BPM", 1_000, 70, "heartrate"],
+		["t.csv", "pulse_bpm", 1_000, 70, "heartrate"],
+		["t.csv", "resp_bpm", 1_000, 15, "breathing_rate"],
+		["t.csv", "avg_hr", 1_000, 70, "heartrate"],
+		["t.csv", "avg_hr", 1_000, 700, "other_number"],
+		["t.csv", "pulse_mV", 1_000, 70, undefined],
+		["t.csv", "avg_hr [%]", 1_000, 70, undefined],
+		["t.csv", "rr_bpm", 1_000, 15, undefined],
+		["t.csv", "max_hr", 1_000, 70, undefined],
 		["t.csv", "EMGBITREV", 1, 500, "emg"],
 		["t.csv", "IBI", 900, 900, "rr"],
 		["t.csv", "IBI", 5_000, 900, "other_number"],
@@ -165,4 +177,15 @@ it("types a raw waveform by a word of its file name, or reports that it has no t
 it("reports records that are nested in a cell", async () => {
 	const { messages } = await read(["time_s,x,readings", '0,1,"[{""hrv"": 80}]"', '9,2,"[{""hrv"": 70}]"']);
 	expect(messages).toContain('the nested lists in "readings" were stored as text');
+});
+
+it("takes a unit from the end of a name", async () => {
+	const { signals } = await read(["time_s,ecg_uv,gsr_uS,delay_us,acc_g", "0,1,2,3,4", "1,1,2,3,4"]);
+	expect(signals.map(({ signal }) => signal.unit)).toEqual(["µV", "µS", null, null]);
+});
+
+it("types a column without a header by the name of its file", async () => {
+	const lines = rows(5, (at) => `2024-05-13 10:00:0${at},${70 - at},${at % 2}`);
+	const { signals } = await read(lines, "pulse_data.csv");
+	expect(signals.map(({ signal }) => signal.type)).toEqual(["heartrate", undefined]);
 });

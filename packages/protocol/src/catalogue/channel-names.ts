@@ -71,7 +71,8 @@ export function guessSignalType(
 	hasLeads = false,
 ): string | undefined {
 	const bare = name.slice(0, MAX_NAME_LENGTH).replace(/^\W+|\W+$/g, "");
-	const words = wordsOf(bare);
+	// The amplitude of breathing or of an EMG is an envelope, but that of an ECG is the signal itself.
+	const words = wordsOf(bare).replace(/^(e[ck]g|ppg) amplitude$/, "$1");
 	const isFast = (rateHz ?? 0) >= 10;
 	const named = signalOfChannel(bare) ?? WAVEFORMS.find(([, each]) => each.test(words))?.[0];
 	if (/^(?:bpm|rpm|pm|\w*\/min)$/i.test(unit ?? ""))
