@@ -9,7 +9,7 @@ export const LOCATION: readonly AttributeType[] = [
 		null,
 		[
 			{ name: "latitude", unit: "°", digits: 5, keys: ["lat"] },
-			{ name: "longitude", unit: "°", digits: 5, keys: ["lon", "lng"] },
+			{ name: "longitude", unit: "°", digits: 5, keys: ["lon", "lng", "long"] },
 			{ name: "accuracy", unit: "m", digits: 0, unknown: [-1] },
 			{ name: "altitude", unit: "m", digits: 0, keys: ["alt", "ele"] },
 			{ name: "speed", unit: "m/s", digits: 1, unknown: [-1] },

@@ -265,6 +265,25 @@ describe("readPublication", () => {
 		expect(() => read("home/hall/temperature", "21", undefined, true)).toThrow("It was");
 	});
 
+	it("reads quantities without a default unit, labelled values, and a gateway's list", () => {
+		expect(values("home/bed/soilMoisture", "31")).toBe("home/bed soilMoisture=31");
+		expect(values("home/hall/co2/state", "612")).toBe("home/hall co2=612");
+		expect(values("cellar/gas/value", "7.5")).toBe("cellar gas=7.5");
+		expect(values("pump", { flow: { value: 3, unit: "L/min" } })).toBe("pump flow=3 L/min");
+		expect(
+			values(
+				"gw",
+				["A1", "A2"].map((mac) => ({ mac, rssi: -60 })),
+			),
+		).toBe("gw/A1 rssi=-60; gw/A2 rssi=-60");
+		for (const [topic, payload] of [
+			["home/hall/scene/state", 3],
+			["home/hall/scene", { value: 3 }],
+			["home/window", { attempts: 3 }],
+		] as const)
+			expect(() => read(topic, payload)).toThrow(`It was ${topic}`);
+	});
+
 	it("reads a guessed message again when its topic is announced", () => {
 		expect(values("yard/oven", { hostname: "oven", temp: 40 })).toContain("yard/oven temp=40");
 		const config = { stat_t: "yard/oven", val_tpl: "{{ value_json.temp }}", unit_of_meas: "°F" };

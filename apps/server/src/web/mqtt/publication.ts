@@ -215,6 +215,10 @@ const NOT_READINGS =
 /** Fields in which a device may repeat the name that it has in its topic. */
 const OWN_NAME = /(?:id|name|alias|serial|host)$/i;
 
+/** Whether a value comes with text, such as its name or unit. */
+const isLabelled = (value: unknown): boolean =>
+	isRecord(value) && Object.values(value).some((each) => typeof each === "string" && each !== value.value);
+
 /**
  * Reads a report on any other topic: an uplink, a message that names its device, or one that names a measured quantity.
  * The last kind is not read if it is retained, because a broker may deliver its announcement next.
@@ -225,7 +229,8 @@ function readSelfDescribing(
 	message: Readings,
 	isRetained: boolean,
 ): Publication | undefined {
-	const record = isRecord(value) ? value : {};
+	const first: unknown = Array.isArray(value) ? value[0] : value;
+	const record = isRecord(first) ? first : {};
 	if (presetFor(record)?.device !== undefined) {
 		new JsonReader(message, { sensorId: "" }).document(value);
 		return message.sensors.some(({ id }) => id === "") ? undefined : {};
@@ -235,10 +240,15 @@ function readSelfDescribing(
 	const isLevel = (key: string): boolean => OWN_NAME.test(key) && levels.includes(record[key] as string);
 	const isNamed = senderKeys(record).length > 0 || Object.keys(record).some(isLevel);
 	const isReading = (key: string, member: unknown): boolean =>
-		isNamed ? Number.isFinite(member) : !isRetained && Number.isFinite(numberIn(member)) && isQuantity(key);
-	const [sensorId, name] = [levels.slice(0, -1).join("/"), levels.at(-1)!];
-	const isOneValue = sensorId !== "" && !isNamed && isReading(name, value);
-	message.isGuessed = isOneValue || hasField(record, isReading);
+		isNamed
+			? Number.isFinite(member)
+			: !isRetained && Number.isFinite(numberIn(member)) && (isQuantity(key) || isLabelled(member));
+	// A last level such as `value` says nothing about the signal.
+	const last = levels.length > 2 && /^(?:value|state)$/.test(levels.at(-1)!) ? -2 : -1;
+	const [sensorId, name] = [levels.slice(0, last).join("/"), levels.at(last)!];
+	const isValue = !isRetained && levels.at(-1) === "value" && Number.isFinite(numberIn(value));
+	const isOneValue = sensorId !== "" && !isNamed && (isValue || (isQuantity(name) && isReading(name, value)));
+	message.isGuessed = isOneValue || hasField([record], isReading);
 	if (isOneValue) new JsonReader(message, { sensorId }).value(name, value);
 	else if (message.isGuessed) new JsonReader(message, { sensorId: topic }).document(value);
 	return message.isGuessed ? {} : undefined;

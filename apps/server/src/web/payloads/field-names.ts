@@ -50,6 +50,11 @@ export const DEVICE_NAMES: readonly string[] = words(
 	"deviceid device devicename sensorid sensor node nodeid mac",
 );
 
+/** Fields that identify the device of a record even if their value has only digits. */
+export const DEVICE_IDS: readonly string[] = words(
+	"deviceid sensorid nodeid stationid deveui deviceeui imei serialno serialnumber",
+);
+
 /** Fields that name the subject of a record in a list. */
 export const LABEL_NAMES: readonly string[] = words("name n sensor label title id channel address");
 

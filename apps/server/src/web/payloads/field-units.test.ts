@@ -40,6 +40,11 @@ it.each(
 		in: ["rain_in"],
 		"%": ["soil_pct", "level %"],
 		"µg/m³": ["pm25_ug_m3"],
+		"mm/h": ["rain_mm_per_hour"],
+		"mmol/L": ["glucose_mmol_per_liter", "glucose_mmol_l"],
+		"kWh/km": ["use_kWh_per_km"],
+		kg: ["mass_kilograms"],
+		"W/m²": ["sun_wm2"],
 	}),
 )("finds %s in a name", (unit, names) => {
 	expect(names.map(unitInName)).toEqual(names.map(() => unit));
@@ -58,6 +63,8 @@ it("finds no unit in a phase, an axis or an ordinary word", () => {
 		"alarm",
 		"progress_bar",
 		"tempdiff",
+		"price_per_kwh",
+		"ml_per_kg_per_min",
 	];
 	expect(names.filter(unitInName)).toEqual([]);
 });
@@ -72,6 +79,11 @@ it.each([
 	[{ id: 3, weight: 7, unit: "kg" }, ["id=3", "weight=7 kg"]],
 	[{ ts: 5, glucose: 5.5, unit: "mmol/L" }, ["glucose=5.5 mmol/L @uptime 5"]],
 	[{ humidity: 40, unit: "C" }, ["humidity=40"]],
+	[{ weight: 7, weight_valid: 1, weight_unit: "lb" }, ["weight=7 lb", "weight_valid=1"]],
+	[
+		{ gas: { day: 2, meter: "77", cost: { day: 3 }, unit: "m³" } },
+		["gas_day=2 m³", 'gas_meter="77"', "gas_cost_day=3"],
+	],
 	[{ data: { conditions: [{ lsid: 1, temp: 50 }] } }, ["conditions_1_temp=50 °F"]],
 	[{ value: 3, unit: "NTU" }, ["value=3 NTU"]],
 	[{ floor: 3, unit: "North" }, ["floor=3"]],

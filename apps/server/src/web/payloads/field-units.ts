@@ -14,7 +14,7 @@ import type { KnownAttribute, Signal } from "./readings.ts";
 
 /** The words for a quantity, by one of its units. */
 const QUANTITIES = {
-	"°C": /(?<!at)temp|dew_?p|chill|heat_?index|setpoint/i,
+	"°C": /(?<!at)temp|dew_?p|chill|heat_?index|humidex|setpoint/i,
 	m: /dist|depth|height|altitude|elevation|level/i,
 	"m/s": /speed|wind(?!_?(?:dir|chill))|gust|velocity/i,
 	Pa: /press|baro/i,
@@ -35,9 +35,11 @@ const SUFFIXES = [
 	...suffixes("°C=degc,celsius °F=degf,fahrenheit hPa kPa mbar psi inHg mmHg mV V=volts mA kW Wh kWh Hz"),
 	...suffixes("km/h=kmh,kph mph=mph,mih kn=knots mm/h=mmh mm cm km m=meters m³=m3 m³/h=m3h kg lb=lbs °=deg"),
 	...suffixes("%=%,pct,percent ppm ppb µg/m³=ugm3 lux=lux,lx dBm bpm MB=mbytes B=bytes s=seconds W=watts"),
+	...suffixes("kg=kilograms g=grams L=liters,litres in=inch,inches ft=foot,feet %=percentage W/m²=wm2,wpm2"),
+	...suffixes("mg/dL=mgdl mmol/L=mmoll m/s=mps kcal=kcal,kilocalories min=minutes ms=millis,milliseconds"),
 	...suffixes("°C=c °F=f K", QUANTITIES["°C"]),
 	...suffixes("Pa bar hPa=mb", QUANTITIES.Pa),
-	...suffixes("m/s=ms,mps kn=kt,kts", QUANTITIES["m/s"]),
+	...suffixes("m/s=ms kn=kt,kts", QUANTITIES["m/s"]),
 	...suffixes("m ft", QUANTITIES.m),
 	...suffixes("V", QUANTITIES.V),
 	...suffixes("g", QUANTITIES.g),
@@ -47,12 +49,26 @@ const SUFFIXES = [
 	...suffixes("ms s=s,sec", /time|duration|interval|latency|\brr_|ibi|rmssd|sdnn/i),
 ];
 
+/** The units on both sides of `per`. */
+const FACTORS = suffixes(
+	"mm cm km m=m,meter in=inch mg mmol L=l,liter,litre dL s=s,sec,second min=min,minute h=h,hour kWh Wh",
+);
+
+const factorNamed = (word = ""): string | undefined =>
+	FACTORS.find(({ spellings }) => spellings.includes(word.toLowerCase().replace(/(?<=...)s$/, "")))?.unit;
+
 /** Returns the unit that a signal's name states: `pressure_hPa`, `batteryV`, `Wind (km/h)`, `tempf`, `TempC_SHT`. */
 export const unitInName = cached((name): string | undefined => {
 	const plain = name.normalize("NFKD").replace("μ", "u").replace(/_\d+$/, "");
 	const words = plain.match(/(?:[A-Z]+(?![a-z])|[A-Z]?[a-z]+)\d*|\d+|%/g) ?? [];
 	const scale = /\b(?:t |(?:temp(?:erature|in|\d)?|dewpt|windchill) ?)([cf])\d?\b/i.exec(words.join(" "));
 	if (scale !== null) return `°${scale[1]!.toUpperCase()}`;
+	// The last word of a quotient is not its unit.
+	const per = words.findIndex((word) => /^per$/i.test(word));
+	if (per >= 0 && per < words.length - 1) {
+		const factors = [words[per - 1], words.slice(per + 1).join("")].map((word) => factorNamed(word));
+		return factors.includes(undefined) ? undefined : factors.join("/");
+	}
 	// `mW` is two words, and must not be read as watts.
 	const lengths = /[^A-Za-z][kmu][A-Z]h?\W?$/.test(plain) ? [3, 2] : [3, 2, 1];
 	const tails = lengths.map((length) => words.slice(-length).join("").toLowerCase());
@@ -118,7 +134,8 @@ export function unitAmong(units: readonly StatedUnit[], key: string, name: strin
 	return (units.find(([subject]) => subject === plain) ?? units.find(fits))?.[1];
 }
 
-const NO_MEASURE = /interval|count|status|state|alarm|raw|time|trend|unit|(?:^|_)id$/i;
+const NO_MEASURE =
+	/interval|count|status|state|alarm|raw|time|trend|unit|valid|error|flag|enabled|removed|stabili|(?:^|_)(?:id|ok|mode|type)$/i;
 
 const typeNamed = cached(findAttributeType);
 
@@ -142,8 +159,16 @@ const mayBeFahrenheit = (value: number, record: JsonRecord = {}): boolean =>
 		(key) => hasUsUnit(key) || (value > 55 && /hum|heart|spo2|^(?:rh|hr|bpm)$/i.test(key)),
 	);
 
-/** Whether a name denotes a measured quantity, such as `humidity` or `energy_kWh`. */
-export const isQuantity = (name: string): boolean => Boolean(typeNamed(name)?.unit ?? unitInName(name));
+/** Words for quantities that are measured, in whatever unit. */
+const MEASURED =
+	/(?:^|[\W_])(?:temp(?:erature)?|hum(?:idity)?|pressure|pm ?\d+|[er]?co ?2|t?voc|radon|moisture|rain|wind|power|energy|voltage|weight|glucose)(?:$|[\W_\d])/i;
+
+/** Whether a name denotes a measured quantity, such as `humidity`, `soilMoisture` or `total_kWh`. */
+export const isQuantity = cached(
+	(name) =>
+		Boolean(typeNamed(name)?.unit ?? unitInName(name)) ||
+		MEASURED.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, " ")),
+);
 
 /**
  * Checks a new signal's default unit: the device may state one of an `other` quantity, or leave it `unknown`.

@@ -119,7 +119,10 @@ export class Flattener {
 		// Single values come first, so that they keep their names if a nested field would get the same.
 		const members = [...rest].sort(([, a], [, b]) => Number(isGroup(a)) - Number(isGroup(b)));
 		for (const [key, value] of members) {
-			const hasUnit = valueKey === undefined || key === valueKey || /^(?:min|max)$/i.test(key);
+			const hasUnit =
+				valueKey === undefined
+					? unit === undefined || sharesUnit(key, value, record)
+					: key === valueKey || /^(?:min|max)$/i.test(key);
 			this.member(key, value, hasUnit ? inner : { ...inner, unit: undefined });
 		}
 	}
@@ -326,11 +329,20 @@ export class Flattener {
 const impliedUnit = ({ position: { key, name }, units }: Scope): string | undefined =>
 	unitInName(name) ?? (units?.length ? unitAmong(units, key, name) : undefined);
 
+/** Whether a record's unit applies to a field. Prices have none, nor has an id, which is text among numbers. */
+const sharesUnit = (key: string, value: unknown, record: JsonRecord): boolean =>
+	!/price|cost|tariff/i.test(key) &&
+	!(isDigits(value) && Object.values(record).some((other) => typeof other === "number"));
+
+const isDigits = (value: unknown): value is string => typeof value === "string" && /^\d+$/.test(value);
+
 function describeSignal({ position, preset, record }: Scope, value: unknown): Signal {
 	const byName = preset?.fields?.find(([pattern]) => pattern.test(position.name))?.[1];
 	const announced = preset?.announced?.get(position.name);
 	const hint: FieldHint = announced ? { ...announced, type: announced.type ?? byName?.type } : (byName ?? {});
 	const name = hint.name ?? position.claimName();
+	// As a number, an identifier of this length would be rounded.
+	if (isDigits(value) && Number(value) > Number.MAX_SAFE_INTEGER) return { name, type: STRUCTURED.type };
 	const unit = hint.unit ?? unitInName(position.name);
 	const byKey = name === position.key ? undefined : inferredAttribute(position.key, value).attribute_type;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);

@@ -1,4 +1,5 @@
 import { deflateSync, gzipSync } from "node:zlib";
+import { findAttributeType, valueReader } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { formatPath } from "./json-path.ts";
 import { readLineProtocol } from "./line-protocol.ts";
@@ -31,6 +32,9 @@ const of = (attribute_id: string, payload: unknown, timestamp: unknown = NOW) =>
 it.each([
 	[{ log: [{ ts: { value: S - 60 }, co2: { value: 5 } }] }, "s log_co2=5 @-60"],
 	[{ time: { value: 60, unit: "s" } }, "s time=60 s"],
+	[{ measurementTime: iso(-60), co2: 5 }, "s co2=5 @-60"],
+	[{ updated_at: iso(-60), ts: S - 5, co2: 5 }, "s co2=5 @-5"],
+	[{ readTime: 12, bootTime: S }, `s readTime=12; s bootTime=${S}`],
 	[{ header: { timestamp: S - 60 }, body: { co2: 5 } }, "s co2=5 @-60"],
 	[{ header: { timestamp: S - 60 }, ts: S - 5, co2: 5 }, "s co2=5 @-5"],
 	[{ meta: { created_at: S - 60 }, co2: 5 }, "s co2=5"],
@@ -200,7 +204,31 @@ it("an empty object keeps its sensor online", () => {
 	expect(read({}).sensors).toMatchObject([{ id: "s", count: 0 }]);
 });
 
+it("an identifier that a number would round is stored as text", () => {
+	const [registration] = events({ sim: "89000000000000000001" });
+	expect(registration?.payload).toMatchObject({
+		attribute_id: "sim",
+		metadata: { attribute_type: "structured" },
+	});
+	expect(events({ count: "8900" })).toHaveLength(1);
+});
+
+it("a known position keeps its longitude under the name `long`", () => {
+	const type = findAttributeType("geolocation")!;
+	expect(valueReader(type, null).sample({ lat: 1, long: 2 })).toMatchObject({ latitude: 1, longitude: 2 });
+});
+
 describe("records that name their subject", () => {
+	it("may use any field for the name, if it is the only one that distinguishes them", () => {
+		const list = (key: string) => ({ io: ["a", "b"].map((text, value) => ({ [key]: text, value })) });
+		expect(values(list("point"))).toBe("s io_a=0; s io_b=1");
+		expect(values(list("status"))).toBe("s io_1=0; s io_2=1");
+	});
+
+	it.each(["imei", "DevEUI", "serial_number"])("are one sensor per %s", (key) => {
+		expect(values(["101", "102"].map((id) => ({ [key]: id, co2: 5 })))).toBe("s/101 co2=5; s/102 co2=5");
+	});
+
 	it("are one signal per name", () => {
 		expect(values({ name: "soil", value: 3, unit: "V" })).toBe("s soil=3 V");
 		expect(values({ readings: [{ type: "co2", v: 612, battery: 80, unit: "ppm" }] })).toBe(
@@ -301,6 +329,17 @@ describe("presets", () => {
 			object: { soil: 14 },
 		});
 		expect([listValues(chirp), chirp.sensors[0]?.name]).toEqual([["s/a1 soil=14 @-5"], "Bed"]);
+	});
+
+	it("read a Helium uplink without its hotspots and its downlink URL", () => {
+		const envelope = {
+			dev_eui: "A1",
+			hotspots: [{ lat: 1, long: 2 }],
+			downlink_url: "https://example.org/k",
+		};
+		expect(values({ ...envelope, reported_at: NOW - 5_000, decoded: { payload: { co2: 5 } } })).toBe(
+			"s/A1 co2=5 @-5",
+		);
 	});
 
 	it("read a phone's position, but not that of a waypoint", () => {

@@ -1,5 +1,5 @@
 import { isRecord, type JsonRecord } from "@sensocto/protocol";
-import { DEVICE_NAMES, LABEL_NAMES, plainName, roleOf, SIGNAL_NAMES } from "./field-names.ts";
+import { DEVICE_IDS, DEVICE_NAMES, LABEL_NAMES, plainName, roleOf, SIGNAL_NAMES } from "./field-names.ts";
 import { findTime } from "./record-time.ts";
 
 /** Such an id identifies one record, not its source. */
@@ -17,10 +17,12 @@ function findKey(
 	return keys.sort((a, b) => names.indexOf(plainName(a)) - names.indexOf(plainName(b)))[0];
 }
 
+const hasValue = (record: JsonRecord): boolean =>
+	Object.keys(record).some((key) => roleOf(key, record[key]) === "value");
+
 /** Returns the field that names a record's signal, if the record has a single value. */
 export function signalKey(record: JsonRecord): string | undefined {
-	const hasValue = Object.entries(record).some(([key, value]) => roleOf(key, value) === "value");
-	return hasValue ? findKey(record, SIGNAL_NAMES, isText) : undefined;
+	return hasValue(record) ? findKey(record, SIGNAL_NAMES, isText) : undefined;
 }
 
 /** Returns the fields that identify a record's device. */
@@ -29,8 +31,7 @@ export function deviceKeys(record: JsonRecord): readonly string[] {
 		typeof value === "number" || (typeof value === "string" && value !== "");
 	if (isText(record.model) && isId(record.id)) return ["model", "id"];
 	// A number under `sensor` or `node` may be a reading.
-	const key =
-		findKey(record, DEVICE_NAMES, isText) ?? findKey(record, ["deviceid", "sensorid", "nodeid"], isId);
+	const key = findKey(record, DEVICE_NAMES, isText) ?? findKey(record, DEVICE_IDS, isId);
 	return key === undefined || key === signalKey(record) ? [] : [key];
 }
 
@@ -70,6 +71,7 @@ export function labelKeys(
 		}
 		return values.size > (isTopLevel ? 1 : 0);
 	});
+	const distinct = !isTopLevel && shared === undefined && first === second ? distinctKey(records) : undefined;
 	return (record) => {
 		// Telegraf's JSON format.
 		if (isRecord(record.fields) && isText(record.name))
@@ -77,11 +79,21 @@ export function labelKeys(
 		const devices = deviceKeys(record);
 		const signal = signalKey(record);
 		const subject = shared && findKey(record, [shared], (value) => isLabel(value, shared));
-		const keys = [...(isTopLevel ? [] : devices), subject, signal];
+		const keys = [...(isTopLevel ? [] : devices), subject, signal ?? distinct];
 		return [...new Set(keys)].filter(
 			(key): key is string => key !== undefined && !(isTopLevel && devices.includes(key)),
 		);
 	};
+}
+
+/** Returns the only field that has a different text for each of several single values, whatever it is called. */
+function distinctKey(records: readonly JsonRecord[]): string | undefined {
+	if (records.length < 2 || !records.every(hasValue)) return undefined;
+	const keys = Object.keys(records[0]!).filter((key) => {
+		if (roleOf(key, "") !== undefined || /stat|time|date|qual/i.test(key)) return false;
+		return new Set(records.map((record) => record[key]).filter(isText)).size === records.length;
+	});
+	return keys.length === 1 ? keys[0] : undefined;
 }
 
 /** Returns the words that these fields add to the names of a record's signals. */

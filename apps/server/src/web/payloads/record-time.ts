@@ -8,7 +8,13 @@ const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;
 const WITHOUT_ZONE = /^\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+$/;
 const NAMES = [...TIME_NAMES, ...DATE_NAMES];
-const rankOf = cached((key) => NAMES.indexOf(plainName(key)));
+/** Names such as `reported_at` and `measurementTime`. They rank last, and their value must be a date. */
+const EVENT_TIME =
+	/^(?:measure?|report|read|sampl|record|observ|collect|captur|taken|event|updat|upload|add|fix|gps|device|local|log)(?:e|ed|ing|ment|ation)?(?:at|on|date|time|datetime|timestamp)(?:utc)?$/;
+const rankOf = cached((key) => {
+	const rank = NAMES.indexOf(plainName(key));
+	return rank < 0 && EVENT_TIME.test(plainName(key)) ? NAMES.length : rank;
+});
 
 /** A timestamp for the sensor's channel, or the text of a date without a zone. */
 type DeviceTime = number | string;
