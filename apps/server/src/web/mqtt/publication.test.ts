@@ -284,6 +284,21 @@ describe("readPublication", () => {
 			expect(() => read(topic, payload)).toThrow(`It was ${topic}`);
 	});
 
+	it("reads a number with decimals under any name, and from then on integers too", () => {
+		expect(values("pond/orp", "210.0")).toBe("pond orp=210");
+		expect(values("plug/total/get", "2.5")).toBe("plug total=2.5");
+		expect(listValues(read("pond/orp", "211", { "pond orp": ["numeric"] }).message)).toEqual([
+			"pond orp=211",
+		]);
+		for (const [topic, text] of [
+			["pond/orp", "211"],
+			["pond/version", "1.2"],
+			["pond/orp/set", "1.5"],
+			["plug/power/get", ""],
+		] as const)
+			expect(() => read(topic, text)).toThrow(`It was ${topic}`);
+	});
+
 	it("reads a guessed message again when its topic is announced", () => {
 		expect(values("yard/oven", { hostname: "oven", temp: 40 })).toContain("yard/oven temp=40");
 		const config = { stat_t: "yard/oven", val_tpl: "{{ value_json.temp }}", unit_of_meas: "°F" };

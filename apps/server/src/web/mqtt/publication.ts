@@ -1,7 +1,7 @@
 import { isRecord, type JsonRecord, LIMITS, payloadProblem, SensoctoError } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
-import { hasField } from "../payloads/field-names.ts";
+import { hasField, roleOf } from "../payloads/field-names.ts";
 import { isQuantity, numberIn } from "../payloads/field-units.ts";
 import { type JsonPath, valueAt } from "../payloads/json-path.ts";
 import { parseValue } from "../payloads/parse-text.ts";
@@ -68,7 +68,7 @@ export function readPublication(
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
 		readAnnounced(states, plain, message) ??
-		readSelfDescribing(topic, value, message, isRetained);
+		readSelfDescribing(topic, text, value, message, isRetained);
 	if (publication === undefined || message.isGuessed) announced.hold(topic, text);
 	if (publication !== undefined) return publication;
 	throw new SensoctoError("unread_topic", { topic });
@@ -225,6 +225,7 @@ const isLabelled = (value: unknown): boolean =>
  */
 function readSelfDescribing(
 	topic: string,
+	text: string,
 	value: unknown,
 	message: Readings,
 	isRetained: boolean,
@@ -235,21 +236,32 @@ function readSelfDescribing(
 		new JsonReader(message, { sensorId: "" }).document(value);
 		return message.sensors.some(({ id }) => id === "") ? undefined : {};
 	}
-	if (Buffer.byteLength(topic) > LIMITS.idBytes / 2 || NOT_READINGS.test(topic)) return undefined;
+	if (Buffer.byteLength(topic) > LIMITS.idBytes / 2) return undefined;
 	const levels = topic.split("/");
 	const isLevel = (key: string): boolean => OWN_NAME.test(key) && levels.includes(record[key] as string);
 	const isNamed = senderKeys(record).length > 0 || Object.keys(record).some(isLevel);
+	if (!isNamed && !isRetained && readOneValue(levels, text, value, message)) return {};
 	const isReading = (key: string, member: unknown): boolean =>
 		isNamed
 			? Number.isFinite(member)
 			: !isRetained && Number.isFinite(numberIn(member)) && (isQuantity(key) || isLabelled(member));
-	// A last level such as `value` says nothing about the signal.
-	const last = levels.length > 2 && /^(?:value|state)$/.test(levels.at(-1)!) ? -2 : -1;
-	const [sensorId, name] = [levels.slice(0, last).join("/"), levels.at(last)!];
-	const isValue = !isRetained && levels.at(-1) === "value" && Number.isFinite(numberIn(value));
-	const isOneValue = sensorId !== "" && !isNamed && (isValue || (isQuantity(name) && isReading(name, value)));
-	message.isGuessed = isOneValue || hasField([record], isReading);
-	if (isOneValue) new JsonReader(message, { sensorId }).value(name, value);
-	else if (message.isGuessed) new JsonReader(message, { sensorId: topic }).document(value);
+	message.isGuessed = !NOT_READINGS.test(topic) && hasField([record], isReading);
+	if (message.isGuessed) new JsonReader(message, { sensorId: topic }).document(value);
 	return message.isGuessed ? {} : undefined;
+}
+
+/** Reads a number whose topic names its sensor and signal. Returns false if it may be a setting or a code instead. */
+function readOneValue(levels: readonly string[], text: string, value: unknown, message: Readings): boolean {
+	// Such a last level says nothing about the signal. A `get` with a number is a report, because a request has none.
+	const last = levels.length > 2 && /^(?:value|state|get)$/.test(levels.at(-1)!) ? -2 : -1;
+	const [sensorId, name] = [levels.slice(0, last).join("/"), levels.at(last)!];
+	if (sensorId === "" || !Number.isFinite(numberIn(value)) || NOT_READINGS.test(`${sensorId}/${name}`))
+		return false;
+	message.isGuessed =
+		isQuantity(name) ||
+		levels.at(-1) === "value" ||
+		(/^\s*-?\d+\.\d+\s*$/.test(text) && roleOf(name, value) === undefined) ||
+		message.known(sensorId, name) !== undefined;
+	if (message.isGuessed) new JsonReader(message, { sensorId }).value(name, value);
+	return message.isGuessed;
 }

@@ -43,11 +43,11 @@ export const TIME_NAMES: readonly string[] = words("timestamp timems time ts dat
 
 /** Further names of a record's time. They have other meanings too, so the value must be a date. */
 export const DATE_NAMES: readonly string[] = words(`timestampms tst dateutc utc epoch unixtime unix measuredat
-	recordedat observedat sampledat startdate starttime createdat receivedat publishedat timestamps times t dt`);
+	recordedat observedat sampledat startdate starttime createdat receivedat publishedat timestamps times t dt when`);
 
 /** Fields that name the device of a record. */
 export const DEVICE_NAMES: readonly string[] = words(
-	"deviceid device devicename sensorid sensor node nodeid mac",
+	"deviceid device devicemac devicename sensorid sensor node nodeid mac",
 );
 
 /** Fields that identify the device of a record even if their value has only digits. */

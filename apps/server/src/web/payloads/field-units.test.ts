@@ -42,7 +42,7 @@ it.each(
 		"µg/m³": ["pm25_ug_m3"],
 		"mm/h": ["rain_mm_per_hour"],
 		"mmol/L": ["glucose_mmol_per_liter", "glucose_mmol_l"],
-		"kWh/km": ["use_kWh_per_km"],
+		lb: ["weight_lb", "weightLbs"],
 		kg: ["mass_kilograms"],
 		"W/m²": ["sun_wm2"],
 	}),
@@ -64,6 +64,7 @@ it("finds no unit in a phase, an axis or an ordinary word", () => {
 		"progress_bar",
 		"tempdiff",
 		"price_per_kwh",
+		"use_kWh_per_km",
 		"ml_per_kg_per_min",
 	];
 	expect(names.filter(unitInName)).toEqual([]);

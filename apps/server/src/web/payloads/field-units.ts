@@ -33,7 +33,9 @@ const suffixes = (units: string, subject?: RegExp) =>
 /** The units that a name may end in. */
 const SUFFIXES = [
 	...suffixes("°C=degc,celsius °F=degf,fahrenheit hPa kPa mbar psi inHg mmHg mV V=volts mA kW Wh kWh Hz"),
-	...suffixes("km/h=kmh,kph mph=mph,mih kn=knots mm/h=mmh mm cm km m=meters m³=m3 m³/h=m3h kg lb=lbs °=deg"),
+	...suffixes(
+		"km/h=kmh,kph mph=mph,mih kn=knots mm/h=mmh mm cm km m=meters m³=m3 m³/h=m3h kg lb=lb,lbs,pounds °=deg",
+	),
 	...suffixes("%=%,pct,percent ppm ppb µg/m³=ugm3 lux=lux,lx dBm bpm MB=mbytes B=bytes s=seconds W=watts"),
 	...suffixes("kg=kilograms g=grams L=liters,litres in=inch,inches ft=foot,feet %=percentage W/m²=wm2,wpm2"),
 	...suffixes("mg/dL=mgdl mmol/L=mmoll m/s=mps kcal=kcal,kilocalories min=minutes ms=millis,milliseconds"),
@@ -51,7 +53,7 @@ const SUFFIXES = [
 
 /** The units on both sides of `per`. */
 const FACTORS = suffixes(
-	"mm cm km m=m,meter in=inch mg mmol L=l,liter,litre dL s=s,sec,second min=min,minute h=h,hour kWh Wh",
+	"mm cm km m=m,meter in=inch mg mmol L=l,liter,litre dL s=s,sec,second min=min,minute h=h,hour",
 );
 
 const factorNamed = (word = ""): string | undefined =>
@@ -66,7 +68,7 @@ export const unitInName = cached((name): string | undefined => {
 	// The last word of a quotient is not its unit.
 	const per = words.findIndex((word) => /^per$/i.test(word));
 	if (per >= 0 && per < words.length - 1) {
-		const factors = [words[per - 1], words.slice(per + 1).join("")].map((word) => factorNamed(word));
+		const factors = [words[per - 1], words.slice(per + 1).join("")].map(factorNamed);
 		return factors.includes(undefined) ? undefined : factors.join("/");
 	}
 	// `mW` is two words, and must not be read as watts.
@@ -161,7 +163,7 @@ const mayBeFahrenheit = (value: number, record: JsonRecord = {}): boolean =>
 
 /** Words for quantities that are measured, in whatever unit. */
 const MEASURED =
-	/(?:^|[\W_])(?:temp(?:erature)?|hum(?:idity)?|pressure|pm ?\d+|[er]?co ?2|t?voc|radon|moisture|rain|wind|power|energy|voltage|weight|glucose)(?:$|[\W_\d])/i;
+	/(?:^|[\W_])(?:temp(?:erature)?|hum(?:idity)?|pressure|pm ?\d+|[er]?co ?2|t?voc|radon|moisture|rain|wind|power|energy|voltage|current|weight|glucose)(?:$|[\W_\d])/i;
 
 /** Whether a name denotes a measured quantity, such as `humidity`, `soilMoisture` or `total_kWh`. */
 export const isQuantity = cached(
