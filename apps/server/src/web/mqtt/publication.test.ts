@@ -268,6 +268,7 @@ describe("readPublication", () => {
 	it("reads quantities without a default unit, labelled values, and a gateway's list", () => {
 		expect(values("home/bed/soilMoisture", "31")).toBe("home/bed soilMoisture=31");
 		expect(values("home/hall/co2/state", "612")).toBe("home/hall co2=612");
+		expect(values("kiln/temperature/top", { actual: 80 })).toBe("kiln/temperature/top actual=80");
 		expect(values("cellar/gas/value", "7.5")).toBe("cellar gas=7.5");
 		expect(values("pump", { flow: { value: 3, unit: "L/min" } })).toBe("pump flow=3 L/min");
 		expect(

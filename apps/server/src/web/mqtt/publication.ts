@@ -241,8 +241,9 @@ function readSelfDescribing(
 	const isLevel = (key: string): boolean => OWN_NAME.test(key) && levels.includes(record[key] as string);
 	const isNamed = senderKeys(record).length > 0 || Object.keys(record).some(isLevel);
 	if (!isNamed && !isRetained && readOneValue(levels, text, value, message)) return {};
+	const isReport = isNamed || (!isRetained && levels.some(isQuantity));
 	const isReading = (key: string, member: unknown): boolean =>
-		isNamed
+		isReport
 			? Number.isFinite(member)
 			: !isRetained && Number.isFinite(numberIn(member)) && (isQuantity(key) || isLabelled(member));
 	message.isGuessed = !NOT_READINGS.test(topic) && hasField([record], isReading);

@@ -220,6 +220,11 @@ it("a known position keeps its longitude under the name `long`", () => {
 });
 
 describe("records that name their subject", () => {
+	it("are one sensor per meter, although they name the same receiver", () => {
+		const rows = ["1", "2"].map((id) => ({ device: "radio", meter: "m", id, total: 5 }));
+		expect(read(rows).sensors.map(({ id }) => id)).toEqual(["s/m/1", "s/m/2"]);
+	});
+
 	it("may use any field for the name, if it is the only one that distinguishes them", () => {
 		const list = (key: string) => ({ io: ["a", "b"].map((text, value) => ({ [key]: text, value })) });
 		expect(values(list("point"))).toBe("s io_a=0; s io_b=1");

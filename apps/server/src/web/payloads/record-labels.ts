@@ -30,6 +30,8 @@ export function deviceKeys(record: JsonRecord): readonly string[] {
 	const isId = (value: unknown): boolean =>
 		typeof value === "number" || (typeof value === "string" && value !== "");
 	if (isText(record.model) && isId(record.id)) return ["model", "id"];
+	// Next to these, `device` is the receiver.
+	if (isText(record.meter) && isId(record.id)) return ["meter", "id"];
 	// A number under `sensor` or `node` may be a reading.
 	const key = findKey(record, DEVICE_NAMES, isText) ?? findKey(record, DEVICE_IDS, isId);
 	return key === undefined || key === signalKey(record) ? [] : [key];
