@@ -36,13 +36,14 @@ describe("types from names", () => {
 		expect(await typesOf([table(["Pulse"], 1_000)])).toEqual(["other_number"]);
 	});
 
-	it("reports each guess, also in a preview, but not a type that the user chose", async () => {
+	it("reports each guess and each waveform without a type, also in a preview, but not a type that the user chose", async () => {
 		const files = [table(["II", "PLETH", "RESP", "constructor"])];
 		const options = { signals: { RESP: { type: "eda" } } };
 		expect(await typesOf(files, options)).toEqual(["ecg", "ppg", "eda", undefined]);
-		expect((await surveyFiles(files, options, NOW)).notes.at(-1)!.message).toBe(
+		expect((await surveyFiles(files, options, NOW)).notes.slice(-2).map(({ message }) => message)).toEqual([
 			"t.csv: these types were guessed from names: II (ecg), PLETH (ppg).",
-		);
+			"t.csv: these signals have no type, which an analysis needs: constructor.",
+		]);
 	});
 });
 

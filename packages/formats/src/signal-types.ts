@@ -62,7 +62,7 @@ export async function* withTypes(
 	reading: Reading,
 ): AsyncGenerator<SampleBlock> {
 	const signals = new Map<Signal, Signal>();
-	const guesses = new Set<string>();
+	const [guesses, unknown] = [new Set<string>(), new Set<string>()];
 	const typed = ({ signal: read, times, values }: SampleBlock): Signal => {
 		const [signal, bare] = values instanceof Float64Array ? splitUnit(read) : [read, read.name];
 		const { fields, name, rateHz } = signal;
@@ -89,11 +89,7 @@ export async function* withTypes(
 		const isUntitled = named === undefined && isUnlisted && name.replace(/ \d+$/, "") === stemOf(file);
 		const isVague = isMisnamed ? isRaw : isUntitled || GENERIC_NAME.test(bare);
 		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
-		if (type === undefined && GENERIC_NAME.test(bare) && (hz ?? 0) >= MIN_WAVEFORM_HZ)
-			reading.note(
-				"type_assumed",
-				phrase`${file}: the type of "${name}" is unknown. To analyse it, set its type.`,
-			);
+		if (type === undefined && (isVague || isUnlisted) && (hz ?? 0) >= MIN_WAVEFORM_HZ) unknown.add(name);
 		if (type === undefined) return isMisnamed ? { ...signal, type: OTHER_NUMBER.type } : signal;
 		if (name.toLowerCase() !== type) guesses.add(`${name} (${type})`);
 		return { ...signal, type };
@@ -105,8 +101,13 @@ export async function* withTypes(
 		}
 	} finally {
 		// A preview stops reading early, and needs the note too.
-		const listed = [...guesses].slice(0, 100).join(", ");
-		if (listed)
-			reading.note("type_assumed", phrase`${file}: these types were guessed from names: ${listed}.`);
+		const [guessed, untyped] = [guesses, unknown].map((names) => [...names].slice(0, 100).join(", "));
+		if (guessed)
+			reading.note("type_assumed", phrase`${file}: these types were guessed from names: ${guessed}.`);
+		if (untyped)
+			reading.note(
+				"type_assumed",
+				phrase`${file}: these signals have no type, which an analysis needs: ${untyped}.`,
+			);
 	}
 }

@@ -171,7 +171,7 @@ it.each([
 it("types a raw waveform by a word of its file name, or reports that it has no type", async () => {
 	const lines = ["time_ms,RAW", ...rows(30, (at) => `${at},${500 + (at % 3)}`)];
 	expect((await read(lines, "MyPulseSensor.txt")).named.RAW!.signal.type).toBe("ppg");
-	expect((await read(lines)).messages).toContain('the type of "RAW" is unknown');
+	expect((await read(lines)).messages).toContain("have no type, which an analysis needs: RAW.");
 });
 
 it("reports records that are nested in a cell", async () => {

@@ -14,7 +14,7 @@ async function read(lines: readonly string[], options = {}) {
 	return { signals, notes: notes.filter((reason) => reason !== "start_assumed") };
 }
 const column = (title: string, cells: readonly unknown[], options = {}) =>
-	read([`${title};x`, ...cells.map((cell) => `${cell};1`)], options);
+	read([`${title};temperature`, ...cells.map((cell) => `${cell};1`)], options);
 const timesOf = async (...args: Parameters<typeof column>) => (await column(...args)).signals[0]!.times;
 /** Returns rows that are one second apart. */
 const rows = (cells: readonly unknown[]) => cells.map((cell, row) => `${AT / 1_000 + row};${cell}`);
