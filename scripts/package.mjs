@@ -56,4 +56,6 @@ const hasTools = Object.keys(devDependencies).every((name) =>
 	existsSync(path.join(ROOT, "node_modules", name)),
 );
 // The build needs the development dependencies. A checkout without them runs from source.
-if (hasTools) build();
+// `npx sensocto` in a checkout also runs this script, but does not use `dist`.
+const isNpxInCheckout = process.env.npm_command === "exec" && process.env.INIT_CWD?.startsWith(ROOT);
+if (hasTools && !isNpxInCheckout) build();
