@@ -15,6 +15,22 @@ const TABLE = {
 
 const isWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
 
+test("the RR export of a sensor with two interval signals offers each, and selects the first", async ({
+	page,
+	platform,
+}) => {
+	const rows = Array.from({ length: 60 }, (_, beat) => `${1_714_550_400_000 + 900 * beat},900,901`);
+	const body = `time,RR,IBI\n${rows.join("\n")}`;
+	await fetch(`${platform.url}/api/imports?wait=15&name=two.csv&sensor=two`, { method: "POST", body });
+	await page.goto("/sensors/two");
+	await page.getByTestId("export").click();
+	await page.getByTestId("export-format").selectOption("rr");
+	await expect(page.getByTestId("export-attribute").locator("option")).toHaveCount(2);
+	const download = page.waitForEvent("download");
+	await page.getByTestId("export-save").click();
+	expect(readFileSync(await (await download).path(), "utf8")).toMatch(/^(90[01]\r\n){60}$/);
+});
+
 test("a recording is previewed, imported and exported", async ({ page }) => {
 	await page.goto("/sensors");
 	await page.getByTestId("import").click();

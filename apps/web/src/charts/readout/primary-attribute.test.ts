@@ -1,6 +1,12 @@
 import type { AttributeSummary, SensorSummary } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
-import { attributeLabel, batteryLevel, primaryAttribute, secondaryAttribute } from "./primary-attribute.ts";
+import {
+	attributeLabel,
+	batteryLevel,
+	distinctLabels,
+	primaryAttribute,
+	secondaryAttribute,
+} from "./primary-attribute.ts";
 
 function attribute(id: string, more: Partial<AttributeSummary> = {}): AttributeSummary {
 	return {
@@ -84,4 +90,13 @@ describe("attributeLabel", () => {
 		expect(attributeLabel(attribute("soil_moisture"))).toBe("soil moisture");
 		expect(attributeLabel(attribute("ecg", { display_name: "Lead II" }))).toBe("Lead II");
 	});
+});
+
+it("adds the id to labels that would be equal in a list of choices", () => {
+	const leads = ["MLII", "V1"].map((id) => attribute(id, { attribute_type: "ecg" }));
+	expect([...distinctLabels([...leads, attribute("heartrate")]).values()]).toEqual([
+		"ECG (MLII)",
+		"ECG (V1)",
+		"heart rate",
+	]);
 });

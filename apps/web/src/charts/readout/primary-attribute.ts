@@ -122,6 +122,17 @@ export function attributeLabel(attribute: AttributeSummary): string {
 	return GENERIC_TYPES.includes(type.type) ? readableName(attribute.attribute_id) : inLine(type.title);
 }
 
+/** Returns the labels of a list of choices, by attribute id. Equal labels, as of the leads of an ECG, include the id. */
+export function distinctLabels(attributes: readonly AttributeSummary[]): Map<string, string> {
+	const byLabel = Map.groupBy(attributes, attributeLabel);
+	return new Map(
+		attributes.map((attribute) => {
+			const [id, label] = [attribute.attribute_id, attributeLabel(attribute)];
+			return [id, byLabel.get(label)!.length > 1 ? `${label} (${id})` : label];
+		}),
+	);
+}
+
 function rankOf(attribute: AttributeSummary): number {
 	const { type } = catalogued(attribute);
 	if (AUXILIARY_TYPES.includes(type)) return 1000;

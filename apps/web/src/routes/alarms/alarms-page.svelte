@@ -1,6 +1,6 @@
 <script lang="ts">
 import Plus from "@lucide/svelte/icons/plus";
-import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
+import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import AlarmDialog from "../../features/alerts/thresholds/alarm-dialog.svelte";
 import ThresholdCard from "../../features/alerts/thresholds/threshold-card.svelte";
 import { ThresholdList } from "../../features/alerts/thresholds/threshold-list.svelte.ts";
@@ -35,8 +35,8 @@ const attributes = $derived(directory.get(sensorId ?? "")?.attributes ?? []);
 					<span>Signal</span>
 					<select class="select" bind:value={attributeId}>
 						<option value="">None (only when the sensor goes offline)</option>
-						{#each attributes as each (each.attribute_id)}
-							<option value={each.attribute_id}>{attributeLabel(each)}</option>
+						{#each distinctLabels(attributes) as [id, label] (id)}
+							<option value={id}>{label}</option>
 						{/each}
 					</select>
 				</label>

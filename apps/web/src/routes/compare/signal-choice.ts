@@ -1,6 +1,6 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { type SignalId, signalKey } from "../../charts/compare/compare-query.ts";
-import { attributeLabel, catalogued } from "../../charts/readout/primary-attribute.ts";
+import { catalogued, distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import { sentenceCase } from "../../text/readable-name.ts";
 
 /** A selectable signal. */
@@ -23,15 +23,12 @@ export function signalChoices(
 ): readonly SignalChoice[] {
 	const words = search.toLowerCase().split(/\s+/);
 	const choices = sensors.flatMap((sensor) => {
-		const byLabel = Map.groupBy(sensor.attributes, attributeLabel);
+		const labels = distinctLabels(sensor.attributes);
 		return sensor.attributes
 			.filter((attribute) => catalogued(attribute).shape !== "structured")
 			.map((attribute): SignalChoice => {
 				const id = { sensorId: sensor.sensor_id, attributeId: attribute.attribute_id };
-				const title = attributeLabel(attribute);
-				// The leads of an ECG, for example, differ only in their ids.
-				const suffix = byLabel.get(title)!.length > 1 ? ` (${id.attributeId})` : "";
-				const label = sentenceCase(title) + suffix;
+				const label = sentenceCase(labels.get(id.attributeId)!);
 				return { ...id, key: signalKey(id), name: sensor.sensor_name, label, type: attribute.attribute_type };
 			});
 	});

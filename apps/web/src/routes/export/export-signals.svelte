@@ -3,7 +3,7 @@ import Download from "@lucide/svelte/icons/download";
 import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { EXPORT_FORMATS, type ExportFormat, saveDownload } from "../../api/export-api.ts";
-import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
+import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import { sessionApi } from "../../features/sessions/session-api.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
@@ -32,7 +32,12 @@ const presets = $derived(
 const attempt = new Attempt();
 let isBusy = $state(false);
 let format = $state<ExportFormat>("csv");
-let attribute = $state("");
+/** The RR format contains exactly one signal of beat intervals. */
+const beats = $derived(
+	only?.attributes.filter((each) => format === "rr" && each.attribute_type === "rr") ?? [],
+);
+const firstBeats = $derived(beats[0]?.attribute_id ?? "");
+let attribute = $derived(firstBeats);
 // svelte-ignore state_referenced_locally
 let choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
 
@@ -92,9 +97,11 @@ async function save(close: () => void): Promise<void> {
 				<label class="field">
 					Signals
 					<select class="select" data-testid="export-attribute" bind:value={attribute}>
-						<option value="">all signals</option>
-						{#each only.attributes as each (each.attribute_id)}
-							<option value={each.attribute_id}>{attributeLabel(each)}</option>
+						{#if beats.length === 0}
+							<option value="">all signals</option>
+						{/if}
+						{#each distinctLabels(beats.length > 0 ? beats : only.attributes) as [id, label] (id)}
+							<option value={id}>{label}</option>
 						{/each}
 					</select>
 				</label>

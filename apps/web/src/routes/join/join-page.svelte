@@ -87,7 +87,7 @@ async function enter(): Promise<void> {
 			<p>{room.description}</p>
 		{/if}
 		<SignedOutNotice />
-		{#if me?.is_remembered}
+		{#if me?.is_remembered && !isWaiting}
 			<p>Welcome back, {me.display_name}.</p>
 		{:else if me}
 			<p>You will join as {me.display_name}.</p>

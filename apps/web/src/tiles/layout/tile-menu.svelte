@@ -3,7 +3,7 @@ import ArrowLeft from "@lucide/svelte/icons/arrow-left";
 import ArrowLeftToLine from "@lucide/svelte/icons/arrow-left-to-line";
 import ArrowRight from "@lucide/svelte/icons/arrow-right";
 import { tick } from "svelte";
-import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
+import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import { pins } from "../../stores/attention/pins.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import type { LensEntry } from "../lens-entry.ts";
@@ -129,8 +129,8 @@ function restore(): void {
 					onchange={({ currentTarget: { value } }) =>
 						layout.show(sensor.sensor_id, value === defaultSignal ? undefined : value)}
 				>
-					{#each sensor.attributes as attribute (attribute.attribute_id)}
-						<option value={attribute.attribute_id}>{attributeLabel(attribute)}</option>
+					{#each distinctLabels(sensor.attributes) as [id, label] (id)}
+						<option value={id}>{label}</option>
 					{/each}
 				</select>
 			</label>

@@ -2,7 +2,7 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type Removal, sensorApi } from "../../../api/sensor-api.ts";
-import { attributeLabel } from "../../../charts/readout/primary-attribute.ts";
+import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { timeText } from "../../../text/date-text.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -17,9 +17,7 @@ let isConfirming = $state(false);
 let removals = $state.raw<readonly Removal[]>([]);
 
 const range = $derived(rangeOf(choice, Date.now()));
-const labels = $derived(
-	new Map(sensor.attributes.map((attribute) => [attribute.attribute_id, attributeLabel(attribute)])),
-);
+const labels = $derived(distinctLabels(sensor.attributes));
 const what = (attribute: string | null): string =>
 	attribute ? (labels.get(attribute) ?? attribute) : "all signals";
 
