@@ -242,6 +242,8 @@ export class Flattener {
 		if (outer.isStrict) return { keys, time: record[invalid] };
 		const received = describeReceived(record[invalid]);
 		this.#message.note(`${invalid} was ${received}, which is not a point in time, so it was not used.`);
+		// An MQTT client receives no notes, so its owner needs the list of unrecognised messages.
+		this.#message.skip("unread", { parent: outer.path, key: invalid }, record[invalid]);
 		return { keys, time: outer.time };
 	}
 

@@ -34,7 +34,7 @@ it.each([
 	[{ time: { value: 60, unit: "s" } }, "s time=60 s"],
 	[{ measurementTime: iso(-60), co2: 5 }, "s co2=5 @-60"],
 	[{ when: S - 60, body: { co2: 5 } }, "s co2=5 @-60"],
-	[{ updated_at: iso(-60), ts: S - 5, co2: 5 }, "s co2=5 @-5"],
+	[{ reported_at: iso(-60), ts: S - 5, co2: 5 }, "s co2=5 @-5"],
 	[{ readTime: 12, bootTime: S }, `s readTime=12; s bootTime=${S}`],
 	[{ header: { timestamp: S - 60 }, body: { co2: 5 } }, "s co2=5 @-60"],
 	[{ header: { timestamp: S - 60 }, ts: S - 5, co2: 5 }, "s co2=5 @-5"],
@@ -309,6 +309,7 @@ describe("the device's time", () => {
 		const message = read({ time: "16:35", a: 1 });
 		expect(listValues(message)).toEqual(["s a=1"]);
 		expect([...message.notes].join()).toContain("16:35");
+		expect(message.unread).toMatchObject([{ path: { key: "time" }, value: "16:35" }]);
 	});
 
 	it("orders a batch, and marks a long backlog as a recording", () => {
