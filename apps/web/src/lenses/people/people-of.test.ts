@@ -30,6 +30,12 @@ describe("peopleOf", () => {
 		});
 	});
 
+	it("finds a person whose strap sends only beat intervals", () => {
+		expect(peopleOf([sensor("strap", "anna", "rr")])).toMatchObject([
+			{ signals: { beats: { attributeId: "rr" } } },
+		]);
+	});
+
 	it("treats two heart sensors on one connector as two people", () => {
 		const people = peopleOf([
 			sensor("1", "group", "ecg", "battery"),

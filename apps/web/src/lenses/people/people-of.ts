@@ -5,7 +5,7 @@ import type { LensEntry } from "../../tiles/lens-entry.ts";
 /** The measures shown for a person, each with the attribute types that provide it, in order of preference. */
 const MEASURES = {
 	heart: ["heartrate"],
-	beats: ["ecg", "ppg", "heartrate"],
+	beats: ["ecg", "ppg", "heartrate", "rr"],
 	breathing: ["respiration", "breathing_rate"],
 	breaths: ["breathing_rate"],
 	motion: ["accelerometer", "imu"],
