@@ -102,6 +102,9 @@ function style(): PlotStyle {
 	};
 }
 
+/** The canvas's width in CSS pixels. Reading it in each frame would force a style recalculation per plot. */
+let width = 0;
+
 $effect(() => {
 	const drawn = new SweepPlot(canvas, {
 		buffer: stream,
@@ -124,14 +127,15 @@ $effect(() => {
 	});
 	plot = drawn;
 	const resizing = new ResizeObserver(() => {
-		drawn.resize(canvas.clientWidth, canvas.clientHeight, devicePixelRatio, localTime());
+		width = canvas.clientWidth;
+		drawn.resize(width, canvas.clientHeight, devicePixelRatio, localTime());
 	});
 	resizing.observe(canvas);
 	const remove = plotLoop.add({
 		frame: (now) => {
 			drawn.frame(now);
 			placeCross(drawn);
-			layer.place((at) => drawn.xOf(at - buffer.offsetMs), 0, canvas.clientWidth);
+			layer.place((at) => drawn.xOf(at - buffer.offsetMs), 0, width);
 			if (axis === undefined) return;
 			const next = drawn.range;
 			if (range?.min !== next?.min || range?.max !== next?.max) range = next;
@@ -157,11 +161,11 @@ $effect(() => {
 function placeCross(drawn: SweepPlot): void {
 	const at = cursor.at;
 	const x = at === undefined ? -1 : drawn.xOf(at - buffer.offsetMs);
-	const shown = x >= 0 && x <= canvas.clientWidth;
-	cross.hidden = !shown;
+	const shown = x >= 0 && x <= width;
+	if (cross.hidden === shown) cross.hidden = !shown;
 	if (!shown || at === undefined) return;
 	cross.style.transform = `translateX(${x}px)`;
-	cross.classList.toggle("left", x > canvas.clientWidth / 2);
+	cross.classList.toggle("left", x > width / 2);
 	const text = readout(at - buffer.offsetMs);
 	if (label.textContent !== text) label.textContent = text;
 }
