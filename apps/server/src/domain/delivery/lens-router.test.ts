@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { DeliveryBench } from "./testing/delivery-bench.ts";
 import { TICK_MS, VIEWER_BACKLOG_BYTES, type WatchLevel } from "./topics/delivery-class.ts";
 
@@ -18,6 +18,30 @@ describe("LensRouter", () => {
 			expect(sink.frames).toBe(1);
 			expect(sink.times("s2/ecg")).toHaveLength(10);
 		}
+	});
+
+	it("ticks slowly once a viewer has ended its watches, and quickly again with a new one", async () => {
+		const bench = new DeliveryBench(1);
+		const { clock, router } = bench;
+		const every = (ms: number, fn: () => void) => {
+			const timer = clock.setInterval(fn, ms);
+			return () => clock.clearInterval(timer);
+		};
+		router.start({ every, bind: (fn: unknown) => fn, defer: () => () => {} } as never);
+		const tick = vi.spyOn(router, "tick");
+		const ticksInOneSecond = async (): Promise<number> => {
+			tick.mockClear();
+			await clock.advance(1_000);
+			return tick.mock.calls.length;
+		};
+		const { viewer } = bench.viewer();
+		router.watch(viewer, [bench.topic(0)], 1);
+		router.unwatch(viewer, [bench.topic(0)]);
+		await clock.advance(3_000);
+		expect(await ticksInOneSecond()).toBe(2);
+		router.watch(viewer, [bench.topic(0)], 1);
+		await clock.advance(3_000);
+		expect(await ticksInOneSecond()).toBe(1_000 / TICK_MS);
 	});
 
 	it("flushes an idle level on the next tick, then respects its window", async () => {

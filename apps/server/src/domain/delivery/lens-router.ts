@@ -87,10 +87,11 @@ export class LensRouter implements Worker {
 	}
 
 	start(scope: Scope): void {
-		const hasViewers = (): boolean => this.#viewers.size > 0;
-		this.#wake = everyWhile(scope, TICK_MS, hasViewers, () => this.tick());
+		// A viewer may have ended all of its watches, as another node does when its own viewers have left.
+		const hasWatches = (): boolean => this.#viewers.values().some(({ watches }) => watches.size > 0);
+		this.#wake = everyWhile(scope, TICK_MS, hasWatches, () => this.tick());
 		new PromptFlush(this.#topics, this).start(scope);
-		everyWhile(scope, PACE_STEP_MS, hasViewers, () => this.step());
+		everyWhile(scope, PACE_STEP_MS, hasWatches, () => this.step());
 		this.#control.start(scope);
 		this.#outcome.start(scope);
 	}
