@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { LIMITS } from "@sensocto/protocol";
-import { connectAsync } from "mqtt";
+import { connectAsync, ErrorWithSubackPacket } from "mqtt";
 import { fill, outcomeOf, type Rig, slowJson, times } from "./rig.ts";
 
 const BYTES = LIMITS.bodyBytes - 1_000;
@@ -121,7 +121,13 @@ export async function mqttCases(rig: Rig): Promise<void> {
 			await rig.measure(group, `state with ${count} fields`, () =>
 				publish("state", `{${times(count, (n) => `"f${n}":1`)}}`),
 			);
-		await rig.measure(group, "subscription to everything", () => client.subscribeAsync("sensocto/#"), true);
+		// The earlier cases leave more signals behind than one subscriber may select, so the server can reject this.
+		const subscribe = () =>
+			client.subscribeAsync("sensocto/#").catch((error) => {
+				if (!(error instanceof ErrorWithSubackPacket)) throw error;
+				return "rejected";
+			});
+		await rig.measure(group, "subscription to everything", subscribe, true);
 		await rig.measure(group, "25 000 filters", () => client.unsubscribeAsync(times(25_000, (n) => `f/${n}`)));
 	} finally {
 		await client.endAsync(true);

@@ -66,7 +66,8 @@ export async function watchMainThread(page: Page, seconds: number): Promise<Main
 	await page.evaluate(countFrames);
 	const browser = page.context().browser();
 	if (browser === null) throw new Error("the page has no browser that can be traced");
-	await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
+	// `-*` turns off the default categories, which would slow the page down and record 10 MB per second.
+	await browser.startTracing(page, { categories: ["-*", "disabled-by-default-devtools.timeline"] });
 	const perFrameMs: number[] = [];
 	const frames: number[] = [];
 	let [work, seen] = [await taskSeconds(session), await page.evaluate(() => window.__frames!)];
