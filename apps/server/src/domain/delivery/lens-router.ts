@@ -88,7 +88,10 @@ export class LensRouter implements Worker {
 
 	start(scope: Scope): void {
 		// A viewer may have ended all of its watches, as another node does when its own viewers have left.
-		const hasWatches = (): boolean => this.#viewers.values().some(({ watches }) => watches.size > 0);
+		const hasWatches = (): boolean => {
+			for (const { watches } of this.#viewers) if (watches.size > 0) return true;
+			return false;
+		};
 		this.#wake = everyWhile(scope, TICK_MS, hasWatches, () => this.tick());
 		new PromptFlush(this.#topics, this).start(scope);
 		everyWhile(scope, PACE_STEP_MS, hasWatches, () => this.step());
