@@ -53,7 +53,10 @@ describe.skipIf(!isInstalled && !process.env.CI)(
 		});
 
 		it("exports every metric that the alert rules and the monitoring page name", async () => {
-			const metrics = await (await fetch(`${nodes[0]!.url}/metrics`)).text();
+			const scrape = async () => (await fetch(`${nodes[0]!.url}/metrics`)).text();
+			// The load signals have no values until the load monitor has taken its first reading.
+			await expect.poll(scrape, { timeout: 30_000 }).toMatch(/^sensocto_load_signal_ratio\{/m);
+			const metrics = await scrape();
 			const names = ["alerts.yml", "../docs/monitoring.md"].flatMap(
 				(file) => readFileSync(path.join(DEPLOY, file), "utf8").match(/\b(sensocto|process)_\w+/g)!,
 			);
