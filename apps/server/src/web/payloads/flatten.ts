@@ -118,10 +118,11 @@ export class Flattener {
 		const inner = { ...scope, time: time ?? lastTime };
 		// Single values come first, so that they keep their names if a nested field would get the same.
 		const members = [...rest].sort(([, a], [, b]) => Number(isGroup(a)) - Number(isGroup(b)));
+		const hasNumbers = unit !== undefined && Object.values(record).some((each) => typeof each === "number");
 		for (const [key, value] of members) {
 			const hasUnit =
 				valueKey === undefined
-					? unit === undefined || sharesUnit(key, value, record)
+					? unit === undefined || sharesUnit(key, value, hasNumbers)
 					: key === valueKey || /^(?:min|max)$/i.test(key);
 			this.member(key, value, hasUnit ? inner : { ...inner, unit: undefined });
 		}
@@ -332,9 +333,8 @@ const impliedUnit = ({ position: { key, name }, units }: Scope): string | undefi
 	unitInName(name) ?? (units?.length ? unitAmong(units, key, name) : undefined);
 
 /** Whether a record's unit applies to a field. Prices have none, nor has an id, which is text among numbers. */
-const sharesUnit = (key: string, value: unknown, record: JsonRecord): boolean =>
-	!/price|cost|tariff/i.test(key) &&
-	!(isDigits(value) && Object.values(record).some((other) => typeof other === "number"));
+const sharesUnit = (key: string, value: unknown, hasNumbers: boolean): boolean =>
+	!/price|cost|tariff/i.test(key) && !(isDigits(value) && hasNumbers);
 
 const isDigits = (value: unknown): value is string => typeof value === "string" && /^\d+$/.test(value);
 

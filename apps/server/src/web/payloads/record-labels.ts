@@ -93,7 +93,9 @@ function distinctKey(records: readonly JsonRecord[]): string | undefined {
 	if (records.length < 2 || !records.every(hasValue)) return undefined;
 	const keys = Object.keys(records[0]!).filter((key) => {
 		if (roleOf(key, "") !== undefined || /stat|time|date|qual/i.test(key)) return false;
-		return new Set(records.map((record) => record[key]).filter(isText)).size === records.length;
+		// Stopping at the first record without the field keeps the work proportional to the size of the message.
+		if (!records.every((record) => isText(record[key]))) return false;
+		return new Set(records.map((record) => record[key])).size === records.length;
 	});
 	return keys.length === 1 ? keys[0] : undefined;
 }
