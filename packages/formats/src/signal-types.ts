@@ -1,4 +1,5 @@
 import { findAttributeType, guessSignalType, isEcgLead, OTHER_NUMBER, phrase } from "@sensocto/protocol";
+import { baseName } from "./base-name.ts";
 import { BEAT_NAME, typicalInterval } from "./heart/beat-signals.ts";
 import { measuredRateHz } from "./measured-rate.ts";
 import type { Reading, SampleBlock, Signal } from "./recording.ts";
@@ -34,11 +35,9 @@ function splitUnit(signal: Signal): [Signal, string] {
 	return [{ ...signal, unit }, signal.name.slice(0, suffix.index)];
 }
 
-const stemOf = (file: string): string => file.replace(/^.*\/|\.[^.]*$/g, "");
-
 /** Returns the type of waveform that the name of a file denotes. Unlike a column name, it often has further words. */
 export function waveformOfFile(file: string, rateHz: number | null = null): string | undefined {
-	const name = stemOf(file);
+	const name = baseName(file);
 	if (/(?<![a-z])(?:rri|nni?|ppi)(?![a-z])/i.test(name)) return undefined;
 	const guess = (text: string) => guessSignalType({ name: text, rateHz, unit: null });
 	return guess(name) ?? guess(name.replace(/^.*(?=pulse)/i, ""));
@@ -48,7 +47,7 @@ export function waveformOfFile(file: string, rateHz: number | null = null): stri
 function typeOfFile(file: string, values: Float64Array, rateHz: number | null): string | undefined {
 	if (values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length)
 		return undefined;
-	const name = stemOf(file);
+	const name = baseName(file);
 	const isHeartRate =
 		/heart.?rate|(?<![a-z])(?:hr|bpm|pulse?)(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
 	if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) return waveformOfFile(file, rateHz);
@@ -86,7 +85,7 @@ export async function* withTypes(
 		// People also call the raw signal of a heart rate sensor "heart rate".
 		const isRaw = isMisnamed && findAttributeType(named ?? name)?.type === "heartrate";
 		// A column without a header is named after its file.
-		const isUntitled = named === undefined && isUnlisted && name.replace(/ \d+$/, "") === stemOf(file);
+		const isUntitled = named === undefined && isUnlisted && name.replace(/ \d+$/, "") === baseName(file);
 		const isVague = isMisnamed ? isRaw : isUntitled || GENERIC_NAME.test(bare);
 		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
 		if (type === undefined && (isVague || isUnlisted) && (hz ?? 0) >= MIN_WAVEFORM_HZ) unknown.add(name);

@@ -1,4 +1,5 @@
 import { isEcgLead, isUnit, phrase, readNumberText } from "@sensocto/protocol";
+import { baseName } from "../base-name.ts";
 import type { Reading } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
 import { findBeatColumn, listsBeats } from "./beat-rows.ts";
@@ -384,6 +385,6 @@ function unitIn(cell: string): string | undefined {
 }
 
 function stem(file: string, index: number, columns: number): string {
-	const name = file.replace(/^.*\/|\.[^.]*$/g, "");
+	const name = baseName(file);
 	return columns > 1 || index > 0 ? `${name} ${index + 1}` : name;
 }

@@ -1,4 +1,5 @@
 import { phrase } from "@sensocto/protocol";
+import { baseName } from "../base-name.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
@@ -200,7 +201,7 @@ class TableRun {
 		let participant = this.#people.get(id);
 		if (participant === undefined) {
 			this.#checkSignalLimit((this.#people.size + 1) * this.#only.takers.length);
-			const name = `${this.#file.replace(/^.*\/|\.[^.]*$/g, "")} ${id}`.trim();
+			const name = `${baseName(this.#file)} ${id}`.trim();
 			participant = {
 				takers: signalsOf({ ...this.#layout, device: { key: name, name } }),
 				clock: this.#newClock(),

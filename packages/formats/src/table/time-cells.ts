@@ -149,11 +149,12 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	if (!TIME_NAME.test(name) && !isCompound) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
+	const increases = steps(numbers);
 	// If no unit is stated, integers that increase by more than 1 per row or 60 per packet are assumed to be ms.
-	const step = median(steps(numbers)) || median(steps(numbers).filter(Boolean)) / 60;
+	const step = median(increases) || median(increases.filter(Boolean)) / 60;
 	// So are even steps such as 7.8125: they come from a rate in Hz, whereas slow loggers use round numbers of seconds.
 	const isOdd = Math.abs(step * 2 - Math.round(step * 2)) > 0.04 && step < 100 && numbers.length >= 10;
-	const isComputed = isOdd && steps(numbers).every((each) => Math.abs(each - step) < step / 500);
+	const isComputed = isOdd && increases.every((each) => Math.abs(each - step) < step / 500);
 	const isMillis = step > 1 && (isComputed || numbers.every(Number.isInteger));
 	const unit = stated ?? (isMillis ? "ms" : mayBeDays ? "d" : "s");
 	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
