@@ -36,6 +36,7 @@ let format = $state<ExportFormat>("csv");
 const beats = $derived(
 	only?.attributes.filter((each) => format === "rr" && each.attribute_type === "rr") ?? [],
 );
+// A value of its own, so that an update of the sensor does not reset the user's choice.
 const firstBeats = $derived(beats[0]?.attribute_id ?? "");
 let attribute = $derived(firstBeats);
 // svelte-ignore state_referenced_locally
