@@ -16,7 +16,7 @@ import { StalledViewers } from "./viewers/stalled-viewers.ts";
 import type { Viewer, Watch } from "./viewers/viewer.ts";
 import { PACE_STEP_MS } from "./viewers/viewer-pace.ts";
 import { lanesOf, type Placed, ViewerPlacement } from "./viewers/viewer-placement.ts";
-import { seedPosition, WatchTable } from "./viewers/watch-table.ts";
+import { type Backlog, restrictedWatches, seedPosition, WatchTable } from "./viewers/watch-table.ts";
 
 /** Dependencies of {@link LensRouter}. */
 export interface LensRouterContext {
@@ -52,6 +52,8 @@ export class LensRouter implements Worker {
 	readonly #outcome: OutcomeMeter;
 	readonly #sender: LaneSender;
 	#wake: (() => void) | undefined;
+	/** Server time in ms at which the newest watch started. */
+	lastWatchAt = 0;
 
 	constructor(
 		{ codecs, epoch, groups, stalled, topics, viewers }: DeliveryState,
@@ -136,7 +138,9 @@ export class LensRouter implements Worker {
 		const before = known.map(({ topic }) => topic);
 		const fresh = known.filter((watch) => this.#watches.change(viewer, watch, level, lane));
 		for (const full of wanted) {
-			if (!viewer.watches.has(full)) fresh.push(this.#watches.begin(viewer, full, level, lane, seedMs));
+			if (viewer.watches.has(full)) continue;
+			this.lastWatchAt = this.#clock.now();
+			fresh.push(this.#watches.begin(viewer, full, level, lane, seedMs, this.lastWatchAt));
 		}
 		viewer.announce(fresh.map(({ topic }) => topic));
 		this.#seed(viewer, fresh);
@@ -149,6 +153,24 @@ export class LensRouter implements Worker {
 	seedLate(viewer: Viewer, watch: Watch): void {
 		watch.position = seedPosition(watch.topic, watch.seedMs, viewer);
 		this.#seed(viewer, [watch]);
+	}
+
+	/** Calls `append`, which adds past samples to watched topics, and sends each viewer only those that it may read. */
+	backfill(backlogs: ReadonlyMap<StreamTopic, Backlog>, append: () => void): void {
+		const restricted = [...this.#viewers]
+			.map((viewer) => ({ viewer, watches: restrictedWatches(viewer, backlogs) }))
+			.filter(({ watches }) => watches.length > 0);
+		// Pending live samples would otherwise be sent, and audited, as past ones.
+		this.#catchUp(restricted.flatMap(({ viewer }) => [...viewer.watches.values()]));
+		for (const { viewer } of restricted) if (viewer.isServed) this.#placement.withdraw(viewer);
+		append();
+		for (const { viewer, watches } of restricted) {
+			for (const watch of watches) {
+				watch.position = Math.max(watch.position, seedPosition(watch.topic, LIMITS.seedMs, viewer));
+				watch.late = null;
+			}
+			if (viewer.isServed) this.#readmit(viewer);
+		}
 	}
 
 	/** Ends watches of one viewer. */

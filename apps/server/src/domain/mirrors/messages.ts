@@ -46,4 +46,6 @@ export interface StreamNotice {
 	 */
 	readonly ring: string;
 	readonly movedMs: number;
+	/** Whether the ring began on an earlier owner node, so that its samples can be older than the connection. */
+	readonly isInherited?: boolean;
 }

@@ -140,6 +140,7 @@ function seedLength(missedMs: number): number {
 function noticeOf({ attributeId, sensorId, source, stream }: StreamTopic): StreamNotice {
 	const attribute = source as Attribute;
 	if (!ringIds.has(attribute)) ringIds.set(attribute, randomUUID().slice(0, 8));
-	const { meta, movedMs, type } = attribute;
-	return { stream, sensorId, attributeId, meta, movedMs, type: type.type, ring: ringIds.get(attribute)! };
+	const { meta, movedMs, ownFrom, type } = attribute;
+	const ring = ringIds.get(attribute)!;
+	return { stream, sensorId, attributeId, meta, movedMs, type: type.type, ring, isInherited: ownFrom > 0 };
 }

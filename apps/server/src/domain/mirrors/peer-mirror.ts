@@ -1,5 +1,7 @@
-import { attributeType, decodeStreamFrame, type StreamBlock } from "@sensocto/protocol";
+import { attributeType, decodeStreamFrame, type StreamBlock, type StreamFrame } from "@sensocto/protocol";
 import type { ViewingContext } from "../attention/viewing.ts";
+import type { StreamTopic } from "../delivery/topics/stream-topic.ts";
+import type { Backlog } from "../delivery/viewers/watch-table.ts";
 import { type Attribute, strideOf } from "../samples/attribute.ts";
 import type { AttributeStore } from "../samples/attribute-store.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
@@ -30,7 +32,8 @@ export class PeerMirror {
 	readonly #subscriptions: Pick<Subscriptions, "isFresh">;
 	readonly #node: string;
 	readonly #streams = new Map<number, Stream>();
-	#unbound: Stream[] = [];
+	/** The messages since an announcement, until the owner node has sent all past samples. */
+	#seed: { readonly notices: StreamNotice[]; readonly frames: Buffer[] } | undefined;
 	#epoch = 0;
 
 	constructor(context: ViewingContext, subscriptions: Pick<Subscriptions, "isFresh">, node: string) {
@@ -41,32 +44,58 @@ export class PeerMirror {
 
 	announced(epoch: number, notices: readonly StreamNotice[]): void {
 		this.#epoch = epoch;
-		for (const notice of notices) {
-			const record = this.#context.registry.lookup(notice.sensorId);
-			const store = record?.remote?.node === this.#node ? record.store : null;
-			const target = store === null ? undefined : { record: record!, attribute: this.#define(store, notice) };
-			const knownUntil = target?.attribute.ring.lastTime ?? Number.NEGATIVE_INFINITY;
-			const stream = { target, stride: strideOf(attributeType(notice.type)), isNew: true, knownUntil };
-			this.#streams.set(notice.stream, stream);
-			if (this.#subscriptions.isFresh(notice.sensorId, notice.attributeId)) this.#bind(stream);
-			else this.#unbound.push(stream);
-		}
+		this.#seed ??= { notices: [], frames: [] };
+		for (const notice of notices) this.#seed.notices.push(notice);
 	}
 
 	/**
-	 * Makes newly announced attributes available to viewers, now that their past samples have arrived. The delay ensures
-	 * that viewers receive those samples as a seed of the length they requested.
+	 * Creates the announced attributes and fills them in one step, so that no viewer finds a partly filled ring. Viewers
+	 * receive the past samples as a seed of the length they requested, unless they subscribed before the first sample.
 	 */
 	seeded(): void {
-		for (const stream of this.#unbound.splice(0)) this.#bind(stream);
+		const { frames = [], notices = [] } = this.#seed ?? {};
+		this.#seed = undefined;
+		const unbound: Stream[] = [];
+		for (const notice of notices) {
+			const { attributeId, isInherited, sensorId } = notice;
+			const stream = this.#open(notice);
+			if (!isInherited && this.#subscriptions.isFresh(sensorId, attributeId)) this.#bind(stream);
+			else unbound.push(stream);
+		}
+		this.#backfill(frames.map((bytes) => this.#decode(bytes)));
+		for (const stream of unbound) this.#bind(stream);
 	}
 
 	frame(bytes: Buffer): void {
-		const { blocks, gap, seed } = decodeStreamFrame(
-			bytes,
-			this.#epoch,
-			(number) => this.#streams.get(number)?.stride,
-		);
+		if (this.#seed !== undefined) return void this.#seed.frames.push(bytes);
+		const frame = this.#decode(bytes);
+		// A live frame also has past samples for a viewer whose watch started while the frame was pending.
+		const lastWatchAt = this.#context.router.peek()?.lastWatchAt ?? 0;
+		if (frame.seed || frame.blocks.some(({ arrived }) => arrived <= lastWatchAt)) this.#backfill([frame]);
+		else this.#append(frame);
+	}
+
+	#decode(bytes: Buffer): StreamFrame {
+		return decodeStreamFrame(bytes, this.#epoch, (number) => this.#streams.get(number)?.stride);
+	}
+
+	/** Appends past samples. They must not reach a viewer as live samples, because they may precede its grant. */
+	#backfill(frames: readonly StreamFrame[]): void {
+		const backlogs = new Map<StreamTopic, Backlog>();
+		for (const { blocks, seed } of frames)
+			for (const { arrived, stream, times } of blocks) {
+				const { target } = this.#streams.get(stream)!;
+				const topic = target && this.#context.topics.find(target.record.id, target.attribute.id);
+				if (!topic || topic.source !== target.attribute || backlogs.has(topic)) continue;
+				// A seed's samples can have arrived at any time after the mirror's newest one.
+				backlogs.set(topic, { from: times[0]!, arrived: seed ? target.attribute.arrivedAt : arrived });
+			}
+		this.#context.router.get().backfill(backlogs, () => {
+			for (const frame of frames) this.#append(frame);
+		});
+	}
+
+	#append({ blocks, gap, seed }: StreamFrame): void {
 		for (const block of blocks) {
 			const stream = this.#streams.get(block.stream)!;
 			if (!this.#isCurrent(stream)) continue;
@@ -79,6 +108,16 @@ export class PeerMirror {
 			append(attribute, block, seed ? attribute.ring.lastTime : stream.knownUntil);
 			record.lastSeenAt = Math.max(record.lastSeenAt ?? 0, block.arrived);
 		}
+	}
+
+	#open(notice: StreamNotice): Stream {
+		const record = this.#context.registry.lookup(notice.sensorId);
+		const store = record?.remote?.node === this.#node ? record.store : null;
+		const target = store === null ? undefined : { record: record!, attribute: this.#define(store, notice) };
+		const knownUntil = target?.attribute.ring.lastTime ?? Number.NEGATIVE_INFINITY;
+		const stream = { target, stride: strideOf(attributeType(notice.type)), isNew: true, knownUntil };
+		this.#streams.set(notice.stream, stream);
+		return stream;
 	}
 
 	#define(store: AttributeStore, { attributeId, meta, movedMs, ring, type }: StreamNotice): Attribute {

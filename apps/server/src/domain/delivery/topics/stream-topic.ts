@@ -119,9 +119,10 @@ export class StreamTopic {
 		if (groups?.size === 0) this.watched &= ~(1 << lane);
 	}
 
-	/** Starts all lanes at the newest sample, e.g. after a source has been connected. */
+	/** Starts all lanes and suspended watches at the newest sample, after a source has been connected. */
 	startLanes(): void {
 		for (const lane of this.lanes) lane?.start(this.#head);
+		for (const watch of this.suspended) watch.position = this.#head;
 	}
 
 	get #head(): number {

@@ -39,8 +39,7 @@ function sendGroup(viewer: Viewer, watches: Watch[], gap: GapReason | null, cont
 		const attribute = topic.source;
 		if (attribute === null) continue;
 		const { head, tail } = attribute.ring;
-		// A position beyond the head refers to a ring that has since been replaced.
-		const start = position > head ? tail : Math.max(position, tail);
+		const start = Math.max(position, tail);
 		if (start === head && late === null) continue;
 		let from = start;
 		let isFirst = true;

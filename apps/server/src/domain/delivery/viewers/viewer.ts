@@ -46,6 +46,8 @@ export interface Watch {
 	level: WatchLevel;
 	/** How much of the past the viewer requested, in ms. */
 	readonly seedMs: number;
+	/** Server time in ms at which the watch started. The viewer has had live access since then. */
+	readonly since: number;
 	/** The lane for the slower of the level's window and the viewer's interval. */
 	lane: Lane;
 	/** Ring position of the first sample that this viewer has not received. Maintained while it is not in a group. */
@@ -129,7 +131,7 @@ export class Viewer {
 	/** Reports that a watch's unsent samples are about to be sent outside the live frames. */
 	reportCatchUp({ position, topic }: Watch): void {
 		const { head = 0, tail = 0 } = topic.source?.ring ?? {};
-		this.onCatchUp(topic.sensorId, (position > head ? tail : Math.max(position, tail)) < head - 1);
+		this.onCatchUp(topic.sensorId, Math.max(position, tail) < head - 1);
 	}
 
 	/** Sequence number of the last frame sent. */

@@ -37,11 +37,18 @@ export class WatchTable {
 	}
 
 	/** Starts a watch. Its seed has the samples of the last `seedMs`, and includes the newest one if it is live. */
-	begin(viewer: Viewer, full: StreamTopic, level: WatchLevel, lane: Lane, seedMs: number): Watch {
+	begin(
+		viewer: Viewer,
+		full: StreamTopic,
+		level: WatchLevel,
+		lane: Lane,
+		seedMs: number,
+		since: number,
+	): Watch {
 		const topic = this.#served(viewer, full, level);
 		const position = seedPosition(topic, seedMs, viewer);
 		const seenTime = Number.NEGATIVE_INFINITY;
-		const watch: Watch = { topic, level, seedMs, lane, position, late: null, seenTime, gap: null };
+		const watch: Watch = { topic, level, seedMs, since, lane, position, late: null, seenTime, gap: null };
 		viewer.watches.set(full, watch);
 		count(viewer, watch, 1);
 		this.#placement.put(viewer, watch);
@@ -99,6 +106,24 @@ export function seedPosition(topic: StreamTopic, seedMs: number, viewer: Viewer)
 	if (!viewer.seesLatest(topic.sensorId, ring.lastTime)) return ring.head;
 	const notBefore = viewer.historyStart(topic.sensorId);
 	return Math.min(ring.head - 1, ring.positionAt(Math.max(ring.lastTime - seedMs, notBefore)));
+}
+
+/** Past samples that are about to be appended to a topic. */
+export interface Backlog {
+	/** Device time of the oldest sample, in ms. */
+	readonly from: number;
+	/** Server time in ms. The samples are live samples for a watch that started earlier. */
+	readonly arrived: number;
+}
+
+/** Returns a viewer's watches that must not receive all of their topic's backlog. */
+export function restrictedWatches(viewer: Viewer, backlogs: ReadonlyMap<StreamTopic, Backlog>): Watch[] {
+	const restricted: Watch[] = [];
+	for (const [topic, { arrived, from }] of backlogs) {
+		const watch = viewer.watches.get(topic);
+		if (watch && watch.since >= arrived && from < viewer.historyStart(topic.sensorId)) restricted.push(watch);
+	}
+	return restricted;
 }
 
 /** Returns the time in ms of the last sample of an attribute that a viewer has received, or -Infinity if none. */
