@@ -74,15 +74,11 @@ export class CircadianScheduler implements Worker {
 
 	start(scope: Scope): void {
 		const { modes, wires } = this.#context;
-		const day = wires.day.produce(NAME);
-		this.#send = day.send;
-		scope.defer(() => day.end());
+		this.#send = wires.day.produceIn(scope, NAME);
 		scope.defer(() => this.#publish(NEUTRAL));
 		const { allocation, budget } = wires;
-		const demanded = scope.bind((units: number) => this.#observe("demand", units));
-		scope.defer(allocation.consume(NAME, (shares) => demanded(shares.demanded)));
-		const allowed = scope.bind((units: number) => this.#observe("budget", units));
-		scope.defer(budget.consume(NAME, ({ unitsPerSecond }) => allowed(unitsPerSecond)));
+		allocation.consumeIn(scope, NAME, (shares) => this.#observe("demand", shares.demanded));
+		budget.consumeIn(scope, NAME, ({ unitsPerSecond }) => this.#observe("budget", unitsPerSecond));
 		if (allocation.latest !== undefined) this.#observe("demand", allocation.latest.demanded);
 		if (budget.latest !== undefined) this.#observe("budget", budget.latest.unitsPerSecond);
 		scope.defer(modes.onChange(scope.bind((module) => module === NAME && this.#update())));

@@ -49,15 +49,8 @@ export class HomeostaticTuner implements Worker {
 	start(scope: Scope): void {
 		const { modes, wires } = this.#context;
 		this.#scope = scope;
-		const output = wires.setPoint.produce(NAME);
-		scope.defer(output.end);
-		this.#send = output.send;
-		scope.defer(
-			wires.outcome.consume(
-				NAME,
-				scope.bind((outcome: OutcomeMinute) => this.#learn(outcome)),
-			),
-		);
+		this.#send = wires.setPoint.produceIn(scope, NAME);
+		wires.outcome.consumeIn(scope, NAME, (outcome: OutcomeMinute) => this.#learn(outcome));
 		const changed = scope.bind((module: string) => {
 			if (module === NAME) this.#publish();
 		});

@@ -66,9 +66,7 @@ export class NoveltyDetector implements Worker {
 	}
 
 	start(scope: Scope): void {
-		const wire = this.#context.wires.novelty.produce(MODULE);
-		scope.defer(() => wire.end());
-		this.#send = wire.send;
+		this.#send = this.#context.wires.novelty.produceIn(scope, MODULE);
 		this.#learned.start(scope);
 	}
 

@@ -122,20 +122,17 @@ export class PredictiveLoadBalancer implements Worker {
 
 	start(scope: Scope): void {
 		const { clock, modes, wires } = this.#context;
-		const forecast = wires.forecast.produce(NAME);
-		this.#send = forecast.send;
-		scope.defer(() => forecast.end());
+		this.#send = wires.forecast.produceIn(scope, NAME);
 		scope.defer(() => this.#book.endAll(clock.now(), "The predictor is stopping."));
-		const interest = scope.bind((change: InterestChange) => this.#interest(change));
-		scope.defer(wires.interest.consume(NAME, interest));
+		wires.interest.consumeIn(scope, NAME, (change: InterestChange) => this.#interest(change));
 		const allocation = scope.bind((shares: Allocation) => this.#allocation(shares));
-		scope.defer(wires.allocation.consume(NAME, allocation));
+		wires.allocation.consumeIn(scope, NAME, allocation);
 		if (wires.allocation.latest !== undefined) allocation(wires.allocation.latest);
 		this.#risesAt = wires.day.latest?.risesAt;
 		const day = ({ risesAt }: DayForecast): void => {
 			this.#risesAt = risesAt;
 		};
-		scope.defer(wires.day.consume(NAME, day));
+		wires.day.consumeIn(scope, NAME, day);
 		scope.defer(modes.onChange(scope.bind((module) => this.#modeChanged(module))));
 		for (const states of this.#states) states.start(scope);
 		this.#catchUp();

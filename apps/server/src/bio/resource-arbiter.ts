@@ -75,11 +75,8 @@ export class ResourceArbiter implements Worker {
 	start(scope: Scope): void {
 		const { modes, wires } = this.#context;
 		this.#scope = scope;
-		const [budget, allocation] = [wires.budget.produce(NAME), wires.allocation.produce(NAME)];
-		scope.defer(budget.end);
-		scope.defer(allocation.end);
-		this.#sendBudget = budget.send;
-		this.#sendAllocation = allocation.send;
+		this.#sendBudget = wires.budget.produceIn(scope, NAME);
+		this.#sendAllocation = wires.allocation.produceIn(scope, NAME);
 		this.#controller.resume(wires.budget.latest, wires.allocation.latest);
 		if (wires.allocation.latest !== undefined) {
 			this.#epoch = wires.allocation.latest.epoch;
@@ -90,12 +87,7 @@ export class ResourceArbiter implements Worker {
 		this.#day = wires.day.watch(NAME);
 		scope.defer(this.#target.end);
 		scope.defer(this.#day.end);
-		scope.defer(
-			wires.load.consume(
-				NAME,
-				scope.bind((reading: LoadReading) => this.#read(reading)),
-			),
-		);
+		wires.load.consumeIn(scope, NAME, (reading: LoadReading) => this.#read(reading));
 		scope.defer(this.#demand.onChange(scope.bind(() => this.#request())));
 		const changed = scope.bind((module: string) => {
 			if (module === NAME) this.#compute();

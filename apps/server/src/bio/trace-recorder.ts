@@ -73,18 +73,8 @@ export class TraceRecorder implements Worker {
 			this.#size = await this.#file.size();
 		});
 		const { interest, load } = this.#wires;
-		scope.defer(
-			load.consume(
-				NAME,
-				scope.bind((reading: LoadReading) => this.#load(reading)),
-			),
-		);
-		scope.defer(
-			interest.consume(
-				NAME,
-				scope.bind((change: InterestChange) => this.#interest(change)),
-			),
-		);
+		load.consumeIn(scope, NAME, (reading: LoadReading) => this.#load(reading));
+		interest.consumeIn(scope, NAME, (change: InterestChange) => this.#interest(change));
 		scope.every(WRITE_MS, () => this.#write());
 	}
 

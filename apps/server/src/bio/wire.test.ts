@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type BioModule, type Decision, DecisionLog } from "./decision-log.ts";
 import { ModuleModes } from "./module-modes.ts";
+import { BioRig } from "./testing/bio-rig.ts";
 import { Wire } from "./wire.ts";
 
 describe("Wire", () => {
@@ -16,6 +17,22 @@ describe("Wire", () => {
 		send(2);
 		expect(consumed).toEqual(["first 1 of 1", "second 1", "second 2"]);
 		expect(wire.carried).toBe(2);
+	});
+
+	it("crashes a worker whose listener throws, but not the producer, and ends its registrations", async () => {
+		const [rig, wire, fault] = [new BioRig(), new Wire<number>("load"), new Error("fault")];
+		await rig.start(() => ({
+			start: (scope) => {
+				wire.produceIn(scope, "tuner");
+				wire.consumeIn(scope, "tuner", () => {
+					throw fault;
+				});
+			},
+		}));
+		wire.produce("monitor").send(1);
+		await rig.clock.advance(0);
+		await rig.stop();
+		expect([rig.crashes, wire.producers, wire.consumers]).toEqual([[fault], ["monitor"], []]);
 	});
 
 	it("lists a producer or consumer until its last registration ends", () => {

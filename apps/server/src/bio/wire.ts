@@ -1,3 +1,5 @@
+import type { Scope } from "@sensocto/supervision";
+
 /** Receives each value published on a wire. */
 export type WireListener<T> = (value: T) => void;
 
@@ -69,6 +71,18 @@ export class Wire<T> {
 		const own: WireListener<T> = (value) => listener(value);
 		this.#consumers.set(own, name);
 		return () => this.#consumers.delete(own);
+	}
+
+	/** Registers a worker as a producer until it stops. Returns the function that publishes a value. */
+	produceIn(scope: Scope, name: string): WireListener<T> {
+		const { end, send } = this.produce(name);
+		scope.defer(end);
+		return send;
+	}
+
+	/** Registers a worker as a consumer until it stops. An exception in the listener crashes only that worker. */
+	consumeIn(scope: Scope, name: string, listener: WireListener<T>): void {
+		scope.defer(this.consume(name, scope.bind(listener)));
 	}
 
 	/** Registers a consumer that polls the latest value instead of being notified. */

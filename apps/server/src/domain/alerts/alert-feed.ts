@@ -37,12 +37,11 @@ export class AlertFeed implements Worker {
 			if (this.#fresh.length > MAX_BATCH_SIZE) this.#fresh.length = MAX_BATCH_SIZE;
 			else if (this.#fresh.length === 1) scope.after(BATCH_MS, () => this.#publish());
 		};
-		const take = scope.bind((alarm: NoveltyAlarm) => {
+		wires.novelty.consumeIn(scope, "AlertFeed", (alarm: NoveltyAlarm) => {
 			const alert = alerts.add(alarm, registry.lookup(alarm.sensorId)?.name ?? alarm.sensorId);
 			peers?.broadcast("alerts.new", alert);
 			queue(alert);
 		});
-		scope.defer(wires.novelty.consume("AlertFeed", take));
 		if (peers !== undefined)
 			scope.defer(peers.on<Alert>("alerts.new", (alert) => queue(alerts.receive(alert))));
 	}

@@ -27,22 +27,19 @@ export class AttentionTracker implements Worker {
 		const { clock } = scope;
 		const attention = this.#attention;
 		const { forecast, interest, load, novelty } = this.#wires;
-		const out = interest.produce("AttentionTracker");
-		scope.defer(out.end);
+		const publish = interest.produceIn(scope, "AttentionTracker");
 		const loaded = scope.bind(({ label }: LoadReading) => {
 			attention.load = label;
 		});
 		if (load.latest !== undefined) loaded(load.latest);
-		scope.defer(load.consume("AttentionTracker", loaded));
-		const unusual = scope.bind(({ attributeId, holdMs, sensorId }: NoveltyAlarm) => {
+		load.consumeIn(scope, "AttentionTracker", loaded);
+		novelty.consumeIn(scope, "AttentionTracker", ({ attributeId, holdMs, sensorId }: NoveltyAlarm) => {
 			if (holdMs > 0) attention.granted.novelty(sensorId, attributeId, clock.monotonic() + holdMs);
 		});
-		scope.defer(novelty.consume("AttentionTracker", unusual));
-		const foreseen = scope.bind(({ expected, sensorId }: InterestForecast) =>
+		forecast.consumeIn(scope, "AttentionTracker", ({ expected, sensorId }: InterestForecast) =>
 			attention.granted.predict(sensorId, expected, clock.monotonic() + FORECAST_TTL_MS),
 		);
-		scope.defer(forecast.consume("AttentionTracker", foreseen));
-		scope.defer(attention.follow(scope.bind((change) => out.send({ at: clock.now(), ...change }))));
+		scope.defer(attention.follow(scope.bind((change) => publish({ at: clock.now(), ...change }))));
 		const { wheel } = attention;
 		const isDue = (): boolean => wheel.hasDue(clock.monotonic() + IDLE_TICK_MS);
 		everyWhile(scope, WHEEL_TICK_MS, isDue, () => wheel.advance(clock.monotonic()));

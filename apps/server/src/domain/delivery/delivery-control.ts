@@ -55,12 +55,10 @@ export class DeliveryControl {
 
 	start(scope: Scope): void {
 		const { levels, repace, viewers, wires } = this.#context;
-		const acks = wires.acks.produce("LensRouter");
-		this.#send = acks.send;
-		scope.defer(acks.end);
+		this.#send = wires.acks.produceIn(scope, "LensRouter");
 		// This only registers the router as a consumer of the load. The value itself is polled on each step.
 		scope.defer(wires.load.watch("LensRouter").end);
-		scope.defer(wires.allocation.consume("LensRouter", (allocation) => this.#allocated(allocation)));
+		wires.allocation.consumeIn(scope, "LensRouter", (allocation) => this.#allocated(allocation));
 		if (wires.allocation.latest !== undefined) levels.update(wires.allocation.latest);
 		// Recompute all delivery rates. Viewers survive a restart of the router, and the reason for which they were slowed
 		// may no longer apply.

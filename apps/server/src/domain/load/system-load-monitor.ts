@@ -55,9 +55,8 @@ export class SystemLoadMonitor implements Worker {
 
 	start(scope: Scope): void {
 		const { load, wires } = this.#context;
-		const output = wires.load.produce("SystemLoadMonitor");
-		scope.defer(() => output.end());
-		scope.defer(load.onInject((reading) => output.send(reading)));
+		const publish = wires.load.produceIn(scope, "SystemLoadMonitor");
+		scope.defer(load.onInject(publish));
 		for (const reader of this.#readers) reader.start?.(scope);
 		const delays = new LoopDelays(scope);
 		let use = 1;
@@ -71,7 +70,7 @@ export class SystemLoadMonitor implements Worker {
 			const signals: Partial<Record<LoadSignal, number>> = {};
 			for (const reader of this.#readers) signals[reader.signal] = reader.read();
 			use = signals["event loop"] ?? 1;
-			output.send(
+			publish(
 				load.observe({
 					at: scope.clock.now(),
 					monotonic: scope.clock.monotonic(),

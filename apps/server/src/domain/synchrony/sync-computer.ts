@@ -77,10 +77,8 @@ export class SyncComputer implements Worker {
 
 	start(scope: Scope): void {
 		const { watches, wires } = this.#context;
-		const wire = wires.synchrony.produce("SyncComputer");
-		scope.defer(wire.end);
 		this.#scope = scope;
-		this.#send = wire.send;
+		this.#send = wires.synchrony.produceIn(scope, "SyncComputer");
 		scope.defer(watches.onWatch(() => this.#wake()));
 		this.#wake();
 	}

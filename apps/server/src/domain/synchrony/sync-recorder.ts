@@ -55,7 +55,7 @@ export class SyncRecorder implements Worker {
 			if (index !== null && this.#mayRecord(`${room ?? "lobby"} ${kind}`))
 				(room === null ? lobby : this.#ofRoom(room))[kind].append(at, index, at);
 		};
-		scope.defer(this.#wires.synchrony.consume("SyncRecorder", keep));
+		this.#wires.synchrony.consumeIn(scope, "SyncRecorder", keep);
 	}
 
 	#ofRoom(id: string): Record<SynchronyReading["kind"], Series> {

@@ -25,6 +25,7 @@ describe("OutcomeMeter", () => {
 			sensor: () => ({ clockOffsetMs: offset, store }),
 		});
 		const scope: Pick<Scope, "defer" | "every"> = {
+			bind: (fn) => fn,
 			defer: () => () => {},
 			every: (_ms, fn) => {
 				everyMinute = fn;

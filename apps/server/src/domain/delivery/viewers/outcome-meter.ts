@@ -48,24 +48,19 @@ export class OutcomeMeter {
 
 	start(scope: Scope): void {
 		const { wires } = this.#context;
-		const outcome = wires.outcome.produce("LensRouter");
-		scope.defer(outcome.end);
-		scope.defer(
-			wires.load.consume("OutcomeMeter", ({ injected, loopDelays = [] }) => {
-				this.#isOverridden = injected;
-				for (const { ms, ownMs } of loopDelays) {
-					this.#loopDelays.add(ms);
-					this.#ownLoopDelays.add(ownMs);
-				}
-			}),
-		);
-		scope.defer(
-			wires.allocation.consume("OutcomeMeter", ({ contended }) => {
-				this.#limited ||= contended;
-			}),
-		);
-		scope.defer(wires.acks.consume("OutcomeMeter", ({ ackDelayMs }) => this.#ackDelays.add(ackDelayMs)));
-		scope.every(MINUTE_MS, () => outcome.send(this.minute()));
+		const publish = wires.outcome.produceIn(scope, "LensRouter");
+		wires.load.consumeIn(scope, "OutcomeMeter", ({ injected, loopDelays = [] }) => {
+			this.#isOverridden = injected;
+			for (const { ms, ownMs } of loopDelays) {
+				this.#loopDelays.add(ms);
+				this.#ownLoopDelays.add(ownMs);
+			}
+		});
+		wires.allocation.consumeIn(scope, "OutcomeMeter", ({ contended }) => {
+			this.#limited ||= contended;
+		});
+		wires.acks.consumeIn(scope, "OutcomeMeter", ({ ackDelayMs }) => this.#ackDelays.add(ackDelayMs));
+		scope.every(MINUTE_MS, () => publish(this.minute()));
 	}
 
 	/** Records the age of a focused stream's samples, which are being sent from ring position `from`. */

@@ -76,7 +76,7 @@ export class StoreBudget implements Worker {
 	}
 
 	start(scope: Scope): void {
-		scope.defer(this.#context.wires.load.consume("StoreBudget", (load) => this.#onLoad(load)));
+		this.#context.wires.load.consumeIn(scope, "StoreBudget", (load) => this.#onLoad(load));
 		scope.every(CHECK_MS, () => this.enforce(this.#context.wires.load.latest));
 		this.#listenForAlarm(scope);
 	}

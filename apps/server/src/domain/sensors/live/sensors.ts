@@ -87,17 +87,15 @@ export class Sensors implements Worker {
 		scope.defer(attention.onChange((sensorId) => registry.lookup(sensorId)?.sensor?.pacingChanged(false)));
 		scope.defer(attention.onLobby(all));
 		scope.defer(modes.onChange(all));
-		scope.defer(
-			wires.load.consume(
-				"Sensors",
-				onStep(({ injected, label, memoryProtection }) => `${label} ${injected} ${memoryProtection}`, all),
-			),
+		wires.load.consumeIn(
+			scope,
+			"Sensors",
+			onStep(({ injected, label, memoryProtection }) => `${label} ${injected} ${memoryProtection}`, all),
 		);
-		scope.defer(
-			wires.allocation.consume(
-				"Sensors",
-				onStep(({ epoch }) => epoch, all),
-			),
+		wires.allocation.consumeIn(
+			scope,
+			"Sensors",
+			onStep(({ epoch }) => epoch, all),
 		);
 	}
 
