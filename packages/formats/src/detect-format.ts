@@ -13,7 +13,7 @@ import { readTable } from "./table/read-table.ts";
 import { columnOfRow } from "./table/single-row.ts";
 import { vendorHeaderOf } from "./table/vendor-headers.ts";
 import { isBinary, linesOf, textOf, unknownBinary } from "./text-stream.ts";
-import { unreadable } from "./unreadable.ts";
+import { EXPORT, UNPACK, unreadable } from "./unreadable.ts";
 import { readXdf } from "./xdf/read-xdf.ts";
 import { readAppleHealth } from "./xml/read-apple-health.ts";
 import { readGpx } from "./xml/read-gpx.ts";
@@ -24,9 +24,6 @@ export type Format = readonly [name: string, read: ReadFile];
 
 /** Number of leading characters and lines of a text that are used for detection. */
 const SAMPLE = { characters: 65_536, lines: 200 };
-
-const UNPACK = phrase`Unpack it, and import the files that you need.`;
-const EXPORT = phrase`Export it as EDF or CSV from the application that created it.`;
 
 /** Unsupported binary formats, by their magic bytes. */
 const UNSUPPORTED: readonly (readonly [magic: string, at: number, name: string, remedy: Phrase])[] = [

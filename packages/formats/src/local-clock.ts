@@ -1,6 +1,9 @@
 import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Reading } from "./recording.ts";
 
+/** Day zero of spreadsheet dates. A time of day or a duration is stored as a date shortly after it. */
+export const DAY_ZERO_MS = Date.UTC(1899, 11, 30);
+
 /** Maximum magnitude of a valid time, in ms since 1970. */
 const MAX_MS = 1e15;
 

@@ -22,7 +22,10 @@ export function measuredRateHz(times: Float64Array): number | null {
 	const regular = steps.filter((step) => Math.abs(step - median) <= tolerance);
 	const longer = steps.filter((step) => step > median + tolerance);
 	const packet = longer[longer.length >> 1] ?? median;
-	const unpaused = steps.filter((step) => step <= 4 * (packet <= MAX_PACKET_MS ? packet : median));
+	// Occasional readings that share a timestamp are moved less than 1 ms apart, which is not their sampling interval.
+	const isOccasional = median < 1 && longer.length > Math.max(1, steps.length / 20);
+	const typical = packet <= MAX_PACKET_MS || isOccasional ? packet : median;
+	const unpaused = steps.filter((step) => step <= 4 * typical);
 	const isBursty = longer.length >= 4 && sumOf(unpaused) > 1.5 * median * unpaused.length;
 	// One missing sample does not make a short signal irregular.
 	const isIrregular = steps.length - regular.length > Math.max(1, 0.2 * steps.length);

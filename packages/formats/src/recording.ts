@@ -150,6 +150,12 @@ export class Reading {
 		this.notes.push({ reason, message, ...(typeof text !== "string" && { phrase: text }) });
 	}
 
+	/** Adds a note that lists the skipped entries of a file, if there are any. */
+	noteSkipped(file: string, names: Iterable<string>): void {
+		const list = [...names].join(", ");
+		if (list !== "") this.note("left_out", phrase`${file}: these entries were not imported: ${list}.`);
+	}
+
 	/** Returns the user's corrections to the signals with this name. */
 	correctionOf(name: string): SignalCorrection | undefined {
 		const { signals = {} } = this.options;

@@ -23,11 +23,10 @@ describe("types from names", () => {
 			["RSP - RSP100C", "Resp oro-nasal", "PZT", "respiratory", "Shimmer_40AC_ECG_RESP_24BIT_CAL"],
 		],
 		["eda", ["EDA - GSR100C", "Shimmer_40AC_GSR_Skin_Conductance_CAL"]],
+		// A heart rate, but the values 0 to 3 do not fit it.
+		["other_number", ["ECG_Rate"]],
 		["breathing_rate", ["RESP [/min]"]],
-		[
-			undefined,
-			["ECG_Rate", "ECG_R_Peaks", "PPG quality", "GSR_Range", "ECG_EMG_Status1", "response", "V1", "I"],
-		],
+		[undefined, ["ECG_R_Peaks", "PPG quality", "GSR_Range", "ECG_EMG_Status1", "response", "V1", "I"]],
 	])("%s: %j", async (type, titles) => {
 		expect(await typesOf([table(titles)])).toEqual(titles.map(() => type));
 	});

@@ -6,14 +6,14 @@ import type { Reading, SampleBlock, Signal } from "./recording.ts";
 
 /** Column names that do not say what was measured. */
 const GENERIC_NAME =
-	/^(?:(?:raw|adc|sensor)[-_ ]?)?(?:values?|val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
+	/^(?:(?:raw|adc|sensor)[-_ ]?)?(?:values?|(?:fp|int)?val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
 
 /** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, are excluded. */
-const UNIT_SUFFIX = /(?<=.)[-_ ](?:[muµ][Vv]|[uµ]S|bpm|BPM|mmHg|[hk]Pa)$/;
+const UNIT_SUFFIX = /(?<=.)[-_ ](?:[muµ][Vv]|(?<=[Vv]oltage.)[Vv]|[uµ]S|bpm|BPM|mmHg|[hk]Pa)$/;
 
 /** Names of a heart rate that the catalogue does not list. */
 const HEART_RATE_NAME =
-	/^(?:(?:avg|average|mean|inst(?:ant(?:aneous)?)?)[-_ ]?)?(?:hr|pulse?|(?:heart|pulse)[-_ ]?rate)(?:[-_ ]?(?:avg|average|mean|value|bpm))?$/i;
+	/^(?:(?:avg|average|mean|inst(?:ant(?:aneous)?)?)[-_ ]?)?(?:hr|pulse?|(?:heart|pulse|ecg|ppg)[-_ ]?rate)(?:[-_ ]?(?:avg|average|mean|value|bpm))?$/i;
 
 /** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
 const MIN_WAVEFORM_HZ = 3.5;

@@ -1,6 +1,9 @@
 import { phrase } from "@sensocto/protocol";
 import type { FileSource } from "./recording.ts";
-import { unreadable } from "./unreadable.ts";
+import { EXPORT, unreadable } from "./unreadable.ts";
+
+/** Rows per chunk of generated text. */
+export const CHUNK_ROWS = 1_000;
 
 /**
  * Bytes decoded per chunk. With small chunks, the lines are short-lived, so the garbage collector need not copy them.
@@ -123,11 +126,7 @@ class Decoding {
 
 /** Creates the error for a file that is neither text nor in a supported binary format. */
 export function unknownBinary(file: string): Error {
-	return unreadable(
-		file,
-		phrase`binary data in an unknown format`,
-		phrase`Export it as EDF or CSV from the application that created it.`,
-	);
+	return unreadable(file, phrase`binary data in an unknown format`, EXPORT);
 }
 
 /** Returns whether the first bytes of a file have too many control characters to be text. */

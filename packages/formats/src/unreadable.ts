@@ -1,4 +1,8 @@
-import { type Phrase, SensoctoError } from "@sensocto/protocol";
+import { type Phrase, phrase, SensoctoError } from "@sensocto/protocol";
+
+/** Remedies that apply to several formats. */
+export const UNPACK = phrase`Unpack it, and import the files that you need.`;
+export const EXPORT = phrase`Export it as EDF or CSV from the application that created it.`;
 
 /**
  * Creates the error for an unreadable file.

@@ -1,8 +1,9 @@
 import { phrase } from "@sensocto/protocol";
 import { firstBytes } from "../byte-stream.ts";
+import { DAY_ZERO_MS } from "../local-clock.ts";
 import type { FileSource } from "../recording.ts";
 import { rowText } from "../table/cells.ts";
-import { textFile, textOf } from "../text-stream.ts";
+import { CHUNK_ROWS, textFile, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
 import { attributeOf, XmlScanner } from "../xml/xml-scanner.ts";
 
@@ -11,12 +12,6 @@ export const MAX_WORKBOOK_MB = 64;
 
 /** Maximum number of cells, including the empty ones above and to the left of the last cell of each sheet. */
 const MAX_CELLS = 5_000_000;
-
-/** Rows per chunk of generated text. */
-const CHUNK_ROWS = 1_000;
-
-/** Spreadsheets store a time of day or a duration as a date shortly after this day. */
-const DAY_ZERO_MS = Date.UTC(1899, 11, 30);
 
 /**
  * Converts each non-empty sheet of an Excel workbook to a tab-separated table.

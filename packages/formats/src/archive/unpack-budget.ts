@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import type { FileSource } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { UNPACK, unreadable } from "../unreadable.ts";
 
 const MB = 1_048_576;
 
@@ -28,10 +28,6 @@ export class UnpackBudget {
 	spend(file: string, bytes: number): void {
 		this.#used += bytes;
 		if (this.isExceeded)
-			throw unreadable(
-				file,
-				phrase`more than ${Math.floor(this.#limit / MB)} MB of unpacked data`,
-				phrase`Unpack it, and import the files that you need.`,
-			);
+			throw unreadable(file, phrase`more than ${Math.floor(this.#limit / MB)} MB of unpacked data`, UNPACK);
 	}
 }

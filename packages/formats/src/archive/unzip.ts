@@ -2,7 +2,7 @@ import { phrase } from "@sensocto/protocol";
 import { type FileEntry, Reader, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
 import { firstBytes } from "../byte-stream.ts";
 import type { FileSource } from "../recording.ts";
-import { isUnreadable, unreadable } from "../unreadable.ts";
+import { isUnreadable, UNPACK, unreadable } from "../unreadable.ts";
 import { damagedArchive, PACKED_CHUNK_BYTES, unpackedChunks } from "./gunzip.ts";
 import type { UnpackBudget } from "./unpack-budget.ts";
 
@@ -43,19 +43,9 @@ export async function unzip(file: FileSource, budget: UnpackBudget): Promise<Fil
 	let count = 0;
 	try {
 		for await (const entry of new ZipReader(new RangeReader(file)).getEntriesGenerator()) {
-			if (++count > MAX_ENTRIES)
-				throw unreadable(
-					file.name,
-					phrase`more than ${MAX_ENTRIES} files`,
-					phrase`Unpack it, and import the files that you need.`,
-				);
+			if (++count > MAX_ENTRIES) throw unreadable(file.name, phrase`more than ${MAX_ENTRIES} files`, UNPACK);
 			if (entry.directory || HIDDEN.test(entry.filename)) continue;
-			if (entry.encrypted)
-				throw unreadable(
-					file.name,
-					phrase`password protection`,
-					phrase`Unpack it, and import the files that you need.`,
-				);
+			if (entry.encrypted) throw unreadable(file.name, phrase`password protection`, UNPACK);
 			// The declared size can be trusted, because zip.js fails if an entry is larger than declared.
 			budget.spend(file.name, entry.uncompressedSize);
 			const name = entry.filename.replaceAll("\\", "/").replace(/\p{Cc}/gu, "");

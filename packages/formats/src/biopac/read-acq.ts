@@ -4,7 +4,7 @@ import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { ByteStream, firstBytes, viewOf } from "../byte-stream.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { terminatedText } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
+import { EXPORT, unreadable } from "../unreadable.ts";
 
 /** File revisions: the first one, and those that introduced rate dividers, compression and the layout of version 4. */
 const REVISIONS = { first: 30, dividers: 38, compression: 41, four: 61, last: 200 };
@@ -95,8 +95,7 @@ export async function* readAcq(file: FileSource, reading: Reading): AsyncGenerat
 			break;
 		}
 		yield* lastBlocks(builders);
-		if (header.isFour)
-			reading.note("left_out", phrase`${file.name}: these entries were not imported: ${"event markers"}.`);
+		if (header.isFour) reading.noteSkipped(file.name, ["event markers"]);
 		else yield* markersOf(bytes, isLittle, timeOf);
 	} finally {
 		await bytes.close();
@@ -147,12 +146,7 @@ async function* markersOf(
 function headerOf(bytes: Uint8Array, file: string): AcqHeader {
 	const view = viewOf(bytes);
 	const isLittle = isPlausible(view, true);
-	const damaged = (): Error =>
-		unreadable(
-			file,
-			phrase`an incomplete header`,
-			phrase`Export it as EDF or CSV from the application that created it.`,
-		);
+	const damaged = (): Error => unreadable(file, phrase`an incomplete header`, EXPORT);
 	const field = (at: number, width: 2 | 4 | 8): number => {
 		if (!(at >= 0 && at + width <= bytes.length)) throw damaged();
 		return width === 2

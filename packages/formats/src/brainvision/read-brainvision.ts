@@ -5,7 +5,7 @@ import { ByteStream, viewOf } from "../byte-stream.ts";
 import { clockOf, type LocalClock } from "../local-clock.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { wholeText } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
+import { EXPORT, unreadable } from "../unreadable.ts";
 
 /** A header (`.vhdr`) with the files that it references. */
 export interface BrainVisionFiles {
@@ -61,11 +61,7 @@ export async function* readBrainVision(
 ): AsyncGenerator<SampleBlock> {
 	const header = entriesOf(text);
 	const invalid = (key: string): Error =>
-		unreadable(
-			name,
-			phrase`"${header.get(key.toLowerCase()) ?? ""}" in the header field "${key}"`,
-			phrase`Export it as EDF or CSV from the application that created it.`,
-		);
+		unreadable(name, phrase`"${header.get(key.toLowerCase()) ?? ""}" in the header field "${key}"`, EXPORT);
 	if (data === undefined)
 		throw unreadable(
 			name,

@@ -136,11 +136,7 @@ class FitRun {
 		yield* this.take();
 		yield* this.#signals.end();
 		yield* lastBlocks([this.#beats.builder, ...this.#builders.values()]);
-		if (this.#skipped.size > 0)
-			this.#reading.note(
-				"left_out",
-				phrase`${this.#file}: these entries were not imported: ${[...this.#skipped].join(", ")}.`,
-			);
+		this.#reading.noteSkipped(this.#file, this.#skipped);
 	}
 
 	async #define(bytes: ByteStream, local: number, hasMore: boolean): Promise<boolean> {

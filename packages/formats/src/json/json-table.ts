@@ -3,7 +3,7 @@ import type { FileSource, Reading } from "../recording.ts";
 import { rowText } from "../table/cells.ts";
 import { statedRate, statedStart } from "../table/header-facts.ts";
 import { TIME_NAME } from "../table/time-cells.ts";
-import { textFile, textOf } from "../text-stream.ts";
+import { CHUNK_ROWS, textFile, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
 
 /** Maximum length of a top-level object, or of one element of a top-level list, in characters. */
@@ -14,9 +14,6 @@ const MAX_COLUMNS = 4_096;
 
 /** An object with more properties is rejected before it is parsed, which would take seconds. */
 const MAX_PROPERTIES = 5 * MAX_COLUMNS;
-
-/** Rows per chunk of generated text. */
-const CHUNK_ROWS = 1_000;
 
 /** Cells by column name. The columns of a list of lists are named by their index. */
 type Row = Map<string, unknown>;
@@ -52,11 +49,7 @@ export async function jsonTable(file: FileSource, reading: Reading): Promise<Fil
 	}
 	if (ignored.has("Columns"))
 		throw unreadable(file.name, phrase`only the description of a table`, phrase`Choose both files together.`);
-	if (ignored.size > 0)
-		reading.note(
-			"left_out",
-			phrase`${file.name}: these entries were not imported: ${[...ignored].join(", ")}.`,
-		);
+	reading.noteSkipped(file.name, ignored);
 	const columns = [...names];
 	const isNamed = columns.some((name) => !/^\d*$/.test(name));
 	return textFile(file.name, async function* () {
@@ -118,7 +111,9 @@ function* objectRows(object: JsonRecord, onMetadata: OnMetadata, isPacket = fals
 	}
 	const used = new Set((lists.length > 0 ? lists : columns).map(([name]) => name));
 	// The records of a packet share its timestamp, unless they have their own.
-	const stamp = entries.find(([name]) => isPacket && /timestamp$/i.test(name) && !used.has(name));
+	const isPoint = lists.every(([name, list]) => /value$/i.test(name) && (list as unknown[]).length === 1);
+	const stampName = isPoint ? /timestamp$|^start_?time/i : /timestamp$/i;
+	const stamp = entries.find(([name]) => isPacket && stampName.test(name) && !used.has(name));
 	for (const [name, value] of entries) if (!used.has(name) && name !== stamp?.[0]) onMetadata(name, value);
 	for (const [name, list] of lists)
 		for (const each of list as unknown[])

@@ -94,7 +94,7 @@ export async function* readNdjson(file: FileSource, reading: Reading): AsyncGene
 					: Object.entries(row).filter(([name]) => name !== timeName && name !== "sensor_id");
 			for (const [name, value] of values) {
 				if (origins.length === 0 && PERSONAL_LABEL.test(name)) {
-					reading.note("left_out", phrase`${file.name}: these entries were not imported: ${name}.`);
+					reading.noteSkipped(file.name, [name]);
 					continue;
 				}
 				// Skip a null until the signal has had a value, because null does not show whether the signal is numeric.

@@ -1,12 +1,20 @@
 import { BEAT_NAME, isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
 import { filterIfMajority } from "./cells.ts";
 import type { TableSample, ValueColumn } from "./table-layout.ts";
+import { stepsOf } from "./time-cells.ts";
 import { findTimeColumn, type TimeColumn } from "./time-column.ts";
 
 /** Headers of a column with the time or the sample number of each beat. */
 const BEAT_TITLE = /beat|peak|qrs|^r[-_ ]?(?:wave|time)/i;
 
-const stepsOf = (times: readonly number[]): number[] => times.slice(1).map((time, at) => time - times[at]!);
+/** Several beat intervals in ms, as heart rate monitors report them once per second: `628,500`. */
+export const INTERVAL_LIST = /^(?:[2-9]|[12]\d)\d\d(?:[,;| ]+(?:[2-9]|[12]\d)\d\d)+$/;
+
+/** Returns whether a column has integer beat intervals, so that a comma between two of them is not a decimal comma. */
+export function hasIntervalLists(name: string, cells: readonly string[]): boolean {
+	const single = BEAT_NAME.test(name) ? cells.filter((cell) => !INTERVAL_LIST.test(cell)) : [];
+	return single.length > 0 && single.every((cell) => /^\s*\d+\s*$/.test(cell));
+}
 
 /** Returns whether times in ms ascend like heartbeats. Evenly spaced times are a clock. */
 function areBeats(times: readonly number[]): boolean {

@@ -2,7 +2,7 @@ import { isEcgLead, isUnit, phrase, readNumberText } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import type { Reading } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
-import { findBeatColumn, listsBeats } from "./beat-rows.ts";
+import { findBeatColumn, hasIntervalLists, listsBeats } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, filterIfMajority, isComment, textOfCell } from "./cells.ts";
 import { isFact, PERSONAL_LABEL } from "./header-facts.ts";
 import { longOf } from "./long-table.ts";
@@ -12,7 +12,7 @@ import { timingOf } from "./row-clock.ts";
 import type { KnownLayout, TableLayout, TablePreamble, TableSample, ValueColumn } from "./table-layout.ts";
 import { isPreambleLine, readPreamble } from "./table-preamble.ts";
 import { TIME_NAME } from "./time-cells.ts";
-import { findTimeColumn } from "./time-column.ts";
+import { findTimeColumn, findUntitledTime } from "./time-column.ts";
 
 /** Number of rows sampled to detect the layout. */
 const SAMPLE_ROWS = 400;
@@ -97,6 +97,9 @@ export function guessTable(
 	const { names, units } = titlesOf(titleRows, width, dataWidth, head);
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
+	const intervalLists = [...names.keys()].filter((index) => hasIntervalLists(names[index]!, column(index)));
+	// The commas in these lists must not determine the decimal separator.
+	for (const index of intervalLists) for (const row of data) row[index] = row[index]?.match(/\d+/)?.[0] ?? "";
 	const number = numberReader(
 		data.flat(),
 		file,
@@ -105,7 +108,7 @@ export function guessTable(
 	);
 	const context: TableSample = { column, file, head, names, number, reading, rows: data, units };
 	reading.hasLeads ||= names.some(isEcgLead);
-	const findTime = () => findTimeColumn(context) ?? findBeatColumn(context);
+	const findTime = () => findTimeColumn(context) ?? findBeatColumn(context) ?? findUntitledTime(context);
 	const time = isDescribed ? null : findTime();
 	const isOwn = head.origins.length > 0;
 	const indices = Array.from({ length: width }, (_, index) => index).filter(
@@ -152,6 +155,7 @@ export function guessTable(
 		columns,
 		device: head.device === null ? null : { key: head.device, name: head.device },
 		person,
+		intervalLists,
 		listsBeats: isBeats,
 		isSummary: (row) => hasSummaryLabel(row) || (time === null && long === null && TOTAL.test(row[0]!)),
 		long: long && { ...long, sensor: long.sensor ?? person },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { measuredRateHz } from "../measured-rate.ts";
 import type { ReadOptions } from "../recording.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";
 
@@ -188,4 +189,69 @@ it("types a column without a header by the name of its file", async () => {
 	const lines = rows(5, (at) => `2024-05-13 10:00:0${at},${70 - at},${at % 2}`);
 	const { signals } = await read(lines, "pulse_data.csv");
 	expect(signals.map(({ signal }) => signal.type)).toEqual(["heartrate", undefined]);
+});
+
+describe("several beat intervals in a cell", () => {
+	it.each(["610,590", "610 590", "610;590"])("are separate beats: %s", async (cell) => {
+		const { named } = await read(["time_s,bpm,rr", "1,70,800", `2,71,"${cell}"`, "3,72,900"]);
+		expect(named.rr).toMatchObject({ times: [1_000, 1_410, 2_000, 3_000], values: [800, 610, 590, 900] });
+		expect(named.bpm!.values).toEqual([70, 71, 72]);
+	});
+
+	it("are found late in a file, and across blocks", async () => {
+		const lines = rows(4_100, (at) => `${at},${at === 4_095 ? '"510,490"' : 990 + (at % 20)}`);
+		const { values } = (await read(["time_s,rr", ...lines])).named.rr!;
+		expect([values.length, values[4_095], values[4_096]]).toEqual([4_101, 510, 490]);
+	});
+
+	it("are not confused with a decimal comma", async () => {
+		const { named } = await read(["time_s;rr", "1;800", "2;812,5", "3;890,625"]);
+		expect(named.rr!.values).toEqual([800, 812.5, 890.625]);
+	});
+});
+
+it("does not measure a rate between readings that share a timestamp", async () => {
+	const { named } = await read(["time_s,hr", ...rows(30, (at) => `${Math.floor(at / 3) * 600},70`)]);
+	expect(measuredRateHz(Float64Array.from(named.hr!.times))).toBeCloseTo(3 / 600, 2);
+});
+
+it("reads a table from Apple Health as one device, at the times of the measurements", async () => {
+	const row = (at: number) =>
+		`"<<HKDevice: 0x1f${at}>, name:Watch>",HeartRate,2024-05-13 11:00:0${at},2024-05-13 10:00:0${at},60`;
+	const { signals } = await read(["device,type,creationDate,startDate,value", ...rows(2, row)]);
+	expect(signals).toMatchObject([{ signal: { device: { name: "Watch" } }, times: [START, START + 1_000] }]);
+});
+
+it("reports its choice between equally suitable time columns", async () => {
+	const { messages } = await read(rows(3, (at) => `2024-05-13 11:00:0${at},2024-05-13 10:00:0${at},60`));
+	expect(messages).toContain("several time columns. Column 1 was used.");
+});
+
+it("reads an ascending first column without a header as times", async () => {
+	const lines = (step: number) => rows(20, (at) => `${at * step},${5_000 + (at % 3)}`);
+	expect((await read(lines(0.125))).signals[0]!.times[1]).toBe(125);
+	expect((await read(lines(2_000), "t.csv", { timeUnit: "us" })).signals[0]!.times[1]).toBe(2);
+	expect((await read(lines(0.125), "t.csv", { rateHz: 10 })).signals).toHaveLength(2);
+	await expect(read(lines(1))).rejects.toMatchObject({ details: { needs: "rate" } });
+});
+
+it("reads unsorted JSON records that wrap their value in a list", async () => {
+	const times = [START + 60_000, START];
+	const point = times.map((ms) => ({ startTimeNanos: `${ms}000000`, value: [{ fpVal: 61 }] }));
+	const { signals } = await read([JSON.stringify({ point })], "heart_rate.json");
+	expect(signals).toMatchObject([{ signal: { type: "heartrate" }, times, values: [61, 61] }]);
+});
+
+it("reads one line of values that starts with a name", async () => {
+	const line = `peaks,${rows(24, (at) => `${at * 80 + (at % 2)}`)}`;
+	expect((await read([line], "t.csv", { rateHz: 100 })).named.RR!.values.slice(0, 2)).toEqual([810, 790]);
+});
+
+it("types a voltage in volts, and the heart rate of a waveform", async () => {
+	const { named } = await read(
+		["time_ms,voltage_v,PPG_Rate", ...rows(30, (at) => `${at},${at % 3},60`)],
+		"ppg.csv",
+	);
+	expect(named.voltage_v!.signal).toMatchObject({ type: "ppg", unit: "V" });
+	expect(named.PPG_Rate!.signal.type).toBe("heartrate");
 });

@@ -1,7 +1,7 @@
 import { convertUnit, DAY_MS, phrase } from "@sensocto/protocol";
 import { annotationBuilder } from "../annotations.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { clockOf } from "../local-clock.ts";
+import { clockOf, DAY_ZERO_MS } from "../local-clock.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { linesOf, textOf } from "../text-stream.ts";
@@ -11,9 +11,6 @@ const SETTING = /^([A-Za-z]{1,20})=[\t ]?(.*)$/;
 
 /** Maximum number of signals per file. A channel whose rate or unit changes is a new signal. */
 const MAX_SIGNALS = 1_024;
-
-/** Day zero of spreadsheet serial dates. */
-const DAY_ZERO_MS = Date.UTC(1899, 11, 30);
 
 /** A period of continuous recording, with its own header. */
 interface Block {

@@ -5,6 +5,7 @@ import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
+import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, isComment, textOfCell } from "./cells.ts";
 import { guessTable, tidy } from "./guess-table.ts";
 import type { KnownLayout, RowClock, TableLayout } from "./table-layout.ts";
@@ -139,12 +140,26 @@ class TableRun {
 		if (Number.isNaN(time)) {
 			if (cells.some((cell) => cell.trim() !== "")) this.#skip(row);
 		} else if (long !== null) this.#takeLong(time, cells);
-		else
-			for (const taker of takers) {
-				const wrong = taker.take(time, cells);
-				if (wrong !== undefined) this.#skip(wrong, taker.builder.signal.name);
-				this.#collect(taker.builder);
+		else this.#takeWide(time, cells, takers);
+	}
+
+	/** Adds a row with one column per signal. The last interval of a list ends at the row's time. */
+	#takeWide(time: number, cells: string[], takers: readonly RowConsumer[]): void {
+		for (const index of this.#layout.intervalLists) {
+			if (!INTERVAL_LIST.test(cells[index] ?? "")) continue;
+			const intervals = cells[index]!.split(/\D+/);
+			let beatMs = intervals.reduce((ms, each) => ms - Number(each), time);
+			cells[index] = intervals.pop()!;
+			for (const interval of intervals) {
+				beatMs += Number(interval);
+				this.#takeWide(beatMs, Array<string>(index).fill("").concat(interval), takers);
 			}
+		}
+		for (const taker of takers) {
+			const wrong = taker.take(time, cells);
+			if (wrong !== undefined) this.#skip(wrong, taker.builder.signal.name);
+			this.#collect(taker.builder);
+		}
 	}
 
 	/** Creates a clock that reports when the times start again, because recordings would then be mixed unnoticed. */
@@ -235,7 +250,11 @@ class TableRun {
 		const text = cells[value] ?? "";
 		if (text === "") return;
 		const name = textOfCell(cells[signal] ?? "");
-		const from = sensor === null ? "" : textOfCell(cells[sensor] ?? "");
+		// Apple's description of a device contains a memory address that differs in each row.
+		const from =
+			sensor === null
+				? ""
+				: textOfCell(cells[sensor] ?? "").replace(/^<<\w+: 0x\w+>, (?:name:)?(.*)>$/, "$1");
 		const key = `${from}\0${name}`;
 		let builder = this.#long.get(key);
 		if (builder === undefined) {

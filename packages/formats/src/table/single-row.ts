@@ -7,13 +7,13 @@ import { unreadable } from "../unreadable.ts";
 const MIN_VALUES = 20;
 
 /**
- * Converts a file that lists all its values in one line to one value per line. Returns undefined for other files.
+ * Converts a file with one line of values, and an optional name, to a column. Returns undefined for other files.
  *
  * @param lines the first lines of the file, of which the last may be truncated
  */
 export function columnOfRow(file: FileSource, lines: readonly string[]): FileSource | undefined {
 	const [line = "", ...others] = lines;
-	if (others.join("").trim() !== "" || !/^[-+\d\s.,;e]+$/i.test(line)) return undefined;
+	if (others.join("").trim() !== "" || !/^(?:[a-z][\w-]*[,;\t])?[-+\d\s.,;e]+$/i.test(line)) return undefined;
 	const separator = /[;\t]|(?<=\d) (?= *[-\d])/.exec(line)?.[0] ?? ",";
 	if (line.split(separator, MIN_VALUES).length < MIN_VALUES) return undefined;
 	return textFile(file.name, async function* () {

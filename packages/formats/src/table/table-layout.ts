@@ -93,6 +93,8 @@ export interface TableLayout extends TableTiming {
 	readonly device: Device | null;
 	/** Index of the column that identifies the participant, in study data. */
 	readonly person: number | null;
+	/** Indices of the columns whose cells can list several beat intervals. */
+	readonly intervalLists: readonly number[];
 	/** Whether each row is a heartbeat whose interval must be computed. */
 	readonly listsBeats: boolean;
 	/** Returns whether a row contains totals or other statistics of the rows above it. */

@@ -1,4 +1,4 @@
-import type { LocalClock } from "../local-clock.ts";
+import { DAY_ZERO_MS, type LocalClock } from "../local-clock.ts";
 import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { filterIfMajority } from "./cells.ts";
 import {
@@ -64,7 +64,7 @@ const EPOCH_2000_MS = Date.UTC(2000, 0, 1);
 const MAX_UPTIME_MS = 1e9;
 
 /** Spreadsheet serial dates (days since 1899-12-30) for the years 1980 to 2150. */
-const SPREADSHEET = { from: 29_221, to: 91_680, begin: Date.UTC(1899, 11, 30) };
+const SPREADSHEET = { from: 29_221, to: 91_680 };
 
 /** A date, with an optional time, written without separators. */
 const COMPACT = /^(?:19[7-9]|20\d)\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[0-2]\d(?:[0-5]\d){1,2})?$/;
@@ -127,8 +127,9 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	// unit that is finer than the detected one, the numbers are not Unix timestamps.
 	const stated = unitOf(context) ?? unit;
 	if (UNITS[stated].ns < UNITS[unit].ns && (stated !== "ms" || middle < MAX_UPTIME_MS)) return undefined;
-	// Long identifiers have the magnitude of Unix timestamps.
-	if (!TIME_NAME.test(context.name) && (!ascends(numbers) || ID_NAME.test(context.name))) return undefined;
+	// Long identifiers and durations have the magnitude of Unix timestamps.
+	const isNamed = TIME_NAME.test(context.name) || /^(?:start|end)Time/i.test(context.name);
+	if (!isNamed && (!ascends(numbers) || ID_NAME.test(context.name))) return undefined;
 	const inMs = toMs(unit);
 	const isEarly = inMs(middle) < EARLY_MS;
 	const epochMs = isEarly && unit === "ns" ? EPOCH_2000_MS : 0;
@@ -149,7 +150,7 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	if (!TIME_NAME.test(name) && !isCompound) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
-	const increases = steps(numbers);
+	const increases = stepsOf(numbers);
 	// If no unit is stated, integers that increase by more than 1 per row or 60 per packet are assumed to be ms.
 	const step = median(increases) || median(increases.filter(Boolean)) / 60;
 	// So are even steps such as 7.8125: they come from a rate in Hz, whereas slow loggers use round numbers of seconds.
@@ -161,16 +162,15 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	const inMs = toMs(unit);
 	if (unit !== "d" || !mayBeDays) return { read: (cell) => inMs(number(cell)), kind: "relative", ...facts };
 	// Spreadsheets round to about a microsecond.
-	const read: ReadTime = (cell) =>
-		clock.toUtc(Math.round((SPREADSHEET.begin + inMs(number(cell))) * 100) / 100);
+	const read: ReadTime = (cell) => clock.toUtc(Math.round((DAY_ZERO_MS + inMs(number(cell))) * 100) / 100);
 	return { read, kind: "local", ...facts };
 }
 
-const steps = (numbers: readonly number[]): number[] =>
+export const stepsOf = (numbers: readonly number[]): number[] =>
 	numbers.slice(1).map((value, index) => value - numbers[index]!);
 
 const ascends = (numbers: readonly number[]): boolean =>
-	numbers.at(-1)! > numbers[0]! && steps(numbers).every((step) => step >= 0);
+	numbers.at(-1)! > numbers[0]! && stepsOf(numbers).every((step) => step >= 0);
 
 const median = (numbers: readonly number[]): number =>
 	numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;

@@ -5,12 +5,15 @@ import { filterIfMajority } from "./cells.ts";
 import { CLOCK } from "./date-cells.ts";
 import { PERSONAL_LABEL } from "./header-facts.ts";
 import type { RowClock, TableSample } from "./table-layout.ts";
-import { TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
+import { stepsOf, TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
 
 const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4})$/;
 
 /** Preference among time columns, lowest first: absolute times, local times, relative times. */
 const RANKS = { exact: 0, local: 4, relative: 8 } as const;
+
+/** Headers of the time at which a record was saved or ended. They rank last among times of their kind. */
+const SECONDARY_TIME = /creat|modif|updat|upload|^end/i;
 
 /**
  * If a device's clock differs from the table's date column by more than this many ms, it is realigned with that column.
@@ -46,7 +49,7 @@ interface Candidate {
  */
 export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	const all = candidatesOf(sample);
-	const [best] = all;
+	const [best, next] = all;
 	if (best === undefined) return null;
 	const varies = ({ texts }: Candidate): boolean => texts.some((text) => text !== texts[0]);
 	const ascends = ({ texts }: Candidate): boolean =>
@@ -68,6 +71,11 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 				ones.length >= 0.9 * (texts.length - 1),
 			noteAssumptions: () => {
 				for (const each of used) noteAssumptions(each.cells, sample);
+				if (used.length === 1 && next?.rank === best.rank && next.texts.join() !== texts.join())
+					sample.reading.note(
+						"layout_assumed",
+						phrase`${sample.file} has several time columns. Column ${best.columns[0]! + 1} was used.`,
+					);
 			},
 		};
 	};
@@ -92,6 +100,17 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	if (best.cells.kind === "exact") return timeOf(readerOf(best), best);
 	// A column with a constant date gives the day of a time-of-day or elapsed-time column.
 	return timeOf(sum(best, finer), best, finer);
+}
+
+/** Reads the first column of a table without a header or a rate as elapsed times, if its numbers ascend. */
+export function findUntitledTime(sample: TableSample): TimeColumn | null {
+	const { column, head, names, number, reading } = sample;
+	if (names.length < 2 || names.some(Boolean) || (reading.options.rateHz ?? head.rateHz)) return null;
+	const steps = stepsOf(column(0).map((cell) => number(cell) ?? Number.NaN));
+	// Integers can be sample numbers, ms or µs, so their unit must be specified.
+	const hasUnit = reading.options.timeUnit !== undefined || !steps.every(Number.isInteger);
+	const isTime = hasUnit && steps.length >= 10 && steps.every((step) => step > 0);
+	return isTime ? findTimeColumn({ ...sample, names: names.with(0, "time") }) : null;
 }
 
 /** Parses a date from a table's header. Returns undefined if it is missing, ambiguous or not a date. */
@@ -128,7 +147,8 @@ function candidatesOf(sample: TableSample): Candidate[] {
 			continue;
 		}
 		// Break ties by the column name, then prefer milliseconds, because dates often omit fractions of a second.
-		const rank = RANKS[cells.kind] + (TIME_NAME.test(name) ? 0 : 2) + (cells.unit === "ms" ? 0 : 1);
+		const preference = (TIME_NAME.test(name) ? 0 : 2) + (cells.unit === "ms" ? 0 : 1);
+		const rank = RANKS[cells.kind] + (SECONDARY_TIME.test(name) ? 3.5 : preference);
 		// Spreadsheets shorten a time of day with fractions to minutes and seconds.
 		const hasHours =
 			/:.*:/.test(texts[0]!) && cells.kind === "relative" && new Set(texts).size === texts.length;

@@ -85,11 +85,7 @@ export async function* readAppleHealth(file: FileSource, reading: Reading): Asyn
 	scanner.end();
 	if (builders.size === 0)
 		throw unreadable(file.name, phrase`no health records`, phrase`Choose export.xml of the unpacked export.`);
-	if (skipped.size > 0)
-		reading.note(
-			"left_out",
-			phrase`${file.name}: these entries were not imported: ${[...skipped].join(", ")}.`,
-		);
+	reading.noteSkipped(file.name, skipped);
 	yield* lastBlocks(builders.values());
 }
 

@@ -81,11 +81,7 @@ async function* readPoints(
 	}
 	scanner.end();
 	yield* signals.end();
-	if (count > 0 && skipped.size > 0)
-		reading.note(
-			"left_out",
-			phrase`${file.name}: these entries were not imported: ${[...skipped].join(", ")}.`,
-		);
+	if (count > 0) reading.noteSkipped(file.name, skipped);
 	return count;
 }
 

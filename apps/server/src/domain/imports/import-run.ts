@@ -49,12 +49,10 @@ export interface StagedSensor {
 	toMs: number;
 }
 
-interface Writer {
+interface Writer extends Pick<StagedAttribute, "meter"> {
 	readonly imported: ImportedSignal;
 	readonly sensor: StagedSensor;
 	readonly series: StagedSeries;
-	/** Null if the file specifies the rate, or if the signal has none. */
-	readonly meter: RateMeter | null;
 	/**
 	 * Time of the previous sample in ms, and whether time went forwards (positive) or backwards (negative) to reach it.
 	 */

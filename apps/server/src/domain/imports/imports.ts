@@ -13,7 +13,6 @@ import { deriveBeats } from "./derive-beats.ts";
 import { CountedFile, type ImportOptions, ImportRun } from "./import-run.ts";
 import type { ImportStore, StoredImport } from "./import-store.ts";
 import type { ImportTargets } from "./import-target.ts";
-import type { ImportedSensor, ImportProblem } from "./tables.ts";
 import type { Upload, UploadedFile, UploadedFiles } from "./uploaded-files.ts";
 
 /** Maximum number of waiting and running imports. Uploads in progress do not count, so that slow clients cannot block others. */
@@ -25,16 +24,10 @@ const MAX_REMEMBERED = 1_000;
 export type ImportState = "waiting" | "running" | "done" | "failed" | "cancelled";
 
 /** An import as shown to its owner. */
-export interface ImportView {
-	readonly id: string;
+export interface ImportView extends Omit<StoredImport, "owner"> {
 	readonly state: ImportState;
-	readonly files: StoredImport["files"];
-	readonly sensors: readonly ImportedSensor[];
-	readonly samples: number;
 	/** Fraction of the files' bytes that has been read. */
 	readonly progress: number;
-	readonly problems: readonly ImportProblem[];
-	readonly createdAt: Date;
 }
 
 /** Dependencies of {@link Imports}. */
