@@ -24,7 +24,7 @@ describe("OutcomeMeter", () => {
 			wires,
 			sensor: () => ({ clockOffsetMs: offset, store }),
 		});
-		const scope: Pick<Scope, "defer" | "every"> = {
+		const scope: Pick<Scope, "bind" | "defer" | "every"> = {
 			bind: (fn) => fn,
 			defer: () => () => {},
 			every: (_ms, fn) => {
@@ -101,7 +101,7 @@ describe("OutcomeMeter", () => {
 
 	it("does not let a single pause dominate the minute's loop delay", () => {
 		const load = wires.load.produce("SystemLoadMonitor");
-		meter.start({ defer: () => () => {}, every: () => () => {} } as unknown as Scope);
+		meter.start({ bind: (fn) => fn, defer: () => () => {}, every: () => () => {} } as unknown as Scope);
 		const loopDelays = Array.from({ length: 2_400 }, (_, k) => ({ ms: k < 20 ? 900 : 3, ownMs: 3 }));
 		load.send({ loopDelays } as unknown as LoadReading);
 		expect(meter.minute().loopDelayP99Ms).toBe(5);
