@@ -1,5 +1,5 @@
 import type { Scope, Worker } from "@sensocto/supervision";
-import type { BioContext } from "./bio-context.ts";
+import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import { dayOutlook, NEUTRAL, type Outlook } from "./day/day-outlook.ts";
 import { DemandModel } from "./day/demand-model.ts";
 import { LearnedStates } from "./learned-states.ts";
@@ -31,6 +31,7 @@ export interface CircadianSchedulerOptions {
  */
 export class CircadianScheduler implements Worker {
 	readonly #context: BioContext;
+	readonly #record: RecordDecision;
 	readonly #models: { readonly demand: DemandModel; readonly budget: DemandModel };
 	readonly #states: LearnedStates;
 	#send: (day: DayForecast) => void = () => {};
@@ -38,10 +39,11 @@ export class CircadianScheduler implements Worker {
 	#published: Outlook | undefined;
 
 	constructor(context: BioContext, { timeZone }: CircadianSchedulerOptions) {
-		const { clock, decisions, states } = context;
+		const { clock, states } = context;
 		const week = new LocalWeek(timeZone);
 		const models = { demand: new DemandModel(week), budget: new DemandModel(week) };
 		this.#context = context;
+		this.#record = decisionRecorder(context, NAME);
 		this.#models = models;
 		this.#states = new LearnedStates({
 			states,
@@ -54,16 +56,7 @@ export class CircadianScheduler implements Worker {
 				if (subject !== "demand" && subject !== "budget") throw new Error("unknown model");
 				models[subject].restore(state, clock.now());
 			},
-			problem: (reason) =>
-				decisions.record({
-					at: clock.now(),
-					module: NAME,
-					subject: "",
-					factor: "learned state",
-					value: 0,
-					reason,
-					shadow: false,
-				}),
+			problem: (reason) => this.#record("learned state", 0, reason),
 		});
 	}
 
@@ -107,7 +100,7 @@ export class CircadianScheduler implements Worker {
 			budget.advance(now);
 			const before = this.#outlook;
 			this.#outlook = dayOutlook(demand, budget, now, before);
-			this.#recordChanges(before, now, mode === "shadow");
+			this.#recordChanges(before);
 		}
 		this.#publish(mode === "on" ? this.#outlook : NEUTRAL);
 	}
@@ -127,16 +120,14 @@ export class CircadianScheduler implements Worker {
 		this.#send({ at: this.#context.clock.now(), ...outlook });
 	}
 
-	#recordChanges(before: Outlook, at: number, shadow: boolean): void {
+	#recordChanges(before: Outlook): void {
 		const { headroom, phase, quiet, setPointShift } = this.#outlook;
 		const free = `${Math.round(100 * headroom)} % of the budget is expected to stay free`;
-		const note = (factor: string, value: number, reason: string): void =>
-			this.#context.decisions.record({ at, module: NAME, subject: "", factor, value, reason, shadow });
-		if (before.phase !== phase) note("phase", headroom, `Current phase: ${phase}; ${free}.`);
+		if (before.phase !== phase) this.#record("phase", headroom, `Current phase: ${phase}; ${free}.`);
 		if (before.quiet !== quiet)
-			note("deferrable work", Number(quiet), `${quiet ? "Allowed" : "Deferred"}: ${free}.`);
+			this.#record("deferrable work", Number(quiet), `${quiet ? "Allowed" : "Deferred"}: ${free}.`);
 		if (before.setPointShift !== setPointShift)
-			note(
+			this.#record(
 				"set-point shift",
 				setPointShift,
 				`Demand is expected to ${setPointShift < 0 ? "approach" : "stay below"} the budget.`,

@@ -1,5 +1,5 @@
 import type { Scope, Worker } from "@sensocto/supervision";
-import type { BioContext } from "./bio-context.ts";
+import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import {
 	clampSetPoint,
 	INITIAL_SET_POINT,
@@ -29,6 +29,7 @@ const STATE = "set-point";
  */
 export class HomeostaticTuner implements Worker {
 	readonly #context: BioContext;
+	readonly #record: RecordDecision;
 	readonly #learned: LearnedStates;
 	#scope!: Scope;
 	#send!: (setPoint: SetPoint) => void;
@@ -37,12 +38,13 @@ export class HomeostaticTuner implements Worker {
 
 	constructor(context: BioContext) {
 		this.#context = context;
+		this.#record = decisionRecorder(context, NAME);
 		this.#learned = new LearnedStates({
 			states: context.states,
 			module: NAME,
 			collect: () => [[STATE, JSON.stringify({ pressure: this.#state.pressure })]],
 			restore: (_subject, state) => this.#restore(state),
-			problem: (reason) => this.#record(this.#state.pressure, reason),
+			problem: (reason) => this.#record(STATE, this.#state.pressure, reason),
 		});
 	}
 
@@ -73,9 +75,10 @@ export class HomeostaticTuner implements Worker {
 		const { pressure } = this.#state;
 		const held = this.#isWaitingForCpu;
 		this.#isWaitingForCpu = waitedForCores(outcome);
-		if (this.#isWaitingForCpu && !held) this.#record(pressure, cpuWaitReason(outcome));
+		if (this.#isWaitingForCpu && !held) this.#record(STATE, pressure, cpuWaitReason(outcome));
 		if (pressure === before) return;
 		this.#record(
+			STATE,
 			pressure,
 			pressure < before
 				? overloadReason(outcome)
@@ -89,12 +92,6 @@ export class HomeostaticTuner implements Worker {
 		const { clock, modes, wires } = this.#context;
 		const pressure = modes.of(NAME) === "on" ? this.#state.pressure : SET_POINT.initial;
 		if (wires.setPoint.latest?.pressure !== pressure) this.#send({ at: clock.now(), pressure });
-	}
-
-	#record(value: number, reason: string): void {
-		const { clock, decisions, modes } = this.#context;
-		const shadow = modes.of(NAME) === "shadow";
-		decisions.record({ at: clock.now(), module: NAME, subject: "", factor: STATE, value, reason, shadow });
 	}
 
 	#restore(state: string): void {

@@ -1,7 +1,7 @@
 import type { AlertFigures } from "@sensocto/protocol";
 import { isGap, type NoveltyMethodName, REFRACTORY_MS, type StreamNovelty } from "@sensocto/signals";
 import type { Scope, Worker } from "@sensocto/supervision";
-import type { BioContext } from "./bio-context.ts";
+import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import { LearnedStates } from "./learned-states.ts";
 import { NoveltyBank, type WatchedCause } from "./novelty/novelty-bank.ts";
 import { describeNovelty } from "./novelty/novelty-description.ts";
@@ -43,12 +43,14 @@ export interface NoveltyOptions {
  */
 export class NoveltyDetector implements Worker {
 	readonly #context: BioContext;
+	readonly #record: RecordDecision;
 	readonly #bank: NoveltyBank;
 	readonly #learned: LearnedStates;
 	#send: (alarm: NoveltyAlarm) => void = () => {};
 
 	constructor(context: BioContext, options: NoveltyOptions = {}) {
 		this.#context = context;
+		this.#record = decisionRecorder(context, MODULE);
 		const bank = new NoveltyBank(options.detector ?? "robust");
 		this.#bank = bank;
 		this.#learned = new LearnedStates({
@@ -56,7 +58,7 @@ export class NoveltyDetector implements Worker {
 			module: MODULE,
 			collect: () => bank.snapshots(),
 			restore: (sensorId, state) => bank.remember(sensorId, state),
-			problem: (reason) => this.#record("", "learned state", 0, reason),
+			problem: (reason) => this.#record("learned state", 0, reason),
 		});
 	}
 
@@ -141,7 +143,7 @@ export class NoveltyDetector implements Worker {
 
 	/** Records in the decision log that a stream cannot be monitored. */
 	recordUnmonitored(sensorId: string, attributeId: string, reason: string): void {
-		this.#record(sensorId, `${attributeId} left out`, 0, reason);
+		this.#record(`${attributeId} left out`, 0, reason, sensorId);
 	}
 
 	#handleOutlier(
@@ -175,15 +177,9 @@ export class NoveltyDetector implements Worker {
 	): void {
 		const { attributeId, sensorId } = stream;
 		const reason = describeNovelty(kind, figures);
-		this.#record(sensorId, `${attributeId} ${kind}`, score, reason);
+		this.#record(`${attributeId} ${kind}`, score, reason, sensorId);
 		if (this.#context.modes.of(MODULE) === "shadow") return;
 		const at = this.#context.clock.now();
 		this.#send({ at, sensorId, attributeId, kind, score, value, holdMs, reason, figures });
-	}
-
-	#record(subject: string, factor: string, value: number, reason: string): void {
-		const { clock, decisions, modes } = this.#context;
-		const shadow = modes.of(MODULE) === "shadow";
-		decisions.record({ at: clock.now(), module: MODULE, subject, factor, value, reason, shadow });
 	}
 }

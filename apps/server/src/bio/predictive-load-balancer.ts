@@ -1,6 +1,6 @@
 import type { AttentionLevel } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
-import type { BioContext } from "./bio-context.ts";
+import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import type { BioModule } from "./decision-log.ts";
 import { LearnedStates } from "./learned-states.ts";
 import { CoAccess } from "./prediction/co-access.ts";
@@ -83,6 +83,7 @@ export interface PredictorStatus extends SkillReading {
  */
 export class PredictiveLoadBalancer implements Worker {
 	readonly #context: BioContext;
+	readonly #record: RecordDecision;
 	readonly #options: PredictiveLoadBalancerOptions;
 	readonly #week: LocalWeek;
 	readonly #skill = new Skill();
@@ -101,6 +102,7 @@ export class PredictiveLoadBalancer implements Worker {
 
 	constructor(context: BioContext, options: PredictiveLoadBalancerOptions) {
 		this.#context = context;
+		this.#record = decisionRecorder(context, NAME);
 		this.#options = options;
 		this.#week = new LocalWeek(options.timeZone);
 		this.#sensors = new ModelledSensors(this.#week, this.#skill);
@@ -223,15 +225,7 @@ export class PredictiveLoadBalancer implements Worker {
 		if (state === this.#gateState) return;
 		this.#gateState = state;
 		if (state !== "open") this.#book.endAll(now, reason);
-		this.#context.decisions.record({
-			at: now,
-			module: NAME,
-			subject: "",
-			factor: "skill",
-			value: this.#reading.skill ?? 0,
-			reason,
-			shadow: this.#context.modes.of(NAME) === "shadow",
-		});
+		this.#record("skill", this.#reading.skill ?? 0, reason);
 	}
 
 	/** Five minutes before an expected rise in demand, preloads the sensors that are typically viewed at that time. */
@@ -254,17 +248,8 @@ export class PredictiveLoadBalancer implements Worker {
 	}
 
 	#learnedStates(): LearnedStates[] {
-		const { clock, decisions, states } = this.#context;
-		const problem = (reason: string): void =>
-			decisions.record({
-				at: clock.now(),
-				module: NAME,
-				subject: "",
-				factor: "learned state",
-				value: 0,
-				reason,
-				shadow: false,
-			});
+		const { clock, states } = this.#context;
+		const problem = (reason: string): void => this.#record("learned state", 0, reason);
 		const [sensors, skill, coAccess] = [this.#sensors, this.#skill, this.#coAccess];
 		return [
 			new LearnedStates({

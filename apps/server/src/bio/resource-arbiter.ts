@@ -1,5 +1,5 @@
 import type { Release, Scope, Worker } from "@sensocto/supervision";
-import type { BioContext } from "./bio-context.ts";
+import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import type { DemandClass } from "./budget/allocate.ts";
 import { type CommonShares, sameShares, uncontended } from "./budget/allocate-shares.ts";
 import { BudgetController } from "./budget/budget-controller.ts";
@@ -45,6 +45,7 @@ const STATE = "budget";
  */
 export class ResourceArbiter implements Worker {
 	readonly #context: BioContext;
+	readonly #record: RecordDecision;
 	readonly #demand: DemandSource;
 	readonly #options: ResourceArbiterOptions;
 	readonly #learned: LearnedStates;
@@ -61,6 +62,7 @@ export class ResourceArbiter implements Worker {
 
 	constructor(context: BioContext, demand: DemandSource, options: ResourceArbiterOptions = {}) {
 		this.#context = context;
+		this.#record = decisionRecorder(context, NAME);
 		this.#demand = demand;
 		this.#options = options;
 		this.#learned = new LearnedStates({
@@ -182,12 +184,6 @@ export class ResourceArbiter implements Worker {
 			const paused = shares.pauseBelow > 0 ? "; lowest-priority streams are paused" : "";
 			this.#record("share granted", granted, `${reason}${paused}`);
 		}
-	}
-
-	#record(factor: string, value: number, reason: string): void {
-		const { clock, decisions, modes } = this.#context;
-		const shadow = modes.of(NAME) === "shadow";
-		decisions.record({ at: clock.now(), module: NAME, subject: "", factor, value, reason, shadow });
 	}
 
 	/**
