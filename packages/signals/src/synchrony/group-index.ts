@@ -25,22 +25,11 @@ export function groupIndex(tracks: readonly PhaseTrack[], from: number, to: numb
 	let order = 0;
 	let instants = 0;
 	for (let n = from; n < to; n++) {
-		let re = 0;
-		let im = 0;
-		let known = 0;
-		for (const track of tracks) {
-			const cos = track.cos(n);
-			const sin = track.sin(n);
-			if (cos === 0 && sin === 0) continue;
-			known++;
-			re += cos;
-			im += sin;
-		}
-		if (known < 2) continue;
-		const square = re * re + im * im;
-		excess += square - known;
-		pairs += known * (known - 1);
-		order += Math.sqrt(square) / known;
+		const at = agreementAt(tracks, n);
+		if (at.pairs === 0) continue;
+		excess += at.excess;
+		pairs += at.pairs;
+		order += at.order;
 		instants++;
 	}
 	if (pairs === 0) return undefined;
@@ -90,8 +79,8 @@ export function groupTrend(
 	});
 }
 
-/** Returns one instant's terms of the index: N²·R² − N and N·(N − 1) for N known phases; zeros if N < 2. */
-function agreementAt(tracks: readonly PhaseTrack[], n: number): { excess: number; pairs: number } {
+/** Returns one instant's terms of the index: N²·R² − N, N·(N − 1) and R for N known phases; zeros if N < 2. */
+function agreementAt(tracks: readonly PhaseTrack[], n: number): typeof NOTHING {
 	let re = 0;
 	let im = 0;
 	let known = 0;
@@ -103,7 +92,9 @@ function agreementAt(tracks: readonly PhaseTrack[], n: number): { excess: number
 		re += cos;
 		im += sin;
 	}
-	return known < 2 ? NOTHING : { excess: re * re + im * im - known, pairs: known * (known - 1) };
+	if (known < 2) return NOTHING;
+	const square = re * re + im * im;
+	return { excess: square - known, pairs: known * (known - 1), order: Math.sqrt(square) / known };
 }
 
-const NOTHING = { excess: 0, pairs: 0 };
+const NOTHING = { excess: 0, pairs: 0, order: 0 };
