@@ -80,8 +80,10 @@ export class Viewing {
 		const appeared = context.topics.onAttribute((sensorId, attributeId, hasBacklog) =>
 			this.#attributeAppeared(sensorId, attributeId, hasBacklog),
 		);
-		const sighted = visibleSensors?.onChange((sensorId, isSeen) => this.#visibilityChanged(sensorId, isSeen));
-		this.#unlisten = sighted === undefined ? [appeared] : [appeared, sighted];
+		const unlisten = visibleSensors?.onChange((sensorId, isSeen) =>
+			this.#visibilityChanged(sensorId, isSeen),
+		);
+		this.#unlisten = unlisten === undefined ? [appeared] : [appeared, unlisten];
 	}
 
 	/** Number of streams watched. */

@@ -159,8 +159,10 @@ export class SensorsStateAgent implements Worker {
 		if (!this.#isHeld) this.#publishChanges(true);
 		if (this.#listeners.size === 0) this.#published.clear();
 		this.#listeners.add(listener);
-		const sighted = listener.visibleSensors?.onChange((id, isSeen) => this.#sighted(listener, id, isSeen));
-		if (sighted !== undefined) this.#unlisten.set(listener, sighted);
+		const unlisten = listener.visibleSensors?.onChange((id, isSeen) =>
+			this.#visibilityChanged(listener, id, isSeen),
+		);
+		if (unlisten !== undefined) this.#unlisten.set(listener, unlisten);
 		return this.fullList(listener);
 	}
 
@@ -254,7 +256,7 @@ export class SensorsStateAgent implements Worker {
 	}
 
 	/** Handles a sensor that became visible or hidden for a listener. */
-	#sighted(listener: DirectoryListener, sensorId: string, isSeen: boolean): void {
+	#visibilityChanged(listener: DirectoryListener, sensorId: string, isSeen: boolean): void {
 		if (!isSeen) return listener.update(fields({ sensors: [], removed: [sensorId] })());
 		const record = this.#registry.lookup(sensorId);
 		if (record === undefined) return;
