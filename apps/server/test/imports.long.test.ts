@@ -105,6 +105,30 @@ describe("importing files", () => {
 		expect((await server.history(sensor_id, "hr"))!.samples).toBe(10);
 	});
 
+	it("replaces a deleted sensor, and keeps none of its signals, settings or samples", async () => {
+		const [sensor, at] = ["redone", "/api/sensors/redone"];
+		const files = { "redone.csv": "a,b\n1,5\n3,4\n2,6\n" };
+		await send(files, { sensor, rate: "10" });
+		const headers = { "content-type": "application/json" };
+		await server.request(`${at}/attributes/a`, { method: "PATCH", headers, body: '{"type": "ppg"}' });
+		await server.request(at, { method: "DELETE" });
+		expect((await send(files, { sensor })).error.error).toBe("unreadable_file");
+		expect((await server.request(`${at}/restore`, { method: "POST" })).status).toBeLessThan(300);
+
+		await server.request(at, { method: "DELETE" });
+		await send(files, { sensor, rate: "25", signals: '{"b": {"skip": true}}' });
+		expect(await server.sensor(sensor)).toMatchObject({
+			attributes: [{ attribute_id: "a", attribute_type: "numeric", sampling_rate: 25 }],
+		});
+		const restored = await server.request(`${at}/restore`, { method: "POST" });
+		expect(restored.body).toMatchObject({ error: "removal_over" });
+		expect((await server.history(sensor, "a"))!.v).toEqual([1, 3, 2]);
+
+		await server.request(at, { method: "DELETE" });
+		await send(files, { sensor, rate: "25", signals: '{"a": {"unit": "mV"}}' });
+		expect(await server.sensor(sensor)).toMatchObject({ attributes: [{ unit: "mV" }, { unit: null }] });
+	});
+
 	it("adds files to an imported sensor, but never to a sensor of a device", async () => {
 		await send({ "a.csv": table(10) }, { sensor: "belt-2023" });
 		await send({ "b.csv": table(10, 1.7e9 + 10) }, { sensor: "belt-2023" });
@@ -112,6 +136,17 @@ describe("importing files", () => {
 		await server.request("/api/sensors/live/data", { method: "POST", body: '{"hr": 60}' });
 		const refused = await send({ "c.csv": table(10) }, { sensor: "live" });
 		expect([refused.status, refused.error.error]).toEqual([409, "sensor_not_imported"]);
+		await server.request("/api/sensors/live", { method: "DELETE" });
+		expect((await send({ "c.csv": table(10) }, { sensor: "live" })).status).toBe(409);
+		await server.request("/api/sensors/live/restore", { method: "POST" });
+		expect((await server.history("live", "hr"))!.v).toEqual([60]);
+	});
+
+	it("reports a default unit that may be wrong", async () => {
+		const done = (await send({ "u.csv": "time,distance,temp [°C],hr\n1700000000,412,21,60\n" })).import;
+		expect(done.problems.filter(({ reason }) => reason === "unit_assumed")).toMatchObject([
+			{ message: '"distance" has no unit, so m was assumed.' },
+		]);
 	});
 
 	it("finds the time range of unsorted rows, and reports the samples that it cannot store", async () => {

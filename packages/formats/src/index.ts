@@ -1,3 +1,4 @@
+export { CountedFile } from "./counted-file.ts";
 export type {
 	BeatCorrection,
 	Exported,

@@ -6,7 +6,7 @@ import type { Reading, SampleBlock, Signal } from "./recording.ts";
 
 /** Column names that do not say what was measured. */
 const GENERIC_NAME =
-	/^(?:(?:raw|adc|sensor)[-_ ]?)?(?:values?|(?:fp|int)?val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
+	/^(?:(?:raw|adc|sensor|avg)[-_ ]?)?(?:values?|(?:fp|int)?val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
 
 /** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, are excluded. */
 const UNIT_SUFFIX = /(?<=.)[-_ ](?:[muµ][Vv]|(?<=[Vv]oltage.)[Vv]|[uµ]S|bpm|BPM|mmHg|[hk]Pa)$/;
@@ -43,10 +43,13 @@ export function waveformOfFile(file: string, rateHz: number | null = null): stri
 	return guess(name) ?? guess(name.replace(/^.*(?=pulse)/i, ""));
 }
 
-/** Guesses the type of a signal from the name of its file. Ascending values are sample numbers or times. */
+/** Returns whether values ascend like sample numbers or times. */
+const isCounter = (values: Float64Array): boolean =>
+	values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length;
+
+/** Guesses the type of a signal from the name of its file. */
 function typeOfFile(file: string, values: Float64Array, rateHz: number | null): string | undefined {
-	if (values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length)
-		return undefined;
+	if (isCounter(values)) return undefined;
 	const name = baseName(file);
 	const isHeartRate =
 		/heart.?rate|(?<![a-z])(?:hr|bpm|pulse?)(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
@@ -85,7 +88,10 @@ export async function* withTypes(
 		// People also call the raw signal of a heart rate sensor "heart rate".
 		const isRaw = isMisnamed && findAttributeType(named ?? name)?.type === "heartrate";
 		// A column without a header is named after its file.
-		const isUntitled = named === undefined && isUnlisted && name.replace(/ \d+$/, "") === baseName(file);
+		const isUntitled =
+			(named === undefined || (name !== baseName(file) && isCounter(values))) &&
+			isUnlisted &&
+			name.replace(/ \d+$/, "") === baseName(file);
 		const isVague = isMisnamed ? isRaw : isUntitled || GENERIC_NAME.test(bare);
 		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
 		if (type === undefined && (isVague || isUnlisted) && (hz ?? 0) >= MIN_WAVEFORM_HZ) unknown.add(name);

@@ -1,14 +1,8 @@
 import { SensoctoError } from "@sensocto/protocol";
+import { CountedFile } from "./counted-file.ts";
 import { measuredRateHz } from "./measured-rate.ts";
 import { openRecordings } from "./open-recordings.ts";
-import {
-	type ByteRange,
-	type FileSource,
-	Reading,
-	type ReadNote,
-	type ReadOptions,
-	type Signal,
-} from "./recording.ts";
+import { type FileSource, Reading, type ReadNote, type ReadOptions, type Signal } from "./recording.ts";
 
 /** Preview of a signal, based on its first samples. */
 export interface SurveyedSignal {
@@ -42,9 +36,6 @@ export interface Survey {
 /** Approximate number of bytes read from each file for the preview. */
 const PREVIEW_BYTES = 2_000_000;
 
-/** Maximum chunk size passed to readers. Browsers may deliver much larger chunks. */
-const CHUNK_BYTES = 262_144;
-
 /** Reads the beginning of each file, so that the user can check and correct how it is interpreted. */
 export async function surveyFiles(
 	files: readonly FileSource[],
@@ -54,7 +45,7 @@ export async function surveyFiles(
 	const reading = new Reading(nowMs, { ...options, isPreview: true });
 	const recordings: SurveyedRecording[] = [];
 	try {
-		const counted = files.map((file) => new CountingFile(file));
+		const counted = files.map((file) => new CountedFile(file));
 		for (const recording of await openRecordings(counted, options)) {
 			for (const file of counted) file.read = 0;
 			const signals = new Map<Signal, SurveyedSignal>();
@@ -62,7 +53,7 @@ export async function surveyFiles(
 			for await (const { signal, times, values } of recording.read(reading)) {
 				if (!signals.has(signal) && times.length > 0) signals.set(signal, surveyed(signal, times, values[0]));
 				for (const time of times) fromMs = Math.min(fromMs, time);
-				if (recording.files.some((file) => (file as CountingFile).read > PREVIEW_BYTES)) break;
+				if (recording.files.some((file) => (file as CountedFile).read > PREVIEW_BYTES)) break;
 			}
 			recordings.push({
 				name: recording.name,
@@ -86,28 +77,4 @@ function surveyed({ name, rateHz, unit }: Signal, times: Float64Array, first: un
 		rateHz: rateHz ?? (estimated === null ? null : Number(estimated.toPrecision(3))),
 		first,
 	};
-}
-
-/** Wraps a file and counts the bytes read from it. */
-class CountingFile implements FileSource {
-	readonly name: string;
-	readonly size: number | null;
-	readonly #file: FileSource;
-	read = 0;
-
-	constructor(file: FileSource) {
-		this.name = file.name;
-		this.size = file.size;
-		this.#file = file;
-	}
-
-	async *open(range?: ByteRange): AsyncGenerator<Uint8Array> {
-		if (range === undefined) this.read = 0;
-		for await (const bytes of this.#file.open(range))
-			for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-				const chunk = bytes.subarray(at, at + CHUNK_BYTES);
-				this.read += chunk.length;
-				yield chunk;
-			}
-	}
 }

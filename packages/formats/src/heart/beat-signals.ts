@@ -30,13 +30,16 @@ export function intervalWriter(builder: BlockBuilder): (time: number) => void {
 /** Returns whether a number is a plausible beat interval in ms. */
 export const isBeatInterval = (ms: number): boolean => ms >= PLAUSIBLE_MS.min && ms <= PLAUSIBLE_MS.max;
 
-/** Returns the median of the positive numbers, or NaN. */
-export function typicalInterval(numbers: Iterable<number>): number {
+/** Returns a quantile of the positive numbers, by default the median, or NaN. */
+export function typicalInterval(numbers: Iterable<number>, quantile = 0.5): number {
 	const sorted = Float64Array.from(numbers)
 		.filter((value) => value > 0)
 		.sort();
-	return sorted[sorted.length >> 1] ?? Number.NaN;
+	return sorted[Math.floor(sorted.length * quantile)] ?? Number.NaN;
 }
+
+/** Returns the lower quartile of beat intervals. Unlike the median, it is plausible even if most beats were missed. */
+export const typicalBeat = (intervals: Iterable<number>): number => typicalInterval(intervals, 0.25);
 
 interface Conversion {
 	readonly signal: Signal;
@@ -118,13 +121,14 @@ export class BeatSignals {
 		const isNamed = named !== null && signal.type === undefined;
 		if (!(isDeclared || isNamed) || signal.fields || (signal.attributeId && !isChosen)) return null;
 		const unit = signal.unit ?? named?.[1] ?? null;
-		const typical = typicalInterval(values as Float64Array);
+		const typical = typicalBeat(values as Float64Array);
 		const statedMs = unit === null ? typical : (convertUnit(typical, unit, "ms") ?? Number.NaN);
 		const isSeconds = (unit === null || statedMs === typical) && isBeatInterval(typical * 1_000);
 		// RR also abbreviates the respiratory rate and blood pressure.
 		const other = { signal: { ...signal, type: OTHER_NUMBER.type }, scale: 1, lastMs: null };
 		if (!isSeconds && !isBeatInterval(statedMs)) return isDeclared ? null : other;
-		const rows = rowsOf(times, values as Float64Array, (isSeconds ? typical * 1_000 : statedMs) / typical);
+		const toMs = isSeconds ? 1_000 : statedMs / typical;
+		const rows = rowsOf(times, values as Float64Array, toMs);
 		const [file, { name }] = [this.#file, signal];
 		if (rows === "resampled" && isSpread !== true && !isChosen) {
 			this.#reading.note("layout_assumed", phrase`${file}: "${name}" has too many values to be beats.`);
@@ -134,6 +138,8 @@ export class BeatSignals {
 			this.#reading.note("layout_assumed", phrase`${file}: "${name}" has too few values to be beats.`);
 			return other;
 		}
+		if (typicalInterval(values as Float64Array, 0.75) * toMs > PLAUSIBLE_MS.max)
+			this.#reading.note("layout_assumed", phrase`${file}: many intervals in "${name}" are longer than 3 s.`);
 		if (rows === "held")
 			this.#reading.note("layout_assumed", phrase`${file}: repeats in "${name}" were read as one beat.`);
 		if (isSeconds)

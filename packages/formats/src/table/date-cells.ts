@@ -5,7 +5,7 @@ export type ReadTime = (cell: string) => number;
 
 /** `2024-05-13T10:00:00Z`, `2024/5/13 10:00 PM`, `20240513100000`; the ninth group is the zone. */
 export const YEAR_FIRST =
-	/^(\d{4})(?=-\d\d-\d\d|[/.]\d\d?[/.]|-\d\d?-\d\d?\s|\d{4})[-/.]?(\d\d?)[-/.]?(\d\d?)(?:[T_\s]*(\d{1,2}):?(\d\d)(?::?(\d\d)(?:[.,:](\d{1,9}))?)?)?(?:\s*([AP]M))?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$/i;
+	/^(\d{4})(?=-\d\d-\d\d|[/.]\d\d?[/.]|-\d\d?-\d\d?\s|\d{4})[-/.]?(\d\d?)[-/.]?(\d\d?)(?:(?:[T_\s]*|-(?=\d\d:\d\d:|\d{6}))(\d{1,2}):?(\d\d)(?::?(\d\d)(?:[.,:](\d{1,9}))?)?)?(?:\s*([AP]M))?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$/i;
 
 /** `13.05.2024 10:00`, `5/13/24 10:00 PM`; the ninth group is AM or PM. */
 export const YEAR_LAST =
@@ -17,6 +17,9 @@ export const NAMED_MONTH =
 
 /** `10:00`, `10:00:00.250`, `59:30.5`, `10:00 PM`. */
 export const CLOCK = /^(\d{1,3}):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?\s*([AP]M)?$/i;
+
+/** `10:00:00 13/5/2024`: a time of day, and then a date. */
+export const CLOCK_FIRST = /^(\d\d?:\d\d[\d:.]*(?: ?[AP]M)?),? +(\w+[-/. ]\w+[-/., ]+\d+)$/i;
 
 /** Captures the text before and after the seconds of a time. */
 const AROUND_SECONDS = /^([^:]*:\d\d:)[0-5]\d(?:[.,]\d{1,9})?(?![\d.,])(.*)$/;

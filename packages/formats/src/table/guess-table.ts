@@ -79,6 +79,8 @@ export function guessTable(
 		.filter(
 			(row, index) => !facts.has(index) && !/^[-=+|\s,]*[-=]{3}[-=+|\s,]*$/.test(row.join().slice(0, 500)),
 		)
+		// The sign in a header such as "Sample #" is not a column.
+		.map((row) => (separator === " " ? row.filter((cell, at) => at === 0 || cell !== "#") : row))
 		.map((row) => resplit(row, dataWidth));
 	// NumPy writes the header row as a comment.
 	const commented = split(above.at(-1)?.replace(/^[#%]\s*/, "") ?? "");
@@ -308,7 +310,10 @@ function titlesOf(
 	let titles = rows.at(-1) ?? [];
 	let units: readonly (string | null)[] = head.units ?? [];
 	const before = rows.at(-2);
-	if (
+	// Campbell loggers give the time the unit "TS", and write a row of statistics below the units.
+	const unitsAt = rows.findIndex((row) => row[0] === "TS");
+	if (rows[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [rows[unitsAt - 1]!, rows[unitsAt]!];
+	else if (
 		before !== undefined &&
 		before.length === titles.length &&
 		unitShare(titles) > unitShare(before) &&

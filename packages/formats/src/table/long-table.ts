@@ -4,7 +4,7 @@ import type { TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 
 /** Headers of the column that names a row's signal, in long-format tables (one row per value). */
 const SIGNAL_TITLE =
-	/^(?:attribute(?:_id)?|entity_id|signal|channel|variable|parameter|metric|measurement|quantity|name|type|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
+	/^(?:attribute(?:_id)?|entity_id|signal|channel|variable|parameter|metric|measurement|quantity|(?:(?:vital|signal|channel|variable|parameter|metric|measurement)[-_ ]?)?(?:name|type)|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
 const VALUE_TITLE = /^(?:val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
 
 /** Finds the columns of a long-format table, by their headers or else by their cells. Returns null for other tables. */

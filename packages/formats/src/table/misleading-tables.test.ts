@@ -232,6 +232,7 @@ it("reads an ascending first column without a header as times", async () => {
 	expect((await read(lines(0.125))).signals[0]!.times[1]).toBe(125);
 	expect((await read(lines(2_000), "t.csv", { timeUnit: "us" })).signals[0]!.times[1]).toBe(2);
 	expect((await read(lines(0.125), "t.csv", { rateHz: 10 })).signals).toHaveLength(2);
+	await expect(read(lines(2_000))).rejects.toThrow(/time unit.*sampling rate/);
 	await expect(read(lines(1))).rejects.toMatchObject({ details: { needs: "rate" } });
 });
 
@@ -254,4 +255,71 @@ it("types a voltage in volts, and the heart rate of a waveform", async () => {
 	);
 	expect(named.voltage_v!.signal).toMatchObject({ type: "ppg", unit: "V" });
 	expect(named.PPG_Rate!.signal.type).toBe("heartrate");
+});
+
+it.each([
+	"10:00:00 D/5/2024",
+	"10:00 AM 5/D/2024",
+	"10:00:00.0 2024-05-D",
+	"10:00:00,D.05.2024",
+	"202405D-10:00:00",
+])("reads the time %s", async (time) => {
+	const { signals } = await read(rows(2, (at) => `${time.replace("D", String(13 + at))},7,8`));
+	expect(signals).toHaveLength(2);
+	expect(signals[0]!.times).toEqual([START, START + 86_400_000]);
+});
+
+it("asks for the order of an ambiguous date after a time", async () => {
+	await expect(read(rows(3, (at) => `10:00:0${at} 3/4/2024,7`))).rejects.toMatchObject({
+		details: { needs: "date_order" },
+	});
+});
+
+it.each([1, 1_000])("reads and reports intervals with many missed beats, in units of %d ms", async (unit) => {
+	const intervals = rows(30, (at) => String([900, 4_500, 7_200][at % 3]! / unit));
+	const { messages, signals } = await read(["RR", ...intervals]);
+	expect(signals[0]!.signal).toMatchObject({ type: "rr", unit: "ms" });
+	expect(signals[0]!.times.slice(0, 3)).toEqual([900, 5_400, 12_600]);
+	expect(messages).toContain("longer than 3 s");
+	await expect(read(intervals)).rejects.toThrow('header is "RR"');
+	await expect(read(["RR", "6", "7", "6"])).rejects.toThrow("between 0.2 and 3 s");
+});
+
+it("reads a first column with a time unit or an axis header as times", async () => {
+	const unset = await read(["clock_us,unix_ms,a", ...rows(12, (at) => `${at * 20_000},-1,5`)]);
+	expect(unset.named.a!.times[1]).toBe(20);
+	expect(unset.messages).toContain("assumed to be the time");
+	const axis = (step: number) => read(["x-axis,a", ...rows(12, (at) => `${at * step},5`)]);
+	expect((await axis(0.25)).named.a!.times[1]).toBe(250);
+	await expect(axis(2e-8)).rejects.toThrow("less than 1 µs apart");
+});
+
+it("keeps the columns aligned after a number sign in a space-separated header", async () => {
+	const { named } = await read(["Time  Trial #  Load", ...rows(12, (at) => `${at}.5  3  40`)]);
+	expect(named.Load!.values[0]).toBe(40);
+});
+
+it("reads names and units above a row of statistics", async () => {
+	const head = ["TIMESTAMP,Batt,Wind", "TS,V,m/s", ",Min,Avg"];
+	const { named } = await read([...head, ...rows(3, (at) => `2024-05-13 10:0${at}:00,12,3`)]);
+	expect(named.Wind!.signal.unit).toBe("m/s");
+});
+
+it("separates the signals of a long table with further numeric columns", async () => {
+	const lines = rows(4, (at) => `2024-05-1${at >> 1},${at % 2 ? "Pain,2" : "Pulse,70"},100`);
+	const { named } = await read(["date,metric_name,value,limit", ...lines]);
+	expect(named.Pulse!.values).toEqual([70, 70]);
+});
+
+it("gives the type in the file name to the values, not to the row numbers", async () => {
+	const { signals } = await read(
+		[",time_ms,avg_value", ...rows(12, (at) => `${at},${at * 100},${at % 3}`)],
+		"breath_data.csv",
+	);
+	expect(signals.map(({ signal }) => signal.type)).toEqual([undefined, "respiration"]);
+});
+
+it("does not add a duration to the date after it", async () => {
+	const { named } = await read(["duration,date,a", ...rows(2, (at) => `7:30,2024-05-1${3 + at},5`)]);
+	expect(named.a!.times[0]).toBe(Date.UTC(2024, 4, 13));
 });

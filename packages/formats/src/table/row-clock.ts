@@ -1,7 +1,7 @@
 import { phrase } from "@sensocto/protocol";
-import { BEAT_NAME, typicalInterval } from "../heart/beat-signals.ts";
+import { BEAT_NAME, typicalBeat, typicalInterval } from "../heart/beat-signals.ts";
 import { measuredRateHz } from "../measured-rate.ts";
-import { needsOption } from "../unreadable.ts";
+import { needsOption, unreadable } from "../unreadable.ts";
 import type { TableSample, TableTiming } from "./table-layout.ts";
 import { dateOf, type TimeColumn } from "./time-column.ts";
 
@@ -50,6 +50,8 @@ export function timingOf(
 		// `time.read` parses the sample number as seconds and returns ms, so dividing by the rate gives the time in ms.
 		return { rateHz, newClock: () => (cells) => start + time.read(cells) / rateHz };
 	}
+	if (!reading.options.rateHz && steps.length > 0 && steps.every((step) => step > 0 && step < 0.000_9))
+		throw unreadable(file, phrase`samples that are less than 1 µs apart`);
 	time.noteAssumptions();
 	const stamped = (cells: readonly string[]): number => start + time.read(cells);
 	if (!isSampled) return { rateHz: null, newClock: () => stamped };
@@ -114,13 +116,15 @@ function beatTiming(
 ): TableTiming {
 	const index = names.findIndex((name) => BEAT_NAME.test(name));
 	const typical =
-		index === -1 ? Number.NaN : typicalInterval(column(index).map((cell) => number(cell) ?? Number.NaN));
+		index === -1 ? Number.NaN : typicalBeat(column(index).map((cell) => number(cell) ?? Number.NaN));
 	if (!(typical < 3 || typical > 200))
 		throw needsOption(
 			"rate",
 			file,
 			phrase`no time column and no sampling rate`,
-			phrase`Specify the number of samples per second.`,
+			index !== -1 || names.join() === ""
+				? phrase`Specify the number of samples per second. Beat intervals need no rate if their header is "RR" and at least a quarter of them are between 0.2 and 3 s.`
+				: phrase`Specify the number of samples per second.`,
 		);
 	reading.note(
 		"layout_assumed",

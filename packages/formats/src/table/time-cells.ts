@@ -3,6 +3,7 @@ import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { filterIfMajority } from "./cells.ts";
 import {
 	CLOCK,
+	CLOCK_FIRST,
 	clockReader,
 	NAMED_MONTH,
 	namedMonthReader,
@@ -94,6 +95,11 @@ export function timeCellsOf(
 	const numbers = filterIfMajority(cells.map(number), Number.isFinite);
 	if (numbers !== undefined && !isCompact)
 		return epochTimes(numbers, context) ?? countedTimes(numbers, context);
+	if (matches(CLOCK_FIRST) !== undefined) {
+		const dateFirst = (cell: string): string => cell.trim().replace(CLOCK_FIRST, "$2 $1");
+		const found = timeCellsOf(cells.map(dateFirst), context);
+		return found && "read" in found ? { ...found, read: (cell) => found.read(dateFirst(cell)) } : found;
+	}
 	const yearFirst = matches(YEAR_FIRST);
 	if (yearFirst !== undefined)
 		return { read: yearFirstReader(clock), kind: yearFirst.every((parts) => parts[9]) ? "exact" : "local" };
@@ -148,6 +154,8 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	// A compound such as `reltime` or `reactionTime` can also be a measured duration, which does not ascend.
 	const isCompound = /time(?:_?[mun]?s)?$/i.test(name) && numbers.length >= 10 && ascends(numbers);
 	if (!TIME_NAME.test(name) && !isCompound) return undefined;
+	// Loggers write -1 for a clock that has not been set.
+	if (numbers.every((value) => value === -1)) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
 	const increases = stepsOf(numbers);

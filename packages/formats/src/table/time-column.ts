@@ -1,4 +1,5 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
+import { BEAT_NAME } from "../heart/beat-signals.ts";
 import { clockOf, LocalClock } from "../local-clock.ts";
 import { needsOption } from "../unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
@@ -102,15 +103,21 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	return timeOf(sum(best, finer), best, finer);
 }
 
-/** Reads the first column of a table without a header or a rate as elapsed times, if its numbers ascend. */
+/** Reads an ascending first column as elapsed times if it has no header, or one such as `x-axis` or `clock_us`. */
 export function findUntitledTime(sample: TableSample): TimeColumn | null {
-	const { column, head, names, number, reading } = sample;
-	if (names.length < 2 || names.some(Boolean) || (reading.options.rateHz ?? head.rateHz)) return null;
+	const { column, file, head, names, number, reading, units } = sample;
+	if (names.length < 2 || (reading.options.rateHz ?? head.rateHz) || BEAT_NAME.test(names[0]!)) return null;
+	const hasUnit = /(?:^|_)(?:[muµn]?s|sec(?:onds?)?)$/.test(units[0] ?? names[0]!);
+	if (names.some(Boolean) && !hasUnit && !/^x[-_ ]?axis$/i.test(names[0]!)) return null;
 	const steps = stepsOf(column(0).map((cell) => number(cell) ?? Number.NaN));
-	// Integers can be sample numbers, ms or µs, so their unit must be specified.
-	const hasUnit = reading.options.timeUnit !== undefined || !steps.every(Number.isInteger);
-	const isTime = hasUnit && steps.length >= 10 && steps.every((step) => step > 0);
-	return isTime ? findTimeColumn({ ...sample, names: names.with(0, "time") }) : null;
+	if (steps.length < 10 || !steps.every((step) => step > 0)) return null;
+	if (names[0]) reading.note("layout_assumed", phrase`${file}: "${names[0]}" was assumed to be the time.`);
+	if (hasUnit || reading.options.timeUnit !== undefined || !steps.every(Number.isInteger))
+		return findTimeColumn({ ...sample, names: names.with(0, `time ${names[0]}`) });
+	// Integers can be sample numbers, ms or µs. The import dialog offers the time unit after this note.
+	reading.note("time_unit_assumed", phrase`${file}: the first column may contain times.`);
+	const remedy = phrase`If they are times, specify the time unit. Otherwise, specify the sampling rate.`;
+	throw needsOption("rate", file, phrase`ascending integers without a unit in its first column`, remedy);
 }
 
 /** Parses a date from a table's header. Returns undefined if it is missing, ambiguous or not a date. */
@@ -131,7 +138,8 @@ function candidatesOf(sample: TableSample): Candidate[] {
 	let problem: TimeProblem | undefined;
 	for (const [index, title] of names.entries()) {
 		if (PERSONAL_LABEL.test(title)) continue;
-		const joined = datesWithClocks(sample, index);
+		const clockAt = datesWithClocks(sample, index, index + 1) ? index + 1 : index - 1;
+		const joined = datesWithClocks(sample, index, clockAt);
 		const name = joined === undefined ? title : "time";
 		const texts = joined ?? sample.column(index);
 		const cells = timeCellsOf(texts, {
@@ -153,7 +161,7 @@ function candidatesOf(sample: TableSample): Candidate[] {
 		const hasHours =
 			/:.*:/.test(texts[0]!) && cells.kind === "relative" && new Set(texts).size === texts.length;
 		found.push({
-			columns: joined ? [index, index + 1] : [index],
+			columns: joined ? [index, clockAt] : [index],
 			cells,
 			texts,
 			rank: hasHours ? rank - 0.5 : rank,
@@ -197,9 +205,11 @@ function sum(date: Candidate, relative: Candidate): RowClock {
 	return (cells) => dayMs + read(cells);
 }
 
-/** Joins a date column with the time-of-day column after it. Returns undefined if the columns are not such a pair. */
-function datesWithClocks({ rows }: TableSample, index: number): string[] | undefined {
-	const pairs = rows.map((row) => [row[index]?.trim() ?? "", row[index + 1]?.trim() ?? ""] as const);
+/** Joins a date column with a time-of-day column. Returns undefined if the columns are not such a pair. */
+function datesWithClocks({ names, rows }: TableSample, index: number, clockAt: number): string[] | undefined {
+	// A column before the date can also be a duration.
+	if (clockAt < index && names[clockAt] && !TIME_NAME.test(names[clockAt])) return undefined;
+	const pairs = rows.map((row) => [row[index]?.trim() ?? "", row[clockAt]?.trim() ?? ""] as const);
 	return filterIfMajority(pairs, ([date, clock]) => DATE_ONLY.test(date) && CLOCK.test(clock))?.map((pair) =>
 		pair.join(" "),
 	);

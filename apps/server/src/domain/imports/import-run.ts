@@ -1,7 +1,5 @@
 import {
-	type ByteRange,
 	type Device,
-	type FileSource,
 	RateMeter,
 	Reading,
 	type ReadNote,
@@ -18,8 +16,8 @@ import { HISTORY } from "../../storage/history/history-limits.ts";
 import type { StagedSamples, StagedSeries } from "../../storage/history/staging/staged-samples.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
 
-/** Size of the chunks that a reader gets. It may parse many of them before it returns any samples. */
-const CHUNK_BYTES = 65_536;
+/** Default units of quantities that are often recorded in another unit. */
+const UNCERTAIN_UNIT = /^(?:m|m\/s|km\/h|°C|hPa|kg)$/;
 
 /** Maximum number of signals per import. */
 const MAX_SIGNALS = 10_000;
@@ -159,7 +157,9 @@ export class ImportRun {
 		let { attributeId } = imported;
 		for (let count = 2; sensor.attributes.has(attributeId); count++)
 			attributeId = `${imported.attributeId}_${count}`;
-		const { samplingRateHz } = imported.described;
+		const { samplingRateHz, unit } = imported.described;
+		if (unit && UNCERTAIN_UNIT.test(unit) && !(correction?.unit ?? block.signal.unit ?? block.signal.fields))
+			this.reading.note("unit_assumed", phrase`"${block.signal.name}" has no unit, so ${unit} was assumed.`);
 		const meter =
 			block.signal.rateHz === null && samplingRateHz !== null ? new RateMeter(samplingRateHz) : null;
 		sensor.attributes.set(attributeId, { ...series, described: imported.described, meter });
@@ -181,38 +181,6 @@ export class ImportRun {
 		};
 		this.sensors.set(key, sensor);
 		return sensor;
-	}
-}
-
-/** A file that tracks its read progress, and lets other work run between its chunks. */
-export class CountedFile implements FileSource {
-	readonly name: string;
-	readonly size: number;
-	readonly #file: FileSource;
-	#read = 0;
-
-	constructor(file: FileSource & { readonly size: number }) {
-		this.name = file.name;
-		this.size = file.size;
-		this.#file = file;
-	}
-
-	/** Number of bytes read. If the file is read twice, the larger count. */
-	get read(): number {
-		return this.#read;
-	}
-
-	async *open(range?: ByteRange): AsyncGenerator<Uint8Array> {
-		// An archive is read in byte ranges and in any order, so the sizes of the ranges are added up.
-		let at = range === undefined ? 0 : this.#read;
-		for await (const piece of this.#file.open(range)) {
-			at += piece.length;
-			this.#read = Math.min(this.size, Math.max(this.#read, at));
-			for (let start = 0; start < piece.length; start += CHUNK_BYTES) {
-				await yieldIfBusy();
-				yield piece.subarray(start, start + CHUNK_BYTES);
-			}
-		}
 	}
 }
 

@@ -1,16 +1,19 @@
 import { createHash } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import type { Readable } from "node:stream";
-import { type FileSource, openRecordings, type Recording } from "@sensocto/formats";
+import { CountedFile, type FileSource, openRecordings, type Recording } from "@sensocto/formats";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { withTimeout } from "../../infrastructure/or-aborted.ts";
+import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
+import type { Removals } from "../../storage/history/removal/removals.ts";
 import type { StagedSamples } from "../../storage/history/staging/staged-samples.ts";
 import type { Quotas } from "../quotas/quotas.ts";
 import type { Uploads } from "../quotas/uploads.ts";
 import { deriveBeats } from "./derive-beats.ts";
-import { CountedFile, type ImportOptions, ImportRun } from "./import-run.ts";
+import { type ImportOptions, ImportRun } from "./import-run.ts";
 import type { ImportStore, StoredImport } from "./import-store.ts";
 import type { ImportTargets } from "./import-target.ts";
 import type { Upload, UploadedFile, UploadedFiles } from "./uploaded-files.ts";
@@ -36,6 +39,7 @@ export interface ImportsContext {
 	readonly log: Logger;
 	readonly newId: () => string;
 	readonly stage: (id: string) => StagedSamples;
+	readonly removals: Pick<Removals, "purgeReplaced">;
 	readonly store: ImportStore;
 	readonly targets: ImportTargets;
 	readonly uploads: UploadedFiles;
@@ -158,7 +162,7 @@ export class Imports implements Worker {
 			abort: new AbortController(),
 			createdAt: new Date(clock.now()),
 			state: "waiting",
-			files: upload.files.map((file) => new CountedFile(file)),
+			files: upload.files.map((file) => new CountedFile(file, yieldIfBusy)),
 			formats: new Map(),
 			run: null,
 			result: null,
@@ -179,13 +183,8 @@ export class Imports implements Worker {
 	async settled(id: string, waitMs: number): Promise<void> {
 		const active = this.#active.get(id);
 		if (active === undefined) return;
-		const { clock } = this.#context;
-		let timer: ReturnType<Clock["setTimeout"]> | undefined;
-		const timeIsUp = new Promise<void>((resolve) => {
-			timer = clock.setTimeout(resolve, waitMs);
-		});
-		await Promise.race([active.finished, timeIsUp]);
-		clock.clearTimeout(timer);
+		// A timeout is not an error, because the import continues in the background.
+		await withTimeout(this.#context.clock, waitMs, () => active.finished).catch(() => {});
 		if (active.failure !== null) throw active.failure;
 	}
 
@@ -357,6 +356,7 @@ export class Imports implements Worker {
 		};
 		active.abort.signal.throwIfAborted();
 		const fingerprints = [...new Set(fresh.map(({ fingerprint }) => fingerprint))];
+		await this.#context.removals.purgeReplaced(done.sensors.map(({ sensor_id }) => sensor_id));
 		await staged.adopt(
 			sensors.map(({ adopted }) => adopted),
 			(client) => store.add(client, done, fingerprints),
@@ -368,8 +368,8 @@ export class Imports implements Worker {
 
 function viewOf(active: ActiveImport): ImportView {
 	const { createdAt, failure, files, id, run, state } = active;
-	const total = files.reduce((sum, { size }) => sum + size, 0);
-	const read = files.reduce((sum, file) => sum + file.read, 0);
+	const total = files.reduce((sum, { size }) => sum + (size ?? 0), 0);
+	const read = files.reduce((sum, file) => sum + file.maxRead, 0);
 	return {
 		id,
 		state,

@@ -35,6 +35,7 @@ export function importsPart(
 		log,
 		newId: () => cluster.peers.stamp(newId()),
 		stage: history.stage,
+		removals: history.removals,
 		quotas: quotas.quotas,
 		admission: quotas.uploads,
 		store,

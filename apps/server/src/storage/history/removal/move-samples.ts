@@ -128,3 +128,15 @@ export async function deleteSeries(client: pg.ClientBase, ids: readonly number[]
 	])
 		await client.query(`delete from ${table} where series_id = any($1::int[])`, [ids]);
 }
+
+/** Deletes sensors with their history. */
+export async function deleteSensors(client: pg.ClientBase, sensorIds: readonly string[]): Promise<void> {
+	const { rows } = await client.query<{ series_id: number }>(
+		`select a.series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
+		where s.external_id = any($1::text[])`,
+		[sensorIds],
+	);
+	const series = rows.map(({ series_id }) => series_id);
+	await deleteSeries(client, series);
+	await client.query("delete from sensors where external_id = any($1::text[])", [sensorIds]);
+}

@@ -9,7 +9,7 @@ import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { applyErasureRules } from "../../erasure/erasure-rules.ts";
 import { type FetchFile, NO_FILES } from "../files/restore-day.ts";
-import { deleteSeries, moveBack, moveOut, type RemovalRange } from "./move-samples.ts";
+import { deleteSensors, deleteSeries, moveBack, moveOut, type RemovalRange } from "./move-samples.ts";
 
 /** A request to remove samples. */
 export interface RemovalRequest extends RemovalRange {
@@ -182,17 +182,22 @@ export class Removals implements Worker {
 			);
 			await client.query("delete from removals where id = any($1::uuid[])", [ids]);
 		});
-		await this.#purgeSensors();
+		await this.#purgeSensors("removed_at <= $1", new Date(this.#context.clock.now() - UNDO_MS));
 		return purged;
 	}
 
-	/** Deletes removed sensors and everything that refers to them. */
-	async #purgeSensors(): Promise<void> {
-		const { clock, database, log } = this.#context;
-		const expired = "select id, external_id from sensors where removed_at <= $1 and status = 'offline'";
-		const before = new Date(clock.now() - UNDO_MS);
+	/** Purges removed sensors early, so that an import can reuse their ids. A real device's sensor stays restorable. */
+	purgeReplaced(sensorIds: readonly string[]): Promise<void> {
+		const condition = "removed_at is not null and provenance = 'replayed' and external_id = any($1::text[])";
+		return this.#purgeSensors(condition, sensorIds);
+	}
+
+	/** Deletes the removed sensors that meet an SQL condition, and everything that refers to them. */
+	async #purgeSensors(condition: string, value: unknown): Promise<void> {
+		const { database, log } = this.#context;
+		const expired = `select id, external_id from sensors where ${condition} and status = 'offline'`;
 		const ready: string[] = [];
-		for (const { external_id: sensorId, id } of (await database.get().pool.query(expired, [before])).rows)
+		for (const { external_id: sensorId, id } of (await database.get().pool.query(expired, [value])).rows)
 			await this.beforePurge(sensorId).then(
 				() => ready.push(id),
 				(err: unknown) => log.warn({ err }, "failed to purge a sensor; will retry"),
@@ -203,21 +208,12 @@ export class Removals implements Worker {
 			// Skip locked rows: the device of such a sensor is reconnecting, which clears `removed_at`.
 			const { rows } = await client.query<{ id: string; external_id: string }>(
 				`${expired} and id = any($2::uuid[]) for update skip locked`,
-				[before, ready],
+				[value, ready],
 			);
 			if (rows.length === 0) return;
-			const ids = rows.map(({ id }) => id);
 			gone.push(...rows.map(({ external_id }) => external_id));
-			const { rows: series } = await client.query<{ series_id: number }>(
-				"select series_id from sensor_attributes where sensor_id = any($1::uuid[])",
-				[ids],
-			);
-			await deleteSeries(
-				client,
-				series.map(({ series_id }) => series_id),
-			);
 			await applyErasureRules(client, "sensor", gone);
-			await client.query("delete from sensors where id = any($1::uuid[])", [ids]);
+			await deleteSensors(client, gone);
 		});
 		for (const id of gone) this.#goneListeners.emit(id);
 	}

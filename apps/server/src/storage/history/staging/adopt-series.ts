@@ -1,9 +1,9 @@
 import { phrase, SensoctoError, unitSymbol } from "@sensocto/protocol";
 import type pg from "pg";
-import type { DatabaseAccess, DatabaseRef } from "../../../infrastructure/database/database.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { FetchFile } from "../files/restore-day.ts";
-import { deleteSeries, moveBack } from "../removal/move-samples.ts";
+import { moveBack } from "../removal/move-samples.ts";
 import { storable } from "../write/describe-sensors.ts";
 
 /** A sensor that receives staged samples. */
@@ -64,22 +64,6 @@ export async function adoptSeries(
 	});
 }
 
-/** Deletes staged samples. */
-export async function deleteStaged(database: DatabaseAccess, stagingIds: readonly string[]): Promise<void> {
-	await inTransaction(database.pool, async (client) => {
-		const { rows } = await client.query<{ series_id: number }>(
-			`select a.series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
-			where s.external_id = any($1::text[])`,
-			[stagingIds],
-		);
-		await deleteSeries(
-			client,
-			rows.map(({ series_id }) => series_id),
-		);
-		await client.query("delete from sensors where external_id = any($1::text[])", [stagingIds]);
-	});
-}
-
 async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<string> {
 	const { connectorId, connectorName, connectorType, name, ownerId, sensorId, source, type, visibility } =
 		sensor;
@@ -92,8 +76,8 @@ async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<
 		`insert into sensors (id, external_id, connector_id, name, sensor_type, provenance, source, owner_id, visibility,
 			last_seen_at)
 		values ($1, $2, $3, $4, $5, 'replayed', $6, (select id from users where id::text = $7), $8, $9)
-		on conflict (external_id) do update set removed_at = null,
-			last_seen_at = greatest(sensors.last_seen_at, excluded.last_seen_at), updated_at = now() returning id`,
+		on conflict (external_id) do update set last_seen_at = greatest(sensors.last_seen_at, excluded.last_seen_at),
+			updated_at = now() where sensors.removed_at is null returning id`,
 		[
 			sensor.newId(),
 			storable(sensorId),
@@ -106,7 +90,8 @@ async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<
 			new Date(sensor.lastMs),
 		],
 	);
-	return rows[0]!.id;
+	if (rows[0] !== undefined) return rows[0].id;
+	throw new SensoctoError("conflict", { received: phrase`the sensor was deleted: choose another sensor` });
 }
 
 interface Adoption {

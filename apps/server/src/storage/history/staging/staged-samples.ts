@@ -1,15 +1,17 @@
 import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY } from "../history-limits.ts";
 import type { HistoryReader } from "../read/history-reader.ts";
 import { findSignals, readSignal, type StoredPage } from "../read/stored-signals.ts";
+import { deleteSensors } from "../removal/move-samples.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { RepoReplicatorPool } from "../write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { SeriesHandle } from "../write/series-handle.ts";
-import { type AdoptedSensor, adoptSeries, deleteStaged } from "./adopt-series.ts";
+import { type AdoptedSensor, adoptSeries } from "./adopt-series.ts";
 
 /** Number of appended samples after which `waitForCapacity` applies backpressure. */
 const MAX_WAITING = 131_072;
@@ -135,7 +137,7 @@ export class StagedSamples {
 			// The samples are being discarded anyway.
 		}
 		await this.#stored();
-		await deleteStaged(this.#context.database.get(), this.#ids);
+		await inTransaction(this.#context.database.get().pool, (client) => deleteSensors(client, this.#ids));
 		this.#forget();
 	}
 

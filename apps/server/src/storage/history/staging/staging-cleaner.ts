@@ -1,7 +1,8 @@
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job } from "../../../infrastructure/job.ts";
-import { deleteStaged } from "./adopt-series.ts";
+import { deleteSensors } from "../removal/move-samples.ts";
 import { STAGING } from "./staged-samples.ts";
 
 const CLEAN_EVERY_MS = 600_000;
@@ -35,11 +36,8 @@ export class StagingCleaner implements Worker {
 				and greatest(created_at, last_seen_at) < now() - $2::interval`,
 			[STAGING, ABANDONED],
 		);
-		if (rows.length > 0)
-			await deleteStaged(
-				database,
-				rows.map(({ external_id }) => external_id),
-			);
-		return new Set(rows.map(({ external_id }) => external_id.replace(/:\d+$/, ""))).size;
+		const ids = rows.map(({ external_id }) => external_id);
+		if (ids.length > 0) await inTransaction(database.pool, (client) => deleteSensors(client, ids));
+		return new Set(ids.map((id) => id.replace(/:\d+$/, ""))).size;
 	}
 }
