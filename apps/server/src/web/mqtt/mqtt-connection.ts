@@ -250,7 +250,7 @@ export class MqttConnection {
 			join: reportingJoin(this.#context, (id, isOwn) => subscriptions.setOwn(id, isOwn)),
 			identity,
 			payloads: this.#context.payloads,
-			notify: (topic, message) => this.#notify(topic, message),
+			notify: (topic, message) => subscriptions.notify(topic, message),
 		});
 		this.#will = packet.will && { message: packet.will, sender: identity };
 		this.#release = whileValid(identity, () => {
@@ -284,7 +284,8 @@ export class MqttConnection {
 
 	async #published({ messageId = 0, payload, qos, retain, topic }: IPublishPacket): Promise<void> {
 		const isRepeated = qos === 2 && this.#received.has(messageId);
-		const refusal = isRepeated ? null : await this.#tryPublish({ topic, payload, retain });
+		if (!isRepeated) await this.#throttle(this.#bucket, 1);
+		const refusal = isRepeated ? null : await this.#publish({ topic, payload, retain });
 		if (qos === 0) return;
 		if (qos === 2 && refusal === null) this.#received.add(messageId);
 		const properties = refusal === null ? {} : { properties: { reasonString: refusal.message } };
@@ -293,27 +294,18 @@ export class MqttConnection {
 	}
 
 	/** Ingests a message. Returns the rejection, or null on success. */
-	async #tryPublish(message: MqttMessage): Promise<SensoctoError | null> {
-		await this.#throttle(this.#bucket, 1);
-		try {
-			await this.#publish(message);
-			return null;
-		} catch (error) {
-			if (error instanceof SensoctoError) return error;
-			throw error;
-		}
-	}
-
-	async #publish(message: MqttMessage): Promise<void> {
+	async #publish(message: MqttMessage): Promise<SensoctoError | null> {
 		const { topic } = message;
 		try {
 			await this.#sensors!.take(message);
+			return null;
 		} catch (error) {
-			if (error instanceof SensoctoError && error.code === "unread_topic") this.#warn(topic);
+			if (!(error instanceof SensoctoError)) throw error;
+			if (error.code === "unread_topic") this.#warn(topic);
 			const sensorId = /^sensocto\/([^/]+)/.exec(topic)?.[1];
-			if (error instanceof SensoctoError && sensorId !== undefined)
-				this.#notify(topicOf(sensorId, OWN_TOPICS.refused), { topic, ...error.toJSON() });
-			throw error;
+			if (sensorId !== undefined)
+				this.#subscriptions!.notify(topicOf(sensorId, OWN_TOPICS.refused), { topic, ...error.toJSON() });
+			return error;
 		}
 	}
 
@@ -338,10 +330,6 @@ export class MqttConnection {
 			this.#send({ cmd: "suback", messageId: messageId!, granted });
 		});
 		this.#sensors!.repeatConfigs();
-	}
-
-	#notify(topic: string, message: object): void {
-		this.#subscriptions!.notify(topic, message);
 	}
 
 	/** Sends a packet that the client waits for, and closes the connection if it exceeds the client's limit. */
