@@ -300,6 +300,49 @@ describe("readPublication", () => {
 			expect(() => read(topic, text)).toThrow(`It was ${topic}`);
 	});
 
+	it("reads an integer below a level that names a quantity", () => {
+		expect(values("barn/power/L2", "310")).toBe("barn/power L2=310");
+		for (const topic of ["barn/power/set", "barn/power/id"])
+			expect(() => read(topic, "3")).toThrow(`It was ${topic}`);
+	});
+
+	it.each([
+		["sensocto/hub", { sn: 70_000_002 }, "hub/70000002"],
+		["sensocto/hub", { sn: 12 }, "hub"],
+		["sensocto/hub", { sn: NOW }, "hub"],
+		["sensocto/hub", { id: "attic", name: "Attic" }, "hub"],
+		["hub", { id: "attic" }, "hub/attic"],
+		["hub", { id: 7, name: "Attic" }, "hub/Attic"],
+		["hub", { id: "msg-2" }, "hub"],
+		["hub", { id: "abc12f9e" }, "hub"],
+	])("stores a second sender on %s with %j in %s", (topic, sender, sensorId) => {
+		const first = ["structured", "first"] as const;
+		const known = { "hub sn": first, "hub id": first, "hub name": first };
+		expect(listValues(read(topic, { ...sender, temp: 5 }, known).message)).toContain(`${sensorId} temp=5`);
+	});
+
+	it("names a beacon's signals after its address, unless they exist without it", () => {
+		const seen = { mac: "AA01", rssi: -70 };
+		expect(values("sensocto/s", { beacon: seen, wifi: seen })).toBe(
+			"s beacon_AA01_rssi=-70; s wifi_rssi=-70",
+		);
+		const { message } = read("sensocto/s", { beacon: seen }, { "s beacon_rssi": ["numeric"] });
+		expect(listValues(message)).toEqual(["s beacon_rssi=-70"]);
+	});
+
+	it("reads integer coordinates, and stores a mesh node's position in its own sensor", () => {
+		const position = 'position={"latitude":46.5,"longitude":-7.25}';
+		expect(values("sensocto/s", { latitudeE7: 465e6, longitudeE7: -725e5 })).toBe(`s ${position}`);
+		const payload = { latitude_i: 465e6, longitude_i: -725e5, time: NOW / 1_000 - 9 };
+		expect(values("mesh", { type: "position", from: 9, sender: "!1", payload })).toBe(`9 ${position} @-9`);
+	});
+
+	it("reads numbers under unquoted keys in a form field", () => {
+		expect(values("sensocto/s", "data={flow:2.5, level:-3}&note={a:b}")).toBe(
+			's note="{a:b}"; s flow=2.5; s level=-3',
+		);
+	});
+
 	it("reads a guessed message again when its topic is announced", () => {
 		expect(values("yard/oven", { hostname: "oven", temp: 40 })).toContain("yard/oven temp=40");
 		const config = { stat_t: "yard/oven", val_tpl: "{{ value_json.temp }}", unit_of_meas: "°F" };

@@ -258,10 +258,11 @@ function readOneValue(levels: readonly string[], text: string, value: unknown, m
 	const [sensorId, name] = [levels.slice(0, last).join("/"), levels.at(last)!];
 	if (sensorId === "" || !Number.isFinite(numberIn(value)) || NOT_READINGS.test(`${sensorId}/${name}`))
 		return false;
+	const looksMeasured = /^\s*-?\d+\.\d+\s*$/.test(text) || isQuantity(levels.at(last - 1)!);
 	message.isGuessed =
 		isQuantity(name) ||
 		levels.at(-1) === "value" ||
-		(/^\s*-?\d+\.\d+\s*$/.test(text) && roleOf(name, value) === undefined) ||
+		(looksMeasured && roleOf(name, value) === undefined) ||
 		message.known(sensorId, name) !== undefined;
 	if (message.isGuessed) new JsonReader(message, { sensorId }).value(name, value);
 	return message.isGuessed;

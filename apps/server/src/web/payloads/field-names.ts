@@ -1,3 +1,5 @@
+import { findAttributeType } from "@sensocto/protocol";
+
 /** The meaning of a field that is not simply a reading. */
 export type Role =
 	| "secret"
@@ -24,8 +26,8 @@ const NAMES: Readonly<Record<Exclude<Role, "secret">, readonly string[]>> = {
 	unit: words("unit units u uom unitofmeasurement"),
 	envelope: words(`id seq seqno sequence sequencenumber nonce fcnt fport crc checksum mic signature version
 		source src dst method mac`),
-	latitude: words("lat latitude"),
-	longitude: words("lon lng long longitude"),
+	latitude: words("lat latitude latitudei latitudee7"),
+	longitude: words("lon lng long longitude longitudei longitudee7"),
 	accuracy: words("acc accuracy horizontalaccuracy"),
 };
 
@@ -43,7 +45,8 @@ export const TIME_NAMES: readonly string[] = words("timestamp timems time ts dat
 
 /** Further names of a record's time. They have other meanings too, so the value must be a date. */
 export const DATE_NAMES: readonly string[] = words(`timestampms tst dateutc utc epoch unixtime unix measuredat
-	recordedat observedat sampledat startdate starttime createdat receivedat publishedat timestamps times t dt when`);
+	recordedat observedat sampledat startdate starttime createdat receivedat publishedat timestamps times t dt when
+	measured recorded observed sampled samplerecorded`);
 
 /** Fields that name the device of a record. */
 export const DEVICE_NAMES: readonly string[] = words(
@@ -77,6 +80,9 @@ export function cached<Result>(compute: (name: string) => Result): (name: string
 		return result;
 	};
 }
+
+/** Returns the attribute type that a name implies. */
+export const typeNamed = cached(findAttributeType);
 
 const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretText: boolean } => {
 	const plain = key.toLowerCase().replace(/[-_@ ]/g, "");

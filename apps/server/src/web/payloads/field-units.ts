@@ -1,6 +1,5 @@
 import {
 	convertUnit,
-	findAttributeType,
 	isMissing,
 	isRecord,
 	isUnit,
@@ -9,7 +8,7 @@ import {
 	unitByValue,
 	valueReader,
 } from "@sensocto/protocol";
-import { cached, plainName, roleOf, TIME_NAMES } from "./field-names.ts";
+import { cached, plainName, roleOf, TIME_NAMES, typeNamed } from "./field-names.ts";
 import type { KnownAttribute, Signal } from "./readings.ts";
 
 /** The words for a quantity, by one of its units. */
@@ -20,7 +19,7 @@ const QUANTITIES = {
 	Pa: /press|baro/i,
 	kg: /weight|mass/i,
 	V: /[Vv]olt|[Bb]at|BAT|[Ss]upply|(?:^|_)V$/,
-	g: /accel|weight/i,
+	g: /acc(?:el|_?[xyz])|weight/i,
 };
 
 /** Lists units as `symbol=spelling,spelling`. If they have other meanings, the name must match `subject`. */
@@ -44,7 +43,7 @@ const SUFFIXES = [
 	...suffixes("m/s=ms kn=kt,kts", QUANTITIES["m/s"]),
 	...suffixes("m ft", QUANTITIES.m),
 	...suffixes("V", QUANTITIES.V),
-	...suffixes("g", QUANTITIES.g),
+	...suffixes("g mg", QUANTITIES.g),
 	...suffixes("in in/h=inh", /rain|precip|snow/i),
 	...suffixes("W", /power|load/i),
 	...suffixes("A", /current[\W_]*(?:l?\d_)?a\W?$/i),
@@ -90,6 +89,8 @@ export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): 
 		if (unit === "imperial") own.push([subject, "°F"], [subject, "mph"]);
 		else if (typeof unit === "string" && /^(?!metric|\d+$).{1,32}$/.test(unit)) own.push([subject, unit]);
 	};
+	const list = Array.isArray(record.values) && (record.units ?? record.si);
+	if (Array.isArray(list)) for (const [k, unit] of list.entries()) add(`values${k + 1}`, unit);
 	for (const key in record) {
 		if (own.length >= MAX_STATED) break;
 		const [value, subject] = [record[key], subjectOf(key)?.[1]];
@@ -116,7 +117,7 @@ function ownerOfUnit(record: JsonRecord, unit: string): string | undefined {
 	const keys = Object.keys(record).filter((key) => numberIn(record[key]) !== undefined);
 	const others = keys.filter((key) => roleOf(key, 0) === undefined && !TIME_NAMES.includes(plainName(key)));
 	const isOnly =
-		others.length === 1 && !findAttributeType(others[0]!)?.unit && (isKnownUnit(unit) || unit.includes("/"));
+		others.length === 1 && !typeNamed(others[0]!)?.unit && (isKnownUnit(unit) || unit.includes("/"));
 	return keys.find((key) => roleOf(key, 0) === "value") ?? (isOnly ? others[0] : undefined);
 }
 
@@ -130,16 +131,14 @@ export const isMeasuredIn = (unit: string, ...names: string[]): boolean =>
 
 /** Returns the stated unit that applies to a field, given its key and its signal's name. */
 export function unitAmong(units: readonly StatedUnit[], key: string, name: string): string | undefined {
-	const plain = plainName(key);
+	const names = [key, name].map(plainName);
 	const fits = ([subject, unit]: StatedUnit) =>
 		isMeasuredIn(unit, name, subject || name) && !NO_MEASURE.test(key);
-	return (units.find(([subject]) => subject === plain) ?? units.find(fits))?.[1];
+	return (units.find(([subject]) => names.includes(subject)) ?? units.find(fits))?.[1];
 }
 
 const NO_MEASURE =
 	/interval|count|status|state|alarm|raw|time|trend|unit|valid|error|flag|enabled|removed|stabili|(?:^|_)(?:id|ok|mode|type)$/i;
-
-const typeNamed = cached(findAttributeType);
 
 /** Names under which devices send different units, in ranges that do not reveal which. */
 const AMBIGUOUS = /(?:^|_)(?:distance|depth|speed|light|uptime)(?:_\d+)?$/i;
@@ -155,10 +154,10 @@ const IMPOSSIBLE: Readonly<Record<string, (value: number, type: string) => boole
 
 const hasUsUnit = cached((key) => /^(?:mph|inHg|in|in\/h)$/.test(unitInName(key) ?? ""));
 
-/** Whether a temperature's neighbours suggest °F: they have US units, or measure air or a body, which are not so hot. */
+/** Whether a temperature's neighbours suggest °F: they have US units, or measure air, a body or a ferment, which are cooler. */
 const mayBeFahrenheit = (value: number, record: JsonRecord = {}): boolean =>
 	Object.keys(record).some(
-		(key) => hasUsUnit(key) || (value > 55 && /hum|heart|spo2|^(?:rh|hr|bpm)$/i.test(key)),
+		(key) => hasUsUnit(key) || (value > 55 && /hum|heart|spo2|^(?:rh|hr|bpm|sg|gravity)$/i.test(key)),
 	);
 
 /** Words for quantities that are measured, in whatever unit. */

@@ -1,7 +1,6 @@
 import {
 	type AttributeType,
 	describeReceived,
-	findAttributeType,
 	inferredAttribute,
 	isRecord,
 	type JsonRecord,
@@ -13,12 +12,12 @@ import {
 	typeByValue,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import { hasField, isSecret, type Role, roleOf } from "./field-names.ts";
+import { hasField, isSecret, type Role, roleOf, typeNamed } from "./field-names.ts";
 import { isMeasuredIn, isUnitText, type StatedUnit, unitAmong, unitInName, unitsIn } from "./field-units.ts";
 import type { JsonPath } from "./json-path.ts";
 import type { FieldHint, Preset } from "./presets.ts";
 import { isNumeric, type Readings, type SensorReadings, type Signal } from "./readings.ts";
-import { labelKeys, labelsOf } from "./record-labels.ts";
+import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
 import { Position } from "./signal-names.ts";
 
@@ -83,8 +82,9 @@ export class Flattener {
 		if (point !== undefined) return this.#store(positionIn(outer), point);
 		const rest = new Map(Object.entries(record));
 		if (isFeature(record)) rest.delete("type");
-		const roles = new Map([...rest].map(([key, value]) => [key, roleOf(key, value)]));
-		const find = (role: Role): string | undefined => [...rest.keys()].find((key) => roles.get(key) === role);
+		const special = Object.keys(record).filter((key) => roleOf(key, record[key]) !== undefined);
+		const all = (role: Role) => special.filter((key) => rest.has(key) && roleOf(key, record[key]) === role);
+		const find = (role: Role): string | undefined => all(role)[0];
 		const { keys: timeKeys, time } = this.timeOf(record, outer, place);
 		for (const key of [...timeKeys, ...labels, ...used]) rest.delete(key);
 		let { position, unit } = outer;
@@ -99,16 +99,18 @@ export class Flattener {
 		const units = unitsIn(record, outer.units);
 		const scope = { ...outer, position, unit, units, time, record };
 
-		const hasEnvelope =
-			!position.isTop || [...rest].some(([key, value]) => this.#isNested(key, value, scope));
-		for (const key of rest.keys()) {
-			if (!hasEnvelope || roles.get(key) !== "envelope" || this.#known(scope, position.child(key))) continue;
+		let hasEnvelope: boolean | undefined;
+		for (const key of all("envelope")) {
+			hasEnvelope ??= !position.isTop || [...rest].some((field) => this.#isNested(...field, scope));
+			if (!hasEnvelope || this.#known(scope, position.child(key))) continue;
 			this.#message.skip("ignored", { parent: scope.path, key });
 			rest.delete(key);
 		}
 		if (!position.isTop && place !== "body") {
 			const value = { ...Object.fromEntries(rest), ...(unit !== undefined && { unit }) };
-			if (this.#wholeType(scope, value)?.shape === "vector" || this.#isChunk(scope, value))
+			const type = this.#wholeType(scope, value);
+			// The channel splits a waveform's chunk or its leads.
+			if (type?.shape === "vector" || (type?.waveform && !hasOwnTimes(value, this.#message.arrived)))
 				return this.#store(scope, value);
 		}
 		this.#takePosition(rest, scope, [find("latitude"), find("longitude"), find("accuracy")]);
@@ -132,8 +134,7 @@ export class Flattener {
 	member(key: string, value: unknown, outer: Scope): void {
 		const path = { parent: outer.path, key };
 		// `V` is short for "value" if the signal around it exists or is another quantity. Otherwise it means volts.
-		const around =
-			key === "V" && (this.#known(outer, outer.position) ?? findAttributeType(outer.position.key));
+		const around = key === "V" && (this.#known(outer, outer.position) ?? typeNamed(outer.position.key));
 		const role =
 			around !== false && (around?.type ?? "battery") === "battery" ? undefined : roleOf(key, value);
 		const named = outer.position.child(key);
@@ -186,12 +187,16 @@ export class Flattener {
 		// An object without any number, such as device information, is one structured value.
 		if (isPlain && !hasField(value, (key, leaf) => isNumber(leaf) || isSecret(key, leaf)))
 			return this.#store(scope, value);
-		if (Array.isArray(value)) this.#list(value, scope);
-		else this.record(value as JsonRecord, scope, { place: "nested", labels: this.#ownLabels(value, scope) });
+		if (!isRecord(value)) this.#list(value as unknown[], scope);
+		else this.record(value, scope, { place: "nested", labels: this.#ownLabels(value, scope) });
 	}
 
-	#ownLabels(value: object, { position }: Scope): readonly string[] {
-		return position.isTop ? labelKeys([value], this.#message.arrived, true)(value as JsonRecord) : [];
+	#ownLabels(record: JsonRecord, scope: Scope): readonly string[] {
+		if (scope.position.isTop) return labelKeys([record], this.#message.arrived, true)(record);
+		// A scanner reports every beacon under the same key. Signals that already exist keep their names.
+		if (!/beacon$|^tag$/i.test(scope.position.key)) return [];
+		const exists = Object.keys(record).some((key) => this.#known(scope, scope.position.child(key)));
+		return exists ? [] : senderKeys(record);
 	}
 
 	/** @param isRow Whether the elements were measured together, however many there are. */
@@ -252,7 +257,9 @@ export class Flattener {
 	#takePosition(rest: Map<string, unknown>, scope: Scope, keys: readonly (string | undefined)[]): void {
 		const [latitude, longitude, accuracy] = keys.map((key) => {
 			const value = key === undefined ? undefined : rest.get(key);
-			return isNumeric(value) ? Number(String(value).replace(",", ".")) : undefined;
+			// `latitudeE7` and `latitude_i` are integers in units of 1e-7 degrees.
+			const divisor = /(?:e7|i)$/i.test(key ?? "") ? 1e7 : 1;
+			return isNumeric(value) ? Number(String(value).replace(",", ".")) / divisor : undefined;
 		});
 		if (!(Math.abs(latitude!) <= 90 && Math.abs(longitude!) <= 180) || scope.preset?.only) return;
 		this.#store(positionIn(scope), { latitude, longitude, ...(accuracy !== undefined && { accuracy }) });
@@ -283,11 +290,6 @@ export class Flattener {
 		if (["wrapper", "value"].includes(roleOf(key, value) ?? "") && containsRecords(value)) return true;
 		if (!hasField(value, (_, leaf) => isNumber(leaf))) return false;
 		return this.#wholeType({ ...scope, position: scope.position.child(key) }, value) === undefined;
-	}
-
-	/** Whether a record is a waveform's chunk or its leads, which the channel splits. */
-	#isChunk(scope: Scope, value: JsonRecord): boolean {
-		return this.#wholeType(scope, value)?.waveform === true && !hasOwnTimes(value, this.#message.arrived);
 	}
 
 	/** Returns the type as which the channel would read an object or array, or undefined if it has none for it. */
@@ -346,10 +348,10 @@ function describeSignal({ position, preset, record }: Scope, value: unknown): Si
 	// As a number, an identifier of this length would be rounded.
 	if (isDigits(value) && Number(value) > Number.MAX_SAFE_INTEGER) return { name, type: STRUCTURED.type };
 	const unit = hint.unit ?? unitInName(position.name);
-	const byKey = name === position.key ? undefined : inferredAttribute(position.key, value).attribute_type;
+	const mayImplyType = name !== position.key && (typeof value !== "number" || typeNamed(position.key));
+	const byKey = mayImplyType ? inferredAttribute(position.key, value).attribute_type : undefined;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
-	const isTemperature =
-		(unit === "°C" || unit === "°F") && !findAttributeType(name) && !/diff|delta/i.test(name);
+	const isTemperature = (unit === "°C" || unit === "°F") && !typeNamed(name) && !/diff|delta/i.test(name);
 	const type = hint.type ?? (isTemperature ? "temperature" : isGeneric ? undefined : byKey);
 	const displayName = type && name.replaceAll("_", " ");
 	return { name, unit, type, displayName, awaitsUnit: preset?.awaitsUnit, record };

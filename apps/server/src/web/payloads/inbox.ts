@@ -6,6 +6,7 @@ import { PLACEHOLDER, parsePath, valueAt } from "./json-path.ts";
 import type { Mapping, Mappings } from "./mappings.ts";
 import { parseDocument } from "./parse-text.ts";
 import { type KnownAttributes, Readings } from "./readings.ts";
+import { isId } from "./record-labels.ts";
 import { timesIn } from "./record-time.ts";
 import { unpack } from "./unpack.ts";
 import type { UnrecognisedMessages } from "./unrecognised.ts";
@@ -110,7 +111,7 @@ function sensorIdOf({ sensor_id }: Mapping, topic: string, document: unknown): s
 	const id = sensor_id.replace(PLACEHOLDER, (_, source: string) => {
 		const keys = parsePath(source);
 		const part = keys === undefined ? topic.split("/")[Number(source) - 1] : valueAt(document, keys);
-		isComplete &&= typeof part === "number" || (typeof part === "string" && part !== "");
+		isComplete &&= isId(part);
 		return isComplete ? String(part).slice(0, LIMITS.idBytes + 1) : "";
 	});
 	return isComplete ? id : undefined;

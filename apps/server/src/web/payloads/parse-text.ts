@@ -81,9 +81,8 @@ function readJson(content: string): unknown {
 	} catch (error) {
 		checkLines(content);
 		const lines = content.split("\n").filter((line) => line.trim() !== "");
-		const records = lines.length > 1 && /^\{.*\}$/.test(lines[0]!.trim()) ? readLines(lines) : undefined;
-		if (records === undefined) throw unreadable(`invalid JSON (${(error as Error).message})`);
-		return records;
+		if (lines.length > 1 && /^\{.*\}$/.test(lines[0]!.trim())) return readLines(lines);
+		throw unreadable(`invalid JSON (${(error as Error).message})`);
 	}
 }
 
@@ -105,8 +104,12 @@ function readForm(content: string): unknown {
 	const fields = [...new URLSearchParams(pairs)];
 	if (fields.length > PAYLOAD_LIMITS.fields)
 		throw unreadable(`a form with more than ${PAYLOAD_LIMITS.fields} fields`);
-	return checkLimits(Object.fromEntries(fields.map(([name, value]) => [name, parseValue(value)])));
+	return checkLimits(Object.fromEntries(fields.map(([name, value]) => [name, parseValue(quoteKeys(value))])));
 }
+
+/** Turns `{power:100}` into JSON. Sketches omit the quotes, which a URL would have to escape. */
+const quoteKeys = (text: string): string =>
+	/^\{(?: ?\w+: ?-?[\d.]+[,}]){1,999}$/.test(text) ? text.replace(/\b(\w+):/g, '"$1":') : text;
 
 function checkLimits(document: unknown): unknown {
 	const { depth, records, values } = PAYLOAD_LIMITS;

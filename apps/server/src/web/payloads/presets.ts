@@ -71,21 +71,23 @@ const TASMOTA_SENSOR: Preset = {
 };
 
 const TASMOTA_STATE: Preset = {
-	time: ["Time"],
-	isLive: true,
+	...TASMOTA_SENSOR,
 	only: /^(?:POWER\d*|Dimmer|Wifi_Signal)$/,
 	fields: fields({ Wifi_Signal: { name: "wifi_signal" } }),
 };
 
-const SHELLY: Preset = {
+const SHELLY = {
 	ignore: /^(?:ts|sys|mqtt|cloud|ws|ble)$|_(?:by_minute|ts|tF|counts)$|^wifi_(?!rssi)/,
 	fields: fields({
-		"apower|act_power": "W",
 		aprt_power: "VA",
+		reactive_power: "var",
+		"a?power": "W",
 		voltage: "V",
 		current: "A",
 		freq: "Hz",
 		"aenergy_total|act_energy|act_ret_energy|total_act|total_act_ret": "Wh",
+		"emeter_\\d_total|total_returned": "Wh",
+		"(?:relay|roller|light)_\\d_energy": "W·min",
 		rh: HUMIDITY,
 		battery_percent: BATTERY,
 		lux: { type: "light" },
@@ -122,17 +124,7 @@ export const PRESETS = {
 	},
 	shellyEvent: { root: "params", only: NOTHING },
 	shellyStatus: SHELLY,
-	shellyGen1: {
-		fields: fields({
-			"relay_\\d_energy|roller_\\d_energy|light_\\d_energy": "W·min",
-			"total|total_returned": "Wh",
-			reactive_power: "var",
-			power: "W",
-			voltage: "V",
-			current: "A",
-			lux: { type: "light" },
-		}),
-	},
+	shellyGen1: { fields: SHELLY.fields },
 	zigbee2mqtt: {
 		time: ["last_seen"],
 		ignore: /^(?:last_seen|elapsed|update|update_available|device)$/,
@@ -199,7 +191,11 @@ export const PRESETS = {
 	},
 	rtl433: { ...RTL_433, when: { time: ANY, model: ANY, id: ANY } },
 	rtl433Channel: { ...RTL_433, when: { time: ANY, model: ANY, channel: ANY } },
-	meshtastic: { when: { type: /^telemetry$/, from: ANY, sender: ANY }, root: "payload", device: ["from"] },
+	meshtastic: {
+		when: { type: /^(?:telemetry|position)$/, from: ANY, sender: ANY },
+		root: "payload",
+		device: ["from"],
+	},
 	davis: { when: { "data.conditions.0.lsid": ANY }, fields: fields({ "temp|temp_in|dew_point": "°F" }) },
 	healthAutoExport: { when: { "data.metrics.0.units": ANY }, keepsTimes: true },
 	sensorCommunity: {

@@ -4,7 +4,7 @@ import { type JsonPath, valueAt } from "./json-path.ts";
 import { unreadable } from "./payload-limits.ts";
 import { type Preset, presetFor } from "./presets.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
-import { deviceKeys, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
+import { deviceKeys, isId, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { readDateOrLocal } from "./record-time.ts";
 import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
@@ -66,10 +66,10 @@ export class JsonReader {
 	}
 
 	#records(rows: readonly unknown[], place: "message" | "row", isTable: boolean): void {
-		const { arrived } = this.#message;
+		const { arrived, isGuessed } = this.#message;
 		const records = rows.filter(needsInterpreting);
 		const labelsFor = labelKeys(records, arrived, true);
-		const keysOf = place === "message" ? senderKeys : deviceKeys;
+		const keysOf = place === "message" ? (row: JsonRecord) => senderKeys(row, isGuessed) : deviceKeys;
 		let devices: Set<string> | undefined;
 		const isAlone = (): boolean => {
 			devices ??= new Set(records.map((row) => labelsOf(row, keysOf(row)).join("/")));
@@ -139,7 +139,7 @@ export class JsonReader {
 			}
 			return;
 		}
-		const keys = (preset.device ?? []).filter((key) => isIdPart(at(record, key)));
+		const keys = (preset.device ?? []).filter((key) => isId(at(record, key)));
 		const device = keys.map((key) => at(record, key)).join("/");
 		// A sensor that has always stored this device's messages keeps receiving them.
 		const isOwn = device === "" || this.#isStoredDevice(record, keys) === true;
@@ -169,11 +169,8 @@ export class JsonReader {
 		}
 		if (!isRecord(root)) return;
 		const rootPath = keys.reduce<JsonPath>((parent, key) => ({ parent, key }), path);
-		this.#flattener.record(root, { ...scope, path: rootPath }, { place: "body" });
+		this.#flattener.record(root, { ...scope, path: rootPath }, { place: preset.time ? "body" : "nested" });
 	}
 }
 
 const at = (record: JsonRecord, path: string): unknown => valueAt(record, path.split("."));
-
-const isIdPart = (value: unknown): boolean =>
-	typeof value === "number" || (typeof value === "string" && value !== "");

@@ -168,6 +168,7 @@ export class SensorReadings {
 	/** Returns the events for the sensor's channel. */
 	events(): SensorEvent[] {
 		const { readings } = this;
+		if (readings.length > 0 && isSnapshot(readings)) return [...this.#events, snapshot(readings)];
 		const untimed = readings.filter(({ time }) => time === undefined);
 		const timed = readings.filter(({ time }) => time !== undefined);
 		// Values without a time stay out of the batch if they can, so that they do not disturb the device's clock.

@@ -7,6 +7,10 @@ const UUID = /^(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{24,})$/i;
 
 const isText = (value: unknown): value is string => typeof value === "string" && /[\p{L}:]/u.test(value);
 
+/** Whether a value can be part of a sensor's id. */
+export const isId = (value: unknown): boolean =>
+	typeof value === "number" || (typeof value === "string" && value !== "");
+
 /** Returns a record's first field that has one of these names and a suitable value. */
 function findKey(
 	record: JsonRecord,
@@ -27,8 +31,6 @@ export function signalKey(record: JsonRecord): string | undefined {
 
 /** Returns the fields that identify a record's device. */
 export function deviceKeys(record: JsonRecord): readonly string[] {
-	const isId = (value: unknown): boolean =>
-		typeof value === "number" || (typeof value === "string" && value !== "");
 	if (isText(record.model) && isId(record.id)) return ["model", "id"];
 	// Next to these, `device` is the receiver.
 	if (isText(record.meter) && isId(record.id)) return ["meter", "id"];
@@ -37,12 +39,23 @@ export function deviceKeys(record: JsonRecord): readonly string[] {
 	return key === undefined || key === signalKey(record) ? [] : [key];
 }
 
-/** Like {@link deviceKeys} for a whole message, which may also name its device by a hardware address. */
-export function senderKeys(record: JsonRecord): readonly string[] {
+/** Like {@link deviceKeys} for a whole message. On a guessed topic, which devices may share, a name suffices. */
+export function senderKeys(record: JsonRecord, isGuessed = false): readonly string[] {
 	const keys = deviceKeys(record);
-	const address = findKey(record, ["macaddress", "address", "addr", "id"], isHardwareAddress);
-	return keys.length > 0 || address === undefined ? keys : [address];
+	if (keys.length > 0) return keys;
+	let key =
+		findKey(record, ["macaddress", "address", "addr", "id"], isHardwareAddress) ??
+		findKey(record, ["serial", "sn"], (value) => isId(value) && SERIAL_NUMBER.test(String(value)));
+	if (isGuessed && isText(record.id) && CHOSEN_NAME.test(record.id)) key ??= "id";
+	if (isGuessed && isId(record.id) && isText(record.name) && !hasValue(record)) key ??= "name";
+	return key === undefined ? [] : [key];
 }
+
+/** A shorter number may count messages, and so may a Unix time. */
+const SERIAL_NUMBER = /^(?!1\d{9}|20[2-9]\d{11})[\w-]{8,20}$/;
+
+/** Matches `kitchen` and `esp32-2`, but not the id of a single message. */
+const CHOSEN_NAME = /^(?!msg|message|event|evt|req)[a-z]{3,16}\d{0,3}(?:[-_](?:\d{1,3}|[a-z]+)){0,3}$/i;
 
 const isHardwareAddress = (value: unknown): boolean => isText(value) && /^(?:\w\w:){5,7}\w\w$/.test(value);
 
@@ -57,7 +70,8 @@ export function labelKeys(
 	arrived: number,
 	isTopLevel: boolean,
 ): (record: JsonRecord) => readonly string[] {
-	const records = items.filter(isRecord);
+	// A single message has no other record from which a name could distinguish it.
+	const records = isTopLevel && items.length === 1 ? [] : items.filter(isRecord);
 	// In a series, a numeric id counts the records. It names a channel only if records share their time.
 	const [first, second] = records.slice(0, 2).map((record) => findTime(record, arrived, "row").time);
 	const isLabel = (value: unknown, name: string): boolean =>

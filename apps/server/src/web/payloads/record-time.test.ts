@@ -24,6 +24,11 @@ describe("findTime", () => {
 		});
 	});
 
+	it("takes a participle for the time only if its value is a date", () => {
+		expect(findTime({ recorded: "2027-01-15T08:00:00Z" }, NOW, "message").time).toBe(NOW);
+		expect(findTime({ measured: 12.5 }, NOW, "message").keys).toEqual([]);
+	});
+
 	it("reports an invalid time, but not a missing one", () => {
 		expect(findTime({ time: "soon" }, NOW, "message").invalid).toBe("time");
 		expect(findTime({ time: null }, NOW, "message")).toEqual({ keys: ["time"] });

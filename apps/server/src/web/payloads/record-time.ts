@@ -80,8 +80,6 @@ export function findTime(
 		.map((key) => ({ key, rank: rankOf(key), value: unwrapDate(record[key], arrived) }))
 		.filter(({ value }) => typeof value !== "object" || value === null)
 		.sort((a, b) => a.rank - b.rank);
-	const texts = candidates.map(({ value }) => String(value));
-	const [day, clock] = [DAY, TIME_OF_DAY].map((pattern) => texts.find((text) => pattern.test(text)));
 	const keys: string[] = [];
 	let time: DeviceTime | undefined;
 	for (const { key, rank, value } of candidates) {
@@ -90,8 +88,11 @@ export function findTime(
 		if (isAlways || read !== undefined) keys.push(key);
 		time ??= /utc/i.test(key) ? read : orLocal(read, value);
 	}
+	if (time !== undefined) return { time, keys, invalid: undefined };
+	const texts = candidates.map(({ value }) => String(value));
+	const [day, clock] = [DAY, TIME_OF_DAY].map((pattern) => texts.find((text) => pattern.test(text)));
 	if (day !== undefined && (clock !== undefined || place === "row"))
-		time ??= orLocal(readTime(`${day} ${clock ?? "00:00"}`), clock && `${day} ${clock}`);
+		time = orLocal(readTime(`${day} ${clock ?? "00:00"}`), clock && `${day} ${clock}`);
 	const header =
 		record.header ?? record.Header ?? record.head ?? record.Head ?? record.meta ?? record.metadata;
 	const inHeader = place !== "nested" && isRecord(header) ? findTime(header, arrived, "nested") : undefined;

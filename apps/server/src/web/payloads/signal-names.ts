@@ -1,4 +1,5 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
+import { cached } from "./field-names.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
 import type { Signal } from "./readings.ts";
 
@@ -65,7 +66,7 @@ export class Position {
 	}
 }
 
-const idOf = (name: string): string => readAttributeName(name)?.id ?? name;
+const idOf = cached((name) => readAttributeName(name)?.id ?? name);
 
 /** A top-level key is used as it is, so that the channel derives the id and keeps the key as the display name. */
 function join(name: string, key: string): string {
