@@ -211,6 +211,42 @@ test("original sound turns off noise suppression, and is remembered", async ({ p
 	await expect(ownTile(page).getByLabel("Microphone off")).toBeVisible();
 });
 
+test("a guest can change what to measure in the waiting room", async ({ browser, page, platform }) => {
+	const { address } = await platform.api<{ address: string }>("/api/share");
+	const { room } = await platform.api<{ room: { id: string; join_code: string } }>("/api/rooms", "POST", {
+		name: "Practice",
+	});
+	await platform.api(`/api/rooms/${room.id}`, "PATCH", { waiting_room: true });
+	const context = await browser.newContext({ ignoreHTTPSErrors: true });
+	await emulatePhone(context);
+	const guest = await context.newPage();
+	await guest.goto(`${address}/R/${room.join_code}`);
+	const tracks = await guest.evaluateHandle(() => {
+		const opened: MediaStreamTrack[] = [];
+		const { getUserMedia } = navigator.mediaDevices;
+		navigator.mediaDevices.getUserMedia = async (constraints) => {
+			const stream = await getUserMedia(constraints);
+			opened.push(...stream.getVideoTracks());
+			return stream;
+		};
+		return opened;
+	});
+	const cameras = () => tracks.evaluate((opened) => opened.map(({ readyState }) => readyState));
+	await guest.getByTestId("measure-pulse").check();
+	await button(guest, "Join").click();
+	await expect(guest.getByText("Waiting for the host to admit you.")).toBeVisible();
+	await expect.poll(cameras).toEqual(["live"]);
+
+	await guest.getByTestId("measure-nothing").click();
+	await expect.poll(cameras).toEqual(["ended"]);
+	await guest.getByTestId("measure-breath").check();
+	await page.goto(`/rooms/${room.id}`);
+	await button(page, "Admit").click();
+	await expect(ownTile(guest).getByTestId("curve")).toBeVisible();
+	await expect(guest.getByTestId("restore")).toBeHidden();
+	await context.close();
+});
+
 test("a newcomer waits until the host admits them", async ({ browser, page, platform }) => {
 	const { address } = await platform.api<{ address: string }>("/api/share");
 	const { room } = await platform.api<{ room: { id: string; join_code: string } }>("/api/rooms", "POST", {

@@ -32,6 +32,7 @@ const { media, sources } = $derived(meeting);
 const hasCall = $derived(takesPart && room.calls_enabled);
 const camera = $derived(media?.track("camera"));
 let hasOptions = $state(false);
+let hasBegun = false;
 
 onMount(() => {
 	if (hasCall && meeting.wantsMedia) void loading.run(() => meeting.loadMedia());
@@ -46,13 +47,21 @@ const isLoading = $derived(sources.length > 0 && meeting.sensor === undefined &&
 
 const turnOn = () => loading.run(() => meeting.turnOnMedia());
 
+/** In the waiting room, measuring has already begun, so a new choice must stop and start sources. */
+function choose(chosen: SourceId[]): void {
+	if (hasBegun) for (const id of sources) if (!chosen.includes(id)) meeting.sensor?.end(id);
+	meeting.sources = chosen;
+	if (hasBegun) meeting.begin();
+}
+
 function toggle(id: SourceId): void {
-	meeting.sources = sources.includes(id) ? sources.filter((each) => each !== id) : [...sources, id];
+	choose(sources.includes(id) ? sources.filter((each) => each !== id) : [...sources, id]);
 }
 
 function send(): Promise<void> {
 	if (!takesPart && sources.length > 0) meeting.sources = [];
 	meeting.begin();
+	hasBegun = true;
 	return enter();
 }
 </script>
@@ -112,13 +121,7 @@ function send(): Promise<void> {
 					{@render choice(id, word(title), word(about), sources.includes(id), () => toggle(id))}
 				{/each}
 				{#key sources}
-					{@render choice(
-						"nothing",
-						"Nothing",
-						"Just take part",
-						sources.length === 0,
-						() => (meeting.sources = []),
-					)}
+					{@render choice("nothing", "Nothing", "Just take part", sources.length === 0, () => choose([]))}
 				{/key}
 			</fieldset>
 			{#each sources as id (id)}
