@@ -71,6 +71,15 @@ test("an imported ECG gives its heart rate, variability and synchrony, or a reas
 	await expect(dialog).toContainText("fewer than two sensors have a clear rhythm");
 });
 
+test("Compare opens with the frozen time range of the sensor's page", async ({ page, platform }) => {
+	const at = Date.now() - 3_600_000;
+	await platform.api("/api/sensors/cuff/data", "POST", { timestamp: at - 1_000, heartrate: 64 });
+	await page.goto(`/sensors/cuff?window=240000&at=${at}`);
+	await page.getByRole("link", { name: "Compare", exact: true }).click();
+	await expect(page.getByTestId("compared-plot")).toBeVisible();
+	await expect(page).toHaveURL(new RegExp(`/compare.*window=240000&at=${at}`));
+});
+
 test("imported events become the phases of a report, with a CSV file", async ({ page, platform }) => {
 	for (const [sensor, start] of [
 		["study-1", Date.UTC(2025, 0, 1)],

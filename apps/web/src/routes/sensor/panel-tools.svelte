@@ -10,6 +10,7 @@ import SampleTable from "../../charts/trend/sample-table.svelte";
 import type { TrendAxis } from "../../charts/trend/trend-axis.svelte.ts";
 import AlarmDialog from "../../features/alerts/thresholds/alarm-dialog.svelte";
 import HrvDialog from "../../features/analysis/hrv-dialog.svelte";
+import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import RawInspector from "./raw-inspector.svelte";
 
@@ -27,9 +28,11 @@ let below = $state<"none" | "table" | "raw">("none");
 let saving = $state(false);
 let statusText = $state("");
 
-function toggle(part: "table" | "raw"): void {
-	below = below === part ? "none" : part;
-}
+/** The frozen time range, for the link to Compare. */
+const range = $derived.by(() => {
+	const { heldAt, replaySpeed, windowMs } = viewClock;
+	return heldAt === undefined || replaySpeed > 0 ? "" : `&window=${windowMs}&at=${Math.round(heldAt)}`;
+});
 
 async function save(): Promise<void> {
 	saving = true;
@@ -40,25 +43,25 @@ async function save(): Promise<void> {
 }
 </script>
 
-<div class="tools cluster gap-1 -ml-2">
-	{#if track.type.shape !== "structured"}
-		<button
-			type="button"
-			class="btn btn-ghost btn-sm text-soft font-medium"
-			aria-expanded={below === "table"}
-			onclick={() => toggle("table")}
-		>
-			Table
-		</button>
-	{/if}
+{#snippet expander(
+	part: typeof below,
+	text: string,
+)}
 	<button
 		type="button"
 		class="btn btn-ghost btn-sm text-soft font-medium"
-		aria-expanded={below === "raw"}
-		onclick={() => toggle("raw")}
+		aria-expanded={below === part}
+		onclick={() => (below = below === part ? "none" : part)}
 	>
-		Raw samples
+		{text}
 	</button>
+{/snippet}
+
+<div class="tools cluster gap-1 -ml-2">
+	{#if track.type.shape !== "structured"}
+		{@render expander("table", "Table")}
+	{/if}
+	{@render expander("raw", "Raw samples")}
 	<button
 		type="button"
 		class="btn btn-ghost btn-sm text-soft font-medium"
@@ -104,7 +107,7 @@ async function save(): Promise<void> {
 	{#if track.type.shape !== "structured"}
 		<a
 			class="btn btn-ghost btn-sm text-soft font-medium"
-			href={compareHref([{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }])}
+			href={compareHref([{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }]) + range}
 		>
 			Compare
 		</a>
