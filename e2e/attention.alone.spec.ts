@@ -123,7 +123,7 @@ test("an open sensor page keeps its device at the shortest batch window", async 
 	sensor.play("temperature", () => 20);
 	await page.goto("/sensors/pinned");
 	await expect.poll(level).toBe("high");
-	await expect(page.locator("main")).toContainText("sends every 100 ms");
+	await expect(page.locator("main")).toContainText("may send every 100 ms");
 	await page.goto("/simulator");
 	await expect.poll(level).not.toBe("high");
 });

@@ -37,7 +37,7 @@ test("the operations page shows attention levels, and a load override reaches th
 	);
 	await viewer.goto("/sensors/watched");
 	await expect(viewer.getByTestId("sensor-pace")).toHaveText(
-		"sends every 500 ms: being viewed in detail · load override: critical",
+		"may send every 500 ms: being viewed in detail · load override: critical",
 	);
 	await viewer.goto("/");
 	// Only visible tiles receive samples, and notices about other tests' sensors can push this one off the screen.

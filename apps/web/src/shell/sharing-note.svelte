@@ -14,12 +14,12 @@ import { awakeScreen } from "../ui/awake-screen.ts";
 		data-testid="sharing-note"
 	>
 		{#if session.announced}
-			<span>No connection: {numberText(sharingNow.pending, 0)} samples queued</span>
+			<span class="flex-1">No connection: {numberText(sharingNow.pending, 0)} samples queued</span>
 		{:else}
-			<span>This device is <a href="/sense">sharing its signals</a>.</span>
+			<span class="flex-1">This device is <a href="/sense">sharing its signals</a>.</span>
 		{/if}
 		{#if awakeScreen.problem}
-			<small>{awakeScreen.problem}</small>
+			<small class="phone:order-last phone:basis-full phone:pb-1">{awakeScreen.problem}</small>
 		{/if}
 		<button type="button" class="btn btn-sm phone:min-w-16" onclick={sharingNow.stop}>Stop</button>
 	</div>
@@ -28,9 +28,9 @@ import { awakeScreen } from "../ui/awake-screen.ts";
 <style>
 .note {
 	display: flex;
+	flex-wrap: wrap;
 	align-items: center;
-	justify-content: space-between;
-	gap: 12px;
+	column-gap: 12px;
 	padding: 6px 22px;
 	background: var(--surface-2);
 	border-bottom: 1px solid var(--accent);

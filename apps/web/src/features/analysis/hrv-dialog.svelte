@@ -106,11 +106,6 @@ $effect(() => {
 <button type="button" class="btn" onclick={close}>Close</button>
 
 <style>
-h2 {
-	font-size: 16px;
-	font-weight: 600;
-}
-
 .correct {
 	display: flex;
 	gap: 10px;

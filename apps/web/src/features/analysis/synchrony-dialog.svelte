@@ -54,10 +54,3 @@ function load(): Promise<{ synchrony: StoredSynchrony }> {
 {/await}
 <p>Not a medical device</p>
 <button type="button" class="btn" onclick={close}>Close</button>
-
-<style>
-h2 {
-	font-size: 16px;
-	font-weight: 600;
-}
-</style>

@@ -21,7 +21,7 @@ describe("sensor labels", () => {
 
 	it("explains the send window by the attention level", () => {
 		expect(sendRateText({ attention_level: "none", window_ms: 5000, attributes: [] })).toBe(
-			"sends every 5 s: not being viewed",
+			"may send every 5 s: not being viewed",
 		);
 	});
 
@@ -35,15 +35,15 @@ describe("sensor labels", () => {
 	it("explains why a device sends less often than its attention level requires", () => {
 		const slow = { attention_level: "high", window_ms: 500, attributes: [] as AttributeSummary[] } as const;
 		expect(sendRateText(slow, { label: "critical", injected: true, bottleneck: "memory" })).toBe(
-			"sends every 500 ms: being viewed in detail · load override: critical",
+			"may send every 500 ms: being viewed in detail · load override: critical",
 		);
 		expect(sendRateText(slow, { label: "high", injected: false, bottleneck: "event loop" })).toBe(
-			"sends every 500 ms: being viewed in detail · server busy: event loop",
+			"may send every 500 ms: being viewed in detail · server busy: event loop",
 		);
-		expect(sendRateText(slow)).toBe("sends every 500 ms: being viewed in detail · server busy");
+		expect(sendRateText(slow)).toBe("may send every 500 ms: being viewed in detail · server busy");
 		const fast = { attention_level: "high", window_ms: 100, attributes: [] as AttributeSummary[] } as const;
 		expect(sendRateText(fast, { label: "high", injected: false, bottleneck: "event loop" })).toBe(
-			"sends every 100 ms: being viewed in detail",
+			"may send every 100 ms: being viewed in detail",
 		);
 	});
 
@@ -57,7 +57,7 @@ describe("sensor labels", () => {
 			...({ attention_level: "medium", window_ms: 2_000 } as const),
 			attributes: [battery as AttributeSummary],
 		};
-		const words = "sends every 2 s: being viewed · battery low";
+		const words = "may send every 2 s: being viewed · battery low";
 		expect(sendRateText(spared)).toBe(words);
 		expect(sendRateText(spared, { label: "elevated", injected: false, bottleneck: "heap" })).toBe(
 			`${words} · server busy: heap`,

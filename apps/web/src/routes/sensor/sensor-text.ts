@@ -24,7 +24,7 @@ export function sendRateText(
 ): string {
 	const { attention_level, window_ms } = sensor;
 	if (sensor.paused === true) return `paused: ${word(ATTENTION[attention_level])} · ${busyText(load)}`;
-	const words = `sends every ${duration(window_ms)}: ${word(ATTENTION[attention_level])}`;
+	const words = `may send every ${duration(window_ms)}: ${word(ATTENTION[attention_level])}`;
 	const isThrottled = window_ms > BACKPRESSURE.levels[attention_level].windowMs;
 	if (!isThrottled) return words;
 	if (!sparesBattery(sensor)) return `${words} · ${busyText(load)}`;
