@@ -258,6 +258,27 @@ describe.skipIf(LACKS_NATS)("two nodes", () => {
 				.toContainEqual(expect.objectContaining({ module: "NoveltyDetector", mode: "off" }));
 	});
 
+	it("let only the owner's import replace a deleted sensor, and keep none of its signals or grants", async () => {
+		const path = "/api/sensors/redone";
+		const send = (caller: Caller, signal: string) =>
+			caller.send("POST", "/api/imports?name=r.csv&sensor=redone", `time,${signal}\n1700000000000,1\n`);
+		const room = await ann.room(bob);
+		await send(ann, "first");
+		await ann.ok("POST", `${room.path}/sensors/redone`);
+		await bob.ok("GET", path);
+		await ann.ok("DELETE", path);
+		await send(await Caller.user(b, "Cem"), "foreign");
+		await ann.ok("POST", `${path}/restore`);
+		await ann.ok("DELETE", path);
+		await send(ann, "second");
+		for (const server of [a, b]) {
+			await expect
+				.poll(async () => (await at(server, ann).send("GET", path)).body.sensor?.attributes, WITHIN)
+				.toMatchObject([{ attribute_id: "second" }]);
+			expect(await at(server, bob).status(path)).toBe(404);
+		}
+	});
+
 	it("give two people different tickets for one room at the same time", async () => {
 		const { path } = await ann.room(bob);
 		for (const _ of span(0, 5)) {

@@ -17,7 +17,7 @@ export interface Introduced {
 /** The columns of a sensor that determine access to it. */
 export type OwnerRow = Pick<
 	Selectable<Schema["sensors"]>,
-	"external_id" | "guest_id" | "owner_id" | "replay" | "visibility"
+	"id" | "external_id" | "guest_id" | "owner_id" | "replay" | "visibility"
 >;
 
 /** The original sensor of a replay, and the part of its history that is replayed. */
@@ -51,7 +51,7 @@ export class OwnerRows {
 		const all = this.#database
 			.get()
 			.kysely.selectFrom("sensors")
-			.select(["external_id", "owner_id", "guest_id", "visibility", "replay"]);
+			.select(["id", "external_id", "owner_id", "guest_id", "visibility", "replay"]);
 		return (ids === undefined ? all : all.where(sql<boolean>`external_id = any(${ids})`)).execute();
 	}
 

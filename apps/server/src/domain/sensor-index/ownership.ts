@@ -26,6 +26,8 @@ interface Owned extends SensorResource {
 	isUnclaimed: boolean;
 	/** Values for inserting the row; null once the row is known to exist. */
 	introduced: Introduced | null;
+	/** Primary key of the row that was last loaded. */
+	rowId?: string;
 }
 
 /** Dependencies of {@link Ownership}. */
@@ -99,6 +101,8 @@ export class Ownership implements Worker {
 		const rows = await this.#context.rows.read(ids);
 		for (const row of rows) {
 			const { external_id: id } = row;
+			// Another node has purged the sensor and reused its id since the last reload.
+			if ((this.#owned.get(id)?.rowId ?? row.id) !== row.id) this.#purge(id);
 			const [owner, before] = [row.owner_id ?? row.guest_id, this.resource(id).owner];
 			// The history writer inserts the row of a guest's sensor without an owner. Keep the owner in memory, since it is
 			// about to be stored.
@@ -306,8 +310,11 @@ export class Ownership implements Worker {
 
 	/** Releases the id of a purged sensor. The next device that uses the id creates a new sensor. */
 	forget(id: string): void {
-		const owned = this.#owned.get(id);
-		if (owned === undefined || this.#context.isKnown(id)) return;
+		if (this.#owned.has(id) && !this.#context.isKnown(id)) this.#purge(id);
+	}
+
+	#purge(id: string): void {
+		const owned = this.#owned.get(id)!;
 		this.#goneListeners.emit(id);
 		this.#drop(owned);
 	}
@@ -347,9 +354,10 @@ export class Ownership implements Worker {
 		this.#anyListeners.add(listener);
 	}
 
-	#apply({ external_id, guest_id, owner_id, replay, visibility }: OwnerRow): void {
+	#apply({ external_id, guest_id, id, owner_id, replay, visibility }: OwnerRow): void {
 		const sensor = this.#assign(external_id, owner_id ?? guest_id, visibility);
 		sensor.introduced = null;
+		sensor.rowId = id;
 		if (replay !== null) this.#link(sensor, replay as ReplayLink);
 	}
 

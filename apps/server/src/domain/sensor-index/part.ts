@@ -31,6 +31,7 @@ export function sensorIndexPart(
 		areIdsSecret: config.settings.SENSOR_IDS_SECRET,
 		isShared: cluster.node !== undefined,
 	});
+	ownership.onPurged((id) => given.forget(id));
 	const load = async (target: typeof registry): Promise<void> => {
 		await given.load();
 		await ownership.load();
