@@ -20,7 +20,14 @@ describe("types from names", () => {
 		["ppg", ["PLETH", "PPG_A13", "Pulse - PPG100C", "cardiac", "BVP"]],
 		[
 			"respiration",
-			["RSP - RSP100C", "Resp oro-nasal", "PZT", "respiratory", "Shimmer_40AC_ECG_RESP_24BIT_CAL"],
+			[
+				"RSP - RSP100C",
+				"Resp oro-nasal",
+				"PZT",
+				"chest_belt_1",
+				"respiratory",
+				"Shimmer_40AC_ECG_RESP_24BIT_CAL",
+			],
 		],
 		["eda", ["EDA - GSR100C", "Shimmer_40AC_GSR_Skin_Conductance_CAL"]],
 		// A heart rate, but the values 0 to 3 do not fit it.

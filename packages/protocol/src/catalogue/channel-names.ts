@@ -36,10 +36,14 @@ const MEASURES =
 const HINTS: readonly (readonly [type: string, words: RegExp, needs: "rate" | "unit" | null])[] = [
 	["ecg", /^exg \d ch/, null],
 	["ppg", /^(?:pulse?|cardiac)\b/, "rate"],
-	["respiration", /^(?:pzt|rip|thor(?:ax)?|abdo(?:men)?|(?:nasal |air ?)flow)(?: res| \d+)?$/, "rate"],
+	[
+		"respiration",
+		/^(?:pzt|rip|chest belt|thor(?:ax)?|abdo(?:men)?|(?:nasal |air ?)flow)(?: res| \d+)?$/,
+		"rate",
+	],
 	["temperature", /^(?:skin temp|temp(?:erature)? \w|skt\b)/, "unit"],
 	["pressure", /^pressure bmp/, "unit"],
-	["spo2", /^s[ap] ?o 2\b/, null],
+	["spo2", /^(?:s[ap] ?o 2|o 2 saturation)\b/, null],
 ];
 
 /** Maximum length of a channel name. Longer names are rejected without pattern matching. */
