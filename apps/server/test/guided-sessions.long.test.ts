@@ -143,6 +143,19 @@ it("runs the pacer during paced phases, and stops it when the session ends early
 	await expect.poll(isPaced, WITHIN).toBe(false);
 });
 
+it("stops a pacer that a host started by hand when the baseline of a paced session begins", async () => {
+	const room = await host.room(ann);
+	const last = await watch(ann, room.id);
+	const isPaced = () => Boolean(last<SharedPacer>("pacer")?.run);
+	const socket = await host.socket();
+	await push(socket, `room:${room.id}`, "phx_join", { live: true });
+	await push(socket, `room:${room.id}`, "pacer", { do: "start" });
+	await expect.poll(isPaced, WITHIN).toBe(true);
+	await start(room.path, [{ name: "Baseline" }, { name: "Paced", paced: true }]);
+	await expect.poll(isPaced, WITHIN).toBe(false);
+	await socket.close();
+});
+
 it("sets the rhythm of a phase, and stops its clock and pacer for a pause, also across a crash", async () => {
 	const room = await host.room(ann);
 	const rhythm = { rate: 3.75, ratio: { inhale: 4, hold: 4, exhale: 4, hold_out: 4 } };
@@ -163,6 +176,7 @@ it("sets the rhythm of a phase, and stops its clock and pacer for a pause, also 
 	for (const each of [host, ann, gil]) each.server = rig.server;
 	expect((await read()).paused_at).toBe(paused_at);
 	last = await watch(host, room.id);
+	await expect.poll(pacer, WITHIN).toMatchObject({ ...rhythm, run: null });
 	const socket = await host.socket();
 	await push(socket, `room:${room.id}`, "phx_join", { live: true });
 	await push(socket, `room:${room.id}`, "pacer", { do: "set", rate: 5 });

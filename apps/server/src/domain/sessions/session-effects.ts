@@ -61,7 +61,7 @@ export class SessionEffects {
 			.flatMap(({ paused = [] }) => paused)
 			.reduce((sum, { to }) => sum + (to === null ? 1 : 2), 0);
 		if (isNewPhase || pauseChanges > row.announced_pauses) {
-			if (end === null) await this.#pace(room, { end, phases }, isNewPhase);
+			if (end === null) await this.#pace(row, room, { end, phases }, isNewPhase);
 			await this.#annotate(row, phases.slice(row.announced_phases));
 			await this.#update(row, { announced_phases: phases.length, announced_pauses: pauseChanges });
 		}
@@ -78,15 +78,17 @@ export class SessionEffects {
 	}
 
 	/** A pacer that a host started by hand keeps running when one unpaced phase follows another. */
-	async #pace(room: Room, timeline: Timeline, isNewPhase: boolean): Promise<void> {
+	async #pace(row: SessionRow, room: Room, timeline: Timeline, isNewPhase: boolean): Promise<void> {
 		const [{ clock }, live] = [this.#context, this.#context.live.get()];
 		const { paced, rhythm, to } = timeline.phases.at(-1)!;
 		const isPaused = pausedAt(timeline) !== undefined;
+		// A plan that uses the pacer takes it over from the start, so that its baseline is unpaced.
+		const ownsPacer = timeline.phases.at(-2)?.paced ?? row.phases.some((phase) => phase.paced);
 		// Resuming keeps a rhythm that a host has set during the phase.
 		if (isNewPhase && rhythm) await live.pace(room, { do: "set", ...rhythm });
 		if (paced && !isPaused)
 			await live.pace(room, { do: "start", duration_ms: Math.max(0, to - clock.now()) + PACER_GRACE_MS });
-		else if (isPaused || (isNewPhase && timeline.phases.at(-2)?.paced)) await live.pace(room, { do: "stop" });
+		else if (isPaused || (isNewPhase && ownsPacer)) await live.pace(room, { do: "stop" });
 	}
 
 	/** Stores the pacer's rate for the report. A host can change it at any time. */

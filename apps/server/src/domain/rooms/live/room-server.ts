@@ -58,10 +58,7 @@ export class RoomServer implements Worker {
 	#document: RoomDocument | undefined;
 	readonly #surfaces = new Map<string, Surface>();
 	#epoch = 0;
-	/**
-	 * Set only in a cluster. Resolves to true when the latest change is stored, or to false if this node no longer owns
-	 * the room.
-	 */
+	/** Resolves to true when the latest awaited change is stored, or to false if this node no longer owns the room. */
 	#saved: Promise<boolean> | undefined;
 	#idle: (() => void) | undefined;
 	#cancelPresenceTimer: (() => void) | undefined;
@@ -133,6 +130,9 @@ export class RoomServer implements Worker {
 	#handleDurably(call: RoomCall): Answer | Promise<Answer> {
 		const before = this.#saved;
 		const answer = this.#handle(call);
+		// A session does not repeat a confirmed change of the pacer after a crash, so a single server stores it too.
+		if (call.kind === "pace" && this.#saved === before)
+			this.#saved = this.#context.savedStates.flush(this.#room.id);
 		if (this.#saved === before) return answer;
 		const { clock } = this.#context;
 		const timeout = new Promise<boolean>((resolve) => clock.setTimeout(() => resolve(true), SAVE_MS));
