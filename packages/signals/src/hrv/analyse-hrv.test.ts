@@ -66,6 +66,8 @@ describe("analyseHrv", () => {
 		expect(analyseHrv([])).toMatchObject({ problem: "too_short", hrv: null, intervals: 0 });
 		expect(analyseHrv([breathing(30)])).toMatchObject({ problem: "too_short", hrv: null });
 		expect(analyseHrv([breathing(100), breathing(100)]).hrv).toMatchObject({ lf: null, vlf: null });
+		// The beats within a condition of two minutes span a little less.
+		expect(analyseHrv([breathing(131)]).hrv).toMatchObject({ lf: expect.any(Number), vlf: null });
 		expect(analyseHrv([breathing(150)]).hrv).toMatchObject({ lf: expect.any(Number), vlf: null });
 	});
 

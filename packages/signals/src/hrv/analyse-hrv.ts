@@ -16,7 +16,9 @@ import {
 /** The bands of the Task Force (1996, Circulation 93:1043), in Hz. */
 const BANDS = { vlf: [0.0033, 0.04], lf: LOW_HZ, hf: HIGH_HZ } as const;
 /** Segment lengths of the spectrum in s: the long one resolves the VLF band, and the short one needs two minutes. */
-const [LONG_SEGMENT_S, SHORT_SEGMENT_S, MIN_SPECTRUM_S] = [256, 64, 120];
+const [LONG_SEGMENT_S, SHORT_SEGMENT_S] = [256, 64];
+/** Two minutes, less the intervals that the ends of a range cut off. */
+const MIN_SPECTRUM_S = 115;
 const SPECTRUM_TO_HZ = 0.5;
 const MAX_POINCARE_POINTS = 1_000;
 
