@@ -82,6 +82,21 @@ function send(): Promise<void> {
 <div class="join-form">
 	<AccountForm title={room.name} {action} {send} {isLoading} {foot}>
 		{@render children()}
+		{#if takesPart}
+			<fieldset class="grid grid-cols-2 gap-2">
+				<legend class="mb-1">What to measure</legend>
+				{#each BODY_SOURCES as id (id)}
+					{@const { about, title } = SOURCE_DISPLAYS[id]}
+					{@render choice(id, word(title), word(about), sources.includes(id), () => toggle(id))}
+				{/each}
+				{#key sources}
+					{@render choice("nothing", "Nothing", "Just take part", sources.length === 0, () => choose([]))}
+				{/key}
+			</fieldset>
+			{#each sources as id (id)}
+				<Problem message={word(meeting.sensor?.view(id).missing ?? "")} />
+			{/each}
+		{/if}
 		{#if hasCall && media}
 			<div
 				class="relative grid h-40 content-end justify-items-center gap-3 overflow-hidden rounded-box bg-surface-2 p-2"
@@ -112,21 +127,6 @@ function send(): Promise<void> {
 				<Mic size={18} aria-hidden="true" />
 				{meeting.isCameraBlocked ? "Turn on microphone" : "Turn on camera and microphone"}
 			</button>
-		{/if}
-		{#if takesPart}
-			<fieldset class="grid grid-cols-2 gap-2">
-				<legend class="mb-1">What to measure</legend>
-				{#each BODY_SOURCES as id (id)}
-					{@const { about, title } = SOURCE_DISPLAYS[id]}
-					{@render choice(id, word(title), word(about), sources.includes(id), () => toggle(id))}
-				{/each}
-				{#key sources}
-					{@render choice("nothing", "Nothing", "Just take part", sources.length === 0, () => choose([]))}
-				{/key}
-			</fieldset>
-			{#each sources as id (id)}
-				<Problem message={word(meeting.sensor?.view(id).missing ?? "")} />
-			{/each}
 		{/if}
 		<Problem message={loading.problem} />
 		{#if hasCall}
