@@ -64,7 +64,11 @@ async function start(surfaces = {}) {
 			callIfRunning: async () => {},
 		},
 		files: { drop: async () => {} },
-		savedStates: { read: async () => ({}), keep: () => {}, flush: async () => {} } as unknown as SavedStates,
+		savedStates: {
+			read: async () => ({}),
+			keep: () => {},
+			flush: async () => true,
+		} as unknown as SavedStates,
 		store: {
 			get: () => room,
 			onChange: (listener) => {
