@@ -1,4 +1,4 @@
-import { randomBytes } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -22,10 +22,8 @@ import { DocumentStore } from "./document-store.ts";
 import { HeldTickets } from "./tickets/held-tickets.ts";
 import type { RoomTicket } from "./tickets/room-ticket.ts";
 
-const [ROOM, OTHER] = [
-	"0193f1a0-0000-7000-8000-000000000001",
-	"0193f1a0-0000-7000-8000-000000000002",
-] as const;
+let roomId: string;
+let otherId: string;
 const log = pino({ level: "silent" });
 
 let temporary: TemporaryDatabase;
@@ -44,12 +42,18 @@ const database = {
 beforeAll(async () => {
 	await loadAutomerge();
 	temporary = await startTemporaryDatabase();
-	const { kysely } = temporary.database;
-	await sql`insert into users (id, name, email) values (${ROOM}, 'Ada', 'ada@example.org')`.execute(kysely);
-	await sql`insert into rooms (id, name, owner_id, join_code) values
-		(${ROOM}, 'Breath', ${ROOM}, 'ABCDEFGH'), (${OTHER}, 'Pulse', ${ROOM}, 'BCDEFGHI')`.execute(kysely);
 });
 beforeEach(async () => {
+	// Each test has its own rooms, because the previous test's server may still have a write in flight.
+	[roomId, otherId] = [randomUUID(), randomUUID()];
+	const { kysely } = temporary.database;
+	await sql`insert into users (id, name, email) values (${roomId}, 'Ada', ${`${roomId}@example.org`})`.execute(
+		kysely,
+	);
+	await sql`insert into rooms (id, name, owner_id, join_code) values
+		(${roomId}, 'Breath', ${roomId}, ${roomId.slice(0, 8)}), (${otherId}, 'Pulse', ${roomId}, ${otherId.slice(0, 8)})`.execute(
+		kysely,
+	);
 	isAway = false;
 	folder = mkdtempSync(path.join(tmpdir(), "sensocto-documents-"));
 	onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -122,17 +126,17 @@ async function start(clock: Clock = systemClock) {
 		const doc = new RoomDoc({ session: randomBytes(16).toString("hex"), now: () => systemClock.now() });
 		const link = doc.connect((bytes) => {
 			const frame = Buffer.from(bytes).toString("base64");
-			void registry.call(ROOM, { kind: "receive", link: "peer", frame });
+			void registry.call(roomId, { kind: "receive", link: "peer", frame });
 		}, "lead");
-		bus.subscribe(documentTopic(ROOM), (message) => {
+		bus.subscribe(documentTopic(roomId), (message) => {
 			const { frame, kind } = message as { kind: string; frame?: string };
 			if (kind === "frame") link.receive(Buffer.from(frame!, "base64"));
 		});
-		await registry.call(ROOM, {
+		await registry.call(roomId, {
 			kind: "connect",
 			link: "peer",
 			access: "write",
-			writer: { kind: "unrestricted", id: ROOM },
+			writer: { kind: "unrestricted", id: roomId },
 		});
 		return doc;
 	};
@@ -140,13 +144,13 @@ async function start(clock: Clock = systemClock) {
 		store,
 		storedIds,
 		join,
-		call: (call: DocumentCall) => registry.call(ROOM, call),
+		call: (call: DocumentCall) => registry.call(roomId, call),
 		stop: () => root.stop(),
 		/** Whether the document of a room is in use. */
 		isInUse: (room: string) => registry.isInUse(room),
-		note: (id: string, room: string = ROOM) =>
+		note: (id: string, room: string = roomId) =>
 			registry.call(room, { kind: "put annotations", annotations: [note(id)] }),
-		notes: async (room: string = ROOM) => (await read(room)).annotations.map(({ id }) => id).sort(),
+		notes: async (room: string = roomId) => (await read(room)).annotations.map(({ id }) => id).sort(),
 	};
 }
 
@@ -156,12 +160,18 @@ const note = (id: string): Annotation => ({
 	at: 1_000,
 	data: { text: id },
 	sensor_id: null,
-	author: { id: ROOM, name: "Ada" },
+	author: { id: roomId, name: "Ada" },
 	created_at: "2026-01-01T00:00:00.000Z",
 });
 
 const rows = async () =>
-	(await temporary.database.kysely.selectFrom("room_doc_changes").select("hash").execute()).length;
+	(
+		await temporary.database.kysely
+			.selectFrom("room_doc_changes")
+			.select("hash")
+			.where("room_id", "=", roomId)
+			.execute()
+	).length;
 
 it("restores a document from individual changes and from a snapshot", async () => {
 	for (const names of [["a"], ["a", "b"], ["a", "b", "c"]]) {
@@ -195,16 +205,16 @@ it("loses no change when a document crashes, and leaves other rooms unaffected",
 	const server = await start();
 	const peer = await server.join();
 	await server.note("a");
-	await server.note("b", OTHER);
+	await server.note("b", otherId);
 	peer.setPlayer(
 		"media",
 		{ state: "paused", item_id: null, position_ms: 1, server_time_ms: 1, revision: 1 },
 		null,
 	);
-	await waitUntil(async () => !(await server.isInUse(ROOM)), { what: "the crash" });
-	expect(await server.isInUse(OTHER)).toBe(true);
+	await waitUntil(async () => !(await server.isInUse(roomId)), { what: "the crash" });
+	expect(await server.isInUse(otherId)).toBe(true);
 	expect(await server.notes()).toEqual(["a"]);
-	expect(await server.notes(OTHER)).toEqual(["b"]);
+	expect(await server.notes(otherId)).toEqual(["b"]);
 	await server.stop();
 });
 
@@ -246,9 +256,9 @@ it("refers clients to the REST API while an annotation about a sensor waits for 
 	const clock = new FakeClock();
 	const server = await start(clock);
 	const ticket: RoomTicket = {
-		room_id: OTHER,
+		room_id: otherId,
 		room_name: "Pulse",
-		docs_namespace: OTHER,
+		docs_namespace: otherId,
 		gossip_topic: "0".repeat(64),
 		rights: "write",
 		created_at: 0,
