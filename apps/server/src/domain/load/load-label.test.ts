@@ -73,3 +73,8 @@ describe("LoadLabel", () => {
 		);
 	});
 });
+
+it("starts a label with a reading that timer jitter makes slightly early", () => {
+	const label = new LoadLabel();
+	expect([0, 500, 999].map((at) => label.update(0.75, at, false))).toEqual(["normal", "normal", "high"]);
+});

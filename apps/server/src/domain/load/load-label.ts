@@ -9,6 +9,8 @@ const HYSTERESIS = 0.08;
 /** How long the pressure must stay above or below a threshold before a label starts or ends, in ms. */
 const DWELL_UP_MS = 1_000;
 const DWELL_DOWN_MS = 10_000;
+/** A reading may be this many ms early. Otherwise, timer jitter would delay a rising label by a whole reading. */
+const JITTER_MS = 20;
 
 /**
  * Classifies the pressure into the load label that users and devices see.
@@ -64,7 +66,7 @@ class DelayedSwitch {
 			return;
 		}
 		this.#since ??= at;
-		if (at - this.#since < (this.on ? DWELL_DOWN_MS : DWELL_UP_MS)) return;
+		if (at - this.#since < (this.on ? DWELL_DOWN_MS : DWELL_UP_MS - JITTER_MS)) return;
 		this.on = !this.on;
 		this.#since = undefined;
 	}
