@@ -42,7 +42,7 @@ class Page implements Attendee {
 let supervisor: Supervisor | undefined;
 afterEach(() => supervisor?.stop());
 
-async function start(surfaces = {}) {
+async function start(surfaces = {}, flush = async () => true) {
 	const clock = new FakeClock();
 	const running = new Supervisor("rooms", { strategy: "one_for_one", clock });
 	supervisor = running;
@@ -67,7 +67,7 @@ async function start(surfaces = {}) {
 		savedStates: {
 			read: async () => ({}),
 			keep: () => {},
-			flush: async () => true,
+			flush,
 		} as unknown as SavedStates,
 		store: {
 			get: () => room,
@@ -116,6 +116,22 @@ describe("a live room", () => {
 			code: "validation_failed",
 		});
 		expect((await enter()).pushes[1]).toMatchObject(["pacer", { rate: 5, run: { phase: 0 } }]);
+	});
+
+	it("confirms no change of the pacer before it is stored", async () => {
+		const write = Promise.withResolvers<boolean>();
+		const { clock, enter, live, room } = await start({ pacer }, () => write.promise);
+		const { handle } = await enter();
+		let confirmed = 0;
+		const changes = [
+			live.pace(room, { do: "start", rate: 5 }),
+			live.pace(room, { do: "start", rate: 6 }),
+			handle.request("pacer", { do: "stop" }, ANN),
+		].map((change) => Promise.resolve(change).then(() => confirmed++));
+		await clock.advance(100);
+		expect(confirmed).toBe(0);
+		write.resolve(true);
+		await Promise.all(changes);
 	});
 
 	it("starts once for concurrent joins, and sends each client a snapshot before updates", async () => {

@@ -130,13 +130,13 @@ export class RoomServer implements Worker {
 	#handleDurably(call: RoomCall): Answer | Promise<Answer> {
 		const before = this.#saved;
 		const answer = this.#handle(call);
-		// A session does not repeat a confirmed change of the pacer after a crash, so a single server stores it too.
-		if (call.kind === "pace" && this.#saved === before)
-			this.#saved = this.#context.savedStates.flush(this.#room.id);
-		if (this.#saved === before) return answer;
-		const { clock } = this.#context;
+		// A stopped pacer must stay stopped after a crash, so a single server waits for its changes too.
+		const isPacer = call.kind === "pace" || (call.kind === "request" && call.event === "pacer");
+		if (this.#saved === before && !isPacer) return answer;
+		const { clock, savedStates } = this.#context;
+		const saved = this.#saved === before ? savedStates.flush(this.#room.id) : this.#saved;
 		const timeout = new Promise<boolean>((resolve) => clock.setTimeout(() => resolve(true), SAVE_MS));
-		return Promise.race([this.#saved, timeout]).then((isSaved) =>
+		return Promise.race([saved, timeout]).then((isSaved) =>
 			isSaved ? answer : new SensoctoError("unavailable"),
 		);
 	}
