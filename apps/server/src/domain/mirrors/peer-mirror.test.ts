@@ -154,6 +154,23 @@ it("withholds a sample of a pause that was still on its way when sharing resumed
 	expect(times()).toEqual([10, 30]);
 });
 
+it("splits a frame that spans the start of a grant", async () => {
+	const { bench, link, watch } = viewerNode(false);
+	const owner = ownerNode("owner", [10]);
+	const { deliver } = link(owner);
+	deliver();
+	owner.attribute.append(20, 1, owner.bench.clock.now());
+	await bench.clock.advance(50);
+	const viewers = [70, ALL_HISTORY].map(watch);
+	await owner.bench.clock.advance(100);
+	owner.accept([120]);
+	deliver();
+	expect(viewers.map(({ times }) => times())).toEqual([
+		[10, 120],
+		[10, 20, 120],
+	]);
+});
+
 it("restricts a hidden tab whose position refers to a replaced ring", () => {
 	const { bench, link, watch } = viewerNode(true);
 	link(ownerNode("owner", [1, 2, 3, 4, 5])).deliver();

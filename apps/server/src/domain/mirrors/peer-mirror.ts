@@ -71,7 +71,8 @@ export class PeerMirror {
 		const frame = this.#decode(bytes);
 		// A live frame also has past samples for a viewer whose watch started while the frame was pending.
 		const lastWatchAt = this.#context.router.peek()?.lastWatchAt ?? 0;
-		if (frame.seed || frame.blocks.some(({ arrived }) => arrived <= lastWatchAt)) this.#backfill([frame]);
+		if (frame.seed || frame.blocks.some((block) => firstArrival(block) <= lastWatchAt))
+			this.#backfill([frame]);
 		else this.#append(frame);
 	}
 
@@ -83,12 +84,13 @@ export class PeerMirror {
 	#backfill(frames: readonly StreamFrame[]): void {
 		const backlogs = new Map<StreamTopic, Backlog>();
 		for (const { blocks, seed } of frames)
-			for (const { arrived, stream, times } of blocks) {
-				const { target } = this.#streams.get(stream)!;
+			for (const block of blocks) {
+				const { target } = this.#streams.get(block.stream)!;
 				const topic = target && this.#context.topics.find(target.record.id, target.attribute.id);
 				if (!topic || topic.source !== target.attribute || backlogs.has(topic)) continue;
 				// A seed's samples can have arrived at any time after the mirror's newest one.
-				backlogs.set(topic, { from: times[0]!, arrived: seed ? target.attribute.arrivedAt : arrived });
+				const arrived = Math.max(target.attribute.arrivedAt, seed ? 0 : firstArrival(block));
+				backlogs.set(topic, { from: block.times[0]!, arrived });
 			}
 		this.#context.router.get().backfill(backlogs, () => {
 			for (const frame of frames) this.#append(frame);
@@ -142,6 +144,9 @@ export class PeerMirror {
 		return target.record.store?.get(target.attribute.id) === target.attribute;
 	}
 }
+
+/** Estimates when the oldest sample of a block reached the owner node. The block states only the newest one's arrival. */
+const firstArrival = ({ arrived, times }: StreamBlock): number => arrived - (times.at(-1)! - times[0]!);
 
 /**
  * Appends a block of samples. Samples up to `knownUntil` that the mirror already has are skipped; they are identified by
