@@ -6,8 +6,6 @@ import { Breakers } from "./circuit-breakers.ts";
 import { ModelBreaker } from "./testing/model-breaker.ts";
 
 class Refused extends Error {}
-class TimedOut extends Error {}
-class Broken extends Error {}
 
 function setUp(options: Partial<CircuitBreakerOptions> = {}) {
 	const clock = new FakeClock();
@@ -16,16 +14,19 @@ function setUp(options: Partial<CircuitBreakerOptions> = {}) {
 		name: "store",
 		clock,
 		random: () => 0.5,
-		timeoutMs: 1_000,
+		probeRetryMs: 1_000,
 		refused: (retryMs) => new Refused(String(retryMs)),
-		timedOut: (ms) => new TimedOut(String(ms)),
 		onChange: (state, failures) => changes.push(`${state} ${failures}`),
 		...options,
 	});
 	/** Makes one call and returns its outcome. */
 	const call = async (failed: boolean) => {
-		const result = breaker.run(() => (failed ? Promise.reject(new Broken()) : Promise.resolve("answer")));
-		return result.catch((error: Error) => error.constructor.name);
+		try {
+			breaker.begin().end(failed);
+			return failed ? "Broken" : "answer";
+		} catch (error) {
+			return (error as Error).constructor.name;
+		}
 	};
 	const fail = async (times: number) => {
 		for (let n = 0; n < times; n++) await call(true);
@@ -33,30 +34,14 @@ function setUp(options: Partial<CircuitBreakerOptions> = {}) {
 	return { breaker, call, changes, clock, fail };
 }
 
-/** Starts a call that the test settles later. */
-function pending() {
-	let end = (_failed: boolean): void => {};
-	const promise = new Promise<string>((resolve, reject) => {
-		end = (failed) => (failed ? reject(new Broken()) : resolve("answer"));
-	});
-	return { call: () => promise, end };
-}
-
 describe("CircuitBreaker", () => {
-	it("opens when half of at least five calls fail, and then rejects calls without running them", async () => {
+	it("opens when half of at least five calls fail, and then rejects calls", async () => {
 		const { breaker, call, changes } = setUp();
 		for (const failed of [true, false, true, false]) await call(failed);
 		expect(breaker.state).toBe("closed");
 		expect(await call(true)).toBe("Broken");
 		expect(changes).toEqual(["open 3"]);
-		let called = false;
-		await expect(
-			breaker.run(() => {
-				called = true;
-				return Promise.resolve();
-			}),
-		).rejects.toThrow(new Refused("30000"));
-		expect(called).toBe(false);
+		expect(() => breaker.begin()).toThrow(new Refused("30000"));
 	});
 
 	it("considers only the last 20 calls within 30 s", async () => {
@@ -81,29 +66,6 @@ describe("CircuitBreaker", () => {
 		expect(breaker.state).toBe("open");
 	});
 
-	it("counts a timeout as a failure and aborts the call's signal", async () => {
-		const { breaker, clock } = setUp({ isFailure: () => false });
-		const signals: AbortSignal[] = [];
-		for (let n = 0; n < 5; n++) {
-			const result = breaker.run((signal) => {
-				signals.push(signal);
-				return new Promise(() => {});
-			});
-			const refusal = expect(result).rejects.toThrow(TimedOut);
-			await clock.advance(1_000);
-			await refusal;
-		}
-		expect(signals.every(({ aborted }) => aborted)).toBe(true);
-		expect(breaker.state).toBe("open");
-		expect(clock.pending).toBe(0);
-	});
-
-	it("does not count an error caused by the request as a failure", async () => {
-		const { breaker, fail } = setUp({ isFailure: (error) => !(error instanceof Broken) });
-		await fail(20);
-		expect(breaker.view()).toEqual({ name: "store", state: "closed", failures: 0, retryAt: null });
-	});
-
 	it("allows one probe at a time after the open time, and closes after three successes", async () => {
 		const { breaker, call, changes, clock, fail } = setUp();
 		await fail(5);
@@ -112,11 +74,9 @@ describe("CircuitBreaker", () => {
 		expect(await call(false)).toBe("Refused");
 		await clock.advance(1);
 		expect(breaker.view()).toMatchObject({ state: "half-open", retryAt: null });
-		const probe = pending();
-		const first = breaker.run(probe.call);
+		const probe = breaker.begin();
 		expect(await call(false)).toBe("Refused");
 		probe.end(false);
-		expect(await first).toBe("answer");
 		expect(await call(false)).toBe("answer");
 		expect(breaker.state).toBe("half-open");
 		expect(await call(false)).toBe("answer");
@@ -154,15 +114,13 @@ describe("CircuitBreaker", () => {
 	});
 
 	it("ignores the outcome of a call that started in an earlier state", async () => {
-		const { breaker, call, clock, fail } = setUp({ timeoutMs: 60_000 });
-		const old = pending();
-		const result = breaker.run(old.call);
+		const { breaker, call, clock, fail } = setUp();
+		const old = breaker.begin();
 		await fail(5);
 		await clock.advance(30_000);
 		await call(false);
 		await call(false);
 		old.end(true);
-		await expect(result).rejects.toThrow(Broken);
 		expect(breaker.state).toBe("half-open");
 		await call(false);
 		expect(breaker.state).toBe("closed");

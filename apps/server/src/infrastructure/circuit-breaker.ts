@@ -1,6 +1,5 @@
 import { backoffMs } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { orAborted } from "./or-aborted.ts";
 
 /** `open`: all calls are rejected. `half-open`: one probe call at a time tests whether the dependency has recovered. */
 export type CircuitState = "closed" | "open" | "half-open";
@@ -21,14 +20,10 @@ export interface CircuitBreakerOptions {
 	readonly clock: Clock;
 	/** Uniform numbers in 0..1, for the jitter of the open time. */
 	readonly random: () => number;
-	/** Timeout of a call, in ms. A call that times out counts as failed, and its late result is discarded. */
-	readonly timeoutMs: number;
-	/** Creates the error for a call that timed out. */
-	timedOut(timeoutMs: number): Error;
+	/** Retry delay reported while a probe is running, in ms. */
+	readonly probeRetryMs: number;
 	/** Creates the error for a rejected call. @param retryMs time until a call may be allowed. */
 	refused(retryMs: number): Error;
-	/** Whether an error is a failure of the dependency rather than an invalid request. Default: every error is. */
-	isFailure?(error: unknown): boolean;
 	onChange?(state: CircuitState, failures: number): void;
 }
 
@@ -101,28 +96,6 @@ export class CircuitBreaker {
 		};
 	}
 
-	/**
-	 * Calls the dependency unless the breaker rejects the call. The signal aborts on timeout; the callee must then
-	 * release any resource that it still acquires.
-	 * @throws the error from `refused` or `timedOut`, or the call's own error.
-	 */
-	async run<T>(call: (signal: AbortSignal) => Promise<T>): Promise<T> {
-		const { clock, isFailure, timedOut, timeoutMs } = this.#options;
-		const started = this.begin();
-		const late = new AbortController();
-		const timer = clock.setTimeout(() => late.abort(timedOut(timeoutMs)), timeoutMs);
-		let failed = false;
-		try {
-			return await orAborted(call(late.signal), late.signal);
-		} catch (error) {
-			failed = late.signal.aborted || (isFailure?.(error) ?? true);
-			throw error;
-		} finally {
-			clock.clearTimeout(timer);
-			started.end(failed);
-		}
-	}
-
 	/** Starts a call that enforces its own timeout. @throws the error from `refused` */
 	begin(): CircuitCall {
 		const phase = this.#admit();
@@ -164,7 +137,7 @@ export class CircuitBreaker {
 		}
 		const phase = this.#phase;
 		if (phase.state === "half-open") {
-			if (phase.probing) throw refused(this.#options.timeoutMs);
+			if (phase.probing) throw refused(this.#options.probeRetryMs);
 			phase.probing = true;
 		}
 		return phase;

@@ -2,9 +2,6 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { CircuitBreaker } from "../circuit-breaker.ts";
 
-/** Retry delay reported while a probe is running, in ms. */
-const TIMEOUT_MS = 5_000;
-
 /** Options of {@link databaseBreaker}. */
 export interface DatabaseBreakerOptions {
 	/** Name of the dependency. Default: `database`. */
@@ -26,14 +23,10 @@ export function databaseBreaker({
 		name,
 		clock,
 		random,
-		timeoutMs: TIMEOUT_MS,
-		refused: (retryMs) => storageUnavailable(Math.ceil(retryMs / 1_000)),
-		timedOut: () => storageUnavailable(1),
+		probeRetryMs: 5_000,
+		refused: (retryMs) =>
+			new SensoctoError("storage_unavailable", { retry_after: Math.ceil(retryMs / 1_000) }),
 		onChange: (state, failures) =>
 			logger.warn({ state, failures }, `circuit breaker of the ${name} changed state`),
 	});
-}
-
-function storageUnavailable(retryAfterSeconds: number): SensoctoError {
-	return new SensoctoError("storage_unavailable", { retry_after: retryAfterSeconds });
 }

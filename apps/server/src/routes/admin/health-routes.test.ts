@@ -37,7 +37,10 @@ async function setUp() {
 	});
 	const app = Fastify();
 	installErrorAnswers(app);
-	app.get("/history", () => breaker.run(() => Promise.reject(new SensoctoError("storage_unavailable"))));
+	app.get("/history", () => {
+		breaker.begin().end(true);
+		throw new SensoctoError("storage_unavailable");
+	});
 	await healthRoutes(app, {
 		load,
 		breakers,
