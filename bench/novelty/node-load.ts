@@ -51,7 +51,6 @@ export async function nodeLoad(sensors: number): Promise<NodeLoad> {
 	const clock = new FakeClock();
 	const context: BioContext = {
 		clock,
-		random: Math.random,
 		wires: new Wires(),
 		decisions: new DecisionLog(),
 		modes: new ModuleModes(),

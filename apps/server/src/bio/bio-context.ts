@@ -7,8 +7,6 @@ import type { Wires } from "./wires.ts";
 /** Dependencies shared by all modules of the biomimetic layer. */
 export interface BioContext {
 	readonly clock: Clock;
-	/** Returns a uniformly distributed random number in 0..1. */
-	readonly random: () => number;
 	readonly wires: Wires;
 	readonly decisions: DecisionLog;
 	readonly modes: ModuleModes;

@@ -9,7 +9,6 @@ import { MemoryStates } from "./memory-states.ts";
 /** Runs modules of the biomimetic layer under a supervisor, with a fake clock. */
 export class BioRig implements BioContext {
 	readonly clock = new FakeClock();
-	readonly random = (): number => 0.5;
 	readonly wires = new Wires();
 	readonly decisions = new DecisionLog();
 	readonly modes = new ModuleModes();

@@ -68,8 +68,6 @@ interface Candidate {
  */
 export class StoreBudget implements Worker {
 	readonly #context: StoreBudgetContext;
-	/** Bytes evicted since startup. */
-	evictedBytes = 0;
 
 	constructor(context: StoreBudgetContext) {
 		this.#context = context;
@@ -103,10 +101,8 @@ export class StoreBudget implements Worker {
 		const { heapLimitBytes, ledger, limitBytes } = this.#context;
 		const isCritical = load?.memoryCritical ?? false;
 		const share = isCritical ? CRITICAL_SHARE : load?.memoryProtection ? PROTECTED_SHARE : 1;
-		const before = ledger.total;
 		if (ledger.heap > heapLimitBytes * share) this.#evictHeap(heapLimitBytes * share * TARGET_SHARE);
 		if (ledger.arrays > limitBytes * share) this.#evictArrays(limitBytes * share * TARGET_SHARE, isCritical);
-		this.evictedBytes += before - ledger.total;
 	}
 
 	#evictHeap(target: number): void {
