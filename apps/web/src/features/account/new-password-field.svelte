@@ -1,10 +1,10 @@
 <script lang="ts">
-/** The password input of a form that creates an account. */
-let { value = $bindable() }: { value: string } = $props();
+/** The password input of a form that sets a password. */
+let { value = $bindable(), label }: { value: string; label?: string } = $props();
 </script>
 
 <label>
-	Password, 8 characters or more
+	{label ?? "Password, 8 characters or more"}
 	<input
 		class="input"
 		type="password"

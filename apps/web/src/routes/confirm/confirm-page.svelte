@@ -1,6 +1,7 @@
 <script lang="ts">
 import { accountApi } from "../../api/account-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
+import NewPasswordField from "../../features/account/new-password-field.svelte";
 import { returnPath, signInHref } from "../../features/account/return-path.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import type { PageProps } from "../pages.ts";
@@ -25,18 +26,7 @@ async function send(): Promise<void> {
 		send={() => accountApi.setPassword(password).then(enter)}
 	>
 		<p>Your email address is confirmed. For your security, set your password in this browser.</p>
-		<label>
-			Password, 8 characters or more
-			<input
-				class="input"
-				type="password"
-				autocomplete="new-password"
-				required
-				minlength="8"
-				maxlength="128"
-				bind:value={password}
-			>
-		</label>
+		<NewPasswordField bind:value={password} />
 	</AccountForm>
 {:else}
 	<AccountForm title="Confirm your email address" action="Confirm" {send}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { GossipView } from "@sensocto/protocol";
+import type { ClassValue } from "svelte/elements";
 import { adminApi } from "../../api/admin-api.ts";
 import { ApiError } from "../../api/api-error.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
@@ -53,6 +54,17 @@ function timeAgoText(at: number | null): string {
 }
 </script>
 
+{#snippet fact(
+	term: string,
+	value: string,
+	classes?: ClassValue,
+)}
+	<div>
+		<dt>{term}</dt>
+		<dd class={classes}>{value}</dd>
+	</div>
+{/snippet}
+
 <PageHeader
 	title="Other servers"
 	sub={view?.state === "up" ? counted(view.neighbours.length, "peer") : undefined}
@@ -82,58 +94,27 @@ function timeAgoText(at: number | null): string {
 						{/if}
 					</dd>
 				</div>
-				<div>
-					<dt>Id</dt>
-					<dd class="code">{view.id ?? "–"}</dd>
-				</div>
-				<div>
-					<dt>Address for IROH_PEERS on other servers</dt>
-					<dd class="code">{view.ticket ?? "–"}</dd>
-				</div>
-				<div>
-					<dt>Relay</dt>
-					<dd class:warning={view.relay_connected === false}>{relayText(view)}</dd>
-				</div>
+				{@render fact("Id", view.id ?? "–", "code")}
+				{@render fact("Address for IROH_PEERS on other servers", view.ticket ?? "–", "code")}
+				{@render fact("Relay", relayText(view), { warning: view.relay_connected === false })}
 				{#each view.relays as relay (relay)}
-					<div>
-						<dt>Relay address</dt>
-						<dd class="code">{relay}</dd>
-					</div>
+					{@render fact("Relay address", relay, "code")}
 				{/each}
-				<div>
-					<dt>Restarted</dt>
-					<dd>{counted(view.restarts, "time")}</dd>
-				</div>
+				{@render fact("Restarted", counted(view.restarts, "time"))}
 			</dl>
 		</section>
 
 		<section class="card-surface" aria-labelledby="messages-title">
 			<h2 id="messages-title">Messages</h2>
 			<dl class="grid gap-2">
-				<div>
-					<dt>Last message</dt>
-					<dd>{timeAgoText(view.messages.last_at)}</dd>
-				</div>
-				<div>
-					<dt>Sent</dt>
-					<dd>{roundedText(view.messages.sent)}</dd>
-				</div>
-				<div>
-					<dt>Received</dt>
-					<dd>{roundedText(view.messages.received)}</dd>
-				</div>
-				<div>
-					<dt>Duplicates</dt>
-					<dd>{roundedText(view.messages.repeated)}</dd>
-				</div>
-				<div>
-					<dt>Dropped (peer too slow)</dt>
-					<dd class:warning={view.messages.dropped > 0}>{roundedText(view.messages.dropped)}</dd>
-				</div>
-				<div>
-					<dt>Rejected nodes</dt>
-					<dd>{roundedText(view.refused)}</dd>
-				</div>
+				{@render fact("Last message", timeAgoText(view.messages.last_at))}
+				{@render fact("Sent", roundedText(view.messages.sent))}
+				{@render fact("Received", roundedText(view.messages.received))}
+				{@render fact("Duplicates", roundedText(view.messages.repeated))}
+				{@render fact("Dropped (peer too slow)", roundedText(view.messages.dropped), {
+					warning: view.messages.dropped > 0,
+				})}
+				{@render fact("Rejected nodes", roundedText(view.refused))}
 			</dl>
 		</section>
 
@@ -211,7 +192,6 @@ dt,
 
 dd {
 	font-weight: 600;
-	font-variant-numeric: tabular-nums;
 }
 
 .code {

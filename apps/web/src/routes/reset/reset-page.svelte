@@ -2,6 +2,7 @@
 import { accountApi } from "../../api/account-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
 import MailSent from "../../features/account/mail-sent.svelte";
+import NewPasswordField from "../../features/account/new-password-field.svelte";
 import NoMail from "../../features/account/no-mail.svelte";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -28,18 +29,7 @@ async function choose(): Promise<void> {
 {#if token !== undefined}
 	<AccountForm title="Choose a new password" action="Save" send={choose}>
 		<p>You will be signed out on all other devices.</p>
-		<label>
-			New password, 8 characters or more
-			<input
-				class="input"
-				type="password"
-				autocomplete="new-password"
-				required
-				minlength="8"
-				maxlength="128"
-				bind:value={password}
-			>
-		</label>
+		<NewPasswordField label="New password, 8 characters or more" bind:value={password} />
 		{#snippet foot()}
 			<a href="/reset">Get a new link</a>
 		{/snippet}
