@@ -72,7 +72,7 @@ function moveElements(xOf: (at: number) => number, left: number, right: number):
 		data-testid="plot-mark"
 	>
 		{#if text}
-			<span bind:offsetWidth={widths[index]}>{text}</span>
+			<span class="truncate" bind:offsetWidth={widths[index]}>{text}</span>
 		{/if}
 	</div>
 {/each}
@@ -101,15 +101,12 @@ span {
 	bottom: calc(var(--time-axis, 0px) + var(--raised, 0px) + 2px);
 	left: 4px;
 	max-width: 140px;
-	overflow: hidden;
 	padding: 0 5px;
 	border-radius: 6px;
 	background: var(--surface-2);
 	color: var(--text-0);
 	font-size: 12px;
 	line-height: 18px;
-	white-space: nowrap;
-	text-overflow: ellipsis;
 }
 
 .marker:global(.crowded) span {

@@ -21,7 +21,10 @@ $effect(() => {
 
 <div role="status" aria-live="polite">
 	{#if session.announced}
-		<div class="banner" data-testid="connection-banner">
+		<div
+			class="page-banner gap-y-3 py-2.5 border-b-warn text-strong phone:px-3.5"
+			data-testid="connection-banner"
+		>
 			<CloudOff size={18} strokeWidth={1.7} aria-hidden="true" />
 			{#if isOverQuota}
 				<span
@@ -41,24 +44,7 @@ $effect(() => {
 </div>
 
 <style>
-.banner {
-	display: flex;
-	align-items: center;
-	gap: 12px;
-	flex-wrap: wrap;
-	padding: 10px 22px;
-	background: var(--surface-2);
-	border-bottom: 1px solid var(--warn);
-	color: var(--text-0);
-}
-
 span {
 	flex: 1 1 240px;
-}
-
-@media (max-width: 760px) {
-	.banner {
-		padding: 10px 14px;
-	}
 }
 </style>

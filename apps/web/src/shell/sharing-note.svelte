@@ -8,7 +8,7 @@ import { awakeScreen } from "../ui/awake-screen.ts";
 
 {#if sharingNow.stop}
 	<div
-		class="note"
+		class="note page-banner"
 		class:redundant={privacy.recorded.length > 0 && !session.announced}
 		role="status"
 		data-testid="sharing-note"
@@ -26,16 +26,6 @@ import { awakeScreen } from "../ui/awake-screen.ts";
 {/if}
 
 <style>
-.note {
-	display: flex;
-	flex-wrap: wrap;
-	align-items: center;
-	column-gap: 12px;
-	padding: 6px 22px;
-	background: var(--surface-2);
-	border-bottom: 1px solid var(--accent);
-}
-
 a {
 	color: var(--accent-text);
 	text-decoration: underline;

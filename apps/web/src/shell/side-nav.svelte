@@ -11,14 +11,14 @@ import SessionCard from "./session-card.svelte";
 const { page }: { page: PageName | undefined } = $props();
 </script>
 
-<nav aria-label="Main">
+<nav class="phone:hidden flex" aria-label="Main">
 	<a class="hstack gap-2.5 px-2.5 pt-1 pb-4 font-heading text-lg" href="/" aria-label="Sensocto, home"
 		><Octopus />Sensocto</a
 	>
 	<PaletteButton />
 	{#each navigation() as entry (entry.href)}
 		<a
-			class="entry"
+			class="nav-entry"
 			href={entry.href}
 			aria-current={isCurrent(entry, page) ? "page" : undefined}
 			data-testid="nav-{entry.page}"
@@ -40,32 +40,12 @@ nav {
 	overflow-y: auto;
 	border-right: 1px solid var(--line);
 	padding: 18px 12px;
-	display: flex;
 	flex-direction: column;
 	gap: 4px;
 }
 
-.entry {
-	display: flex;
-	gap: 12px;
-	align-items: center;
-	color: var(--text-1);
-	padding: 9px 10px;
-	border-radius: 10px;
-}
-
-.entry:hover {
-	background: var(--surface-1);
-}
-
-.entry[aria-current] {
+.nav-entry[aria-current] {
 	background: var(--surface-2);
 	color: var(--text-0);
-}
-
-@media (max-width: 760px) {
-	nav {
-		display: none;
-	}
 }
 </style>

@@ -8,18 +8,9 @@ const colorOf = viewColors();
 const token = $derived(colorOf(id));
 </script>
 
-<span class="avatar" style:background="var({token})" aria-hidden="true">{avatarText(name)}</span>
-
-<style>
-.avatar {
-	width: 26px;
-	height: 26px;
-	border-radius: 50%;
-	display: grid;
-	place-items: center;
-	flex: none;
-	font-weight: 650;
-	font-size: 12px;
-	color: var(--series-ink);
-}
-</style>
+<span
+	class="avatar initials grid flex-none size-6.5 text-xs"
+	style:background="var({token})"
+	aria-hidden="true"
+	>{avatarText(name)}</span
+>

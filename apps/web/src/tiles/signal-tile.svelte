@@ -176,7 +176,7 @@ function readout(deviceTime: number): string {
 
 <article
 	bind:clientWidth={width}
-	class="tile"
+	class="tile card-surface"
 	class:old={facts?.state === "stale" || facts?.state === "unavailable"}
 	data-testid="tile"
 	data-sensor={sensorId}
@@ -257,9 +257,6 @@ function readout(deviceTime: number): string {
 	min-width: 0;
 	height: 100%;
 	padding: 13px 14px 10px;
-	background: var(--surface-1);
-	border: 1px solid var(--line);
-	border-radius: var(--r);
 }
 
 /* The entire tile links to the sensor. */

@@ -64,13 +64,13 @@ const secondaryText = $derived.by(() => {
 const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit: "" }) : facts.value);
 </script>
 
-<div class="top">
+<div class="relative hstack gap-2.25 h-10 min-w-0">
 	<Avatar id={sensor.sensor_id} name={sensor.sensor_name} />
 	<div class="who">
-		<a href={sensorHref(sensor.sensor_id)} {...cursorKeys}>
+		<a class="truncate" href={sensorHref(sensor.sensor_id)} {...cursorKeys}>
 			{sensor.sensor_name}
 		</a>
-		<small class="text-caption">
+		<small class="text-caption truncate">
 			{sensor.connector_name === sensor.sensor_name ? label : `${sensor.connector_name} · ${label}`}
 		</small>
 	</div>
@@ -91,26 +91,10 @@ const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit
 </div>
 
 <style>
-.top {
-	position: relative;
-	display: flex;
-	align-items: center;
-	gap: 9px;
-	height: 40px;
-	min-width: 0;
-}
-
 .who {
 	flex: 1;
 	min-width: 0;
 	display: grid;
-}
-
-.who a,
-.who small {
-	overflow: hidden;
-	text-overflow: ellipsis;
-	white-space: nowrap;
 }
 
 .who a {
@@ -165,14 +149,7 @@ const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit
 }
 
 @media (max-width: 760px) {
-	/* The entire header links to the sensor, because the name alone is too small a touch target. */
-	.top {
-		position: relative;
-	}
-
 	.who a::after {
-		content: "";
-		position: absolute;
 		inset: -2px 0;
 	}
 }

@@ -49,7 +49,6 @@ function press(event: KeyboardEvent): void {
 <style>
 hr {
 	height: auto;
-	margin: 0;
 	border: 0;
 	align-self: stretch;
 	width: 14px;

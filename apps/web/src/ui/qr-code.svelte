@@ -37,7 +37,6 @@ const squares = $derived(
 
 <style>
 svg {
-	display: block;
 	width: min(100%, 240px);
 	border-radius: 8px;
 }

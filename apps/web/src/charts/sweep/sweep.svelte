@@ -191,8 +191,8 @@ function point(event: PointerEvent): void {
 			onpointerleave={() => cursor.point(undefined)}
 		></canvas>
 		{#if axis && range && buffer.length > 0}
-			<span class="end top" aria-hidden="true">{axis(range.max)}</span>
-			<span class="end bottom" aria-hidden="true">{axis(range.min)}</span>
+			<span class="end top text-caption" aria-hidden="true">{axis(range.max)}</span>
+			<span class="end bottom text-caption" aria-hidden="true">{axis(range.min)}</span>
 		{/if}
 		<MarkerLayer markers={plotMarkers.of([buffer.sensorId])} bind:this={layer} />
 		<div class="cross" bind:this={cross} aria-hidden="true" hidden><span bind:this={label}></span></div>
@@ -201,7 +201,6 @@ function point(event: PointerEvent): void {
 
 <style>
 canvas {
-	display: block;
 	width: 100%;
 	height: 100%;
 	touch-action: pan-y;
@@ -222,9 +221,7 @@ canvas {
 	padding: 2px 4px;
 	border-radius: 4px;
 	background: color-mix(in srgb, var(--plot) 82%, transparent);
-	font-size: 12px;
 	line-height: 1;
-	color: var(--text-2);
 	pointer-events: none;
 }
 
@@ -234,10 +231,6 @@ canvas {
 
 .end.bottom {
 	bottom: 3px;
-}
-
-.cross[hidden] {
-	display: none;
 }
 
 .cross span {

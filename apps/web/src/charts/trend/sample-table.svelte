@@ -57,7 +57,7 @@ const heads = $derived(
 </script>
 
 <ScrollRegion label="{label}: samples in this window" maxHeight={320}>
-	<table class="w-full text-sm">
+	<table class="samples-table w-full text-sm">
 		<caption class="px-3 py-2 text-left text-muted">
 			{rows.length === 0
 				? "No samples in this window."
@@ -89,17 +89,7 @@ const heads = $derived(
 <style>
 th,
 td {
-	padding: 3px 12px;
 	text-align: right;
-	font-weight: 400;
-	white-space: nowrap;
-}
-
-thead th {
-	position: sticky;
-	top: 0;
-	background: var(--surface-2);
-	color: var(--text-1);
 }
 
 th:first-child {

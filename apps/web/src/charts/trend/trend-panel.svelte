@@ -260,8 +260,4 @@ const pointed = $derived.by(() => {
 	background: color-mix(in srgb, var(--accent) 18%, transparent);
 	pointer-events: none;
 }
-
-.band[hidden] {
-	display: none;
-}
 </style>

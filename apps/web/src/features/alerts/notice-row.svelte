@@ -16,17 +16,14 @@ interface Props extends HTMLAnchorAttributes {
 const { href, icon: Icon, tone, children, ...link }: Props = $props();
 </script>
 
-<a {href} class={tone} {...link}>
+<a {href} class="{tone} hstack min-h-10 phone:touch-target" {...link}>
 	<Icon size={18} aria-hidden="true" />
 	<span class="min-w-0">{@render children()}</span>
 </a>
 
 <style>
 a {
-	display: flex;
-	align-items: center;
 	gap: 10px;
-	min-height: 40px;
 	padding: 4px 6px;
 	margin: 0 -6px;
 	border-radius: 8px;
@@ -50,11 +47,5 @@ a :global(svg) {
 
 .held :global(svg) {
 	color: var(--accent-text);
-}
-
-@media (max-width: 760px) {
-	a {
-		min-height: var(--touch);
-	}
 }
 </style>

@@ -73,7 +73,7 @@ $effect(() => {
 		<option value="all">All stored data</option>
 	</select>
 </label>
-<label class="correct">
+<label class="hstack gap-2.5 touch-target">
 	<input type="checkbox" class="toggle" bind:checked={corrects}>
 	<span>Leave out missed, extra and early beats</span>
 </label>
@@ -104,12 +104,3 @@ $effect(() => {
 {/if}
 <p>Not a medical device</p>
 <button type="button" class="btn" onclick={close}>Close</button>
-
-<style>
-.correct {
-	display: flex;
-	gap: 10px;
-	align-items: center;
-	min-height: 44px;
-}
-</style>

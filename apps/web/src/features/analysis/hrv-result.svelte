@@ -84,6 +84,5 @@ dt {
 
 dd {
 	font-weight: 600;
-	font-variant-numeric: tabular-nums;
 }
 </style>

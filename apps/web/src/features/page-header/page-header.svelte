@@ -31,7 +31,12 @@ let isOpen = $state(false);
 
 <svelte:head><title>{title} · Sensocto</title></svelte:head>
 
-<header class:compact={back} class:collapsed={back && !isOpen} class:frozen={viewClock.mode !== "live"}>
+<header
+	class="cluster"
+	class:compact={back}
+	class:collapsed={back && !isOpen}
+	class:frozen={viewClock.mode !== "live"}
+>
 	{#if back}
 		<a class="icon" href={back.href}
 			><ChevronLeft size={22} aria-hidden="true" /><span class="hint">{back.label}</span></a
@@ -82,10 +87,7 @@ header {
 	top: 0;
 	z-index: 20;
 	background: var(--surface-0);
-	display: flex;
 	gap: 10px 14px;
-	align-items: center;
-	flex-wrap: wrap;
 	min-height: 64px;
 	padding: 10px 22px;
 	border-bottom: 1px solid var(--line);

@@ -7,6 +7,7 @@ const key = /mac|iphone|ipad/i.test(navigator.userAgent) ? "⌘K" : "Ctrl K";
 </script>
 
 <button
+	class="nav-entry"
 	type="button"
 	aria-keyshortcuts="Control+K Meta+K"
 	data-testid="palette"
@@ -19,20 +20,10 @@ const key = /mac|iphone|ipad/i.test(navigator.userAgent) ? "⌘K" : "Ctrl K";
 
 <style>
 button {
-	display: flex;
-	gap: 12px;
-	align-items: center;
 	width: 100%;
-	padding: 9px 10px;
 	margin-bottom: 6px;
-	color: var(--text-1);
 	text-align: left;
 	border: 1px solid var(--line);
-	border-radius: 10px;
-}
-
-button:hover {
-	background: var(--surface-1);
 }
 
 kbd {

@@ -48,13 +48,13 @@ const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
 
 <!-- The stage has its own recording notice. -->
 {#if recorded.length > 0 && !callNow.hasStage}
-	<div class="notice recording" role="status" data-testid="being-recorded">
+	<div class="notice recording page-banner gap-y-1.5" role="status" data-testid="being-recorded">
 		<p><b>Recording in progress:</b> {names(recorded)}</p>
 		<button type="button" class="btn btn-sm" onclick={pause}>Pause sharing</button>
 	</div>
 {/if}
 {#if paused.length > 0}
-	<div class="notice" role="status" data-testid="sharing-paused">
+	<div class="notice page-banner gap-y-1.5" role="status" data-testid="sharing-paused">
 		<p><b>Sharing is paused:</b> {names(paused)}</p>
 		<button type="button" class="btn btn-sm btn-primary" onclick={resume}>Resume sharing</button>
 		<button type="button" class="btn btn-sm" onclick={() => dismissed.add(paused[0]!.room_id)}>
@@ -63,33 +63,23 @@ const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
 	</div>
 {/if}
 {#each requests as [roomId, sensors] (roomId)}
-	<div class="notice" role="status" data-testid="consent-request">
+	<div class="notice page-banner gap-y-1.5" role="status" data-testid="consent-request">
 		<p><b>Share {names(sensors)} in {sensors[0]!.room_name}?</b> <ConsentText room={sensors[0]} /></p>
 		<button type="button" class="btn btn-sm btn-primary" onclick={() => agree(roomId, sensors)}>Allow</button>
 		<button type="button" class="btn btn-sm" onclick={() => dismissed.add(roomId)}>Not now</button>
 	</div>
 {/each}
 {#if person.me?.needs_totp}
-	<div class="notice" role="status">
+	<div class="notice page-banner gap-y-1.5" role="status">
 		<p>Turn on two-factor authentication to use your admin rights.</p>
 		<a class="btn btn-sm" href="/settings">Settings</a>
 	</div>
 {/if}
 {#if attempt.problem}
-	<p class="notice" role="alert">{attempt.problem}</p>
+	<p class="notice page-banner gap-y-1.5" role="alert">{attempt.problem}</p>
 {/if}
 
 <style>
-.notice {
-	display: flex;
-	flex-wrap: wrap;
-	align-items: center;
-	gap: 6px 12px;
-	padding: 6px 22px;
-	background: var(--surface-2);
-	border-bottom: 1px solid var(--accent);
-}
-
 .notice p {
 	flex: 1 1 260px;
 	overflow-wrap: anywhere;
@@ -121,10 +111,6 @@ const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
 		flex-wrap: nowrap;
 		padding-block: 0;
 		font-size: 13px;
-	}
-
-	.btn {
-		min-height: var(--touch);
 	}
 }
 </style>

@@ -44,17 +44,24 @@ const end = ({ id }: Replay) => attempt.run(() => activeReplays.change(() => rep
 					<strong>{replay.name}</strong>
 					<span class="tag">replayed</span>
 					{#if replay.room}
-						<a href={roomHref(replay.room.id)}>in {replay.room.name}</a>
+						<a class="text-link underline" href={roomHref(replay.room.id)}>in {replay.room.name}</a>
 					{:else}
-						<a href={roomHref(LOBBY_ROOM_ID)}>in the lobby</a>
+						<a class="text-link underline" href={roomHref(LOBBY_ROOM_ID)}>in the lobby</a>
 					{/if}
 					{#each replay.sensors.slice(0, NAMED) as { sensor_id } (sensor_id)}
 						{#if sensor_id !== sensorId}
-							<a href={sensorHref(sensor_id)}>{directory.get(sensor_id)?.sensor_name ?? "the live sensor"}</a>
+							<a class="text-link underline" href={sensorHref(sensor_id)}
+								>{directory.get(sensor_id)?.sensor_name ?? "the live sensor"}</a
+							>
 						{/if}
 					{/each}
 				</div>
-				<progress value={played(replay)} max={lengthOf(replay)} aria-label="Progress"></progress>
+				<progress
+					class="level-bar col-1"
+					value={played(replay)}
+					max={lengthOf(replay)}
+					aria-label="Progress"
+				></progress>
 				<small>
 					{playingTime(played(replay))}
 					of {playingTime(lengthOf(replay) + 500)}
@@ -72,7 +79,7 @@ const end = ({ id }: Replay) => attempt.run(() => activeReplays.change(() => rep
 					<div class="actions">
 						<button
 							type="button"
-							class="btn btn-sm"
+							class="btn btn-sm min-h-10 phone:touch-square"
 							aria-label={replay.paused ? "Resume" : "Pause"}
 							data-testid="replaying-pause"
 							onclick={() => pause(replay)}
@@ -83,7 +90,12 @@ const end = ({ id }: Replay) => attempt.run(() => activeReplays.change(() => rep
 								<Pause size={14} aria-hidden="true" />
 							{/if}
 						</button>
-						<button type="button" class="btn btn-sm" data-testid="replaying-stop" onclick={() => end(replay)}>
+						<button
+							type="button"
+							class="btn btn-sm min-h-10 phone:touch-square"
+							data-testid="replaying-stop"
+							onclick={() => end(replay)}
+						>
 							<Square size={13} fill="currentColor" aria-hidden="true" />
 							Stop
 						</button>
@@ -105,34 +117,6 @@ li {
 	border-color: var(--accent);
 }
 
-a {
-	color: var(--accent-text);
-	text-decoration: underline;
-}
-
-progress {
-	grid-column: 1;
-	width: 100%;
-	height: 6px;
-	overflow: hidden;
-	appearance: none;
-	background: var(--surface-3);
-	border: 0;
-	border-radius: 3px;
-}
-
-progress::-webkit-progress-bar {
-	background: var(--surface-3);
-}
-
-progress::-webkit-progress-value {
-	background: var(--accent);
-}
-
-progress::-moz-progress-bar {
-	background: var(--accent);
-}
-
 small {
 	grid-column: 1;
 	color: var(--text-2);
@@ -143,16 +127,5 @@ small {
 	grid-column: 2;
 	display: flex;
 	gap: 6px;
-}
-
-.btn {
-	min-height: 40px;
-}
-
-@media (max-width: 760px) {
-	.btn {
-		min-width: var(--touch);
-		min-height: var(--touch);
-	}
 }
 </style>

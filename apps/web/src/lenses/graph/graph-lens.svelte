@@ -73,12 +73,12 @@ function partnersText(person: number): string {
 }
 </script>
 
-<section class="card-surface graph" aria-label="Synchrony between people">
+<section class="card-surface graph vstack" aria-label="Synchrony between people">
 	{#each feed.latest?.members ?? [] as member (member.sensor_id)}
 		<SignalWatch sensorId={member.sensor_id} attributeId={member.attribute_id} />
 	{/each}
-	<header>
-		<fieldset class="kinds">
+	<header class="cluster gap-x-4.5 gap-y-2">
+		<fieldset class="gap-2 cluster">
 			<legend class="hint">Signal to compare</legend>
 			{#each KINDS as { kind: one, label } (one)}
 				<button
@@ -105,7 +105,11 @@ function partnersText(person: number): string {
 		</p>
 	</header>
 
-	<div class="picture" bind:clientWidth={width} style:height="{size.height}px">
+	<div
+		class="picture relative overflow-hidden bg-plot"
+		bind:clientWidth={width}
+		style:height="{size.height}px"
+	>
 		<svg {...size} aria-hidden="true">
 			{#each bonds as bond (`${bond.a} ${bond.b}`)}
 				{@const [from, to] = [places[bond.a], places[bond.b]]}
@@ -132,7 +136,7 @@ function partnersText(person: number): string {
 			{@const at = places[index]?.at}
 			<button
 				type="button"
-				class="person"
+				class="person touch-square"
 				class:aside={isAside(index)}
 				class:low={at !== undefined && at.y > size.height / 2 + 1}
 				style:left="{at?.x}px"
@@ -141,16 +145,16 @@ function partnersText(person: number): string {
 				data-testid="graph-person"
 				onclick={() => (chosenId = index === chosen ? undefined : person.lead.sensorId)}
 			>
-				<span class="face" style:background="var({token(index)})" aria-hidden="true"
+				<span class="initials size-8 text-sm" style:background="var({token(index)})" aria-hidden="true"
 					>{avatarText(person.name)}</span
 				>
-				<span class="name">{person.name}</span>
+				<span class="name truncate">{person.name}</span>
 				<span class="hint">in step with {partnersText(index)}</span>
 			</button>
 		{/each}
 	</div>
 
-	<div class="about" aria-live="polite" data-testid="graph-about">
+	<div class="touch-target text-soft text-sm" aria-live="polite" data-testid="graph-about">
 		{#if people[chosen]}
 			<p><b>{people[chosen].name}</b> is in step with {partnersText(chosen)}.</p>
 			<ul class="flex flex-wrap gap-x-4">
@@ -197,33 +201,12 @@ function partnersText(person: number): string {
 .graph {
 	position: relative;
 	isolation: isolate;
-	display: grid;
-	grid-template-columns: minmax(0, 1fr);
 	gap: 10px;
 	padding: 14px 18px 8px;
 }
 
-header,
-.kinds {
-	display: flex;
-	flex-wrap: wrap;
-	gap: 8px 18px;
-	align-items: center;
-}
-
-.kinds {
-	gap: 8px;
-}
-
 .picture {
-	position: relative;
-	overflow: hidden;
 	border-radius: 10px;
-	background: var(--plot);
-}
-
-svg {
-	display: block;
 }
 
 path {
@@ -260,8 +243,6 @@ circle {
 	display: flex;
 	flex-direction: column;
 	align-items: center;
-	min-width: var(--touch);
-	min-height: var(--touch);
 	padding: 6px 0 0;
 	transform: translate(-50%, -22px);
 }
@@ -273,38 +254,18 @@ circle {
 	transform: translate(-50%, calc(22px - 100%));
 }
 
-.face {
-	display: grid;
-	place-items: center;
-	width: 32px;
-	height: 32px;
-	border-radius: 50%;
-	color: var(--series-ink);
-	font-size: 13px;
-	font-weight: 650;
-}
-
-.person[aria-pressed="true"] .face {
+.person[aria-pressed="true"] .initials {
 	outline: 2px solid var(--accent);
 	outline-offset: 2px;
 }
 
 .name {
 	max-width: 96px;
-	overflow: hidden;
 	padding: 0 4px;
 	border-radius: 5px;
 	background: var(--plot);
 	color: var(--text-0);
 	font-size: 12px;
-	text-overflow: ellipsis;
-	white-space: nowrap;
-}
-
-.about {
-	min-height: var(--touch);
-	color: var(--text-1);
-	font-size: 13px;
 }
 
 li a,
@@ -320,7 +281,6 @@ th a {
 		padding: 12px 12px 6px;
 	}
 
-	.chip,
 	summary,
 	li a,
 	th a {

@@ -53,16 +53,18 @@ const course = (track: MapTrack): string => {
 				data-testid="track"
 				onclick={() => onchoose(track.id)}
 			>
-				<span class="line">
+				<span class="hstack gap-2.25 min-w-0">
 					<i
 						class="flex-none size-3 rounded-full"
 						style:background="var({track.token})"
 						aria-hidden="true"
 					></i>
 					<b class="truncate font-semibold">{track.name}</b>
-					<span class="speed"><b>{speed(track)}</b> <small>{speedUnit.unit}</small></span>
+					<span class="speed"
+						><b>{speed(track)}</b> <small class="text-caption">{speedUnit.unit}</small></span
+					>
 				</span>
-				<span class="line justify-between text-soft text-sm">
+				<span class="justify-between text-soft text-sm hstack gap-2.25 min-w-0">
 					<span class="hint">on the map: follow it.</span>
 					<span>{course(track)} · trail {formatLength(track.lengthM)}</span>
 					{#if track.last && Number.isFinite(track.last.altitudeM)}
@@ -70,7 +72,7 @@ const course = (track: MapTrack): string => {
 					{/if}
 				</span>
 			</button>
-			<span class="line foot flex-wrap px-3.5 pb-1.5 text-caption">
+			<span class="foot flex-wrap px-3.5 pb-1.5 text-caption hstack gap-2.25 min-w-0">
 				<StateMark {state} held={viewClock.mode === "frozen" && state === "live"} />
 				{#if provenance !== "real"}
 					<span class="tag">{word(provenance)}</span>
@@ -91,13 +93,6 @@ const course = (track: MapTrack): string => {
 	border-color: var(--accent);
 }
 
-.line {
-	display: flex;
-	align-items: center;
-	gap: 9px;
-	min-width: 0;
-}
-
 .speed {
 	margin-left: auto;
 	white-space: nowrap;
@@ -106,11 +101,6 @@ const course = (track: MapTrack): string => {
 .speed b {
 	font-size: 19px;
 	font-weight: 650;
-}
-
-small {
-	color: var(--text-2);
-	font-size: 12px;
 }
 
 .old .speed b {

@@ -16,7 +16,7 @@ peopleNames.follow(() => people.flatMap((person) => person.sensors));
 const colorOf = viewColors();
 </script>
 
-<section class="people" aria-label="People">
+<section class="card-grid-340 gap-3.5" aria-label="People">
 	{#each people.slice(0, most) as person (person.lead.sensorId)}
 		<PersonCard {person} token={colorOf(person.lead.sensorId)} />
 	{/each}
@@ -26,11 +26,3 @@ const colorOf = viewColors();
 		Show more of {people.length} people
 	</button>
 {/if}
-
-<style>
-.people {
-	display: grid;
-	grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr));
-	gap: 14px;
-}
-</style>

@@ -74,8 +74,10 @@ const isLow = $derived(charge <= LOW_BATTERY);
 	{@attach attend({ sensorId: leadId, onVisible: (seen) => (isVisible = seen) })}
 >
 	<header class="hstack relative gap-2.5 touch-target text-soft text-xs">
-		<span class="face" style:background="var({token})" aria-hidden="true">{avatarText(name)}</span>
-		<a href={sensorHref(leadId)} {...cursorKeys}>{name}</a>
+		<span class="initials flex-none size-8 text-sm" style:background="var({token})" aria-hidden="true"
+			>{avatarText(name)}</span
+		>
+		<a class="truncate" href={sensorHref(leadId)} {...cursorKeys}>{name}</a>
 		{#if person.sensors.some(({ provenance }) => provenance === "replayed")}
 			<span class="tag">replayed</span>
 		{/if}
@@ -86,14 +88,14 @@ const isLow = $derived(charge <= LOW_BATTERY);
 	{#if person.signals.beats}
 		<div class="line">
 			<span class="name"><Heart size={15} aria-hidden="true" />Heart</span>
-			<div class="trace"><PersonTrace signal={beats} {token} height={46} /></div>
+			<div class="min-w-0"><PersonTrace signal={beats} {token} height={46} /></div>
 			{@render figure("heart", heart)}
 		</div>
 	{/if}
 	{#if person.signals.breathing}
 		<div class="line">
 			<span class="name"><Wind size={15} aria-hidden="true" />Breath</span>
-			<div class="trace"><PersonTrace signal={breathing} {token} height={46} /></div>
+			<div class="min-w-0"><PersonTrace signal={breathing} {token} height={46} /></div>
 			{@render figure("breath", breaths)}
 		</div>
 	{/if}
@@ -119,7 +121,7 @@ const isLow = $derived(charge <= LOW_BATTERY);
 			</span>
 		{/if}
 		{#if person.signals.battery}
-			<span class="name battery" class:low={isLow} data-measure="battery">
+			<span class="name ml-auto" class:low={isLow} data-measure="battery">
 				<Battery size={15} aria-hidden="true" /><span class="hint">Battery</span>
 				{battery.facts?.value.text}
 				%
@@ -144,12 +146,9 @@ const isLow = $derived(charge <= LOW_BATTERY);
 header a {
 	flex: 1;
 	min-width: 0;
-	overflow: hidden;
 	color: var(--text-0);
 	font-size: 15px;
 	font-weight: 600;
-	text-overflow: ellipsis;
-	white-space: nowrap;
 }
 
 /* The entire header links to the sensor, which makes the touch target large enough. */
@@ -161,18 +160,6 @@ header a::after {
 
 header a:hover {
 	text-decoration: underline;
-}
-
-.face {
-	display: grid;
-	flex: none;
-	place-items: center;
-	width: 32px;
-	height: 32px;
-	border-radius: 50%;
-	color: var(--series-ink);
-	font-size: 13px;
-	font-weight: 650;
 }
 
 .line {
@@ -189,10 +176,6 @@ header a:hover {
 	color: var(--text-1);
 	font-size: 13px;
 	white-space: nowrap;
-}
-
-.trace {
-	min-width: 0;
 }
 
 .figure {
@@ -217,10 +200,6 @@ header a:hover {
 	overflow: hidden;
 	border-radius: 2px;
 	background: var(--surface-3);
-}
-
-.battery {
-	margin-left: auto;
 }
 
 .low {

@@ -39,8 +39,8 @@ const summary = $derived(
 			<path d={paths.line} class="line" />
 			<path d={paths.inSync} class="line in" />
 		</svg>
-		<span class="mark" style:top="0">1 in step</span>
-		<span class="mark" style:top="{(100 * zero) / FIELD.height}%">0 unrelated</span>
+		<span class="mark text-caption" style:top="0">1 in step</span>
+		<span class="mark text-caption" style:top="{(100 * zero) / FIELD.height}%">0 unrelated</span>
 	</div>
 	<div class="flex justify-between text-caption" aria-hidden="true">
 		{#if isPast}
@@ -84,8 +84,6 @@ const summary = $derived(
 	left: 5px;
 	padding: 1px 4px;
 	border-radius: 4px;
-	font-size: 12px;
-	color: var(--text-2);
 	background: color-mix(in srgb, var(--plot) 82%, transparent);
 }
 </style>

@@ -15,7 +15,7 @@ const { choices, chosen, label, onchoose, testid }: Props = $props();
 	{#each choices as choice (choice.value)}
 		<button
 			type="button"
-			class="min-h-8 px-3 py-0.75 text-soft"
+			class="min-h-8 px-3 py-0.75 text-soft phone:touch-square"
 			aria-pressed={choice.value === chosen}
 			data-testid="{testid}-{choice.value}"
 			onclick={() => choice.value !== chosen && onchoose(choice.value)}
@@ -28,7 +28,6 @@ const { choices, chosen, label, onchoose, testid }: Props = $props();
 <style>
 fieldset {
 	min-width: 0;
-	padding: 0;
 	display: inline-flex;
 	flex-wrap: wrap;
 	border: 1px solid var(--line);
@@ -54,8 +53,6 @@ button[aria-pressed="true"] {
 @media (max-width: 760px) {
 	button {
 		flex: 1 0 auto;
-		min-width: var(--touch);
-		min-height: var(--touch);
 		padding: 3px 6px;
 	}
 }

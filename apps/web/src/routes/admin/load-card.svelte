@@ -38,7 +38,7 @@ const choices = [
 		<h2 id="load-title">Load</h2>
 		<span class="tag label {load.label}" data-testid="load-label">{word(load.label)}</span>
 	</header>
-	<div class="now">
+	<div class="hstack gap-4">
 		<span class="figure">{percent(load.pressure)}</span>
 		<svg
 			class="flex-1 min-w-0 h-14 bg-plot rounded-lg"
@@ -58,8 +58,8 @@ const choices = [
 		{#each signals as [name, value] (name)}
 			<li class:first={name === load.bottleneck} title={word(SIGNAL_MEANINGS[name] ?? "")}>
 				<span>{word(name)}</span>
-				<progress max="1" {value} aria-label={word(name)}></progress>
-				<span class="value">{percent(value)}</span>
+				<progress class="level-bar" max="1" {value} aria-label={word(name)}></progress>
+				<span class="text-right">{percent(value)}</span>
 			</li>
 		{/each}
 	</ul>
@@ -90,12 +90,6 @@ const choices = [
 </section>
 
 <style>
-.now {
-	display: flex;
-	align-items: center;
-	gap: 16px;
-}
-
 .figure {
 	font-size: 34px;
 	font-weight: 650;
@@ -145,33 +139,11 @@ li.first {
 }
 
 progress {
-	appearance: none;
-	width: 100%;
-	height: 6px;
-	border: 0;
-	border-radius: 3px;
-	background: var(--surface-3);
-	overflow: hidden;
-}
-
-progress::-webkit-progress-bar {
-	background: var(--surface-3);
-}
-
-progress::-webkit-progress-value {
-	background: var(--text-2);
-}
-
-progress::-moz-progress-bar {
-	background: var(--text-2);
+	--level: var(--text-2);
 }
 
 .first progress::-webkit-progress-value {
 	background: var(--accent);
-}
-
-.value {
-	text-align: right;
 }
 
 dl {

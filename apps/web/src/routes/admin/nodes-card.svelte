@@ -17,7 +17,7 @@ const { nodes, onselect, selected }: Props = $props();
 		<h2 id="nodes-title">Cluster nodes</h2>
 	</header>
 	<div class="overflow-x-auto">
-		<table>
+		<table class="w-full">
 			<thead>
 				<tr>
 					<th scope="col">Node</th>
@@ -78,10 +78,6 @@ const { nodes, onselect, selected }: Props = $props();
 </section>
 
 <style>
-table {
-	width: 100%;
-	border-collapse: collapse;
-}
 th,
 td {
 	padding: 4px 14px 4px 0;

@@ -152,7 +152,7 @@ const remove = (id: SignalId): void => choose(ids.filter((each) => signalKey(eac
 				{/each}
 			</fieldset>
 		</div>
-		<ul class="signals">
+		<ul class="card-grid-280 gap-2">
 			{#each signals.all as signal (signal.key)}
 				<ComparedSignal {signal} {axis} onremove={() => remove(signal)} />
 			{/each}
@@ -222,12 +222,6 @@ const remove = (id: SignalId): void => choose(ids.filter((each) => signalKey(eac
 
 .arrange [aria-pressed="true"] {
 	background: var(--surface-3);
-}
-
-.signals {
-	display: grid;
-	gap: 8px;
-	grid-template-columns: repeat(auto-fill, minmax(min(280px, 100%), 1fr));
 }
 
 @media (max-width: 760px), (max-height: 600px) {

@@ -35,9 +35,11 @@ const value = $derived.by(() => {
 		<line x1="0" y1="2" x2="18" y2="2" stroke="var({signal.token})" />
 	</svg>
 	<a class="grid flex-1 content-center touch-target min-w-0 wrap-anywhere" href={sensorHref(signal.sensorId)}
-		>{signal.name}<small>{signal.label}</small></a
+		>{signal.name}<small class="text-caption">{signal.label}</small></a
 	>
-	<span class="value" data-testid="compared-value"><b>{value.text}</b> <small>{value.unit}</small></span>
+	<span class="text-right" data-testid="compared-value"
+		><b>{value.text}</b> <small class="text-caption">{value.unit}</small></span
+	>
 	<button
 		type="button"
 		class="grid place-items-center touch-square text-muted"
@@ -54,15 +56,6 @@ svg {
 	width: 18px;
 	height: 4px;
 	stroke-width: 3;
-}
-
-small {
-	color: var(--text-2);
-	font-size: 12px;
-}
-
-.value {
-	text-align: right;
 }
 
 b {

@@ -134,7 +134,7 @@ async function save(close: () => void): Promise<void> {
 			{/if}
 			<p>Exports use the stored units, regardless of your display settings.</p>
 			<Problem message={attempt.problem} />
-			<div class="actions">
+			<div class="flex flex-wrap gap-2.5">
 				<button type="submit" class="btn btn-primary" data-testid="export-save" disabled={isBusy}>
 					{isBusy ? "Preparing …" : "Save"}
 				</button>
@@ -148,11 +148,5 @@ async function save(close: () => void): Promise<void> {
 h2 {
 	font-size: 17px;
 	overflow-wrap: anywhere;
-}
-
-.actions {
-	display: flex;
-	gap: 10px;
-	flex-wrap: wrap;
 }
 </style>

@@ -23,7 +23,7 @@ const counts = $derived([
 <section aria-label="At a glance">
 	<dl>
 		{#each counts as count (count.label)}
-			<div class="figure">
+			<div class="card-surface flex flex-col-reverse px-3.5 py-3">
 				<dt class="text-caption">{count.label}</dt>
 				<dd>{roundedText(count.value)}</dd>
 			</div>
@@ -46,20 +46,9 @@ dl {
 	display: grid;
 	gap: 14px;
 	grid-template-columns: repeat(auto-fit, minmax(140px, 1fr));
-	margin: 0;
-}
-
-.figure {
-	display: flex;
-	flex-direction: column-reverse;
-	padding: 12px 14px;
-	background: var(--surface-1);
-	border: 1px solid var(--line);
-	border-radius: var(--r);
 }
 
 dd {
-	margin: 0;
 	font-size: 25px;
 	font-weight: 650;
 	letter-spacing: -0.02em;

@@ -53,7 +53,7 @@ const entries = $derived(
 						>Open the lobby</a
 					>
 				</div>
-				<div class="tiles">
+				<div class="card-grid-292 gap-3.5">
 					{#each entries as entry (entry.sensorId)}
 						<SignalTile sensorId={entry.sensorId} attributeId={entry.attributeId} />
 					{/each}
@@ -85,12 +85,6 @@ const entries = $derived(
 
 .all:hover {
 	text-decoration: underline;
-}
-
-.tiles {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(292px, 100%), 1fr));
 }
 
 @media (max-width: 1100px) {

@@ -54,10 +54,10 @@ function toggled(event: ToggleEvent): void {
 	ontoggle={toggled}
 >
 	<p role="status" data-testid="delivery-reason">{delivery.reason}</p>
-	<fieldset>
+	<fieldset class="mt-2.5">
 		<legend class="mb-1 text-caption">Update rate</legend>
 		{#each DELIVERY_CHOICES as choice (choice)}
-			<label>
+			<label class="min-h-9 phone:touch-target">
 				<input
 					type="radio"
 					name="delivery"
@@ -73,11 +73,6 @@ function toggled(event: ToggleEvent): void {
 </div>
 
 <style>
-button.pill {
-	cursor: pointer;
-	font: inherit;
-}
-
 button.pill :global(svg) {
 	flex: none;
 }
@@ -103,17 +98,10 @@ button.pill:hover {
 	box-shadow: 0 12px 32px rgb(0 0 0 / 0.35);
 }
 
-fieldset {
-	margin: 10px 0 0;
-	padding: 0;
-	border: 0;
-}
-
 label {
 	display: grid;
 	grid-template-columns: 28px 84px 1fr;
 	align-items: center;
-	min-height: 36px;
 	cursor: pointer;
 }
 
@@ -123,12 +111,5 @@ label:hover b {
 
 input {
 	accent-color: var(--accent);
-	margin: 0;
-}
-
-@media (max-width: 760px) {
-	label {
-		min-height: var(--touch);
-	}
 }
 </style>

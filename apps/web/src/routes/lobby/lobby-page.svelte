@@ -72,7 +72,7 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 	time={sensors.length > 0}
 >
 	{#if sensors.length > 0}
-		<label class="search">
+		<label class="search hstack">
 			<Search size={16} aria-hidden="true" />
 			<span class="hint">Filter sensors</span>
 			<input
@@ -135,7 +135,7 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 		{/snippet}
 	</EmptyState>
 {:else if !directory.known}
-	<div class="page waiting" role="status">
+	<div class="page waiting card-grid-292 gap-3.5" role="status">
 		<span class="hint">Loading sensors …</span>
 		{#each { length: 9 } as _, index (index)}
 			<div class="skeleton" aria-hidden="true"></div>
@@ -164,9 +164,7 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 
 <style>
 .search {
-	display: flex;
 	gap: 8px;
-	align-items: center;
 	min-height: 36px;
 	padding: 0 12px;
 	color: var(--text-2);
@@ -190,12 +188,6 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 .search input::placeholder {
 	color: var(--text-2);
 	opacity: 1;
-}
-
-.waiting {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(292px, 100%), 1fr));
 }
 
 .waiting .skeleton {

@@ -40,7 +40,7 @@ const response = $derived(
 	<Loading class="page text-soft" />
 {:then { person }}
 	<PageHeader title={person.name} />
-	<div class="page lists">
+	<div class="page card-grid-320 items-start gap-3.5">
 		{@render list("Sensors", person.sensors, sensorHref, "None that you can see.")}
 		{@render list("Rooms", person.rooms, (id) => roomHref(id), "None that you can see.")}
 	</div>
@@ -59,13 +59,6 @@ const response = $derived(
 {/await}
 
 <style>
-.lists {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr));
-	align-items: start;
-}
-
 a:not(:global(.btn)) {
 	display: flex;
 	align-items: center;

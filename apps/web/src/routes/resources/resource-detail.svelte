@@ -110,7 +110,6 @@ dl {
 	display: grid;
 	grid-template-columns: minmax(90px, auto) minmax(0, 1fr);
 	gap: 10px 18px;
-	margin: 0;
 	padding: 16px;
 	overflow-wrap: anywhere;
 }

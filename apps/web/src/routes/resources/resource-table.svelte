@@ -150,7 +150,6 @@ function sortBy(name: string): void {
 <style>
 table {
 	background: var(--surface-1);
-	border-collapse: collapse;
 	font-size: 13px;
 }
 

@@ -36,7 +36,7 @@ const current = $derived(tables?.find(({ name }) => name === params.resource));
 	<EmptyState title="Only operators can view the tables"><span role="alert">{problem}</span></EmptyState>
 {:else if tables}
 	<div class="page parts" class:chosen={params.resource !== undefined}>
-		<nav aria-label="Tables">
+		<nav class="card-grid-260 gap-2" aria-label="Tables">
 			{#each tables as table (table.name)}
 				<a
 					class="block px-3.5 py-3 bg-surface-1 border border-line rounded-box"
@@ -65,12 +65,6 @@ const current = $derived(tables?.find(({ name }) => name === params.resource));
 {/if}
 
 <style>
-nav {
-	display: grid;
-	gap: 8px;
-	grid-template-columns: repeat(auto-fill, minmax(min(260px, 100%), 1fr));
-}
-
 nav a:hover {
 	border-color: var(--accent);
 }

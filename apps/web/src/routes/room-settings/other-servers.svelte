@@ -67,7 +67,7 @@ const copy = (button: HTMLElement) =>
 				: `${guests} other servers or clients are connected to this room.`}
 		</p>
 	{/if}
-	<div class="acts">
+	<div class="flex flex-wrap items-end gap-2">
 		<button type="button" class="btn" data-testid="make-link" onclick={() => make(true)}>
 			Create member link
 		</button>
@@ -80,7 +80,7 @@ const copy = (button: HTMLElement) =>
 		<p role="status">{note} {link && "The link expires in 30 days."}</p>
 	{/if}
 	{#if link}
-		<div class="given">
+		<div class="flex flex-wrap items-end gap-2">
 			<label>Link <input class="input w-full" readonly value={link} data-testid="server-link"></label>
 			<button type="button" class="btn btn-primary" onclick={(event) => copy(event.currentTarget)}>
 				{isCopied ? "Copied" : "Copy link"}
@@ -102,13 +102,5 @@ const copy = (button: HTMLElement) =>
 /* The QR code holds a very long link. Cameras cannot resolve it at a smaller size. */
 .picture :global(svg) {
 	width: min(100%, 420px);
-}
-
-.acts,
-.given {
-	display: flex;
-	flex-wrap: wrap;
-	align-items: end;
-	gap: 8px;
 }
 </style>

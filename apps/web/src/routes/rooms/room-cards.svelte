@@ -20,7 +20,7 @@ const { title, rooms, empty = "" }: Props = $props();
 	{#if rooms.length === 0}
 		<p class="text-soft">{empty}</p>
 	{/if}
-	<ul>
+	<ul class="card-grid-260 gap-3.5">
 		{#each rooms as room (room.id)}
 			<li>
 				<a
@@ -49,12 +49,6 @@ const { title, rooms, empty = "" }: Props = $props();
 </section>
 
 <style>
-ul {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(260px, 100%), 1fr));
-}
-
 a:hover {
 	border-color: var(--accent);
 }

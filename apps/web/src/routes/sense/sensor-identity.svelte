@@ -77,13 +77,14 @@ function visit(id: string): void {
 {#if room}
 	<p class="text-soft">
 		<ConsentText {room} />
-		<a href={roomHref(room.id)}>Open {room.name}</a>
+		<a class="text-link underline" href={roomHref(room.id)}>Open {room.name}</a>
 	</p>
 {:else if isNamed && !isElsewhere}
 	<p class="text-soft"><ConsentText room={undefined} /></p>
 {:else if isElsewhere}
 	<p class="text-soft" role="alert">
-		You are not a member of the linked room. Ask for the room code and <a href="/rooms">join</a>.
+		You are not a member of the linked room. Ask for the room code and
+		<a class="text-link underline" href="/rooms">join</a>.
 	</p>
 {/if}
 
@@ -101,14 +102,8 @@ label {
 .input,
 .select {
 	width: 100%;
-	min-height: var(--touch);
 	/* iPhones zoom in on inputs with smaller text. */
 	font-size: 16px;
 	color: var(--text-0);
-}
-
-a {
-	color: var(--accent-text);
-	text-decoration: underline;
 }
 </style>

@@ -20,7 +20,7 @@ function sizeText(bytes: number): string {
 </script>
 
 {#if deviceSensor.isSharing}
-	<section aria-label="Sharing" data-testid="sharing">
+	<section class="hstack" aria-label="Sharing" data-testid="sharing">
 		<div class="flex-1 min-w-0">
 			<a class="block truncate" href={sensorHref(deviceSensor.sensorId)}><b>{deviceSensor.name}</b></a>
 			<small class="block text-sm text-soft" role="status">
@@ -46,8 +46,6 @@ section {
 	position: sticky;
 	bottom: 14px;
 	z-index: 10;
-	display: flex;
-	align-items: center;
 	gap: 12px;
 	padding: 10px 10px 10px 16px;
 	background: var(--surface-2);

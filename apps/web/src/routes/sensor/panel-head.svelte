@@ -63,9 +63,11 @@ const pointed = $derived.by(() => {
 	<div class="cluster gap-x-1 min-w-0">
 		<h2 id="title-{attribute.attribute_id}">{sentenceCase(label)}</h2>
 		<AttributeSettings sensorId={sensor.sensor_id} {attribute} {label} />
-		<small class="basis-full">{unit ? `${attribute.attribute_id} · ${unit}` : attribute.attribute_id}</small>
+		<small class="basis-full text-caption"
+			>{unit ? `${attribute.attribute_id} · ${unit}` : attribute.attribute_id}</small
+		>
 	</div>
-	<span class="state cluster gap-y-1 gap-x-3">
+	<span class="cluster gap-y-1 gap-x-3 text-caption">
 		<StateMark
 			state={facts.state}
 			text={!connected && facts.state === "unavailable" ? "no connection" : undefined}
@@ -88,11 +90,5 @@ const pointed = $derived.by(() => {
 <style>
 h2::first-letter {
 	text-transform: uppercase;
-}
-
-small,
-.state {
-	color: var(--text-2);
-	font-size: 12px;
 }
 </style>

@@ -19,7 +19,7 @@ const rows = $derived.by(() => {
 </script>
 
 <ScrollRegion label="{label}: raw samples" maxHeight={320}>
-	<table class="w-full text-note">
+	<table class="samples-table w-full text-note">
 		<caption class="px-3 py-2 text-left text-muted">
 			The last {RAW_SAMPLES} samples as received, newest first. Time is the device's clock, UTC.
 		</caption>
@@ -49,17 +49,7 @@ const rows = $derived.by(() => {
 <style>
 th,
 td {
-	padding: 3px 12px;
 	text-align: left;
-	font-weight: 400;
-	white-space: nowrap;
-}
-
-thead th {
-	position: sticky;
-	top: 0;
-	background: var(--surface-2);
-	color: var(--text-1);
 }
 
 .age {

@@ -96,7 +96,7 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 					<PlayingNow sensorId={id} />
 				</div>
 			{/if}
-			<div class="bar">
+			<div class="bar cluster">
 				<TrendTimeBar {axis} ownMs={defaultWindow(attributes.map((attribute) => attribute.interval_ms))} />
 				<p class="phone:hidden">
 					Drag to scroll back. Hover or use the arrow keys to read all plots at the same point in time.
@@ -139,10 +139,7 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 	position: sticky;
 	top: 0;
 	z-index: 5;
-	display: flex;
-	align-items: center;
 	gap: 8px 16px;
-	flex-wrap: wrap;
 	padding: 12px 0;
 	background: var(--surface-0);
 }

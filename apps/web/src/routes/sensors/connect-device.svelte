@@ -49,7 +49,11 @@ async function copy(button: HTMLElement): Promise<void> {
 			{/each}
 		</fieldset>
 
-		<button type="button" class="btn copy" onclick={(event) => copy(event.currentTarget)}>
+		<button
+			type="button"
+			class="btn min-h-9 phone:touch-target"
+			onclick={(event) => copy(event.currentTarget)}
+		>
 			{#if copied}
 				<Check size={16} aria-hidden="true" />Copied
 			{:else}
@@ -74,10 +78,6 @@ async function copy(button: HTMLElement): Promise<void> {
 	min-width: 0;
 }
 
-.copy {
-	min-height: 36px;
-}
-
 pre {
 	background: var(--plot);
 	width: max-content;
@@ -89,11 +89,5 @@ pre {
 		Menlo,
 		Consolas,
 		monospace;
-}
-
-@media (max-width: 760px) {
-	.copy {
-		min-height: var(--touch);
-	}
 }
 </style>

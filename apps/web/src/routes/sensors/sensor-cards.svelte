@@ -33,11 +33,11 @@ $effect(() => {
 	{#each rows.slice(shown.first, shown.end) as row, index (row.id)}
 		<li class="h-28 pb-2.5" aria-setsize={rows.length} aria-posinset={shown.first + index + 1}>
 			<a class="card-surface" href={sensorHref(row.id)} data-testid="sensor-row">
-				<span class="line">
+				<span class="hstack justify-between gap-2.5 min-w-0 text-sm">
 					<b class="truncate text-md font-semibold">{row.name}</b>
 					<StateMark state={row.state} />
 				</span>
-				<span class="line text-muted">
+				<span class="text-muted hstack justify-between gap-2.5 min-w-0 text-sm">
 					<span class="truncate">{row.type} · {row.connectorName}</span>
 					{#if row.connections > 1}
 						<span class="tag">{row.connections} connections</span>
@@ -46,7 +46,7 @@ $effect(() => {
 						<span class="tag">{word(row.provenance)}</span>
 					{/if}
 				</span>
-				<span class="line text-muted">
+				<span class="text-muted hstack justify-between gap-2.5 min-w-0 text-sm">
 					<span>{rateText(row.rateHz) || "—"} · seen {seenText(row, serverNowMs)}</span>
 					{#if row.battery !== undefined}
 						<span class:low={isLow(row.battery)}>battery {batteryText(row.battery)}</span>
@@ -64,15 +64,6 @@ a {
 	align-content: space-between;
 	height: 100%;
 	padding: 11px 14px;
-}
-
-.line {
-	display: flex;
-	gap: 10px;
-	justify-content: space-between;
-	align-items: center;
-	min-width: 0;
-	font-size: 13px;
 }
 
 .low {

@@ -40,7 +40,7 @@ const offset = $derived(
 const shown = $derived(visibleRows(rows.length, ROW_HEIGHT, offset, innerHeight.current ?? 900));
 </script>
 
-<table aria-rowcount={rows.length + 1}>
+<table class="card-surface" aria-rowcount={rows.length + 1}>
 	<thead>
 		<tr>
 			{#each COLUMNS as { key, label } (key)}
@@ -124,9 +124,6 @@ table {
 	border-collapse: separate;
 	border-spacing: 0;
 	table-layout: fixed;
-	background: var(--surface-1);
-	border: 1px solid var(--line);
-	border-radius: var(--r);
 }
 
 thead th {

@@ -39,7 +39,7 @@ const leave = (request: () => Promise<unknown>) =>
 	{:else}
 		<p>With an account, you can sign in on any device and take your rooms and history with you.</p>
 	{/if}
-	<div class="actions">
+	<div class="flex flex-wrap gap-2">
 		{#if signInOptions.canRegister && !me.restricted_to}
 			<a class="btn btn-primary" href="/register?return=/settings">Add an email address</a>
 		{/if}
@@ -51,7 +51,7 @@ const leave = (request: () => Promise<unknown>) =>
 	</div>
 	{#if isLeaving && me.restricted_to}
 		<p role="alert">To sign in again, you need a new link from your host.</p>
-		<div class="actions">
+		<div class="flex flex-wrap gap-2">
 			<button type="button" class="btn" onclick={() => leave(accountApi.signOut)}>
 				Sign out without deleting
 			</button>
@@ -61,7 +61,7 @@ const leave = (request: () => Promise<unknown>) =>
 			Without an email address, you cannot sign in again. You leave all rooms, and can no longer see or delete
 			the signals that you have shared.
 		</p>
-		<div class="actions">
+		<div class="flex flex-wrap gap-2">
 			<button type="button" class="btn btn-error" onclick={() => leave(accountApi.forgetGuest)}>
 				Delete my data and sign out
 			</button>
@@ -86,11 +86,3 @@ const leave = (request: () => Promise<unknown>) =>
 		</ul>
 	</SettingsCard>
 {/if}
-
-<style>
-.actions {
-	display: flex;
-	flex-wrap: wrap;
-	gap: 8px;
-}
-</style>

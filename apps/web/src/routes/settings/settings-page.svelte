@@ -29,7 +29,7 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 {#if me === undefined}
 	<Loading class="page" />
 {:else if hasAccount}
-	<div class="page cards">
+	<div class="page card-grid-420 items-start gap-3.5">
 		{#if me.email !== null}
 			<MergeCard {me} />
 		{/if}
@@ -54,7 +54,7 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 		<DataCard {me} />
 	</div>
 {:else if me.is_guest}
-	<div class="page cards">
+	<div class="page card-grid-420 items-start gap-3.5">
 		<GuestCard {me} />
 		<UnitsCard />
 	</div>
@@ -66,14 +66,5 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 			<a class="btn" href="/my-data">My data</a>
 		{/snippet}
 	</EmptyState>
-	<div class="page cards"><UnitsCard /></div>
+	<div class="page card-grid-420 items-start gap-3.5"><UnitsCard /></div>
 {/if}
-
-<style>
-.cards {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(420px, 100%), 1fr));
-	align-items: start;
-}
-</style>

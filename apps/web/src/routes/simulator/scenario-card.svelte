@@ -139,7 +139,6 @@ function pause(): void {
 
 @media (max-width: 760px) {
 	.actions .btn {
-		min-height: var(--touch);
 		padding-inline: 13px;
 	}
 }

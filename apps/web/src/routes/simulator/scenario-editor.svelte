@@ -202,7 +202,6 @@ code {
 .name input {
 	width: min(100%, 360px);
 	background: var(--surface-1);
-	min-height: var(--touch);
 }
 
 .actions :global(.btn),

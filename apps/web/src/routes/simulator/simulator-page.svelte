@@ -180,7 +180,7 @@ $effect(() => {
 				{/snippet}
 			</EmptyState>
 		{/if}
-		<section class="grid" aria-label="Scenarios">
+		<section class="scenarios card-grid-310 gap-3.5" aria-label="Scenarios">
 			{#each board.scenarios as scenario (scenario.name)}
 				<ScenarioCard {scenario} {board} suggested={running.length === 0 && scenario.name === suggested} />
 			{/each}
@@ -189,14 +189,8 @@ $effect(() => {
 {/if}
 
 <style>
-.grid {
-	display: grid;
-	gap: 14px;
-	grid-template-columns: repeat(auto-fill, minmax(min(100%, 310px), 1fr));
-}
-
 /* An expanded card grows without stretching the others in its row. */
-.grid:has(:global(details[open])) {
+.scenarios:has(:global(details[open])) {
 	align-items: start;
 }
 </style>

@@ -101,6 +101,7 @@ function onkeydown(event: KeyboardEvent): void {
 		<div class="found p-2 overflow-y-auto" id="palette-list" role="listbox" aria-label="Results">
 			{#each items as item, index (item.id)}
 				<button
+					class="hstack touch-target"
 					type="button"
 					tabindex="-1"
 					id="palette-{index}"
@@ -159,14 +160,10 @@ input::placeholder {
 .found button {
 	width: 100%;
 	text-align: left;
-	display: flex;
 	justify-content: space-between;
 	gap: 14px;
-	align-items: center;
-	min-height: var(--touch);
 	padding: 0 12px;
 	border-radius: 10px;
-	cursor: pointer;
 }
 
 .found [aria-selected="true"] {

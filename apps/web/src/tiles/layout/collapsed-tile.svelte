@@ -44,7 +44,7 @@ const origins = $derived(
 </script>
 
 <article
-	class="tile line"
+	class="tile line card-surface hstack"
 	data-testid="collapsed-tile"
 	data-sensor={sensorId}
 	data-state={facts?.state}
@@ -88,16 +88,11 @@ const origins = $derived(
 <style>
 .line {
 	position: relative;
-	display: flex;
-	align-items: center;
 	gap: 8px;
 	height: 100%;
 	min-width: 0;
 	padding: 0 14px 0 8px;
 	color: var(--text-2);
-	background: var(--surface-1);
-	border: 1px solid var(--line);
-	border-radius: var(--r);
 }
 
 @media (hover: hover) {

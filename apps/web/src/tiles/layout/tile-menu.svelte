@@ -107,7 +107,7 @@ function restore(): void {
 
 <div
 	bind:this={sheet}
-	class="sheet"
+	class="sheet card-surface"
 	popover="auto"
 	role="dialog"
 	tabindex="-1"
@@ -167,9 +167,6 @@ function restore(): void {
 	max-height: calc(100dvh - 16px);
 	padding: 12px;
 	color: var(--text-0);
-	background: var(--surface-1);
-	border: 1px solid var(--line);
-	border-radius: var(--r);
 	box-shadow: 0 12px 32px rgb(0 0 0 / 0.35);
 	outline: none;
 }
@@ -190,7 +187,6 @@ function restore(): void {
 }
 
 hr {
-	margin: 0;
 	border-color: var(--line);
 }
 

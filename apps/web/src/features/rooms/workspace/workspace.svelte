@@ -71,7 +71,7 @@ const side = new StoredNumber("room-side", 340);
 		<div class="edge">
 			<Divider label="Side panel width" min={280} max={900} bind:width={side.value} />
 		</div>
-		<aside>
+		<aside class="vstack">
 			{#await import("./room-side.svelte") then { default: RoomSide }}
 				<RoomSide {live} {panel} />
 			{/await}
@@ -91,8 +91,6 @@ const side = new StoredNumber("room-side", 340);
 }
 
 aside {
-	display: grid;
-	grid-template-columns: minmax(0, 1fr);
 	gap: 14px;
 	padding: 14px 22px 28px 0;
 }

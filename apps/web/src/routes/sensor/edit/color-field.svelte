@@ -8,7 +8,7 @@ let { color = $bindable() }: { color: string | null } = $props();
 const NAMES = ["blue", "orange", "teal", "pink", "violet", "green", "cyan", "yellow", "coral", "grey"];
 </script>
 
-<fieldset>
+<fieldset class="cluster gap-2">
 	<legend class="mb-1">Colour</legend>
 	<label class="hstack gap-1.5 min-h-7.5 mr-1">
 		<input
@@ -35,16 +35,6 @@ const NAMES = ["blue", "orange", "teal", "pink", "violet", "green", "cyan", "yel
 </fieldset>
 
 <style>
-fieldset {
-	display: flex;
-	flex-wrap: wrap;
-	gap: 8px;
-	align-items: center;
-	margin: 0;
-	padding: 0;
-	border: 0;
-}
-
 .swatch {
 	appearance: none;
 	width: 26px;

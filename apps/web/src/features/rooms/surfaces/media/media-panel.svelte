@@ -154,7 +154,7 @@ const eventsOf = (id: string): RoomEvents => ({
 				/>
 			{/if}
 		{/if}
-		<div class="transport" data-tools>
+		<div class="transport cluster gap-x-2.5 gap-y-1 text-soft" data-tools>
 			<button type="button" aria-label="Back" disabled={!isMine} onclick={() => act("previous")}>
 				<SkipBack size={18} />
 			</button>
@@ -174,7 +174,7 @@ const eventsOf = (id: string): RoomEvents => ({
 			<button type="button" aria-label="Next" disabled={!isMine} onclick={() => act("next")}>
 				<SkipForward size={18} />
 			</button>
-			<div class="seek">
+			<div class="seek hstack">
 				<span>{playingTime(position)}</span>
 				<input
 					type="range"
@@ -188,13 +188,18 @@ const eventsOf = (id: string): RoomEvents => ({
 				<span>{item.duration_ms === null ? "" : playingTime(item.duration_ms)}</span>
 			</div>
 		</div>
-		<div class="own" data-tools>
+		<div class="cluster gap-x-2.5 gap-y-1 text-soft" data-tools>
 			{#if hasVolume}
-				<label>Volume <input type="range" min="0" max="1" step="0.05" bind:value={volume}></label>
+				<label class="hstack gap-2 touch-target"
+					>Volume <input type="range" min="0" max="1" step="0.05" bind:value={volume}></label
+				>
 			{:else}
-				<label><input type="checkbox" class="toggle toggle-sm" bind:checked={isMuted}> Mute</label>
+				<label class="hstack gap-2 touch-target"
+					><input type="checkbox" class="toggle toggle-sm" bind:checked={isMuted}>
+					Mute</label
+				>
 			{/if}
-			<label class="solo">
+			<label class="solo hstack gap-2 touch-target">
 				<input
 					type="checkbox"
 					class="toggle toggle-sm"
@@ -225,20 +230,9 @@ const eventsOf = (id: string): RoomEvents => ({
 	overflow-wrap: anywhere;
 }
 
-.transport,
-.own {
-	display: flex;
-	flex-wrap: wrap;
-	align-items: center;
-	gap: 4px 10px;
-	color: var(--text-1);
-}
-
 /* Wraps to its own line if it would be too short for touch input. */
 .seek {
 	flex: 1 1 240px;
-	display: flex;
-	align-items: center;
 	gap: 10px;
 	min-width: 0;
 }
@@ -267,12 +261,5 @@ input[type="range"] {
 	min-width: 40px;
 	height: var(--touch);
 	accent-color: var(--accent);
-}
-
-label {
-	display: flex;
-	align-items: center;
-	gap: 8px;
-	min-height: var(--touch);
 }
 </style>

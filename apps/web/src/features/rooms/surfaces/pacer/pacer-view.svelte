@@ -80,7 +80,7 @@ $effect(() => {
 			{stage === undefined ? "Get ready" : word(STAGES[stage].label)}
 		</p>
 		{#if rate !== undefined}
-			<p class="rate">{numberText(rate, 1)} breaths per minute</p>
+			<p class="text-soft">{numberText(rate, 1)} breaths per minute</p>
 		{/if}
 		<OutputSwitches {outputs} />
 	</div>
@@ -113,10 +113,5 @@ $effect(() => {
 .stage {
 	font-size: 22px;
 	font-weight: 600;
-}
-
-.rate {
-	color: var(--text-1);
-	font-variant-numeric: tabular-nums;
 }
 </style>
