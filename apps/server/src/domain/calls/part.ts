@@ -1,9 +1,8 @@
 import { type CallNetwork, callTopic, type DashboardMetric } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, type Config, UNBOUNDED, worker } from "../../part.ts";
-import type { RoomsPart } from "../rooms/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import { CallHandle, type CallListener } from "./call-handle.ts";
 import { CallRegistry } from "./call-registry.ts";
 import type { CallServer } from "./call-server.ts";
@@ -11,10 +10,7 @@ import { JanusProcess } from "./janus/janus-process.ts";
 import { StunResponder } from "./stun-responder.ts";
 import { turnCredentials } from "./turn-credentials.ts";
 
-interface Dependencies {
-	readonly cluster: ClusterPart;
-	readonly rooms: RoomsPart;
-}
+type Dependencies = Pick<DomainParts, "cluster" | "rooms">;
 
 /** Voice and video calls in rooms: their servers, the STUN responder and Janus. */
 export function callsPart(

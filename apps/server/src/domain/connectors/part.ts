@@ -1,19 +1,11 @@
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { connectorRoutes } from "../../routes/devices/connector-routes.ts";
-import type { AuditPart } from "../../storage/audit/part.ts";
-import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { SensorsPart } from "../sensors/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import { ConnectorNames } from "./connector-names.ts";
 import { connectorResources } from "./connector-resources.ts";
 import { Connectors } from "./connectors.ts";
 
-interface Dependencies {
-	readonly audit: AuditPart;
-	readonly database: DatabasePart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly sensors: SensorsPart;
-}
+type Dependencies = Pick<DomainParts, "audit" | "database" | "sensorIndex" | "sensors">;
 
 /** The devices and apps that send sensor data, as shown to their owners. */
 export function connectorsPart(

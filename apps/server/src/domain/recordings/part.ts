@@ -1,17 +1,10 @@
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { recordingRoutes } from "../../routes/history/recording-routes.ts";
-import type { AttentionPart } from "../attention/part.ts";
-import type { RoomsPart } from "../rooms/part.ts";
-import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import { Recordings } from "./recordings.ts";
 
-interface Dependencies {
-	readonly attention: AttentionPart;
-	readonly database: DatabasePart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly rooms: RoomsPart;
+interface Dependencies extends Pick<DomainParts, "attention" | "database" | "rooms" | "sensorIndex"> {
 	readonly accounts: {
 		readonly me: { account(who: Identity): Promise<string> };
 		readonly roles: { identityOf(id: string): Identity };

@@ -2,18 +2,12 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import type { Scope } from "@sensocto/supervision";
 import { Ref, Supervisor } from "@sensocto/supervision";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { Blob } from "../../storage/blobs/blob-files.ts";
-import type { BlobsPart } from "../../storage/blobs/part.ts";
-import type { DocumentsPart } from "../../storage/documents/part.ts";
-import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
-import type { MirrorsPart } from "../mirrors/part.ts";
-import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
 import type { AnnotationEvent } from "./annotations/annotations.ts";
 import { Annotations } from "./annotations/annotations.ts";
@@ -37,15 +31,12 @@ import { WaitingRooms } from "./waiting-room.ts";
 
 const VISIT_SWEEP_MS = 5_000;
 
-interface Dependencies {
-	readonly mirrors: MirrorsPart;
+interface Dependencies
+	extends Pick<
+		DomainParts,
+		"blobs" | "cluster" | "database" | "documents" | "iroh" | "mirrors" | "sensorIndex"
+	> {
 	readonly accounts: { readonly secret: string; readonly roles: { identityOf(personId: string): Identity } };
-	readonly blobs: BlobsPart;
-	readonly cluster: ClusterPart;
-	readonly database: DatabasePart;
-	readonly documents: DocumentsPart;
-	readonly iroh: IrohPart;
-	readonly sensorIndex: SensorIndexPart;
 }
 
 /** Rooms: their members, sensors and live state. */

@@ -1,30 +1,20 @@
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../policy/may.ts";
 import { type SessionRoutesContext, sessionRoutes } from "../../routes/rooms/session-routes.ts";
-import type { RecordingsPart } from "../recordings/part.ts";
-import type { RoomsPart } from "../rooms/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import type { Room } from "../rooms/room.ts";
-import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { SensorsPart } from "../sensors/part.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
 import { Sessions } from "./sessions.ts";
 
-interface Dependencies {
+interface Dependencies
+	extends Pick<DomainParts, "cluster" | "database" | "recordings" | "rooms" | "sensorIndex" | "sensors"> {
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
 		readonly me: SessionRoutesContext["me"];
 		readonly roles: { identityOf(id: string): Identity };
 	};
-	readonly cluster: ClusterPart;
-	readonly database: DatabasePart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly recordings: RecordingsPart;
-	readonly rooms: RoomsPart;
-	readonly sensors: SensorsPart;
 }
 
 /** Guided sessions: recordings in a room, with named phases. */

@@ -1,18 +1,13 @@
 import type { AttributeSummary } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { adoptWorkerFolders, workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
-import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { messageFiles } from "../../infrastructure/outbound/message-files.ts";
 import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may, seesLatest } from "../../policy/may.ts";
 import { thresholdRoutes } from "../../routes/sensors/threshold-routes.ts";
-import type { AttentionPart } from "../attention/part.ts";
-import type { MirrorsPart } from "../mirrors/part.ts";
-import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { DomainParts } from "../domain-parts.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender, type Recipient } from "./alarm-sender.ts";
@@ -23,13 +18,8 @@ import { type Threshold, Thresholds } from "./thresholds.ts";
 const QUEUE_FOLDER = "alarm-queue";
 const TESTS_PER_MINUTE = 10;
 
-interface Dependencies {
-	readonly mirrors: MirrorsPart;
-	readonly cluster: ClusterPart;
-	readonly attention: AttentionPart;
-	readonly database: DatabasePart;
-	readonly mail: MailPart;
-	readonly sensorIndex: SensorIndexPart;
+interface Dependencies
+	extends Pick<DomainParts, "attention" | "cluster" | "database" | "mail" | "mirrors" | "sensorIndex"> {
 	readonly accounts: {
 		readonly me: {
 			account(who: Identity): Promise<string>;

@@ -1,20 +1,10 @@
 import { Ref } from "@sensocto/supervision";
-import type { AccountsPart } from "../../accounts/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { dataRoutes } from "../../routes/devices/data-routes.ts";
-import type { DevicesPart } from "../devices/part.ts";
-import type { HttpPart } from "../http/part.ts";
-import type { PayloadsPart } from "../payloads/part.ts";
+import type { WebParts } from "../web-parts.ts";
 import { DataSenders } from "./data-senders.ts";
 
-interface Dependencies {
-	readonly http: HttpPart;
-	readonly accounts: AccountsPart;
-	readonly devices: DevicesPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly payloads: PayloadsPart;
-}
+type Dependencies = Pick<WebParts, "accounts" | "devices" | "http" | "payloads" | "sensorIndex">;
 
 /** The ingress endpoint for devices that send data in HTTP requests. */
 export function httpDataPart(

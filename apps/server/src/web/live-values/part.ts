@@ -1,21 +1,11 @@
-import type { AccountsPart } from "../../accounts/part.ts";
-import type { QuotasPart } from "../../domain/quotas/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { SensorsPart } from "../../domain/sensors/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { Base } from "../../part.ts";
 import { streamRoutes } from "../../routes/sensors/stream-routes.ts";
-import type { SocketsPart } from "../socket/part.ts";
+import type { WebParts } from "../web-parts.ts";
 import { LiveValues, type Subscriber } from "./live-values.ts";
 import type { ValueStream } from "./value-stream.ts";
 
-interface Dependencies {
-	readonly accounts: AccountsPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly quotas: QuotasPart;
-	readonly sensors: SensorsPart;
-	readonly sockets: SocketsPart;
-}
+type Dependencies = Pick<WebParts, "accounts" | "quotas" | "sensorIndex" | "sensors" | "sockets">;
 
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(

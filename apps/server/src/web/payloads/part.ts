@@ -1,20 +1,14 @@
 import type { Release, Scope } from "@sensocto/supervision";
-import type { AccountsPart } from "../../accounts/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { mappingRoutes } from "../../routes/devices/mapping-routes.ts";
+import type { WebParts } from "../web-parts.ts";
 import { Announcements } from "./announcements.ts";
 import { knownAttributes } from "./known-attributes.ts";
 import { Mappings } from "./mappings.ts";
 import { MessageReader } from "./message-reader.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 
-interface Dependencies {
-	readonly accounts: AccountsPart;
-	readonly database: DatabasePart;
-	readonly sensorIndex: SensorIndexPart;
-}
+type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex">;
 
 const EXPIRE_MS = 600_000;
 const SAVE_MS = 1_000;

@@ -1,43 +1,31 @@
 import type { Scope } from "@sensocto/supervision";
-import type { AccountsPart } from "../../accounts/part.ts";
-import type { MirrorsPart } from "../../domain/mirrors/part.ts";
-import type { QuotasPart } from "../../domain/quotas/part.ts";
-import type { RecordingsPart } from "../../domain/recordings/part.ts";
-import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { SensorsPart } from "../../domain/sensors/part.ts";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { Job } from "../../infrastructure/job.ts";
-import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { createDeviceLinkRoute, openDeviceLinkRoutes } from "../../routes/accounts/device-link-routes.ts";
 import { guestMergeRoute } from "../../routes/accounts/guest-merge-routes.ts";
 import { peopleRoutes } from "../../routes/accounts/people-routes.ts";
-import type { AuditPart } from "../../storage/audit/part.ts";
-import type { BlobsPart } from "../../storage/blobs/part.ts";
-import type { DocumentsPart } from "../../storage/documents/part.ts";
-import type { HistoryPart } from "../../storage/history/part.ts";
+import type { WebParts } from "../web-parts.ts";
 import { DeviceLinks } from "./device-links.ts";
 import { Erasure } from "./erasure.ts";
 import { FileErasure } from "./file-erasure.ts";
 
-interface Dependencies {
-	readonly accounts: AccountsPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly rooms: RoomsPart;
-	readonly audit: AuditPart;
-	readonly blobs: BlobsPart;
-	readonly cluster: ClusterPart;
-	readonly documents: DocumentsPart;
-	readonly database: DatabasePart;
-	readonly history: HistoryPart;
-	readonly mail: MailPart;
-	readonly mirrors: MirrorsPart;
-	readonly quotas: QuotasPart;
-	readonly recordings: RecordingsPart;
-	readonly sensors: SensorsPart;
-}
+type Dependencies = Pick<
+	WebParts,
+	| "accounts"
+	| "audit"
+	| "blobs"
+	| "cluster"
+	| "database"
+	| "documents"
+	| "history"
+	| "mail"
+	| "mirrors"
+	| "quotas"
+	| "recordings"
+	| "rooms"
+	| "sensorIndex"
+	| "sensors"
+>;
 
 const ERASE_EVERY_MS = 30_000;
 

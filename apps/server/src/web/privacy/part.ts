@@ -1,26 +1,15 @@
-import type { AccountsPart } from "../../accounts/part.ts";
-import type { QuotasPart } from "../../domain/quotas/part.ts";
-import type { RecordingsPart } from "../../domain/recordings/part.ts";
-import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
-import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { effectiveTerms } from "../../policy/sharing.ts";
 import { myDataRoutes } from "../../routes/accounts/my-data-routes.ts";
-import type { AuditPart } from "../../storage/audit/part.ts";
+import type { WebParts } from "../web-parts.ts";
 import { OwnSensors } from "./own-sensors.ts";
 
-interface Dependencies {
-	readonly accounts: AccountsPart;
-	readonly audit: AuditPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly quotas: QuotasPart;
-	readonly recordings: RecordingsPart;
-	readonly rooms: RoomsPart;
-	readonly sensors: SensorsPart;
-}
+type Dependencies = Pick<
+	WebParts,
+	"accounts" | "audit" | "quotas" | "recordings" | "rooms" | "sensorIndex" | "sensors"
+>;
 
 /** Shows people who can see and record their sensors, and applies the rooms' retention setting for guests. */
 export function privacyPart({ parts }: Base, dependencies: Dependencies) {

@@ -1,28 +1,15 @@
 import { Ref } from "@sensocto/supervision";
-import type { MirrorsPart } from "../../domain/mirrors/part.ts";
-import type { RoomsPart } from "../../domain/rooms/part.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { SensorsPart } from "../../domain/sensors/part.ts";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
 import { replayRoutes } from "../../routes/history/replay-routes.ts";
-import type { AuditPart } from "../../storage/audit/part.ts";
-import type { HistoryPart } from "../../storage/history/part.ts";
-import type { DevicesPart } from "../devices/part.ts";
+import type { WebParts } from "../web-parts.ts";
 import { Originals } from "./originals.ts";
 import { Replays } from "./replays.ts";
 
-interface Dependencies {
-	readonly cluster: ClusterPart;
-	readonly mirrors: MirrorsPart;
-	readonly audit: AuditPart;
-	readonly devices: DevicesPart;
-	readonly history: HistoryPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly rooms: RoomsPart;
-	readonly sensors: SensorsPart;
-}
+type Dependencies = Pick<
+	WebParts,
+	"audit" | "cluster" | "devices" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
+>;
 
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(

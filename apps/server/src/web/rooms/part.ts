@@ -1,14 +1,7 @@
 import { isRecord, SensoctoError } from "@sensocto/protocol";
-import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
-import type { QuotasPart } from "../../domain/quotas/part.ts";
 import { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
-import type { RoomsPart } from "../../domain/rooms/part.ts";
 import { revokesTickets } from "../../domain/rooms/room.ts";
-import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { SensorsPart } from "../../domain/sensors/part.ts";
-import type { SessionsPart } from "../../domain/sessions/part.ts";
-import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import { UUID, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
@@ -20,32 +13,32 @@ import { memberRoutes } from "../../routes/rooms/member-routes.ts";
 import { invitationRoutes, roomRoutes } from "../../routes/rooms/room-routes.ts";
 import { sharingRoutes } from "../../routes/rooms/sharing-routes.ts";
 import { openTicketRoutes, ticketRoutes } from "../../routes/rooms/ticket-routes.ts";
-import type { AuditPart } from "../../storage/audit/part.ts";
-import type { BlobsPart } from "../../storage/blobs/part.ts";
 import type { DocumentWriter } from "../../storage/documents/document-guard.ts";
-import type { DocumentsPart } from "../../storage/documents/part.ts";
-import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { ChannelSocket, JoinOutcome } from "../socket/channels/channel.ts";
+import type { WebParts } from "../web-parts.ts";
 import type { CodeGuard } from "./code-guard.ts";
 import { DocumentChannel } from "./document-channel.ts";
 import { LobbyChannel } from "./lobby-channel.ts";
 import { RoomChannel } from "./room-channel.ts";
 import { RoomViews } from "./room-views.ts";
 
-interface Dependencies {
-	readonly accounts: AccountsPart;
-	readonly blobs: BlobsPart;
-	readonly cluster: ClusterPart;
-	readonly audit: AuditPart;
+interface Dependencies
+	extends Pick<
+		WebParts,
+		| "accounts"
+		| "audit"
+		| "blobs"
+		| "cluster"
+		| "documents"
+		| "iroh"
+		| "quotas"
+		| "rooms"
+		| "sensorIndex"
+		| "sensors"
+		| "sessions"
+	> {
 	readonly codeGuard: CodeGuard;
-	readonly documents: DocumentsPart;
-	readonly iroh: IrohPart;
-	readonly sensorIndex: SensorIndexPart;
-	readonly rooms: RoomsPart;
-	readonly quotas: QuotasPart;
-	readonly sensors: SensorsPart;
-	readonly sessions: SessionsPart;
 }
 
 /** The REST routes and channels of rooms. */
