@@ -88,10 +88,11 @@ export class BeatTemplates {
 	/** Compares all templates with the beat whose R wave is at `index`, for {@link match}. Hot path. */
 	compare(trace: SampleRing, index: number): void {
 		const window = this.#sample(trace, index, this.#window);
+		const lengths = detrendedLengths(window);
 		for (const shape of this.#shapes) shape.correlation = 0;
 		for (const shift of SHIFTS) {
 			const from = MAX_SHIFT + shift;
-			const length = detrendedLength(window, from);
+			const length = lengths[from]!;
 			if (length === 0) continue;
 			for (const shape of this.#shapes) {
 				const correlation = product(window, from, shape.points) / length;
@@ -126,10 +127,10 @@ export class BeatTemplates {
 		for (const shape of this.#shapes) if (shape.share > (commonest?.share ?? 0)) commonest = shape;
 		if (commonest === undefined) return { typicality: 1, offset: 0 };
 		const [window, fits] = [this.#sample(trace, index, this.#wideWindow), this.#fits];
+		const lengths = detrendedLengths(window);
 		let best = ALIGN_SHIFT;
 		for (let from = 0; from < fits.length; from++)
-			fits[from] =
-				product(window, from, commonest.points) / (detrendedLength(window, from) || Number.POSITIVE_INFINITY);
+			fits[from] = product(window, from, commonest.points) / (lengths[from] || Number.POSITIVE_INFINITY);
 		for (let from = 1; from < fits.length - 1; from++) if (fits[from]! > fits[best]!) best = from;
 		const [before, typicality, after] = [fits[best - 1]!, fits[best]!, fits[best + 1]!];
 		if (typicality < SAME_SHAPE || typicality <= Math.max(before, after)) return { typicality, offset: 0 };
@@ -214,30 +215,39 @@ export class BeatTemplates {
 /** Returns the product of a template and the points starting at `from`. A template has neither mean nor slope, so theirs do not affect it. */
 function product(x: Float64Array, from: number, template: Float64Array): number {
 	let sum = 0;
-	for (let k = 0; k < POINTS; k++) sum += x[from + k]! * template[k]!;
+	// Adding three products at a time lets the CPU compute them in parallel. POINTS is a multiple of three.
+	for (let k = 0, at = from; k < POINTS; k += 3, at += 3)
+		sum += x[at]! * template[k]! + x[at + 1]! * template[k + 1]! + x[at + 2]! * template[k + 2]!;
 	return sum;
 }
 
-/** Returns the length that the points starting at `from` have without their mean and slope. */
-function detrendedLength(x: Float64Array, from: number): number {
+const scratchLengths = new Float64Array(2 * ALIGN_SHIFT + 1);
+
+/** Returns the length of the points at each offset, without their mean and slope. The next call overwrites the result. */
+function detrendedLengths(x: Float64Array): Float64Array {
 	// Subtracting one point keeps a large offset from causing rounding errors.
-	const level = x[from]!;
+	const level = x[x.length >> 1]!;
 	let sum = 0;
 	let moment = 0;
-	let square = 0;
-	for (let i = 0; i < POINTS; i++) {
-		const value = x[from + i]! - level;
-		sum += value;
-		moment += value * (i - MIDDLE);
-		square += value * value;
+	let added = 0;
+	let removed = 0;
+	for (let i = 0, from = 1 - POINTS; i < x.length; i++, from++) {
+		const value = x[i]! - level;
+		const old = from > 0 ? x[from - 1]! - level : 0;
+		moment += MIDDLE * (value + old) + old - sum;
+		sum += value - old;
+		added += value * value;
+		removed += old * old;
+		if (from < 0) continue;
+		const rest = added - removed - (sum * sum) / POINTS - (moment * moment) / SPREAD;
+		scratchLengths[from] = rest > ROUNDING * added ? Math.sqrt(rest) : 0;
 	}
-	const rest = square - (sum * sum) / POINTS - (moment * moment) / SPREAD;
-	return rest > ROUNDING * square ? Math.sqrt(rest) : 0;
+	return scratchLengths;
 }
 
 /** Removes the mean and the slope (baseline drift), then scales to unit length. */
 function normalise(x: Float64Array): void {
-	const length = detrendedLength(x, 0);
+	const length = detrendedLengths(x)[0]!;
 	const scale = length > 0 ? 1 / length : 0;
 	let mean = 0;
 	let slope = 0;

@@ -61,6 +61,26 @@ export class Biquad {
 		return y;
 	}
 
+	/** Filters the first `count` samples in place, which is faster than a call of {@link push} for each. */
+	filter(samples: Float64Array, count: number): void {
+		const b0 = this.#b0;
+		const b1 = this.#b1;
+		const b2 = this.#b2;
+		const a1 = this.#a1;
+		const a2 = this.#a2;
+		let s1 = this.#s1;
+		let s2 = this.#s2;
+		for (let i = 0; i < count; i++) {
+			const x = samples[i]!;
+			const y = b0 * x + s1;
+			s1 = b1 * x + s2 - a1 * y;
+			s2 = b2 * x - a2 * y;
+			samples[i] = y;
+		}
+		this.#s1 = s1;
+		this.#s2 = s2;
+	}
+
 	/** Resets the filter to the steady state for a constant input of `level`, which avoids a start-up transient. */
 	reset(level = 0): void {
 		const gain = (this.#b0 + this.#b1 + this.#b2) / (1 + this.#a1 + this.#a2);

@@ -19,6 +19,11 @@ export class PeakPicker {
 		this.#guard = guard;
 	}
 
+	/** Index of the first sample that can confirm a peak. */
+	get dueAt(): number {
+		return (this.#index < 0 ? this.#now + 1 : this.#index) + this.#guard;
+	}
+
 	/** Adds one sample. Returns the sample index of a newly confirmed peak, or -1. */
 	push(x: number): number {
 		this.#now++;

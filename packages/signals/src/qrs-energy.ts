@@ -27,8 +27,6 @@ export class QrsEnergy {
 	readonly #squares: Float64Array;
 	#pastAt = 0;
 	#squaresAt = 0;
-	#sum = 0;
-	#fresh = 0;
 
 	constructor(samplingRateHz: number) {
 		this.#highPass = Biquad.highPass(samplingRateHz, PASS_HZ[0]);
@@ -38,23 +36,29 @@ export class QrsEnergy {
 		this.delay = Math.round((FILTER_DELAY_S + SLOPE_S / 2 + WINDOW_S / 2) * samplingRateHz);
 	}
 
-	/** Adds one sample and returns the current energy. */
-	push(x: number): number {
-		const y = this.#lowPass[1].push(this.#lowPass[0].push(this.#highPass.push(x)));
-		const slope = y - this.#past[this.#pastAt]!;
-		this.#past[this.#pastAt] = y;
-		this.#pastAt = this.#pastAt + 1 === this.#past.length ? 0 : this.#pastAt + 1;
-		const square = slope * slope;
-		this.#sum += square - this.#squares[this.#squaresAt]!;
-		this.#fresh += square;
-		this.#squares[this.#squaresAt] = square;
-		if (++this.#squaresAt === this.#squares.length) {
-			// A running sum retains the rounding error of every past spike, so replace it with a fresh sum once per window.
-			this.#squaresAt = 0;
-			this.#sum = this.#fresh;
-			this.#fresh = 0;
+	/** Replaces the first `count` samples with their energies. */
+	filter(samples: Float64Array, count: number): void {
+		this.#highPass.filter(samples, count);
+		for (const stage of this.#lowPass) stage.filter(samples, count);
+		const past = this.#past;
+		const squares = this.#squares;
+		const scale = 1 / squares.length;
+		let pastAt = this.#pastAt;
+		let squaresAt = this.#squaresAt;
+		// A running sum retains the rounding error of every past spike, so each call starts with a fresh one.
+		let sum = 0;
+		for (let i = 0; i < squares.length; i++) sum += squares[i]!;
+		for (let i = 0; i < count; i++) {
+			const slope = samples[i]! - past[pastAt]!;
+			past[pastAt] = samples[i]!;
+			sum += slope * slope - squares[squaresAt]!;
+			squares[squaresAt] = slope * slope;
+			if (++pastAt === past.length) pastAt = 0;
+			if (++squaresAt === squares.length) squaresAt = 0;
+			samples[i] = sum > 0 ? Math.sqrt(sum * scale) : 0;
 		}
-		return Math.sqrt(Math.max(0, this.#sum) / this.#squares.length);
+		this.#pastAt = pastAt;
+		this.#squaresAt = squaresAt;
 	}
 
 	/** Resets to the steady state for a constant input of `level`. */
@@ -63,7 +67,5 @@ export class QrsEnergy {
 		for (const stage of this.#lowPass) stage.reset(0);
 		this.#past.fill(0);
 		this.#squares.fill(0);
-		this.#sum = 0;
-		this.#fresh = 0;
 	}
 }

@@ -60,14 +60,16 @@ export class RLocator {
 		this.bends = new SampleRing(room);
 	}
 
-	push(x: number): void {
-		this.#raw.push(x);
-		this.trace.push(this.#smooth[1].push(this.#smooth[0].push(x)));
-		const i = this.trace.next - 1;
-		const trace = this.trace;
-		this.bends.push(
-			i < 2 * this.#arm ? 0 : 2 * trace.at(i - this.#arm) - trace.at(i - 2 * this.#arm) - trace.at(i),
-		);
+	/** Adds the first `count` samples, and overwrites them. */
+	append(samples: Float64Array, count: number): void {
+		const { trace } = this;
+		const arm = this.#arm;
+		this.#raw.append(samples, count);
+		for (const stage of this.#smooth) stage.filter(samples, count);
+		trace.append(samples, count);
+		for (let k = 0, i = trace.next - count; k < count; k++, i++)
+			samples[k] = i < 2 * arm ? 0 : 2 * trace.at(i - arm) - trace.at(i - 2 * arm) - samples[k]!;
+		this.bends.append(samples, count);
 	}
 
 	/** Returns the R wave near the sample with index `centre`. */

@@ -47,7 +47,7 @@ interface Beat {
  *
  * Invariants:
  * 1. Indices are reported in ascending order, at most one per sample.
- * 2. The work per sample is constant, and nothing is allocated between peaks.
+ * 2. The mean work per sample is constant, and nothing is allocated between peaks.
  * 3. `quality` indicates whether the beats reported in the last 8 s are reliable.
  */
 export class RPeakDetector {
@@ -62,6 +62,11 @@ export class RPeakDetector {
 	readonly #settling: number;
 	readonly #meanGain: number;
 	readonly #waiting: Beat[] = [];
+	readonly #pending: Float64Array;
+	readonly #energies: Float64Array;
+	#pendingCount = 0;
+	/** Index of the first sample that can confirm a peak or needs a check. */
+	#dueAt = 0;
 	#learning: Peak[] | undefined = [];
 	#now = -1;
 	#level = 0;
@@ -79,6 +84,8 @@ export class RPeakDetector {
 		this.#meanGain = 1 / (LEARNING_S * rate);
 		this.#energy = new QrsEnergy(rate);
 		this.#picker = new PeakPicker(Math.round(GUARD_S * rate));
+		this.#pending = new Float64Array(Math.round(GUARD_S * rate) + 1);
+		this.#energies = new Float64Array(this.#pending.length);
 		this.#settling = this.#energy.delay + Math.round(GUARD_S * rate);
 		this.#locator = new RLocator(rate, Math.ceil(LEARNING_S * rate) + this.#settling);
 		this.#templates = new BeatTemplates(rate);
@@ -110,19 +117,32 @@ export class RPeakDetector {
 	push(mv: number): number {
 		const x = Number.isFinite(mv) ? mv : this.#level;
 		if (this.#now < 0) this.#start(x);
-		this.#now++;
 		this.#level = x;
-		this.#locator.push(x);
-		const energy = this.#energy.push(x);
-		this.#meanEnergy += this.#meanGain * (energy - this.#meanEnergy);
-		const peak = this.#picker.push(energy);
+		this.#pending[this.#pendingCount++] = x;
+		if (++this.#now >= this.#dueAt) this.#process();
+		return this.#waiting.length > 0 ? this.#report() : -1;
+	}
+
+	/** Filters the pending samples together, which is faster. It adds no delay, because only the last can have a result. */
+	#process(): void {
+		const count = this.#pendingCount;
+		const energies = this.#energies;
+		this.#pendingCount = 0;
+		energies.set(this.#pending);
+		this.#energy.filter(energies, count);
+		this.#locator.append(this.#pending, count);
+		let peak = -1;
+		for (let i = 0; i < count; i++) {
+			this.#meanEnergy += this.#meanGain * (energies[i]! - this.#meanEnergy);
+			peak = this.#picker.push(energies[i]!);
+		}
 		if (peak >= 0) {
 			const found: Peak = { centre: peak - this.#energy.delay, energy: this.#picker.height };
 			if (this.#learning) this.#learning.push(found);
 			else this.#consider(found);
 		}
 		if (this.#now >= this.#checkAt) this.#check();
-		return this.#report();
+		this.#dueAt = Math.min(this.#checkAt, this.#picker.dueAt);
 	}
 
 	/** Clears all state. The next sample has index 0. */
@@ -136,7 +156,8 @@ export class RPeakDetector {
 		this.#learning = [];
 		this.#now = -1;
 		this.#level = 0;
-		this.#checkAt = 0;
+		this.#pendingCount = 0;
+		this.#dueAt = 0;
 		this.#beat = undefined;
 		this.#meanEnergy = 0;
 	}
@@ -194,9 +215,7 @@ export class RPeakDetector {
 	}
 
 	#report(): number {
-		const beat = this.#waiting.length > 0 ? this.#waiting.shift() : undefined;
-		if (!beat) return -1;
-		this.#beat = beat;
-		return beat.index;
+		this.#beat = this.#waiting.shift()!;
+		return this.#beat.index;
 	}
 }

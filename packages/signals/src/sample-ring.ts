@@ -30,6 +30,15 @@ export class SampleRing {
 		this.#values[this.#next++ & this.#mask] = x;
 	}
 
+	/** Adds the first `count` samples. */
+	append(samples: Float64Array, count: number): void {
+		const values = this.#values;
+		const mask = this.#mask;
+		const next = this.#next;
+		for (let i = 0; i < count; i++) values[(next + i) & mask] = samples[i]!;
+		this.#next += count;
+	}
+
 	at(i: number): number {
 		return this.#values[i & this.#mask]!;
 	}

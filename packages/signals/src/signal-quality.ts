@@ -30,7 +30,7 @@ export class SignalQuality {
 	readonly #matches: number[] = [];
 	readonly #spikes: boolean[] = [];
 	#noise = 0;
-	#value = 0;
+	#isLost = true;
 	/** Cached index of the beats in the window; null if it must be recomputed. */
 	#estimated: number | null = null;
 
@@ -39,7 +39,8 @@ export class SignalQuality {
 	}
 
 	get value(): number {
-		return this.#value;
+		this.#estimated ??= this.#estimate();
+		return this.#isLost ? 0 : this.#estimated;
 	}
 
 	/**
@@ -61,8 +62,7 @@ export class SignalQuality {
 		while (this.#indices.length > 0 && this.#indices[0]! < now - WINDOW_S * this.#rate) this.#dropFirst();
 		const last = this.#indices[this.#indices.length - 1];
 		const lost = Math.max(LOST_S * this.#rate, LOST_INTERVALS * typicalInterval);
-		this.#estimated ??= this.#estimate();
-		this.#value = last === undefined || now - last > lost ? 0 : this.#estimated;
+		this.#isLost = last === undefined || now - last > lost;
 	}
 
 	reset(): void {
@@ -71,7 +71,6 @@ export class SignalQuality {
 		this.#spikes.length = 0;
 		this.#estimated = null;
 		this.#noise = 0;
-		this.#value = 0;
 	}
 
 	#dropFirst(): void {

@@ -52,10 +52,10 @@ function resample(rr: readonly number[], widths = rr): Float64Array {
 	for (let k = 1, sinceKnot = 0; k <= last; sinceKnot -= widths[k++]!)
 		for (const width = widths[k]!; sinceKnot < width; sinceKnot += 1_000 / RATE_HZ) {
 			const [a, b] = [1 - sinceKnot / width, sinceKnot / width];
-			const curve = ((a ** 3 - a) * bends[k - 1]! + (b ** 3 - b) * bends[k]!) * (width ** 2 / 6);
+			const curve = ((a * a * a - a) * bends[k - 1]! + (b * b * b - b) * bends[k]!) * (width ** 2 / 6);
 			samples.push(a * rr[k - 1]! + b * rr[k]! + curve);
 		}
-	return Float64Array.from(samples);
+	return new Float64Array(samples);
 }
 
 /**

@@ -12,12 +12,12 @@ export function shortTermDfa(runs: readonly (readonly number[])[]): number | nul
 		runs.reduce((sum, run) => sum + Math.floor(run.length / size), 0);
 	if (boxCount(SIZES.at(-1)!) < MIN_BOXES) return null;
 	const logFluctuations = SIZES.map((size) => {
-		const [beats, profile] = [Array.from({ length: size }, (_, index) => index), new Array<number>(size)];
+		const [beats, profile] = [Array.from({ length: size }, (_, index) => index), Array<number>(size).fill(0)];
 		let squares = 0;
 		for (const run of runs)
 			for (let from = 0; from + size <= run.length; from += size) {
 				// Subtracting any constant from the intervals changes only the trend, which the fit removes.
-				for (let i = 0; i < size; i++) profile[i] = (profile[i - 1] ?? 0) + run[from + i]! - run[from]!;
+				for (let i = 1; i < size; i++) profile[i] = profile[i - 1]! + run[from + i]! - run[from]!;
 				squares += fitLine(beats, profile).residualSquares;
 			}
 		return Math.log(squares / (size * boxCount(size))) / 2;

@@ -62,9 +62,11 @@ function transform(re: Float64Array, im: Float64Array): void {
 	}
 	for (let half = 1; half < size; half *= 2) {
 		for (let k = 0; k < half; k++) {
-			const [c, s] = [Math.cos((Math.PI * k) / half), -Math.sin((Math.PI * k) / half)];
+			const c = Math.cos((Math.PI * k) / half);
+			const s = -Math.sin((Math.PI * k) / half);
 			for (let i = k; i < size; i += 2 * half) {
-				const [x, y] = [re[i + half]! * c - im[i + half]! * s, re[i + half]! * s + im[i + half]! * c];
+				const x = re[i + half]! * c - im[i + half]! * s;
+				const y = re[i + half]! * s + im[i + half]! * c;
 				re[i + half] = re[i]! - x;
 				im[i + half] = im[i]! - y;
 				re[i]! += x;

@@ -8,6 +8,9 @@ import { type HrvJob, type HrvResult, hrvThreads } from "./hrv-thread.ts";
 import { preferCorrected } from "./read-beats.ts";
 import { servePages } from "./signal-pages.ts";
 
+/** Long pages save time, because the query for each also reads the preceding minute. */
+const PAGE_SAMPLES = 250_000;
+
 /** What to analyse. */
 export interface HrvRequest extends HrvJob {
 	readonly sensorId: string;
@@ -37,7 +40,8 @@ export class HrvAnalyser {
 	analyse(who: Identity, request: HrvRequest): Promise<SensorHrv> {
 		return this.#queue(who, async () => {
 			const { attributeId, range, sensorId, ...job } = request;
-			const signals = await preferCorrected(await this.#exports.read(who, sensorId, attributeId, range));
+			const all = await this.#exports.read(who, sensorId, attributeId, range, { pageSamples: PAGE_SAMPLES });
+			const signals = await preferCorrected(all);
 			const ofType = (type: string) => signals.find(({ attributeType }) => attributeType === type);
 			const signal = ofType("ecg") ?? ofType("rr") ?? ofType("ppg");
 			if (signal === undefined)

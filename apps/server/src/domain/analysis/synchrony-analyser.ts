@@ -59,14 +59,10 @@ export class SynchronyAnalyser {
 		return this.#queue(who, async () => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
 			for (const requestedId of new Set(sensorIds)) {
-				const all = await this.#exports.read(
-					who,
-					requestedId,
-					undefined,
-					neededRange(range),
-					"server",
+				const all = await this.#exports.read(who, requestedId, undefined, neededRange(range), {
+					clock: "server",
 					clockOffsets,
-				);
+				});
 				const signals = kind === "respiration" ? all : await preferCorrected(all);
 				const suitable = signals.filter(({ attributeType }) => attributeType === COMPARED_TYPES[kind]);
 				const corrected =

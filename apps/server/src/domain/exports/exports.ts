@@ -29,6 +29,14 @@ const MAX_SIGNALS = 500;
 const PAGE_SAMPLES = 1_000_000;
 const MAX_PAGE_SAMPLES = 50_000;
 
+interface ReadOptions {
+	/** The clock of the time range. The samples always have device times. */
+	readonly clock?: "device" | "server";
+	/** The clock offsets of that time in ms, by sensor id. Default: each sensor's latest. */
+	readonly clockOffsets?: ReadonlyMap<string, number> | undefined;
+	readonly pageSamples?: number;
+}
+
 /** The content and format of an export. */
 export interface ExportRequest {
 	readonly sensorIds: readonly string[];
@@ -109,8 +117,6 @@ export class Exports {
 
 	/**
 	 * Opens one or all stored signals of a sensor for analysis, under the same permissions as an export.
-	 * @param clock The clock of `range`. The samples always have device times.
-	 * @param clockOffsets The clock offsets of that time in ms, by sensor id. Default: each sensor's latest.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `storage_unavailable`
 	 */
 	async read(
@@ -118,8 +124,7 @@ export class Exports {
 		sensorId: string,
 		attributeId: string | undefined,
 		range: TimeRange,
-		clock: "device" | "server" = "device",
-		clockOffsets?: ReadonlyMap<string, number>,
+		{ clock = "device", clockOffsets, pageSamples = MAX_PAGE_SAMPLES }: ReadOptions = {},
 	): Promise<ExportedSignal[]> {
 		const { audit, ownership } = this.#context;
 		const { found, offsets } = await this.#find(
@@ -131,11 +136,7 @@ export class Exports {
 		for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
 		return found.map((readable) => {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
-			return this.#exported(
-				readable,
-				{ from: range.from - shiftMs, to: range.to - shiftMs },
-				MAX_PAGE_SAMPLES,
-			);
+			return this.#exported(readable, { from: range.from - shiftMs, to: range.to - shiftMs }, pageSamples);
 		});
 	}
 

@@ -81,7 +81,7 @@ export async function conditionReport(
 	range: TimeRange,
 ): Promise<ConditionReport> {
 	const { attribute, markers = [], sensors } = query;
-	const read = (id: string, within = range) => exports.read(who, id, undefined, within, "server");
+	const read = (id: string, within = range) => exports.read(who, id, undefined, within, { clock: "server" });
 	const eventsOf = (signals: ExportedSignal[]) => signals.filter((each) => hasEvents(each, attribute));
 	const report: ConditionReport = { events: [], rows: [] };
 	for (const [index, id] of sensors.entries()) {

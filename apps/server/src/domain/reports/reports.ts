@@ -129,7 +129,8 @@ export class Reports {
 		const { from, to } = rangeOf(subject.outline);
 		const offsets = await this.#context.access.clockOffsets(subject);
 		const range = { from: from - LEAD_IN_MS, to };
-		const read = (id: string) => this.#context.exports.read(who, id, undefined, range, "server", offsets);
+		const read = (id: string) =>
+			this.#context.exports.read(who, id, undefined, range, { clock: "server", clockOffsets: offsets });
 		return Promise.all(sensors.map((id) => read(id).catch(unlessMissing)));
 	}
 

@@ -156,5 +156,5 @@ export function decodeOffsets(dt: Buffer, fraction: Buffer | null | undefined): 
 	const whole = decodeInt4(dt);
 	if (!fraction) return whole;
 	const fractions = decodeInt2(fraction);
-	return Float64Array.from(whole, (ms, index) => ms + fractions[index]! / FRACTIONS);
+	return new Float64Array(whole).map((ms, index) => ms + fractions[index]! / FRACTIONS);
 }

@@ -6,7 +6,6 @@ import { decodeInt4, decodeTime } from "./binary-arrays.ts";
 import { timestamp } from "./chunk-query.ts";
 import { CopyRowReader } from "./copy-row-reader.ts";
 
-/** Ranges less than a day apart are read with one query, because a partition holds one day. */
 /** Number of sections per hour in a file. */
 const SECTIONS = HOUR_MS / SECTION_MS;
 
@@ -108,6 +107,7 @@ export class StoredHours {
 			if (isExpired && !isDirty) continue;
 			const end = Math.min(to, hour + HOUR_MS + reachMs - 1);
 			const last = found.at(-1);
+			// Ranges less than a day apart are read with one query, because a partition holds one day.
 			if (last !== undefined && hour - last.to < DAY_MS) last.to = end;
 			else found.push({ from: Math.max(from, hour), to: end });
 		}

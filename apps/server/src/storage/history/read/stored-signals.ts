@@ -78,16 +78,16 @@ export async function* readSignal(
 		MIN_PAGE_MS,
 		Math.min(MAX_FIRST_PAGE_MS, (pageSamples * 1_000) / (signal.sampling_rate_hz ?? 1)),
 	);
+	let lastCount = 0;
 	for (const part of hours.ranges(range.from, range.to))
 		for (let from = part.from; from <= part.to; ) {
 			const to = Math.min(part.to, Math.floor(from + spanMs) - 1);
 			const page = await reader.runQueued(sensor_id, async (client, obtain) => {
 				const own = await StoredHours.read(client, series_id, from, to);
-				return collect(signal, new SeriesChunks({ client, seriesId: series_id, hours: own, obtain }), {
-					from,
-					to,
-				});
+				const chunks = new SeriesChunks({ client, seriesId: series_id, hours: own, obtain });
+				return collect(signal, chunks, { from, to }, lastCount + 1_024);
 			});
+			lastCount = page.times.length;
 			if (page.times.length > 0) yield page;
 			from = to + 1;
 			if (page.times.length > pageSamples) spanMs = Math.max(MIN_PAGE_MS, spanMs / 2);
@@ -95,10 +95,15 @@ export async function* readSignal(
 		}
 }
 
-async function collect(signal: StoredSignal, chunks: SeriesChunks, range: TimeRange): Promise<StoredPage> {
+async function collect(
+	signal: StoredSignal,
+	chunks: SeriesChunks,
+	range: TimeRange,
+	capacity: number,
+): Promise<StoredPage> {
 	const { stride, value_kind } = signal;
-	const times = new NumberList();
-	const values = value_kind === "jsonb" ? ([] as unknown[]) : new NumberList();
+	const times = new NumberList(capacity);
+	const values = value_kind === "jsonb" ? ([] as unknown[]) : new NumberList(capacity * stride);
 	await readEvery(
 		signal,
 		chunks,
@@ -118,8 +123,12 @@ async function collect(signal: StoredSignal, chunks: SeriesChunks, range: TimeRa
 
 /** A growing typed array. Collecting in a plain array and converting it takes twice as long. */
 class NumberList {
-	#numbers = new Float64Array(1_024);
+	#numbers: Float64Array;
 	#length = 0;
+
+	constructor(capacity: number) {
+		this.#numbers = new Float64Array(capacity);
+	}
 
 	get all(): Float64Array {
 		return this.#numbers.subarray(0, this.#length);
