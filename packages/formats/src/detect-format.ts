@@ -11,6 +11,7 @@ import { isEmpatica, readEmpatica } from "./table/read-empatica.ts";
 import { isLabChart, readLabChart } from "./table/read-labchart.ts";
 import { readTable } from "./table/read-table.ts";
 import { columnOfRow } from "./table/single-row.ts";
+import { isLog, logRecords } from "./table/text-log.ts";
 import { vendorHeaderOf } from "./table/vendor-headers.ts";
 import { isBinary, linesOf, textOf, unknownBinary } from "./text-stream.ts";
 import { EXPORT, UNPACK, unreadable } from "./unreadable.ts";
@@ -79,17 +80,16 @@ export async function detectFormat(file: FileSource, bytes: Uint8Array, hasRate:
 	const lines = await firstLines(file);
 	const text = lines.join("\n");
 	if (isNdjson(lines)) return ["JSON Lines", readNdjson];
-	if (isJson(text))
-		return [
-			"JSON",
-			async function* (json, reading) {
-				const table = await jsonTable(json, reading);
-				yield* (await generatedFormat(table, hasRate))[1](table, reading);
-			},
-		];
+	const readJson: ReadFile = async function* (json, reading) {
+		const table = await jsonTable(json, reading);
+		yield* (await generatedFormat(table, hasRate))[1](table, reading);
+	};
+	// A log of lists or of Python's dictionaries starts like JSON.
+	if (isJson(text) && !(isLog(lines) && /^(?:\{'|\[[^[\n]*\])/.test(text))) return ["JSON", readJson];
 	if (/^\s*</.test(text)) return xmlFormat(file, text);
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];
+	if (isLog(lines)) return ["Log", (_, reading) => readJson(logRecords(file, reading), reading)];
 	const column = columnOfRow(file, lines);
 	if (column === undefined) return tableFormat(file, lines, hasRate);
 	const [name, read] = await generatedFormat(column, hasRate);

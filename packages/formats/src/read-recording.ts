@@ -18,6 +18,8 @@ export async function* readRecording(
 ): AsyncGenerator<SampleBlock> {
 	reading.applied.clear();
 	reading.hasLeads = false;
+	reading.hasElectrodes = false;
+	reading.isSingle = false;
 	const beats = new BeatSignals(file, reading);
 	const blocks = unpacked(fromGivenStart(file, read, reading), file, reading);
 	for await (const block of withTypes(blocks, file, reading)) {

@@ -133,6 +133,10 @@ export class Reading {
 	isShared = false;
 	/** Whether the current recording has an ECG lead, so that names such as `I` and `V1` are leads too. */
 	hasLeads = false;
+	/** Whether the current recording has an EEG channel, so that names such as `F3` are electrodes. */
+	hasElectrodes = false;
+	/** Whether the current recording is a table with one numeric signal, which its file name therefore describes. */
+	isSingle = false;
 	readonly #nowMs: number;
 	readonly #seen = new Set<string>();
 

@@ -1,19 +1,33 @@
-import { findAttributeType, guessSignalType, isEcgLead, OTHER_NUMBER, phrase } from "@sensocto/protocol";
+import {
+	findAttributeType,
+	guessSignalType,
+	isEcgLead,
+	isShortElectrode,
+	OTHER_NUMBER,
+	phrase,
+	unitSymbol,
+} from "@sensocto/protocol";
 import { baseName } from "./base-name.ts";
-import { BEAT_NAME, typicalInterval } from "./heart/beat-signals.ts";
+import { BEAT_NAME, isBeatInterval, typicalInterval } from "./heart/beat-signals.ts";
 import { measuredRateHz } from "./measured-rate.ts";
 import type { Reading, SampleBlock, Signal } from "./recording.ts";
 
-/** Column names that do not say what was measured. */
-const GENERIC_NAME =
-	/^(?:(?:raw|adc|sensor|avg)[-_ ]?)?(?:values?|(?:fp|int)?val|samples?|data|signal|reading|raw|adc|amplitude|voltage|mv)$/i;
+/** Words that do not say what was measured. */
+const GENERIC_WORDS =
+	/(?:fp|int)?val(?:ues?|or)?|samples?|data|sig(?:nal)?|readings?|raw|adc|analog|sensor|avg|amp(?:litude)?|volt(?:age|s)?|[mu]v|ch(?:an(?:nel)?)?|col(?:umn)?|lead|electrode|filt(?:ered)?|smooth(?:ed)?|original|bandpass|counts|output|green|^[a-hv](?![a-z])|^[opst](?=\d)|[\W\d_]/gi;
 
-/** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, are excluded. */
-const UNIT_SUFFIX = /(?<=.)[-_ ](?:[muµ][Vv]|(?<=[Vv]oltage.)[Vv]|[uµ]S|bpm|BPM|mmHg|[hk]Pa)$/;
+/** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
+const UNIT_SUFFIX =
+	/(?<=.)[-_ /]([muµ]v|(?<=(?:volt|val|sig|out|bat|e[cm]g)[a-z]*_|voltage.)v|(?<=(?:eda|gsr|conduct).*)[uµ]s|bpm|mmHg|[hk]Pa|ppm|pct|percent|dps|(?<=(?:acc.*|^a.?[xyz]).)g)$|(?<=temp(?:eratur[ea]?)?|temp.*[-_ ])((?:deg)?[cf]|celsius|fahrenheit)$/i;
 
-/** Names of a heart rate that the catalogue does not list. */
-const HEART_RATE_NAME =
-	/^(?:(?:avg|average|mean|inst(?:ant(?:aneous)?)?)[-_ ]?)?(?:hr|pulse?|(?:heart|pulse|ecg|ppg)[-_ ]?rate)(?:[-_ ]?(?:avg|average|mean|value|bpm))?$/i;
+/** A unit within a name, as in `Temp, °C (S/N 1234)`. */
+const INNER_UNIT = /[°º][CF]|℃|(?<=\D)%|(?<=[[(])(?:[muµμ][VS]|bpm|ppm)(?=[\])])/;
+
+/** Names of files with beat intervals. */
+const BEAT_FILE = /(?<![a-z])(?:rri?|nni?|ppi|ibi)(?![a-z])/i;
+
+/** Number of characters of a name that are examined. */
+const MAX_NAME_LENGTH = 200;
 
 /** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
 const MIN_WAVEFORM_HZ = 3.5;
@@ -27,34 +41,91 @@ function contradicts(name: string, values: Float64Array): boolean {
 	return typical < plausible[0] || typical > plausible[1];
 }
 
-/** Returns a signal with the unit that ends its name, and the name without that unit. */
+/** Returns a signal with the unit in its name, and the name without a final unit. */
 function splitUnit(signal: Signal): [Signal, string] {
-	const suffix = signal.unit === null && !signal.attributeId && UNIT_SUFFIX.exec(signal.name);
-	if (!suffix) return [signal, signal.name];
-	const unit = suffix[0].slice(1).replace("v", "V").replace("u", "µ").replace("BPM", "bpm");
-	return [{ ...signal, unit }, signal.name.slice(0, suffix.index)];
+	// An acceleration is not measured in gauss.
+	if (signal.unit === "G" && /acc|grav/i.test(signal.name)) return [{ ...signal, unit: "g" }, signal.name];
+	if (signal.unit !== null || signal.attributeId) return [signal, signal.name];
+	const name = signal.name.slice(0, MAX_NAME_LENGTH);
+	const suffix = UNIT_SUFFIX.exec(name);
+	const unit =
+		suffix?.[1]?.toLowerCase().replace(/^[uµ]s$/, "µS") ?? suffix?.[2] ?? INNER_UNIT.exec(name)?.[0];
+	return [unit ? { ...signal, unit: unitSymbol(unit) } : signal, name.slice(0, suffix?.index)];
 }
+
+/** Returns whether a type is a continuously sampled signal. */
+export const isWaveform = (type: string | undefined): boolean =>
+	type === "eda" || findAttributeType(type ?? "")?.waveform === true;
 
 /** Returns the type of waveform that the name of a file denotes. Unlike a column name, it often has further words. */
 export function waveformOfFile(file: string, rateHz: number | null = null): string | undefined {
-	const name = baseName(file);
-	if (/(?<![a-z])(?:rri|nni?|ppi)(?![a-z])/i.test(name)) return undefined;
-	const guess = (text: string) => guessSignalType({ name: text, rateHz, unit: null });
-	return guess(name) ?? guess(name.replace(/^.*(?=pulse)/i, ""));
+	const name = baseName(file).replace(/e[ck]g|ppg|(?:e[em]g|gsr)(?=data|log|sig|raw)/i, " $& ");
+	if (BEAT_FILE.test(name)) return undefined;
+	const names = [name, name.replace(/^.*(?=pulse)/i, "")];
+	return names.map((text) => guessSignalType({ name: text, rateHz, unit: null })).find(isWaveform);
 }
+
+/** Returns whether the names of a table suggest many samples per second, or seconds between samples. */
+export function paceOf(names: readonly string[], file: string): "fast" | "slow" | undefined {
+	const types = names.map((name) =>
+		guessSignalType({ name: isGeneric(name) ? baseName(file) : name, rateHz: null, unit: null }),
+	);
+	if (types.some((type) => /^(?:e[cem]g|ppg)$/.test(type ?? ""))) return "fast";
+	if (names.filter((name) => /^(?:[agm]|acc.*|gyr.*)[-_ ]?[xyz]$/i.test(name)).length > names.length / 2)
+		return "fast";
+	return !types.some(isWaveform) && types.filter(Boolean).length >= types.length / 2 ? "slow" : undefined;
+}
+
+const isGeneric = (name: string): boolean => name.replace(GENERIC_WORDS, "") === "";
 
 /** Returns whether values ascend like sample numbers or times. */
 const isCounter = (values: Float64Array): boolean =>
+	(values.length >= 10 || values[0]! <= 1) &&
 	values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length;
 
-/** Guesses the type of a signal from the name of its file. */
-function typeOfFile(file: string, values: Float64Array, rateHz: number | null): string | undefined {
+/** Records what the name of a channel implies for the other channels of its recording. */
+export function noteChannel(name: string, reading: Reading): void {
+	reading.hasLeads ||= isEcgLead(name);
+	reading.hasElectrodes ||= !/eeg/i.test(name) && findAttributeType(name)?.type === "eeg";
+}
+
+/** Guesses a type from the name of a signal. */
+function typeOfName(
+	signal: Signal,
+	bare: string,
+	values: Float64Array,
+	{ hasElectrodes, hasLeads }: Reading,
+): string | undefined {
+	if (hasElectrodes && isShortElectrode(bare)) return "eeg";
+	const type = guessSignalType({ ...signal, name: bare }, hasLeads) ?? guessSignalType(signal, hasLeads);
+	const listed = findAttributeType(signal.name)?.type;
+	if (type === undefined || listed === undefined || isWaveform(type)) return type;
+	// The catalogue lists `heartbeat` as an ECG, but people also use it for a heart rate.
+	const isRate =
+		signal.unit !== null || ((signal.rateHz ?? 0) < MIN_WAVEFORM_HZ && !contradicts(type, values));
+	return type !== listed && isRate ? type : undefined;
+}
+
+/** Guesses a type from the name of a file. Most quantities require that the signal is its only one. */
+function typeOfFile(
+	file: string,
+	signal: Signal,
+	values: Float64Array,
+	isSingle: boolean,
+): string | undefined {
+	const [name, { rateHz, unit }] = [baseName(file), signal];
+	if (/^°[CF]$/.test(unitSymbol(unit ?? ""))) return "temperature";
 	if (isCounter(values)) return undefined;
-	const name = baseName(file);
-	const isHeartRate =
-		/heart.?rate|(?<![a-z])(?:hr|bpm|pulse?)(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
-	if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) return waveformOfFile(file, rateHz);
-	return isHeartRate && !contradicts("heartrate", values) ? "heartrate" : undefined;
+	const typical = typicalInterval(values);
+	const isSlow = (rateHz ?? 0) < MIN_WAVEFORM_HZ;
+	if (isSlow && isSingle && BEAT_FILE.test(name) && [typical, typical * 1_000].some(isBeatInterval))
+		return "rr";
+	const waveform = waveformOfFile(file, rateHz);
+	if (waveform !== undefined && (!isSlow || waveform === "eda")) return waveform;
+	const type = guessSignalType({ name: name.replace(/pulse?(?![a-z])/i, " hr "), rateHz: null, unit });
+	if (type === undefined || isWaveform(type) || (unit === null && contradicts(type, values)))
+		return undefined;
+	return (type === "heartrate" ? isSlow : isSingle || unit !== null) ? type : undefined;
 }
 
 /** Gives each numeric signal of a recording its type: the user's, else the file's, else a guess from its name. */
@@ -73,36 +144,49 @@ export async function* withTypes(
 		if (chosen !== undefined && isNumeric) return { ...signal, type: chosen };
 		if (chosen !== undefined)
 			reading.note("option_unused", phrase`${file}: "${name}" is not numeric, so its type was not changed.`);
-		reading.hasLeads ||= isEcgLead(name);
+		noteChannel(name, reading);
 		if (!isNumeric || signal.type !== undefined) return signal;
 		const hz = rateHz ?? measuredRateHz(times);
 		const isUnlisted = !signal.attributeId && findAttributeType(name.replaceAll(" ", "_")) === undefined;
-		const isHeartRate =
-			isUnlisted && HEART_RATE_NAME.test(bare) && /^(?:bpm|.*min)?$/i.test(signal.unit ?? "");
-		const named =
-			guessSignalType({ ...signal, name: bare, rateHz: hz }, reading.hasLeads) ??
-			(isHeartRate ? "heartrate" : undefined);
+		// A column without a header is named after its file.
+		const isIndex = !reading.isSingle && values[1] === 1 && isCounter(values);
+		const isUntitled = (name !== baseName(file) || isIndex) && name.replace(/ \d+$/, "") === baseName(file);
+		const measured = { ...signal, rateHz: hz };
+		const named = isUntitled ? undefined : typeOfName(measured, bare, values, reading);
 		const isMisnamed = signal.unit === null && !signal.attributeId && contradicts(named ?? name, values);
 		if (isMisnamed)
 			reading.note("type_assumed", phrase`${file}: the values of "${name}" do not fit its name.`);
 		// People also call the raw signal of a heart rate sensor "heart rate".
 		const isRaw = isMisnamed && findAttributeType(named ?? name)?.type === "heartrate";
-		// A column without a header is named after its file.
-		const isUntitled =
-			(named === undefined || (name !== baseName(file) && isCounter(values))) &&
-			isUnlisted &&
-			name.replace(/ \d+$/, "") === baseName(file);
-		const isVague = isMisnamed ? isRaw : isUntitled || GENERIC_NAME.test(bare);
-		const type = isVague ? typeOfFile(file, values, hz) : isMisnamed ? undefined : named;
+		const isPlain = isUntitled || (isUnlisted && (isGeneric(bare) || name === baseName(file)));
+		const isSole = reading.isSingle && isUnlisted && !BEAT_NAME.test(name);
+		const isVague = isMisnamed ? isRaw : named === undefined && (isPlain || isSole);
+		// The name of the only signal can still contradict that of its file, as `quality` does in `ecg.csv`.
+		const source = isPlain || isRaw ? file : `${baseName(file)} ${bare}.csv`;
+		const type = isVague
+			? typeOfFile(source, measured, values, reading.isSingle)
+			: isMisnamed
+				? undefined
+				: named;
 		if (type === undefined && (isVague || isUnlisted) && (hz ?? 0) >= MIN_WAVEFORM_HZ) unknown.add(name);
-		if (type === undefined) return isMisnamed ? { ...signal, type: OTHER_NUMBER.type } : signal;
+		if (type === undefined)
+			return isMisnamed || (isUntitled && !isUnlisted) ? { ...signal, type: OTHER_NUMBER.type } : signal;
 		if (name.toLowerCase() !== type) guesses.add(`${name} (${type})`);
 		return { ...signal, type };
 	};
 	try {
 		for await (const block of blocks) {
 			if (block.times.length > 0 && !signals.has(block.signal)) signals.set(block.signal, typed(block));
-			yield { ...block, signal: signals.get(block.signal) ?? block.signal };
+			const signal = signals.get(block.signal) ?? block.signal;
+			const { fields, type } = findAttributeType(signal.type ?? signal.name) ?? OTHER_NUMBER;
+			const code =
+				type === "rr" ? undefined : fields[0]?.unknown?.find((each) => block.values.includes(each));
+			if (code !== undefined)
+				reading.note(
+					"type_assumed",
+					phrase`${file}: "${signal.name}" contains ${code}, which devices write if they have no value.`,
+				);
+			yield { ...block, signal };
 		}
 	} finally {
 		// A preview stops reading early, and needs the note too.

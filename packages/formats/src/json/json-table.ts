@@ -15,6 +15,12 @@ const MAX_COLUMNS = 4_096;
 /** An object with more properties is rejected before it is parsed, which would take seconds. */
 const MAX_PROPERTIES = 5 * MAX_COLUMNS;
 
+/** Minimum length of a list or an object whose entries are rows, and not the components of one sample. */
+const MIN_ROWS = 10;
+
+/** The position of a value: in a top-level list, among several top-level values, or alone in its file. */
+type Role = "element" | "line" | "document";
+
 /** Cells by column name. The columns of a list of lists are named by their index. */
 type Row = Map<string, unknown>;
 
@@ -22,7 +28,7 @@ type Row = Map<string, unknown>;
 type OnMetadata = (name: string, value: unknown) => void;
 
 /** Returns whether a text starts like a JSON object, or like a list of objects, lists or numbers. */
-export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[{[\]]|-?[\d.]+\s*[,\]]))/.test(text);
+export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[{[\]]|"?-?[\d.]+"?\s*[,\]]))/.test(text);
 
 /**
  * Converts JSON to a tab-separated table, so that times, units and participants are detected as in any table. Accepts a
@@ -35,9 +41,11 @@ export async function jsonTable(file: FileSource, reading: Reading): Promise<Fil
 	const facts: string[] = [];
 	const ignored = new Set<string>();
 	const onMetadata: OnMetadata = (name, value) => {
-		const line = `# ${name}: ${String(value).slice(0, 80).replace(/\s/g, " ")}`.replace(/[\r\n]/g, " ");
-		const isUsed = statedRate(line) !== undefined || statedStart(line) !== undefined;
-		if (isUsed && facts.length < 10) facts.push(`${line}\n`);
+		// The name of a nested property starts with those of its parents.
+		const line = [name, name.replace(/^.* (?=sampl|fs$|start)/i, "")]
+			.map((label) => `# ${label}: ${String(value).slice(0, 80)}`.replace(/\s/g, " "))
+			.find((each) => statedRate(each) ?? statedStart(each));
+		if (line !== undefined && facts.length < 10) facts.push(`${line}\n`);
 		else if (ignored.size < 20) ignored.add(name.slice(0, 40));
 	};
 	let count = 0;
@@ -65,10 +73,10 @@ const cellText = (value: unknown): string =>
 async function* rowsOf(file: FileSource, onMetadata: OnMetadata): AsyncGenerator<Row[]> {
 	let rows: Row[] = [];
 	for await (const values of jsonValues(file))
-		for (const { isElement, value } of values)
-			for (const row of isElement
+		for (const { role, value } of values)
+			for (const row of role === "element"
 				? elementRows(value, "", onMetadata)
-				: objectRows(value as JsonRecord, onMetadata)) {
+				: objectRows(value as JsonRecord, onMetadata, role)) {
 				if (rows.push(row) < CHUNK_ROWS) continue;
 				yield rows;
 				rows = [];
@@ -82,7 +90,7 @@ function* elementRows(element: unknown, prefix: string, onMetadata: OnMetadata):
 	else if (Array.isArray(element)) yield new Map(element.map((cell, index) => [`${prefix}${index}`, cell]));
 	else if (!isRecord(element)) yield new Map([[prefix.trim(), element]]);
 	else if (!("attribute_id" in element) && hasRecordList(element))
-		yield* objectRows(element, onMetadata, true);
+		yield* objectRows(element, onMetadata, "element");
 	else yield flatRow(element, prefix);
 }
 
@@ -95,8 +103,9 @@ const hasRecordList = (record: JsonRecord): boolean =>
 const isTimeName = (name: string): boolean => TIME_NAME.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, "_"));
 
 /** Returns the rows in an object: its lists of records, its lists as columns, or else the object itself. */
-function* objectRows(object: JsonRecord, onMetadata: OnMetadata, isPacket = false): Generator<Row> {
-	const entries = [...leavesOf(object, "")];
+function* objectRows(object: JsonRecord, onMetadata: OnMetadata, role: Role): Generator<Row> {
+	const list = listOf(object);
+	const entries = [...leavesOf(list === undefined ? object : { value: list }, "")];
 	const lists = entries.filter(([, value]) => isRecordList(value));
 	const columns = entries.filter(
 		(entry): entry is [string, unknown[]] =>
@@ -104,6 +113,7 @@ function* objectRows(object: JsonRecord, onMetadata: OnMetadata, isPacket = fals
 	);
 	const isRow =
 		lists.length === 0 &&
+		!(role === "document" && columns.some(([, cells]) => cells.length >= MIN_ROWS)) &&
 		entries.some(([name, value]) => isTimeName(name) && !Array.isArray(value) && !/start/i.test(name));
 	if (lists.length === 0 && (isRow || columns.length === 0)) {
 		yield flatRow(object, "");
@@ -113,7 +123,7 @@ function* objectRows(object: JsonRecord, onMetadata: OnMetadata, isPacket = fals
 	// The records of a packet share its timestamp, unless they have their own.
 	const isPoint = lists.every(([name, list]) => /value$/i.test(name) && (list as unknown[]).length === 1);
 	const stampName = isPoint ? /timestamp$|^start_?time/i : /timestamp$/i;
-	const stamp = entries.find(([name]) => isPacket && stampName.test(name) && !used.has(name));
+	const stamp = entries.find(([name]) => role === "element" && stampName.test(name) && !used.has(name));
 	for (const [name, value] of entries) if (!used.has(name) && name !== stamp?.[0]) onMetadata(name, value);
 	for (const [name, list] of lists)
 		for (const each of list as unknown[])
@@ -143,26 +153,51 @@ function flatRow(record: JsonRecord, prefix: string): Row {
 }
 
 function* leavesOf(record: JsonRecord, prefix: string): Generator<[string, unknown]> {
-	for (const [name, value] of Object.entries(record))
+	for (const [name, own] of Object.entries(record)) {
+		const value = (isRecord(own) && listOf(own)) || own;
 		if (isRecord(value)) yield* leavesOf(value, `${prefix}${name} `);
 		else yield [`${prefix}${name}`, value];
+	}
+}
+
+/** Returns the elements of a list that is written as an object, as by pandas and Firebase, or else undefined. */
+function listOf(record: JsonRecord): unknown[] | undefined {
+	const { columns, data, index } = record;
+	if (Array.isArray(columns) && Array.isArray(data) && data.every(Array.isArray))
+		return data.map((row, at) => ({
+			...(Array.isArray(index) && index[0] !== 0 && { index: index[at] }),
+			...Object.fromEntries(row.map((cell, column) => [String(columns[column]), cell])),
+		}));
+	const entries = Object.entries(record);
+	if (entries.length < MIN_ROWS || !entries.every(([key]) => /^[-\d]/.test(key))) return undefined;
+	if (/^\d[\d.]{9}|^\d+[-/:]\d/.test(entries[0]![0]))
+		return entries.map(([timestamp, value]) => ({ timestamp, ...(isRecord(value) ? value : { value }) }));
+	const isIndexed = entries.every(
+		([key, value], at) => key[0] === "-" || (key === `${at}` && !Array.isArray(value)),
+	);
+	return isIndexed ? Object.values(record) : undefined;
 }
 
 /** Streams the top-level objects of a file, and the elements of its top-level lists. Yields one array per chunk. */
-async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; isElement: boolean }[]> {
+async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; role: Role }[]> {
 	let [pending, depth, line, firstLine] = ["", 0, 1, 1];
 	let [isList, isString, isEscaped] = [false, false, false];
 	/** Number of properties of the object that is open at each depth. */
 	const properties = new Int32Array(MAX_DEPTH + 1);
 	const invalid = (at: number): Error =>
 		unreadable(file.name, phrase`invalid or incomplete JSON from line ${at}`, phrase`Export it again.`);
+	const values: { value: unknown; role: Role }[] = [];
+	let count = 0;
 	for await (const chunk of textOf(file)) {
-		const values: { value: unknown; isElement: boolean }[] = [];
 		let from = 0;
 		const cut = (to: number, next: number): void => {
 			const text = pending + chunk.slice(from, to);
 			try {
-				if (text.trim() !== "") values.push({ value: parseJson(text), isElement: isList });
+				const value = text.trim() === "" ? undefined : parseJson(text);
+				if (isList ? value !== undefined : isRecord(value)) {
+					values.push({ value, role: isList ? "element" : "line" });
+					count++;
+				}
 			} catch {
 				throw invalid(firstLine);
 			}
@@ -196,9 +231,11 @@ async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; i
 				phrase`a JSON value of more than ${MAX_VALUE} characters`,
 				phrase`Save it with one line per sample.`,
 			);
-		yield values.filter(({ isElement, value }) => isElement || isRecord(value));
+		// Only the end of the file shows whether the first value is the only one.
+		yield count > 1 ? values.splice(0) : [];
 	}
 	if (depth > 0 || pending.trim() !== "") throw invalid(firstLine);
+	yield values.map(({ role, value }) => ({ value, role: role === "line" ? "document" : role }));
 }
 
 /** Parses JSON. Python writes `NaN` and `Infinity` without quotes; they become null. */

@@ -1,4 +1,5 @@
 import {
+	findAttributeType,
 	isRecord,
 	type JsonRecord,
 	type JsonValue,
@@ -10,6 +11,7 @@ import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { PERSONAL_LABEL } from "../table/header-facts.ts";
+import { SIGNAL_TITLE } from "../table/long-table.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
@@ -29,11 +31,14 @@ export function isNdjson(lines: readonly string[]): boolean {
 	const row = parse(first);
 	if (row === undefined) return false;
 	if (Array.isArray(row.signals) && lines.length > 1) return true;
+	// Records that name their signal are a table in long format.
+	const isLong = Object.keys(row).some((name) => SIGNAL_TITLE.test(name));
+	if (isLong && typeof row.value === "number" && !("attribute_id" in row)) return false;
 	const time = timeOf(row[TIME_NAMES.find((name) => row[name] !== undefined) ?? ""]);
 	return (
 		time !== undefined &&
 		(time > 1e11 || typeof row.attribute_id === "string") &&
-		(lines.length > 1 || !Object.values(row).some(Array.isArray))
+		(lines.filter(Boolean).length > 1 || "attribute_id" in row || !Object.values(row).some(Array.isArray))
 	);
 }
 
@@ -58,7 +63,12 @@ export async function* readNdjson(file: FileSource, reading: Reading): AsyncGene
 							rateHz: null,
 							...(sensor !== "" && { device: { key: sensor, name: sensor } }),
 						};
-			const isNumber = origin === undefined ? typeof value === "number" : origin.kind === "number";
+			const isNumeric =
+				typeof value === "number" ||
+				(typeof value === "string" &&
+					/^-?\d+(?:\.\d+)?$/.test(value) &&
+					findAttributeType(name)?.shape === "scalar");
+			const isNumber = origin === undefined ? isNumeric : origin.kind === "number";
 			builder = new BlockBuilder(signal, isNumber ? "numbers" : "json");
 			builders.set(key, builder);
 		}
@@ -92,6 +102,11 @@ export async function* readNdjson(file: FileSource, reading: Reading): AsyncGene
 				typeof row.attribute_id === "string"
 					? [[row.attribute_id, row.payload]]
 					: Object.entries(row).filter(([name]) => name !== timeName && name !== "sensor_id");
+			// An object of an unknown type cannot be plotted, so its numbers are signals too.
+			if (row.attribute_id === undefined)
+				for (const [name, value] of [...values])
+					for (const [key, field] of isRecord(value) && !findAttributeType(name) ? Object.entries(value) : [])
+						if (typeof field === "number") values.push([`${name} ${key}`, field]);
 			for (const [name, value] of values) {
 				if (origins.length === 0 && PERSONAL_LABEL.test(name)) {
 					reading.noteSkipped(file.name, [name]);

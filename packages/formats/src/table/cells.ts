@@ -1,3 +1,6 @@
+/** The separators of cells, in order of preference. */
+export const SEPARATORS = ["\t", ";", "|", ",", " "] as const;
+
 /**
  * Splits a line into cells. Quoted cells may contain separators and doubled quotes. The caller must already have joined
  * lines that break inside quotes.

@@ -1,4 +1,5 @@
 import type { LocalClock } from "../local-clock.ts";
+import { fullYear } from "./date-spellings.ts";
 
 /** Parses a cell as a time in ms. Returns NaN if it is not a time. */
 export type ReadTime = (cell: string) => number;
@@ -7,25 +8,15 @@ export type ReadTime = (cell: string) => number;
 export const YEAR_FIRST =
 	/^(\d{4})(?=-\d\d-\d\d|[/.]\d\d?[/.]|-\d\d?-\d\d?\s|\d{4})[-/.]?(\d\d?)[-/.]?(\d\d?)(?:(?:[T_\s]*|-(?=\d\d:\d\d:|\d{6}))(\d{1,2}):?(\d\d)(?::?(\d\d)(?:[.,:](\d{1,9}))?)?)?(?:\s*([AP]M))?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$/i;
 
-/** `13.05.2024 10:00`, `5/13/24 10:00 PM`; the ninth group is AM or PM. */
+/** `13.05.2024 10:00`, `5/13/24 10:00 PM`; the ninth group is AM or PM, and the tenth is the zone. */
 export const YEAR_LAST =
-	/^(\d{1,2})([./-])(\d{1,2})\2(\d{4}|\d\d)(?:,?[T\s/_]+(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,:](\d{1,9}))?)?\s*([AP]M)?)?$/i;
-
-/** `13 May 2024 10:00`, `May 13, 2024 10:00 PM`: with an English month. */
-export const NAMED_MONTH =
-	/^(?:[a-z]{3,9},?\s+)?(?:\d{1,2}[ -][a-z]{3,9}\.?,?[ -]\d{4}|[a-z]{3,9}\.? \d{1,2},? \d{4})(?:,?\s+\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?\s*(?:[ap]m)?)?$/i;
+	/^(\d{1,2})([./-])(\d{1,2})\2(\d{4}|\d\d)(?:,?[T\s/_]+(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,:](\d{1,9}))?)?\s*([AP]M)? ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/i;
 
 /** `10:00`, `10:00:00.250`, `59:30.5`, `10:00 PM`. */
 export const CLOCK = /^(\d{1,3}):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?\s*([AP]M)?$/i;
 
-/** `10:00:00 13/5/2024`: a time of day, and then a date. */
-export const CLOCK_FIRST = /^(\d\d?:\d\d[\d:.]*(?: ?[AP]M)?),? +(\w+[-/. ]\w+[-/., ]+\d+)$/i;
-
 /** Captures the text before and after the seconds of a time. */
 const AROUND_SECONDS = /^([^:]*:\d\d:)[0-5]\d(?:[.,]\d{1,9})?(?![\d.,])(.*)$/;
-
-/** Two-digit years from this value up are in the 1900s. */
-const YEAR_PIVOT = 70;
 
 /** Returns a parser for {@link YEAR_FIRST}. */
 export function yearFirstReader(clock: LocalClock): ReadTime {
@@ -33,10 +24,14 @@ export function yearFirstReader(clock: LocalClock): ReadTime {
 		const parts = YEAR_FIRST.exec(cell);
 		if (parts === null) return Number.NaN;
 		const wall = dayMs(Number(parts[1]), Number(parts[2]), Number(parts[3])) + clockMs(parts.slice(4), 24);
-		if (parts[9] === undefined) return clock.toUtc(wall);
-		const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(parts[9]) ?? [];
-		return wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+		return toUtc(wall, parts[9], clock);
 	});
+}
+
+function toUtc(wall: number, zone: string | undefined, clock: LocalClock): number {
+	if (zone === undefined) return clock.toUtc(wall);
+	const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
+	return wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
 }
 
 /** Returns a parser for {@link YEAR_LAST}. `order` is the component that comes first. */
@@ -45,15 +40,9 @@ export function yearLastReader(clock: LocalClock, order: "day" | "month"): ReadT
 		const parts = YEAR_LAST.exec(cell);
 		if (parts === null) return Number.NaN;
 		const [day, month] = order === "day" ? [parts[1], parts[3]] : [parts[3], parts[1]];
-		const year = Number(parts[4]);
-		const century = year >= 100 ? 0 : year >= YEAR_PIVOT ? 1_900 : 2_000;
-		return clock.toUtc(dayMs(century + year, Number(month), Number(day)) + clockMs(parts.slice(5), 24));
+		const dateMs = dayMs(fullYear(Number(parts[4])), Number(month), Number(day));
+		return toUtc(dateMs + clockMs(parts.slice(5), 24), parts[10], clock);
 	});
-}
-
-/** Returns a parser for {@link NAMED_MONTH}. */
-export function namedMonthReader(clock: LocalClock): ReadTime {
-	return byMinute((cell) => (NAMED_MONTH.test(cell) ? clock.toUtc(Date.parse(`${cell} UTC`)) : Number.NaN));
 }
 
 /**

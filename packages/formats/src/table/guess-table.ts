@@ -1,17 +1,20 @@
-import { isEcgLead, isUnit, phrase, readNumberText } from "@sensocto/protocol";
+import { findAttributeType, phrase, readNumberText } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
-import type { Reading } from "../recording.ts";
+import { typicalInterval } from "../heart/beat-signals.ts";
+import type { Reading, ReadOptions } from "../recording.ts";
+import { noteChannel, waveformOfFile } from "../signal-types.ts";
 import { unreadable } from "../unreadable.ts";
 import { findBeatColumn, hasIntervalLists, listsBeats } from "./beat-rows.ts";
-import { cellsOf, endsInQuotes, filterIfMajority, isComment, textOfCell } from "./cells.ts";
+import { cellsOf, endsInQuotes, filterIfMajority, isComment, SEPARATORS } from "./cells.ts";
+import { alignTitles, isNumbering, isTimeTitle, titlesOf, withoutUnit } from "./column-titles.ts";
 import { isFact, PERSONAL_LABEL } from "./header-facts.ts";
 import { longOf } from "./long-table.ts";
-import { numberReader } from "./number-cells.ts";
+import { isCellUnit, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
 import { timingOf } from "./row-clock.ts";
-import type { KnownLayout, TableLayout, TablePreamble, TableSample, ValueColumn } from "./table-layout.ts";
+import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 import { isPreambleLine, readPreamble } from "./table-preamble.ts";
-import { TIME_NAME } from "./time-cells.ts";
+import { stepsOf, TIME_NAME } from "./time-cells.ts";
 import { findTimeColumn, findUntitledTime } from "./time-column.ts";
 
 /** Number of rows sampled to detect the layout. */
@@ -23,18 +26,10 @@ const MAX_COLUMNS = 16_384;
 /** Number of leading rows that may be metadata. */
 const MAX_FACT_ROWS = 100;
 
-const SEPARATORS = ["\t", ";", "|", ",", " "] as const;
-
 /** Label of a summary row below a table. */
 const SUMMARY =
 	/^\s*(?:(?:grand |sub)?totals?|sum|mean|median|average|avg|min|max|summe|gesamt|mittelwert|durchschnitt)\b/i;
 const TOTAL = /^\s*(?:(?:grand |sub)?totals?|sum|summe|gesamt|mean|average|mittelwert):?\s*$/i;
-
-/** Placeholder in a row of units for a column without a unit. */
-const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
-
-/** A column header followed by a unit: `Temp [°C]`, `Temp (°C)`. */
-const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
 
 /**
  * Detects a table's format and the meaning of its columns from its first lines.
@@ -52,7 +47,9 @@ export function guessTable(
 	const above = headEnd === -1 ? sample : sample.slice(0, headEnd);
 	const lines = sample.slice(above.length);
 	const separator =
-		known.separator ?? readPreamble(above).separator ?? separatorOf(joinQuotedRows(lines, "\t;|,").body);
+		known.separator ??
+		readPreamble(above).separator ??
+		separatorOf(joinQuotedRows(lines, "\t;|,").body, reading.options);
 	const { body, starts } = joinQuotedRows(lines, separator);
 	const split = (line: string): string[] => cellsOf(tidy(line, separator), separator);
 	const rows = body.map(split);
@@ -73,15 +70,19 @@ export function guessTable(
 	const hasSummaryLabel = (row: readonly string[]): boolean =>
 		row.some((cell, index) => valued[index] && SUMMARY.test(cell));
 	const data = filled.filter((row) => !hasSummaryLabel(row));
-	const head = { ...readPreamble(isDescribed ? [] : [...above, ...body.slice(0, first)]), ...known };
+	// A summary can have its labels in one row and their values in the next.
+	const summary =
+		facts.has(1) && !rows[0]!.some(isValue) ? rows[0]!.map((label, at) => `${label}: ${rows[1]![at]}`) : [];
+	const head = {
+		...readPreamble(isDescribed ? [] : [...above, ...body.slice(0, first), ...summary]),
+		...known,
+	};
 	const dataWidth = Math.max(0, ...data.map((row) => row.length));
 	const titleRows = (isDescribed ? [] : rows.slice(0, first))
 		.filter(
 			(row, index) => !facts.has(index) && !/^[-=+|\s,]*[-=]{3}[-=+|\s,]*$/.test(row.join().slice(0, 500)),
 		)
-		// The sign in a header such as "Sample #" is not a column.
-		.map((row) => (separator === " " ? row.filter((cell, at) => at === 0 || cell !== "#") : row))
-		.map((row) => resplit(row, dataWidth));
+		.map((row) => (isNumbering(row) ? [] : alignTitles(row, dataWidth, separator)));
 	// NumPy writes the header row as a comment.
 	const commented = split(above.at(-1)?.replace(/^[#%]\s*/, "") ?? "");
 	const isHeader =
@@ -97,6 +98,8 @@ export function guessTable(
 			phrase`Save it with one line per sample.`,
 		);
 	const { names, units } = titlesOf(titleRows, width, dataWidth, head);
+	if (first > 0 && isNumbering(rows[0]!))
+		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
 	const intervalLists = [...names.keys()].filter((index) => hasIntervalLists(names[index]!, column(index)));
@@ -109,7 +112,7 @@ export function guessTable(
 		reading,
 	);
 	const context: TableSample = { column, file, head, names, number, reading, rows: data, units };
-	reading.hasLeads ||= names.some(isEcgLead);
+	for (const name of names) noteChannel(name, reading);
 	const findTime = () => findTimeColumn(context) ?? findBeatColumn(context) ?? findUntitledTime(context);
 	const time = isDescribed ? null : findTime();
 	const isOwn = head.origins.length > 0;
@@ -147,9 +150,15 @@ export function guessTable(
 	);
 	const isBeats = !!time && !!stamps && long === null && !isOwn && listsBeats(context, time, stamps, columns);
 	if (isBeats) reading.note("layout_assumed", phrase`${file}: each row was assumed to be a heartbeat.`);
+	reading.isSingle =
+		long === null &&
+		columns.filter((each) => each.kind === "number" && column(each.index).length > data.length / 2).length ===
+			1;
+	if (!isOwn && !isDescribed) checkLayout(context, long ? [] : columns, time !== null);
 	const isSampled = long === null && !isBeats && columns.some(({ kind }) => kind === "number");
 	return {
 		...timingOf(context, time, stamps ?? new Float64Array(0), isSampled),
+		isElapsed: time?.isRelative === true && !time.isClock,
 		separator,
 		number,
 		headLines: above.length + starts[first]!,
@@ -158,6 +167,7 @@ export function guessTable(
 		device: head.device === null ? null : { key: head.device, name: head.device },
 		person,
 		intervalLists,
+		packet: isOwn || !stamps ? [] : packetColumns(context, columns, stamps),
 		listsBeats: isBeats,
 		isSummary: (row) => hasSummaryLabel(row) || (time === null && long === null && TOTAL.test(row[0]!)),
 		long: long && { ...long, sensor: long.sensor ?? person },
@@ -165,11 +175,37 @@ export function guessTable(
 	};
 }
 
-/** Splits a header that has another separator than the rows below it. */
-function resplit(row: string[], width: number): string[] {
-	const splits =
-		row.length === 1 && width > 1 ? SEPARATORS.slice(0, -1).map((each) => cellsOf(row[0]!, each)) : [];
-	return splits.find(({ length }) => length === width) ?? row;
+/** Finds numbered columns that cannot be the channels of an ECG or a pulse wave, because the rows are too far apart. */
+function packetColumns({ file, names }: TableSample, columns: ValueColumn[], stamps: Float64Array): number[] {
+	const numbered = columns.filter(
+		({ index, kind }) =>
+			kind === "number" && /^(?:(?:s|sample|val|value|ecg|ppg)[-_ ]?\d+)?$/i.test(names[index]!),
+	);
+	const isSlow = typicalInterval(stepsOf([...stamps])) > 50 && new Set(stamps).size > 0.9 * stamps.length;
+	const isPacket = numbered.length >= 16 && isSlow && /ecg|ppg/.test(waveformOfFile(file) ?? "");
+	return isPacket ? numbered.map(({ index }) => index) : [];
+}
+
+/** Rejects or reports the signs of a layout that was not understood. */
+function checkLayout(sample: TableSample, columns: readonly ValueColumn[], hasTime: boolean): void {
+	const { column, file, names, reading, rows } = sample;
+	if (!hasTime && !names[1] && names.length >= Math.max(20, 4 * rows.length))
+		throw unreadable(file, phrase`one row per signal`, phrase`Save it with one line per sample.`);
+	if (names.join() === "," && !hasTime && rows.every((row) => /^-?\d+,\d+$/.test(row.join())))
+		reading.note("decimal_assumed", phrase`${file} was read as two columns of integers.`);
+	const hasNumber = (cell: string): boolean => /^[^[{]{0,40}(?<![\w:/.-])-?\d[\d.]*(?![\d:/.-])/.test(cell);
+	const texts = columns.filter(
+		({ index, kind }) => kind === "text" && filterIfMajority(column(index), hasNumber),
+	);
+	const list = texts
+		.slice(0, 20)
+		.map(({ name }) => name)
+		.join(", ");
+	if (list)
+		reading.note(
+			"layout_assumed",
+			phrase`${file}: the numbers in these columns were stored as text: ${list}.`,
+		);
 }
 
 /** Joins rows that contain quoted line breaks. Returns the rows and the line on which each starts. */
@@ -195,16 +231,21 @@ export function tidy(line: string, separator: string): string {
 }
 
 /** Returns the separator that splits the most lines into the same number of cells. */
-function separatorOf(lines: readonly string[]): string {
+function separatorOf(lines: readonly string[], { decimal }: ReadOptions): string {
 	const sampled = lines
 		.filter((line, index) => line.trim() !== "" && !(index < MAX_FACT_ROWS && isFact(line)))
 		.slice(0, SAMPLE_ROWS);
+	const pairs = filterIfMajority(sampled.slice(1), (line) => /^\s*-?\d+,\d+(?:e[-+]?\d+)?\s*$/i.test(line));
+	// No integer is written as -0 or with a leading zero, so such rows are one column with decimal commas.
+	const hasFractions = pairs?.some((line) => /-0,|,0\d/.test(line)) || /^\p{L}[^,;\t ]*$/u.test(sampled[0]!);
+	if (pairs && !/\p{L}.*,/u.test(sampled[0]!) && (decimal ? decimal === "comma" : hasFractions)) return ";";
 	let best = { score: 0.5, separator: "," };
 	for (const separator of SEPARATORS) {
 		// Dates and times contain spaces, so any other separator that fits takes precedence.
 		if (separator === " " && best.score > 0.8 && best.separator !== ",") break;
 		const counts = sampled.map((line) => cellsOf(tidy(line, separator), separator).length);
-		const commonest = mode(counts);
+		const last = counts.slice(-10);
+		const commonest = mode(counts) > 1 ? mode(counts) : mode(last);
 		if (commonest < 2) continue;
 		// If the rows contain a comma but the header does not, it is a decimal comma.
 		const isDecimal =
@@ -215,6 +256,8 @@ function separatorOf(lines: readonly string[]): string {
 		const score = Math.max(
 			share((count) => count === commonest),
 			separator === " " ? 0 : 0.9 * share((count) => count > 1),
+			// A short table can have more lines of metadata than rows.
+			last.length === 10 && last.every((count) => count === commonest) && separator !== " " ? 0.7 : 0,
 		);
 		if (score > best.score + 0.05 && !isDecimal && !words) best = { score, separator };
 	}
@@ -270,6 +313,7 @@ function firstDataRow(rows: readonly (readonly string[])[], facts: ReadonlySet<n
 	// Column headers can be numbers, such as channels or wavelengths.
 	const isHeader = (row: readonly string[], index: number): boolean =>
 		!row.some(isValue) ||
+		(index === 0 && isNumbering(row) && (row[0] === "" || !/^[01]$|^0\.0/.test(rows[1]?.[0] ?? "0"))) ||
 		(!isValue(row[0]!) &&
 			row.some((cell, at) => TIME_NAME.test(cell) && isValue(rows[index + 1]?.[at] ?? "")));
 	const typical = rows.findIndex((row, index) => {
@@ -295,63 +339,6 @@ function firstDataRow(rows: readonly (readonly string[])[], facts: ReadonlySet<n
 	);
 }
 
-/** Returns the column names and units from the header row and the optional row of units below it. */
-function titlesOf(
-	above: readonly (readonly string[])[],
-	width: number,
-	dataWidth: number,
-	head: TablePreamble & KnownLayout,
-): { names: string[]; units: (string | null)[] } {
-	const rows = above.filter(
-		(row, index) =>
-			row.filter((cell) => cell.trim() !== "").length >= Math.max(1, (dataWidth - 1) / 2) ||
-			(row.length === above[index - 1]?.length && unitShare(row) === 1),
-	);
-	let titles = rows.at(-1) ?? [];
-	let units: readonly (string | null)[] = head.units ?? [];
-	const before = rows.at(-2);
-	// Campbell loggers give the time the unit "TS", and write a row of statistics below the units.
-	const unitsAt = rows.findIndex((row) => row[0] === "TS");
-	if (rows[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [rows[unitsAt - 1]!, rows[unitsAt]!];
-	else if (
-		before !== undefined &&
-		before.length === titles.length &&
-		unitShare(titles) > unitShare(before) &&
-		// The last row is a header, not a row of units, if only it names a time column: `hr` can be heart rate or hours.
-		(before.some(isTimeTitle) || !titles.some(isTimeTitle))
-	) {
-		units = titles;
-		titles = before;
-	}
-	const named = titles.length === 0 && head.names !== null ? head.names : titles;
-	const seen = new Map<string, number>();
-	const result = { names: [] as string[], units: [] as (string | null)[] };
-	for (let index = 0; index < width; index++) {
-		const title = textOfCell((named[index] ?? "").trim());
-		const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
-		const unit = head.units?.[index]
-			? undefined
-			: (square ?? (round !== undefined && isUnit(round) ? round : undefined));
-		const name = unit === undefined ? title : plain!;
-		const times = (seen.get(name) ?? 0) + 1;
-		seen.set(name, times);
-		result.names.push(name !== "" && times > 1 ? `${name} ${times}` : name);
-		const below = unbracketed(units[index] ?? "");
-		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) ? null : below));
-	}
-	return result;
-}
-
-const unitShare = (row: readonly string[]): number =>
-	row.filter(isUnitCell).length / row.filter((cell) => cell.trim() !== "").length;
-
-const isTimeTitle = (cell: string): boolean => TIME_NAME.test(cell) && !isUnitCell(cell);
-
-const unbracketed = (cell: string): string => cell.trim().replace(/^[[(](.*)[\])]$/, "$1");
-
-const isUnitCell = (cell: string): boolean =>
-	isUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
-
 /** Returns whether a column duplicates the time column. Tables often give the time both as text and as a number. */
 function isDuplicateTime({ column, names }: TableSample, index: number, hasTime: boolean): boolean {
 	if (!hasTime) return false;
@@ -371,6 +358,9 @@ function valueColumn(
 	const cells = column(index);
 	const title = names[index]!;
 	if (cells.length === 0 && title === "") return [];
+	// Without a header, a constant word can name the number after it.
+	const [word = "", other] = new Set(title === "" ? column(index - 1) : []);
+	const label = other === undefined && findAttributeType(word.trim()) && word.trim();
 	const origin = head.origins.find((each) => withoutUnit(each.column) === title);
 	const numbers = filterIfMajority(cells, (cell) => number(cell) !== undefined);
 	const inCells = new Set(numbers?.map(unitIn));
@@ -378,7 +368,7 @@ function valueColumn(
 	return [
 		{
 			index,
-			name: title || stem(file, index, names.filter(Boolean).length + 1),
+			name: title || label || stem(file, index, names.filter(Boolean).length + 1),
 			unit: origin === undefined ? (units[index] ?? shared ?? head.unit) : origin.unit,
 			kind: origin?.kind ?? (cells.length === 0 ? "unknown" : numbers ? "number" : "text"),
 			...(origin !== undefined && { origin }),
@@ -386,10 +376,8 @@ function valueColumn(
 	];
 }
 
-const withoutUnit = (title: string): string => WITH_UNIT.exec(title)?.[1] ?? title;
-
 function unitIn(cell: string): string | undefined {
-	const read = readNumberText(cell);
+	const read = readNumberText(cell, isCellUnit);
 	return typeof read === "object" ? read.unit : undefined;
 }
 

@@ -1,17 +1,17 @@
-import { convertUnit } from "@sensocto/protocol";
+import { convertUnit, isUnit } from "@sensocto/protocol";
 
 /** Labels of personal data, which is never stored. */
 export const PERSONAL_LABEL =
 	/^(?:(?:first|last|full|given|family|patient|participant|subject)[-_ ]?name|surname|date[-_ ]?of[-_ ]?birth|birth[-_ ]?(?:date|day)|dob|(?:vor|nach)name|geburts(?:datum|tag))$/i;
 
 const RATE_LABEL =
-	/^(?:(?:sampl(?:ing|e)|abtast|mess)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
+	/^(?:(?:sampl(?:ing|e)|abtast|mess|update|data)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
 const INTERVAL_LABEL = /^(?:sampl(?:ing|e)[-_ ]?(?:interval|period)|interval|abtastintervall)(?![a-z])/i;
 const START_LABEL =
-	/^(?:(?:recording[-_ ]?)?start(?:ed)?(?:[-_ ]?(?:time|date|zeit|at))?|record(?:ed|ing)(?:[-_ ]?(?:date|on|at))?|date|datum|beginn)$/i;
+	/^(?:(?:recording[-_ ]?)?start(?:ed)?(?:[-_ ]?(?:time(?:stamp)?|date|zeit|at))?|record(?:ed|ing)(?:[-_ ]?(?:date|on|at))?|date(?:[-_ ]?time)?|measurement[-_ ]?date|timestamp|datum|beginn)$/i;
 
 /** A label and its value, with an optional comment sign: `# Rate: 250`, `samplingrate,256.0`, `"Name";"Ann";;`. */
-const FACT = /^[#%\s"]*(\p{L}[^:=,;\t"]{0,60})"?[:=,;\t][:=,;\t "]*([^\t;"]{1,80})[,;\t" ]*$/u;
+const FACT = /^[#%/;\s"]*(\p{L}[^:=,;\t"]{0,60})"?[:=,;\t][:=,;\t "]*([^\t;"]{1,80})[,;\t" ]*$/u;
 
 const QUANTITY = /^(\d+(?:[.,]\d+)*(?:e[-+]?\d+)?)\s*([\p{L}/]*)/iu;
 
@@ -36,10 +36,22 @@ export function statedRate(line: string): number | undefined {
 	return rate > 0 && Number.isFinite(rate) ? rate : undefined;
 }
 
+/** Returns the unit of voltage that a line states for all values. */
+export function statedUnit(line: string): string | undefined {
+	const { label = "", value = "" } = factOf(line) ?? {};
+	return /^(?:(?:sensor|data|signal|y)[-_ ])*units?(?:_label)?$/i.test(label) &&
+		/^.?V/i.test(value) &&
+		isUnit(value)
+		? value
+		: undefined;
+}
+
 /** Returns the date and time that a line states as the start. */
 export function statedStart(line: string): string | undefined {
 	const fact = factOf(line);
-	return fact !== undefined && START_LABEL.test(fact.label) && /\d{4}.*\d:\d|^1\d{9}/.test(fact.value)
+	return fact !== undefined &&
+		START_LABEL.test(fact.label) &&
+		/\d{4}.*\d:\d|^1\d{9}|^\d+([-/.])\d+\1\d+$/.test(fact.value)
 		? fact.value.replace(/(?:offset|UTC|GMT):? ?(?=[+-]\d\d)/i, "")
 		: undefined;
 }

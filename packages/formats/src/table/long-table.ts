@@ -3,9 +3,9 @@ import { ID_TITLE, PERSON_TITLE } from "./person-column.ts";
 import type { TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 
 /** Headers of the column that names a row's signal, in long-format tables (one row per value). */
-const SIGNAL_TITLE =
-	/^(?:attribute(?:_id)?|entity_id|signal|channel|variable|parameter|metric|measurement|quantity|(?:(?:vital|signal|channel|variable|parameter|metric|measurement)[-_ ]?)?(?:name|type)|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
-const VALUE_TITLE = /^(?:val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
+export const SIGNAL_TITLE =
+	/^(?:attribute(?:_id)?|entity_id|_field|topic|signal|channel|variable|parameter|metric|measurement|quantity|(?:(?:vital|signal|channel|variable|parameter|metric|measurement)[-_ ]?)?(?:name|type)|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
+const VALUE_TITLE = /^(?:_?val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
 
 /** Finds the columns of a long-format table, by their headers or else by their cells. Returns null for other tables. */
 export function longOf(sample: TableSample, columns: readonly ValueColumn[]): TableLayout["long"] {

@@ -182,7 +182,7 @@ it("reports records that are nested in a cell", async () => {
 
 it("takes a unit from the end of a name", async () => {
 	const { signals } = await read(["time_s,ecg_uv,gsr_uS,delay_us,acc_g", "0,1,2,3,4", "1,1,2,3,4"]);
-	expect(signals.map(({ signal }) => signal.unit)).toEqual(["µV", "µS", null, null]);
+	expect(signals.map(({ signal }) => signal.unit)).toEqual(["µV", "µS", null, "g"]);
 });
 
 it("types a column without a header by the name of its file", async () => {
@@ -232,7 +232,8 @@ it("reads an ascending first column without a header as times", async () => {
 	expect((await read(lines(0.125))).signals[0]!.times[1]).toBe(125);
 	expect((await read(lines(2_000), "t.csv", { timeUnit: "us" })).signals[0]!.times[1]).toBe(2);
 	expect((await read(lines(0.125), "t.csv", { rateHz: 10 })).signals).toHaveLength(2);
-	await expect(read(lines(2_000))).rejects.toThrow(/time unit.*sampling rate/);
+	expect((await read(lines(2_000))).messages).toContain('"ms" was assumed');
+	expect((await read(lines(2_000), "ecg.csv")).messages).toContain('"us" was assumed');
 	await expect(read(lines(1))).rejects.toMatchObject({ details: { needs: "rate" } });
 });
 

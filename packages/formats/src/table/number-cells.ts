@@ -1,4 +1,4 @@
-import { phrase, readNumberText } from "@sensocto/protocol";
+import { isUnit, phrase, readNumberText } from "@sensocto/protocol";
 import type { Reading, ReadOptions } from "../recording.ts";
 import { needsOption } from "../unreadable.ts";
 
@@ -26,6 +26,10 @@ const SIGNS = {
  * same result as parsing with `Number`.
  */
 const POWERS_OF_TEN = Float64Array.from({ length: 16 }, (_, power) => Number(`1e${power}`));
+
+/** Returns whether a text may follow the number in a cell. */
+export const isCellUnit = (text: string): boolean =>
+	isUnit(text) || /^(?:pp[mb]|lu?x|dBm?|% ?RH|mA)$/i.test(text);
 
 /**
  * Returns the number parser for a table. The decimal separator is the chosen one, else the one in the first cells, else
@@ -99,7 +103,7 @@ function anyNumber(cell: string, decimal: Decimal): number | undefined {
 	// `Number` converts an empty cell to 0.
 	if (Number.isFinite(value) && (value !== 0 || /\d/.test(text))) return value;
 	// NFKC converts the full-width digits that some keyboards produce.
-	const read = readNumberText(text.normalize("NFKC").replace(SPACED_GROUPS, ""));
+	const read = readNumberText(text.normalize("NFKC").replace(SPACED_GROUPS, ""), isCellUnit);
 	if (typeof read === "object") return read.value;
 	return read === "missing" ? Number.NaN : undefined;
 }

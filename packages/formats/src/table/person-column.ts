@@ -13,6 +13,9 @@ export const ID_TITLE =
 const NUMBER_TITLE =
 	/^(?:i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
 
+/** Headers of a column that can name the source of each row, such as an accelerometer or a gyroscope. */
+const STREAM_TITLE = /^(?:(?:sensor|data)[-_ ]?type|type|source|stream|location|room)$/i;
+
 /**
  * Finds the column that separates the rows of several participants or devices.
  *
@@ -27,7 +30,13 @@ export function findPersonColumn(
 	if (named !== -1) return named;
 	const isOverlapping = times !== null && new Set(times).size <= 0.75 * rows.length;
 	const found = columns.find(({ index, kind, name }) => {
-		const isId = ID_TITLE.test(name) || NUMBER_TITLE.test(name);
+		// Streams alternate, whereas the label of a condition stays the same for many rows.
+		const isUntitled = names[index] === "" && kind === "text" && (rows[0]![index] ?? "").trim().length > 1;
+		const changes =
+			isUntitled || STREAM_TITLE.test(name)
+				? rows.filter((row, at) => row[index] !== rows[at - 1]?.[index])
+				: [];
+		const isId = ID_TITLE.test(name) || NUMBER_TITLE.test(name) || changes.length > 0.75 * rows.length;
 		if (!(isId || (kind === "text" && isOverlapping))) return false;
 		const ids = rows.map((row) => row[index]?.trim() ?? "");
 		const count = new Set(ids).size;

@@ -15,7 +15,7 @@ const EXPECTED = [
 async function read(content: string | Uint8Array, options = {}, pieceSize = 7) {
 	const { notes, signals } = await readAll([fileOf("table.csv", content, pieceSize)], options);
 	return {
-		notes,
+		notes: notes.filter((reason) => reason !== "type_assumed"),
 		signals: signals.map(({ signal, times, values }) => ({
 			name: signal.name,
 			unit: signal.unit,

@@ -8,6 +8,7 @@ import { unreadable } from "../unreadable.ts";
 import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, isComment, textOfCell } from "./cells.ts";
 import { guessTable, tidy } from "./guess-table.ts";
+import { withRestarts } from "./row-clock.ts";
 import type { KnownLayout, RowClock, TableLayout } from "./table-layout.ts";
 import { isPreambleLine } from "./table-preamble.ts";
 import { originalSignal, type RowConsumer, signalsOf, valueOfCell } from "./table-signals.ts";
@@ -17,9 +18,6 @@ const SAMPLE_LINES = 1_000;
 
 /** Maximum number of lines in one quoted cell. */
 const MAX_CELL_LINES = 10_000;
-
-/** Number of ascending rows after which a return to the first time suggests another recording. */
-const MIN_RECORDING_ROWS = 20;
 
 /** Maximum number of signals per table. */
 const MAX_SIGNALS = 4_096;
@@ -162,26 +160,9 @@ class TableRun {
 		}
 	}
 
-	/** Creates a clock that reports when the times start again, because recordings would then be mixed unnoticed. */
 	#newClock(): RowClock {
-		const clock = this.#layout.newClock();
-		if (this.#layout.long !== null) return clock;
-		let [first, last, rows] = [Number.NaN, Number.NaN, 0];
-		return (cells) => {
-			const time = clock(cells);
-			if (Number.isNaN(time)) return time;
-			if (!(time >= last)) {
-				if (rows < MIN_RECORDING_ROWS) [first, rows] = [time, 0];
-				else if (Math.abs(time - first) < (last - first) / 10)
-					this.#reading.note(
-						"layout_assumed",
-						phrase`${this.#file}: the times start again, so several recordings may have been merged. To separate them, name the column that identifies them "participant".`,
-					);
-			}
-			last = time;
-			rows++;
-			return time;
-		};
+		const { isElapsed, long, newClock } = this.#layout;
+		return long === null ? withRestarts(newClock(), isElapsed, this.#file, this.#reading) : newClock();
 	}
 
 	#collect(builder: BlockBuilder): void {

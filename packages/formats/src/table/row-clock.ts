@@ -1,8 +1,10 @@
 import { phrase } from "@sensocto/protocol";
 import { BEAT_NAME, typicalBeat, typicalInterval } from "../heart/beat-signals.ts";
 import { measuredRateHz } from "../measured-rate.ts";
+import type { Reading } from "../recording.ts";
 import { needsOption, unreadable } from "../unreadable.ts";
-import type { TableSample, TableTiming } from "./table-layout.ts";
+import { clockReader } from "./date-cells.ts";
+import type { RowClock, TableSample, TableTiming } from "./table-layout.ts";
 import { dateOf, type TimeColumn } from "./time-column.ts";
 
 /** A timestamp within this many ms of its evenly spaced position counts as jitter. A longer delay is a gap. */
@@ -10,6 +12,12 @@ const JITTER_MS = 500;
 
 /** A note is added if the timestamps drift from the evenly spaced times by more than this many ms. */
 const DRIFT_MS = 1_500;
+
+/** Number of ascending rows after which a return to the first time suggests another recording. */
+const MIN_RECORDING_ROWS = 20;
+
+/** Pause that is inserted where a clock restarts, in ms. No beat interval can span it. */
+const RESTART_PAUSE_MS = 10_000;
 
 /**
  * Decides where the time of each row comes from. In order of precedence: the rate in the options, the rate in the header
@@ -40,7 +48,7 @@ export function timingOf(
 			},
 		};
 	}
-	const start = time.isRelative ? startMs() : 0;
+	const start = time.isRelative ? startMs() - (time.isClock ? countedTwice(sample, stamps[0]!) : 0) : 0;
 	const steps = stamps.slice(1).map((stamp, index) => stamp - stamps[index]!);
 	if (
 		time.isCounter &&
@@ -75,6 +83,38 @@ export function timingOf(
 	return {
 		rateHz,
 		newClock: () => gridClock(stamped, (spanMs < 0 ? -1_000 : 1_000) / rateHz, pauseMs, sample),
+	};
+}
+
+/** Returns the time of day of the stated start in ms if the rows have times of day, and 0 if they have elapsed times. */
+function countedTwice({ head, reading }: TableSample, firstMs: number): number {
+	const startMs = clockReader(false)(/\d\d?:\d\d[\d:.]*(?: ?[AP]M)?/i.exec(head.start ?? "")?.[0] ?? "");
+	return reading.options.startMs === undefined && Math.abs(firstMs - startMs) < firstMs ? startMs : 0;
+}
+
+/** Reports when the times start again. Elapsed times then continue, so that the recordings do not overwrite each other. */
+export function withRestarts(clock: RowClock, isElapsed: boolean, file: string, reading: Reading): RowClock {
+	let [first, last, rows, shiftMs] = [Number.NaN, Number.NaN, 0, 0];
+	let previous: readonly string[] = [];
+	return (cells) => {
+		const time = clock(cells);
+		if (Number.isNaN(time)) return time;
+		if (!(time >= last) && rows < MIN_RECORDING_ROWS) [first, rows] = [time, 0];
+		else if (time < last && time - first < (last - first) / 10) {
+			// Rows with other columns are further signals of the same recording.
+			const isRestart = isElapsed && cells.every((cell, at) => !cell === !previous[at]);
+			if (isRestart) [shiftMs, first] = [shiftMs + last - time + RESTART_PAUSE_MS, time];
+			reading.note(
+				"layout_assumed",
+				isRestart
+					? phrase`${file}: the times start again. Each further part was placed 10 s after the previous one. To separate the parts, name the column that identifies them "participant".`
+					: phrase`${file}: the times start again, so several recordings may have been merged. To separate them, name the column that identifies them "participant".`,
+			);
+		}
+		last = time;
+		previous = cells;
+		rows++;
+		return time + shiftMs;
 	};
 }
 

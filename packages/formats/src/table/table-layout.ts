@@ -87,6 +87,8 @@ export interface TableLayout extends TableTiming {
 	readonly number: (cell: string) => number | undefined;
 	/** Number of lines before the first data row. */
 	readonly headLines: number;
+	/** Whether the times are numbers that count from the start of a recording. */
+	readonly isElapsed: boolean;
 	/** Number of columns. */
 	readonly width: number;
 	readonly columns: readonly ValueColumn[];
@@ -95,6 +97,8 @@ export interface TableLayout extends TableTiming {
 	readonly person: number | null;
 	/** Indices of the columns whose cells can list several beat intervals. */
 	readonly intervalLists: readonly number[];
+	/** Indices of the columns that together contain a packet of consecutive samples. */
+	readonly packet: readonly number[];
 	/** Whether each row is a heartbeat whose interval must be computed. */
 	readonly listsBeats: boolean;
 	/** Returns whether a row contains totals or other statistics of the rows above it. */

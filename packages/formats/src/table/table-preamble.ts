@@ -1,6 +1,6 @@
 import { isRecord } from "@sensocto/protocol";
 import { isComment } from "./cells.ts";
-import { statedRate, statedStart } from "./header-facts.ts";
+import { statedRate, statedStart, statedUnit } from "./header-facts.ts";
 import type { ColumnOrigin, TablePreamble } from "./table-layout.ts";
 
 /** Returns whether a line is part of the preamble: a comment or a `sep=` directive. */
@@ -13,16 +13,26 @@ export function readPreamble(lines: readonly string[]): TablePreamble {
 	const opensignals = openSignalsOf(lines);
 	const fact = (name: RegExp): string | undefined => name.exec(text)?.[1]?.trim();
 	const labels = fact(/^[#%]\s*(?:labels?|columns?|channels?)\s*:=\s*(.+)$/im);
+	const starts = lines.flatMap((line) => statedStart(line) ?? []);
 	return {
 		separator: /^\s*"?sep=(.)/im.exec(text)?.[1] ?? null,
 		rateHz: opensignals?.rateHz ?? lines.map(statedRate).find(Boolean) ?? null,
-		start: opensignals?.start ?? lines.map(statedStart).find(Boolean) ?? null,
+		start: opensignals?.start ?? starts.find((start) => start.length > 10) ?? dateWithTime(starts[0], text),
 		offsetMs: 0,
 		names: opensignals?.names ?? labels?.split(/[,\t]/).map((name) => name.trim()) ?? null,
-		unit: /^#\s*resolution/im.test(text) || opensignals !== null ? "counts" : null,
+		unit:
+			/^#\s*resolution/im.test(text) || opensignals !== null
+				? "counts"
+				: (lines.map(statedUnit).find(Boolean) ?? null),
 		device: opensignals?.device ?? null,
 		origins: lines.flatMap(originOf),
 	};
+}
+
+/** Adds the start time that is stated in a line of its own to a date. */
+function dateWithTime(date: string | undefined, text: string): string | null {
+	const time = /^[#% ]*(?:start ?)?time[:=,;\t ]+(\d\d?:[\d:.]{2,15}(?: ?[AP]M)?)/im.exec(text)?.[1];
+	return /\D/.test(date ?? "") && time ? `${date} ${time}` : (date ?? null);
 }
 
 /** Returns whether a value is Sensocto column metadata. Other applications use the same keys for other purposes. */
@@ -60,7 +70,7 @@ function openSignalsOf(lines: readonly string[]): OpenSignals | null {
 		const devices = Object.entries(JSON.parse(json) as Record<string, Record<string, unknown>>);
 		const [[address, facts] = ["", {}]] = devices;
 		const names = devices.flatMap(([, { column, label = [], sensor = [] }]) =>
-			(column as string[]).map((name) =>
+			((column ?? ["nSeq", ...(label as string[])]) as string[]).map((name) =>
 				String((sensor as string[])[(label as string[]).indexOf(name)] ?? name),
 			),
 		);

@@ -21,11 +21,19 @@ const POSITION_COLUMNS: readonly (readonly [field: string, title: RegExp])[] = [
 ];
 
 /** Maps columns to signals: one signal per column, except for columns that are fields of the same signal. */
-export function signalsOf({ columns, device, listsBeats, number, rateHz }: TableLayout): RowConsumer[] {
+export function signalsOf({
+	columns,
+	device,
+	listsBeats,
+	number,
+	packet,
+	rateHz,
+}: TableLayout): RowConsumer[] {
 	const groups = new Map<string, { column: ValueColumn; field: string }[]>();
 	const single: ValueColumn[] = [];
 	const position = positionColumns(columns);
-	for (const column of columns) {
+	const packed = new Set(packet);
+	for (const column of columns.filter(({ index }) => !packed.has(index))) {
 		const { origin } = column;
 		const field = origin === undefined ? position.get(column) : origin.field;
 		if (field === undefined) single.push(column);
@@ -36,6 +44,7 @@ export function signalsOf({ columns, device, listsBeats, number, rateHz }: Table
 	}
 	return [
 		...(listsBeats ? [intervalTaker(device)] : []),
+		...(packet.length > 0 ? [packetTaker(packet, device, number)] : []),
 		...single.map((column) => singleTaker(column, signalOf(column, device, rateHz), number)),
 		...[...groups.values()].map((parts) => {
 			const { origin } = parts[0]!.column;
@@ -91,6 +100,20 @@ function intervalTaker(device: Device | null): RowConsumer {
 	const addBeat = intervalWriter(builder);
 	const isBeat = (cells: readonly string[]): boolean => !cells.some((cell) => /^[+~|x!"[\]]$/.test(cell));
 	return { builder, take: (time, cells) => void (isBeat(cells) && addBeat(time)) };
+}
+
+/** Joins the samples of a row to a list, which is later expanded like any other packet. */
+function packetTaker(indices: readonly number[], device: Device | null, number: ReadNumber): RowConsumer {
+	const builder = new BlockBuilder(
+		{ name: "samples", unit: null, rateHz: null, ...(device && { device }) },
+		"json",
+	);
+	const take: RowConsumer["take"] = (time, cells) => {
+		const values = indices.map((index) => number(cells[index] ?? ""));
+		builder.pushJson(time, JSON.stringify(values));
+		return cells[indices[values.indexOf(undefined)] ?? -1];
+	};
+	return { builder, take };
 }
 
 /** Restores a signal from the metadata in a file written by Sensocto. */

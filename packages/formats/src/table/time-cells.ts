@@ -3,16 +3,14 @@ import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { filterIfMajority } from "./cells.ts";
 import {
 	CLOCK,
-	CLOCK_FIRST,
 	clockReader,
-	NAMED_MONTH,
-	namedMonthReader,
 	type ReadTime,
 	YEAR_FIRST,
 	YEAR_LAST,
 	yearFirstReader,
 	yearLastReader,
 } from "./date-cells.ts";
+import { standardTime } from "./date-spellings.ts";
 
 /** The parser and properties of a time column. */
 export interface TimeCells {
@@ -37,6 +35,8 @@ export interface TimeContext {
 	readonly name: string;
 	readonly unit: string | null;
 	readonly options: ReadOptions;
+	/** Whether the table has a waveform such as an ECG, or only slow values such as a temperature. */
+	readonly pace?: "fast" | "slow" | undefined;
 	/** Parses a number in this table's format. */
 	readonly number: (cell: string) => number;
 }
@@ -64,15 +64,22 @@ const EPOCH_2000_MS = Date.UTC(2000, 0, 1);
 /** In a column labelled ms, a number below this is more likely a microcontroller's uptime than Unix seconds. */
 const MAX_UPTIME_MS = 1e9;
 
+/** A later Unix timestamp is more likely a phone's uptime in ns. In ms since 1970. */
+const MAX_EPOCH_MS = Date.UTC(2_100, 0, 1);
+
+/** Common intervals between slow values, in s. */
+const LOGGER_STEPS_S = [2, 3, 4, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600];
+
 /** Spreadsheet serial dates (days since 1899-12-30) for the years 1980 to 2150. */
 const SPREADSHEET = { from: 29_221, to: 91_680 };
 
 /** A date, with an optional time, written without separators. */
-const COMPACT = /^(?:19[7-9]|20\d)\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[0-2]\d(?:[0-5]\d){1,2})?$/;
+const COMPACT =
+	/^(?:19[7-9]|20\d)\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[0-2]\d(?:[0-5]\d){1,2}|\d{9})?$/;
 
 /** Column names that identify a time column. */
 export const TIME_NAME =
-	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
+	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|tempo|tijd|czas|waktu|zaman|时间|時間|時刻|日時|시간|время|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
 
 const ID_NAME = /id$|user|subject|participant|patient|serial/i;
 
@@ -87,25 +94,35 @@ export function timeCellsOf(
 	column: readonly string[],
 	context: TimeContext,
 ): TimeCells | TimeProblem | undefined {
-	const { clock, name, number, options } = context;
+	const { name, number } = context;
 	const cells = column.map((cell) => cell.trim());
-	const matches = (pattern: RegExp) =>
-		filterIfMajority(cells, (cell) => pattern.test(cell))?.map((cell) => pattern.exec(cell)!);
-	const isCompact = TIME_NAME.test(name) && unitOf(context) === undefined && matches(COMPACT) !== undefined;
+	const isCompact =
+		TIME_NAME.test(name) && !unitOf(context) && filterIfMajority(cells, (cell) => COMPACT.test(cell));
 	const numbers = filterIfMajority(cells.map(number), Number.isFinite);
 	if (numbers !== undefined && !isCompact)
 		return epochTimes(numbers, context) ?? countedTimes(numbers, context);
-	if (matches(CLOCK_FIRST) !== undefined) {
-		const dateFirst = (cell: string): string => cell.trim().replace(CLOCK_FIRST, "$2 $1");
-		const found = timeCellsOf(cells.map(dateFirst), context);
-		return found && "read" in found ? { ...found, read: (cell) => found.read(dateFirst(cell)) } : found;
-	}
+	const direct = textTimes(cells, context);
+	const found = direct ?? textTimes(cells.map(standardTime), context);
+	if (found === undefined || "ambiguous" in found) return found;
+	// Rewriting is slow, so it is the second attempt if most cells do not need it.
+	const read: ReadTime = (cell) => {
+		const time = direct === undefined ? Number.NaN : found.read(cell);
+		return Number.isNaN(time) ? found.read(standardTime(cell)) : time;
+	};
+	return { ...found, read };
+}
+
+function textTimes(
+	cells: readonly string[],
+	{ clock, options }: TimeContext,
+): TimeCells | TimeProblem | undefined {
+	const matches = (pattern: RegExp) =>
+		filterIfMajority(cells, (cell) => pattern.test(cell))?.map((cell) => pattern.exec(cell)!);
 	const yearFirst = matches(YEAR_FIRST);
 	if (yearFirst !== undefined)
 		return { read: yearFirstReader(clock), kind: yearFirst.every((parts) => parts[9]) ? "exact" : "local" };
 	const yearLast = matches(YEAR_LAST);
 	if (yearLast !== undefined) return dates(yearLast, clock, options.dateOrder);
-	if (matches(NAMED_MONTH) !== undefined) return { read: namedMonthReader(clock), kind: "local" };
 	const clocks = matches(CLOCK);
 	return clocks && clockTimes(clocks, options.timeUnit);
 }
@@ -129,6 +146,7 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	const middle = median(numbers);
 	const unit = (["ns", "us", "ms", "s"] as const).find((each) => toMs(each)(middle) >= MIN_EPOCH_MS);
 	if (unit === undefined) return undefined;
+	if (toMs(unit)(middle) > MAX_EPOCH_MS && unitOf(context) !== unit) return undefined;
 	// Headers often label Unix seconds as ms, so the magnitude can override that label. If the header states any other
 	// unit that is finer than the detected one, the numbers are not Unix timestamps.
 	const stated = unitOf(context) ?? unit;
@@ -138,6 +156,8 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	if (!isNamed && (!ascends(numbers) || ID_NAME.test(context.name))) return undefined;
 	const inMs = toMs(unit);
 	const isEarly = inMs(middle) < EARLY_MS;
+	// A microcontroller's uptime in µs reaches the range of Unix seconds after a few minutes.
+	if (unit === "s" && context.pace === "fast" && median(stepsOf(numbers)) > 100) return undefined;
 	const epochMs = isEarly && unit === "ns" ? EPOCH_2000_MS : 0;
 	const read: ReadTime = (cell) => {
 		const time = inMs(context.number(cell));
@@ -145,7 +165,8 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 		// future.
 		return time > MIN_EPOCH_MS / 10 && time < MIN_EPOCH_MS * 100 ? epochMs + time : Number.NaN;
 	};
-	return { read, kind: "exact", unit, isEarly, ...(epochMs > 0 && { assumed: "epoch 2000" }) };
+	const assumed = epochMs > 0 ? "epoch 2000" : isEarly && !unitOf(context) && "unit";
+	return { read, kind: "exact", unit, isEarly, ...(assumed && { assumed }) };
 }
 
 /** Handles numbers that are not Unix timestamps. They count as times only if the header identifies a time column. */
@@ -154,24 +175,33 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	// A compound such as `reltime` or `reactionTime` can also be a measured duration, which does not ascend.
 	const isCompound = /time(?:_?[mun]?s)?$/i.test(name) && numbers.length >= 10 && ascends(numbers);
 	if (!TIME_NAME.test(name) && !isCompound) return undefined;
+	// `T` is also a temperature.
+	if (name === "T" && !filterIfMajority(stepsOf(numbers), (step) => step > 0)) return undefined;
 	// Loggers write -1 for a clock that has not been set.
 	if (numbers.every((value) => value === -1)) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
-	const increases = stepsOf(numbers);
-	// If no unit is stated, integers that increase by more than 1 per row or 60 per packet are assumed to be ms.
-	const step = median(increases) || median(increases.filter(Boolean)) / 60;
-	// So are even steps such as 7.8125: they come from a rate in Hz, whereas slow loggers use round numbers of seconds.
-	const isOdd = Math.abs(step * 2 - Math.round(step * 2)) > 0.04 && step < 100 && numbers.length >= 10;
-	const isComputed = isOdd && increases.every((each) => Math.abs(each - step) < step / 500);
-	const isMillis = step > 1 && (isComputed || numbers.every(Number.isInteger));
-	const unit = stated ?? (isMillis ? "ms" : mayBeDays ? "d" : "s");
+	const unit = stated ?? guessUnit(numbers, context.pace) ?? (mayBeDays ? "d" : "s");
 	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
 	const inMs = toMs(unit);
 	if (unit !== "d" || !mayBeDays) return { read: (cell) => inMs(number(cell)), kind: "relative", ...facts };
 	// Spreadsheets round to about a microsecond.
 	const read: ReadTime = (cell) => clock.toUtc(Math.round((DAY_ZERO_MS + inMs(number(cell))) * 100) / 100);
 	return { read, kind: "local", ...facts };
+}
+
+/** Guesses the unit of elapsed times from their steps. Returns undefined for seconds or a longer unit. */
+function guessUnit(numbers: readonly number[], pace: TimeContext["pace"]): TimeUnit | undefined {
+	const increases = stepsOf(numbers);
+	// Rows that share a time are packets, which are less than a minute apart.
+	const step = median(increases) || median(increases.filter(Boolean)) / 60;
+	if (step <= 1 || (pace === "slow" && LOGGER_STEPS_S.includes(step))) return undefined;
+	if (step >= 1e6 && pace !== "slow" && step % 60_000 !== 0) return "ns";
+	if (pace === "fast" && step > 1.5) return step > 1_100 && step < 50_000 ? "us" : "ms";
+	// Even steps such as 7.8125 come from a rate in Hz, whereas slow loggers use round numbers of seconds.
+	const isOdd = Math.abs(step * 2 - Math.round(step * 2)) > 0.04 && step < 100 && numbers.length >= 10;
+	const isComputed = isOdd && increases.every((each) => Math.abs(each - step) < step / 500);
+	return isComputed || numbers.every(Number.isInteger) ? "ms" : undefined;
 }
 
 export const stepsOf = (numbers: readonly number[]): number[] =>
@@ -195,10 +225,11 @@ function dates(
 		: secondIsDay
 			? "month"
 			: (chosen ?? (cells.every(([, , mark]) => mark === ".") ? "day" : undefined));
-	if (order !== undefined) return { read: yearLastReader(clock, order), kind: "local" };
+	const kind = cells.every((parts) => parts[10]) ? "exact" : "local";
+	if (order !== undefined) return { read: yearLastReader(clock, order), kind };
 	// Locales that use AM and PM mostly put the month first.
 	if (cells.some((parts) => parts[9]))
-		return { read: yearLastReader(clock, "month"), kind: "local", assumed: "month first" };
+		return { read: yearLastReader(clock, "month"), kind, assumed: "month first" };
 	return { ambiguous: cells[0]![0] };
 }
 

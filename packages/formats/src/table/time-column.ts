@@ -1,20 +1,20 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
-import { BEAT_NAME } from "../heart/beat-signals.ts";
+import { BEAT_NAME, typicalInterval } from "../heart/beat-signals.ts";
 import { clockOf, LocalClock } from "../local-clock.ts";
+import { paceOf } from "../signal-types.ts";
 import { needsOption } from "../unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
 import { CLOCK } from "./date-cells.ts";
 import { PERSONAL_LABEL } from "./header-facts.ts";
+import { sourceOf, splitTimes, type TimeSource } from "./split-times.ts";
 import type { RowClock, TableSample } from "./table-layout.ts";
 import { stepsOf, TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
-
-const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4})$/;
 
 /** Preference among time columns, lowest first: absolute times, local times, relative times. */
 const RANKS = { exact: 0, local: 4, relative: 8 } as const;
 
-/** Headers of the time at which a record was saved or ended. They rank last among times of their kind. */
-const SECONDARY_TIME = /creat|modif|updat|upload|^end/i;
+/** Headers of the time at which a record was saved or ended, or of a difference. They rank last among times of their kind. */
+const SECONDARY_TIME = /creat|modif|updat|upload|^end|offset|delta|diff/i;
 
 /**
  * If a device's clock differs from the table's date column by more than this many ms, it is realigned with that column.
@@ -30,15 +30,18 @@ export interface TimeColumn {
 	readonly read: RowClock;
 	/** Whether the times count from the start of the recording. */
 	readonly isRelative: boolean;
+	/** Whether the times are written as hours, minutes and seconds, so that they may be times of day. */
+	readonly isClock: boolean;
 	/** Whether the times have no unit and increase by one, so that they may be sample numbers. */
 	readonly isCounter: boolean;
 	readonly noteAssumptions: () => void;
 }
 
-interface Candidate {
-	readonly columns: readonly number[];
+interface Candidate extends TimeSource {
 	readonly cells: TimeCells;
 	readonly texts: readonly string[];
+	/** Whether only the first row of each packet has a time. */
+	readonly isPerPacket: boolean;
 	readonly rank: number;
 }
 
@@ -65,6 +68,7 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 			columns: used.flatMap(({ columns }) => columns),
 			others: all.filter((each) => !used.includes(each)).flatMap(({ columns }) => columns),
 			isRelative: cells.kind === "relative",
+			isClock: texts[0]!.includes(":"),
 			isCounter:
 				cells.kind === "relative" &&
 				cells.assumed === "unit" &&
@@ -103,17 +107,26 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	return timeOf(sum(best, finer), best, finer);
 }
 
-/** Reads an ascending first column as elapsed times if it has no header, or one such as `x-axis` or `clock_us`. */
+/** Reads an ascending first column as elapsed times if it has no header, a time unit, or even fractional steps. */
 export function findUntitledTime(sample: TableSample): TimeColumn | null {
 	const { column, file, head, names, number, reading, units } = sample;
 	if (names.length < 2 || (reading.options.rateHz ?? head.rateHz) || BEAT_NAME.test(names[0]!)) return null;
 	const hasUnit = /(?:^|_)(?:[muµn]?s|sec(?:onds?)?)$/.test(units[0] ?? names[0]!);
-	if (names.some(Boolean) && !hasUnit && !/^x[-_ ]?axis$/i.test(names[0]!)) return null;
 	const steps = stepsOf(column(0).map((cell) => number(cell) ?? Number.NaN));
-	if (steps.length < 10 || !steps.every((step) => step > 0)) return null;
+	const typical = typicalInterval(steps);
+	if (steps.length < 10 || steps.some((step) => step < 0) || !filterIfMajority(steps, Boolean)) return null;
+	const hasFractions = column(0)[1]!.includes(".") || !steps.every(Number.isInteger);
+	const isEven = filterIfMajority(steps, (step) => Math.abs(step - typical) <= typical / 4) !== undefined;
+	const isTime = hasUnit || reading.options.timeUnit !== undefined;
+	const isAxis =
+		(names[0] === "" && (hasFractions || names[1] === "")) || /^(?:x[-_ ]?axis|column)$/i.test(names[0]!);
+	if (!isTime && !isAxis && !(hasFractions && isEven && units[0] === null)) return null;
 	if (names[0]) reading.note("layout_assumed", phrase`${file}: "${names[0]}" was assumed to be the time.`);
-	if (hasUnit || reading.options.timeUnit !== undefined || !steps.every(Number.isInteger))
-		return findTimeColumn({ ...sample, names: names.with(0, `time ${names[0]}`) });
+	if (isTime || hasFractions || (isEven && typical > 1))
+		return findTimeColumn({
+			...sample,
+			names: names.map((name, at) => (at === 0 || name === `${names[0]} 2` ? `time ${name}` : name)),
+		});
 	// Integers can be sample numbers, ms or µs. The import dialog offers the time unit after this note.
 	reading.note("time_unit_assumed", phrase`${file}: the first column may contain times.`);
 	const remedy = phrase`If they are times, specify the time unit. Otherwise, specify the sampling rate.`;
@@ -136,14 +149,23 @@ function candidatesOf(sample: TableSample): Candidate[] {
 	const { file, names, number, reading, units } = sample;
 	const found: Candidate[] = [];
 	let problem: TimeProblem | undefined;
-	for (const [index, title] of names.entries()) {
-		if (PERSONAL_LABEL.test(title)) continue;
-		const clockAt = datesWithClocks(sample, index, index + 1) ? index + 1 : index - 1;
-		const joined = datesWithClocks(sample, index, clockAt);
-		const name = joined === undefined ? title : "time";
-		const texts = joined ?? sample.column(index);
+	const pace = paceOf(
+		names.filter((name) => !TIME_NAME.test(name)),
+		file,
+	);
+	const joined = splitTimes(sample);
+	const parts = new Set(
+		joined.flatMap(({ columns }) => columns.slice(0, columns.length > 2 ? undefined : 1)),
+	);
+	const single = [...names.keys()].filter((at) => !parts.has(at) && !PERSONAL_LABEL.test(names[at]!));
+	const [firstRow = [], secondRow = []] = sample.rows;
+	for (const source of [...single.map(sourceOf), ...joined]) {
+		const [index = 0, second] = source.columns;
+		const name = second === undefined ? names[index]! : "time";
+		const texts = sample.rows.map(source.text).filter((text) => text.trim() !== "");
 		const cells = timeCellsOf(texts, {
 			name,
+			pace,
 			clock: new LocalClock(reading.options.zone ?? "UTC"),
 			unit: units[index]!,
 			options: reading.options,
@@ -155,17 +177,18 @@ function candidatesOf(sample: TableSample): Candidate[] {
 			continue;
 		}
 		// Break ties by the column name, then prefer milliseconds, because dates often omit fractions of a second.
-		const preference = (TIME_NAME.test(name) ? 0 : 2) + (cells.unit === "ms" ? 0 : 1);
+		const preference =
+			(TIME_NAME.test(name) ? 0 : 2) +
+			(cells.unit === "ms" && !(cells.assumed && cells.kind === "relative") ? 0 : 1);
 		const rank = RANKS[cells.kind] + (SECONDARY_TIME.test(name) ? 3.5 : preference);
 		// Spreadsheets shorten a time of day with fractions to minutes and seconds.
 		const hasHours =
 			/:.*:/.test(texts[0]!) && cells.kind === "relative" && new Set(texts).size === texts.length;
-		found.push({
-			columns: joined ? [index, clockAt] : [index],
-			cells,
-			texts,
-			rank: hasHours ? rank - 0.5 : rank,
-		});
+		const isPerPacket =
+			texts.length < sample.rows.length / 2 &&
+			!!firstRow[index] &&
+			firstRow.every((cell, at) => at === index || !cell === !secondRow[at]);
+		found.push({ ...source, cells, texts, isPerPacket, rank: hasHours ? rank - 0.5 : rank });
 	}
 	if (problem !== undefined && found.every(({ cells }) => cells.kind === "relative"))
 		throw needsOption(
@@ -174,14 +197,14 @@ function candidatesOf(sample: TableSample): Candidate[] {
 			phrase`the ambiguous date ${problem.ambiguous}`,
 			phrase`Specify whether the day or the month comes first.`,
 		);
-	return found.sort((a, b) => a.rank - b.rank);
+	return found.sort((a, b) => a.rank - b.rank || a.columns[0]! - b.columns[0]!);
 }
 
-function readerOf({ cells: { read }, columns: [first, second] }: Candidate): RowClock {
+function readerOf({ cells: { read }, isPerPacket, text }: Candidate): RowClock {
+	let last = "";
 	return (cells) => {
-		const cell = cells[first!] ?? "";
-		if (cell === "") return Number.NaN;
-		return read(second === undefined ? cell : `${cell.trim()} ${(cells[second] ?? "").trim()}`);
+		last = text(cells) || (isPerPacket ? last : "");
+		return read(last);
 	};
 }
 
@@ -203,16 +226,6 @@ function sum(date: Candidate, relative: Candidate): RowClock {
 	if (CLOCK.test(relative.texts[0]!.trim())) return (cells) => readDate(cells) + (read(cells) % DAY_MS);
 	const dayMs = date.cells.read(date.texts[0]!);
 	return (cells) => dayMs + read(cells);
-}
-
-/** Joins a date column with a time-of-day column. Returns undefined if the columns are not such a pair. */
-function datesWithClocks({ names, rows }: TableSample, index: number, clockAt: number): string[] | undefined {
-	// A column before the date can also be a duration.
-	if (clockAt < index && names[clockAt] && !TIME_NAME.test(names[clockAt])) return undefined;
-	const pairs = rows.map((row) => [row[index]?.trim() ?? "", row[clockAt]?.trim() ?? ""] as const);
-	return filterIfMajority(pairs, ([date, clock]) => DATE_ONLY.test(date) && CLOCK.test(clock))?.map((pair) =>
-		pair.join(" "),
-	);
 }
 
 function noteAssumptions(

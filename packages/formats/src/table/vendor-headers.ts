@@ -5,9 +5,59 @@ import type { KnownLayout } from "./table-layout.ts";
 /** The layout that a recording application describes above its table. */
 export type VendorHeader = KnownLayout & { readonly format: string };
 
-/** Recognises the headers of BIOPAC's text export, an Apple Watch ECG and Polar Flow. */
+/** Recognises the header of a recording application. */
 export function vendorHeaderOf(lines: readonly string[]): VendorHeader | undefined {
-	return biopacHeader(lines) ?? appleEcgHeader(lines) ?? polarFlowHeader(lines);
+	return (
+		biopacHeader(lines) ??
+		appleEcgHeader(lines) ??
+		polarFlowHeader(lines) ??
+		openBciHeader(lines) ??
+		actiGraphHeader(lines) ??
+		physioNetHeader(lines)
+	);
+}
+
+/** PhysioNet's text export can number the samples, and state their interval as the unit of that column. */
+function physioNetHeader([titles = "", units = ""]: readonly string[]): VendorHeader | undefined {
+	const seconds = /^\W*sample interval/.test(titles) && Number(/^\W*([\d.]+) sec/.exec(units)?.[1]);
+	if (!seconds) return undefined;
+	const separator = titles.includes(",") ? "," : "\t";
+	const others = (line: string) => [null, ...line.replaceAll("'", "").split(separator).slice(1)];
+	return {
+		format: "Table",
+		headLines: 2,
+		separator,
+		rateHz: 1 / seconds,
+		names: others(titles),
+		units: others(units),
+	};
+}
+
+/** ActiLife states the order of its dates in the first line. Raw data has a rate, and an epoch length of 0. */
+function actiGraphHeader(lines: readonly string[]): VendorHeader | undefined {
+	const [title = "", , time = "", date = "", epoch = ""] = lines;
+	const [, order, rate] =
+		/Created By ActiGraph.* date format (\S+)(?: at (\d+) Hz)?/i.exec(title.slice(0, 200)) ?? [];
+	if (order === undefined) return undefined;
+	const epochS = epoch.match(/\d+/g)?.reduce((sum, part) => 60 * sum + Number(part), 0);
+	const part = (letter: string) =>
+		date.match(/\d+/g)?.[order.split(/\W/).findIndex((each) => each[0] === letter)];
+	const start = `${["y", "M", "d"].map(part).join("/")} ${/\d[\d:]+/.exec(time)}`;
+	return { format: "ActiGraph", rateHz: epochS ? 1 / epochS : Number(rate) || null, start };
+}
+
+/** Before version 5, the OpenBCI GUI wrote no header row. Its boards have 4, 8 or 16 channels and an accelerometer. */
+function openBciHeader(lines: readonly string[]): VendorHeader | undefined {
+	if (!lines.slice(0, 8).some((line) => line.startsWith("%Other Columns = EEG data in microvolts")))
+		return undefined;
+	const width = lines.find((line) => /^\d/.test(line))?.split(",").length ?? 0;
+	const length =
+		[16, 8].find((count) => width >= count + 4) ?? (width === 9 && !/\d:\d/.test(lines.join()) ? 8 : 4);
+	const channels = Array.from({ length }, (_, at) => `EXG Channel ${at}`);
+	return {
+		format: "Table",
+		names: ["Sample Index", ...channels, ...[0, 1, 2].map((at) => `Accel Channel ${at}`)],
+	};
 }
 
 /** Polar Flow writes a summary with the date and the start time, and then a table with elapsed times. */

@@ -1,4 +1,5 @@
 import { findAttributeType, guessSignalType, phrase } from "@sensocto/protocol";
+import { isWaveform } from "../signal-types.ts";
 import { unreadable } from "../unreadable.ts";
 import { XmlScanner } from "../xml/xml-scanner.ts";
 
@@ -33,6 +34,7 @@ export function declaredType(stream: XdfStream, { label, type: own, unit }: XdfC
 	const declared = findAttributeType(own || stream.type);
 	if (declared?.shape !== "scalar") return undefined;
 	if (own || stream.channels.length === 1) return declared.type;
+	if (!isWaveform(declared.type)) return undefined;
 	// A stream of waveforms often carries other channels too, such as a trigger or an ECG among EEG electrodes.
 	const typeOf = (name: string) => guessSignalType({ name, unit, rateHz: null });
 	return typeOf(label ?? "") === undefined ? typeOf(`${stream.type} ${label ?? ""}`) : undefined;

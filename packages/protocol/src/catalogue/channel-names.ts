@@ -32,19 +32,40 @@ const QUALIFIERS =
 const MEASURES =
 	/\b(?:rate|hrv?|heartrate|bpm|rr|ibi|intervals?|peaks?|troughs?|onsets?|offsets?|beats?|quality|sqi|status|state|flags?|valid|artifacts?|off|range|gain|phase|amplitude|rvt|symmetry|tonic|phasic|resistance|alpha|beta|gamma|delta|theta|power|freq(?:uency)?|mean|avg|std|min|max|time(?:stamp)?|index|id|count(?:er)?|code|events?|markers?|trigger|label|battery|acc[a-z]*|gyro[a-z]*)\b/;
 
-/** Words that identify a signal only at 10 Hz or more, or only if it has a unit. */
-const HINTS: readonly (readonly [type: string, words: RegExp, needs: "rate" | "unit" | null])[] = [
-	["ecg", /^exg \d ch/, null],
-	["ppg", /^(?:pulse?|cardiac)\b/, "rate"],
+/** Words that identify a waveform only at 10 Hz or more. */
+const FAST_WAVEFORMS: readonly (readonly [type: string, words: RegExp])[] = [
 	[
-		"respiration",
-		/^(?:pzt|rip|chest belt|thor(?:ax)?|abdo(?:men)?|(?:nasal |air ?)flow)(?: res| \d+)?$/,
-		"rate",
+		"ppg",
+		/^(?:pulse?|cardiac)\b|^(?:raw )?(?:ir|infrared|red)(?: (?:infrared|led|raw|val|value|signal|data|channel))*$/,
 	],
-	["temperature", /^(?:skin temp|temp(?:erature)? \w|skt\b)/, "unit"],
-	["pressure", /^pressure bmp/, "unit"],
-	["spo2", /^(?:s[ap] ?o 2|o 2 saturation)\b/, null],
+	[
+		"emg",
+		/\b(?:(?:bi|tri|quadri)ceps?|delt(?:oid)?|trapezius|pectoralis|carpi|flexor|extensor|tibialis|gastrocnemius|soleus|vastus|rectus|masseter|frontalis|corrugator|zygomaticus|muscle)\b/,
+	],
+	["respiration", /^(?:pzt|rip|chest belt|thor(?:ax)?|abdo(?:men)?|(?:nasal |air ?)flow)(?: res| \d+)?$/],
 ];
+
+/** The words that name each slow quantity, and its units. The first matching row applies. */
+const QUANTITIES: readonly (readonly [type: string, words: RegExp, unit: RegExp])[] = [
+	["breathing_rate", /\b(?:resp|rsp|breath)[a-z]* ?(?:rate|per min)|^br$|atemfrequenz/, /pm|min/i],
+	["spo2", /\b(?:s[ap] ?[o0] ?2|(?:o 2|oxygen) (?:sat|level)|blood oxygen)|^oxygen$|^sp 02/, /%|percent/i],
+	[
+		"heartrate",
+		/^(?!.*\b(?:m(?:in|ax)(?:imum)?|low|high|rest(?:ing)?)\b).*\b(?:hr|bpm|(?:heart|pulse|ecg|ppg) ?rates?|heart ?beats?|beats per minute|pulse?(?: \d)?$|^pr$|herzfrequenz)\b/,
+		/bpm|min/i,
+	],
+	[
+		"temperature",
+		/\b(?:temp|temp[cf]|te?mperatur[aes]*|skt|celsius|fahrenheit)\b/,
+		/^\W?[CFK]$|deg|cel|fahr/i,
+	],
+	["humidity", /\b(?:hum[ie]d(?:it|ad)[a-z]*|humi?d?|rh|umidade|(?:luft)?feucht[a-z]*)\b/, /%|percent|rh/i],
+	["pressure", /^pressure bmp|^baro/, /Pa|bar/],
+];
+
+/** Words for a value that describes a quantity, such as `HR confidence`. */
+const DESCRIPTIONS =
+	/\b(?:conf(?:idence)?|quality|accuracy|valid(?:ity)?|status|state|flags?|zones?|std|sd|dev|var[a-z]*|hrv|rr|ibi|rmssd|sdnn|delta|diff|change|err(?:or)?|offset|alarm|threshold|target|set(?:point)?|count|id|index|time(?:stamp)?|intervals?|abs(?:olute)?|ratio|voltage|adc|colou?r)\b/;
 
 /** Maximum length of a channel name. Longer names are rejected without pattern matching. */
 const MAX_NAME_LENGTH = 64;
@@ -74,17 +95,21 @@ export function guessSignalType(
 	{ name, rateHz, unit }: { name: string; unit: string | null; rateHz: number | null },
 	hasLeads = false,
 ): string | undefined {
-	const bare = name.slice(0, MAX_NAME_LENGTH).replace(/^\W+|\W+$/g, "");
+	const bare = name.slice(0, MAX_NAME_LENGTH).replace(/^\W+|\W+$|^(?:[a-z_]+\.){3,}/g, "");
 	// The amplitude of breathing or of an EMG is an envelope, but that of an ECG is the signal itself.
 	const words = wordsOf(bare).replace(/^(e[ck]g|ppg) amplitude$/, "$1");
 	const isFast = (rateHz ?? 0) >= 10;
 	const named = signalOfChannel(bare) ?? WAVEFORMS.find(([, each]) => each.test(words))?.[0];
+	const quantity = DESCRIPTIONS.test(words)
+		? undefined
+		: QUANTITIES.find(([, each, units]) => each.test(words) && (unit === null || units.test(unit)))?.[0];
 	if (/^(?:bpm|rpm|pm|\w*\/min)$/i.test(unit ?? ""))
-		return named === "respiration" ? "breathing_rate" : undefined;
-	if (MEASURES.test(words)) return undefined;
-	if (SHORT_LEAD.test(bare) && (hasLeads || (isFast && /^[muµ]V$/.test(unit ?? "")))) return "ecg";
-	const has = { rate: isFast, unit: unit !== null };
-	return named ?? HINTS.find(([, each, needs]) => each.test(words) && (needs === null || has[needs]))?.[0];
+		return named === "respiration" ? "breathing_rate" : quantity;
+	if (MEASURES.test(words)) return quantity;
+	const isLead = SHORT_LEAD.test(bare) && (hasLeads || (isFast && /^[muµ]V$/.test(unit ?? "")));
+	if (isLead || (named === undefined && /^exg \d ch/.test(words))) return "ecg";
+	if (named === undefined && /^[uµμ]S$/.test(unit ?? "") && /conduct|^scl?$/.test(words)) return "eda";
+	return named ?? FAST_WAVEFORMS.find(([, each]) => isFast && each.test(words))?.[0] ?? quantity;
 }
 
 /** Returns whether a name unambiguously denotes an ECG lead, such as `II` or `aVR`. */

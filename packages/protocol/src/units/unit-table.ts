@@ -13,8 +13,8 @@ type Row = readonly [symbol: string, scale: number, names?: string, offset?: num
  */
 const DIMENSIONS: readonly (readonly Row[])[] = [
 	[
-		["°C", 1, "C,celsius,degC,deg C,degrees celsius,℃,ºC"],
-		["°F", 5 / 9, "F,fahrenheit,degF,deg F,℉,ºF", -160 / 9],
+		["°C", 1, "C,celsius,degC,deg C,degrees celsius,℃,ºC,*C,° C"],
+		["°F", 5 / 9, "F,fahrenheit,degF,deg F,℉,ºF,*F,° F", -160 / 9],
 		["K", 1, "kelvin", -273.15],
 	],
 	[

@@ -1,0 +1,90 @@
+import { isUnit } from "@sensocto/protocol";
+import { cellsOf, SEPARATORS, textOfCell } from "./cells.ts";
+import type { KnownLayout, TablePreamble } from "./table-layout.ts";
+import { TIME_NAME } from "./time-cells.ts";
+
+/** Placeholder in a row of units for a column without a unit. */
+const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
+
+/** A column header followed by a unit: `Temp [°C]`, `Temp (°C)`. */
+const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
+
+/** Returns whether a row is `0,1,2` or `,0`, as pandas writes above columns without names. */
+export const isNumbering = (row: readonly string[]): boolean =>
+	(row.length > 2 || row[1] === "0") && row.slice(row[0] ? 0 : 1).every((cell, at) => cell === `${at}`);
+
+/** Splits a header again if it has another separator than the rows below it, or contains their separator. */
+export function alignTitles(row: string[], width: number, separator: string): string[] {
+	// A commented header can start with a label, as in `;Headers, time, x`.
+	if (row.length === width + 1 && /^[;#%/]/.test(row[0]!)) return row.slice(1);
+	// The signs in `Sample #` and `Time (s)` are not columns.
+	const titles = separator === " " && row.length !== width ? row.join(" ").split(/ (?![#([])/) : row;
+	const splits =
+		titles.length === 1 && width > 1 ? SEPARATORS.slice(0, -1).map((each) => cellsOf(titles[0]!, each)) : [];
+	return (
+		[...(separator === "\t" ? [titles.filter(Boolean)] : []), ...splits].find(
+			({ length }) => length === width,
+		) ?? titles
+	);
+}
+
+/** Returns the column names and units from the header row and the optional row of units below it. */
+export function titlesOf(
+	above: readonly (readonly string[])[],
+	width: number,
+	dataWidth: number,
+	head: TablePreamble & KnownLayout,
+): { names: string[]; units: (string | null)[] } {
+	const rows = above.filter(
+		(row, index) =>
+			row.filter((cell) => cell.trim() !== "").length >= Math.max(1, (dataWidth - 1) / 2) ||
+			(row.length === above[index - 1]?.length && unitShare(row) === 1),
+	);
+	let titles = rows.at(-1) ?? [];
+	let units: readonly (string | null)[] = head.units ?? [];
+	const before = rows.at(-2);
+	// Campbell loggers give the time the unit "TS", and write a row of statistics below the units.
+	const unitsAt = rows.findIndex((row) => row[0] === "TS");
+	if (rows[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [rows[unitsAt - 1]!, rows[unitsAt]!];
+	else if (
+		before !== undefined &&
+		before.length === titles.length &&
+		unitShare(titles) > unitShare(before) &&
+		// The last row is a header, not a row of units, if only it names a time column: `hr` can be heart rate or hours.
+		(before.some(isTimeTitle) || !titles.some(isTimeTitle))
+	) {
+		units = titles;
+		titles = before;
+	}
+	const named = titles.length === 0 && head.names !== null ? head.names : titles;
+	const seen = new Map<string, number>();
+	const result = { names: [] as string[], units: [] as (string | null)[] };
+	for (let index = 0; index < width; index++) {
+		const title = textOfCell((named[index] ?? "").trim());
+		const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
+		const unit = head.units?.[index]
+			? undefined
+			: (square ?? (round !== undefined && isUnit(round) ? round : undefined));
+		const name = unit === undefined ? title : plain!;
+		const times = (seen.get(name) ?? 0) + 1;
+		seen.set(name, times);
+		result.names.push(name !== "" && times > 1 ? `${name} ${times}` : name);
+		const below = unbracketed(units[index] ?? "");
+		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) ? null : below));
+	}
+	return result;
+}
+
+const unitShare = (row: readonly string[]): number =>
+	row.filter(isUnitCell).length / row.filter((cell) => cell.trim() !== "").length;
+
+/** Returns whether a header names a time, and not only its unit. */
+export const isTimeTitle = (cell: string): boolean => TIME_NAME.test(cell) && !isUnitCell(cell);
+
+const unbracketed = (cell: string): string => cell.trim().replace(/^[[(](.*)[\])]$/, "$1");
+
+const isUnitCell = (cell: string): boolean =>
+	isUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
+
+/** Removes the unit from a header. */
+export const withoutUnit = (title: string): string => WITH_UNIT.exec(title)?.[1] ?? title;

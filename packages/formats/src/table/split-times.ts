@@ -1,0 +1,95 @@
+import { filterIfMajority } from "./cells.ts";
+import { CLOCK } from "./date-cells.ts";
+import { fullYear, standardTime } from "./date-spellings.ts";
+import { PERSONAL_LABEL } from "./header-facts.ts";
+import type { TableSample } from "./table-layout.ts";
+import { TIME_NAME } from "./time-cells.ts";
+
+const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|20\d{6})$/;
+
+/** The headers of the components of a time, and the range of their values. */
+const COMPONENTS: readonly (readonly [title: RegExp, min: number, max: number])[] = [
+	[/^(?:year|yr|yy(?:yy)?|jahr)$/i, 0, 2_100],
+	[/^(?:month|mon?|monat)$/i, 1, 12],
+	[/^(?:day|dd|tag)$/i, 1, 31],
+	[/^(?:hours?|hh|stunde)$/i, 0, 24],
+	[/^(?:min(?:utes?)?|mm)$/i, 0, 59],
+	[/^(?:sec(?:onds?)?|ss|sekunde)$/i, 0, 60],
+	[/^(?:ms(?:ec)?|milli(?:s|seconds?)?)$/i, 0, 999],
+];
+
+/** The columns that contain a time, and its text in a row. */
+export interface TimeSource {
+	readonly columns: readonly number[];
+	readonly text: (row: readonly string[]) => string;
+}
+
+/** Finds the times that are split over several columns. */
+export function splitTimes(sample: TableSample): TimeSource[] {
+	const { names, rows } = sample;
+	const first = rows.slice(0, 20);
+	const matching = (pattern: RegExp): number[] =>
+		[...names.keys()].filter(
+			(at) =>
+				!PERSONAL_LABEL.test(names[at]!) &&
+				filterIfMajority(
+					first,
+					(row) => pattern.test(row[at]?.trim() ?? "") || pattern.test(standardTime(row[at] ?? "")),
+				),
+		);
+	const [dates, clocks] = [matching(DATE_ONLY).map(sourceOf), new Set(matching(CLOCK))];
+	const { clock, date } = componentsOf(sample);
+	if (date !== undefined) dates.push(date);
+	// Only the column after a date needs no header, because others can be durations.
+	const titled = [...clocks].find((at) => /^(?:time|uhrzeit|zeit|hora|)$/i.test(names[at]!));
+	const found = dates.flatMap((day): TimeSource[] => {
+		const [before, after] = [day.columns[0]! - 1, day.columns[0]! + 1];
+		const at = clocks.has(after)
+			? after
+			: clocks.has(before) && TIME_NAME.test(names[before]!)
+				? before
+				: titled;
+		const time = at === undefined ? clock : sourceOf(at);
+		if (time === undefined) return day === date ? [day] : [];
+		const text: TimeSource["text"] = (row) => `${day.text(row).trim()} ${time.text(row).trim()}`;
+		return [{ columns: [...day.columns, ...time.columns], text }];
+	});
+	if (dates.length === 0 && clock !== undefined && clock.columns.length > 1) found.push(clock);
+	// ROS writes seconds and nanoseconds.
+	const nanos = names.findIndex(
+		(name, at) => /n(?:ano)?secs?$/.test(name) && /secs?$/.test(names[at - 1] ?? ""),
+	);
+	const text: TimeSource["text"] = (row) => `${row[nanos - 1]}.${row[nanos]?.trim().padStart(9, "0")}`;
+	return nanos === -1 ? found : [...found, { columns: [nanos - 1, nanos], text }];
+}
+
+/** Returns the source of a time in one column. */
+export const sourceOf = (index: number): TimeSource => ({
+	columns: [index],
+	text: (row) => row[index] ?? "",
+});
+
+/** Finds a date and a time of day with one column per component. Without headers, they must be the first six columns. */
+function componentsOf({ column, names }: TableSample): { date?: TimeSource; clock?: TimeSource } {
+	const fits = (at: number, min: number, max: number): boolean =>
+		filterIfMajority(column(at), (cell) => Number(cell) >= min && Number(cell) <= max) !== undefined;
+	const isUntitled =
+		names.join("") === "" &&
+		COMPONENTS.slice(0, 6).every(([, min, max], at) => fits(at, at ? min : 1_990, max));
+	const indices = isUntitled
+		? [0, 1, 2, 3, 4, 5]
+		: COMPONENTS.map(([title, min, max]) =>
+				names.findIndex((name, at) => title.test(name) && fits(at, min, max)),
+			);
+	const [days, times] = [indices.slice(0, 3), indices.slice(3, [...indices, -1].indexOf(-1, 3))];
+	const date: TimeSource["text"] = (row) =>
+		days.map((at, part) => (part === 0 ? fullYear(Number(row[at])) : row[at]?.trim())).join("/");
+	const clock: TimeSource["text"] = (row) => {
+		const [hour, minute = 0, second = 0, ms = 0] = times.map((at) => Number.parseFloat(row[at] ?? ""));
+		return `${hour}:${minute}:${(second + ms / 1_000).toFixed(6)}`;
+	};
+	return {
+		...(!days.includes(-1) && { date: { columns: days, text: date } }),
+		...(times.length > 0 && { clock: { columns: times, text: clock } }),
+	};
+}
