@@ -31,5 +31,3 @@ export function connectorsPart(
 		{ connectors },
 	);
 }
-
-export type ConnectorsPart = ReturnType<typeof connectorsPart>;

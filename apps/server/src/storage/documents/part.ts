@@ -4,8 +4,7 @@ import { Ref, Supervisor, type SupervisorOptions } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
-import type { IrohPart } from "../iroh/part.ts";
-import { IROH_CLAIM } from "../iroh/part.ts";
+import { IROH_CLAIM, type IrohPart } from "../iroh/part.ts";
 import { ChangeJournal } from "./change-journal.ts";
 import { DocumentList } from "./document-list.ts";
 import { DocumentRegistry } from "./document-registry.ts";
@@ -13,8 +12,7 @@ import { DocumentStore } from "./document-store.ts";
 import type { RoomTables } from "./room-tables.ts";
 import { DocumentRights } from "./tickets/document-rights.ts";
 import { HeldTickets } from "./tickets/held-tickets.ts";
-import type { TicketIssuersContext } from "./tickets/ticket-issuers.ts";
-import { TicketIssuers } from "./tickets/ticket-issuers.ts";
+import { TicketIssuers, type TicketIssuersContext } from "./tickets/ticket-issuers.ts";
 import { TicketRows } from "./tickets/ticket-rows.ts";
 
 /** Dependencies of {@link documentsPart}. */
@@ -138,5 +136,3 @@ export function documentsPart(
 		{ held, issuers, list, registry, rights, tickets },
 	);
 }
-
-export type DocumentsPart = ReturnType<typeof documentsPart>;

@@ -35,5 +35,3 @@ export function liveValuesPart(
 		{ open: liveValues },
 	);
 }
-
-export type LiveValuesPart = ReturnType<typeof liveValuesPart>;
