@@ -1,15 +1,5 @@
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
-
-export interface BatteryParams {
-	/** Level at the first start, %. */
-	start: number;
-	/** Discharge and charge rates, % per hour. */
-	drain_per_hour: number;
-	charge_per_hour: number;
-	/** Levels at which charging starts and stops, %. */
-	charge_below: number;
-	charge_until: number;
-}
 
 /** A battery's state at a point in time. */
 export interface BatteryState {
@@ -22,10 +12,10 @@ export interface BatteryState {
 
 /** A battery that drains and is recharged when low, starting from a known state. */
 export class BatteryGenerator implements Generator {
-	readonly #params: BatteryParams;
+	readonly #params: GeneratorParams<"battery">;
 	readonly #known: BatteryState;
 
-	constructor(params: BatteryParams, known: BatteryState) {
+	constructor(params: GeneratorParams<"battery">, known: BatteryState) {
 		this.#params = params;
 		this.#known = known;
 	}

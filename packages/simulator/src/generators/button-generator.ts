@@ -1,5 +1,6 @@
 import { deriveSeed, uniformAt } from "../random/hash.ts";
 import { type PoissonEvent, PoissonProcess } from "../random/poisson-process.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import { type Generator, Occurrence } from "./generator.ts";
 
 /** Minimum and maximum duration of a press, and minimum time between the starts of two presses, s. */
@@ -7,24 +8,18 @@ const MIN_PRESS_S = 0.08;
 const MAX_PRESS_S = 0.45;
 const PAUSE_S = 1.25;
 
-export interface ButtonParams {
-	per_minute: number;
-	/** Number of buttons on the device. Buttons are numbered from 1. */
-	buttons: number;
-}
-
 /**
  * Generates button presses at random times: the button number with a `press` event, then with a `release` event.
  *
  * Only one button is down at a time, so every press is followed by its release.
  */
 export class ButtonGenerator implements Generator {
-	readonly #params: ButtonParams;
+	readonly #params: GeneratorParams<"button">;
 	readonly #presses: PoissonProcess;
 	readonly #choice: number;
 	readonly #length: number;
 
-	constructor(seed: number, params: ButtonParams) {
+	constructor(seed: number, params: GeneratorParams<"button">) {
 		this.#params = params;
 		this.#presses = new PoissonProcess(deriveSeed(seed, "presses"), params.per_minute / 60);
 		this.#choice = deriveSeed(seed, "choice");

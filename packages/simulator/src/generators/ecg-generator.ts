@@ -2,21 +2,10 @@ import { beatVoltage } from "../physiology/ecg-shape.ts";
 import type { Beat } from "../physiology/heart-rhythm.ts";
 import type { Person } from "../physiology/person.ts";
 import { noiseAt } from "../random/hash.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 const TAU = 2 * Math.PI;
-
-export interface EcgParams {
-	/** Mains frequency, Hz, and amplitude of the mains hum, mV. */
-	mains_hz: number;
-	mains_mv: number;
-	/** Electrode and muscle noise, one standard deviation, mV. */
-	noise_mv: number;
-	/** Baseline wander caused by breathing and movement, mV. */
-	wander_mv: number;
-	/** Scale factor for the cardiac signal. */
-	gain: number;
-}
 
 /** A beat and the interval since the previous beat. */
 interface Timed {
@@ -28,10 +17,10 @@ interface Timed {
 export class EcgGenerator implements Generator {
 	readonly #person: Person;
 	readonly #seed: number;
-	readonly #params: EcgParams;
+	readonly #params: GeneratorParams<"ecg">;
 	#around: readonly [Timed, Timed, Timed] | undefined;
 
-	constructor(person: Person, seed: number, params: EcgParams) {
+	constructor(person: Person, seed: number, params: GeneratorParams<"ecg">) {
 		this.#person = person;
 		this.#seed = seed;
 		this.#params = params;

@@ -2,6 +2,7 @@ import { roundTo } from "@sensocto/protocol";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import type { ToneNoise } from "../random/tone-noise.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import { dailyCurve } from "../sky/sky.ts";
 import type { Generator } from "./generator.ts";
 
@@ -10,24 +11,14 @@ const FRESH_AIR = 400;
 const MAX_ECO2 = 8_192;
 const MAX_TVOC = 1_187;
 
-export interface GasParams {
-	/** Mean CO₂ level of the room, ppm, and its variation as a fraction of the excess over fresh air. */
-	mean_ppm: number;
-	variation: number;
-	/** Time constant of the air exchange, s. */
-	tau_s: number;
-	/** Volatile organic compounds, in ppb per ppm of CO₂ added by people. */
-	tvoc_per_ppm: number;
-}
-
 /** Generates indoor air readings. People exhale both CO₂ and organic compounds, and the air is exchanged slowly. */
 export class GasGenerator implements Generator {
-	readonly #params: GasParams;
+	readonly #params: GeneratorParams<"gas">;
 	readonly #people: ToneNoise;
 	readonly #vapours: ToneNoise;
 	readonly #noiseSeed: number;
 
-	constructor(seed: number, params: GasParams) {
+	constructor(seed: number, params: GeneratorParams<"gas">) {
 		this.#params = params;
 		this.#people = meanReverting(deriveSeed(seed, "people"), 1, params.tau_s);
 		this.#vapours = meanReverting(deriveSeed(seed, "vapours"), 1, params.tau_s / 3);

@@ -1,19 +1,15 @@
 import { roundTo } from "@sensocto/protocol";
 import { heartRateVariability } from "../physiology/heart-statistics.ts";
 import type { Person } from "../physiology/person.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
-
-export interface HrvParams {
-	/** Length of the window over which the statistics are computed, s. */
-	window_s: number;
-}
 
 /** Generates a person's RMSSD and SDNN in ms, from the beats in the latest window. */
 export class HrvGenerator implements Generator {
 	readonly #person: Person;
-	readonly #params: HrvParams;
+	readonly #params: GeneratorParams<"hrv">;
 
-	constructor(person: Person, params: HrvParams) {
+	constructor(person: Person, params: GeneratorParams<"hrv">) {
 		this.#person = person;
 		this.#params = params;
 	}

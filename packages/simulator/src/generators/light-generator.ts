@@ -1,28 +1,16 @@
 import { roundTo } from "@sensocto/protocol";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import { Sky } from "../sky/sky.ts";
 import type { Generator } from "./generator.ts";
 
-export interface LightParams {
-	/** Illuminance at noon under a clear sky, and at night, lux. */
-	peak_lux: number;
-	night_lux: number;
-	/** Hour (UTC) of noon, and time from sunrise to sunset, h. */
-	peak_hour: number;
-	daylight_hours: number;
-	/** Cloudiness, 0–1. */
-	clouds: number;
-	/** Noise as a fraction of the reading. */
-	noise: number;
-}
-
 /** Generates daylight in lux from the sun's elevation, the cloud cover and a night-time minimum. */
 export class LightGenerator implements Generator {
-	readonly #params: LightParams;
+	readonly #params: GeneratorParams<"light">;
 	readonly #sky: Sky;
 	readonly #noiseSeed: number;
 
-	constructor(seed: number, params: LightParams) {
+	constructor(seed: number, params: GeneratorParams<"light">) {
 		const { clouds, daylight_hours, peak_hour } = params;
 		this.#params = params;
 		this.#sky = new Sky(seed, { clouds, daylightHours: daylight_hours, peakHour: peak_hour });

@@ -2,6 +2,7 @@ import { roundTo } from "@sensocto/protocol";
 import { headingOf, type Vector } from "../motion/attitude.ts";
 import type { RigidBody } from "../motion/rigid-body.ts";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 /** Noise of typical phone sensors, one standard deviation: m/s², rad/s, µT, degrees. */
@@ -22,11 +23,6 @@ export const MOTION_VIEWS = [
 
 export type MotionView = (typeof MOTION_VIEWS)[number];
 
-export interface MotionParams {
-	/** Scale factor for the typical sensor noise. */
-	noise: number;
-}
-
 interface Axes {
 	x: number;
 	y: number;
@@ -41,7 +37,7 @@ export class MotionGenerator implements Generator {
 	readonly #seeds: Readonly<Record<"force" | "rate" | "field", number>>;
 	readonly #noise: number;
 
-	constructor(body: RigidBody, view: MotionView, seed: number, params: MotionParams) {
+	constructor(body: RigidBody, view: MotionView, seed: number, params: GeneratorParams<"imu">) {
 		this.#body = body;
 		this.#view = view;
 		this.#seed = seed;

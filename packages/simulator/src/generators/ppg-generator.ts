@@ -2,6 +2,7 @@ import { roundTo } from "@sensocto/protocol";
 import type { Beat } from "../physiology/heart-rhythm.ts";
 import type { Person } from "../physiology/person.ts";
 import { noiseAt } from "../random/hash.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 const TAU = 2 * Math.PI;
@@ -17,17 +18,13 @@ const DICROTIC = { at: 0.36, width: 0.085, height: 0.42 };
 const ECTOPIC_HEIGHT = 0.45;
 const SHOWN_BEATS = 2;
 
-export interface PpgParams {
-	noise: number;
-}
-
 /** Generates a person's pulse wave (PPG), roughly 0–1, with one wave for each beat of the ECG. */
 export class PpgGenerator implements Generator {
 	readonly #person: Person;
 	readonly #seed: number;
 	readonly #noise: number;
 
-	constructor(person: Person, seed: number, params: PpgParams) {
+	constructor(person: Person, seed: number, params: GeneratorParams<"ppg">) {
 		this.#person = person;
 		this.#seed = seed;
 		this.#noise = params.noise;

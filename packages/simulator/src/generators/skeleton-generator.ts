@@ -1,10 +1,10 @@
 import { roundTo } from "@sensocto/protocol";
 import { landmarks, type Point } from "../pose/figure.ts";
-import type { MovementName } from "../pose/keyframes.ts";
 import { PoseSequence } from "../pose/pose-sequence.ts";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import type { ToneNoise } from "../random/tone-noise.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 /** Fraction of the image height that the body fills, and the vertical position of the hips. */
@@ -13,14 +13,6 @@ const HIPS_Y = 0.54;
 /** Depth behind the hips, in body heights, at which a point's visibility reaches 0. */
 const HIDDEN = 0.35;
 const DIGITS = 3;
-
-export interface SkeletonParams {
-	movements: readonly MovementName[];
-	/** Duration of each movement, s. */
-	hold_s: number;
-	/** Noise of each landmark, one standard deviation, as a fraction of the image size. */
-	noise: number;
-}
 
 /** A landmark. `x` and `y` are fractions of the image size from the top left; `z` is negative towards the camera. */
 export interface Landmark {
@@ -38,7 +30,7 @@ export class SkeletonGenerator implements Generator {
 	readonly #noise: number;
 	readonly #facing: ToneNoise;
 
-	constructor(seed: number, params: SkeletonParams) {
+	constructor(seed: number, params: GeneratorParams<"skeleton">) {
 		this.#sequence = new PoseSequence(seed, params.movements, params.hold_s);
 		this.#seed = deriveSeed(seed, "landmarks");
 		this.#noise = params.noise;

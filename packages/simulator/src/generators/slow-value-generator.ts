@@ -2,24 +2,8 @@ import { DAY_S, roundTo } from "@sensocto/protocol";
 import { deriveSeed, noiseAt } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import { type ToneNoise, traitOf } from "../random/tone-noise.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
-
-export interface SlowValueParams {
-	/** Long-term mean, and its standard deviation between devices. */
-	mean: number;
-	spread: number;
-	/** Size of the mean-reverting variation (one standard deviation) and its time constant in s. */
-	sd: number;
-	tau_s: number;
-	/** Amplitude of the daily cycle and the hour (UTC) of its maximum. */
-	diurnal: number;
-	peak_hour: number;
-	/** Noise of each reading, one standard deviation. */
-	noise: number;
-	min: number;
-	max: number;
-	digits: number;
-}
 
 /**
  * Generates a quantity that drifts around a mean, such as temperature, humidity, pressure or oxygen saturation.
@@ -28,12 +12,12 @@ export interface SlowValueParams {
  * measurement noise.
  */
 export class SlowValueGenerator implements Generator {
-	readonly #params: SlowValueParams;
+	readonly #params: GeneratorParams<"numeric">;
 	readonly #mean: number;
 	readonly #readingSeed: number;
 	readonly #variation: ToneNoise;
 
-	constructor(seed: number, params: SlowValueParams) {
+	constructor(seed: number, params: GeneratorParams<"numeric">) {
 		this.#params = params;
 		this.#mean = traitOf(deriveSeed(seed, "mean"), params.mean, params.spread);
 		this.#readingSeed = deriveSeed(seed, "reading");

@@ -3,31 +3,22 @@ import { deriveSeed, noiseAt, uniformAt } from "../random/hash.ts";
 import { meanReverting } from "../random/mean-reverting.ts";
 import { PoissonProcess } from "../random/poisson-process.ts";
 import type { ToneNoise } from "../random/tone-noise.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 /** Decay rate of a burst, dB/s, and the time after which it is ignored, s. */
 const DECAY_DB = 14;
 const MEMORY_S = 6;
 
-export interface SoundLevelParams {
-	/** Background level, its standard deviation and its time constant. The variation is clamped to ±3 `sd`. */
-	quiet_db: number;
-	sd: number;
-	tau_s: number;
-	/** Rate of sound bursts, and their level above the background, dB. */
-	bursts_per_minute: number;
-	burst_db: number;
-}
-
 /** Generates a sound level in dB: a drifting background plus decaying bursts, summed as energies. */
 export class SoundLevelGenerator implements Generator {
-	readonly #params: SoundLevelParams;
+	readonly #params: GeneratorParams<"sound_level">;
 	readonly #room: ToneNoise;
 	readonly #bursts: PoissonProcess;
 	readonly #loudness: number;
 	readonly #noiseSeed: number;
 
-	constructor(seed: number, params: SoundLevelParams) {
+	constructor(seed: number, params: GeneratorParams<"sound_level">) {
 		this.#params = params;
 		this.#room = meanReverting(deriveSeed(seed, "room"), 1, params.tau_s);
 		this.#bursts = new PoissonProcess(deriveSeed(seed, "bursts"), params.bursts_per_minute / 60);

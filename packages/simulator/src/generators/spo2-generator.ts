@@ -1,24 +1,20 @@
 import { roundTo } from "@sensocto/protocol";
 import type { Person } from "../physiology/person.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
-import { SlowValueGenerator, type SlowValueParams } from "./slow-value-generator.ts";
+import { SlowValueGenerator } from "./slow-value-generator.ts";
 
 /** The effect of a held breath peaks at the finger LAG_BREATHS breaths later, and is ignored after MEMORY_BREATHS. */
 const LAG_BREATHS = 2;
 const MEMORY_BREATHS = 24;
 
-export interface Spo2Params extends SlowValueParams {
-	/** Drop in saturation caused by a held breath, %. */
-	desaturation: number;
-}
-
 /** Generates a person's oxygen saturation in %. It drifts around its mean and dips shortly after a held breath. */
 export class Spo2Generator implements Generator {
 	readonly #person: Person;
 	readonly #baseline: SlowValueGenerator;
-	readonly #params: Spo2Params;
+	readonly #params: GeneratorParams<"spo2">;
 
-	constructor(person: Person, seed: number, params: Spo2Params) {
+	constructor(person: Person, seed: number, params: GeneratorParams<"spo2">) {
 		this.#person = person;
 		this.#baseline = new SlowValueGenerator(seed, params);
 		this.#params = params;

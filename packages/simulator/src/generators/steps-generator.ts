@@ -1,4 +1,5 @@
 import { uniformAt } from "../random/hash.ts";
+import type { GeneratorParams } from "../scenario/generator-params.ts";
 import type { Generator } from "./generator.ts";
 
 const MINUTE_S = 60;
@@ -6,22 +7,15 @@ const MINUTES = 1_440;
 /** Length of the blocks in which a person either walks or rests, in minutes. */
 const BLOCK_MINUTES = 4;
 
-export interface StepsParams {
-	/** Steps per minute while walking. */
-	cadence: number;
-	/** Fraction of waking hours (06:00 to 22:00 UTC) spent walking. */
-	walking: number;
-}
-
 /** Generates the step count since midnight (UTC). The person walks intermittently while awake, at a fixed cadence. */
 export class StepsGenerator implements Generator {
 	readonly #seed: number;
-	readonly #params: StepsParams;
+	readonly #params: GeneratorParams<"steps">;
 	#day = Number.NaN;
 	/** Cumulative step count at the start of each minute of the day. */
 	readonly #before = new Float64Array(MINUTES + 1);
 
-	constructor(seed: number, params: StepsParams) {
+	constructor(seed: number, params: GeneratorParams<"steps">) {
 		this.#seed = seed;
 		this.#params = params;
 	}

@@ -15,7 +15,7 @@ import { RespirationGenerator } from "../generators/respiration-generator.ts";
 import { RrGenerator } from "../generators/rr-generator.ts";
 import { SEA_QUANTITIES, SeaGenerator, type SeaQuantity } from "../generators/sea-generator.ts";
 import { SkeletonGenerator } from "../generators/skeleton-generator.ts";
-import { SlowValueGenerator, type SlowValueParams } from "../generators/slow-value-generator.ts";
+import { SlowValueGenerator } from "../generators/slow-value-generator.ts";
 import { SoundLevelGenerator } from "../generators/sound-level-generator.ts";
 import { Spo2Generator } from "../generators/spo2-generator.ts";
 import { StepsGenerator } from "../generators/steps-generator.ts";
@@ -47,7 +47,7 @@ export type GeneratorFactory<Name extends GeneratorName> = (
 	context: GeneratorContext,
 ) => Generator | Promise<Generator>;
 
-const slow = (params: SlowValueParams, { seed }: GeneratorContext): Generator =>
+const slow = (params: GeneratorParams<"numeric">, { seed }: GeneratorContext): Generator =>
 	new SlowValueGenerator(seed, params);
 
 const gas = (params: GeneratorParams<"gas">, { seed }: GeneratorContext): Generator =>

@@ -5,7 +5,10 @@ import { TRAVEL_MODES } from "../../tracks/travel-modes.ts";
 
 const speed = z.number().positive().max(300);
 const accuracy = z.number().min(0).max(1_000);
-const motion = z.strictObject({ noise: z.number().min(0).max(100).default(1) });
+const motion = z.strictObject({
+	/** Scale factor for the typical sensor noise. */
+	noise: z.number().min(0).max(100).default(1),
+});
 const none = z.strictObject({});
 
 /** Parameters of the generators for device, body and eye movement. */
@@ -19,12 +22,16 @@ export const MOVEMENT_PARAMS = {
 	euler: none,
 	heading: motion,
 	steps: z.strictObject({
+		/** Steps per minute while walking. */
 		cadence: z.number().min(30).max(220).default(105),
+		/** Fraction of waking hours (06:00 to 22:00 UTC) spent walking. */
 		walking: z.number().min(0).max(1).default(0.2),
 	}),
 	skeleton: z.strictObject({
 		movements: z.array(z.enum(MOVEMENT_NAMES)).min(1).max(20).default(MOVEMENT_NAMES),
+		/** Duration of each movement, s. */
 		hold_s: z.number().min(2).max(3_600).default(8),
+		/** Noise of each landmark, one standard deviation, as a fraction of the image size. */
 		noise: z.number().min(0).max(0.1).default(0.002),
 	}),
 	eye_gaze: none,

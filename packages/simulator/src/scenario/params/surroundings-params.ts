@@ -4,9 +4,12 @@ import { slowValue } from "./slow-value.ts";
 const perMinute = z.number().positive().max(120);
 const size = z.number().min(0);
 const gas = z.strictObject({
+	/** Mean CO₂ level of the room, ppm, and its variation as a fraction of the excess over fresh air. */
 	mean_ppm: z.number().min(400).max(8_000).default(720),
 	variation: size.max(3).default(0.35),
+	/** Time constant of the air exchange, s. */
 	tau_s: z.number().positive().max(1e6).default(1_200),
+	/** Volatile organic compounds, in ppb per ppm of CO₂ added by people. */
 	tvoc_per_ppm: size.max(2).default(0.25),
 });
 const none = z.strictObject({});
@@ -36,29 +39,42 @@ export const SURROUNDINGS_PARAMS = {
 	pressure: slowValue({ mean: 1013, spread: 1, sd: 3, tau_s: 7_200, diurnal: 0.6, noise: 0.02, digits: 2 }),
 	numeric: slowValue({ mean: 0, sd: 1, tau_s: 60, digits: 2 }),
 	light: z.strictObject({
+		/** Illuminance at noon under a clear sky, and at night, lux. */
 		peak_lux: z.number().positive().max(150_000).default(60_000),
 		night_lux: size.max(10_000).default(0.5),
+		/** Hour (UTC) of noon, and time from sunrise to sunset, h. */
 		peak_hour: z.number().min(0).max(24).default(12),
 		daylight_hours: z.number().min(1).max(24).default(12),
+		/** Cloudiness, 0–1. */
 		clouds: size.max(1).default(0.5),
+		/** Noise as a fraction of the reading. */
 		noise: size.max(1).default(0.01),
 	}),
 	sound_level: z.strictObject({
+		/** Background level, its standard deviation and its time constant. The variation is clamped to ±3 `sd`. */
 		quiet_db: z.number().min(0).max(120).default(38),
 		sd: size.max(20).default(2),
 		tau_s: z.number().positive().max(1e6).default(30),
+		/** Rate of sound bursts, and their level above the background, dB. */
 		bursts_per_minute: perMinute.default(2),
 		burst_db: size.max(60).default(22),
 	}),
 	gas,
 	air_quality: gas,
-	button: z.strictObject({ per_minute: perMinute.default(6), buttons: z.int().min(1).max(32).default(4) }),
+	button: z.strictObject({
+		per_minute: perMinute.default(6),
+		/** Number of buttons on the device. Buttons are numbered from 1. */
+		buttons: z.int().min(1).max(32).default(4),
+	}),
 	tap: z.strictObject({ per_minute: perMinute.default(4) }),
 	battery: z
 		.strictObject({
+			/** Level at the first start, %. */
 			start: percent(80),
+			/** Discharge and charge rates, % per hour. */
 			drain_per_hour: perHour(6),
 			charge_per_hour: perHour(45),
+			/** Levels at which charging starts and stops, %. */
 			charge_below: percent(12),
 			charge_until: percent(96),
 		})
