@@ -5,7 +5,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 export interface HostContext {
 	/** Returns this server's URL. */
 	readonly url: () => string;
-	/** Access token of the sensor. */
+	/** Access token of the host sensor and the simulated devices. */
 	readonly token: string;
 	readonly clock: Clock;
 	readonly random: () => number;

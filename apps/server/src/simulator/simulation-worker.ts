@@ -1,19 +1,14 @@
 import { type RecordingStore, SimulationRun } from "@sensocto/simulator";
-import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { Scope, Worker } from "@sensocto/supervision";
+import type { HostContext } from "./host-worker.ts";
 import { restoreRun, saveRun } from "./run-state.ts";
 import type { LibraryEntry } from "./scenario-library.ts";
 import type { SimulatorStateStore } from "./simulator-state-store.ts";
 
 /** Dependencies of a simulation. */
-export interface SimulationContext {
-	readonly clock: Clock;
+export interface SimulationContext extends HostContext {
 	readonly store: SimulatorStateStore;
 	readonly recordings: RecordingStore;
-	/** Returns this server's URL. */
-	readonly url: () => string;
-	/** Access token of the simulated devices. */
-	readonly token: string;
-	readonly random: () => number;
 }
 
 /** Interval at which a run's state is saved, in ms. */

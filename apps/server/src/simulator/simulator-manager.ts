@@ -1,31 +1,13 @@
 import { SensoctoError } from "@sensocto/protocol";
-import {
-	type ConnectorControl,
-	type ConnectorReport,
-	type SimulationRun,
-	summarise,
-} from "@sensocto/simulator";
+import type { ResponseBody, scenarioSchema } from "@sensocto/protocol/schemas";
+import { type ConnectorControl, type SimulationRun, summarise } from "@sensocto/simulator";
 import type { Ref, Scope, Supervisor, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { LibraryEntry, ScenarioLibrary } from "./scenario-library.ts";
 import { type SimulationContext, SimulationWorker } from "./simulation-worker.ts";
 
 /** Status of a scenario, as shown on the simulator page. */
-export interface ScenarioStatus {
-	readonly name: string;
-	readonly title: string;
-	readonly description: string;
-	readonly source: "ready-made" | "custom";
-	readonly running: boolean;
-	readonly started_at: string | null;
-	/** Signal speed as a multiple of wall-clock time. */
-	readonly speed: number;
-	/** Whether all connectors that were not stopped are paused. */
-	readonly paused: boolean;
-	readonly sensors: number;
-	readonly attributes: number;
-	readonly connectors: readonly ConnectorReport[];
-}
+export type ScenarioStatus = Readonly<ResponseBody<typeof scenarioSchema>>;
 
 /** Dependencies of the manager. */
 export interface SimulatorManagerContext extends SimulationContext {

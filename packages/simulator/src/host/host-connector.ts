@@ -1,28 +1,18 @@
 import { hostname } from "node:os";
-import {
-	type ClientClock,
-	SensoctoSocket,
-	SensorStream,
-	systemClock,
-	type WebSocketConstructor,
-} from "@sensocto/client";
+import { type ClientClock, SensoctoSocket, SensorStream, systemClock } from "@sensocto/client";
 import { PersistentJoin } from "../runtime/persistent-join.ts";
+import type { SimulationOptions } from "../runtime/simulation-run.ts";
 import { type HostReadings, MachineReadings } from "./host-readings.ts";
 
 const INTERVAL_MS = 1_000;
 
 /** Options for a {@link HostConnector}. */
-export interface HostConnectorOptions {
-	/** URL of the server, e.g. `http://127.0.0.1:4000`. */
-	url: string;
+export interface HostConnectorOptions
+	extends Pick<SimulationOptions, "url" | "token" | "clock" | "random" | "WebSocket"> {
 	/** Sensor ID; `host:` followed by the hostname by default. */
 	sensorId?: string;
 	/** Display name; "This machine" by default. */
 	name?: string;
-	token?: string;
-	clock?: ClientClock;
-	random?: () => number;
-	WebSocket?: WebSocketConstructor;
 	/** Source of the readings; the local machine by default. */
 	readings?: HostReadings;
 	/** Receives errors that occur while running. By default they are thrown from a separate microtask. */

@@ -1,5 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
-import type { preferencesSchema, ResponseBody } from "@sensocto/protocol/schemas";
+import type { preferencesSchema, ResponseBody, sessionSchema } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { z } from "zod";
@@ -10,14 +10,7 @@ import type { person } from "./person.ts";
 import type { UsersTable } from "./tables.ts";
 
 /** A session as shown to its owner, without its token. */
-export interface SessionEntry {
-	readonly id: string;
-	readonly created_at: Date;
-	readonly last_used_at: Date;
-	readonly expires_at: Date;
-	readonly ip_address: string | null;
-	readonly user_agent: string | null;
-}
+export type SessionEntry = Readonly<z.output<typeof sessionSchema>>;
 
 /** A stored user. */
 export type UserProfile = Pick<

@@ -21,7 +21,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { CodeGuard } from "../../web/rooms/code-guard.ts";
 import type { RoomViews } from "../../web/rooms/room-views.ts";
 
-interface RoomRoutesContext {
+export interface RoomRoutesContext {
 	readonly guard: CodeGuard;
 	readonly me: Me;
 	readonly rows: RoomRows;

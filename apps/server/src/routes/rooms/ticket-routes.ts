@@ -9,16 +9,12 @@ import {
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
 import { credentialOf } from "../../accounts/credentials.ts";
-import type { Me } from "../../accounts/me.ts";
 import type { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import type { Room } from "../../domain/rooms/room.ts";
-import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
 import {
 	encodeTicket,
@@ -27,22 +23,15 @@ import {
 	type RoomTicket,
 	readTicket,
 } from "../../storage/documents/tickets/room-ticket.ts";
-import type { CodeGuard } from "../../web/rooms/code-guard.ts";
-import type { RoomViews } from "../../web/rooms/room-views.ts";
+import type { RoomRoutesContext } from "./room-routes.ts";
 import { codeText, roomParams } from "./room-routes.ts";
 
-interface TicketRoutesContext {
-	readonly guard: CodeGuard;
-	readonly me: Me;
-	readonly audit: Pick<AuditLog, "record">;
+interface TicketRoutesContext extends Omit<RoomRoutesContext, "rows" | "sharing"> {
 	readonly now: () => number;
 	readonly others: RemoteRooms;
 	/** Public base URL of this server. If undefined, it is derived from the request. */
 	readonly publicUrl: string | undefined;
 	readonly rights: DocumentRights;
-	readonly store: RoomStore;
-	readonly views: RoomViews;
-	readonly waiting: WaitingRooms;
 }
 
 const tags = ["rooms"];

@@ -1,4 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
+import type { ResponseBody, resourceDetailSchema } from "@sensocto/protocol/schemas";
 import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Reads } from "../../../infrastructure/database/replica/reads.ts";
@@ -29,13 +30,7 @@ export interface ShownRow {
 }
 
 /** The rows of one table that reference a given row. */
-export interface Related {
-	readonly resource: string;
-	readonly title: string;
-	readonly column: string;
-	readonly is: string;
-	readonly count: number;
-}
+export type Related = ResponseBody<typeof resourceDetailSchema>["related"][number];
 
 interface Declared {
 	readonly name: string;

@@ -1,18 +1,12 @@
+import type { ResponseBody, resourceListSchema } from "@sensocto/protocol/schemas";
 import { type Kysely, sql } from "kysely";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 
 /** How the UI displays a column's values. */
-export type ColumnKind = "text" | "number" | "boolean" | "time" | "json" | "other";
+export type ColumnKind = Column["kind"];
 
 /** One column of a table. */
-export interface Column {
-	readonly name: string;
-	readonly kind: ColumnKind;
-	/** The PostgreSQL type name. */
-	readonly type: string;
-	/** The target of the column's foreign key. */
-	readonly refersTo: { readonly table: string; readonly column: string } | null;
-}
+export type Column = Readonly<ResponseBody<typeof resourceListSchema>["columns"][number]>;
 
 /** A table as the database describes it. */
 export interface Table {
