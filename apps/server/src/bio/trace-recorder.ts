@@ -1,6 +1,7 @@
 import { appendFile, stat } from "node:fs/promises";
 import { roundTo } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
+import { getOrInsert } from "../infrastructure/get-or-insert.ts";
 import { unlessMissing } from "../infrastructure/unless-missing.ts";
 import type { InterestChange, LoadReading, Wires } from "./wires.ts";
 
@@ -97,11 +98,7 @@ export class TraceRecorder implements Worker {
 
 	#interest({ at, level, sensorId, viewers, weight }: InterestChange): void {
 		if (this.#full) return;
-		let sensor = this.#numbers.get(sensorId);
-		if (sensor === undefined) {
-			sensor = this.#numbers.size;
-			this.#numbers.set(sensorId, sensor);
-		}
+		const sensor = getOrInsert(this.#numbers, sensorId, () => this.#numbers.size);
 		this.#add({ at, interest: { sensor, level, weight: roundTo(weight, DECIMALS), viewers } });
 	}
 

@@ -1,3 +1,5 @@
+import { getOrInsert } from "../infrastructure/get-or-insert.ts";
+
 /**
  * Maps names to live entries, with constant-time lookup.
  *
@@ -22,12 +24,7 @@ export class Registry<T> {
 	 * @param make receives a serial number, starting at 1, that is never reused.
 	 */
 	register(name: string, make: (serial: number) => T): T {
-		let entry = this.#entries.get(name);
-		if (entry === undefined) {
-			entry = make(++this.#lastSerial);
-			this.#entries.set(name, entry);
-		}
-		return entry;
+		return getOrInsert(this.#entries, name, () => make(++this.#lastSerial));
 	}
 
 	/** Frees a name. */

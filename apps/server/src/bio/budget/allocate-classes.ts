@@ -1,4 +1,5 @@
 import type { AttentionLevel } from "@sensocto/protocol";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import type { DemandClass, Stream } from "./allocate.ts";
 
 type MutableClass = Stream & { count: number };
@@ -19,11 +20,7 @@ export class DemandClasses implements Iterable<DemandClass> {
 
 	/** Adds `count` streams to the class that matches `stream`. */
 	add(stream: Stream, count = 1): void {
-		let byCost = this.#byWeight.get(stream.weight);
-		if (byCost === undefined) {
-			byCost = new Map();
-			this.#byWeight.set(stream.weight, byCost);
-		}
+		const byCost = getOrInsert(this.#byWeight, stream.weight, () => new Map());
 		const classes = byCost.get(stream.cost);
 		const known = classes?.find((other) => sameKind(other, stream));
 		if (known !== undefined) {

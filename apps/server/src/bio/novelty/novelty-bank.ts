@@ -1,5 +1,6 @@
 import { LIMITS } from "@sensocto/protocol";
 import { type NoveltyMethodName, StreamNovelty } from "@sensocto/signals";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import { Habituation } from "./habituation.ts";
 import type { NoveltyStream } from "./novelty-stream.ts";
 import { SilenceBaseline } from "./silence-baseline.ts";
@@ -219,18 +220,13 @@ export class NoveltyBank {
 }
 
 function causeOf(sensor: WatchedSensor, attributeId: string): WatchedCause {
-	let cause = sensor.causes.get(attributeId);
-	if (cause === undefined) {
-		cause = {
-			alarmedAt: Number.NEGATIVE_INFINITY,
-			spikes: new Habituation(),
-			shifts: new Habituation(),
-			flatLines: new Habituation(),
-			implausible: new Habituation(),
-		};
-		sensor.causes.set(attributeId, cause);
-	}
-	return cause;
+	return getOrInsert(sensor.causes, attributeId, () => ({
+		alarmedAt: Number.NEGATIVE_INFINITY,
+		spikes: new Habituation(),
+		shifts: new Habituation(),
+		flatLines: new Habituation(),
+		implausible: new Habituation(),
+	}));
 }
 
 /** Returns the current state, plus the stored state of attributes that have not appeared yet. */

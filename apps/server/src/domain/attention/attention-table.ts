@@ -1,5 +1,6 @@
 import { type AttentionLevel, ListenerSet, type SystemLoad } from "@sensocto/protocol";
 import { INTEREST_WEIGHTS, type InterestChange } from "../../bio/wires.ts";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import { type AttentionKind, COUNTED_KINDS, higher, KIND, type Kinds, levelOf } from "./attention-kind.ts";
 import { GrantedLeases } from "./granted-leases.ts";
 import { SensorInterest } from "./sensor-interest.ts";
@@ -235,11 +236,7 @@ export class AttentionTable {
 	}
 
 	#update(sensorId: string, focusedBy: number, change: (interest: SensorInterest) => void): void {
-		let interest = this.#sensors.get(sensorId);
-		if (interest === undefined) {
-			interest = new SensorInterest();
-			this.#sensors.set(sensorId, interest);
-		}
+		const interest = getOrInsert(this.#sensors, sensorId, () => new SensorInterest());
 		const before = this.level(sensorId);
 		const [viewers, weight] = [interest.viewers, interest.weight()];
 		change(interest);

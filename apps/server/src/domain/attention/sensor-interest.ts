@@ -1,5 +1,6 @@
 import type { AttentionLevel } from "@sensocto/protocol";
 import { INTEREST_WEIGHTS } from "../../bio/wires.ts";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import {
 	COUNTED_KINDS,
 	higher,
@@ -70,11 +71,7 @@ export class SensorInterest {
 
 	/** Updates the counts for the lease kinds that started and ended on an attribute. */
 	change(attributeId: string, began: Kinds, ended: Kinds): void {
-		let counts = this.#attributes.get(attributeId);
-		if (counts === undefined) {
-			counts = new KindCounts();
-			this.#attributes.set(attributeId, counts);
-		}
+		const counts = getOrInsert(this.#attributes, attributeId, () => new KindCounts());
 		counts.add(began);
 		counts.remove(ended);
 		this.total.add(began);

@@ -1,4 +1,5 @@
 import { compressList } from "../../domain/sensors/listing/shared-list.ts";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import type { ChannelSocket } from "../socket/channels/channel.ts";
 
 /**
@@ -13,12 +14,9 @@ const NOTHING = new Uint8Array();
 const compressed = new WeakMap<Buffer, Promise<Buffer>>();
 
 function compressedOnce(fields: Buffer): Promise<Buffer> {
-	let bytes = compressed.get(fields);
-	if (bytes === undefined) {
-		bytes = compressList(Buffer.concat([Buffer.from("{"), fields, Buffer.from("}")]));
-		compressed.set(fields, bytes);
-	}
-	return bytes;
+	return getOrInsert(compressed, fields, () =>
+		compressList(Buffer.concat([Buffer.from("{"), fields, Buffer.from("}")])),
+	);
 }
 
 /**

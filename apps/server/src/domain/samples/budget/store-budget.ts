@@ -1,6 +1,7 @@
 import type { AttentionLevel } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { INTEREST_WEIGHTS, type LoadReading, type Wires } from "../../../bio/wires.ts";
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { Attribute } from "../attribute.ts";
 import type { AttributeStore } from "../attribute-store.ts";
 import type { ByteLedger } from "./byte-ledger.ts";
@@ -134,9 +135,7 @@ export class StoreBudget implements Worker {
 			for (const attribute of record.store?.values() ?? []) {
 				if (!isWanted(attribute)) continue;
 				const own = WEIGHTS[level(record.id, attribute.id)];
-				const alike = byWeight.get(own);
-				if (alike === undefined) byWeight.set(own, [{ attribute, weight: own }]);
-				else alike.push({ attribute, weight: own });
+				getOrInsert(byWeight, own, () => []).push({ attribute, weight: own });
 			}
 		}
 		return [...byWeight].sort(([a], [b]) => a - b).map(([, alike]) => alike);

@@ -1,5 +1,4 @@
-import type { SensorJoin } from "@sensocto/protocol";
-import { SensoctoError } from "@sensocto/protocol";
+import { SensoctoError, type SensorJoin } from "@sensocto/protocol";
 import {
 	type ChildSpec,
 	type Ref,
@@ -11,6 +10,7 @@ import {
 } from "@sensocto/supervision";
 import type { ModuleModes } from "../../../bio/module-modes.ts";
 import type { Wires } from "../../../bio/wires.ts";
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { Registry } from "../../../registry/registry.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
@@ -183,12 +183,9 @@ export class Sensors implements Worker {
 		await this.#stopping.get(record.id);
 		const supervisor = this.#context.supervisor.get();
 		if (supervisor.child(record.id) !== undefined) return;
-		let starting = this.#starting.get(record.id);
-		if (starting === undefined) {
-			starting = supervisor.startChild(this.#spec(record)).finally(() => this.#starting.delete(record.id));
-			this.#starting.set(record.id, starting);
-		}
-		await starting;
+		await getOrInsert(this.#starting, record.id, () =>
+			supervisor.startChild(this.#spec(record)).finally(() => this.#starting.delete(record.id)),
+		);
 	}
 
 	#spec(record: SensorRecord): ChildSpec {

@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { SensorDescriptor, SeriesDescriptor } from "../write/descriptors.ts";
 import type { SealedRow } from "../write/flush.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
@@ -72,11 +73,7 @@ export const HEADER_BYTES = 28;
 export function encodeRecord(number: number, group: SpillGroup): Buffer[] {
 	const sensors = new Map<SensorHandle, number>();
 	const series = new Map<SeriesHandle, number>();
-	const indexIn = <T>(map: Map<T, number>, key: T) => {
-		const known = map.get(key);
-		if (known === undefined) map.set(key, map.size);
-		return known ?? map.size - 1;
-	};
+	const indexIn = <T>(map: Map<T, number>, key: T) => getOrInsert(map, key, () => map.size);
 	const rows = group.rows.map((row) => {
 		indexIn(sensors, row.series.sensor);
 		const { bytes, samples, t0, waveform } = row;
