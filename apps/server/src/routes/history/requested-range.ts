@@ -14,7 +14,13 @@ export const rangeParameters = {
 /** @throws SensoctoError `invalid_range` */
 export function readRange(query: { from?: number | undefined; to?: number | undefined }): TimeRange {
 	const { from = ALWAYS.from, to = ALWAYS.to } = query;
-	if (from <= to) return { from, to };
+	checkRange(from, to);
+	return { from, to };
+}
+
+/** @throws SensoctoError `invalid_range` if the range ends before it starts */
+export function checkRange(from: number, to: number): void {
+	if (from <= to) return;
 	throw new SensoctoError("invalid_range", {
 		from: new Date(from).toISOString(),
 		to: new Date(to).toISOString(),

@@ -11,6 +11,7 @@ import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Removal, Removals } from "../../storage/history/removal/removals.ts";
 import { instant } from "../history/instant.ts";
+import { checkRange } from "../history/requested-range.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
 interface RemovalRoutesContext {
@@ -44,11 +45,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 		const attributes = directory.get().get(id)?.attributes ?? [];
 		if (attribute !== undefined && !attributes.some(({ attribute_id }) => attribute_id === attribute))
 			throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
-		if (from !== undefined && to !== undefined && from > to)
-			throw new SensoctoError("invalid_range", {
-				from: new Date(from).toISOString(),
-				to: new Date(to).toISOString(),
-			});
+		if (from !== undefined && to !== undefined) checkRange(from, to);
 		return sensorRemovals.removeSamples(record, accountOf(identity), {
 			...(attribute !== undefined && { attributeId: attribute }),
 			...(from !== undefined && { fromMs: from }),

@@ -18,6 +18,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { instant } from "../history/instant.ts";
+import { checkRange } from "../history/requested-range.ts";
 
 interface SensorRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
@@ -151,11 +152,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			const { id, attribute } = request.params;
 			const { max_points, ...range } = request.query;
 			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
-			if (from > to)
-				throw new SensoctoError("invalid_range", {
-					from: new Date(from).toISOString(),
-					to: new Date(to).toISOString(),
-				});
+			checkRange(from, to);
 			if (context.load.memoryCritical)
 				throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
 			const sensor = context.ownership.resource(id);
