@@ -30,31 +30,12 @@ const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 export function decodeBinaryFrame(bytes: Uint8Array, from: "client" | "server" = "client"): BinaryMessage {
 	switch (bytes[0]) {
 		case PUSH: {
-			if (from === "client") {
-				const [joinRef, ref, topic, event, payload] = split(bytes, 4);
-				return {
-					kind: "push",
-					joinRef: joinRef || null,
-					ref: ref || null,
-					topic: topic!,
-					event: event!,
-					payload,
-				};
-			}
+			if (from === "client") return decodeWithRef("push", bytes);
 			const [joinRef, topic, event, payload] = split(bytes, 3);
 			return { kind: "push", joinRef: joinRef || null, ref: null, topic: topic!, event: event!, payload };
 		}
-		case REPLY: {
-			const [joinRef, ref, topic, event, payload] = split(bytes, 4);
-			return {
-				kind: "reply",
-				joinRef: joinRef || null,
-				ref: ref || null,
-				topic: topic!,
-				event: event!,
-				payload,
-			};
-		}
+		case REPLY:
+			return decodeWithRef("reply", bytes);
 		case BROADCAST: {
 			const [topic, event, payload] = split(bytes, 2);
 			return { kind: "broadcast", joinRef: null, ref: null, topic: topic!, event: event!, payload };
@@ -64,13 +45,18 @@ export function decodeBinaryFrame(bytes: Uint8Array, from: "client" | "server" =
 	}
 }
 
+function decodeWithRef(kind: "push" | "reply", bytes: Uint8Array): BinaryMessage {
+	const [joinRef, ref, topic, event, payload] = split(bytes, 4);
+	return { kind, joinRef: joinRef || null, ref: ref || null, topic: topic!, event: event!, payload };
+}
+
+function encodeWithRef(kind: number, { joinRef, ref, topic, event, payload }: Omit<BinaryMessage, "kind">) {
+	return join(kind, [joinRef ?? "", ref ?? "", topic, event], payload);
+}
+
 /** Encodes a push from a client, which carries a ref. */
 export function encodeBinaryClientPush(message: Omit<BinaryMessage, "kind">): Uint8Array {
-	return join(
-		PUSH,
-		[message.joinRef ?? "", message.ref ?? "", message.topic, message.event],
-		message.payload,
-	);
+	return encodeWithRef(PUSH, message);
 }
 
 /** Encodes a push from the server, which carries no ref. */
@@ -80,11 +66,7 @@ export function encodeBinaryPush(message: Omit<BinaryMessage, "kind" | "ref">): 
 
 /** Encodes a reply of the server; `event` is its status, `ok` or `error`. */
 export function encodeBinaryReply(message: Omit<BinaryMessage, "kind">): Uint8Array {
-	return join(
-		REPLY,
-		[message.joinRef ?? "", message.ref ?? "", message.topic, message.event],
-		message.payload,
-	);
+	return encodeWithRef(REPLY, message);
 }
 
 /** Encodes a broadcast: one frame that can be sent to every subscriber of a topic. */
