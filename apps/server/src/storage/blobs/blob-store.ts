@@ -57,6 +57,10 @@ export class BlobStore {
 		this.#options = options;
 	}
 
+	get #kysely() {
+		return this.#options.database.get().kysely;
+	}
+
 	/** Binds the stores to the database; see {@link bindStore}. @returns whether files may be deleted from them */
 	async bind(): Promise<boolean> {
 		const { database, local, shared } = this.#options;
@@ -108,9 +112,8 @@ export class BlobStore {
 	async live(hashes: readonly string[]): Promise<Map<string, number>> {
 		const sizes = new Map<string, number>();
 		for (let from = 0; from < hashes.length; from += BATCH) {
-			const rows = await this.#options.database
-				.get()
-				.kysely.selectFrom("blobs")
+			const rows = await this.#kysely
+				.selectFrom("blobs")
 				.select(["hash", "size"])
 				.where("hash", "in", hashes.slice(from, from + BATCH))
 				.where(sql<boolean>`(unreferenced_at is distinct from ${DISCARDED} or ${IS_REFERENCED})`)
@@ -122,9 +125,8 @@ export class BlobStore {
 
 	/** Returns the metadata of a stored file, whichever server has it. */
 	async find(hash: string): Promise<Blob | undefined> {
-		return this.#options.database
-			.get()
-			.kysely.selectFrom("blobs")
+		return this.#kysely
+			.selectFrom("blobs")
 			.select(["hash", "size"])
 			.where("hash", "=", hash)
 			.executeTakeFirst();
@@ -148,9 +150,8 @@ export class BlobStore {
 	}
 
 	async removeReference({ name, roomId }: BlobReference): Promise<void> {
-		await this.#options.database
-			.get()
-			.kysely.deleteFrom("blob_refs")
+		await this.#kysely
+			.deleteFrom("blob_refs")
 			.where("room_id", "=", roomId)
 			.where("name", "=", name)
 			.execute();
@@ -193,9 +194,8 @@ export class BlobStore {
 
 	/** Returns the files that are referenced under a name, with the referencing rooms. */
 	async named(name: string): Promise<(Blob & { readonly roomId: string })[]> {
-		const rows = await this.#options.database
-			.get()
-			.kysely.selectFrom("blob_refs")
+		const rows = await this.#kysely
+			.selectFrom("blob_refs")
 			.innerJoin("blobs", "blobs.hash", "blob_refs.hash")
 			.select(["room_id", "blobs.hash", "size"])
 			.where("name", "=", name)
@@ -205,9 +205,8 @@ export class BlobStore {
 
 	/** Returns the total size of a room's files, in bytes. */
 	async sizeOf(roomId: string): Promise<number> {
-		const { bytes } = await this.#options.database
-			.get()
-			.kysely.selectFrom("blob_refs")
+		const { bytes } = await this.#kysely
+			.selectFrom("blob_refs")
 			.innerJoin("blobs", "blobs.hash", "blob_refs.hash")
 			.select(({ fn }) => fn.sum<string | null>("size").as("bytes"))
 			.where("room_id", "=", roomId)
@@ -217,9 +216,8 @@ export class BlobStore {
 
 	/** Returns the ids of the rooms that reference a file. */
 	async roomsWith(hash: string): Promise<string[]> {
-		const rows = await this.#options.database
-			.get()
-			.kysely.selectFrom("blob_refs")
+		const rows = await this.#kysely
+			.selectFrom("blob_refs")
 			.select("room_id")
 			.distinct()
 			.where("hash", "=", hash)
@@ -286,9 +284,8 @@ export class BlobStore {
 
 	/** If a file has no row, schedules its deletion from shared storage. @returns whether the local copy was deleted */
 	async #discard({ hash, size }: Blob): Promise<boolean> {
-		await this.#options.database
-			.get()
-			.kysely.insertInto("blobs")
+		await this.#kysely
+			.insertInto("blobs")
 			.values({ hash, size, unreferenced_at: DISCARDED })
 			.onConflict((conflict) => conflict.column("hash").doNothing())
 			.execute();

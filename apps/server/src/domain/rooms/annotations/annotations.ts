@@ -93,6 +93,10 @@ export class Annotations {
 		this.#permissions = permissions;
 	}
 
+	get #kysely() {
+		return this.#database.get().kysely;
+	}
+
 	/** Subscribes to added and removed annotations. Returns an unsubscribe function. */
 	onChange(listener: Listener): () => void {
 		return this.#listeners.add(listener);
@@ -106,9 +110,8 @@ export class Annotations {
 
 	/** Returns the newest annotations within the time range that the caller may see, in chronological order. */
 	async read(who: Identity, roomId: string, { from, to }: TimeRange): Promise<Annotation[]> {
-		const newest = this.#database
-			.get()
-			.kysely.selectFrom("room_annotations")
+		const newest = this.#kysely
+			.selectFrom("room_annotations")
 			.where("room_id", "=", roomId)
 			.where("at", ">=", new Date(from))
 			.where("at", "<=", new Date(to))
@@ -227,9 +230,8 @@ export class Annotations {
 	async #isFull(roomId: string, max: number): Promise<boolean> {
 		const room = this.#rooms.find(roomId);
 		if (((room && this.#counts.get(room)) ?? max) < max) return false;
-		const { count } = await this.#database
-			.get()
-			.kysely.selectFrom("room_annotations")
+		const { count } = await this.#kysely
+			.selectFrom("room_annotations")
 			.select(({ fn }) => fn.countAll<string>().as("count"))
 			.where("room_id", "=", roomId)
 			.executeTakeFirstOrThrow();
@@ -249,9 +251,8 @@ export class Annotations {
 	 * @throws SensoctoError `not_in_room`, `forbidden`
 	 */
 	async remove(who: Identity, roomId: string, id: string): Promise<void> {
-		const found = await this.#database
-			.get()
-			.kysely.selectFrom("room_annotations")
+		const found = await this.#kysely
+			.selectFrom("room_annotations")
 			.selectAll()
 			.where("id", "=", id)
 			.where("room_id", "=", roomId)
@@ -280,15 +281,14 @@ export class Annotations {
 			), recorded as (
 				insert into removed_annotations select room_id, id from removed where audience = 'room' on conflict do nothing
 			)
-			select * from removed`.execute(this.#database.get().kysely);
+			select * from removed`.execute(this.#kysely);
 		for (const row of rows) this.#emit(roomId, { kind: "removed", annotation: viewOf(row) });
 	}
 
 	/** Returns the ids of a room's deleted shared annotations. */
 	async removedIds(roomId: string): Promise<string[]> {
-		const rows = await this.#database
-			.get()
-			.kysely.selectFrom("removed_annotations")
+		const rows = await this.#kysely
+			.selectFrom("removed_annotations")
 			.select("id")
 			.where("room_id", "=", roomId)
 			.execute();
@@ -297,9 +297,8 @@ export class Annotations {
 
 	/** Returns all annotations of a room that are not private. */
 	async all(roomId: string): Promise<Annotation[]> {
-		const rows = await this.#database
-			.get()
-			.kysely.selectFrom("room_annotations")
+		const rows = await this.#kysely
+			.selectFrom("room_annotations")
 			.selectAll()
 			.where("room_id", "=", roomId)
 			.where("audience", "=", "room")
@@ -378,9 +377,8 @@ export class Annotations {
 
 	/** Returns the ids of the sensors that were in a room at the time of an annotation, if the caller may read that time. */
 	async sensorsAt(who: Identity, roomId: string, at: number): Promise<string[]> {
-		const marked = await this.#database
-			.get()
-			.kysely.selectFrom("room_marked_sensors")
+		const marked = await this.#kysely
+			.selectFrom("room_marked_sensors")
 			.select("sensor_id")
 			.where("room_id", "=", roomId)
 			.where("first_at", "<=", new Date(at))
@@ -408,7 +406,7 @@ export class Annotations {
 			select ${roomId}::uuid, unnest(${sensors}::text[]), ${at}::timestamptz, ${at}::timestamptz
 			on conflict (room_id, sensor_id) do update
 			set first_at = least(known.first_at, excluded.first_at), last_at = greatest(known.last_at, excluded.last_at)
-		`.execute(this.#database.get().kysely);
+		`.execute(this.#kysely);
 	}
 
 	#emit(roomId: string, event: AnnotationEvent): void {
