@@ -6,8 +6,7 @@ import type {
 	Object3DState,
 	PlayerState,
 } from "@sensocto/protocol";
-import type { Signer } from "./annotation-proof.ts";
-import { proofOfRemoval, proofOfWriting } from "./annotation-proof.ts";
+import { proofOfRemoval, proofOfWriting, type Signer } from "./annotation-proof.ts";
 import { keysOfNewMaps, writesText } from "./epochs/automerge-doc.ts";
 import type { DocChange } from "./epochs/take-changes.ts";
 import { isAnnotation, ROOM_MODEL } from "./room-model.ts";

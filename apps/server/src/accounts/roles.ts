@@ -1,8 +1,7 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../infrastructure/database/database.ts";
-import type { Identity } from "../policy/identity.ts";
-import { ANONYMOUS, isGuestId, personOf, withoutAdminRole } from "../policy/identity.ts";
+import { ANONYMOUS, type Identity, isGuestId, personOf, withoutAdminRole } from "../policy/identity.ts";
 import type { Guests } from "./guests/guests.ts";
 
 /** Interval for reloading, in ms. */

@@ -1,8 +1,7 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type { Guest } from "../../policy/identity.ts";
-import { GUEST_ID_PREFIX } from "../../policy/identity.ts";
+import { GUEST_ID_PREFIX, type Guest } from "../../policy/identity.ts";
 
 /** Cookie that contains a guest's id and secret. */
 export const GUEST_COOKIE = "sensocto_guest";

@@ -1,6 +1,5 @@
 import { getHeapStatistics } from "node:v8";
-import type { Base } from "../../part.ts";
-import { worker } from "../../part.ts";
+import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { heapLimit } from "../load/signals/heap-use.ts";

@@ -3,12 +3,9 @@ import type { IncomingHttpHeaders } from "node:http";
 import { finished, type Readable, Transform } from "node:stream";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type { Identity } from "../../policy/identity.ts";
-import { personOf } from "../../policy/identity.ts";
-import type { Quotas } from "./quotas.ts";
-import { storageExceeded } from "./quotas.ts";
-import type { Reservation, Space } from "./space-pools.ts";
-import { SpacePools } from "./space-pools.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
+import { type Quotas, storageExceeded } from "./quotas.ts";
+import { type Reservation, type Space, SpacePools } from "./space-pools.ts";
 
 /** An upload that delivers less than this per timeout interval counts as stalled. */
 const MIN_PROGRESS_BYTES = 1_000;

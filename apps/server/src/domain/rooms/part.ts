@@ -1,7 +1,6 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
-import type { Scope } from "@sensocto/supervision";
-import { Ref, Supervisor } from "@sensocto/supervision";
+import { Ref, type Scope, Supervisor } from "@sensocto/supervision";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -9,8 +8,7 @@ import type { Blob } from "../../storage/blobs/blob-files.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
-import type { AnnotationEvent } from "./annotations/annotations.ts";
-import { Annotations } from "./annotations/annotations.ts";
+import { type AnnotationEvent, Annotations } from "./annotations/annotations.ts";
 import { RoomStatePhase } from "./documents/room-state-phase.ts";
 import { TablesOfRooms } from "./documents/tables-of-rooms.ts";
 import { FileCopies } from "./files/file-copies.ts";

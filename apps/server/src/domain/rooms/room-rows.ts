@@ -1,14 +1,12 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
-import type { Selectable } from "kysely";
-import { type Kysely, sql } from "kysely";
+import { type Kysely, type Selectable, sql } from "kysely";
 import { jsonArrayFrom } from "kysely/helpers/postgres";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { readTicket } from "../../storage/documents/tickets/room-ticket.ts";
-import type { WithEvent } from "./room.ts";
-import { type Departure, Room, type RoomEvent, revokesTickets } from "./room.ts";
+import { type Departure, Room, type RoomEvent, revokesTickets, type WithEvent } from "./room.ts";
 import { RoomGuestRows } from "./room-guest-rows.ts";
 import { type RoomDetails, roomDetails } from "./room-resources.ts";
 import { GrantRows, selectGrants, toSharing } from "./sharing/grant-rows.ts";

@@ -1,6 +1,5 @@
 import type { GuidedSession } from "@sensocto/protocol/schemas";
-import type { Identity } from "../../policy/identity.ts";
-import { isGuestId } from "../../policy/identity.ts";
+import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { mayKnowName, readsBetween } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { RoomStore } from "../rooms/room-store.ts";

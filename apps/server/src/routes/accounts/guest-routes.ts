@@ -1,7 +1,6 @@
 import { createHmac } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
-import type { GuestMode } from "@sensocto/protocol/schemas";
-import { meSchema } from "@sensocto/protocol/schemas";
+import { type GuestMode, meSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import { guestTokenOf } from "../../accounts/authenticator.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";

@@ -1,5 +1,4 @@
-import type { AttributeSummary } from "@sensocto/protocol";
-import { readAttributeName, SensoctoError } from "@sensocto/protocol";
+import { type AttributeSummary, readAttributeName, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	newThresholdSchema,

@@ -9,8 +9,7 @@ import { waitingIn } from "../../domain/rooms/waiting-room.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { isGuestId } from "../../policy/identity.ts";
+import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 

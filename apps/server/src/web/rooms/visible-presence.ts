@@ -1,7 +1,6 @@
 import type { PresenceUpdate } from "@sensocto/protocol";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { isGuestId } from "../../policy/identity.ts";
+import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { maySeeInLobby } from "../../policy/may.ts";
 import type { RoomViews } from "./room-views.ts";
 

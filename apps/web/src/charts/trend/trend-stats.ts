@@ -1,5 +1,4 @@
-import type { TrendGap, TrendSegment } from "./data/trend-segment.ts";
-import { firstAtOrAfter } from "./data/trend-segment.ts";
+import { firstAtOrAfter, type TrendGap, type TrendSegment } from "./data/trend-segment.ts";
 
 /** Statistics of one component over a time range. They are `undefined` if the range has no values. */
 export interface TrendStats {

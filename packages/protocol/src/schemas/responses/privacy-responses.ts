@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { timeSchema } from "./response.ts";
-import type { RoomPrivacy } from "./room-responses.ts";
-import { sensorSharingSchema } from "./room-responses.ts";
+import { type RoomPrivacy, sensorSharingSchema } from "./room-responses.ts";
 
 const ownSensor = z.object({ sensor_id: z.string(), sensor_name: z.string() });
 

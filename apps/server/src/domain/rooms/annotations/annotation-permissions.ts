@@ -1,7 +1,6 @@
 import { createHmac } from "node:crypto";
 import type { Annotation } from "@sensocto/protocol";
-import type { Identity } from "../../../policy/identity.ts";
-import { OPEN } from "../../../policy/identity.ts";
+import { type Identity, OPEN } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";

@@ -2,8 +2,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import { batched } from "../../../infrastructure/batched.ts";
-import type { Fence } from "../../../infrastructure/cluster/owners.ts";
-import { holdsFence } from "../../../infrastructure/cluster/owners.ts";
+import { type Fence, holdsFence } from "../../../infrastructure/cluster/owners.ts";
 import { coalesce } from "../../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 

@@ -1,5 +1,4 @@
-import type { ControlState } from "@sensocto/protocol";
-import { type Controller, isRecord, SensoctoError } from "@sensocto/protocol";
+import { type Controller, type ControlState, isRecord, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { surfaceRefusal } from "../../../policy/surfaces.ts";
 import { ControlLease } from "../control/control-lease.ts";

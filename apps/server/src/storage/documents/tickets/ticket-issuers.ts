@@ -1,7 +1,6 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import type { Selectable } from "kysely";
-import { sql } from "kysely";
+import { type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { RoomTicketsTable } from "../tables.ts";
 import type { RoomTicket } from "./room-ticket.ts";

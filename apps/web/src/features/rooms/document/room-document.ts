@@ -1,8 +1,7 @@
 import wasm from "@automerge/automerge/automerge.wasm?url";
 import type { Channel } from "@sensocto/client";
 import { type Annotation, documentTopic } from "@sensocto/protocol";
-import type { Signer } from "@sensocto/room-doc";
-import { loadAutomerge, RoomDoc, type SavedDoc, syncOverChannel } from "@sensocto/room-doc";
+import { loadAutomerge, RoomDoc, type SavedDoc, type Signer, syncOverChannel } from "@sensocto/room-doc";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { cachePage } from "./cache-page.ts";
