@@ -5,7 +5,7 @@ import { readFit } from "./fit/read-fit.ts";
 import { readHrm } from "./heart/read-hrm.ts";
 import { readRr, rrLayoutOf } from "./heart/read-rr.ts";
 import { isJson, jsonTable } from "./json/json-table.ts";
-import { isNdjson, readNdjson } from "./json/read-ndjson.ts";
+import { isNdjson, readNdjson, signalKeyOf } from "./json/read-ndjson.ts";
 import type { FileSource, ReadFile } from "./recording.ts";
 import { isEmpatica, readEmpatica } from "./table/read-empatica.ts";
 import { isLabChart, readLabChart } from "./table/read-labchart.ts";
@@ -79,13 +79,14 @@ export async function detectFormat(file: FileSource, bytes: Uint8Array, hasRate:
 	if (isBinary(bytes)) throw unknownBinary(file.name);
 	const lines = await firstLines(file);
 	const text = lines.join("\n");
-	if (isNdjson(lines)) return ["JSON Lines", readNdjson];
+	if (isNdjson(lines)) return ["JSON Lines", (_, reading) => readNdjson(file, reading, signalKeyOf(lines))];
 	const readJson: ReadFile = async function* (json, reading) {
 		const table = await jsonTable(json, reading);
 		yield* (await generatedFormat(table, hasRate))[1](table, reading);
 	};
 	// A log of lists or of Python's dictionaries starts like JSON.
-	if (isJson(text) && !(isLog(lines) && /^(?:\{'|\[[^[\n]*\])/.test(text))) return ["JSON", readJson];
+	if (isJson(text) && !(isLog(lines) && /^(?:\{'|\[[^[\n,]*,[^[\n]*\])/.test(text)))
+		return ["JSON", readJson];
 	if (/^\s*</.test(text)) return xmlFormat(file, text);
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];

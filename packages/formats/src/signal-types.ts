@@ -14,7 +14,7 @@ import type { Reading, SampleBlock, Signal } from "./recording.ts";
 
 /** Words that do not say what was measured. */
 const GENERIC_WORDS =
-	/(?:fp|int)?val(?:ues?|or)?|samples?|data|sig(?:nal)?|readings?|raw|adc|analog|sensor|avg|amp(?:litude)?|volt(?:age|s)?|[mu]v|ch(?:an(?:nel)?)?|col(?:umn)?|lead|electrode|filt(?:ered)?|smooth(?:ed)?|original|bandpass|counts|output|green|^[a-hv](?![a-z])|^[opst](?=\d)|[\W\d_]/gi;
+	/(?:fp|int)?val(?:ues?|or|s)?|samples?|data|sig(?:nal)?|readings?|raw|adc|analog|sensor|avg|amp(?:litude)?|volt(?:a[gj]e|s)?|[mu]v|ch(?:an(?:nel)?)?|col(?:umn)?|lead|electrode|filt(?:ered)?|smooth(?:ed)?|original|bandpass|counts|output|green|^[a-hv](?![a-z])|^[opst](?=\d)|[\W\d_]/gi;
 
 /** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
 const UNIT_SUFFIX =
@@ -44,7 +44,8 @@ function contradicts(name: string, values: Float64Array): boolean {
 /** Returns a signal with the unit in its name, and the name without a final unit. */
 function splitUnit(signal: Signal): [Signal, string] {
 	// An acceleration is not measured in gauss.
-	if (signal.unit === "G" && /acc|grav/i.test(signal.name)) return [{ ...signal, unit: "g" }, signal.name];
+	if (signal.unit === "G" && !signal.attributeId && /acc|grav/i.test(signal.name))
+		return [{ ...signal, unit: "g" }, signal.name];
 	if (signal.unit !== null || signal.attributeId) return [signal, signal.name];
 	const name = signal.name.slice(0, MAX_NAME_LENGTH);
 	const suffix = UNIT_SUFFIX.exec(name);
@@ -65,18 +66,28 @@ export function waveformOfFile(file: string, rateHz: number | null = null): stri
 	return names.map((text) => guessSignalType({ name: text, rateHz, unit: null })).find(isWaveform);
 }
 
-/** Returns whether the names of a table suggest many samples per second, or seconds between samples. */
-export function paceOf(names: readonly string[], file: string): "fast" | "slow" | undefined {
+/** Returns whether the columns of a table suggest many samples per second, or seconds between samples. */
+export function paceOf(
+	columns: readonly { name: string; value: number | undefined }[],
+	file: string,
+): "fast" | "slow" | undefined {
+	const names = columns.map(({ name }) => (/rms|envelope/i.test(name) ? "summary" : name));
 	const types = names.map((name) =>
 		guessSignalType({ name: isGeneric(name) ? baseName(file) : name, rateHz: null, unit: null }),
 	);
 	if (types.some((type) => /^(?:e[cem]g|ppg)$/.test(type ?? ""))) return "fast";
 	if (names.filter((name) => /^(?:[agm]|acc.*|gyr.*)[-_ ]?[xyz]$/i.test(name)).length > names.length / 2)
 		return "fast";
-	return !types.some(isWaveform) && types.filter(Boolean).length >= types.length / 2 ? "slow" : undefined;
+	const isSlow = (type: string | undefined, at: number): boolean =>
+		type !== undefined && !isWaveform(type) && !contradicts(type, Float64Array.of(columns[at]!.value ?? 0));
+	return types.length > 0 && types.every(isSlow) ? "slow" : undefined;
 }
 
 const isGeneric = (name: string): boolean => name.replace(GENERIC_WORDS, "") === "";
+
+/** Returns whether a column with this name is likely to be a voltage if its table has one. */
+export const mayBeVoltage = (name: string): boolean =>
+	isGeneric(name) || /^e.g$/.test(findAttributeType(name)?.type ?? "");
 
 /** Returns whether values ascend like sample numbers or times. */
 const isCounter = (values: Float64Array): boolean =>
@@ -122,7 +133,9 @@ function typeOfFile(
 		return "rr";
 	const waveform = waveformOfFile(file, rateHz);
 	if (waveform !== undefined && (!isSlow || waveform === "eda")) return waveform;
-	const type = guessSignalType({ name: name.replace(/pulse?(?![a-z])/i, " hr "), rateHz: null, unit });
+	const isHeart =
+		/heart.?rate|(?<![a-z])(?:hr|bpm|pulse?)(?![a-z])/i.test(name) && !/variab|hrv|zone/i.test(name);
+	const type = guessSignalType({ name: isHeart ? "hr" : name, rateHz: null, unit });
 	if (type === undefined || isWaveform(type) || (unit === null && contradicts(type, values)))
 		return undefined;
 	return (type === "heartrate" ? isSlow : isSingle || unit !== null) ? type : undefined;
@@ -159,7 +172,9 @@ export async function* withTypes(
 		// People also call the raw signal of a heart rate sensor "heart rate".
 		const isRaw = isMisnamed && findAttributeType(named ?? name)?.type === "heartrate";
 		const isPlain = isUntitled || (isUnlisted && (isGeneric(bare) || name === baseName(file)));
-		const isSole = reading.isSingle && isUnlisted && !BEAT_NAME.test(name);
+		// Breathing and skin conductance are also recorded as a force, a flow or a resistance.
+		const isIndirect = /rate|level|heart|^.$/i.test(bare) || /resp|eda/.test(waveformOfFile(file) ?? "");
+		const isSole = reading.isSingle && isUnlisted && isIndirect;
 		const isVague = isMisnamed ? isRaw : named === undefined && (isPlain || isSole);
 		// The name of the only signal can still contradict that of its file, as `quality` does in `ecg.csv`.
 		const source = isPlain || isRaw ? file : `${baseName(file)} ${bare}.csv`;

@@ -15,7 +15,7 @@ const MAX_COLUMNS = 4_096;
 /** An object with more properties is rejected before it is parsed, which would take seconds. */
 const MAX_PROPERTIES = 5 * MAX_COLUMNS;
 
-/** Minimum length of a list or an object whose entries are rows, and not the components of one sample. */
+/** Minimum size of an object whose entries are rows, and not the components of one sample. */
 const MIN_ROWS = 10;
 
 /** The position of a value: in a top-level list, among several top-level values, or alone in its file. */
@@ -41,10 +41,7 @@ export async function jsonTable(file: FileSource, reading: Reading): Promise<Fil
 	const facts: string[] = [];
 	const ignored = new Set<string>();
 	const onMetadata: OnMetadata = (name, value) => {
-		// The name of a nested property starts with those of its parents.
-		const line = [name, name.replace(/^.* (?=sampl|fs$|start)/i, "")]
-			.map((label) => `# ${label}: ${String(value).slice(0, 80)}`.replace(/\s/g, " "))
-			.find((each) => statedRate(each) ?? statedStart(each));
+		const line = factLines(name, value).find((each) => statedRate(each) ?? statedStart(each));
 		if (line !== undefined && facts.length < 10) facts.push(`${line}\n`);
 		else if (ignored.size < 20) ignored.add(name.slice(0, 40));
 	};
@@ -66,6 +63,12 @@ export async function jsonTable(file: FileSource, reading: Reading): Promise<Fil
 			yield rows.map((row) => rowText(columns.map((name) => cellText(row.get(name))))).join("");
 	});
 }
+
+/** Returns a property as lines of a preamble. The name of a nested property starts with those of its parents. */
+const factLines = (name: string, value: unknown): string[] =>
+	[name, name.replace(/^.* (?=sampl|fs$|start)/i, "").replace(/^(?:time|ts)$/, "timestamp")].map((label) =>
+		`# ${label}: ${String(value).slice(0, 80)}`.replace(/\s/g, " "),
+	);
 
 const cellText = (value: unknown): string =>
 	typeof value === "object" && value !== null ? JSON.stringify(value) : String(value ?? "");
@@ -105,7 +108,7 @@ const isTimeName = (name: string): boolean => TIME_NAME.test(name.replace(/(?<=[
 /** Returns the rows in an object: its lists of records, its lists as columns, or else the object itself. */
 function* objectRows(object: JsonRecord, onMetadata: OnMetadata, role: Role): Generator<Row> {
 	const list = listOf(object);
-	const entries = [...leavesOf(list === undefined ? object : { value: list }, "")];
+	const entries = [...leavesOf(list === undefined ? object : { value: list }, "", true)];
 	const lists = entries.filter(([, value]) => isRecordList(value));
 	const columns = entries.filter(
 		(entry): entry is [string, unknown[]] =>
@@ -113,7 +116,10 @@ function* objectRows(object: JsonRecord, onMetadata: OnMetadata, role: Role): Ge
 	);
 	const isRow =
 		lists.length === 0 &&
-		!(role === "document" && columns.some(([, cells]) => cells.length >= MIN_ROWS)) &&
+		!(
+			role === "document" &&
+			entries.some(([name, value]) => typeof value !== "object" && factLines(name, value).some(statedRate))
+		) &&
 		entries.some(([name, value]) => isTimeName(name) && !Array.isArray(value) && !/start/i.test(name));
 	if (lists.length === 0 && (isRow || columns.length === 0)) {
 		yield flatRow(object, "");
@@ -152,10 +158,10 @@ function flatRow(record: JsonRecord, prefix: string): Row {
 	);
 }
 
-function* leavesOf(record: JsonRecord, prefix: string): Generator<[string, unknown]> {
+function* leavesOf(record: JsonRecord, prefix: string, findsLists = false): Generator<[string, unknown]> {
 	for (const [name, own] of Object.entries(record)) {
-		const value = (isRecord(own) && listOf(own)) || own;
-		if (isRecord(value)) yield* leavesOf(value, `${prefix}${name} `);
+		const value = (findsLists && isRecord(own) && listOf(own)) || own;
+		if (isRecord(value)) yield* leavesOf(value, `${prefix}${name} `, findsLists);
 		else yield [`${prefix}${name}`, value];
 	}
 }
@@ -170,7 +176,7 @@ function listOf(record: JsonRecord): unknown[] | undefined {
 		}));
 	const entries = Object.entries(record);
 	if (entries.length < MIN_ROWS || !entries.every(([key]) => /^[-\d]/.test(key))) return undefined;
-	if (/^\d[\d.]{9}|^\d+[-/:]\d/.test(entries[0]![0]))
+	if (/^\d[\d.]{9}|^\d+(?::|[-/]\d+[-/])\d/.test(entries[0]![0]))
 		return entries.map(([timestamp, value]) => ({ timestamp, ...(isRecord(value) ? value : { value }) }));
 	const isIndexed = entries.every(
 		([key, value], at) => key[0] === "-" || (key === `${at}` && !Array.isArray(value)),

@@ -31,9 +31,6 @@ export function isNdjson(lines: readonly string[]): boolean {
 	const row = parse(first);
 	if (row === undefined) return false;
 	if (Array.isArray(row.signals) && lines.length > 1) return true;
-	// Records that name their signal are a table in long format.
-	const isLong = Object.keys(row).some((name) => SIGNAL_TITLE.test(name));
-	if (isLong && typeof row.value === "number" && !("attribute_id" in row)) return false;
 	const time = timeOf(row[TIME_NAMES.find((name) => row[name] !== undefined) ?? ""]);
 	return (
 		time !== undefined &&
@@ -42,8 +39,19 @@ export function isNdjson(lines: readonly string[]): boolean {
 	);
 }
 
+/** Returns the property that names the signal of each record's `value`, if the first lines have several signals. */
+export function signalKeyOf(lines: readonly string[]): string | undefined {
+	const rows = lines.map(parse).filter((row) => typeof row?.value === "number");
+	const varies = (key: string): boolean => new Set(rows.map((row) => row![key])).size > 1;
+	return Object.keys(rows[0] ?? {}).find((key) => SIGNAL_TITLE.test(key) && varies(key));
+}
+
 /** Reads NDJSON. A line is either a measurement as devices send it, or an object with a time and one value per signal. */
-export async function* readNdjson(file: FileSource, reading: Reading): AsyncGenerator<SampleBlock> {
+export async function* readNdjson(
+	file: FileSource,
+	reading: Reading,
+	signalKey?: string,
+): AsyncGenerator<SampleBlock> {
 	const builders = new Map<string, BlockBuilder>();
 	let origins: readonly ColumnOrigin[] = [];
 	const skipped = new SkippedValues(file.name, reading);
@@ -101,7 +109,12 @@ export async function* readNdjson(file: FileSource, reading: Reading): AsyncGene
 			const values: [string, unknown][] =
 				typeof row.attribute_id === "string"
 					? [[row.attribute_id, row.payload]]
-					: Object.entries(row).filter(([name]) => name !== timeName && name !== "sensor_id");
+					: Object.entries(row)
+							.filter(([name]) => name !== timeName && name !== "sensor_id" && name !== signalKey)
+							.map(([name, value]) => [
+								name === "value" && signalKey ? String(row[signalKey] ?? name) : name,
+								value,
+							]);
 			// An object of an unknown type cannot be plotted, so its numbers are signals too.
 			if (row.attribute_id === undefined)
 				for (const [name, value] of [...values])

@@ -22,7 +22,7 @@ export function alignTitles(row: string[], width: number, separator: string): st
 	const splits =
 		titles.length === 1 && width > 1 ? SEPARATORS.slice(0, -1).map((each) => cellsOf(titles[0]!, each)) : [];
 	return (
-		[...(separator === "\t" ? [titles.filter(Boolean)] : []), ...splits].find(
+		[...(separator === "\t" && titles[0] ? [titles.filter(Boolean)] : []), ...splits].find(
 			({ length }) => length === width,
 		) ?? titles
 	);

@@ -38,6 +38,7 @@ export function standardTime(cell: string): string {
 			.replace(/^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*[,.]? +/i, "")
 			.replace(/([ap])\. ?m\./i, "$1m")
 			.replace(/^(\d{14})(\d{3})$/, "$1.$2")
+			.replace(/(?<=:\d\d\.\d{9})\d+/, "")
 			// pandas: `0 days 00:00:05`
 			.replace(/^(\d+) days?,? (\d+)/, (_, days, hours) => `${24 * Number(days) + Number(hours)}`)
 			// C and Java: `May 13 10:00:00 UTC 2024`

@@ -1,15 +1,15 @@
 import { findAttributeType, phrase, readNumberText } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
-import type { Reading, ReadOptions } from "../recording.ts";
-import { noteChannel, waveformOfFile } from "../signal-types.ts";
+import type { Reading } from "../recording.ts";
+import { mayBeVoltage, noteChannel, waveformOfFile } from "../signal-types.ts";
 import { unreadable } from "../unreadable.ts";
 import { findBeatColumn, hasIntervalLists, listsBeats } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, filterIfMajority, isComment, SEPARATORS } from "./cells.ts";
 import { alignTitles, isNumbering, isTimeTitle, titlesOf, withoutUnit } from "./column-titles.ts";
 import { isFact, PERSONAL_LABEL } from "./header-facts.ts";
 import { longOf } from "./long-table.ts";
-import { isCellUnit, numberReader } from "./number-cells.ts";
+import { isCellUnit, isDecimalColumn, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
 import { timingOf } from "./row-clock.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
@@ -49,7 +49,7 @@ export function guessTable(
 	const separator =
 		known.separator ??
 		readPreamble(above).separator ??
-		separatorOf(joinQuotedRows(lines, "\t;|,").body, reading.options);
+		(isDecimalColumn(lines, file, reading) ? ";" : separatorOf(joinQuotedRows(lines, "\t;|,").body));
 	const { body, starts } = joinQuotedRows(lines, separator);
 	const split = (line: string): string[] => cellsOf(tidy(line, separator), separator);
 	const rows = body.map(split);
@@ -191,8 +191,6 @@ function checkLayout(sample: TableSample, columns: readonly ValueColumn[], hasTi
 	const { column, file, names, reading, rows } = sample;
 	if (!hasTime && !names[1] && names.length >= Math.max(20, 4 * rows.length))
 		throw unreadable(file, phrase`one row per signal`, phrase`Save it with one line per sample.`);
-	if (names.join() === "," && !hasTime && rows.every((row) => /^-?\d+,\d+$/.test(row.join())))
-		reading.note("decimal_assumed", phrase`${file} was read as two columns of integers.`);
 	const hasNumber = (cell: string): boolean => /^[^[{]{0,40}(?<![\w:/.-])-?\d[\d.]*(?![\d:/.-])/.test(cell);
 	const texts = columns.filter(
 		({ index, kind }) => kind === "text" && filterIfMajority(column(index), hasNumber),
@@ -231,14 +229,10 @@ export function tidy(line: string, separator: string): string {
 }
 
 /** Returns the separator that splits the most lines into the same number of cells. */
-function separatorOf(lines: readonly string[], { decimal }: ReadOptions): string {
+function separatorOf(lines: readonly string[]): string {
 	const sampled = lines
 		.filter((line, index) => line.trim() !== "" && !(index < MAX_FACT_ROWS && isFact(line)))
 		.slice(0, SAMPLE_ROWS);
-	const pairs = filterIfMajority(sampled.slice(1), (line) => /^\s*-?\d+,\d+(?:e[-+]?\d+)?\s*$/i.test(line));
-	// No integer is written as -0 or with a leading zero, so such rows are one column with decimal commas.
-	const hasFractions = pairs?.some((line) => /-0,|,0\d/.test(line)) || /^\p{L}[^,;\t ]*$/u.test(sampled[0]!);
-	if (pairs && !/\p{L}.*,/u.test(sampled[0]!) && (decimal ? decimal === "comma" : hasFractions)) return ";";
 	let best = { score: 0.5, separator: "," };
 	for (const separator of SEPARATORS) {
 		// Dates and times contain spaces, so any other separator that fits takes precedence.
@@ -364,12 +358,13 @@ function valueColumn(
 	const origin = head.origins.find((each) => withoutUnit(each.column) === title);
 	const numbers = filterIfMajority(cells, (cell) => number(cell) !== undefined);
 	const inCells = new Set(numbers?.map(unitIn));
+	const stated = head.unit === "counts" || mayBeVoltage(title) ? head.unit : null;
 	const shared = inCells.size === 1 ? [...inCells][0] : undefined;
 	return [
 		{
 			index,
 			name: title || label || stem(file, index, names.filter(Boolean).length + 1),
-			unit: origin === undefined ? (units[index] ?? shared ?? head.unit) : origin.unit,
+			unit: origin === undefined ? (units[index] ?? shared ?? stated) : origin.unit,
 			kind: origin?.kind ?? (cells.length === 0 ? "unknown" : numbers ? "number" : "text"),
 			...(origin !== undefined && { origin }),
 		},

@@ -5,7 +5,7 @@ export const PERSONAL_LABEL =
 	/^(?:(?:first|last|full|given|family|patient|participant|subject)[-_ ]?name|surname|date[-_ ]?of[-_ ]?birth|birth[-_ ]?(?:date|day)|dob|(?:vor|nach)name|geburts(?:datum|tag))$/i;
 
 const RATE_LABEL =
-	/^(?:(?:sampl(?:ing|e)|abtast|mess|update|data)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
+	/^(?:(?:sampl(?:ing|e)|abtast|mess|update)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
 const INTERVAL_LABEL = /^(?:sampl(?:ing|e)[-_ ]?(?:interval|period)|interval|abtastintervall)(?![a-z])/i;
 const START_LABEL =
 	/^(?:(?:recording[-_ ]?)?start(?:ed)?(?:[-_ ]?(?:time(?:stamp)?|date|zeit|at))?|record(?:ed|ing)(?:[-_ ]?(?:date|on|at))?|date(?:[-_ ]?time)?|measurement[-_ ]?date|timestamp|datum|beginn)$/i;

@@ -147,10 +147,20 @@ describe("JSON", () => {
 		expect((await read([JSON.stringify(value), ""])).signals).toMatchObject([{ times, values: VALUES }]);
 	});
 
-	it.each(['"type":"hr","value":$', '"data":{"hr":$}', '"hr":"$"'])("Lines may have %s", async (fields) => {
+	it.each(['"data":{"hr":$}', '"hr":"$"'])("Lines may have %s", async (fields) => {
 		const { signals } = await read(repeat(`{"time":17157672@,${fields}}`));
 		expect(signals.at(-1)).toMatchObject({ name: expect.stringMatching(/hr$/), times, values: VALUES });
 	});
+});
+
+it("separates the signals that JSON Lines name, even if the last line is incomplete", async () => {
+	const lines = repeat(
+		'{"time":17157672@,"type":"hr","value":$}\n{"time":17157672@,"type":"spo2","value":97}',
+	);
+	expect((await read([...lines, '{"ti'])).signals).toMatchObject([
+		{ name: "hr", values: VALUES },
+		{ name: "spo2" },
+	]);
 });
 
 describe("columns", () => {
@@ -207,5 +217,41 @@ describe("columns", () => {
 	])("in %s.csv that are named %s at %d Hz have the type %s", async (file, head, rateHz, type, unit) => {
 		const [signal] = (await read([`${head};`, ...repeat("$;")], `${file}.csv`, { rateHz })).signals;
 		expect([signal!.type, signal!.unit]).toEqual([type, unit]);
+	});
+});
+
+describe("an ordinary table", () => {
+	it.each([
+		["name,x,time", "Ann,$,2024-05-15 10:00:@"],
+		["time,device,x,status", "2024-05-15 10:00:@,belt,$,contact=true"],
+		["year,month,day,timestamp,x", "2024,5,15,2024-05-15 10:00:@,$"],
+		["\ttime\tx\tnote", "§\t2024-05-15 10:00:@\t$"],
+		[
+			"# Update rate: 10 Hz\n# Sampling rate: 1 Hz\n# Timestamp: 2024-06-01 09:00\n# Start: 1715767200\nx",
+			"$",
+		],
+		["# Start: 2024-05-15 09:40:00\n# Units: mV\nelapsed,x", "00:20:@,$"],
+	])("keeps its meaning with the header %j", async (head, row) => {
+		const { signals } = await read([head, ...repeat(row)]);
+		expect(signals.find(({ name }) => name === "x")).toMatchObject({
+			times: seconds(START),
+			values: VALUES,
+			unit: null,
+		});
+	});
+
+	it("keeps durations and minima as signals", async () => {
+		const { signals } = await read(["date,hours,min,max,Time", ...repeat("20@-05-15,6,3,9,25:@")]);
+		expect(signals.map(({ name }) => name)).toEqual(["hours", "min", "max", "Time"]);
+	});
+
+	it("keeps the Unix times of a slow ECG", async () => {
+		const { signals } = await read(["time,ecg", ...repeat("17157@000,$")]);
+		expect(signals[0]!.times[1]).toBe(1_715_701_000_000);
+	});
+
+	it("is not shifted by one damaged time", async () => {
+		const { signals } = await read(["time_s,x", ...repeat("§,$").with(25, "0,1")]);
+		expect(signals[0]!.times.at(-1)).toBe(29_000);
 	});
 });

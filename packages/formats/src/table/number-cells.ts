@@ -1,6 +1,7 @@
 import { isUnit, phrase, readNumberText } from "@sensocto/protocol";
 import type { Reading, ReadOptions } from "../recording.ts";
 import { needsOption } from "../unreadable.ts";
+import { filterIfMajority } from "./cells.ts";
 
 /** Parses a cell. Returns NaN for a missing value, and undefined if the cell is not a number. */
 export type ReadNumber = (cell: string) => number | undefined;
@@ -53,6 +54,25 @@ export function numberReader(
 		if (decimal !== undefined) code = SIGNS[decimal].code;
 		return anyNumber(cell, decimal ?? "point");
 	};
+}
+
+/** Returns whether rows such as `0,25` are one column with decimal commas, and not two columns of integers. */
+export function isDecimalColumn(lines: readonly string[], file: string, reading: Reading): boolean {
+	const [first = "", ...rows] = lines.filter((line) => line.trim() !== "");
+	const pairs = filterIfMajority(rows, (line) => /^\s*-?\d+,\d+(?:e[-+]?\d+)?\s*$/i.test(line));
+	const hasHeader = /^\W*\p{L}/u.test(first);
+	if (pairs === undefined || (hasHeader && /[,;\t]/.test(first))) return false;
+	if (reading.options.decimal !== undefined) return reading.options.decimal === "comma";
+	// An ascending first column is a clock.
+	if (pairs.map(Number.parseFloat).every((value, at, all) => at === 0 || value > all[at - 1]!)) return false;
+	const isDecimal = hasHeader ? !/\w \w/.test(first) : pairs.some((line) => /-0,|,0\d/.test(line));
+	reading.note(
+		"decimal_assumed",
+		isDecimal
+			? phrase`${file} was read as one column with decimal commas.`
+			: phrase`${file} was read as two columns of integers.`,
+	);
+	return isDecimal;
 }
 
 function decimalSign(cells: readonly string[], file: string, reading: Reading): Decimal | undefined {

@@ -29,11 +29,12 @@ export function findPersonColumn(
 	const named = names.findIndex((name) => PERSON_TITLE.test(name));
 	if (named !== -1) return named;
 	const isOverlapping = times !== null && new Set(times).size <= 0.75 * rows.length;
+	const hasSeveral = columns.filter(({ kind }) => kind === "number").length > 1;
 	const found = columns.find(({ index, kind, name }) => {
 		// Streams alternate, whereas the label of a condition stays the same for many rows.
 		const isUntitled = names[index] === "" && kind === "text" && (rows[0]![index] ?? "").trim().length > 1;
 		const changes =
-			isUntitled || STREAM_TITLE.test(name)
+			hasSeveral && (isUntitled || STREAM_TITLE.test(name))
 				? rows.filter((row, at) => row[index] !== rows[at - 1]?.[index])
 				: [];
 		const isId = ID_TITLE.test(name) || NUMBER_TITLE.test(name) || changes.length > 0.75 * rows.length;

@@ -89,27 +89,39 @@ export function timingOf(
 /** Returns the time of day of the stated start in ms if the rows have times of day, and 0 if they have elapsed times. */
 function countedTwice({ head, reading }: TableSample, firstMs: number): number {
 	const startMs = clockReader(false)(/\d\d?:\d\d[\d:.]*(?: ?[AP]M)?/i.exec(head.start ?? "")?.[0] ?? "");
-	return reading.options.startMs === undefined && Math.abs(firstMs - startMs) < firstMs ? startMs : 0;
+	return reading.options.startMs === undefined && firstMs > Math.max(startMs / 2, startMs - 60_000)
+		? startMs
+		: 0;
 }
 
 /** Reports when the times start again. Elapsed times then continue, so that the recordings do not overwrite each other. */
 export function withRestarts(clock: RowClock, isElapsed: boolean, file: string, reading: Reading): RowClock {
 	let [first, last, rows, shiftMs] = [Number.NaN, Number.NaN, 0, 0];
+	/** The state before the previous row, if that row seemed to be a restart. */
+	let before: [first: number, last: number, shiftMs: number] | undefined;
 	let previous: readonly string[] = [];
 	return (cells) => {
 		const time = clock(cells);
 		if (Number.isNaN(time)) return time;
+		// A single early time is a damaged row.
+		if (before && time >= before[1]) [first, last, shiftMs] = before;
+		else if (before)
+			reading.note(
+				"layout_assumed",
+				phrase`${file}: the times start again. Each further part was placed 10 s after the previous one. To separate the parts, name the column that identifies them "participant".`,
+			);
+		before = undefined;
 		if (!(time >= last) && rows < MIN_RECORDING_ROWS) [first, rows] = [time, 0];
 		else if (time < last && time - first < (last - first) / 10) {
 			// Rows with other columns are further signals of the same recording.
-			const isRestart = isElapsed && cells.every((cell, at) => !cell === !previous[at]);
-			if (isRestart) [shiftMs, first] = [shiftMs + last - time + RESTART_PAUSE_MS, time];
-			reading.note(
-				"layout_assumed",
-				isRestart
-					? phrase`${file}: the times start again. Each further part was placed 10 s after the previous one. To separate the parts, name the column that identifies them "participant".`
-					: phrase`${file}: the times start again, so several recordings may have been merged. To separate them, name the column that identifies them "participant".`,
-			);
+			if (isElapsed && cells.every((cell, at) => !cell === !previous[at])) {
+				before = [first, last, shiftMs];
+				[shiftMs, first] = [shiftMs + last - time + RESTART_PAUSE_MS, time];
+			} else
+				reading.note(
+					"layout_assumed",
+					phrase`${file}: the times start again, so several recordings may have been merged. To separate them, name the column that identifies them "participant".`,
+				);
 		}
 		last = time;
 		previous = cells;

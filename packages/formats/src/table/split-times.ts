@@ -12,8 +12,8 @@ const COMPONENTS: readonly (readonly [title: RegExp, min: number, max: number])[
 	[/^(?:year|yr|yy(?:yy)?|jahr)$/i, 0, 2_100],
 	[/^(?:month|mon?|monat)$/i, 1, 12],
 	[/^(?:day|dd|tag)$/i, 1, 31],
-	[/^(?:hours?|hh|stunde)$/i, 0, 24],
-	[/^(?:min(?:utes?)?|mm)$/i, 0, 59],
+	[/^(?:hour|hh|stunde)$/i, 0, 24],
+	[/^min(?:utes?)?$/i, 0, 59],
 	[/^(?:sec(?:onds?)?|ss|sekunde)$/i, 0, 60],
 	[/^(?:ms(?:ec)?|milli(?:s|seconds?)?)$/i, 0, 999],
 ];
@@ -40,15 +40,18 @@ export function splitTimes(sample: TableSample): TimeSource[] {
 	const [dates, clocks] = [matching(DATE_ONLY).map(sourceOf), new Set(matching(CLOCK))];
 	const { clock, date } = componentsOf(sample);
 	if (date !== undefined) dates.push(date);
-	// Only the column after a date needs no header, because others can be durations.
+	// A column that is not next to the date can be a duration, so it needs a plain header and several rows per day.
 	const titled = [...clocks].find((at) => /^(?:time|uhrzeit|zeit|hora|)$/i.test(names[at]!));
 	const found = dates.flatMap((day): TimeSource[] => {
+		const isRepeated = new Set(first.map(day.text)).size <= first.length / 2;
 		const [before, after] = [day.columns[0]! - 1, day.columns[0]! + 1];
 		const at = clocks.has(after)
 			? after
-			: clocks.has(before) && TIME_NAME.test(names[before]!)
+			: clocks.has(before) && TIME_NAME.test(names[before] || "time")
 				? before
-				: titled;
+				: isRepeated
+					? titled
+					: undefined;
 		const time = at === undefined ? clock : sourceOf(at);
 		if (time === undefined) return day === date ? [day] : [];
 		const text: TimeSource["text"] = (row) => `${day.text(row).trim()} ${time.text(row).trim()}`;
@@ -57,7 +60,7 @@ export function splitTimes(sample: TableSample): TimeSource[] {
 	if (dates.length === 0 && clock !== undefined && clock.columns.length > 1) found.push(clock);
 	// ROS writes seconds and nanoseconds.
 	const nanos = names.findIndex(
-		(name, at) => /n(?:ano)?secs?$/.test(name) && /secs?$/.test(names[at - 1] ?? ""),
+		(name, at) => /(?<![a-z])n(?:ano)?secs?$/.test(name) && /secs?$/.test(names[at - 1] ?? ""),
 	);
 	const text: TimeSource["text"] = (row) => `${row[nanos - 1]}.${row[nanos]?.trim().padStart(9, "0")}`;
 	return nanos === -1 ? found : [...found, { columns: [nanos - 1, nanos], text }];
@@ -81,6 +84,7 @@ function componentsOf({ column, names }: TableSample): { date?: TimeSource; cloc
 		: COMPONENTS.map(([title, min, max]) =>
 				names.findIndex((name, at) => title.test(name) && fits(at, min, max)),
 			);
+	if (names.some((name) => /^max$/i.test(name)) && names[indices[4]!]?.length === 3) indices[4] = -1;
 	const [days, times] = [indices.slice(0, 3), indices.slice(3, [...indices, -1].indexOf(-1, 3))];
 	const date: TimeSource["text"] = (row) =>
 		days.map((at, part) => (part === 0 ? fullYear(Number(row[at])) : row[at]?.trim())).join("/");

@@ -13,11 +13,15 @@ export function readPreamble(lines: readonly string[]): TablePreamble {
 	const opensignals = openSignalsOf(lines);
 	const fact = (name: RegExp): string | undefined => name.exec(text)?.[1]?.trim();
 	const labels = fact(/^[#%]\s*(?:labels?|columns?|channels?)\s*:=\s*(.+)$/im);
-	const starts = lines.flatMap((line) => statedStart(line) ?? []);
+	// These labels can also describe the export or the display.
+	const isVague = (line: string): number => Number(/^\W*(?:update|timestamp|date.?time)/i.test(line));
+	const ranked = lines.toSorted((a, b) => isVague(a) - isVague(b));
+	const starts = ranked.flatMap((line) => statedStart(line) ?? []);
 	return {
 		separator: /^\s*"?sep=(.)/im.exec(text)?.[1] ?? null,
-		rateHz: opensignals?.rateHz ?? lines.map(statedRate).find(Boolean) ?? null,
-		start: opensignals?.start ?? starts.find((start) => start.length > 10) ?? dateWithTime(starts[0], text),
+		rateHz: opensignals?.rateHz ?? ranked.map(statedRate).find(Boolean) ?? null,
+		start:
+			opensignals?.start ?? starts.find((start) => /:|^\d{10}/.test(start)) ?? dateWithTime(starts[0], text),
 		offsetMs: 0,
 		names: opensignals?.names ?? labels?.split(/[,\t]/).map((name) => name.trim()) ?? null,
 		unit:
@@ -32,7 +36,7 @@ export function readPreamble(lines: readonly string[]): TablePreamble {
 /** Adds the start time that is stated in a line of its own to a date. */
 function dateWithTime(date: string | undefined, text: string): string | null {
 	const time = /^[#% ]*(?:start ?)?time[:=,;\t ]+(\d\d?:[\d:.]{2,15}(?: ?[AP]M)?)/im.exec(text)?.[1];
-	return /\D/.test(date ?? "") && time ? `${date} ${time}` : (date ?? null);
+	return date && time ? `${date} ${time}` : (date ?? null);
 }
 
 /** Returns whether a value is Sensocto column metadata. Other applications use the same keys for other purposes. */

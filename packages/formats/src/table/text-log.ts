@@ -2,6 +2,7 @@ import { isUnit, phrase } from "@sensocto/protocol";
 import type { FileSource, Reading } from "../recording.ts";
 import { linesOf, textFile, textOf } from "../text-stream.ts";
 import { filterIfMajority, isComment } from "./cells.ts";
+import { TIME_NAME } from "./time-cells.ts";
 
 /** A longer line is not a log entry. */
 const MAX_LINE = 2_000;
@@ -27,6 +28,9 @@ type Entry = [label: string, value: string][];
 
 /** Returns whether lines are the output of a program, such as `10:00:00 -> 72` or `Temp: 21.5 C, Humidity: 40 %`. */
 export function isLog(lines: readonly string[]): boolean {
+	const first = lines.find((line) => line.trim() !== "" && !isComment(line)) ?? "";
+	const titles = first.split(/[,;\t]/, 100);
+	if (titles.length > 1 && titles.some((title) => TIME_NAME.test(title)) && !/[:=]/.test(first)) return false;
 	const logged = filterIfMajority(lines.filter(hasData), (line) => entryOf(line) !== undefined) ?? [];
 	// The labels above a short table do not repeat.
 	const labels = new Set(logged.map((line) => entryOf(line)!.at(-1)![0]));
@@ -76,7 +80,7 @@ function entryOf(line: string): Entry | undefined {
 	const rest = line.trim().slice(head.length);
 	// Python prints tuples, lists and bytes with these signs.
 	const bare = rest.replace(/^(?:[[(]|b')(.*?)(?:\\[rn])*[\])'],?$/, "$1");
-	const isPrinted = bare !== rest || /^ *[\]:>-][^,;\t]*$/.test(signs) || bare === "";
+	const isPrinted = (bare !== rest && time === undefined) || /^ *[\]:>-][^,;\t]*$/.test(signs) || bare === "";
 	const values = /[:=]/.test(bare)
 		? labelled(bare.startsWith("{") && time ? bare.replaceAll('"', "'") : bare)
 		: isPrinted
@@ -103,7 +107,7 @@ function labelled(text: string): Entry | undefined {
 	let [before, group] = [parts[0]!, ""];
 	for (let at = 1; at < parts.length; at += 2) {
 		const words = before.replace(/\b(?:INFO|DEBUG)\b/, "").match(/\(?[\p{L}\d%°][^\s,;|:'\]]*/gu) ?? [];
-		if (words.length === 0 || /^\d/.test(words[0]!) || before.includes('"')) return undefined;
+		if (words.length === 0 || /^\d/.test(words[0]!) || /"|\w[,;\t]/.test(before)) return undefined;
 		// In `Gyro X: 1, Y: 2`, the first word applies to all axes.
 		const isAxis = /^[xyz]$/i.test(words.at(-1)!);
 		if (!isAxis || words.length > 1) group = isAxis ? words.slice(0, -1).join(" ") : "";

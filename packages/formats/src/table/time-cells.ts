@@ -79,7 +79,7 @@ const COMPACT =
 
 /** Column names that identify a time column. */
 export const TIME_NAME =
-	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|tempo|tijd|czas|waktu|zaman|时间|時間|時刻|日時|시간|время|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
+	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|tijd|czas|waktu|zaman|时间|時間|時刻|日時|시간|время|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
 
 const ID_NAME = /id$|user|subject|participant|patient|serial/i;
 
@@ -157,7 +157,8 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	const inMs = toMs(unit);
 	const isEarly = inMs(middle) < EARLY_MS;
 	// A microcontroller's uptime in µs reaches the range of Unix seconds after a few minutes.
-	if (unit === "s" && context.pace === "fast" && median(stepsOf(numbers)) > 100) return undefined;
+	const isUptime = isEarly && context.pace === "fast" && median(stepsOf(numbers)) > 100;
+	if (unit === "s" && isUptime && !unitOf(context)) return undefined;
 	const epochMs = isEarly && unit === "ns" ? EPOCH_2000_MS : 0;
 	const read: ReadTime = (cell) => {
 		const time = inMs(context.number(cell));
@@ -173,10 +174,11 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 function countedTimes(numbers: readonly number[], context: TimeContext): TimeCells | undefined {
 	const { clock, name, number } = context;
 	// A compound such as `reltime` or `reactionTime` can also be a measured duration, which does not ascend.
-	const isCompound = /time(?:_?[mun]?s)?$/i.test(name) && numbers.length >= 10 && ascends(numbers);
+	const isCompound = /(?:time|^tempo)(?:_?[mun]?s)?$/i.test(name) && numbers.length >= 10 && ascends(numbers);
 	if (!TIME_NAME.test(name) && !isCompound) return undefined;
 	// `T` is also a temperature.
-	if (name === "T" && !filterIfMajority(stepsOf(numbers), (step) => step > 0)) return undefined;
+	if (name === "T" && !ascends(numbers) && !filterIfMajority(stepsOf(numbers), (step) => step > 0))
+		return undefined;
 	// Loggers write -1 for a clock that has not been set.
 	if (numbers.every((value) => value === -1)) return undefined;
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
@@ -196,7 +198,7 @@ function guessUnit(numbers: readonly number[], pace: TimeContext["pace"]): TimeU
 	// Rows that share a time are packets, which are less than a minute apart.
 	const step = median(increases) || median(increases.filter(Boolean)) / 60;
 	if (step <= 1 || (pace === "slow" && LOGGER_STEPS_S.includes(step))) return undefined;
-	if (step >= 1e6 && pace !== "slow" && step % 60_000 !== 0) return "ns";
+	if (step >= 1e6 && (pace === "fast" || numbers[0]! > 1e10)) return "ns";
 	if (pace === "fast" && step > 1.5) return step > 1_100 && step < 50_000 ? "us" : "ms";
 	// Even steps such as 7.8125 come from a rate in Hz, whereas slow loggers use round numbers of seconds.
 	const isOdd = Math.abs(step * 2 - Math.round(step * 2)) > 0.04 && step < 100 && numbers.length >= 10;

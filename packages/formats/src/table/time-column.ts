@@ -13,8 +13,8 @@ import { stepsOf, TIME_NAME, type TimeCells, type TimeProblem, timeCellsOf } fro
 /** Preference among time columns, lowest first: absolute times, local times, relative times. */
 const RANKS = { exact: 0, local: 4, relative: 8 } as const;
 
-/** Headers of the time at which a record was saved or ended, or of a difference. They rank last among times of their kind. */
-const SECONDARY_TIME = /creat|modif|updat|upload|^end|offset|delta|diff/i;
+/** Headers of the time at which a record was saved or ended. They rank last among times of their kind. */
+const SECONDARY_TIME = /creat|modif|updat|upload|^end/i;
 
 /**
  * If a device's clock differs from the table's date column by more than this many ms, it is realigned with that column.
@@ -149,8 +149,9 @@ function candidatesOf(sample: TableSample): Candidate[] {
 	const { file, names, number, reading, units } = sample;
 	const found: Candidate[] = [];
 	let problem: TimeProblem | undefined;
+	const values = names.map((name, at) => ({ name, value: number(sample.rows.at(-1)?.[at] ?? "") }));
 	const pace = paceOf(
-		names.filter((name) => !TIME_NAME.test(name)),
+		values.filter(({ name, value }) => value !== undefined && !TIME_NAME.test(name)),
 		file,
 	);
 	const joined = splitTimes(sample);
@@ -178,9 +179,11 @@ function candidatesOf(sample: TableSample): Candidate[] {
 		}
 		// Break ties by the column name, then prefer milliseconds, because dates often omit fractions of a second.
 		const preference =
-			(TIME_NAME.test(name) ? 0 : 2) +
-			(cells.unit === "ms" && !(cells.assumed && cells.kind === "relative") ? 0 : 1);
-		const rank = RANKS[cells.kind] + (SECONDARY_TIME.test(name) ? 3.5 : preference);
+			(TIME_NAME.test(name) ? 0 : 2) + (cells.unit === "ms" && !/offset|delta|diff/i.test(name) ? 0 : 1);
+		// Columns such as `year` and `hour` often repeat a part of a complete timestamp.
+		const isPartial =
+			cells.kind === "local" && source.columns.some((at) => /^(?:y|jahr|hour)/i.test(names[at]!));
+		const rank = RANKS[cells.kind] + (SECONDARY_TIME.test(name) ? 3.5 : isPartial ? 3.25 : preference);
 		// Spreadsheets shorten a time of day with fractions to minutes and seconds.
 		const hasHours =
 			/:.*:/.test(texts[0]!) && cells.kind === "relative" && new Set(texts).size === texts.length;

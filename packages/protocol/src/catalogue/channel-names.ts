@@ -40,7 +40,7 @@ const FAST_WAVEFORMS: readonly (readonly [type: string, words: RegExp])[] = [
 	],
 	[
 		"emg",
-		/\b(?:(?:bi|tri|quadri)ceps?|delt(?:oid)?|trapezius|pectoralis|carpi|flexor|extensor|tibialis|gastrocnemius|soleus|vastus|rectus|masseter|frontalis|corrugator|zygomaticus|muscle)\b/,
+		/\b(?:(?:bi|tri|quadri)ceps?|delt(?:oid)?|trapezius|pectoralis|carpi|flexor|extensor|tibialis|gastrocnemius|soleus|vastus|rectus|masseter|frontalis|corrugator|zygomaticus|muscle)\b(?! temp| oxy| force)/,
 	],
 	["respiration", /^(?:pzt|rip|chest belt|thor(?:ax)?|abdo(?:men)?|(?:nasal |air ?)flow)(?: res| \d+)?$/],
 ];
@@ -48,10 +48,14 @@ const FAST_WAVEFORMS: readonly (readonly [type: string, words: RegExp])[] = [
 /** The words that name each slow quantity, and its units. The first matching row applies. */
 const QUANTITIES: readonly (readonly [type: string, words: RegExp, unit: RegExp])[] = [
 	["breathing_rate", /\b(?:resp|rsp|breath)[a-z]* ?(?:rate|per min)|^br$|atemfrequenz/, /pm|min/i],
-	["spo2", /\b(?:s[ap] ?[o0] ?2|(?:o 2|oxygen) (?:sat|level)|blood oxygen)|^oxygen$|^sp 02/, /%|percent/i],
+	[
+		"spo2",
+		/\b(?:s[ap] ?[o0] ?2|(?:o 2|oxygen) (?:sat|level)|blood oxygen|de ox[iy]g|sauerstoffs)|^sp 02/,
+		/%|percent/i,
+	],
 	[
 		"heartrate",
-		/^(?!.*\b(?:m(?:in|ax)(?:imum)?|low|high|rest(?:ing)?)\b).*\b(?:hr|bpm|(?:heart|pulse|ecg|ppg) ?rates?|heart ?beats?|beats per minute|pulse?(?: \d)?$|^pr$|herzfrequenz)\b/,
+		/^(?!.*\b(?:m(?:in|ax)(?:imum)?|low|high|rest(?:ing)?|music|[km]m|per hr)\b).*\b(?:hr|bpm|(?:heart|pulse|ecg|ppg) ?rates?|heart ?beats?|beats per minute|pulse?(?: \d| avg| average| mean| value)?$|^pr$|herzfrequenz|(?:puls|fre[cq]u[a-z]+) cardia[a-z]+)\b/,
 		/bpm|min/i,
 	],
 	[
@@ -59,13 +63,17 @@ const QUANTITIES: readonly (readonly [type: string, words: RegExp, unit: RegExp]
 		/\b(?:temp|temp[cf]|te?mperatur[aes]*|skt|celsius|fahrenheit)\b/,
 		/^\W?[CFK]$|deg|cel|fahr/i,
 	],
-	["humidity", /\b(?:hum[ie]d(?:it|ad)[a-z]*|humi?d?|rh|umidade|(?:luft)?feucht[a-z]*)\b/, /%|percent|rh/i],
+	[
+		"humidity",
+		/\b(?:hum[ie]d(?:it|ad)[a-z]*|humi?d?|rh(?! (?:[xyz]|force)\b)|umidade|(?:luft)?feucht[a-z]*)\b/,
+		/%|percent|rh/i,
+	],
 	["pressure", /^pressure bmp|^baro/, /Pa|bar/],
 ];
 
 /** Words for a value that describes a quantity, such as `HR confidence`. */
 const DESCRIPTIONS =
-	/\b(?:conf(?:idence)?|quality|accuracy|valid(?:ity)?|status|state|flags?|zones?|std|sd|dev|var[a-z]*|hrv|rr|ibi|rmssd|sdnn|delta|diff|change|err(?:or)?|offset|alarm|threshold|target|set(?:point)?|count|id|index|time(?:stamp)?|intervals?|abs(?:olute)?|ratio|voltage|adc|colou?r)\b/;
+	/\b(?:conf(?:idence)?|quality|accuracy|valid(?:ity)?|status|state|flags?|zones?|std|sd|mad|coeff?|dev|var[a-z]*|hrv|rr|ibi|rmssd|sdnn|delta|diff|change|err(?:or)?|offset|alarm|threshold|target|set(?:point)?|count|id|index|time(?:stamp)?|intervals?|abs(?:olute)?|ratio|voltage|adc|colou?r)\b/;
 
 /** Maximum length of a channel name. Longer names are rejected without pattern matching. */
 const MAX_NAME_LENGTH = 64;
