@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
 import { HISTORY } from "../history-limits.ts";
@@ -12,7 +13,7 @@ export interface StoredChunk {
 	t0: number;
 	/** Write sequence number. */
 	seq: number;
-	/** ms since `t0`. */
+	/** ms since `t0`. Chunks can share the array. */
 	dt: SampleOffsets;
 	/** Numbers, `stride` per sample, when the chunk holds numbers. */
 	numbers: Float64Array | undefined;
@@ -115,13 +116,26 @@ async function copyChunks(
 	start: string,
 	visit: (chunk: StoredChunk) => void,
 ): Promise<void> {
+	// The chunks of an even signal have the same offsets. Sending them once halves the work on both sides. `*=` compares
+	// bytes, which is much faster than comparing elements.
+	const dt = `case when row(dt, dt_fraction)::record *= row(lag(dt) over w, lag(dt_fraction) over w)::record
+		then null else dt end`;
 	const stream = client.query(
 		copyTo(`copy (
-			select ${READ_COLUMNS} from sensor_attribute_chunks
-			where series_id = ${Math.trunc(seriesId)} and ${start} order by t0) to stdout (format binary)`),
+			select ${READ_COLUMNS.replace("dt", dt)} from sensor_attribute_chunks
+			where series_id = ${Math.trunc(seriesId)} and ${start}
+			window w as (order by t0, seq) order by t0, seq) to stdout (format binary)`),
 	);
-	const rows = new CopyRowReader((columns) => visit(decodeChunk(columns)));
-	for await (const bytes of stream) rows.push(bytes as Buffer);
+	let previous: StoredChunk | undefined;
+	const rows = new CopyRowReader((columns) => {
+		previous = decodeChunk(columns, previous);
+		visit(previous);
+	});
+	for await (const bytes of stream) {
+		rows.push(bytes as Buffer);
+		// A socket delivers up to 2 MB in one turn of the event loop.
+		await setImmediate();
+	}
 }
 
 /** Formats a time for SQL, clamped to the valid range of sample timestamps. */
@@ -129,21 +143,13 @@ export function timestamp(ms: number): string {
 	return new Date(Math.min(Math.max(ms, HISTORY.time.min), HISTORY.time.max)).toISOString();
 }
 
-/** Decodes a row that starts with {@link READ_COLUMNS}. */
-export function decodeChunk([
-	t0,
-	seq,
-	dt,
-	v,
-	w,
-	j,
-	fraction,
-	offset,
-]: readonly (Buffer | null)[]): StoredChunk {
+/** Decodes a row that starts with {@link READ_COLUMNS}. A row without `dt` has the offsets of the previous chunk. */
+export function decodeChunk(columns: readonly (Buffer | null)[], previous?: StoredChunk): StoredChunk {
+	const [t0, seq, dt, v, w, j, fraction, offset] = columns;
 	return {
 		t0: decodeTime(t0!),
 		seq: Number(seq!.readBigInt64BE()),
-		dt: decodeOffsets(dt!, fraction),
+		dt: dt ? decodeOffsets(dt, fraction) : previous!.dt,
 		numbers: v ? decodeFloat4(v) : w ? decodeFloat8(w) : undefined,
 		// The first byte of a binary jsonb is its version.
 		values: j ? (JSON.parse(j.toString("utf8", 1)) as unknown[]) : undefined,

@@ -11,6 +11,7 @@ const END = -1;
 export class CopyRowReader {
 	readonly #visit: (columns: (Buffer | null)[]) => void;
 	#rest: Buffer = Buffer.alloc(0);
+	#joined: Buffer = Buffer.alloc(0);
 	#hasHeader = false;
 
 	/** @param visit receives the columns of a row. They share memory with the input and are valid only during the call. */
@@ -19,7 +20,7 @@ export class CopyRowReader {
 	}
 
 	push(piece: Buffer): void {
-		const bytes = this.#rest.length === 0 ? piece : Buffer.concat([this.#rest, piece]);
+		const bytes = this.#rest.length === 0 ? piece : this.#afterRest(piece);
 		let at = 0;
 		if (!this.#hasHeader) {
 			if (bytes.length < HEADER_BYTES) {
@@ -36,6 +37,14 @@ export class CopyRowReader {
 			at = end;
 		}
 		this.#rest = bytes.subarray(at);
+	}
+
+	/** Reuses one buffer, because every 64 MB of new buffers cause a full garbage collection. */
+	#afterRest(piece: Buffer): Buffer {
+		const length = this.#rest.length + piece.length;
+		if (length > this.#joined.length) this.#joined = Buffer.allocUnsafe(Math.ceil(1.5 * length));
+		piece.copy(this.#joined, this.#rest.copy(this.#joined));
+		return this.#joined.subarray(0, length);
 	}
 }
 

@@ -52,6 +52,16 @@ describe("HistoryReader", () => {
 		expect(answer).toMatchObject({ samples: 0, decimated: false, t0: 0, dt: [], v: [], gaps: [] });
 	});
 
+	it("keeps the times of chunks with equal and nearly equal offsets apart", async () => {
+		const sensor = history.newSensor();
+		const chunks = [4, 4, 4.5, 4.5, 4.25, 4, 5].map((step, at) => [at * 10, at * 10 + step]);
+		for (const offsets of chunks) {
+			for (const offset of offsets) sensor.series(ECG).append(T + offset, 1);
+			await history.pool.drain();
+		}
+		expect((await read(sensor, "ecg", T, T + 1_000)).dt).toEqual(chunks.flat());
+	});
+
 	it("returns every sample of an inclusive range across midnight, as written", async () => {
 		const sensor = history.newSensor();
 		for (let index = 0; index < 30_000; index += 1) sensor.series(ECG).append(T + index * 4, index / 10);
