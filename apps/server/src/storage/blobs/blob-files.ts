@@ -129,8 +129,9 @@ export class BlobFiles {
 				yield chunk;
 			}
 		};
+		const file = createWriteStream(unfinished, { flags: "wx", flush: true });
 		try {
-			await pipeline(body, hashed, createWriteStream(unfinished, { flags: "wx", flush: true }));
+			await pipeline(body, hashed, file);
 			const hash = hasher.digest("hex");
 			if (expected !== undefined && hash !== expected) throw new ContentMismatch(expected, hash);
 			const folder = path.join(this.#folder, hash.slice(0, 2));
@@ -150,6 +151,8 @@ export class BlobFiles {
 			if (before === undefined) this.#count++;
 			return { hash, size };
 		} catch (error) {
+			// The body can fail before the stream has created the file.
+			if (!file.closed) await new Promise<void>((resolve) => file.once("close", resolve).destroy());
 			await rm(unfinished, { force: true });
 			throw error;
 		}
