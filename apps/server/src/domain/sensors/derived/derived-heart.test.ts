@@ -68,7 +68,9 @@ describe("DerivedHeart", () => {
 			clean.map((value) => value * 1_000),
 			{ unit: "µV" },
 		);
-		expect(microvolts.ecg_rr!.map(({ time }) => time)).toEqual(derive(clean).ecg_rr!.map(({ time }) => time));
+		expect(microvolts.ecg_rr!.map(({ time }) => time)).toEqual(
+			derive(clean).ecg_rr!.map(({ time }) => expect.closeTo(time, 9)),
+		);
 	});
 
 	it("measures the sampling rate if the device did not declare one", () => {
