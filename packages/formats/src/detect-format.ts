@@ -79,18 +79,19 @@ export async function detectFormat(file: FileSource, bytes: Uint8Array, hasRate:
 	if (isBinary(bytes)) throw unknownBinary(file.name);
 	const lines = await firstLines(file);
 	const text = lines.join("\n");
-	if (isNdjson(lines)) return ["JSON Lines", (_, reading) => readNdjson(file, reading, signalKeyOf(lines))];
+	if (isNdjson(lines))
+		return ["JSON Lines", (source, reading) => readNdjson(source, reading, signalKeyOf(lines))];
 	const readJson: ReadFile = async function* (json, reading) {
 		const table = await jsonTable(json, reading);
 		yield* (await generatedFormat(table, hasRate))[1](table, reading);
 	};
 	// A log of lists or of Python's dictionaries starts like JSON.
-	if (isJson(text) && !(isLog(lines) && /^(?:\{'|\[[^[\n,]*,[^[\n]*\])/.test(text)))
+	if (isJson(text) && !(/^(?:\{'|\[[^[\n,]*,[^[\n]*\])/.test(text) && isLog(lines)))
 		return ["JSON", readJson];
 	if (/^\s*</.test(text)) return xmlFormat(file, text);
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];
-	if (isLog(lines)) return ["Log", (_, reading) => readJson(logRecords(file, reading), reading)];
+	if (isLog(lines)) return ["Log", (source, reading) => readJson(logRecords(source, reading), reading)];
 	const column = columnOfRow(file, lines);
 	if (column === undefined) return tableFormat(file, lines, hasRate);
 	const [name, read] = await generatedFormat(column, hasRate);

@@ -239,7 +239,8 @@ function separatorOf(lines: readonly string[]): string {
 		if (separator === " " && best.score > 0.8 && best.separator !== ",") break;
 		const counts = sampled.map((line) => cellsOf(tidy(line, separator), separator).length);
 		const last = counts.slice(-10);
-		const commonest = mode(counts) > 1 ? mode(counts) : mode(last);
+		const overall = mode(counts);
+		const commonest = overall > 1 ? overall : mode(last);
 		if (commonest < 2) continue;
 		// If the rows contain a comma but the header does not, it is a decimal comma.
 		const isDecimal =

@@ -31,9 +31,9 @@ export function isLog(lines: readonly string[]): boolean {
 	const first = lines.find((line) => line.trim() !== "" && !isComment(line)) ?? "";
 	const titles = first.split(/[,;\t]/, 100);
 	if (titles.length > 1 && titles.some((title) => TIME_NAME.test(title)) && !/[:=]/.test(first)) return false;
-	const logged = filterIfMajority(lines.filter(hasData), (line) => entryOf(line) !== undefined) ?? [];
+	const logged = filterIfMajority(lines.filter(hasData).map(entryOf), Boolean) ?? [];
 	// The labels above a short table do not repeat.
-	const labels = new Set(logged.map((line) => entryOf(line)!.at(-1)![0]));
+	const labels = new Set(logged.map((entry) => entry!.at(-1)![0]));
 	labels.delete("timestamp");
 	return labels.size > 0 && labels.size < logged.length / 2;
 }
