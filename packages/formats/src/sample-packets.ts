@@ -2,7 +2,7 @@ import { guessSignalType, phrase } from "@sensocto/protocol";
 import { BLOCK_SAMPLES } from "./block-builder.ts";
 import { BEAT_NAME, typicalInterval } from "./heart/beat-signals.ts";
 import type { Reading, SampleBlock, Signal } from "./recording.ts";
-import { waveformOfFile } from "./signal-types.ts";
+import { isWaveform, waveformOfFile } from "./signal-types.ts";
 
 /** Returns the numbers of a JSON list or of its text, with NaN for null. Any other value has none. */
 function numbersOf(value: unknown): number[] {
@@ -60,8 +60,7 @@ function stepOf({ signal, times, values }: SampleBlock, file: string, reading: R
 	if (BEAT_NAME.test(name)) return 0;
 	// A short list can be the components of one sample, such as a quaternion.
 	const length = typicalInterval(lengths);
-	const isNamed =
-		guessSignalType(signal) !== undefined || (length > 16 && waveformOfFile(file) !== undefined);
+	const isNamed = isWaveform(guessSignalType(signal)) || (length > 16 && waveformOfFile(file) !== undefined);
 	const isWave = (isNamed && length > 4) || length === 1;
 	const isPacket = isWave || /samples$/i.test(name) || reading.correctionOf(name)?.type !== undefined;
 	const ownMs = typicalInterval(lengths.map((count, at) => count && (times[at + 1]! - times[at]!) / count));

@@ -21,7 +21,7 @@ const UNIT_SUFFIX =
 	/(?<=.)[-_ /]([muµ]v|(?<=(?:volt|val|sig|out|bat|e[cm]g)[a-z]*_|voltage.)v|(?<=(?:eda|gsr|conduct).*)[uµ]s|bpm|mmHg|[hk]Pa|ppm|pct|percent|dps|(?<=(?:acc.*|^a.?[xyz]).)g)$|(?<=temp(?:eratur[ea]?)?|temp.*[-_ ])((?:deg)?[cf]|celsius|fahrenheit)$/i;
 
 /** A unit within a name, as in `Temp, °C (S/N 1234)`. */
-const INNER_UNIT = /[°º][CF]|℃|(?<=\D)%|(?<=[[(])(?:[muµμ][VS]|bpm|ppm)(?=[\])])/;
+const INNER_UNIT = /[°º][CF]|℃|(?<=[-_ ])[uµ]S$|(?<=\D)%|(?<=[[(])(?:[muµμ][VS]|bpm|ppm)(?=[\])])/;
 
 /** Names of files with beat intervals. */
 const BEAT_FILE = /(?<![a-z])(?:rri?|nni?|ppi|ibi)(?![a-z])/i;

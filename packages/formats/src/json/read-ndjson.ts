@@ -115,11 +115,8 @@ export async function* readNdjson(
 								name === "value" && signalKey ? String(row[signalKey] ?? name) : name,
 								value,
 							]);
-			// An object of an unknown type cannot be plotted, so its numbers are signals too.
 			if (row.attribute_id === undefined)
-				for (const [name, value] of [...values])
-					for (const [key, field] of isRecord(value) && !findAttributeType(name) ? Object.entries(value) : [])
-						if (typeof field === "number") values.push([`${name} ${key}`, field]);
+				for (const entry of values.flatMap(nestedNumbers)) values.push(entry);
 			for (const [name, value] of values) {
 				if (origins.length === 0 && PERSONAL_LABEL.test(name)) {
 					reading.noteSkipped(file.name, [name]);
@@ -139,6 +136,15 @@ export async function* readNdjson(
 		}
 	skipped.end();
 	yield* lastBlocks(builders.values());
+}
+
+/** Returns the numbers in an object of an unknown type, which cannot be plotted as a whole. */
+function nestedNumbers([name, value]: [string, unknown]): [string, unknown][] {
+	if (!isRecord(value) || findAttributeType(name) || PERSONAL_LABEL.test(name)) return [];
+	const numbers = Object.entries(value).filter(
+		([key, field]) => typeof field === "number" && !PERSONAL_LABEL.test(key),
+	);
+	return numbers.map(([key, field]) => [`${name} ${key}`, field]);
 }
 
 function parse(line: string): JsonRecord | undefined {

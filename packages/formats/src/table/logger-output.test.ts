@@ -53,6 +53,7 @@ describe("times", () => {
 		["Year,Month,Day,Hour,Minute,Second,T", "2024,5,15,10,0,§,$", START],
 		["", "2024,5,15,10,0,§,$", START],
 		["hour,min,sec,ms,x", "10,0,§,5,$", TEN_O_CLOCK + 5],
+		["date,hh,mm,ss,x", "2024-05-15,10,1,§,$", START + 60_000],
 		["date,x,time", "2024-05-15,$,10:00:@", START],
 		["sec,nanosec,x", "17157672@,62500000,$", START + 62.5],
 		["time,x", "10:00:@:125,$", TEN_O_CLOCK + 125],
@@ -163,6 +164,11 @@ it("separates the signals that JSON Lines name, even if the last line is incompl
 	]);
 });
 
+it("expands neither a date of birth nor a list of probes", async () => {
+	const { signals } = await read(repeat('{"time":17157672@,"dob":{"year":1990},"temperature":[1,2,3,4,5]}'));
+	expect(signals).toMatchObject([{ name: "temperature", times: seconds(START) }]);
+});
+
 describe("columns", () => {
 	it.each([
 		["F", "$,00"],
@@ -207,6 +213,7 @@ describe("columns", () => {
 		["t", "skin_temp_f", 1, "temperature", "°F"],
 		["t", "RH (%) S/N 12", 1, "humidity", "%"],
 		["t", "accX(G)", 100, undefined, "g"],
+		["t", "palm_uS", 1, undefined, "µS"],
 		["t", "IR", 100, "ppg", null],
 		["t", "O1;Cz", 100, "eeg", null],
 		["t", "O1;O2", 100, undefined, null],

@@ -84,6 +84,8 @@ function componentsOf({ column, names }: TableSample): { date?: TimeSource; cloc
 		: COMPONENTS.map(([title, min, max]) =>
 				names.findIndex((name, at) => title.test(name) && fits(at, min, max)),
 			);
+	// `mm` is also rainfall, and `min` a minimum.
+	if (/^hh,mm$/i.test(names.slice(indices[3], indices[3]! + 2).join())) indices[4] = indices[3]! + 1;
 	if (names.some((name) => /^max$/i.test(name)) && names[indices[4]!]?.length === 3) indices[4] = -1;
 	const [days, times] = [indices.slice(0, 3), indices.slice(3, [...indices, -1].indexOf(-1, 3))];
 	const date: TimeSource["text"] = (row) =>
