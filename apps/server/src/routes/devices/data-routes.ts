@@ -1,3 +1,4 @@
+import { unreadable } from "@sensocto/formats/messages";
 import { LIMITS, PROVENANCES, SensoctoError } from "@sensocto/protocol";
 import { dataReceiptSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
@@ -15,7 +16,6 @@ import type { Forwarder } from "../../web/http/forwarder.ts";
 import type { DataReceipt, DataSenders } from "../../web/http-data/data-senders.ts";
 import { PRECISIONS } from "../../web/payloads/line-protocol.ts";
 import type { MessageReader, ReadMessage, ReceivedMessage } from "../../web/payloads/message-reader.ts";
-import { unreadable } from "../../web/payloads/payload-limits.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
 
 interface DataRoutesContext {

@@ -1,4 +1,4 @@
-import { PRESETS, type Preset } from "../payloads/presets.ts";
+import { PRESETS, type Preset } from "@sensocto/formats/messages";
 
 /** A family of topics on which devices publish with their default settings. */
 export interface DeviceTopic {

@@ -1,4 +1,5 @@
 import { hash } from "node:crypto";
+import type { KnownAttribute, SensorEvent } from "@sensocto/formats/messages";
 import {
 	type BackpressureConfig,
 	type JsonRecord,
@@ -13,7 +14,6 @@ import type { Identity } from "../../policy/identity.ts";
 import { SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { SensorPart } from "../payloads/message-reader.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
-import type { KnownAttribute, SensorEvent } from "../payloads/readings.ts";
 import type { JoinHandler } from "../socket/channels/channel.ts";
 import { OWN_TOPICS } from "./publication.ts";
 

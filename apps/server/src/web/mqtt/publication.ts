@@ -1,3 +1,19 @@
+import type { Readings } from "@sensocto/formats/messages";
+import {
+	CURRENT,
+	findTime,
+	hasField,
+	isQuantity,
+	JsonReader,
+	numberIn,
+	PAYLOAD_LIMITS,
+	type Preset,
+	presetFor,
+	RULES,
+	roleOf,
+	senderKeys,
+	timesIn,
+} from "@sensocto/formats/messages";
 import {
 	isRecord,
 	type JsonPath,
@@ -9,17 +25,8 @@ import {
 } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
-import { hasField, roleOf } from "../payloads/field-names.ts";
-import { isQuantity, numberIn } from "../payloads/field-units.ts";
 import { parseValue } from "../payloads/parse-text.ts";
-import { PAYLOAD_LIMITS } from "../payloads/payload-limits.ts";
-import { type Preset, presetFor } from "../payloads/presets.ts";
-import { JsonReader } from "../payloads/read-json.ts";
 import { readPayload } from "../payloads/read-payload.ts";
-import type { Readings } from "../payloads/readings.ts";
-import { senderKeys } from "../payloads/record-labels.ts";
-import { findTime, timesIn } from "../payloads/record-time.ts";
-import { CURRENT, RULES } from "../payloads/rules.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
 
 /** What an MQTT message says besides its readings. */

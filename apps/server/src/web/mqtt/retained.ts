@@ -1,6 +1,6 @@
+import type { Readings, SensorReadings } from "@sensocto/formats/messages";
+import { readDate } from "@sensocto/formats/messages";
 import { type JsonValue, present, ValueReader } from "@sensocto/protocol";
-import type { Readings, SensorReadings } from "../payloads/readings.ts";
-import { readDate } from "../payloads/record-time.ts";
 
 /** Stored numbers may have been rounded to 32 bits. */
 const RELATIVE_ERROR = 1e-6;

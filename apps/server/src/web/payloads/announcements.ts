@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
+import { unreadable } from "@sensocto/formats/messages";
 import { BoundedMap } from "@sensocto/protocol";
 import type { Kysely } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { matchesFilter } from "../mqtt/topic-filter.ts";
 import type { Entity } from "./discovery.ts";
-import { unreadable } from "./payload-limits.ts";
 import type { AnnouncementsTable } from "./tables.ts";
 
 const MAX_PER_OWNER = 5_000;

@@ -1,4 +1,4 @@
-import type { SensorReadings, Signal } from "./readings.ts";
+import type { SensorReadings, Signal } from "@sensocto/formats/messages";
 
 /** The layout that the lines of one series repeat. */
 interface Layout {

@@ -1,3 +1,5 @@
+import type { Signal } from "@sensocto/formats/messages";
+import { isNumeric } from "@sensocto/formats/messages";
 import {
 	findAttributeType,
 	isRecord,
@@ -8,8 +10,6 @@ import {
 	readText,
 	valueAt,
 } from "@sensocto/protocol";
-import { isNumeric } from "./field-units.ts";
-import type { Signal } from "./readings.ts";
 
 /** A value that a device has announced by Home Assistant's MQTT discovery. */
 export interface Entity {

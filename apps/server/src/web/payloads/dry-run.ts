@@ -1,3 +1,5 @@
+import type { SensorEvent } from "@sensocto/formats/messages";
+import { readDate } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	columnValues,
@@ -13,8 +15,6 @@ import { AttributeStore } from "../../domain/samples/attribute-store.ts";
 import { FrameReader } from "../../domain/sensors/live/frame-reader.ts";
 import { refusalOf } from "../../domain/sensors/live/read-samples.ts";
 import { registerAgain } from "../../domain/sensors/live/register-again.ts";
-import type { SensorEvent } from "./readings.ts";
-import { readDate } from "./record-time.ts";
 
 /** Computes what a sensor's channel would store, without storing it. A time that is no date counts as the arrival. */
 export class DryRun {

@@ -1,5 +1,5 @@
+import { unitInName } from "@sensocto/formats/messages";
 import { expect, it } from "vitest";
-import { unitInName } from "./field-units.ts";
 import { readPayload } from "./read-payload.ts";
 import { emptyMessage, listValues } from "./testing.ts";
 

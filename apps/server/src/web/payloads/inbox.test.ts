@@ -1,3 +1,4 @@
+import type { Readings } from "@sensocto/formats/messages";
 import { SensoctoError } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { OPEN } from "../../policy/identity.ts";
@@ -5,7 +6,6 @@ import { user } from "../../policy/testing/fixtures.ts";
 import { Inbox, type Incoming } from "./inbox.ts";
 import type { Mapping } from "./mappings.ts";
 import { readPayload } from "./read-payload.ts";
-import type { Readings } from "./readings.ts";
 import { emptyMessage, listValues, NOW } from "./testing.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 

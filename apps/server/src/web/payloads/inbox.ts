@@ -1,5 +1,15 @@
 import { applyColumn, choosesRows } from "@sensocto/formats";
 import {
+	isId,
+	JsonReader,
+	type KnownAttributes,
+	PAYLOAD_LIMITS,
+	Readings,
+	type SetupOf,
+	timesIn,
+	unreadable,
+} from "@sensocto/formats/messages";
+import {
 	isRecord,
 	LIMITS,
 	parsePath,
@@ -12,11 +22,6 @@ import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { type Mapping, type Mappings, PLACEHOLDER } from "./mappings.ts";
 import { parseDocument } from "./parse-text.ts";
-import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
-import { JsonReader } from "./read-json.ts";
-import { type KnownAttributes, Readings, type SetupOf } from "./readings.ts";
-import { isId } from "./record-labels.ts";
-import { timesIn } from "./record-time.ts";
 import { unpack } from "./unpack.ts";
 import type { UnrecognisedMessages } from "./unrecognised.ts";
 

@@ -1,9 +1,7 @@
+import type { Readings } from "@sensocto/formats/messages";
+import { checkLines, Flattener, isSecret, unreadable } from "@sensocto/formats/messages";
 import { describeReceived } from "@sensocto/protocol";
 import { CompiledLines } from "./compiled-lines.ts";
-import { isSecret } from "./field-names.ts";
-import { Flattener } from "./flatten.ts";
-import { checkLines, unreadable } from "./payload-limits.ts";
-import type { Readings } from "./readings.ts";
 
 /** Milliseconds per unit of a timestamp, by the `precision` parameter of InfluxDB 1 and 2. */
 export const PRECISIONS = { n: 1e-6, ns: 1e-6, u: 1e-3, us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 3.6e6 } as const;

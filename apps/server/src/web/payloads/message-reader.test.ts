@@ -1,11 +1,11 @@
 import { gzipSync } from "node:zlib";
+import { NEW_SENSOR } from "@sensocto/formats/messages";
 import { CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { user } from "../../policy/testing/fixtures.ts";
 import { Announcements } from "./announcements.ts";
 import { type Format, MessageReader } from "./message-reader.ts";
-import { NEW_SENSOR } from "./readings.ts";
 import { emptyMessage } from "./testing.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 

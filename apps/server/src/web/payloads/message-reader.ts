@@ -1,6 +1,15 @@
 import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import { choosesRows } from "@sensocto/formats";
+import type {
+	KnownAttribute,
+	KnownAttributes,
+	SensorEvent,
+	SensorReadings,
+	SensorSetup,
+	SetupOf,
+} from "@sensocto/formats/messages";
+import { type OffsetOf, placeTimes, timeZones, unreadable } from "@sensocto/formats/messages";
 import {
 	CATALOGUE,
 	formatPath,
@@ -21,19 +30,9 @@ import type { Announcements } from "./announcements.ts";
 import { Inbox, type InboxContext, type Incoming, ownerOf } from "./inbox.ts";
 import { OverBudget, type PRECISIONS, readLineProtocol } from "./line-protocol.ts";
 import type { Mapping } from "./mappings.ts";
-import { unreadable } from "./payload-limits.ts";
 import { readPayload } from "./read-payload.ts";
-import type {
-	KnownAttribute,
-	KnownAttributes,
-	SensorEvent,
-	SensorReadings,
-	SensorSetup,
-	SetupOf,
-} from "./readings.ts";
 import { bytesToKeep, payloadOf, type RawMessage } from "./recent-messages.ts";
 import type { SenderRecipes } from "./sender-recipes.ts";
-import { type OffsetOf, placeTimes, timeZones } from "./time-zones.ts";
 import { exceeds } from "./unpack.ts";
 import { type Unrecognised, UnrecognisedMessages } from "./unrecognised.ts";
 

@@ -1,9 +1,15 @@
 import { type Recipe, splitFields } from "@sensocto/formats";
+import {
+	CURRENT,
+	checkLines,
+	PAYLOAD_LIMITS,
+	RULES,
+	readTable,
+	type Table,
+	unreadable,
+} from "@sensocto/formats/messages";
 import { parseJson } from "@sensocto/protocol";
 import { isLineProtocol } from "./line-protocol.ts";
-import { checkLines, PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
-import { CURRENT, RULES } from "./rules.ts";
-import { readTable, type Table } from "./table-text.ts";
 
 /** A payload whose format has been identified. */
 export type Parsed =

@@ -1,10 +1,10 @@
 import { gzipSync } from "node:zlib";
+import { DATE_NAMES, LABEL_NAMES, SIGNAL_NAMES, TIME_NAMES } from "@sensocto/formats/messages";
 import { formatPath, type JsonPath, parsePath, SensoctoError } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { readPublication } from "../mqtt/publication.ts";
-import { DATE_NAMES, LABEL_NAMES, SIGNAL_NAMES, TIME_NAMES } from "./field-names.ts";
 import { readLineProtocol } from "./line-protocol.ts";
 import { readPayload } from "./read-payload.ts";
 import { TestDevice } from "./testing/test-device.ts";

@@ -1,9 +1,9 @@
 import { deflateSync, gzipSync } from "node:zlib";
+import { PAYLOAD_LIMITS } from "@sensocto/formats/messages";
 import { findAttributeType, formatPath, valueReader } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { readLineProtocol } from "./line-protocol.ts";
 import { parseValue } from "./parse-text.ts";
-import { PAYLOAD_LIMITS } from "./payload-limits.ts";
 import { readPayload } from "./read-payload.ts";
 import { emptyMessage, listValues, NOW } from "./testing.ts";
 import { unpack } from "./unpack.ts";

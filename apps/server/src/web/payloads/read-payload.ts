@@ -1,7 +1,7 @@
+import type { Readings } from "@sensocto/formats/messages";
+import { JsonReader, type Target } from "@sensocto/formats/messages";
 import { readLineProtocol } from "./line-protocol.ts";
 import { parseText } from "./parse-text.ts";
-import { JsonReader, type Target } from "./read-json.ts";
-import type { Readings } from "./readings.ts";
 
 /**
  * Reads a payload in any supported format into `message`. HTTP and MQTT share this reader.

@@ -1,7 +1,7 @@
+import type { Readings } from "@sensocto/formats/messages";
 import { formatPath } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
-import type { Readings } from "./readings.ts";
 import { emptyMessage, listValues, NOW } from "./testing.ts";
 
 function read(payload: unknown, known?: Parameters<typeof emptyMessage>[0]): Readings {

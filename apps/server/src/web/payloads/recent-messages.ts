@@ -1,4 +1,5 @@
-import { BoundedMap, DAY_MS, type PhraseData, phraseText, SensoctoError } from "@sensocto/protocol";
+import type { Misfit } from "@sensocto/formats/messages";
+import { BoundedMap, DAY_MS, phraseText, SensoctoError } from "@sensocto/protocol";
 import type { SensorRecipe } from "@sensocto/protocol/schemas";
 import type { Format } from "./message-reader.ts";
 import { exceeds } from "./unpack.ts";
@@ -25,12 +26,6 @@ export function bytesToKeep(payload: Buffer | string): RawMessage["bytes"] {
 /** Reverses {@link bytesToKeep}. */
 export const payloadOf = (bytes: RawMessage["bytes"] = ""): Buffer =>
 	typeof bytes === "string" ? Buffer.from(bytes, "latin1") : bytes;
-
-/** A part of a message that did not fit its recipe. */
-export interface Misfit {
-	readonly field: string | null;
-	readonly problem: PhraseData | SensoctoError;
-}
 
 /** Limits of the messages in memory. Sizes are in bytes. */
 export const RECENT_LIMITS = { messages: 10, misfits: 20, sensorBytes: 262_144, totalBytes: 32e6 } as const;

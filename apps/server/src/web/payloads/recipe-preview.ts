@@ -1,4 +1,5 @@
 import { apply, columnOf, type Recipe, rowPaths, splitFields } from "@sensocto/formats";
+import { isSecret } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	convertUnit,
@@ -11,7 +12,6 @@ import { RECIPE_LIMITS, type RecipePreview } from "@sensocto/protocol/schemas";
 import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DryRun } from "./dry-run.ts";
-import { isSecret } from "./field-names.ts";
 import type { ReadMessage } from "./message-reader.ts";
 import { parseText } from "./parse-text.ts";
 import { MisfitList, payloadOf, type RawMessage, type RecentInput } from "./recent-messages.ts";

@@ -1,6 +1,6 @@
 import type { Recipe } from "@sensocto/formats";
+import { NEW_SENSOR } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
-import { NEW_SENSOR } from "./readings.ts";
 import { redact } from "./redact.ts";
 import { TestDevice } from "./testing/test-device.ts";
 import { NOW } from "./testing.ts";

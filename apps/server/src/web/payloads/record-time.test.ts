@@ -1,5 +1,5 @@
+import { findTime, findTimeAxis, readDate } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
-import { findTime, findTimeAxis, readDate } from "./record-time.ts";
 import { NOW } from "./testing.ts";
 
 const DAY_MS = 86_400_000;

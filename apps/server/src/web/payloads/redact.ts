@@ -1,5 +1,5 @@
+import { isSecret } from "@sensocto/formats/messages";
 import { isRecord } from "@sensocto/protocol";
-import { isSecret } from "./field-names.ts";
 import { parseDocument } from "./parse-text.ts";
 
 const HIDDEN = "…";

@@ -1,7 +1,7 @@
+import { layoutOf } from "@sensocto/formats/messages";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
-import { layoutOf } from "./row-layout.ts";
 import { emptyMessage, NOW } from "./testing.ts";
 
 const KEYS = "temp_f time t date a b ecg battery lat lon id channel nodeid value unit name token".split(" ");

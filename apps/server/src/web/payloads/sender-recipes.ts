@@ -1,10 +1,11 @@
 import type { Recipe } from "@sensocto/formats";
+import type { Misfit } from "@sensocto/formats/messages";
+import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import { NEW_SENSOR, type SensorSetup } from "./readings.ts";
-import type { Misfit, RawMessage, RecentMessages } from "./recent-messages.ts";
+import type { RawMessage, RecentMessages } from "./recent-messages.ts";
 import type { Recipes } from "./recipes.ts";
 
 /** The recipes of the sensors that one sender may feed, by the ids that it uses. */

@@ -1,6 +1,5 @@
+import { type KnownAttributes, Readings, readDate } from "@sensocto/formats/messages";
 import { readAttributeName, typeOfAttribute } from "@sensocto/protocol";
-import { type KnownAttributes, Readings } from "./readings.ts";
-import { readDate } from "./record-time.ts";
 
 /** The arrival time of messages in tests, in ms. */
 export const NOW = 1_800_000_000_000;

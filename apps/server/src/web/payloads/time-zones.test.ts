@@ -1,8 +1,7 @@
+import { placeTimes, Readings, timeZones } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
-import { Readings } from "./readings.ts";
 import { NOW } from "./testing.ts";
-import { placeTimes, timeZones } from "./time-zones.ts";
 
 /** Returns a function that sends readings of these ages, and returns the ages at which they are stored. Times are in s. */
 function device() {

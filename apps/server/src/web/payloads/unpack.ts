@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { unzipSync } from "node:zlib";
-import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
+import { BYTE_ESCAPE, PAYLOAD_LIMITS, unreadable } from "@sensocto/formats/messages";
 
 /** The first bytes of gzip (RFC 1952) and of deflate with a zlib header (RFC 1950). */
 const COMPRESSED = [0x1f8b, 0x7801, 0x785e, 0x789c, 0x78da];
@@ -42,16 +42,9 @@ export function unpack(payload: Buffer | string): string {
 	// Invalid bytes become lone surrogates, so that only the values that contain them are restored or rejected.
 	const isSingleByte = text.length === bytes.length - Number(bytes.at(-1) === 0);
 	return text.replaceAll("\uFFFD", (_, at: number) =>
-		isSingleByte ? String.fromCharCode(ESCAPE + bytes[at]!) : "\uDFFD",
+		isSingleByte ? String.fromCharCode(BYTE_ESCAPE + bytes[at]!) : "\uDFFD",
 	);
 }
-
-/** Added to a byte of a text in a single-byte encoding. */
-const ESCAPE = 0xdc00;
-
-/** Reads the bytes that {@link unpack} could not decode as Latin-1. */
-export const restoreLatin1 = (text: string): string =>
-	text.replace(/[\uDCA0-\uDCFF]/gu, (each) => String.fromCharCode(each.charCodeAt(0) - ESCAPE));
 
 /** Whether a payload is larger than this many bytes, before or after decompression. Damaged data counts as larger. */
 export function exceeds(payload: Buffer | string, bytes: number): boolean {

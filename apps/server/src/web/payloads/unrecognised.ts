@@ -1,8 +1,7 @@
+import type { SkippedField } from "@sensocto/formats/messages";
+import { isSecret, PAYLOAD_LIMITS } from "@sensocto/formats/messages";
 import { BoundedMap, formatPath, type JsonPath } from "@sensocto/protocol";
 import type { UnrecognisedMessage } from "@sensocto/protocol/schemas";
-import { isSecret } from "./field-names.ts";
-import { PAYLOAD_LIMITS } from "./payload-limits.ts";
-import type { SkippedField } from "./readings.ts";
 
 /** The last message on a topic that could not be read, or not completely. */
 export interface Unrecognised extends Omit<UnrecognisedMessage, "last_at" | "scope"> {

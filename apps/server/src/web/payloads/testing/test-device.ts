@@ -1,4 +1,5 @@
 import type { Recipe } from "@sensocto/formats";
+import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	phraseText,
@@ -13,7 +14,6 @@ import { Announcements } from "../announcements.ts";
 import { DryRun } from "../dry-run.ts";
 import type { Mapping } from "../mappings.ts";
 import { type Format, MessageReader } from "../message-reader.ts";
-import { NEW_SENSOR, type SensorSetup } from "../readings.ts";
 import { extended } from "../recipes.ts";
 import { NOW } from "../testing.ts";
 import { UnrecognisedMessages } from "../unrecognised.ts";

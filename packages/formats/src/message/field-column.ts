@@ -1,5 +1,6 @@
-import { applyColumn, type ColumnReader, type RecipeColumn } from "@sensocto/formats";
 import { convertUnit, isRecord, unitByValue } from "@sensocto/protocol";
+import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
+import type { RecipeColumn } from "../recipe/recipe.ts";
 import { isNumeric, numberIn } from "./field-units.ts";
 import type { Signal } from "./readings.ts";
 

@@ -1,4 +1,4 @@
-import type { Recipe } from "@sensocto/formats";
+import type { Recipe } from "../recipe/recipe.ts";
 
 /** The release whose rules read a sensor's messages. */
 export type Release = NonNullable<Recipe["rules"]>;

@@ -1,5 +1,4 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
-import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import { cached } from "./field-names.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
 import type { Signal } from "./readings.ts";
@@ -50,7 +49,12 @@ export class Position {
 	/** Returns the position of a field. @throws SensoctoError `unreadable_data` if the message has too many */
 	child(key: string, step: Step = "key"): Position {
 		const id = step[0] + key;
-		return getOrInsert(this.#children, id, () => new Position(this.#budget, { parent: this, key, step }));
+		let child = this.#children.get(id);
+		if (child === undefined) {
+			child = new Position(this.#budget, { parent: this, key, step });
+			this.#children.set(id, child);
+		}
+		return child;
 	}
 
 	/** Reserves a name that no other position of the sensor has. */

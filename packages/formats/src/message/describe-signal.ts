@@ -1,4 +1,3 @@
-import type { RecipeColumn } from "@sensocto/formats";
 import {
 	inferredAttribute,
 	NUMERIC,
@@ -7,6 +6,7 @@ import {
 	STRUCTURED,
 	unitByValue,
 } from "@sensocto/protocol";
+import type { RecipeColumn } from "../recipe/recipe.ts";
 import { typeNamed } from "./field-names.ts";
 import { columnNamed, numberIn, unitAmong, unitInName } from "./field-units.ts";
 import type { Scope } from "./flatten.ts";

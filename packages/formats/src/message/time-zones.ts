@@ -1,5 +1,5 @@
-import { LocalClock } from "@sensocto/formats";
 import { BoundedMap, HOUR_MS, phrase } from "@sensocto/protocol";
+import { LocalClock } from "../local-clock.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { isLocal, readDate } from "./record-time.ts";
 

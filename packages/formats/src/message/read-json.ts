@@ -1,6 +1,7 @@
-import { type AppliedRow, apply, choosesRows, suggest } from "@sensocto/formats";
 import { isRecord, type JsonPath, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
+import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
+import { suggest } from "../recipe/suggest.ts";
 import { isSecret } from "./field-names.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";

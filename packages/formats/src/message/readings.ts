@@ -1,4 +1,3 @@
-import { columnOf, type Recipe, type RecipeColumn } from "@sensocto/formats";
 import {
 	type AttributeType,
 	HOUR_MS,
@@ -9,20 +8,22 @@ import {
 	type Message,
 	OTHER_NUMBER,
 	type Phrase,
+	type PhraseData,
 	phraseText,
 	readNumberText,
 	type SensoctoError,
 	STRUCTURED,
 } from "@sensocto/protocol";
+import { columnOf } from "../recipe/apply-column.ts";
+import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
 import { FieldColumn } from "./field-column.ts";
 import { doubtAbout, isBatteryVoltage, isNumeric, isUnitText, numberIn } from "./field-units.ts";
+import { restoreLatin1 } from "./latin-1.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
-import type { Misfit } from "./recent-messages.ts";
 import { readDate } from "./record-time.ts";
 import { CURRENT, RULES, type Rules } from "./rules.ts";
 import { eventsOf } from "./sensor-events.ts";
 import { idOf } from "./signal-names.ts";
-import { restoreLatin1 } from "./unpack.ts";
 
 /** An event of the sensor's channel. */
 export type SensorEvent = Pick<Message, "event" | "payload">;
@@ -83,6 +84,12 @@ export interface Reading {
 	time: unknown;
 	/** The original, if the device sent a measurement in the channel's own format. */
 	readonly measurement?: unknown;
+}
+
+/** A part of a message that did not fit its recipe. */
+export interface Misfit {
+	readonly field: string | null;
+	readonly problem: PhraseData | SensoctoError;
 }
 
 /** A field that was not stored. */

@@ -1,4 +1,3 @@
-import { isKnownUnit, QUANTITIES, suggestColumn, unitOfName } from "@sensocto/formats";
 import {
 	convertUnit,
 	isMissing,
@@ -8,6 +7,8 @@ import {
 	unitByValue,
 	valueReader,
 } from "@sensocto/protocol";
+import { isKnownUnit, QUANTITIES, unitOfName } from "../recipe/name-units.ts";
+import { suggestColumn } from "../recipe/suggest-column.ts";
 import { cached, plainName, roleOf, TIME_NAMES, typeNamed } from "./field-names.ts";
 import type { KnownAttribute, Signal } from "./readings.ts";
 

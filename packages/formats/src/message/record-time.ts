@@ -1,5 +1,4 @@
 import { DAY_MS, isRecord, type JsonRecord, readTimestamp, valueAt } from "@sensocto/protocol";
-import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import { cached, DATE_NAMES, LATER_DATE_NAMES, plainName, TIME_NAMES } from "./field-names.ts";
 import { CURRENT, RULES, type Rules } from "./rules.ts";
 
@@ -125,7 +124,8 @@ export function timesIn(
 ): (keys: readonly (string | number)[], rules: Rules) => DeviceTime | undefined {
 	const byRules = new Map<Rules, Map<JsonRecord, DeviceTime | undefined>>();
 	return (keys, rules) => {
-		const times = getOrInsert(byRules, rules, () => new Map());
+		const times = byRules.get(rules) ?? new Map<JsonRecord, DeviceTime | undefined>();
+		byRules.set(rules, times);
 		let [value, time]: [unknown, DeviceTime | undefined] = [document, undefined];
 		for (const key of keys) {
 			if (isRecord(value)) {

@@ -1,0 +1,35 @@
+// The reader of device messages. It has its own entry point, so that browsers load only the readers of files.
+export {
+	DATE_NAMES,
+	hasField,
+	isSecret,
+	LABEL_NAMES,
+	roleOf,
+	SIGNAL_NAMES,
+	TIME_NAMES,
+} from "./message/field-names.ts";
+export { isNumeric, isQuantity, numberIn, unitInName } from "./message/field-units.ts";
+export { Flattener } from "./message/flatten.ts";
+export { BYTE_ESCAPE } from "./message/latin-1.ts";
+export { checkLines, PAYLOAD_LIMITS, unreadable } from "./message/payload-limits.ts";
+export { PRESETS, type Preset, presetFor } from "./message/presets.ts";
+export { JsonReader, type Target } from "./message/read-json.ts";
+export {
+	type KnownAttribute,
+	type KnownAttributes,
+	type Misfit,
+	NEW_SENSOR,
+	Readings,
+	type SensorEvent,
+	type SensorReadings,
+	type SensorSetup,
+	type SetupOf,
+	type Signal,
+	type SkippedField,
+} from "./message/readings.ts";
+export { isId, senderKeys } from "./message/record-labels.ts";
+export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
+export { layoutOf } from "./message/row-layout.ts";
+export { CURRENT, RULES } from "./message/rules.ts";
+export { readTable, type Table } from "./message/table-text.ts";
+export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
