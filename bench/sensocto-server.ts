@@ -45,6 +45,7 @@ export class SensoctoServer {
 				DATA_DIR: data,
 				AUTH_MODE: "open",
 				SIMULATOR_ENABLED: "false",
+				BACKUP_ENABLED: "false",
 				LOG_LEVEL: "warn",
 				NODE_ENV: "production",
 				SECRET_KEY_BASE: randomBytes(48).toString("base64"),

@@ -1,6 +1,5 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
-import { text } from "node:stream/consumers";
 import { parseArgs } from "node:util";
 import { systemClock } from "@sensocto/supervision";
 import { sql } from "kysely";
@@ -10,6 +9,7 @@ import { BackupFile } from "../storage/backup/backup-file.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
 import type { Installation } from "../storage/backup/installation.ts";
 import { lostFiles } from "../storage/backup/lost-files.ts";
+import { readPassphrase } from "../storage/backup/passphrase.ts";
 import { type RestoreOptions, readManifest, restoreBackup } from "../storage/backup/restore-backup.ts";
 import { unfinishedRestore } from "../storage/backup/state-files.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
@@ -104,14 +104,6 @@ export async function adoptFilesCommand(args: readonly string[]): Promise<number
 			return 0;
 		}),
 	);
-}
-
-/** Reads the first line of a file, or of standard input for `-`. An argument would be visible to other users. */
-async function readPassphrase(file: string | undefined): Promise<string | undefined> {
-	if (file === undefined) return undefined;
-	const [passphrase] = (file === "-" ? await text(process.stdin) : readFileSync(file, "utf8")).split(/\r?\n/);
-	if (!passphrase) throw new Error("The first line of the passphrase file is empty.");
-	return passphrase;
 }
 
 function usage(synopsis: string): number {

@@ -35,9 +35,9 @@ export class Job {
 		});
 	}
 
-	/** Records that the next run is one interval from now. */
-	plan(): void {
-		this.#nextAt = this.#options.clock.now() + this.#options.everyMs;
+	/** Records that the next run is one interval after `from`. */
+	plan(from = this.#options.clock.now()): void {
+		this.#nextAt = from + this.#options.everyMs;
 	}
 
 	/** Runs `work` now. @param work may return the number of processed items @throws the error from `work` */

@@ -243,7 +243,8 @@ export class EmbeddedPostgres {
 	}
 }
 
-function connection(password: string, port: number): EmbeddedConnection {
+/** Returns the connection to an embedded server on this port. */
+export function connection(password: string, port: number): EmbeddedConnection {
 	return { host: "127.0.0.1", port, user: CLUSTER_ROLE, password, database: "postgres" };
 }
 

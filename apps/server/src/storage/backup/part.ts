@@ -1,0 +1,45 @@
+import type { Scope } from "@sensocto/supervision";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
+import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
+import { type Base, worker } from "../../part.ts";
+import { backupRoutes } from "../../routes/admin/backup-routes.ts";
+import { backupDirectory, hasDailyBackups } from "./backup-settings.ts";
+import { Backups } from "./backups.ts";
+
+/** In a cluster, the owner of this claim takes the daily backups. */
+export const BACKUP_CLAIM = "backups";
+
+/** Automatic backups, and their routes for admins. */
+export function backupPart(base: Base, { cluster }: { cluster: ClusterPart }) {
+	const { config, log, parts } = base;
+	const backups = new Backups(base);
+	const isDaily = hasDailyBackups(config);
+	const start = (scope: Scope): void => {
+		const { BACKUP_ENABLED, BACKUP_KEEP: keep } = config.settings;
+		if (BACKUP_ENABLED === undefined)
+			log.info(
+				{ folder: backupDirectory(config), keep },
+				"daily backups are on; BACKUP_DIR selects their folder, and BACKUP_ENABLED=false turns them off",
+			);
+		backups.schedule(scope);
+	};
+	return parts.make(
+		{
+			workers: [
+				worker("Backups", () => backups),
+				...(isDaily ? cluster.singleton(BACKUP_CLAIM, [worker("BackupSchedule", () => ({ start }))]) : []),
+			],
+			routes: (all) => routesOnOwner(all, BACKUP_CLAIM, async (app) => backupRoutes(app, backups)),
+			jobs: isDaily ? [backups.job] : [],
+			metrics: (telemetry) =>
+				telemetry.gauge(
+					"sensocto_backup_timestamp_seconds",
+					"Time of the last automatic backup; 0 if there is none",
+					() => (backups.status.backups[0]?.at ?? 0) / 1_000,
+				),
+		},
+		{ backups },
+	);
+}
+
+export type BackupPart = ReturnType<typeof backupPart>;

@@ -1,0 +1,73 @@
+import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import type { BackupStatus } from "@sensocto/protocol/schemas";
+import { CLI_PROGRAM, launchProcess, SmallDisk, waitUntil } from "@sensocto/testkit";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { TestServer, temporaryDirectory } from "./launch-server.ts";
+
+const WAIT = { timeoutMs: 120_000 };
+let folder: string;
+beforeAll(() => {
+	folder = temporaryDirectory();
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const statusOf = async (server: TestServer) =>
+	(await server.request("/api/admin/backups")).body as BackupStatus;
+
+async function backUp(server: TestServer): Promise<BackupStatus> {
+	expect((await server.request("/api/admin/backups", { method: "POST" })).status).toBe(202);
+	await waitUntil(async () => !(await statusOf(server)).running, WAIT);
+	return statusOf(server);
+}
+
+describe("automatic backups", () => {
+	it("are taken without a request, and a downloaded one restores on another server", async () => {
+		const [passphrase, clock] = [path.join(folder, "passphrase"), path.join(folder, "fast-minutes.cjs")];
+		writeFileSync(passphrase, "correct horse\n");
+		// Speeds up the timer that drives all long intervals.
+		writeFileSync(
+			clock,
+			"const real = setInterval; globalThis.setInterval = (fn, ms) => real(fn, ms === 500 ? 50 : ms);",
+		);
+		const server = await TestServer.launch({
+			BACKUP_ENABLED: "true",
+			BACKUP_PASSPHRASE_FILE: passphrase,
+			NODE_OPTIONS: `--require ${clock}`,
+		});
+		onTestFinished(async () => void (await server.stop()));
+		await server.request("/api/sensors/strap/data", { method: "POST", body: '{"level": 7}' });
+		await waitUntil(async () => (await statusOf(server)).backups.length > 0, WAIT);
+		const { name } = (await statusOf(server)).backups[0]!;
+		expect(statSync(path.join(server.dataDir, "backups", name)).mode & 0o777).toBe(0o600);
+
+		const file = path.join(folder, "downloaded");
+		writeFileSync(file, await (await fetch(`${server.url}/api/admin/backups/${name}`)).bytes());
+		const audited = async () => JSON.stringify(await server.request("/api/admin/resources/audit_log"));
+		await waitUntil(async () => (await audited()).includes(name), WAIT);
+		expect(await audited()).toContain("download a backup");
+		expect((await server.request("/api/admin/backups/..%2Fsecret")).status).toBe(404);
+
+		const env = { DATA_DIR: path.join(folder, "second") };
+		const args = [CLI_PROGRAM, "restore", file, "--passphrase-file", passphrase];
+		const restore = await launchProcess(process.execPath, args, { env });
+		expect((await restore.exited).code, restore.output).toBe(0);
+		const second = await TestServer.launch(env);
+		onTestFinished(async () => void (await second.stop()));
+		expect((await second.history("strap", "level"))?.v).toEqual([7]);
+	}, 300_000);
+
+	it("report a full disk, leave nothing behind, and succeed once there is space", async ({ skip }) => {
+		const disk = SmallDisk.mount(160e6) ?? skip("mounting needs root");
+		onTestFinished(() => disk.unmount());
+		const server = await TestServer.launch({ BACKUP_DIR: disk.directory });
+		onTestFinished(async () => void (await server.stop()));
+		disk.fill();
+		expect(await backUp(server)).toMatchObject({ backups: [], error: expect.stringContaining("disk space") });
+		disk.free();
+		const { backups, error } = await backUp(server);
+		expect(error).toBeNull();
+		expect(readdirSync(disk.directory)).toEqual([backups[0]!.name]);
+		expect(existsSync(path.join(server.dataDir, "backups"))).toBe(false);
+	}, 300_000);
+});
