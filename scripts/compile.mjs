@@ -26,9 +26,10 @@ function checkImports(files) {
 
 const program = await rolldown({
 	cwd: ROOT,
-	// The second entry point runs in a separate process.
+	// The second and third entry points run in separate processes.
 	input: [
 		"apps/server/src/cli/sensocto.ts",
+		"apps/server/src/main.ts",
 		"apps/server/src/storage/iroh/endpoint/endpoint-program.ts",
 		"packages/client/src/index.ts",
 	],

@@ -2,6 +2,8 @@ import type { Config } from "./config.ts";
 import type { ClusterPart } from "./infrastructure/cluster/part.ts";
 import type { Base } from "./part.ts";
 import type { HistoryPart } from "./storage/history/part.ts";
+import type { FinishLimits } from "./web/http/open-requests.ts";
+import type { HttpPart } from "./web/http/part.ts";
 import type { SocketsPart } from "./web/socket/part.ts";
 
 /** Sockets are closed gradually over this period, in ms. */
@@ -10,6 +12,13 @@ const SPREAD_MS = 5_000;
 const LINGER_MS = 1_500;
 /** Limit for each step that needs the database, in ms. */
 const STEP_MS = 4_000;
+/** A reload's wait for requests while the server still accepts new ones. Busy clients give up keep-alive meanwhile. */
+const LONG_REQUESTS: FinishLimits = { minMs: 1_000, maxMs: 20_000 };
+/** Its wait after the last connection was accepted, which may need a TLS handshake before it sends its request. */
+const LAST_REQUESTS: FinishLimits = { minMs: 200, maxMs: 1_000 };
+
+/** Upper bound for the time that {@link finishRequests} adds to a drain, in ms. */
+export const FINISH_LIMIT_MS = LONG_REQUESTS.maxMs + LAST_REQUESTS.maxMs;
 
 interface Dependencies {
 	readonly cluster: ClusterPart;
@@ -49,4 +58,19 @@ export async function drain(
 	await sockets.closeGradually(SPREAD_MS);
 	await sleep(LINGER_MS);
 	await Promise.race([history.pool.drain(), sleep(STEP_MS)]);
+}
+
+/** Prepares a reload: stops accepting connections, and lets the HTTP requests finish. Live values still flow. */
+export async function finishRequests(
+	{ config, listeners, log }: Base,
+	{ requests }: HttpPart,
+	drainNode: () => Promise<void>,
+): Promise<void> {
+	let unfinished = await requests.finish(LONG_REQUESTS);
+	// The other workers take a worker's new connections. A node with a port of its own serves until it has drained.
+	if (config.worker.count > 1) listeners.close();
+	if (config.settings.NATS_URL.length > 0) await drainNode();
+	listeners.close();
+	unfinished += await requests.finish(LAST_REQUESTS);
+	if (unfinished > 0) log.warn({ requests: unfinished }, "the reload stopped waiting for slow requests");
 }

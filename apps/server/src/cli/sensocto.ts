@@ -10,12 +10,15 @@ import { defaultDataFolder } from "./default-data-folder.ts";
 import { importCommand } from "./import-command.ts";
 import { peerCommand } from "./peer-command.ts";
 import { relayCommand } from "./relay-command.ts";
+import { reloadCommand } from "./reload-command.ts";
 import { loadSettingsFile } from "./settings-file.ts";
 import { tokenCommand } from "./token-command.ts";
 
 const USAGE = `Usage:
   sensocto start [--demo] [--share]                run the server; --demo adds simulated devices, --share lets
                                                    phones and other devices in the local network connect
+  sensocto reload                                  switch the running server to the installed code and the
+                                                   current .env, without closing its ports (docs/upgrading.md)
   sensocto simulate FILE --url URL [--duration S] [--token T]
                                                    run a scenario against a server
   sensocto import FILE... [--url URL] [--token T] [--sensor ID] [--zone ZONE]
@@ -37,6 +40,9 @@ const USAGE = `Usage:
 
 Settings are environment variables, or NAME=value lines in a .env file in the current folder.`;
 
+/** The environment before `.env` was added to it. A reload reads that file again. */
+const GIVEN_ENVIRONMENT = { ...process.env };
+
 /** Runs the server in this process. The process exits when the server stops. */
 async function startCommand(args: readonly string[]): Promise<number | undefined> {
 	const unknown = args.find((word) => word !== "--demo" && word !== "--share");
@@ -46,14 +52,29 @@ async function startCommand(args: readonly string[]): Promise<number | undefined
 		);
 		return 64;
 	}
-	if (args.includes("--demo")) process.env.SIMULATOR_AUTOSTART ??= "demo";
-	if (args.includes("--share")) process.env.SHARE_ENABLED = "true";
-	await import("../main.ts");
+	const addFlags = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
+		if (args.includes("--demo")) env.SIMULATOR_AUTOSTART ??= "demo";
+		if (args.includes("--share")) env.SHARE_ENABLED = "true";
+		return env;
+	};
+	addFlags(process.env);
+	const { serve } = await import("../serve.ts");
+	await serve(() => addFlags(addSettings({ ...GIVEN_ENVIRONMENT })));
 	return undefined;
+}
+
+/** Adds the settings of `.env` and the default data folder to an environment, and returns it. */
+function addSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+	loadSettingsFile(path.resolve(".env"), env);
+	// Not sent to the log: LOG_LEVEL must not hide these warnings, and most commands have no log.
+	for (const warning of configWarnings(env)) console.error(`Warning: ${warning}`);
+	env.DATA_DIR ||= defaultDataFolder();
+	return env;
 }
 
 const COMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<number | undefined>>> = {
 	start: startCommand,
+	reload: reloadCommand,
 	simulate: simulateCommand,
 	import: importCommand,
 	token: tokenCommand,
@@ -75,10 +96,7 @@ const isHelp = (word: string | undefined): boolean => word === "--help" || word 
 const [name, ...args] = process.argv.slice(2);
 const command = name !== undefined && Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
 if (command !== undefined && (command === simulateCommand || !args.some(isHelp))) {
-	loadSettingsFile(path.resolve(".env"), process.env);
-	// Not sent to the log: LOG_LEVEL must not hide these warnings, and most commands have no log.
-	for (const warning of configWarnings(process.env)) console.error(`Warning: ${warning}`);
-	process.env.DATA_DIR ||= defaultDataFolder();
+	addSettings(process.env);
 	try {
 		process.exitCode = await command(args);
 	} catch (error) {

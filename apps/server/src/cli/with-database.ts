@@ -16,7 +16,7 @@ const quiet = {
  */
 export async function withDatabase(
 	work: (database: Database) => Promise<number>,
-	options: Pick<DatabaseOptions, "migrates"> = {},
+	options: Pick<DatabaseOptions, "migrates" | "stopServer"> = {},
 ): Promise<number> {
 	const { databaseUrl, dataDir, postgresBin } = readConfig(process.env);
 	const database = new Database({

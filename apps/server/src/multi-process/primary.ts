@@ -7,13 +7,26 @@ import type { Config } from "../config.ts";
 import { SLOT_VARIABLE, type WorkerSlot } from "../infrastructure/cluster/worker-slot.ts";
 import { Database } from "../infrastructure/database/database.ts";
 import { signingSecret } from "../infrastructure/secret.ts";
+import type { Environment } from "../setting-names.ts";
+import { CHILD_STDIO } from "./child-server.ts";
 import { LocalNats } from "./local-nats.ts";
 import { WorkerProcesses } from "./worker-processes.ts";
 
 const UNLIMITED = { startMs: Infinity, shutdownMs: Infinity } satisfies Partial<ChildSpec>;
 
+/** The primary process of `WEB_CONCURRENCY`. */
+export interface Primary {
+	start(): Promise<void>;
+	/** Lets a worker print where the server can be reached. */
+	greet(): void;
+	/** Replaces the workers in turn. @throws ReloadError */
+	reload(environment: Environment, signal: AbortSignal): Promise<void>;
+	/** Returns the exit status. */
+	stop(): Promise<number>;
+}
+
 /**
- * Creates the primary process's supervisor for `WEB_CONCURRENCY`. It runs what the workers share, and then the workers,
+ * Creates the primary process for `WEB_CONCURRENCY`. It runs what the workers share, and then the workers,
  * which are ordinary nodes of a cluster.
  * @param program the file that a worker runs
  */
@@ -22,7 +35,7 @@ export function createPrimary(
 	log: Logger,
 	program: string,
 	onGiveUp: (error: Error) => void,
-): Supervisor {
+): Primary {
 	const { databaseUrl, dataDir, postgresBin, settings } = config;
 	const { DATABASE_WAIT_S, DRAIN_WAIT_S, NATS_URL, WEB_CONCURRENCY: count } = settings;
 	const nats = NATS_URL.length === 0 ? new LocalNats(dataDir) : undefined;
@@ -37,13 +50,20 @@ export function createPrimary(
 		SECRET_KEY_BASE: signingSecret(config.secretKeyBase, dataDir),
 		...(nats !== undefined && { NATS_URL: nats.url, DRAIN_WAIT_S: String(DRAIN_WAIT_S ?? 0) }),
 	});
-	cluster.setupPrimary({ exec: program, args: [] });
+	cluster.setupPrimary({ exec: program, args: [], stdio: [...CHILD_STDIO] });
+	const workers = new WorkerProcesses(count, environment, log);
 	const children: ChildSpec[] = [
 		...(nats === undefined ? [] : [{ id: "Nats", create: () => nats }]),
 		// The workers attach to the embedded database. The primary runs it, so that it is migrated once and stops after the
 		// last worker.
 		...(database === undefined ? [] : [{ id: "Repo", create: () => database, ...UNLIMITED }]),
-		{ id: "Workers", create: () => new WorkerProcesses(count, environment, log), ...UNLIMITED },
+		{ id: "Workers", create: () => workers, ...UNLIMITED },
 	];
-	return new Supervisor("Sensocto.Primary", { strategy: "one_for_one", clock, onGiveUp }, children);
+	const root = new Supervisor("Sensocto.Primary", { strategy: "one_for_one", clock, onGiveUp }, children);
+	return {
+		start: () => root.start(),
+		greet: () => workers.greet(),
+		reload: (settings, signal) => workers.reload(settings, signal),
+		stop: () => root.stop().then(() => 0),
+	};
 }

@@ -47,6 +47,8 @@ export interface DatabaseOptions {
 	logger: DatabaseLogger;
 	/** Whether a clean stop also stops the embedded server if it has no other clients. Default: true. */
 	stopServer?: boolean;
+	/** Overrides `stopServer` while it returns true, because another Sensocto process is about to attach. */
+	keepsServer?: () => boolean;
 	/** Whether `start` applies the missing migrations. Default: true. */
 	migrates?: boolean;
 	/** How long incompatible migrations wait for running servers to stop, in ms. Default: 0. */
@@ -178,7 +180,8 @@ export class Database implements Worker, GuardedAccess {
 		this.#stopping = true;
 		// Wait for a restart in progress, which would otherwise leave PostgreSQL running.
 		await this.#relaunch;
-		const others = this.#embedded && this.#options.stopServer !== false ? await this.#otherClients() : 1;
+		const mayStop = this.#options.stopServer !== false && !this.#options.keepsServer?.();
+		const others = this.#embedded && mayStop ? await this.#otherClients() : 1;
 		await this.#endPools();
 		if (others === 0) await this.#embedded?.stop();
 	}

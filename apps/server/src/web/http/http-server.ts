@@ -1,6 +1,8 @@
 import { isUtf8 } from "node:buffer";
+import { lookup } from "node:dns/promises";
 import { existsSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { createServer, type Server } from "node:net";
 import path from "node:path";
 import helmet from "@fastify/helmet";
 import fastifyStatic from "@fastify/static";
@@ -10,10 +12,12 @@ import Fastify, { LogController } from "fastify";
 import { validatorCompiler } from "fastify-type-provider-zod";
 import type { Logger } from "pino";
 import { bodyTextError, unstorableText, urlTextError } from "../../infrastructure/database/storable-json.ts";
+import type { Listeners } from "../../infrastructure/listeners.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { describeApi } from "./api-docs.ts";
 import { answer, answerUnknownPath, installErrorAnswers } from "./errors.ts";
 import { checkJsonSize } from "./json-size.ts";
+import type { OpenRequests } from "./open-requests.ts";
 import { type HttpContext, registerRoutes } from "./register-routes.ts";
 import { checkDeclarations } from "./route-declarations.ts";
 
@@ -28,7 +32,12 @@ export interface HttpServerOptions {
 	readonly log: Logger;
 	/** Maximum number of concurrent connections, including WebSockets. Further ones are closed immediately. */
 	readonly maxConnections: number;
+	readonly listeners: Listeners;
+	readonly requests: OpenRequests;
 }
+
+/** Maximum number of connections that the kernel queues, for example during a reload. */
+const BACKLOG = 4_096;
 
 const CONTENT_SECURITY_POLICY = {
 	"default-src": ["'self'"],
@@ -50,7 +59,10 @@ const CONTENT_SECURITY_POLICY = {
 export class HttpServer implements Worker {
 	readonly #options: HttpServerOptions;
 	readonly #context: HttpContext;
+	/** Listeners on the further addresses of `localhost`. */
+	readonly #aliases: Server[] = [];
 	#app!: TypedApp;
+	#port = 0;
 
 	constructor(options: HttpServerOptions, context: HttpContext) {
 		this.#options = options;
@@ -64,8 +76,7 @@ export class HttpServer implements Worker {
 
 	/** The port on which the server listens. */
 	get port(): number {
-		const address = this.#app.server.address();
-		return typeof address === "object" && address !== null ? address.port : this.#options.port;
+		return this.#port;
 	}
 
 	/** Handles a request that arrived at a different Node server. */
@@ -79,7 +90,6 @@ export class HttpServer implements Worker {
 			logController: new LogController({ disableRequestLogging: true }),
 			bodyLimit: LIMITS.bodyBytes,
 			requestIdHeader: "x-request-id",
-			forceCloseConnections: true,
 			trustProxy: this.#options.trustedProxies.length > 0 && [...this.#options.trustedProxies],
 			frameworkErrors: answer,
 			routerOptions: { maxParamLength: 1_024 },
@@ -91,6 +101,7 @@ export class HttpServer implements Worker {
 		readJson(app);
 		installErrorAnswers(app);
 		app.addHook("onRequest", async (request, reply) => {
+			this.#options.requests.add(reply);
 			reply.header("x-request-id", request.id);
 			checkText(request.raw);
 		});
@@ -105,11 +116,34 @@ export class HttpServer implements Worker {
 		await this.#serveUi(app);
 		app.server.maxConnections = this.#options.maxConnections;
 		this.#app = app;
-		await app.listen({ host: this.#options.host, port: this.#options.port, backlog: 4_096 });
+		await app.ready();
+		await this.#listen(app.server);
 	}
 
 	async stop(): Promise<void> {
+		for (const server of [this.#app.server, ...this.#aliases]) server.close();
+		this.#app.server.closeAllConnections();
 		await this.#app.close();
+	}
+
+	async #listen(server: TypedApp["server"]): Promise<void> {
+		const { host, listeners, log, maxConnections } = this.#options;
+		const port = await listeners.listen("HTTP", server, { host, port: this.#options.port, backlog: BACKLOG });
+		this.#port = port;
+		if (host !== "localhost") return;
+		// Clients may resolve this name to its IPv4 or its IPv6 address.
+		for (const { address } of (await lookup(host, { all: true })).slice(1)) {
+			const alias = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
+				server.emit("connection", socket),
+			);
+			alias.maxConnections = maxConnections;
+			this.#aliases.push(alias);
+			await listeners
+				.listen("HTTP", alias, { host: address, port, backlog: BACKLOG })
+				.catch((error: unknown) =>
+					log.debug({ err: error, address }, "an address of localhost is unavailable"),
+				);
+		}
 	}
 
 	/** Serves the built UI as a single-page application. */

@@ -1,18 +1,19 @@
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
-import { type AddressInfo, createServer, type Server, type ServerOpts, type Socket } from "node:net";
+import { createServer, type Server, type ServerOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { createServer as createTlsServer } from "node:tls";
 import { LIMITS } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { createWebSocketStream, WebSocketServer } from "ws";
 import { type Arrival, proximityOf } from "../../infrastructure/at-this-machine.ts";
+import type { Listeners } from "../../infrastructure/listeners.ts";
 import { CONNECT_MS, MqttConnection, type MqttContext } from "./mqtt-connection.ts";
 import { REASONS } from "./reason-codes.ts";
 
 /** The listening addresses and the dependencies of the connections. */
 export interface MqttServerContext extends Omit<MqttContext, "closed" | "named"> {
+	readonly listeners: Listeners;
 	readonly host: string;
 	/** The port without TLS, if any. */
 	readonly port: number | undefined;
@@ -64,13 +65,13 @@ export class MqttServer implements Worker {
 			for (const server of this.#servers) server.close();
 			for (const socket of this.#sockets) socket.destroy();
 		});
-		if (port !== undefined) await this.#listen(scope, createServer(TCP, accept), port, "listening for MQTT");
+		if (port !== undefined) await this.#listen(scope, createServer(TCP, accept), port, "MQTT");
 		if (tls === undefined) return;
 		const [cert, key] = [readFileSync(tls.certificate), readFileSync(tls.key)];
 		const server = createTlsServer({ ...TCP, cert, key, handshakeTimeout: CONNECT_MS }, accept);
 		// Node leaves the socket open after a handshake timeout.
 		server.on("tlsClientError", (_error, socket) => socket.destroy());
-		await this.#listen(scope, server, tls.port, "listening for MQTT over TLS");
+		await this.#listen(scope, server, tls.port, "MQTT over TLS");
 	}
 
 	async stop(): Promise<void> {
@@ -95,17 +96,17 @@ export class MqttServer implements Worker {
 		return this.#isStopping || this.#connections.size >= this.#context.maxConnections;
 	}
 
-	async #listen(scope: Scope, server: Server, port: number, message: string): Promise<void> {
-		const { host, log, maxConnections } = this.#context;
+	async #listen(scope: Scope, server: Server, port: number, name: string): Promise<void> {
+		const { host, listeners, log, maxConnections } = this.#context;
 		this.#servers.push(server);
 		server.maxConnections = maxConnections;
 		server.on("connection", (socket: Socket) => {
 			this.#sockets.add(socket);
 			socket.on("close", () => this.#sockets.delete(socket));
 		});
-		await once(server.listen({ host, port }), "listening");
+		const boundPort = await listeners.listen(name, server, { host, port });
 		scope.listen(server, "error", (error: Error) => scope.fail(error));
-		log.info({ host, port: (server.address() as AddressInfo).port }, message);
+		log.info({ host, port: boundPort }, `listening for ${name}`);
 	}
 
 	#accept(stream: Duplex, arrival: Arrival): void {

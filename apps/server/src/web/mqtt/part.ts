@@ -13,7 +13,7 @@ type Dependencies = Pick<
 
 /** MQTT: the endpoint for devices and subscribers, and the client of an existing broker. Both are off by default. */
 export function mqttPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, listeners, log, parts }: Base,
 	{
 		accounts: { authenticator, isStillValid, whileValid },
 		cluster,
@@ -47,6 +47,7 @@ export function mqttPart(
 		new MqttServer({
 			...shared,
 			isStillValid,
+			listeners,
 			port,
 			host: config.host,
 			tls:

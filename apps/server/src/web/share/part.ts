@@ -8,7 +8,10 @@ import { ShareServer } from "./share-server.ts";
 import { hostsOf, type ShareUrls, shareUrlsOf } from "./share-urls.ts";
 
 /** The HTTPS endpoint for phones and other devices on the local network. It runs only if sharing is enabled. */
-export function sharePart({ clock, config, log, parts }: Base, { http }: { readonly http: HttpPart }) {
+export function sharePart(
+	{ clock, config, listeners, log, parts }: Base,
+	{ http }: { readonly http: HttpPart },
+) {
 	const { settings } = config;
 	const { SHARE_CERTIFICATE: certificate, SHARE_HOST: host, SHARE_PORT: port } = settings;
 	const ref = new Ref<ShareServer>("the HTTPS server for others in the network");
@@ -19,6 +22,7 @@ export function sharePart({ clock, config, log, parts }: Base, { http }: { reado
 		new ShareServer({
 			clock,
 			host,
+			listeners,
 			log,
 			maxConnections,
 			port,

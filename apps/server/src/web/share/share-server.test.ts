@@ -7,6 +7,7 @@ import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock, waitUntil } from "@sensocto/testkit";
 import { pino } from "pino";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { Listeners } from "../../infrastructure/listeners.ts";
 import { worker } from "../../part.ts";
 import type { HttpServer } from "../http/http-server.ts";
 import { loadOrCreateCertificate } from "./certificates/stored-certificate.ts";
@@ -31,6 +32,7 @@ async function launch(addresses: string[], given?: ShareServerContext["given"]) 
 		dataDir,
 		given,
 		host: "127.0.0.1",
+		listeners: new Listeners(),
 		maxConnections: 10,
 		port: 0,
 		log: pino({ level: "silent" }),

@@ -1,10 +1,9 @@
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
-import type { AddressInfo } from "node:net";
 import type { Clock, Ref, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import type { Listeners } from "../../infrastructure/listeners.ts";
 import type { HttpServer } from "../http/http-server.ts";
 import { HttpsListener } from "./https-listener.ts";
 import type { Hosts } from "./share-urls.ts";
@@ -15,6 +14,7 @@ export interface ShareServerContext {
 	readonly log: Logger;
 	readonly host: string;
 	readonly port: number;
+	readonly listeners: Listeners;
 	readonly dataDir: string;
 	/** Paths of the operator's certificate and key. If undefined, a certificate is generated. */
 	readonly given: { readonly certificate: string; readonly key: string } | undefined;
@@ -43,6 +43,7 @@ export class ShareServer implements Worker {
 	readonly #context: ShareServerContext;
 	#server!: Server;
 	#listener!: HttpsListener;
+	#port = 0;
 	#credentials!: TlsCredentials;
 	/** The address that phones use. */
 	#address: string | undefined;
@@ -58,7 +59,7 @@ export class ShareServer implements Worker {
 
 	/** The listening port. */
 	get port(): number {
-		return (this.#listener.net.address() as AddressInfo | null)?.port ?? this.#context.port;
+		return this.#port;
 	}
 
 	/** The root certificate as DER, or null if the operator provided the certificate. */
@@ -67,7 +68,7 @@ export class ShareServer implements Worker {
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { clock, given, host, http, log, maxConnections, port } = this.#context;
+		const { clock, given, host, http, listeners, log, maxConnections, port } = this.#context;
 		this.#address = this.#context.hosts().addresses[0];
 		this.#credentials = await this.#certificate();
 		const server = createServer(this.#credentials);
@@ -77,8 +78,7 @@ export class ShareServer implements Worker {
 			http.get().answer(request, response),
 		);
 		const { net } = this.#listener;
-		net.listen({ host, port });
-		await once(net, "listening");
+		this.#port = await listeners.listen("HTTPS", net, { host, port });
 		scope.listen(net, "error", (error: Error) => scope.fail(error));
 		if (given === undefined) scope.every(NETWORK_CHECK_MS, () => this.#followNetwork());
 		log.info({ host, port: this.port }, "listening on the local network");

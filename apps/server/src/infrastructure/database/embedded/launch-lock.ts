@@ -20,7 +20,7 @@ export async function withLaunchLock<T>(
 	timeoutMs: number,
 	work: () => Promise<T>,
 ): Promise<T> {
-	const address = lockAddress(cluster);
+	const address = localAddress(cluster);
 	const deadline = clock.monotonic() + timeoutMs;
 	let lock = await acquire(address);
 	while (!lock) {
@@ -43,13 +43,13 @@ export async function withLaunchLock<T>(
  * @returns a function that releases the claim, or `undefined` if another process on this machine holds it
  */
 export async function claimPath(target: string): Promise<(() => void) | undefined> {
-	const lock = await acquire(lockAddress(target));
+	const lock = await acquire(localAddress(target));
 	return lock && (() => void lock.close());
 }
 
 /** Returns an abstract socket name on Linux, a named pipe on Windows, and a socket file elsewhere. */
-function lockAddress(cluster: string): string {
-	const name = `sensocto-${createHash("sha256").update(cluster).digest("hex").slice(0, 24)}`;
+export function localAddress(key: string): string {
+	const name = `sensocto-${createHash("sha256").update(key).digest("hex").slice(0, 24)}`;
 	if (process.platform === "linux") return `\0${name}`;
 	if (process.platform === "win32") return `\\\\.\\pipe\\${name}`;
 	return path.join(tmpdir(), `${name}.sock`);

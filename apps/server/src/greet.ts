@@ -1,0 +1,45 @@
+import type { Logger } from "pino";
+import { openTo } from "./accounts/open-mode.ts";
+import type { Application } from "./application.ts";
+import type { Config } from "./config.ts";
+import { adminInvitation, greeting, localUrl } from "./greeting.ts";
+import { isLoopback } from "./infrastructure/network-addresses.ts";
+
+/** Prints where the server can be reached. */
+export async function greet(application: Application, config: Config, log: Logger): Promise<void> {
+	const { port } = application;
+	log.info({ port, host: config.host, auth: config.authMode }, "listening");
+	if (openTo(config).includes("foreign"))
+		log.warn(
+			"AUTH_MODE=open: every client has full access, including visitors through a proxy or tunnel. Remove the setting unless this is intended",
+		);
+	if (openTo(config).includes("network") && !isLoopback(config.host)) {
+		log.warn(
+			"open mode: any token is accepted, and other machines can connect. Set AUTH_MODE=required unless this is intended",
+		);
+	}
+	if (new URL(config.settings.PUBLIC_URL ?? "http://localhost").pathname !== "/")
+		log.warn(
+			`PUBLIC_URL has a path, but the web UI runs only at the root of a host. Sign-in and links to pages use ${config.publicOrigin}. Remove the path, and give Sensocto a host name of its own`,
+		);
+	const isBehindProxy = config.settings.TRUSTED_PROXIES.length > 0;
+	console.log(greeting(config.host, port, config.settings.SHARE_ENABLED || isBehindProxy));
+	if (config.settings.SHARE_ENABLED && application.places !== null) {
+		// Imported lazily, because only sharing needs the QR code library.
+		const { invitation } = await import("./web/share/invitation.ts");
+		console.log(invitation(application.places, process.stdout.isTTY));
+	}
+	if (config.authMode === "required") await inviteAdmin(application, config, log);
+}
+
+/** Prints the invitation link for the first admin, if there is no admin yet. */
+async function inviteAdmin(application: Application, config: Config, log: Logger): Promise<void> {
+	try {
+		const secret = await application.inviteAdmin();
+		if (secret === undefined) return;
+		const home = config.publicOrigin ?? localUrl(config.host, application.port);
+		console.log(adminInvitation(home, secret));
+	} catch (error) {
+		log.warn({ err: error }, "failed to check whether an admin exists; the next start will check again");
+	}
+}
