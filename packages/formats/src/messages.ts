@@ -1,14 +1,6 @@
 // The reader of device messages. It has its own entry point, so that browsers load only the readers of files.
-export {
-	DATE_NAMES,
-	hasField,
-	isSecret,
-	LABEL_NAMES,
-	roleOf,
-	SIGNAL_NAMES,
-	TIME_NAMES,
-} from "./message/field-names.ts";
-export { isNumeric, isQuantity, numberIn, unitInName } from "./message/field-units.ts";
+
+export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { checkLines, PAYLOAD_LIMITS, unreadable } from "./message/payload-limits.ts";
@@ -30,6 +22,8 @@ export {
 export { isId, senderKeys } from "./message/record-labels.ts";
 export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
 export { layoutOf } from "./message/row-layout.ts";
-export { CURRENT, RULES } from "./message/rules.ts";
 export { readTable, type Table } from "./message/table-text.ts";
 export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
+export { isQuantity, unitInName } from "./recipe/name-units.ts";
+export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";
+export { CURRENT, RULES } from "./recipe/rules.ts";

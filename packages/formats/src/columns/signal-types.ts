@@ -2,15 +2,22 @@ import {
 	findAttributeType,
 	guessSignalType,
 	isEcgLead,
-	isShortElectrode,
 	OTHER_NUMBER,
 	phrase,
 	unitSymbol,
 } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
-import { BEAT_NAME, isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
+import { isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
 import { measuredRateHz } from "../measured-rate.ts";
-import { splitName } from "../recipe/suggest-column.ts";
+import { splitName } from "../recipe/name-units.ts";
+import { BEAT_NAME } from "../recipe/names.ts";
+import {
+	contradicts,
+	isWaveform,
+	MIN_WAVEFORM_HZ,
+	type Siblings,
+	suggestColumn,
+} from "../recipe/suggest-column.ts";
 import type { Reading, SampleBlock, Signal } from "../recording.ts";
 
 /** Words that do not say what was measured. */
@@ -20,31 +27,12 @@ const GENERIC_WORDS =
 /** Names of files with beat intervals. */
 const BEAT_FILE = /(?<![a-z])(?:rri?|nni?|ppi|ibi)(?![a-z])/i;
 
-/** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
-const MIN_WAVEFORM_HZ = 3.5;
-
-/** Returns whether values without a unit are far from the range of a type, such as a heart rate of 500. */
-function contradicts(name: string, values: Float64Array): boolean {
-	const { fields, plausible, shape, waveform } = findAttributeType(name) ?? OTHER_NUMBER;
-	if (plausible === undefined || shape !== "scalar" || waveform === true || BEAT_NAME.test(name))
-		return false;
-	const typical = typicalInterval(values.filter((value) => !fields[0]?.unknown?.includes(value)));
-	return typical < plausible[0] || typical > plausible[1];
+/** Returns a signal with the unit in its name. */
+function withUnit(signal: Signal): Signal {
+	if (signal.attributeId) return signal;
+	const { unit = null } = suggestColumn(signal.name, { unit: signal.unit });
+	return unit === signal.unit ? signal : { ...signal, unit };
 }
-
-/** Returns a signal with the unit in its name, and the name without a final unit. */
-function splitUnit(signal: Signal): [Signal, string] {
-	// An acceleration is not measured in gauss.
-	if (signal.unit === "G" && !signal.attributeId && /acc|grav/i.test(signal.name))
-		return [{ ...signal, unit: "g" }, signal.name];
-	if (signal.unit !== null || signal.attributeId) return [signal, signal.name];
-	const { bare, unit } = splitName(signal.name);
-	return [unit ? { ...signal, unit } : signal, bare];
-}
-
-/** Returns whether a type is a continuously sampled signal. */
-export const isWaveform = (type: string | undefined): boolean =>
-	type === "eda" || findAttributeType(type ?? "")?.waveform === true;
 
 /** Returns the type of waveform that the name of a file denotes. Unlike a column name, it often has further words. */
 export function waveformOfFile(file: string, rateHz: number | null = null): string | undefined {
@@ -81,31 +69,6 @@ export const mayBeVoltage = (name: string): boolean =>
 const isCounter = (values: Float64Array): boolean =>
 	(values.length >= 10 || values[0]! <= 1) &&
 	values.filter((value, at) => !(value <= values[at - 1]!)).length > 0.9 * values.length;
-
-/** Properties of a recording that resolve the ambiguous names of its signals. */
-interface Siblings {
-	/** Whether there is an ECG lead, so that names such as `I` and `V1` are leads too. */
-	hasLeads: boolean;
-	/** Whether there is an EEG channel, so that names such as `F3` are electrodes. */
-	hasElectrodes: boolean;
-}
-
-/** Guesses a type from the name of a signal. */
-function typeOfName(
-	signal: Signal,
-	bare: string,
-	values: Float64Array,
-	{ hasElectrodes, hasLeads }: Siblings,
-): string | undefined {
-	if (hasElectrodes && isShortElectrode(bare)) return "eeg";
-	const type = guessSignalType({ ...signal, name: bare }, hasLeads) ?? guessSignalType(signal, hasLeads);
-	const listed = findAttributeType(signal.name)?.type;
-	if (type === undefined || listed === undefined || isWaveform(type)) return type;
-	// The catalogue lists `heartbeat` as an ECG, but people also use it for a heart rate.
-	const isRate =
-		signal.unit !== null || ((signal.rateHz ?? 0) < MIN_WAVEFORM_HZ && !contradicts(type, values));
-	return type !== listed && isRate ? type : undefined;
-}
 
 /** Guesses a type from the name of a file. Most quantities require that the signal is its only one. */
 function typeOfFile(
@@ -146,7 +109,7 @@ export class SignalSuggestions {
 
 	/** Returns the signal of a first block with its type: the user's, else the file's, else a guess. */
 	suggest({ signal: read, times, values }: SampleBlock): Signal {
-		const [signal, bare] = values instanceof Float64Array ? splitUnit(read) : [read, read.name];
+		const signal = values instanceof Float64Array ? withUnit(read) : read;
 		const chosen = this.#reading.correctionOf(signal.name)?.type;
 		const siblings = this.#addSibling(signal.name);
 		if (!(values instanceof Float64Array) || signal.fields !== undefined) {
@@ -160,7 +123,7 @@ export class SignalSuggestions {
 		if (chosen) return { ...signal, type: chosen };
 		if (signal.type !== undefined) return signal;
 		const rateHz = signal.rateHz ?? measuredRateHz(times);
-		const type = this.#guess({ ...signal, rateHz }, bare, values, siblings);
+		const type = this.#guess({ ...signal, rateHz }, read.unit, values, siblings);
 		if (type === OTHER_NUMBER.type || (type === undefined && isUnlisted(signal))) {
 			if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) this.#untyped.add(signal.name);
 		} else if (type !== undefined && type !== signal.name.toLowerCase())
@@ -196,13 +159,21 @@ export class SignalSuggestions {
 	}
 
 	/** Tries the name of the signal, and then that of the file. */
-	#guess(signal: Signal, bare: string, values: Float64Array, siblings: Siblings): string | undefined {
+	#guess(
+		signal: Signal,
+		stated: string | null,
+		values: Float64Array,
+		siblings: Siblings,
+	): string | undefined {
 		const file = this.#file;
 		const { name } = signal;
 		const isSingle = this.#reading.table.isSingle === true;
 		const ofFile = (text: string): string | undefined => typeOfFile(text, signal, values, isSingle);
 		const isUntitled = lacksTitle(name, file, values, isSingle);
-		const named = isUntitled ? undefined : typeOfName(signal, bare, values, siblings);
+		const sample = { siblings, values, rateHz: signal.rateHz, unit: stated };
+		// Beat intervals get their type later, together with their order and scale.
+		const named = isUntitled || BEAT_NAME.test(name) ? undefined : suggestColumn(name, sample).type;
+		const bare = stated === null ? splitName(name).bare : name;
 		if (signal.unit === null && !signal.attributeId && contradicts(named ?? name, values)) {
 			this.#reading.note("type_assumed", phrase`${file}: the values of "${name}" do not fit its name.`);
 			// People also call the raw signal of a heart rate sensor "heart rate".

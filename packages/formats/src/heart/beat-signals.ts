@@ -1,13 +1,10 @@
 import { convertUnit, OTHER_NUMBER, phrase } from "@sensocto/protocol";
 import type { BlockBuilder } from "../block-builder.ts";
+import { BEAT_NAME } from "../recipe/names.ts";
 import type { Reading, SampleBlock, Signal } from "../recording.ts";
 
 /** Beat-to-beat intervals in ms. */
 export const RR: Signal = { name: "RR", type: "rr", unit: "ms", rateHz: null };
-
-/** Names of beat intervals: `RR`, `R-R interval`, `PP-interval`, `rr_ms`, `rrIntervals`, `rrData`, `IBI`. */
-export const BEAT_NAME =
-	/^(?:(?:\w+ )?rrData|(?:r[-_ ]?ri?|nni?|ibis?|p-?pi|inter[-_ ]?beat)(?:[-_ ]?intervall?[es]?)?|(?:p-?p|beat(?:[-_ ]to[-_ ]beat)?)[-_ ]?intervals?)(?:[-_ ]?(?:values?|raw|list))?(?:[-_ ]?\(?(ms|msec|s|sec)\)?)?$/i;
 
 /** Plausible range of beat intervals in ms, allowing for pauses and missed beats. */
 const PLAUSIBLE_MS = { min: 200, max: 3_000 };

@@ -1,11 +1,12 @@
 import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { waveformOfFile } from "../columns/signal-types.ts";
+import { BEAT_NAME } from "../recipe/names.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { isComment } from "../table/cells.ts";
 import { linesOf, textOf } from "../text-stream.ts";
-import { BEAT_NAME, isBeatInterval, RR, typicalInterval } from "./beat-signals.ts";
+import { isBeatInterval, RR, typicalInterval } from "./beat-signals.ts";
 
 /** An interval, optionally preceded by the time of its beat. */
 const LINE = /^\s*(?:(\d[\d.,]*(?:e[-+]?\d+)?)[ \t]+)?"?([\d.,]+(?:e[-+]?\d+)?)"?[;\s]*$/i;

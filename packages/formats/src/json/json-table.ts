@@ -1,9 +1,9 @@
 import { isRecord, type JsonRecord, parseSelector, phrase } from "@sensocto/protocol";
+import { isTimeName } from "../recipe/names.ts";
 import type { FileSource, Reading } from "../recording.ts";
 import { rowText } from "../table/cells.ts";
 import { statedRate, statedStart } from "../table/header-facts.ts";
 import { CHUNK_ROWS, textFile, textOf } from "../text-stream.ts";
-import { TIME_NAME } from "../time/time-cells.ts";
 import { unreadable } from "../unreadable.ts";
 import { listPaths, selectedRecords } from "./selected-rows.ts";
 
@@ -117,8 +117,6 @@ const isRecordList = (value: unknown): value is unknown[] =>
 
 const hasRecordList = (record: JsonRecord): boolean =>
 	Object.values(record).some((value) => isRecordList(value) || (isRecord(value) && hasRecordList(value)));
-
-const isTimeName = (name: string): boolean => TIME_NAME.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, "_"));
 
 /** Returns the rows in an object: its lists of records, its lists as columns, or else the object itself. */
 function* objectRows(object: JsonRecord, onMetadata: OnMetadata, role: Role): Generator<Row> {

@@ -9,18 +9,15 @@ import {
 } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { clockOf, type LocalClock } from "../local-clock.ts";
+import { LINE_TIME_NAMES, PERSONAL_LABEL, SIGNAL_TITLE } from "../recipe/names.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
-import { PERSONAL_LABEL } from "../table/header-facts.ts";
-import { SIGNAL_TITLE } from "../table/long-table.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
 import { parseJson } from "./json-table.ts";
-
-const TIME_NAMES = ["timestamp", "time", "ts", "datetime", "date"] as const;
 
 /** A date and time without a zone. */
 const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;
@@ -35,7 +32,7 @@ export function isNdjson(lines: readonly string[]): boolean {
 	const row = parse(first);
 	if (row === undefined) return false;
 	if (Array.isArray(row.signals) && lines.length > 1) return true;
-	const time = timeOf(row[TIME_NAMES.find((name) => row[name] !== undefined) ?? ""]);
+	const time = timeOf(row[LINE_TIME_NAMES.find((name) => row[name] !== undefined) ?? ""]);
 	return (
 		time !== undefined &&
 		(time > 1e11 || typeof row.attribute_id === "string") &&
@@ -110,7 +107,7 @@ export async function* readNdjson(
 				origins = (row.signals as unknown[]).filter(isOrigin);
 				continue;
 			}
-			const timeName = TIME_NAMES.find((name) => row[name] !== undefined);
+			const timeName = LINE_TIME_NAMES.find((name) => row[name] !== undefined);
 			if (reading.table.fields === undefined) reading.table = { fields: Object.keys(row) };
 			const time = timeName === undefined ? undefined : zonedTime(row[timeName]);
 			if (time === undefined) {

@@ -2,13 +2,18 @@ import {
 	inferredAttribute,
 	NUMERIC,
 	OTHER_NUMBER,
-	rangeIn,
 	STRUCTURED,
 	unitByValue,
+	unitSymbol,
 } from "@sensocto/protocol";
-import type { RecipeColumn } from "../recipe/recipe.ts";
-import { typeNamed } from "./field-names.ts";
-import { columnNamed, numberIn, unitAmong, unitInName } from "./field-units.ts";
+import { columnOf } from "../recipe/apply-column.ts";
+import { cached } from "../recipe/cached.ts";
+import { unitInName } from "../recipe/name-units.ts";
+import { typeNamed } from "../recipe/names.ts";
+import { CURRENT, RULES } from "../recipe/rules.ts";
+import { unitAmong } from "../recipe/stated-units.ts";
+import { contradicts, isTemperature, suggestColumn } from "../recipe/suggest-column.ts";
+import { numberIn } from "./field-values.ts";
 import type { Scope } from "./flatten.ts";
 import type { FieldHint } from "./presets.ts";
 import type { Signal } from "./readings.ts";
@@ -27,9 +32,14 @@ export function impliedUnit(scope: Scope): string | undefined {
 	return unitInName(name) ?? (units?.length ? unitAmong(units, key, name) : undefined);
 }
 
-/** Returns what a column of this name would be in a file. A device family's documentation takes precedence. */
-export const fileColumn = ({ position, preset, sensor }: Scope): RecipeColumn | undefined =>
-	sensor.rules.fileNames && preset === undefined ? columnNamed(position.name) : undefined;
+/** A device family's documentation takes precedence over the names that files use. */
+const usesFileNames = ({ preset, sensor }: Scope): boolean => sensor.rules.fileNames && preset === undefined;
+
+const columnNamed = cached((name) => suggestColumn(name, {}, RULES[CURRENT]));
+
+/** Returns whether the name of a field denotes beat intervals, so that a list of them is one signal. */
+export const namesIntervals = (scope: Scope): boolean =>
+	usesFileNames(scope) && columnNamed(scope.position.name).type === "rr";
 
 /** Whether a value is a text of digits. */
 export const isDigits = (value: unknown): value is string => typeof value === "string" && /^\d+$/.test(value);
@@ -49,8 +59,7 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 	const mayImplyType = name !== position.key && (typeof value !== "number" || typeNamed(position.key));
 	const byKey = mayImplyType ? inferredAttribute(position.key, value).attribute_type : undefined;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
-	const isTemperature = (unit === "°C" || unit === "°F") && !typeNamed(name) && !/diff|delta/i.test(name);
-	const type = hint.type ?? (isTemperature ? "temperature" : isGeneric ? undefined : byKey);
+	const type = hint.type ?? (isTemperature(name, unit) ? "temperature" : isGeneric ? undefined : byKey);
 	const displayName = type && name.replaceAll("_", " ");
 	const signal = {
 		name,
@@ -61,26 +70,27 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 		record,
 		isSuggested: !announced,
 	};
-	const column = fileColumn(scope);
-	const first = numberIn(Array.isArray(value) ? value[0] : value);
-	if (!column || !(column.type ?? column.unit) || type !== undefined || first === undefined) return signal;
-	// The numbers stay as they are: a signal that gains a type keeps the unit in which it is sent.
-	const stated = scope.unit ?? impliedUnit(scope) ?? unitByValue(value);
-	if (typeNamed(idOf(name)))
-		return stated === undefined && column.unit ? { ...signal, unit: column.unit, keepsUnit: true } : signal;
-	if (stated !== undefined && stated !== column.unit) return signal;
-	return {
-		...signal,
-		type: isPlausible(column, first) ? column.type : undefined,
-		unit: column.unit ?? undefined,
-		keepsUnit: true,
-	};
+	return type === undefined && usesFileNames(scope) ? withColumn(signal, scope, value) : signal;
 }
 
-function isPlausible({ type, unit }: RecipeColumn, value: number): boolean {
-	// A first message has no preview, so a type must not bring a default unit that is often wrong.
-	if (!unit && (type === "temperature" || type === "pressure")) return false;
-	const known = typeNamed(type ?? "");
-	const range = known?.waveform ? undefined : known && rangeIn(known, "plausible", unit ?? null);
-	return range === undefined || (value >= range[0] && value <= range[1]);
+/** Adds the type and unit that a file's column would get. The numbers stay as they are, so they keep their unit. */
+function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
+	const { recipe, rules } = scope.sensor;
+	const stored = columnOf(recipe, signal.name);
+	if (stored !== undefined) return stored.type === undefined ? signal : { ...signal, keepsUnit: true };
+	const first = numberIn(Array.isArray(value) ? value[0] : value);
+	if (first === undefined) return signal;
+	const beside = scope.unit ?? (signal.unit === undefined ? impliedUnit(scope) : undefined);
+	const stated = beside ?? unitByValue(value);
+	const { name } = scope.position;
+	const column =
+		stated === undefined ? columnNamed(name) : suggestColumn(name, { unit: unitSymbol(stated) }, rules);
+	if (typeNamed(idOf(signal.name)))
+		return (stated ?? signal.unit) === undefined && column.unit
+			? { ...signal, unit: column.unit, keepsUnit: true }
+			: signal;
+	const unit = beside === undefined ? (stated ?? signal.unit ?? column.unit ?? undefined) : signal.unit;
+	if (column.type === undefined) return stated === undefined ? { ...signal, unit, keepsUnit: true } : signal;
+	const fits = (beside ?? unit) !== undefined || !contradicts(column.type, Float64Array.of(first));
+	return { ...signal, type: fits ? column.type : OTHER_NUMBER.type, unit, keepsUnit: true };
 }

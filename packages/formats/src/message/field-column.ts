@@ -1,7 +1,7 @@
 import { convertUnit, isRecord, unitByValue } from "@sensocto/protocol";
 import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
-import { isNumeric, numberIn } from "./field-units.ts";
+import { isNumeric, numberIn } from "./field-values.ts";
 import type { Signal } from "./readings.ts";
 
 /** A unit that the owner has set for a signal, and the unit to which its channel would convert values. */

@@ -11,14 +11,16 @@ import {
 	typeByValue,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import { describeSignal, fileColumn, impliedUnit, isDigits } from "./describe-signal.ts";
-import { hasField, isSecret, type Role, roleOf, typeNamed } from "./field-names.ts";
-import { isMeasuredIn, isNumeric, isUnitText, type StatedUnit, unitsIn } from "./field-units.ts";
+import { isUnitText } from "../recipe/name-units.ts";
+import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
+import type { Rules } from "../recipe/rules.ts";
+import { isMeasuredIn, type StatedUnit, unitsIn } from "../recipe/stated-units.ts";
+import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
+import { hasField, isNumeric } from "./field-values.ts";
 import type { Preset } from "./presets.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
-import type { Rules } from "./rules.ts";
 import { Position } from "./signal-names.ts";
 
 /** An array without times has one signal per element up to this length. A longer one is a series of samples. */
@@ -318,8 +320,7 @@ export class Flattener {
 	#wholeType(scope: Scope, value: object): AttributeType | undefined {
 		const known = this.#known(scope, scope.position);
 		if (known?.shape === "structured") return known;
-		const named =
-			known ?? (Array.isArray(value) && fileColumn(scope)?.type === "rr" ? typeNamed("rr") : undefined);
+		const named = known ?? (Array.isArray(value) && namesIntervals(scope) ? typeNamed("rr") : undefined);
 		const type = named
 			? typeByValue(named, value)
 			: typeOfAttribute(inferredAttribute(scope.position.key, value));

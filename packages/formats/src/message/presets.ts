@@ -1,6 +1,6 @@
 import type { JsonRecord } from "@sensocto/protocol";
 import { valueAt } from "@sensocto/protocol";
-import type { Rules } from "./rules.ts";
+import type { Rules } from "../recipe/rules.ts";
 
 /** What a device family's documentation specifies for a field. */
 export interface FieldHint {

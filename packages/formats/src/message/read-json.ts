@@ -1,8 +1,8 @@
 import { isRecord, type JsonPath, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
+import { isSecret } from "../recipe/names.ts";
 import { suggest } from "../recipe/suggest.ts";
-import { isSecret } from "./field-names.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
 import { type Preset, presetFor } from "./presets.ts";

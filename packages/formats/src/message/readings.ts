@@ -1,27 +1,14 @@
-import {
-	type AttributeType,
-	HOUR_MS,
-	isRecord,
-	type JsonPath,
-	type JsonRecord,
-	LIMITS,
-	type Message,
-	OTHER_NUMBER,
-	type Phrase,
-	type PhraseData,
-	phraseText,
-	readNumberText,
-	type SensoctoError,
-	STRUCTURED,
-} from "@sensocto/protocol";
+import { type AttributeType, HOUR_MS, isRecord, type JsonPath, type JsonRecord, LIMITS, type Message, OTHER_NUMBER, type Phrase, type PhraseData, phraseText, type SensoctoError, STRUCTURED } from "@sensocto/protocol";
 import { columnOf } from "../recipe/apply-column.ts";
+import { doubtAbout } from "../recipe/default-units.ts";
 import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
+import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
+import { isBatteryVoltage } from "./battery-volts.ts";
 import { FieldColumn } from "./field-column.ts";
-import { doubtAbout, isBatteryVoltage, isNumeric, isUnitText, numberIn } from "./field-units.ts";
+import { isNumeric, numberIn } from "./field-values.ts";
 import { restoreLatin1 } from "./latin-1.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
 import { readDate } from "./record-time.ts";
-import { CURRENT, RULES, type Rules } from "./rules.ts";
 import { eventsOf } from "./sensor-events.ts";
 import { idOf } from "./signal-names.ts";
 

@@ -1,15 +1,17 @@
 import { isRecord, type JsonRecord } from "@sensocto/protocol";
 import {
+	ADDRESS_NAMES,
 	DEVICE_IDS,
 	DEVICE_NAMES,
 	LABEL_NAMES,
 	LATER_LABELS,
 	plainName,
 	roleOf,
+	SERIAL_NAMES,
 	SIGNAL_NAMES,
-} from "./field-names.ts";
+} from "../recipe/names.ts";
+import type { Rules } from "../recipe/rules.ts";
 import { findTime } from "./record-time.ts";
-import type { Rules } from "./rules.ts";
 
 /** Such an id identifies one record, not its source. */
 const UUID = /^(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{24,})$/i;
@@ -30,8 +32,6 @@ function findKey(
 	return keys.sort((a, b) => names.indexOf(plainName(a)) - names.indexOf(plainName(b)))[0];
 }
 
-const ADDRESS_NAMES = ["macaddress", "address", "addr", "id"];
-const SERIAL_NAMES = ["serial", "sn"];
 const ALL_NAMES = new Set(
 	[DEVICE_NAMES, DEVICE_IDS, LABEL_NAMES, SIGNAL_NAMES, ADDRESS_NAMES, SERIAL_NAMES].flat(),
 );

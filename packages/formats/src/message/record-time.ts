@@ -1,6 +1,7 @@
 import { DAY_MS, isRecord, type JsonRecord, readTimestamp, valueAt } from "@sensocto/protocol";
-import { cached, DATE_NAMES, LATER_DATE_NAMES, plainName, TIME_NAMES } from "./field-names.ts";
-import { CURRENT, RULES, type Rules } from "./rules.ts";
+import { cached } from "../recipe/cached.ts";
+import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
+import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 
 const EARLIEST_MS = Date.UTC(2010, 0);
 
@@ -8,12 +9,6 @@ const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;
 const WITHOUT_ZONE = /^\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+$/;
 const NAMES = [...TIME_NAMES, ...DATE_NAMES, ...LATER_DATE_NAMES];
-/**
- * Names such as `reported_at` and `measurementTime`. They rank last, and their value must be a date. `updated_at` is not
- * among them, because it often dates the device's settings.
- */
-const EVENT_TIME =
-	/^(?:measure?|report|read|sampl|record|observ|collect|captur|taken|event|message|upload|fix|gps|device|local|log)(?:e|ed|ing|ment|ation)?(?:at|on|date|time|datetime|timestamp)(?:utc)?$/;
 const rankOf = cached((key) => {
 	const rank = NAMES.indexOf(plainName(key));
 	return rank < 0 && EVENT_TIME.test(plainName(key)) ? NAMES.length : rank;

@@ -1,5 +1,5 @@
 import { isRecord, type JsonRecord } from "@sensocto/protocol";
-import { roleOf } from "./field-names.ts";
+import { roleOf } from "../recipe/names.ts";
 import type { Reading, SensorReadings } from "./readings.ts";
 import { findTime } from "./record-time.ts";
 

@@ -1,5 +1,5 @@
 import { inferAttributeType, isRecord, type JsonRecord, LIMITS } from "@sensocto/protocol";
-import { isSecret } from "./field-names.ts";
+import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 
 /** Times below this many seconds are relative to the present (RFC 8428, section 4.5.3). */

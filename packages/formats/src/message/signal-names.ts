@@ -1,5 +1,5 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
-import { cached } from "./field-names.ts";
+import { cached } from "../recipe/cached.ts";
 import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
 import type { Signal } from "./readings.ts";
 

@@ -1,4 +1,6 @@
-import { isUnit } from "@sensocto/protocol";
+import { isUnit, unitSymbol } from "@sensocto/protocol";
+import { cached } from "./cached.ts";
+import { typeNamed } from "./names.ts";
 
 /** The words for a quantity, by one of its units. */
 export const QUANTITIES = {
@@ -69,3 +71,60 @@ export function unitOfName(name: string): string | undefined {
 /** Returns whether a text is a unit that can be converted, or that a name may end in. */
 export const isKnownUnit = (text: string): boolean =>
 	isUnit(text) || SUFFIXES.some(({ unit }) => unit === text);
+
+/** Like {@link unitOfName}, for names that repeat. */
+export const unitInName = cached(unitOfName);
+
+/** Whether a text is a unit: a known one, or a quotient such as `W/m2`. A single letter is more likely a label. */
+export const isUnitText = (text: string): boolean =>
+	/^(?:[%°CFVW]|inch|[\p{L}°]{1,4}\/[\p{L}\d²³]{1,4})$/u.test(text) || (text.length > 1 && isKnownUnit(text));
+
+/** Returns whether a text may follow the number in a cell. */
+export const isCellUnit = (text: string): boolean =>
+	isUnit(text) || /^(?:pp[mb]|lu?x|dBm?|% ?RH|mA)$/i.test(text);
+
+/** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
+const UNIT_SUFFIX =
+	/(?<=.)[-_ /]([muµ]v|(?<=(?:volt|val|sig|out|bat|e[cm]g)[a-z]*_|voltage.)v|(?<=(?:eda|gsr|conduct).*)[uµ]s|bpm|mmHg|[hk]Pa|ppm|pct|percent|dps|(?<=(?:acc.*|^a.?[xyz]).)g)$|(?<=temp(?:eratur[ea]?)?|temp.*[-_ ])((?:deg)?[cf]|celsius|fahrenheit)$/i;
+
+/** A unit within a name, as in `Temp, °C (S/N 1234)`. */
+const INNER_UNIT = /[°º][CF]|℃|(?<=[-_ ])[uµ]S$|(?<=\D)%|(?<=[[(])(?:[muµμ][VS]|bpm|ppm)(?=[\])])/;
+
+/** The symbol of a base unit, with an optional prefix and power. */
+const SYMBOL = /^[kcdmµμunp]?(?:g|mol|[lLmNSWJ]|I?U|Bq|Sv)[23²³]?$/;
+
+/** Returns the unit in the parentheses that end a name. Any base unit per anything is one, even if it cannot be converted. */
+function bracketedUnit(name: string): string | undefined {
+	const [, quotient, numerator = ""] = /\((([^()/]{1,8})\/[\p{L}\d²³/]{1,10})\)$/u.exec(name) ?? [];
+	return SYMBOL.test(numerator) || (numerator.length > 1 && isKnownUnit(numerator)) ? quotient : undefined;
+}
+
+/** Number of characters of a name that are examined. */
+const MAX_NAME_LENGTH = 200;
+
+/** A name that is only a unit, such as the lead `V`, or that ends in a setting, such as `ECG 150 Hz` or `wind_10m`. */
+const NO_OWN_UNIT = /^[a-z]{1,3}$|(?<![a-z\d])\d+ ?[a-z]+\W?$/i;
+
+/** Returns the unit that the name of a column or field states, and the name without a final unit. */
+export function splitName(full: string): { bare: string; unit: string | undefined } {
+	const name = full.slice(0, MAX_NAME_LENGTH);
+	const suffix = UNIT_SUFFIX.exec(name);
+	const unit =
+		suffix?.[1]?.toLowerCase().replace(/^[uµ]s$/, "µS") ??
+		suffix?.[2] ??
+		INNER_UNIT.exec(name)?.[0] ??
+		bracketedUnit(name);
+	const listed = NO_OWN_UNIT.test(name) ? undefined : unitOfName(name);
+	return { bare: name.slice(0, suffix?.index), unit: unit ? unitSymbol(unit) : listed };
+}
+
+/** Words for quantities that are measured, in whatever unit. */
+const MEASURED =
+	/(?:^|[\W_])(?:temp(?:erature)?|hum(?:idity)?|pressure|pm ?\d+|[er]?co ?2|t?voc|radon|moisture|rain|wind|power|energy|voltage|current|weight|glucose)(?:$|[\W_\d])/i;
+
+/** Whether a name denotes a measured quantity, such as `humidity`, `soilMoisture` or `total_kWh`. */
+export const isQuantity = cached(
+	(name) =>
+		Boolean(typeNamed(name)?.unit ?? unitInName(name)) ||
+		MEASURED.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, " ")),
+);

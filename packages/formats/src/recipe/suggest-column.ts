@@ -1,42 +1,100 @@
-import { guessSignalType, unitSymbol } from "@sensocto/protocol";
-import { unitOfName } from "./name-units.ts";
+import {
+	findAttributeType,
+	guessSignalType,
+	isShortElectrode,
+	isUnit,
+	OTHER_NUMBER,
+	unitSymbol,
+} from "@sensocto/protocol";
+import { typicalInterval } from "../heart/beat-signals.ts";
+import { splitName } from "./name-units.ts";
+import { BEAT_NAME, typeNamed } from "./names.ts";
 import type { RecipeColumn } from "./recipe.ts";
+import { FILE_RULES, type Rules } from "./rules.ts";
 
-/** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
-const UNIT_SUFFIX =
-	/(?<=.)[-_ /]([muµ]v|(?<=(?:volt|val|sig|out|bat|e[cm]g)[a-z]*_|voltage.)v|(?<=(?:eda|gsr|conduct).*)[uµ]s|bpm|mmHg|[hk]Pa|ppm|pct|percent|dps|(?<=(?:acc.*|^a.?[xyz]).)g)$|(?<=temp(?:eratur[ea]?)?|temp.*[-_ ])((?:deg)?[cf]|celsius|fahrenheit)$/i;
+/** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
+export const MIN_WAVEFORM_HZ = 3.5;
 
-/** A unit within a name, as in `Temp, °C (S/N 1234)`. */
-const INNER_UNIT = /[°º][CF]|℃|(?<=[-_ ])[uµ]S$|(?<=\D)%|(?<=[[(])(?:[muµμ][VS]|bpm|ppm)(?=[\])])/;
-
-/** A ratio in parentheses that ends a name, as in `Glucose (mg/dL)`. It need not be in the table of units. */
-const RATIO_UNIT = /(?<=\()[kcmµμunp]?(?:g|mol|[lLmNSWJ]|I?U|Bq|Sv)[23²³]?\/[\p{L}\d²³/]{1,10}(?=\)$)/u;
-
-/** Number of characters of a name that are examined. */
-const MAX_NAME_LENGTH = 200;
-
-/** A name that is only a unit, such as the lead `V`, or that ends in a setting, such as `ECG 150 Hz` or `wind_10m`. */
-const NO_OWN_UNIT = /^[a-z]{1,3}$|(?<![a-z\d])\d+ ?[a-z]+\W?$/i;
-
-/** Beat intervals with their unit, as in `rrsMs`. */
-const INTERVALS = /(?:^|_)(?:rri?|ibi|ppi)(?:_?interval)?s?_?ms$/i;
-
-/** Returns the unit that the name of a column or field states, and the name without a final unit. */
-export function splitName(full: string): { bare: string; unit: string | undefined } {
-	const name = full.slice(0, MAX_NAME_LENGTH);
-	const suffix = UNIT_SUFFIX.exec(name);
-	const unit =
-		suffix?.[1]?.toLowerCase().replace(/^[uµ]s$/, "µS") ??
-		suffix?.[2] ??
-		(INNER_UNIT.exec(name) ?? RATIO_UNIT.exec(name))?.[0];
-	const listed = NO_OWN_UNIT.test(name) ? undefined : unitOfName(name);
-	return { bare: name.slice(0, suffix?.index), unit: unit ? unitSymbol(unit) : listed };
+/** Properties of a recording that resolve the ambiguous names of its signals. */
+export interface Siblings {
+	/** Whether there is an ECG lead, so that names such as `I` and `V1` are leads too. */
+	hasLeads: boolean;
+	/** Whether there is an EEG channel, so that names such as `F3` are electrodes. */
+	hasElectrodes: boolean;
 }
 
-/** Suggests the type and unit of a column from its name alone. */
-export function suggestColumn(name: string): RecipeColumn {
-	if (INTERVALS.test(name)) return { type: "rr", unit: "ms" };
-	const { bare, unit } = splitName(name);
-	const typeOf = (text: string) => guessSignalType({ name: text, unit: unit ?? null, rateHz: null });
-	return { type: typeOf(bare) ?? typeOf(name), unit };
+/** What is known about a column or field besides its name. */
+export interface ColumnSample {
+	/** The unit that a header, a value or a neighbour states. */
+	readonly unit?: string | null | undefined;
+	/** The first values. */
+	readonly values?: Float64Array;
+	readonly rateHz?: number | null;
+	readonly siblings?: Siblings;
+}
+
+/** Suggests the type and unit of a file's column or a message's field. Without a type, the catalogue decides by the name. */
+export function suggestColumn(
+	name: string,
+	sample: ColumnSample = {},
+	rules: Rules = FILE_RULES,
+): RecipeColumn {
+	const stated = sample.unit ?? undefined;
+	const { bare, unit } =
+		stated === undefined ? splitName(name) : { bare: name, unit: unitMeant(stated, name) };
+	const type = typeOfName(name, bare, { ...sample, unit }, rules);
+	if (type === undefined) {
+		const listed = listedWithUnit(name, rules);
+		if (listed !== undefined && (unit ?? listed.unit) === listed.unit) return listed;
+		return { type: isTemperature(name, unit) ? "temperature" : undefined, unit };
+	}
+	const needsUnit = !rules.assumedUnits && (type === "temperature" || type === "pressure");
+	return { type: needsUnit && unit === undefined ? undefined : type, unit };
+}
+
+/** An acceleration is not measured in gauss. */
+const unitMeant = (unit: string, name: string): string =>
+	unit === "G" && /acc|grav/i.test(name) ? "g" : unit;
+
+function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rules): string | undefined {
+	const { rateHz = null, siblings, unit = null, values = new Float64Array(0) } = sample;
+	if (siblings?.hasElectrodes && isShortElectrode(bare)) return "eeg";
+	const guess = (text: string) => guessSignalType({ name: text, rateHz, unit }, siblings?.hasLeads);
+	const type = guess(bare) ?? guess(name);
+	const listed = typeNamed(name)?.type;
+	if (type === undefined || listed === undefined || isWaveform(type)) return type;
+	// The catalogue lists `heartbeat` as an ECG, but people also use it for a heart rate.
+	const isRate = unit !== null || ((rateHz ?? 0) < MIN_WAVEFORM_HZ && !contradicts(type, values));
+	return rules.valuesDecide && type !== listed && isRate ? type : undefined;
+}
+
+/** Reads a name that consists of a catalogue name, in the singular or plural, and that type's own unit. */
+function listedWithUnit(name: string, { lastWords }: Rules): RecipeColumn | undefined {
+	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z])/);
+	const last = words.pop()!.toLowerCase();
+	if (words.length === 0 || !isUnit(last)) return undefined;
+	for (let from = 0; from < (lastWords ? words.length : 1); from++) {
+		const rest = words.slice(from).join("_");
+		const listed = typeNamed(rest) ?? typeNamed(rest.replace(/s$/, ""));
+		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))
+			return { type: listed.type, unit: listed.unit };
+	}
+	return undefined;
+}
+
+/** Returns whether only its unit shows that a signal is a temperature. */
+export const isTemperature = (name: string, unit: string | undefined): boolean =>
+	(unit === "°C" || unit === "°F") && !typeNamed(name) && !/diff|delta/i.test(name);
+
+/** Returns whether a type is a continuously sampled signal. */
+export const isWaveform = (type: string | undefined): boolean =>
+	type === "eda" || findAttributeType(type ?? "")?.waveform === true;
+
+/** Returns whether values without a unit are far from the range of a type, such as a heart rate of 500. */
+export function contradicts(name: string, values: Float64Array): boolean {
+	const { fields, plausible, shape, waveform } = findAttributeType(name) ?? OTHER_NUMBER;
+	if (plausible === undefined || shape !== "scalar" || waveform === true || BEAT_NAME.test(name))
+		return false;
+	const typical = typicalInterval(values.filter((value) => !fields[0]?.unknown?.includes(value)));
+	return typical < plausible[0] || typical > plausible[1];
 }

@@ -1,6 +1,7 @@
 import { DAY_MS, formatSelector, isRecord, type JsonRecord } from "@sensocto/protocol";
-import { TIME_NAME, timeCellsOf } from "../time/time-cells.ts";
+import { timeCellsOf } from "../time/time-cells.ts";
 import { applyTime } from "./apply-time.ts";
+import { TIME_NAME } from "./names.ts";
 import type { Recipe } from "./recipe.ts";
 import { fieldsOf, KEY_FIELD } from "./row-fields.ts";
 

@@ -1,6 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
+import { PERSONAL_LABEL } from "../recipe/names.ts";
 import type { Device, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { clockFactory, withRestarts } from "../time/row-clock.ts";
@@ -8,7 +9,6 @@ import { unreadable } from "../unreadable.ts";
 import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, hasSummaryLabel, isComment, isTotal, textOfCell, tidy } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
-import { PERSONAL_LABEL } from "./header-facts.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
 import type { RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
 import {

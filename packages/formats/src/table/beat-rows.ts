@@ -1,4 +1,5 @@
-import { BEAT_NAME, isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
+import { isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
+import { BEAT_NAME } from "../recipe/names.ts";
 import { stampReader } from "../time/read-stamps.ts";
 import { stepsOf } from "../time/time-cells.ts";
 import { findTimeColumn, type TimeColumn } from "../time/time-column.ts";

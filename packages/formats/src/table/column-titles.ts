@@ -1,5 +1,5 @@
 import { isUnit } from "@sensocto/protocol";
-import { TIME_NAME } from "../time/time-cells.ts";
+import { TIME_NAME } from "../recipe/names.ts";
 import { cellsOf, SEPARATORS, textOfCell } from "./cells.ts";
 import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 

@@ -1,8 +1,5 @@
 import { convertUnit, isUnit } from "@sensocto/protocol";
-
-/** Labels of personal data, which is never stored. */
-export const PERSONAL_LABEL =
-	/^(?:(?:first|last|full|given|family|patient|participant|subject)[-_ ]?name|surname|date[-_ ]?of[-_ ]?birth|birth[-_ ]?(?:date|day)|dob|(?:vor|nach)name|geburts(?:datum|tag))$/i;
+import { PERSONAL_LABEL } from "../recipe/names.ts";
 
 const RATE_LABEL =
 	/^(?:(?:sampl(?:ing|e)|abtast|mess|update)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;

@@ -1,11 +1,6 @@
 import { findAttributeType, phrase } from "@sensocto/protocol";
-import { ID_TITLE, PERSON_TITLE } from "./person-column.ts";
+import { ID_TITLE, PERSON_TITLE, SIGNAL_TITLE, VALUE_TITLE } from "../recipe/names.ts";
 import type { TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
-
-/** Headers of the column that names a row's signal, in long-format tables (one row per value). */
-export const SIGNAL_TITLE =
-	/^(?:attribute(?:_id)?|entity_id|_field|topic|signal|channel|variable|parameter|metric|measurement|quantity|(?:(?:vital|signal|channel|variable|parameter|metric|measurement)[-_ ]?)?(?:name|type)|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
-const VALUE_TITLE = /^(?:_?val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
 
 /** Finds the columns of a long-format table, by their headers or else by their cells. Returns null for other tables. */
 export function longOf(sample: TableSample, columns: readonly ValueColumn[]): TableLayout["long"] {

@@ -1,4 +1,5 @@
-import { isUnit, phrase, readNumberText } from "@sensocto/protocol";
+import { phrase, readNumberText } from "@sensocto/protocol";
+import { isCellUnit } from "../recipe/name-units.ts";
 import type { Reading, ReadOptions } from "../recording.ts";
 import { needsOption } from "../unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
@@ -27,10 +28,6 @@ const SIGNS = {
  * same result as parsing with `Number`.
  */
 const POWERS_OF_TEN = Float64Array.from({ length: 16 }, (_, power) => Number(`1e${power}`));
-
-/** Returns whether a text may follow the number in a cell. */
-export const isCellUnit = (text: string): boolean =>
-	isUnit(text) || /^(?:pp[mb]|lu?x|dBm?|% ?RH|mA)$/i.test(text);
 
 /**
  * Returns the number parser for a table. If its first rows have only integers, the first cell with a decimal separator

@@ -1,20 +1,6 @@
 import { phrase } from "@sensocto/protocol";
+import { ID_TITLE, NUMBER_TITLE, PERSON_TITLE, STREAM_TITLE } from "../recipe/names.ts";
 import type { TableSample, ValueColumn } from "./table-layout.ts";
-
-/** Headers of the column that identifies a row's participant. */
-export const PERSON_TITLE =
-	/^(?:subject|participant|patient|proband|teilnehmer|versuchsperson)(?:[-_ ]?(?:id|n[or]|number|code))?$/i;
-
-/** Headers that often identify a participant or a device, but can also number the rows. */
-export const ID_TITLE =
-	/^(?:[ps]?id|vpn?|subj|mac|(?:person|user|athlete|player|animal|record|device|sensor|node|station)(?:[-_ ]?(?:id|n[or]|name|number|code))?)$/i;
-
-/** Headers of a column that numbers participants or devices, and cannot be a measurement or a row number. */
-const NUMBER_TITLE =
-	/^(?:i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
-
-/** Headers of a column that can name the source of each row, such as an accelerometer or a gyroscope. */
-const STREAM_TITLE = /^(?:(?:sensor|data)[-_ ]?type|type|source|stream|location|room)$/i;
 
 /**
  * Finds the column that separates the rows of several participants or devices.

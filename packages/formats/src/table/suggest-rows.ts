@@ -1,6 +1,6 @@
 import { phrase, readNumberText } from "@sensocto/protocol";
+import { TIME_NAME } from "../recipe/names.ts";
 import type { Reading } from "../recording.ts";
-import { TIME_NAME } from "../time/time-cells.ts";
 import { unreadable } from "../unreadable.ts";
 import {
 	cellsOf,

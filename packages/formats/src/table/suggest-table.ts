@@ -1,19 +1,21 @@
-import { findAttributeType, phrase, readNumberText } from "@sensocto/protocol";
+import { findAttributeType, type JsonRecord, phrase, readNumberText } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
+import { isCellUnit, splitName } from "../recipe/name-units.ts";
+import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
+import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import type { Reading } from "../recording.ts";
 import { stampReader } from "../time/read-stamps.ts";
 import { suggestTiming } from "../time/suggest-timing.ts";
-import { stepsOf, TIME_NAME } from "../time/time-cells.ts";
+import { stepsOf } from "../time/time-cells.ts";
 import { findTimeColumn, findUntitledTime, type TimeColumn } from "../time/time-column.ts";
 import { unreadable } from "../unreadable.ts";
 import { findBeatColumn, hasIntervalLists, listsBeats } from "./beat-rows.ts";
 import { filterIfMajority } from "./cells.ts";
 import { withoutUnit } from "./column-titles.ts";
-import { PERSONAL_LABEL } from "./header-facts.ts";
 import { longOf } from "./long-table.ts";
-import { decimalSign, isCellUnit, numberReader } from "./number-cells.ts";
+import { decimalSign, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
 import { suggestRows } from "./suggest-rows.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
@@ -67,7 +69,8 @@ export function suggestTable(
 		!isOwn &&
 		(PERSONAL_LABEL.test(names[index]!) ||
 			(time?.others.includes(index) === true && /^timestamp/i.test(names[index]!)));
-	const all = indices.flatMap((index) => valueColumn(context, index));
+	const neighbours = unitsIn(firstRecord(context));
+	const all = indices.flatMap((index) => valueColumn(context, index, neighbours));
 	// In a wide table written by Sensocto, "signal" and "value" are ordinary column names.
 	const long = isDescribed || (isOwn && !names.includes("attribute_id")) ? null : longOf(context, all);
 	const times = time && Float64Array.from(data, stampReader(time.stamps, number));
@@ -185,9 +188,20 @@ function isDuplicateTime({ column, names }: TableSample, index: number, hasTime:
 	);
 }
 
+/** Returns the first row as a record, without the texts that change in later rows. */
+function firstRecord({ column, names, number }: TableSample): JsonRecord {
+	const entries = names.flatMap((name, index) => {
+		const [first = "", ...others] = column(index);
+		const value = number(first) ?? (others.every((cell) => cell === first) ? first.trim() : undefined);
+		return value === undefined ? [] : [[name, value]];
+	});
+	return Object.fromEntries(entries);
+}
+
 function valueColumn(
 	{ column, file, head, names, number, units }: TableSample,
 	index: number,
+	neighbours: readonly StatedUnit[],
 ): ValueColumn[] {
 	const cells = column(index);
 	const title = names[index]!;
@@ -200,11 +214,13 @@ function valueColumn(
 	const inCells = new Set(numbers?.map(unitIn));
 	const stated = head.unit === "counts" || mayBeVoltage(title) ? head.unit : null;
 	const shared = inCells.size === 1 ? [...inCells][0] : undefined;
+	const mayUseNeighbour = numbers && title !== "" && neighbours.length > 0 && !splitName(title).unit;
+	const beside = mayUseNeighbour ? unitAmong(neighbours, title, title) : undefined;
 	return [
 		{
 			index,
 			name: title || label || stem(file, index, names.filter(Boolean).length + 1),
-			unit: origin === undefined ? (units[index] ?? shared ?? stated) : origin.unit,
+			unit: origin === undefined ? (units[index] ?? shared ?? stated ?? beside ?? null) : origin.unit,
 			kind: origin?.kind ?? (cells.length === 0 ? "unknown" : numbers ? "number" : "text"),
 			...(origin !== undefined && { origin }),
 		},

@@ -1,6 +1,7 @@
 import type { JsonValue } from "@sensocto/protocol";
 import { BlockBuilder } from "../block-builder.ts";
 import { intervalWriter, RR } from "../heart/beat-signals.ts";
+import { POSITION_COLUMNS } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import type { Device, Reading, Signal } from "../recording.ts";
 import { textOfCell } from "./cells.ts";
@@ -13,13 +14,6 @@ export interface RowConsumer {
 	/** Adds a row's sample. Returns the offending cell if an expected number is invalid. */
 	readonly take: (time: number, cells: readonly string[]) => string | undefined;
 }
-
-/** Headers of the columns that together form a position, by field name. */
-const POSITION_COLUMNS: readonly (readonly [field: string, title: RegExp])[] = [
-	["latitude", /^(?:gps[_ ])?lat(?:itude)?$/i],
-	["longitude", /^(?:gps[_ ])?(?:lon|lng|long)(?:gitude|itude)?$/i],
-	["altitude", /^(?:gps[_ ])?(?:alt(?:itude)?|ele(?:vation)?)$/i],
-];
 
 /** Maps columns to signals: one signal per column, except for columns that are fields of the same signal. */
 export function signalsOf(

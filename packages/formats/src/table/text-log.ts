@@ -1,8 +1,8 @@
 import { isUnit, phrase } from "@sensocto/protocol";
 import { columnName, MAX_COLUMNS } from "../json/json-table.ts";
+import { TIME_NAME } from "../recipe/names.ts";
 import type { FileSource, Reading } from "../recording.ts";
 import { CHUNK_ROWS, linesOf, textFile, textOf } from "../text-stream.ts";
-import { TIME_NAME } from "../time/time-cells.ts";
 import { unreadable } from "../unreadable.ts";
 import { filterIfMajority, isComment, rowText } from "./cells.ts";
 

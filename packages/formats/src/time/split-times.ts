@@ -1,10 +1,9 @@
+import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { filterIfMajority } from "../table/cells.ts";
-import { PERSONAL_LABEL } from "../table/header-facts.ts";
 import type { TableSample } from "../table/table-layout.ts";
 import { CLOCK } from "./date-cells.ts";
 import { standardTime } from "./date-spellings.ts";
 import { textReader } from "./read-stamps.ts";
-import { TIME_NAME } from "./time-cells.ts";
 import type { TimePart } from "./timing.ts";
 
 const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|20\d{6})$/;

@@ -1,7 +1,8 @@
 import { DAY_MS, MINUTE_MS, phrase } from "@sensocto/protocol";
-import { BEAT_NAME, typicalBeat, typicalInterval } from "../heart/beat-signals.ts";
+import { typicalBeat, typicalInterval } from "../heart/beat-signals.ts";
 import { LocalClock } from "../local-clock.ts";
 import { measuredRateHz } from "../measured-rate.ts";
+import { BEAT_NAME } from "../recipe/names.ts";
 import type { TableSample } from "../table/table-layout.ts";
 import { needsOption, unreadable } from "../unreadable.ts";
 import { clockReader } from "./date-cells.ts";

@@ -1,4 +1,5 @@
 import { DAY_MS } from "@sensocto/protocol";
+import { TIME_NAME } from "../recipe/names.ts";
 import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { filterIfMajority } from "../table/cells.ts";
 import { CLOCK, YEAR_FIRST, YEAR_LAST } from "./date-cells.ts";
@@ -59,10 +60,6 @@ const SPREADSHEET = { from: 29_221, to: 91_680 };
 /** A date, with an optional time, written without separators. */
 const COMPACT =
 	/^(?:19[7-9]|20\d)\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:[0-2]\d(?:[0-5]\d){1,2}|\d{9})?$/;
-
-/** Column names that identify a time column. */
-export const TIME_NAME =
-	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|tijd|czas|waktu|zaman|时间|時間|時刻|日時|시간|время|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
 
 const ID_NAME = /id$|user|subject|participant|patient|serial/i;
 

@@ -1,23 +1,16 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
 import { paceOf } from "../columns/signal-types.ts";
-import { BEAT_NAME, typicalInterval } from "../heart/beat-signals.ts";
+import { typicalInterval } from "../heart/beat-signals.ts";
 import { clockOf } from "../local-clock.ts";
+import { BEAT_NAME, PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { filterIfMajority } from "../table/cells.ts";
-import { PERSONAL_LABEL } from "../table/header-facts.ts";
 import type { TableSample } from "../table/table-layout.ts";
 import { needsOption } from "../unreadable.ts";
 import { CLOCK } from "./date-cells.ts";
 import { statedZone } from "./date-spellings.ts";
 import { timeReader } from "./read-stamps.ts";
 import { joinedSource, sourceOf, splitTimes, type TimeSource } from "./split-times.ts";
-import {
-	chosenTimeCells,
-	stepsOf,
-	TIME_NAME,
-	type TimeCells,
-	type TimeProblem,
-	timeCellsOf,
-} from "./time-cells.ts";
+import { chosenTimeCells, stepsOf, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
 import type { Stamps, TimeField } from "./timing.ts";
 
 /** Preference among time columns, lowest first: absolute times, local times, relative times. */

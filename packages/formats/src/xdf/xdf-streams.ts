@@ -1,5 +1,5 @@
 import { findAttributeType, guessSignalType, phrase } from "@sensocto/protocol";
-import { isWaveform } from "../columns/signal-types.ts";
+import { isWaveform } from "../recipe/suggest-column.ts";
 import { unreadable } from "../unreadable.ts";
 import { XmlScanner } from "../xml/xml-scanner.ts";
 

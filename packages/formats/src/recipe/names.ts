@@ -1,4 +1,8 @@
 import { findAttributeType } from "@sensocto/protocol";
+import { cached } from "./cached.ts";
+
+// The names that give a column or field a role. Files and messages have separate lists for a role if a release has
+// stored a name as a signal in one of them. Adding such a name to the other list would remove that signal.
 
 /** The meaning of a field that is not simply a reading. */
 export type Role =
@@ -40,6 +44,31 @@ const SECRET = /(?:pass(?:key|word|wd|phrase)|secret|(?:api|app|access|private|w
 /** These names are also used for readings, so only text counts as a secret. */
 const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$/;
 
+/** Labels of personal data, which is never stored. */
+export const PERSONAL_LABEL =
+	/^(?:(?:first|last|full|given|family|patient|participant|subject)[-_ ]?name|surname|date[-_ ]?of[-_ ]?birth|birth[-_ ]?(?:date|day)|dob|(?:vor|nach)name|geburts(?:datum|tag))$/i;
+
+/** Headers of the columns that together form a position, by field name. */
+export const POSITION_COLUMNS: readonly (readonly [field: string, title: RegExp])[] = [
+	["latitude", /^(?:gps[_ ])?lat(?:itude)?$/i],
+	["longitude", /^(?:gps[_ ])?(?:lon|lng|long)(?:gitude|itude)?$/i],
+	["altitude", /^(?:gps[_ ])?(?:alt(?:itude)?|ele(?:vation)?)$/i],
+];
+
+/** Names of beat intervals: `RR`, `R-R interval`, `PP-interval`, `rr_ms`, `rrIntervals`, `rrData`, `IBI`. */
+export const BEAT_NAME =
+	/^(?:(?:\w+ )?rrData|(?:r[-_ ]?ri?|nni?|ibis?|p-?pi|inter[-_ ]?beat)(?:[-_ ]?intervall?[es]?)?|(?:p-?p|beat(?:[-_ ]to[-_ ]beat)?)[-_ ]?intervals?)(?:[-_ ]?(?:values?|raw|list))?(?:[-_ ]?\(?(ms|msec|s|sec)\)?)?$/i;
+
+/** Column names that identify a time column. */
+export const TIME_NAME =
+	/(^|[^a-z])(time|timestamp|ts|date|datetime|zeit|zeitstempel|uhrzeit|datum|temps|tiempo|tijd|czas|waktu|zaman|时间|時間|時刻|日時|시간|время|hora|fecha|unix|epoch|elapsed)([^a-z]|$)|timestamp|^t((_[a-z]+)?_[mun]?s)?$|^time|^onset$|^(seconds?|sekunden|(milli|micro)s(econds)?|ms|s|sec)$/i;
+
+/** Like {@link TIME_NAME}, for a key that may be in camel case. */
+export const isTimeName = (key: string): boolean => TIME_NAME.test(key.replace(/(?<=[a-z])(?=[A-Z])/g, "_"));
+
+/** Keys of the time in a file of JSON Lines, best first. */
+export const LINE_TIME_NAMES: readonly string[] = words("timestamp time ts datetime date");
+
 /** Names of a record's time, most precise first. A value under one of them may also be an uptime. */
 export const TIME_NAMES: readonly string[] = words("timestamp timems time ts datetime timeutc date");
 
@@ -52,6 +81,28 @@ export const LATER_DATE_NAMES: readonly string[] = words(
 	"when measured recorded observed sampled samplerecorded",
 );
 
+/**
+ * Names such as `reported_at` and `measurementTime`. They rank last, and their value must be a date. `updated_at` is not
+ * among them, because it often dates the device's settings.
+ */
+export const EVENT_TIME =
+	/^(?:measure?|report|read|sampl|record|observ|collect|captur|taken|event|message|upload|fix|gps|device|local|log)(?:e|ed|ing|ment|ation)?(?:at|on|date|time|datetime|timestamp)(?:utc)?$/;
+
+/** Headers of the column that identifies a row's participant. */
+export const PERSON_TITLE =
+	/^(?:subject|participant|patient|proband|teilnehmer|versuchsperson)(?:[-_ ]?(?:id|n[or]|number|code))?$/i;
+
+/** Headers that often identify a participant or a device, but can also number the rows. */
+export const ID_TITLE =
+	/^(?:[ps]?id|vpn?|subj|mac|(?:person|user|athlete|player|animal|record|device|sensor|node|station)(?:[-_ ]?(?:id|n[or]|name|number|code))?)$/i;
+
+/** Headers of a column that numbers participants or devices, and cannot be a measurement or a row number. */
+export const NUMBER_TITLE =
+	/^(?:i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
+
+/** Headers of a column that can name the source of each row, such as an accelerometer or a gyroscope. */
+export const STREAM_TITLE = /^(?:(?:sensor|data)[-_ ]?type|type|source|stream|location|room)$/i;
+
 /** Fields that name the device of a record. */
 export const DEVICE_NAMES: readonly string[] = words(
 	"deviceid device devicemac devicename sensorid sensor node nodeid mac",
@@ -61,6 +112,19 @@ export const DEVICE_NAMES: readonly string[] = words(
 export const DEVICE_IDS: readonly string[] = words(
 	"deviceid sensorid nodeid stationid deveui deviceeui imei serialno serialnumber",
 );
+
+/** Fields that identify the sender of a message if their value is a hardware address. */
+export const ADDRESS_NAMES: readonly string[] = words("macaddress address addr id");
+
+/** Fields that identify the sender of a message if their value is a serial number. */
+export const SERIAL_NAMES: readonly string[] = words("serial sn");
+
+/** Headers of the column that names a row's signal, in long-format tables (one row per value). */
+export const SIGNAL_TITLE =
+	/^(?:attribute(?:_id)?|entity_id|_field|topic|signal|channel|variable|parameter|metric|measurement|quantity|(?:(?:vital|signal|channel|variable|parameter|metric|measurement)[-_ ]?)?(?:name|type)|kanal|messgr(?:ö|oe)(?:ß|ss)e)$/i;
+
+/** Headers of the column with the values of such a table. */
+export const VALUE_TITLE = /^(?:_?val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
 
 /** Fields that name the subject of a record in a list. */
 export const LABEL_NAMES: readonly string[] = words("name n sensor label title id channel address");
@@ -74,21 +138,6 @@ export const SIGNAL_NAMES: readonly string[] = words(
 export const LATER_LABELS: ReadonlySet<string> = new Set(
 	words("devicemac stationid deveui deviceeui imei serialno serialnumber title comp"),
 );
-
-const CACHED = { names: 4_096, length: 64 };
-
-/** Caches a function of a name, because every row and message repeats the same names. */
-export function cached<Result>(compute: (name: string) => Result): (name: string) => Result {
-	const results = new Map<string, { readonly result: Result }>();
-	return (name) => {
-		const entry = results.get(name);
-		if (entry !== undefined) return entry.result;
-		const result = compute(name);
-		if (results.size >= CACHED.names) results.clear();
-		if (name.length <= CACHED.length) results.set(name, { result });
-		return result;
-	};
-}
 
 /** Returns the attribute type that a name implies. */
 export const typeNamed = cached(findAttributeType);
@@ -112,10 +161,3 @@ export function roleOf(key: string, value: unknown): Role | undefined {
 
 /** Whether a field holds a credential, which must be neither stored nor shown. */
 export const isSecret = (key: string, value: unknown): boolean => roleOf(key, value) === "secret";
-
-/** Whether any field of a value, at any depth, passes a test. */
-export function hasField(value: unknown, test: (key: string, value: unknown) => boolean): boolean {
-	if (typeof value !== "object" || value === null) return false;
-	if (Array.isArray(value)) return value.some((item) => test("", item) || hasField(item, test));
-	return Object.entries(value).some(([key, member]) => test(key, member) || hasField(member, test));
-}

@@ -1,4 +1,4 @@
-import type { Recipe } from "../recipe/recipe.ts";
+import type { Recipe } from "./recipe.ts";
 
 /** The release whose rules read a sensor's messages. */
 export type Release = NonNullable<Recipe["rules"]>;
@@ -26,17 +26,35 @@ const SINCE = {
 	statusTopics: "1.1",
 	/** A form field such as `{power:100}` is an object. */
 	unquotedKeys: "1.1",
-	/** Names imply the same types and units as in files. */
+	/** Names imply the same types and units as in files, and tables have the same layouts. */
 	fileNames: "1.2",
 } as const satisfies Record<string, Release>;
 
+/**
+ * The rules that apply to only one source, because releases have read the same content differently and both results must
+ * continue. A file has a preview and many values, whereas a first message has neither.
+ */
+const ONLY = {
+	/** A name implies its type's default unit even if others are common, as for `speed` and `FridgeTemp`. */
+	assumedUnits: "file",
+	/** The values and their rate can override a name in the catalogue: `hr` at 500 is a number, and `heartbeat` a rate. */
+	valuesDecide: "file",
+	/** The last words of a name suffice for a type, because a message prefixes them with the names of its objects. */
+	lastWords: "message",
+} as const satisfies Record<string, Source>;
+
+type Source = "file" | "message";
+
 /** Whether each rule applies. */
-export type Rules = Readonly<Record<keyof typeof SINCE, boolean>>;
+export type Rules = Readonly<Record<keyof typeof SINCE | keyof typeof ONLY, boolean>>;
 
-const rulesOf = (release: Release): Rules =>
-	Object.fromEntries(Object.entries(SINCE).map(([rule, since]) => [rule, since <= release])) as Rules;
+const rulesOf = (release: Release, source: Source = "message"): Rules =>
+	Object.fromEntries([
+		...Object.entries(SINCE).map(([rule, since]) => [rule, since <= release]),
+		...Object.entries(ONLY).map(([rule, only]) => [rule, only === source]),
+	]) as Rules;
 
-/** The rules of each release. */
+/** The rules for messages, by release. */
 export const RULES: Readonly<Record<Release, Rules>> = {
 	"1.0": rulesOf("1.0"),
 	"1.1": rulesOf("1.1"),
@@ -45,3 +63,6 @@ export const RULES: Readonly<Record<Release, Rules>> = {
 
 /** The release whose rules a new sensor gets. */
 export const CURRENT: Release = "1.2";
+
+/** The rules for files. */
+export const FILE_RULES: Rules = rulesOf(CURRENT, "file");
