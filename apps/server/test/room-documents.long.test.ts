@@ -1,3 +1,4 @@
+import { SensoctoSocket } from "@sensocto/client";
 import type { Annotation, RoomView } from "@sensocto/protocol";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { waitUntil } from "@sensocto/testkit";
@@ -48,6 +49,32 @@ describe("a room's document", () => {
 		bob.doc.removeAnnotation(first);
 		await waitUntil(async () => (await stored(id)).length === 1);
 		expect([ann.notes, bob.notes, await stored(id)]).toEqual(Array(3).fill(["by a route"]));
+	});
+
+	it("continues playback after a crash, as do the tables of a room without a document", async () => {
+		const rooms = [await makeRoom(), await makeRoom()];
+		await (await openPage(rooms[0]!.id).join()).close();
+		const enter = async ({ id }: RoomView) => {
+			const socket = new SensoctoSocket(rig.url);
+			onTestFinished(() => socket.close());
+			const channel = socket.channel(`room:${id}`, { live: true });
+			const snapshot = new Promise((resolve) => channel.on("media", resolve));
+			socket.connect();
+			await channel.join();
+			return { channel, snapshot: await snapshot };
+		};
+		for (const room of rooms) {
+			const { channel } = await enter(room);
+			await channel.push("media", { do: "add", url: "https://example.org/talk.mp3" });
+			await channel.push("media", { do: "play" });
+			await channel.push("media", { do: "seek", position_ms: 600_000 });
+		}
+		await rig.killServer();
+		await rig.start();
+		for (const room of rooms)
+			expect((await enter(room)).snapshot).toMatchObject({
+				player: { state: "playing", position_ms: 600_000 },
+			});
 	});
 
 	it("loses an annotation that an admin deletes from the table", async () => {

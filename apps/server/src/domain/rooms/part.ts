@@ -161,7 +161,8 @@ export function roomsPart(
 	const sweepVisits = { start: (scope: Scope) => void scope.every(VISIT_SWEEP_MS, () => visiting.sweep()) };
 	const savedStates = new SavedStates(database.ref, log);
 	const supervisor = new Ref<Supervisor>("the rooms' supervisor");
-	const shared = { bus, owners, clock, documents: documents.registry, files, savedStates };
+	const isShared = (roomId: string): boolean => documents.rights.isShared(roomId);
+	const shared = { bus, owners, clock, documents: documents.registry, files, isShared, savedStates };
 	const live = new Ref<LiveRooms>("the live rooms");
 	return parts.make(
 		{

@@ -59,8 +59,8 @@ export function removeSources(doc: RoomDoc, list: ListState["list"], sources: re
 }
 
 /** Fills the list of a new document. */
-export function beginList(doc: RoomDoc, { item_id, items, list }: StoredList): void {
-	const { player } = readList(doc, list);
+export function beginList(doc: RoomDoc, { item_id, items, list, player: stored }: StoredList): void {
+	const player = stored ?? readList(doc, list).player;
 	changeList(doc, {
 		list,
 		put: items,
@@ -74,4 +74,5 @@ export const storedList = ({ items, list, player }: ListState): StoredList => ({
 	list,
 	items,
 	item_id: player.item_id,
+	player,
 });

@@ -2,11 +2,13 @@ import type { Annotation } from "@sensocto/protocol";
 import type { AnnotationRights, ListReview } from "./document-guard.ts";
 import type { ListState } from "./document-messages.ts";
 
-/** A list as it is stored in the tables. It has no playback state, so playback does not resume by itself. */
+/** A list as it is stored in the tables. */
 export interface StoredList {
 	readonly list: ListState["list"];
 	readonly items: ListState["items"];
 	readonly item_id: string | null;
+	/** The playback state or the camera. Absent if an earlier version stored the list. */
+	readonly player?: ListState["player"];
 }
 
 /**

@@ -47,7 +47,9 @@ export class TableMirror {
 		let repaired = 0;
 		for (const list of stored.lists) {
 			const shared = storedList(readList(this.#doc, list.list));
-			if (isDeepStrictEqual(shared, list)) continue;
+			// An empty list has no playback to compare, and earlier versions stored none.
+			const player = (list.item_id === null ? undefined : list.player) ?? shared.player;
+			if (isDeepStrictEqual(shared, { ...list, player })) continue;
 			tables.storeList(this.#roomId, shared);
 			repaired += 1;
 		}

@@ -94,11 +94,14 @@ export class RoomDocument {
 		await this.#context.documents.callIfRunning(this.#roomId, { kind: "show people", people: here() });
 	}
 
-	/** Writes a local change of a surface to the document. */
-	async changed(surface: string, by: string | null): Promise<void> {
+	/** Writes a local change of a surface to the document. Returns false if no document contains the surface. */
+	async changed(surface: string, by: string | null): Promise<boolean> {
 		const list = this.#lists.get(surface);
-		if (await this.#hasDocument()) await list?.changed(by);
-		else list?.skip();
+		if (list === undefined) return false;
+		const hasDocument = await this.#hasDocument();
+		if (hasDocument) await list.changed(by);
+		else list.skip();
+		return hasDocument;
 	}
 
 	#listen(take: (message: DocumentMessage) => void, scope: Scope): void {

@@ -11,7 +11,6 @@ import type { RoomCall } from "../live/room-messages.ts";
 import type { SavedStates } from "../live/saved-states.ts";
 import { roomDetails } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
-import type { SavedPlaylist } from "../surfaces/playlist-surface.ts";
 import { SURFACES } from "../surfaces/registry.ts";
 import { reviewList } from "../surfaces/review-list.ts";
 import { surfaceOf } from "./shared-list.ts";
@@ -44,8 +43,8 @@ export class TablesOfRooms implements RoomTables {
 	async read(roomId: string): Promise<{ lists: StoredList[]; annotations: Annotation[] }> {
 		const states = await this.#savedStates.read(roomId);
 		const lists = LISTS.map((list) => {
-			const { item_id = null, items = [] } = (states[surfaceOf(list)] ?? {}) as SavedPlaylist<never>;
-			return { list, items, item_id };
+			const { item_id = null, items = [], player } = (states[surfaceOf(list)] ?? {}) as Partial<StoredList>;
+			return { list, items, item_id, ...(player !== undefined && { player }) };
 		});
 		return { lists, annotations: await this.#annotations.all(roomId) };
 	}
@@ -84,8 +83,8 @@ export class TablesOfRooms implements RoomTables {
 		this.#store.change(room, { name }).catch(() => {});
 	}
 
-	storeList(roomId: string, { item_id, items, list }: StoredList): void {
-		this.#savedStates.keep(roomId, surfaceOf(list), () => ({ items, item_id }));
+	storeList(roomId: string, { item_id, items, list, player }: StoredList): void {
+		this.#savedStates.keep(roomId, surfaceOf(list), () => ({ items, item_id, player }));
 		this.#copies.listed(roomId, items);
 	}
 

@@ -6,8 +6,8 @@ import type { Surface } from "./surface.ts";
 /** Key in `room_states` for the state that a stopping node leaves to the next one. The other keys are surface names. */
 const KEY = "handover";
 /**
- * How long a handover stays valid, in ms. If no client re-enters the room within this time, the room starts with
- * playback stopped and without a controller.
+ * How long a handover stays valid, in ms. If no client re-enters the room within this time, the room starts
+ * without a controller.
  */
 const VALID_MS = 60_000;
 

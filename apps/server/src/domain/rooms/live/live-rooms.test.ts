@@ -42,7 +42,8 @@ class Page implements Attendee {
 let supervisor: Supervisor | undefined;
 afterEach(() => supervisor?.stop());
 
-async function start(surfaces = {}, flush = async () => true) {
+async function start(surfaces = {}, flush = async () => true, isShared = false) {
+	const saved: Record<string, object> = {};
 	const clock = new FakeClock();
 	const running = new Supervisor("rooms", { strategy: "one_for_one", clock });
 	supervisor = running;
@@ -56,17 +57,19 @@ async function start(surfaces = {}, flush = async () => true) {
 		clock,
 		owners,
 		supervisor: ref,
-		// The document has not replied yet, and no client waits for it.
 		documents: {
 			has: async () => false,
-			isInUse: async () => true,
-			call: () => new Promise(() => {}),
+			isInUse: async () => false,
+			call: async () => {},
 			callIfRunning: async () => {},
 		},
+		isShared: () => isShared,
 		files: { drop: async () => {} },
 		savedStates: {
-			read: async () => ({}),
-			keep: () => {},
+			read: async () => ({ ...saved }),
+			keep: (_room: string, surface: string, state: () => object) => {
+				saved[surface] = state();
+			},
 			flush,
 		} as unknown as SavedStates,
 		store: {
@@ -79,7 +82,7 @@ async function start(surfaces = {}, flush = async () => true) {
 		surfaces: {
 			...surfaces,
 			media: {
-				open: (context) => new MediaSurface(context),
+				open: (context, state) => new MediaSurface(context, state),
 				isOn: ({ details }) => details.media_playback_enabled,
 			},
 		},
@@ -196,6 +199,22 @@ describe("a live room", () => {
 		await clock.advance(60_000);
 		expect([await isLive(), running()]).toEqual([false, 0]);
 		expect((await enter()).events).toEqual(["people", "media"]);
+	});
+
+	it.each([
+		{ isShared: false, player: { state: "paused", position_ms: 605_000 } },
+		{ isShared: true, player: { state: "playing", position_ms: 600_000 } },
+	])("keeps its position after it was empty (shared: $isShared)", async ({ isShared, player }) => {
+		const { clock, enter, isLive } = await start({}, async () => true, isShared);
+		const { handle } = await enter();
+		await handle.request("media", { do: "add", url: "https://example.org/talk.mp3" }, ANN);
+		await handle.request("media", { do: "play" }, ANN);
+		await handle.request("media", { do: "seek", position_ms: 600_000 }, ANN);
+		await clock.advance(5_000);
+		handle.leave();
+		await clock.advance(3_600_000);
+		expect(await isLive()).toBe(false);
+		expect((await enter()).pushes[1]).toMatchObject(["media", { player }]);
 	});
 
 	it("applies role changes, and stops when its room is closed", async () => {

@@ -26,6 +26,8 @@ export interface RoomServerContext extends RoomDocumentContext {
 	readonly savedStates: SavedStates;
 	readonly files: Pick<RoomFiles, "drop">;
 	readonly owners: Owners;
+	/** Whether this server has issued tickets for a room. */
+	readonly isShared: (roomId: string) => boolean;
 }
 
 /** Batching delay for presence changes, in ms. */
@@ -89,9 +91,9 @@ export class RoomServer implements Worker {
 						savedStates.keep(this.#room.id, name, () => surface.savedState(), fence);
 						const shared = document.changed(name, surface.control.state.holder?.id ?? null);
 						scope.run(shared);
-						if (fence === null) return;
-						const flushed = savedStates.flush(this.#room.id);
-						this.#saved = Promise.allSettled([shared]).then(() => flushed);
+						const flush = () => savedStates.flush(this.#room.id);
+						// In a cluster, only the write to the table reveals that another node has taken the room over.
+						this.#saved = shared.then((isStored) => (isStored && fence === null) || flush(), flush);
 					},
 				},
 				states[name],
@@ -130,11 +132,9 @@ export class RoomServer implements Worker {
 	#handleDurably(call: RoomCall): Answer | Promise<Answer> {
 		const before = this.#saved;
 		const answer = this.#handle(call);
-		// A stopped pacer must stay stopped after a crash, so a single server waits for its changes too.
-		const isPacer = call.kind === "pace" || (call.kind === "request" && call.event === "pacer");
-		if (this.#saved === before && !isPacer) return answer;
-		const { clock, savedStates } = this.#context;
-		const saved = this.#saved === before ? savedStates.flush(this.#room.id) : this.#saved;
+		const saved = this.#saved;
+		if (saved === before) return answer;
+		const { clock } = this.#context;
 		const timeout = new Promise<boolean>((resolve) => clock.setTimeout(() => resolve(true), SAVE_MS));
 		return Promise.race([saved, timeout]).then((isSaved) =>
 			isSaved ? answer : new SensoctoError("unavailable"),
@@ -213,7 +213,14 @@ export class RoomServer implements Worker {
 	}
 
 	#startIdleTimer(): void {
-		this.#idle = this.#scope.after(IDLE_MS, () => this.#scope.done());
+		const { clock, isShared } = this.#context;
+		const leftAt = clock.now();
+		this.#idle = this.#scope.after(IDLE_MS, () => {
+			// People on another server may still be listening, even if that server is unreachable.
+			if (this.#room.ledElsewhere === null && !isShared(this.#room.id))
+				for (const surface of this.#surfaces.values()) surface.abandon?.(leftAt);
+			this.#scope.done();
+		});
 	}
 
 	#end(): void {

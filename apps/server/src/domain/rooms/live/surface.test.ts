@@ -33,6 +33,7 @@ function rig(name: keyof typeof SURFACES) {
 	const { file, open } = SURFACES[name];
 	const dropped: string[] = [];
 	let ids = 0;
+	let saves = 0;
 	let saved: object | undefined;
 	/** The state of a client that has received every update. */
 	let seen: object = {};
@@ -43,6 +44,7 @@ function rig(name: keyof typeof SURFACES) {
 			seen = { ...seen, ...update };
 		},
 		save: () => {
+			saves++;
 			saved = JSON.parse(JSON.stringify(surface.savedState()));
 		},
 		drop: (address) => dropped.push(address),
@@ -56,6 +58,7 @@ function rig(name: keyof typeof SURFACES) {
 		dropped,
 		surface,
 		saved: () => saved,
+		saves: () => saves,
 		reopened: () => open(context, saved),
 		seen: () => seen,
 	};
@@ -111,10 +114,11 @@ describe.each(["media", "object3d"] as const)("the surface %s", (name) => {
 				if (items.length > 150)
 					for (const { id } of items) surface.receive({ do: "remove", item_id: id }, force(surface));
 			}
+			await clock.advance(300);
 			expect(saved()).toEqual(JSON.parse(JSON.stringify(surface.savedState())));
 			const again = shown(reopened());
 			expect(again.items).toEqual(shown(surface).items);
-			expect(again.player.item_id).toBe(shown(surface).player.item_id);
+			expect(again.player).toEqual(shown(surface).player);
 		}));
 
 	it.each([false, true])(
@@ -157,6 +161,34 @@ describe.each(["media", "object3d"] as const)("the surface %s", (name) => {
 		surface.receive({ do: "remove", item_id: second!.id }, ANN);
 		expect(dropped).toEqual([second!.source]);
 		expect(surface.receive({ do: "fly" }, ANN)).toBeUndefined();
+	});
+});
+
+describe("the 3D camera", () => {
+	const cameraAt = (x: number) => ({ position: [x, 0, 0], target: [0, 0, 0] });
+
+	it("is stored every 2 s while it moves, and once more when it rests", async () => {
+		const { add, clock, saved, saves, surface } = rig("object3d");
+		add(1);
+		for (let x = 1; x <= 450; x++) {
+			surface.receive({ do: "look", camera: cameraAt(x) }, ANN);
+			await clock.advance(20);
+		}
+		expect(saves()).toBe(1 + 4);
+		await clock.advance(10_000);
+		expect([saves(), saved()]).toMatchObject([1 + 5, { player: { camera: cameraAt(450) } }]);
+	});
+
+	it("keeps its last movement when the document changes or the room stops", () => {
+		const { add, saved, surface } = rig("object3d");
+		add(1);
+		const scenes = surface as Object3DSurface;
+		const stored = scenes.list();
+		scenes.receive({ do: "look", camera: cameraAt(1) }, ANN);
+		scenes.follow(stored);
+		scenes.receive({ do: "look", camera: { ...scenes.snapshot().player.camera, target: [1, 1, 1] } }, ANN);
+		scenes.close();
+		expect(saved()).toMatchObject({ player: { camera: { position: [1, 0, 0], target: [1, 1, 1] } } });
 	});
 });
 

@@ -58,6 +58,9 @@ export abstract class Surface {
 	/** Handles a request that any member may make without having control. */
 	protected actWithoutControl?(what: string, request: Request): Answer;
 
+	/** Called before a room stops that has been empty since the server time `leftAt`, unless other servers share it. */
+	abandon?(leftAt: number): void;
+
 	/** @param isOn Whether the room's settings enable the surface. */
 	receive(payload: unknown, by: Actor, isOn = true): Answer {
 		const { holder } = this.control.state;

@@ -22,9 +22,11 @@ interface Player<Item extends Entry> {
 }
 
 /** The persisted state of a playlist. */
-export interface SavedPlaylist<Item> {
+export interface SavedPlaylist<Item, State> {
 	readonly items?: readonly Item[];
 	readonly item_id?: string | null;
+	/** The playback state or the camera. Absent if an earlier version stored the playlist. */
+	readonly player?: State;
 }
 
 /** A surface with a playlist. Implements the editing operations that all item types share. */
@@ -36,17 +38,20 @@ export abstract class PlaylistSurface<Item extends Entry, P extends Player<Item>
 	protected abstract readonly name: ListState["list"];
 	protected readonly player: P;
 
-	constructor(context: SurfaceContext, player: P) {
+	/** @param saved The state from which the player continues. */
+	constructor(context: SurfaceContext, player: P, saved: P["state"] | undefined) {
 		super(context);
 		this.player = player;
+		if (saved !== undefined) this.#continueFrom(saved);
 	}
 
 	snapshot(): { items: readonly Item[]; player: P["state"]; control: Surface["control"]["state"] } {
 		return { items: this.player.items, player: this.player.state, control: this.control.state };
 	}
 
-	savedState(): SavedPlaylist<Item> {
-		return { items: this.player.items, item_id: this.player.state.item_id };
+	savedState(): SavedPlaylist<Item, P["state"]> {
+		const { items, state } = this.player;
+		return { items, item_id: state.item_id, player: state };
 	}
 
 	override liveState(): object {
@@ -55,8 +60,7 @@ export abstract class PlaylistSurface<Item extends Entry, P extends Player<Item>
 
 	override resume(state: object): void {
 		super.resume(state);
-		const { player } = state as { player: P["state"] };
-		if (player.item_id === this.player.state.item_id) this.player.follow(this.player.items, player);
+		this.#continueFrom((state as { player: P["state"] }).player);
 	}
 
 	list(): ListState {
@@ -94,6 +98,10 @@ export abstract class PlaylistSurface<Item extends Entry, P extends Player<Item>
 		this.context.broadcast({ items: this.player.items, player: this.player.state });
 		this.context.save();
 		return {};
+	}
+
+	#continueFrom(state: P["state"]): void {
+		if (state.item_id === this.player.state.item_id) this.player.follow(this.player.items, state);
 	}
 
 	#remove(id: unknown): Answer {

@@ -84,8 +84,10 @@ export class MediaPlayer {
 		return true;
 	}
 
-	pause(): void {
-		if (this.#state.state === "playing") this.#change("paused", this.positionMs);
+	/** @param at The server time whose position is kept. */
+	pause(at = this.#clock.now()): void {
+		const { position_ms, server_time_ms, state } = this.#state;
+		if (state === "playing") this.#change("paused", position_ms + at - server_time_ms);
 	}
 
 	/** @param positionMs Offset from the start of the item. */

@@ -1,4 +1,4 @@
-import { type MediaItem, phrase, SensoctoError } from "@sensocto/protocol";
+import { type MediaItem, type PlayerState, phrase, SensoctoError } from "@sensocto/protocol";
 import { invalid, isTime, missing, readTitle } from "../../live/read-request.ts";
 import type { SurfaceKind } from "../../live/room-server.ts";
 import type { Answer, Request, SurfaceContext } from "../../live/surface.ts";
@@ -7,7 +7,7 @@ import { readMediaAddress } from "./media-address.ts";
 import { MediaPlayer } from "./media-player.ts";
 
 /** The persisted state of the media playlist. */
-export type SavedMedia = SavedPlaylist<MediaItem>;
+export type SavedMedia = SavedPlaylist<MediaItem, PlayerState>;
 
 /** Maximum accepted duration of an item, in ms (one week). */
 const MAX_DURATION_MS = 604_800_000;
@@ -16,8 +16,16 @@ const MAX_DURATION_MS = 604_800_000;
 export class MediaSurface extends PlaylistSurface<MediaItem, MediaPlayer> {
 	protected readonly name = "media";
 
-	constructor(context: SurfaceContext, { item_id, items }: SavedMedia = {}) {
-		super(context, new MediaPlayer(context.clock, items, item_id));
+	constructor(context: SurfaceContext, { item_id, items, player }: SavedMedia = {}) {
+		super(context, new MediaPlayer(context.clock, items, item_id), player);
+	}
+
+	/** Pauses where the last person left. Otherwise the item would end without listeners, and the position be lost. */
+	override abandon(leftAt: number): void {
+		const { server_time_ms, state } = this.player.state;
+		if (state !== "playing" || server_time_ms > leftAt) return;
+		this.player.pause(leftAt);
+		this.#publishPlayer();
 	}
 
 	protected override actWithoutControl(what: string, request: Request): Answer {

@@ -35,6 +35,7 @@ const looks = throttleLatest(SEND_INTERVAL_MS, (camera: Camera) => void playlist
 			<SceneScreen
 				{item}
 				camera={playlist.shared?.player.camera ?? null}
+				hasControl={playlist.hasControl}
 				isMine={playlist.isMine}
 				turned={looks.put}
 			/>

@@ -13,10 +13,12 @@ interface Props {
 	camera: Camera | null;
 	/** Whether local camera changes are shared with the room. */
 	isMine: boolean;
+	/** Whether this user has control. Otherwise the view follows the shared camera, which another server may move. */
+	hasControl: boolean;
 	turned: (camera: Camera) => void;
 }
 
-const { item, camera, isMine, turned }: Props = $props();
+const { item, camera, hasControl, isMine, turned }: Props = $props();
 
 const SIDES = ["front", "side", "top"] as const;
 
@@ -68,7 +70,7 @@ $effect(() => {
 });
 
 $effect(() => {
-	if (view !== undefined && !isAway && !isMine) view.glide(camera ?? view.lookFrom("front"));
+	if (view !== undefined && !isAway && !hasControl) view.glide(camera ?? view.lookFrom("front"));
 });
 
 // A user who joins starts with the shared camera, even if no one has control.

@@ -43,6 +43,11 @@ export class SharedPlaylist<T extends Shared> {
 		return this.takesPart && (holder === null || holder?.id === self.me?.id);
 	}
 
+	/** Whether the user holds control, which excludes free control. */
+	get hasControl(): boolean {
+		return this.isMine && this.shared?.control.holder !== null;
+	}
+
 	/** Sends a request to the room. Rejects if the request is denied. */
 	readonly ask = (request: object): Promise<unknown> => this.#live().ask(this.#name, request);
 
