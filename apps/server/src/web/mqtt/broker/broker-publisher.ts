@@ -4,6 +4,7 @@ import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-val
 import { matchesFilter } from "../topic-filter.ts";
 import { selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE, discoveriesOf, expiryOf } from "./discovery.ts";
+import { Decline } from "./entity-classes.ts";
 
 /** Differs from the root of incoming values, so that no server reads published values as new samples. */
 const ROOT = "sensocto-live";
@@ -15,7 +16,13 @@ const MAX_ANNOUNCED = 4 * LIMITS.subscriptionsPerViewer;
 const SUBSCRIBE_MS = 2_000;
 
 /** An attribute's last batch, the payloads of its discovery topics, its number of batches and its longest interval. */
-type Announced = { batch: LiveBatch; configs: Map<string, string>; count: number; longestMs: number };
+type Announced = {
+	batch: LiveBatch;
+	configs: Map<string, string>;
+	count: number;
+	longestMs: number;
+	decline: Decline;
+};
 
 /** Dependencies and settings of {@link BrokerPublisher}. */
 export interface BrokerPublisherContext extends Omit<Subscriber, "receive"> {
@@ -89,14 +96,28 @@ export class BrokerPublisher {
 		const { discoveryPrefix, publish } = this.#context;
 		if (discoveryPrefix === null || batch.samples.length === 0) return;
 		if (this.#announced.size >= MAX_ANNOUNCED) this.#announced.clear();
-		const known = this.#announced.get(stateTopic) ?? { batch, configs: new Map(), count: 0, longestMs: 0 };
+		const known = this.#announced.get(stateTopic) ?? {
+			batch,
+			configs: new Map(),
+			count: 0,
+			longestMs: 0,
+			decline: new Decline(),
+		};
 		const waitedMs = batch.samples[0]!.timestamp - known.batch.samples.at(-1)!.timestamp;
 		known.longestMs = Math.max(known.longestMs, waitedMs, batch.intervalMs);
 		known.count++;
+		for (const { value } of batch.samples) if (typeof value === "number") known.decline.add(value);
 		known.batch = { ...batch, samples: batch.samples.slice(-1) };
 		this.#announced.set(stateTopic, known);
 		const announced = known.configs.size;
-		for (const { config, topic } of discoveriesOf(discoveryPrefix, stateTopic, batch, expiryOf(known))) {
+		const { isDetected: declines } = known.decline;
+		for (const { config, topic } of discoveriesOf(
+			discoveryPrefix,
+			stateTopic,
+			batch,
+			expiryOf(known),
+			declines,
+		)) {
 			const payload = JSON.stringify(config);
 			if (known.configs.get(topic) !== payload) publish(topic, payload);
 			known.configs.set(topic, payload);

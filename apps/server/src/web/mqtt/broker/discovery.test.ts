@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import type { LiveBatch } from "../../live-values/live-values.ts";
 import { isPublishedTopic } from "./broker-publisher.ts";
 import { discoveriesOf, expiryOf } from "./discovery.ts";
+import { classesOf, Decline } from "./entity-classes.ts";
 
 function announce(type: string, value: JsonValue, more: Partial<LiveBatch> = {}) {
 	return discoveriesOf("homeassistant", "state", {
@@ -57,4 +58,35 @@ it.each([
 	["spo2", "%", expect.not.objectContaining({ device_class: expect.anything() })],
 ])("announces the classes of %s in %s", (type, unit, config) => {
 	expect(announce(type, 1, { samples: [{ timestamp: 1, value: 1, unit }] })).toMatchObject([{ config }]);
+});
+
+it.each([
+	["Garden", "water_tank", "L", "volume_storage", "measurement"],
+	["Garden", "waterLevel", "m³", "volume_storage", "measurement"],
+	["Rain barrel", "water", "L", "volume_storage", "measurement"],
+	["Cellar", "gas_remaining", "m³", "volume_storage", "measurement"],
+	["Inverter", "battery_energy", "kWh", "energy_storage", "measurement"],
+	["Inverter", "total_capacity", "Wh", "energy_storage", "measurement"],
+	["Inverter", "battery_energy_in", "kWh", "energy", "total_increasing"],
+	["Battery charger", "energy", "kWh", "energy", "total_increasing"],
+	["Rain barrel", "water_used", "L", "water", "total_increasing"],
+	["Cellar", "gas", "m³", "gas", "total_increasing"],
+])(
+	"distinguishes contents from meters: %s, %s in %s",
+	(sensorName, attributeId, unit, device_class, state_class) => {
+		const samples = [{ timestamp: 1, value: 1, unit }];
+		expect(announce("numeric", 1, { sensorName, attributeId, samples })).toMatchObject([
+			{ config: { device_class, state_class } },
+		]);
+	},
+);
+
+it.each([
+	[[5, 6, 0, 0, 1, 0, 2], "total_increasing"],
+	[[9, 8, 8, 7, 10], "total"],
+])("announces energy with the values %j as %s", (values, state_class) => {
+	const decline = new Decline();
+	for (const value of values) decline.add(value);
+	const energy = { subject: "numeric energy", attributeName: null, sensorName: "House", unit: "kWh" };
+	expect(classesOf({ ...energy, declines: decline.isDetected })).toMatchObject({ state_class });
 });

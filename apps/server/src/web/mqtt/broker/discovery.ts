@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { isRecord, type JsonValue } from "@sensocto/protocol";
 import type { LiveBatch } from "../../live-values/live-values.ts";
+import { classesOf } from "./entity-classes.ts";
 
 /** The topic level that marks this server's discovery messages. */
 export const DISCOVERY_NODE = "sensocto";
@@ -10,29 +11,6 @@ const MIN_EXPIRY_S = 120;
 
 /** Number of deliveries after which their intervals show how often a device sends. */
 const KNOWN_DELIVERIES = 10;
-
-/** Home Assistant's device classes, by a pattern for an attribute's type, id and unit. */
-const DEVICE_CLASSES = Object.entries({
-	temperature: / (?:°C|°F|K)$/,
-	humidity: /^humidity .* %$/,
-	battery: /^battery .* %$/,
-	pressure: / (?:[hk]?Pa|m?bar|psi|inHg|mmHg)$/,
-	illuminance: / lx$/,
-	energy: / [kM]?Wh$/,
-	power: / k?W$/,
-	voltage: / m?V$/,
-	current: / m?A$/,
-	gas: /gas.* m³$/,
-	water: /(?:water|total).* (?:m³|L)$/,
-});
-
-/** Returns the unit and classes of a number. Meter readings are totals, which the Energy dashboard requires. */
-function classesOf(subject: string, given: string | undefined): object {
-	const unit = given === "lux" ? "lx" : given || undefined;
-	const device_class = DEVICE_CLASSES.find(([, pattern]) => pattern.test(`${subject} ${unit}`))?.[0];
-	const state_class = /^(?:energy|gas|water)$/.test(device_class ?? "") ? "total_increasing" : "measurement";
-	return { state_class, device_class, unit_of_measurement: unit };
-}
 
 /** Returns the time in s after which a measurement expires, or undefined until the device's intervals are known. */
 export function expiryOf({ count, longestMs }: { count: number; longestMs: number }): number | undefined {
@@ -56,6 +34,7 @@ export function discoveriesOf(
 	stateTopic: string,
 	batch: LiveBatch,
 	expiry?: number,
+	declines = false,
 ): Discovery[] {
 	const { attributeId, attributeName, samples, sensorId, sensorName, type } = batch;
 	const { unit, value } = samples.findLast((sample) => sample.value !== null) ?? {};
@@ -75,7 +54,13 @@ export function discoveriesOf(
 			value_template: `{{ ${path} }}`,
 			...(isSwitch && { payload_on: "True", payload_off: "False" }),
 			...(typeof state === "number" && {
-				...classesOf(`${type.type} ${attributeId}`, fieldUnit),
+				...classesOf({
+					subject: `${type.type} ${attributeId}`,
+					attributeName,
+					sensorName,
+					unit: fieldUnit,
+					declines,
+				}),
 				...(type.delivery !== "event" && expiry !== undefined && { expire_after: expiry }),
 			}),
 			device: { identifiers: [`sensocto_${idOf([sensorId])}`], name: sensorName },
