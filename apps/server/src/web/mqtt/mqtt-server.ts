@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { createServer, type Server, type ServerOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -7,6 +6,7 @@ import { LIMITS } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { createWebSocketStream, WebSocketServer } from "ws";
 import { type Arrival, proximityOf } from "../../infrastructure/at-this-machine.ts";
+import { followCertificate, readCertificate } from "../../infrastructure/certificate-files.ts";
 import type { Listeners } from "../../infrastructure/listeners.ts";
 import { CONNECT_MS, MqttConnection, type MqttContext } from "./mqtt-connection.ts";
 import { REASONS } from "./reason-codes.ts";
@@ -67,8 +67,9 @@ export class MqttServer implements Worker {
 		});
 		if (port !== undefined) await this.#listen(scope, createServer(TCP, accept), port, "MQTT");
 		if (tls === undefined) return;
-		const [cert, key] = [readFileSync(tls.certificate), readFileSync(tls.key)];
-		const server = createTlsServer({ ...TCP, cert, key, handshakeTimeout: CONNECT_MS }, accept);
+		const pair = readCertificate(tls);
+		const server = createTlsServer({ ...TCP, ...pair, handshakeTimeout: CONNECT_MS }, accept);
+		followCertificate(scope, server, tls, pair, this.#context.log);
 		// Node leaves the socket open after a handshake timeout.
 		server.on("tlsClientError", (_error, socket) => socket.destroy());
 		await this.#listen(scope, server, tls.port, "MQTT over TLS");

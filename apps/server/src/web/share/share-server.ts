@@ -1,8 +1,12 @@
-import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
 import type { Clock, Ref, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import {
+	type CertificateFiles,
+	followCertificate,
+	readCertificate,
+} from "../../infrastructure/certificate-files.ts";
 import type { Listeners } from "../../infrastructure/listeners.ts";
 import type { HttpServer } from "../http/http-server.ts";
 import { HttpsListener } from "./https-listener.ts";
@@ -17,7 +21,7 @@ export interface ShareServerContext {
 	readonly listeners: Listeners;
 	readonly dataDir: string;
 	/** Paths of the operator's certificate and key. If undefined, a certificate is generated. */
-	readonly given: { readonly certificate: string; readonly key: string } | undefined;
+	readonly given: CertificateFiles | undefined;
 	readonly maxConnections: number;
 	/** Returns this machine's current addresses and names. */
 	readonly hosts: () => Hosts;
@@ -37,7 +41,7 @@ const NETWORK_CHECK_MS = 5_000;
 /**
  * Serves the web application to the local network over HTTPS. Phones allow sensor access only on HTTPS pages.
  *
- * Invariant: the certificate changes only when the address that phones use changes. See `loadOrCreateCertificate`.
+ * Invariant: a generated certificate changes only when the address that phones use changes. See `loadOrCreateCertificate`.
  */
 export class ShareServer implements Worker {
 	readonly #context: ShareServerContext;
@@ -81,6 +85,7 @@ export class ShareServer implements Worker {
 		this.#port = await listeners.listen("HTTPS", net, { host, port });
 		scope.listen(net, "error", (error: Error) => scope.fail(error));
 		if (given === undefined) scope.every(NETWORK_CHECK_MS, () => this.#followNetwork());
+		else followCertificate(scope, server, given, this.#credentials, log);
 		log.info({ host, port: this.port }, "listening on the local network");
 	}
 
@@ -101,12 +106,7 @@ export class ShareServer implements Worker {
 
 	async #certificate(): Promise<TlsCredentials> {
 		const { clock, dataDir, given, hosts } = this.#context;
-		if (given !== undefined)
-			return {
-				cert: readFileSync(given.certificate, "utf8"),
-				key: readFileSync(given.key, "utf8"),
-				root: null,
-			};
+		if (given !== undefined) return { ...readCertificate(given), root: null };
 		// Imported lazily, so that only servers with sharing enabled load it.
 		const { loadOrCreateCertificate } = await import("./certificates/stored-certificate.ts");
 		const { addresses, names } = hosts();
