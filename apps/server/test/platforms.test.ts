@@ -8,6 +8,7 @@ import { temporaryDataDirectory } from "@sensocto/testkit";
 import pino from "pino";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { findChromium } from "../../../scripts/find-chromium.mjs";
+import { asciiPath } from "../src/infrastructure/database/embedded/ascii-path.ts";
 import { installedNative } from "../src/infrastructure/database/embedded/embedded-binaries.ts";
 import { EmbeddedPostgres } from "../src/infrastructure/database/embedded/embedded-postgres.ts";
 import { claimPath } from "../src/infrastructure/database/embedded/launch-lock.ts";
@@ -83,6 +84,22 @@ afterEach(() => {
 });
 
 describe.skipIf(process.platform === "win32")("emulated Windows", () => {
+	it("gives PostgreSQL a lasting ASCII path to a folder that has no short name", () => {
+		setPlatform("win32");
+		const home = path.join(folder, "Jörg 张");
+		fs.mkdirSync(home);
+		vi.stubEnv("LOCALAPPDATA", home);
+		vi.stubEnv("ProgramData", path.join(folder, "missing"));
+		expect(() => asciiPath(path.join(home, "pg18"))).toThrow(/not ASCII\. Move Sensocto/);
+
+		vi.stubEnv("ProgramData", folder);
+		const alias = asciiPath(path.join(home, "pg18"));
+		expect(alias).toMatch(/^[ -~]+$/);
+		fs.mkdirSync(alias);
+		expect(fs.readdirSync(home)).toContain("pg18");
+		expect(asciiPath(path.join(home, "pg18"))).toBe(alias);
+	});
+
 	it("writes and drains a locked journal, and hides it from other servers until it is closed", async () => {
 		setPlatform("win32");
 		const [first, second] = [new ChangeJournal(folder, log), new ChangeJournal(folder, log)];

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, lstatSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import { asciiPath } from "./ascii-path.ts";
 import { POSTGRES_MAJOR } from "./cluster-location.ts";
 import { findInstalled, programIn, requireInstalled } from "./installed-programs.ts";
 import { isReachable, type RunAs } from "./run-as.ts";
@@ -40,7 +41,8 @@ export function embeddedBinaries(
 		(postgresBin !== undefined && requireInstalled(postgresBin, account)) ||
 		(native === undefined && findInstalled(account)) ||
 		binariesFromNpm(root, account, native);
-	const program = (name: string) => programIn(folder, name);
+	const usable = asciiPath(folder);
+	const program = (name: string) => programIn(usable, name);
 	return { postgres: program("postgres"), initdb: program("initdb"), pgCtl: program("pg_ctl") };
 }
 

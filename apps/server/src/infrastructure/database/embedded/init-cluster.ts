@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { chownSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { syncDirectory } from "../../sync-directory.ts";
+import { asciiPath } from "./ascii-path.ts";
 import { CLUSTER_ROLE, freePort, writeAccess } from "./cluster-access.ts";
 import { postgresEnvironment, whenEnded } from "./postgres-process.ts";
 import type { RunAs } from "./run-as.ts";
@@ -36,7 +37,7 @@ export async function initCluster(
 		chownSync(passwordFile, account.uid, account.gid);
 	}
 	try {
-		await run(initdb, unfinished, passwordFile, account);
+		await run(initdb, asciiPath(unfinished), asciiPath(passwordFile), account);
 	} finally {
 		rmSync(passwordFile, { force: true });
 	}

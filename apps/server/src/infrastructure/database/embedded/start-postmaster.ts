@@ -3,6 +3,7 @@ import { closeSync, openSync } from "node:fs";
 import type { Clock } from "@sensocto/supervision";
 import type { FileLock } from "../../file-lock.ts";
 import { pollUntil } from "../poll-until.ts";
+import { asciiPath } from "./ascii-path.ts";
 import type { EmbeddedBinaries } from "./embedded-binaries.ts";
 import { postgresEnvironment, whenEnded } from "./postgres-process.ts";
 import { readPostmaster } from "./postmaster-pid.ts";
@@ -84,7 +85,7 @@ function spawnDirectly({ account, binaries, cluster, lock, log, port }: Postmast
 }
 
 function spawnByControl({ account, binaries, cluster, lock, log, port }: PostmasterStart): ChildProcess {
-	const server = ["-D", cluster, "-l", log, "-o", options(port).join(" ")];
+	const server = ["-D", asciiPath(cluster), "-l", asciiPath(log), "-o", options(port).join(" ")];
 	return spawn(binaries.pgCtl, ["start", "-w", "-t", String(READY_TIMEOUT_MS / 1_000), ...server], {
 		...account,
 		env: postgresEnvironment(),

@@ -1,0 +1,75 @@
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
+import path from "node:path";
+
+const isAscii = (text: string): boolean => /^[ -~]+$/.test(text);
+
+/**
+ * Returns a path to an existing folder that PostgreSQL can use. On other systems than Windows, that is the path itself.
+ *
+ * On Windows, PostgreSQL reads paths in the system's code page. It cannot open a path with other characters, and
+ * `initdb` puts its own path into UTF-8 statements, where every non-ASCII character is invalid.
+ *
+ * @throws Error with advice if the folder has no ASCII alias
+ */
+function asciiFolder(folder: string): string {
+	if (process.platform !== "win32" || isAscii(folder)) return folder;
+	const alias = shortName(folder) ?? junctionTo(folder);
+	if (alias !== undefined) return alias;
+	throw new Error(
+		`PostgreSQL for Windows cannot use ${folder}, because the path is not ASCII. ` +
+			"Move Sensocto and DATA_DIR to a folder such as C:\\Sensocto, or set DATABASE_URL.",
+	);
+}
+
+/** Like {@link asciiFolder}, for an entry with an ASCII name. Only its parent folder must exist. */
+export function asciiPath(file: string): string {
+	return path.join(asciiFolder(path.dirname(file)), path.basename(file));
+}
+
+/** Returns the folder's 8.3 path, unless its volume has no short names. Node has no API for it. */
+function shortName(folder: string): string | undefined {
+	// The path is passed in a variable, so that the interpreter treats none of its characters as syntax.
+	const { stdout } = spawnSync("cmd.exe", ["/d", "/v:off", "/c", 'for %I in ("%FOLDER%") do @echo %~sI'], {
+		encoding: "latin1",
+		env: { ...process.env, FOLDER: folder },
+		stdio: ["ignore", "pipe", "ignore"],
+		windowsHide: true,
+		windowsVerbatimArguments: true,
+	});
+	// There is no output if a policy forbids the command interpreter.
+	const short = stdout?.trim() ?? "";
+	return isAscii(short) && existsSync(short) ? short : undefined;
+}
+
+/** Returns a junction that leads to the folder. Creating one needs no administrator rights. */
+function junctionTo(folder: string): string | undefined {
+	try {
+		const junction = path.join(
+			junctionsFolder(),
+			createHash("sha256").update(folder).digest("hex").slice(0, 12),
+		);
+		if (!existsSync(junction)) symlinkSync(folder, junction, "junction");
+		return isAscii(junction) && existsSync(junction) ? junction : undefined;
+	} catch {
+		return undefined; // The caller's message covers every cause.
+	}
+}
+
+/**
+ * Returns this user's folder for junctions. It is in ProgramData, because the user's profile may have a non-ASCII name
+ * itself. Its name is random, so that another user cannot create it first.
+ */
+function junctionsFolder(): string {
+	const { LOCALAPPDATA = path.join(homedir(), "AppData", "Local"), ProgramData = "C:\\ProgramData" } =
+		process.env;
+	const record = path.join(LOCALAPPDATA, "Sensocto-junctions", "folder.txt");
+	const known = existsSync(record) ? readFileSync(record, "utf8") : undefined;
+	if (known !== undefined && existsSync(known)) return known;
+	const created = mkdtempSync(path.join(ProgramData, "Sensocto-"));
+	mkdirSync(path.dirname(record), { recursive: true });
+	writeFileSync(record, created);
+	return created;
+}
