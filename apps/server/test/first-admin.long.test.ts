@@ -1,4 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import path from "node:path";
+import { launchProcess } from "@sensocto/testkit";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { BrowserSession, lastPart, register } from "./harness/browser-session.ts";
 import { TestServer } from "./launch-server.ts";
 
@@ -69,4 +71,38 @@ it("signs the new account in immediately, and accepts its password afterwards", 
 	} finally {
 		await other.stop();
 	}
+});
+
+it("lets the operator invite the first admin and reset a password without email", async () => {
+	const other = await TestServer.launch({
+		...SETTINGS,
+		NODE_ENV: "production",
+		SECRET_KEY_BASE: "s".repeat(32),
+	});
+	onTestFinished(() => other.stop());
+	const admin = async (...args: string[]): Promise<string> => {
+		const cli = path.join(import.meta.dirname, "../src/cli/sensocto.ts");
+		const env = { DATA_DIR: other.dataDir, PUBLIC_URL: "https://clinic.example" };
+		const command = await launchProcess(process.execPath, [cli, "admin", ...args], { env });
+		await command.exited;
+		return command.output.trim();
+	};
+	await other.process.waitForOutput(/first-admin/);
+	const browser = new BrowserSession(other);
+	const token = lastPart(await admin("--invite"));
+	expect((await browser.post(PATH, { token, account: ADMIN })).status).toBe(200);
+	expect(await admin("--invite")).toContain("already has an admin");
+	expect(await admin("nobody@example.org", "--reset-password")).toContain("no account");
+
+	const replaced = await admin(ADMIN.email, "--reset-password");
+	const link = await admin(ADMIN.email, "--reset-password");
+	expect(link).toContain("https://clinic.example/reset/");
+	const password = "another good password";
+	const reset = async (text: string) => {
+		const body = { token: lastPart(text), newPassword: password };
+		return (await new BrowserSession(other).post("/api/auth/reset-password", body)).status;
+	};
+	expect([await reset(replaced), await reset(link), await reset(link)]).toEqual([400, 200, 400]);
+	expect((await browser.get("/api/me")).status).toBe(401);
+	expect((await browser.post("/api/auth/sign-in/email", { ...ADMIN, password })).status).toBe(200);
 });

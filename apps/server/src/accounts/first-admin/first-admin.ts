@@ -34,14 +34,8 @@ export class FirstAdmin {
 	}
 
 	/** Creates a new invitation and returns its secret, or undefined if there is already an admin. */
-	async invite(): Promise<string | undefined> {
-		const { clock, database } = this.#context;
-		const { kysely } = database.get();
-		if (await hasAdmin(kysely)) return undefined;
-		await kysely.deleteFrom("tokens").where("purpose", "=", PURPOSE).execute();
-		const tokens = new TokenStore(database, clock);
-		const { secret } = await tokens.issue({ purpose: PURPOSE, subject: "", ttlMs: INVITATION_MS });
-		return secret;
+	invite(): Promise<string | undefined> {
+		return inviteFirstAdmin(this.#context.database, this.#context.clock);
 	}
 
 	/**
@@ -78,6 +72,16 @@ export class FirstAdmin {
 			});
 		return id;
 	}
+}
+
+/** Replaces the invitation and returns the new secret, or undefined if there is already an admin. */
+export async function inviteFirstAdmin(database: DatabaseRef, clock: Clock): Promise<string | undefined> {
+	const { kysely } = database.get();
+	if (await hasAdmin(kysely)) return undefined;
+	await kysely.deleteFrom("tokens").where("purpose", "=", PURPOSE).execute();
+	const tokens = new TokenStore(database, clock);
+	const { secret } = await tokens.issue({ purpose: PURPOSE, subject: "", ttlMs: INVITATION_MS });
+	return secret;
 }
 
 /** The local user of open mode cannot sign in and therefore does not count as an admin. */

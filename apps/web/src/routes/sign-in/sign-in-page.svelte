@@ -132,7 +132,7 @@ const useToken = (event: SubmitEvent) => {
 				{#if hasMail}
 					<p><a href="/reset">Forgot your password?</a></p>
 				{:else}
-					<p>This server cannot send email, so passwords cannot be reset.</p>
+					<p>Forgot your password? Ask this server's operator for a reset link.</p>
 				{/if}
 				<RegistrationNotice />
 			{/if}
