@@ -1,3 +1,4 @@
+import { systemClock } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { openTo } from "./accounts/open-mode.ts";
 import type { Application } from "./application.ts";
@@ -26,8 +27,8 @@ export async function greet(application: Application, config: Config, log: Logge
 	console.log(greeting(config.host, port, config.settings.SHARE_ENABLED || isBehindProxy));
 	if (config.settings.SHARE_ENABLED && application.places !== null) {
 		// Imported lazily, because only sharing needs the QR code library.
-		const { invitation } = await import("./web/share/invitation.ts");
-		console.log(invitation(application.places, process.stdout.isTTY));
+		const { showInvitation } = await import("./web/share/invitation.ts");
+		showInvitation(() => application.places, process.stdout.isTTY, systemClock, console.log);
 	}
 	if (config.authMode === "required") await inviteAdmin(application, config, log);
 }

@@ -4,6 +4,14 @@ import { isLoopback, networkAddresses } from "./infrastructure/network-addresses
 /** Maximum number of addresses shown. A machine with containers has dozens. */
 const MAX_ADDRESSES = 4;
 
+/** Only a checkout runs from the TypeScript source, and has the npm scripts. */
+const IS_CHECKOUT = import.meta.filename.endsWith(".ts");
+
+/** The command that starts this server. */
+export const START_COMMAND: string = IS_CHECKOUT ? "npm start" : "npx sensocto start";
+
+const SHARE_COMMAND = IS_CHECKOUT ? "npm run share" : `${START_COMMAND} --share`;
+
 /**
  * Returns the startup message: the URL to open, and the URLs for devices and other machines.
  *
@@ -19,7 +27,7 @@ export function greeting(
 	const lines = [`Sensocto is ready at ${localUrl(host, port)}`];
 	if (isLoopback(host) && !isShared) {
 		lines.push(
-			"Only this machine can connect. Start with --share to allow phones and other people, or with HOST=0.0.0.0 to allow boards",
+			`Only this machine can connect. Start with "${SHARE_COMMAND}" to allow phones and other people, or with HOST=0.0.0.0 to allow boards`,
 		);
 	} else if (isEverywhere(host) && addresses.length > 0) {
 		const others = addresses.slice(0, MAX_ADDRESSES).map((address) => at(address, port));

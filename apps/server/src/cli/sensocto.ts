@@ -2,6 +2,7 @@
 import path from "node:path";
 import { simulateCommand } from "@sensocto/simulator";
 import { configWarnings } from "../config.ts";
+import { failureText } from "../infrastructure/log/failure-text.ts";
 import { version } from "../infrastructure/version.ts";
 import { adminCommand } from "./admin-command.ts";
 import { adoptFilesCommand, backupCommand, restoreCommand } from "./backup-commands.ts";
@@ -27,6 +28,8 @@ const USAGE = `Usage:
                                                    create an access token (default: valid for 14 days)
   sensocto token revoke ID                         revoke an access token
   sensocto admin EMAIL                             make a registered user an admin
+  sensocto admin --invite                          print a new link for the first admin
+  sensocto admin EMAIL --reset-password            print a link with which a user chooses a new password
   sensocto admin EMAIL --reset-totp                turn off a user's two-factor authentication
   sensocto backup FILE [--passphrase-file FILE]    write all data to a file; the server may be running
   sensocto restore FILE [--check | --replace [--drop-unknown]] [--passphrase-file FILE]
@@ -52,9 +55,11 @@ async function startCommand(args: readonly string[]): Promise<number | undefined
 		);
 		return 64;
 	}
+	// npm turns the flag of `npm start --share` into a variable instead of passing it on.
+	const isNpmShare = process.env.npm_command === "start" && process.env.npm_config_share === "true";
 	const addFlags = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
 		if (args.includes("--demo")) env.SIMULATOR_AUTOSTART ??= "demo";
-		if (args.includes("--share")) env.SHARE_ENABLED = "true";
+		if (args.includes("--share") || isNpmShare) env.SHARE_ENABLED = "true";
 		return env;
 	};
 	addFlags(process.env);
@@ -100,7 +105,10 @@ if (command !== undefined && (command === simulateCommand || !args.some(isHelp))
 	try {
 		process.exitCode = await command(args);
 	} catch (error) {
-		if (!isUsageError(error)) throw error;
+		if (!isUsageError(error)) {
+			console.error(failureText(error, /^(?:debug|trace)$/.test(process.env.LOG_LEVEL ?? "")));
+			process.exit(1);
+		}
 		console.error(`${error.message}\n\n${USAGE}`);
 		process.exitCode = 64;
 	}

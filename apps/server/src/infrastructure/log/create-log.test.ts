@@ -1,5 +1,6 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { createLog, type LogOutput } from "./create-log.ts";
+import { REPORTED_ELSEWHERE } from "./text-log.ts";
 
 /** A fake terminal or file that records its output. */
 function output(isTTY: boolean, hasColors = false): LogOutput & { text: string } {
@@ -35,15 +36,35 @@ describe("the log", () => {
 		expect(terminal.text.length).toBeLessThan(200);
 	});
 
-	it("shows the stack for fatal entries and at debug level", () => {
+	it("shows the stack for a fatal bug and at debug level", () => {
 		for (const [level, method] of [
 			["info", "fatal"],
 			["debug", "error"],
 		] as const) {
 			const terminal = output(true);
-			createLog(level, undefined, terminal)[method]({ err: new Error("why") }, "the end");
-			expect(terminal.text).toMatch(/the end: why\nError: why\n +at /);
+			createLog(level, undefined, terminal)[method]({ err: new TypeError("why") }, "the end");
+			expect(terminal.text).toMatch(/the end: why\nTypeError: why\n +at /);
 		}
+	});
+
+	it("states a failure once in a terminal, and every time in JSON", () => {
+		const now = vi.spyOn(Date, "now");
+		const [terminal, file] = [output(true), output(false)];
+		for (const log of [terminal, file].map((each) => createLog("info", undefined, each))) {
+			for (const seconds of [0, 1, 2, 61]) {
+				now.mockReturnValue(seconds * 1_000);
+				log.error({ child: "Repo", event: "crash", err: new Error("refused") }, "supervision");
+			}
+			log.error(REPORTED_ELSEWHERE, "busy port");
+			log.fatal({ err: new Error("no disk") }, "the server could not start");
+		}
+		now.mockRestore();
+		expect(terminal.text.replaceAll(/^\S+ +/gm, "")).toBe(
+			"error Repo crashed: refused\n" +
+				"error Repo crashed: refused  repeats 2\n" +
+				"error the server could not start: no disk\n",
+		);
+		expect(file.text.trim().split("\n")).toHaveLength(6);
 	});
 
 	it("is coloured only where the terminal shows colours", () => {

@@ -1,6 +1,6 @@
 import { fstatSync, writeSync } from "node:fs";
 import pino, { type Logger } from "pino";
-import { logLine } from "./log-line.ts";
+import { textLog } from "./text-log.ts";
 
 /** The part of an output stream that the log uses. */
 export interface LogOutput {
@@ -22,8 +22,8 @@ export function createLog(
 ): Logger {
 	if ((format ?? (output.isTTY ? "text" : "json")) === "json") return pino({ level }, output);
 	const isColoured = output.isTTY === true && (output.hasColors?.() ?? false);
-	const showsStacks = level === "debug" || level === "trace";
-	return pino({ level }, { write: (json) => void output.write(logLine(json, isColoured, showsStacks)) });
+	const isDetailed = level === "debug" || level === "trace";
+	return pino({ level }, { write: textLog((text) => output.write(text), isColoured, isDetailed) });
 }
 
 /**

@@ -16,30 +16,60 @@ const MARKS: readonly { readonly level: number; readonly word: string; readonly 
 	{ level: 0, word: "", style: "dim" },
 ];
 
+/** Types of the errors that indicate a bug in the program. */
+const BUG = /^(?:Type|Range|Reference)Error$/;
+
+/** Descriptions of the supervision events that are logged above debug level. */
+const SUPERVISION: Readonly<Record<string, string>> = {
+	restart: "has restarted",
+	crash: "crashed",
+	late_crash: "failed after it had stopped",
+	start_failed: "could not start",
+	stop_failed: "failed while stopping",
+	dispose_failed: "could not release a resource",
+	killed: "did not stop in time",
+	give_up: "crashed too often",
+};
+
+/** An entry as pino writes it. */
+export interface LogEntry extends Record<string, unknown> {
+	readonly level: number;
+	readonly time: number;
+	readonly msg?: string;
+	readonly err?: { readonly type?: string; readonly message?: string; readonly stack?: string };
+}
+
 /**
  * Formats a log entry as a readable line: the time of day, the message, and all fields that are not `false`.
  *
- * An error's stack follows only at log level debug or trace, or for a fatal entry.
+ * An error's stack follows only at log level debug or trace, or if a bug is fatal.
  *
- * @param json the entry as pino writes it.
  * @param isColoured whether the terminal shows colours.
  */
-export function logLine(json: string, isColoured: boolean, showsStacks = false): string {
-	const entry = JSON.parse(json) as Record<string, unknown> & { level: number; time: number };
+export function logLine(given: LogEntry, isColoured: boolean, showsStacks = false): string {
+	const entry = inWords(given);
 	const paint = (style: Style | undefined, text: string): string =>
 		isColoured && style !== undefined && text !== ""
 			? styleText(style, text, { validateStream: false })
 			: text;
 	const { style, word } = MARKS.find(({ level }) => entry.level >= level)!;
-	const error = entry.err as { message?: string; stack?: string } | undefined;
+	const error = entry.err;
 	const what = [entry.msg, error?.message].filter((text) => text !== undefined && text !== "").join(": ");
 	const fields = Object.entries(entry)
 		.filter(([name, value]) => !COMMON.has(name) && value !== false)
 		.map(([name, value]) => `${name} ${shortened(value)}`);
 	const time = new Date(entry.time).toTimeString().slice(0, 8);
 	const line = [paint("dim", time), paint(style, oneLine(word + what)), paint("dim", fields.join(" · "))];
-	const stack = (showsStacks || entry.level >= 60) && error?.stack ? `${error.stack}\n` : "";
+	const isFatalBug = entry.level >= 60 && BUG.test(error?.type ?? "");
+	const stack = (showsStacks || isFatalBug) && error?.stack ? `${error.stack}\n` : "";
 	return `${line.filter(Boolean).join("  ")}\n${stack}`;
+}
+
+/** Turns the fields of a supervision entry into a sentence. */
+function inWords(entry: LogEntry): LogEntry {
+	const { child, event, ...others } = entry;
+	const description = entry.msg === "supervision" ? SUPERVISION[String(event)] : undefined;
+	return description === undefined ? entry : { ...others, msg: `${child} ${description}` };
 }
 
 function shortened(value: unknown): string {

@@ -1,6 +1,7 @@
+import { FakeClock } from "@sensocto/testkit";
 import { encode } from "uqr";
 import { expect, it } from "vitest";
-import { invitation } from "./invitation.ts";
+import { invitation, showInvitation } from "./invitation.ts";
 
 const PLACES = {
 	address: "https://192.168.1.20:4443",
@@ -31,4 +32,21 @@ it("omits the QR code from logs, and lists this machine's other addresses", () =
 
 it("explains what to do if there is no network", () => {
 	expect(invitation({ address: null, names: [], others: [] }, true)).toContain("not connected to a network");
+});
+
+it("shows a new QR code when the address changes, but not after an interruption", async () => {
+	const clock = new FakeClock();
+	const printed: string[] = [];
+	let address: string | null = PLACES.address;
+	showInvitation(
+		() => ({ ...PLACES, address }),
+		true,
+		clock,
+		(text) => printed.push(text),
+	);
+	for (address of [null, PLACES.address, "https://192.168.7.5:4443"]) await clock.advance(10_000);
+	expect(printed).toEqual([
+		invitation(PLACES, true),
+		expect.stringContaining(invitation({ ...PLACES, address: "https://192.168.7.5:4443" }, true)),
+	]);
 });

@@ -1,5 +1,28 @@
+import type { Clock } from "@sensocto/supervision";
 import { encode } from "uqr";
 import { type ShareUrls, WELCOME_PATH } from "./share-urls.ts";
+
+/** Interval between checks for a new URL, in ms. */
+const ADDRESS_CHECK_MS = 5_000;
+
+/** Prints the invitation now, and again whenever its URL changes, as when a laptop joins another network. */
+export function showInvitation(
+	places: () => ShareUrls | null,
+	withCode: boolean,
+	clock: Clock,
+	print: (text: string) => void,
+): void {
+	const first = places();
+	let shown = first?.address;
+	if (first !== null) print(invitation(first, withCode));
+	clock.setInterval(() => {
+		const current = places();
+		// A machine that is offline usually returns to the same network.
+		if (current === null || current.address === null || current.address === shown) return;
+		shown = current.address;
+		print(`\n  This machine has a new address.\n${invitation(current, withCode)}`);
+	}, ADDRESS_CHECK_MS);
+}
 
 /**
  * Returns the terminal message shown while the platform is shared: the URL for guests, as text and as a QR code.

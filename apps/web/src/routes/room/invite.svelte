@@ -51,7 +51,7 @@ async function copy(button: HTMLElement): Promise<void> {
 			{#if isLoopback}
 				<p>
 					Other devices cannot reach this address yet. Start the server with
-					<code>npm start -- --share</code>.
+					<code>npm run share</code>.
 				</p>
 			{/if}
 			{#if settings}
