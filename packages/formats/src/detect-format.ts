@@ -101,11 +101,8 @@ export async function detectFormat(
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];
 	const readLog: ReadFile = async function* (log, reading) {
-		const { labels, table } = logTable(log, reading);
-		const [, read] = tableFormat(table, await firstLines(table), hasRate, recipe, {
-			separator: "\t",
-			labels,
-		});
+		const { known, table } = logTable(log, reading);
+		const [, read] = tableFormat(table, await firstLines(table), hasRate, recipe, known);
 		yield* read(table, reading);
 	};
 	if (isLog(lines)) return ["Log", readLog];

@@ -1,21 +1,7 @@
 import { findAttributeType, phrase, rangeIn } from "@sensocto/protocol";
 import { applyColumn } from "../recipe/apply-column.ts";
+import { isFieldLimit } from "../recipe/check.ts";
 import type { Reading, SampleBlock } from "../recording.ts";
-
-/** The limits of integers and of decimal fields, which devices write if they have no value. */
-const CODES = new Set([
-	255,
-	511,
-	32_767,
-	-32_768,
-	65_535,
-	2 ** 31 - 1,
-	2 ** 32 - 1,
-	999,
-	-999,
-	9_999,
-	-9_999,
-]);
 
 /**
  * Suggests and applies codes for "missing", unless the recipe lists them. A common code counts if the signal's type cannot
@@ -54,9 +40,9 @@ export function withoutCodes(
 	for (const value of values) {
 		if (!(value < range[0] || value > range[1]) || listed.includes(value)) continue;
 		outside.add(value);
-		if (!CODES.has(value)) break;
+		if (!isFieldLimit(value)) break;
 	}
-	if ([...outside].every((value) => CODES.has(value)))
+	if ([...outside].every((value) => isFieldLimit(value)))
 		for (const code of outside) {
 			found.add(code);
 			reading.note("left_out", phrase`${file}: ${code} in "${signal.name}" was read as a missing value.`);

@@ -17,7 +17,7 @@ export const MAX_COLUMNS = 4_096;
 const MAX_PROPERTIES = 5 * MAX_COLUMNS;
 
 /** Minimum size of an object whose entries are rows, and not the components of one sample. */
-const MIN_ROWS = 10;
+export const MIN_KEYED_ROWS = 10;
 
 /** The position of a value: in a top-level list, among several top-level values, or alone in its file. */
 type Role = "element" | "line" | "document";
@@ -185,7 +185,7 @@ function listOf(record: JsonRecord): unknown[] | undefined {
 			...Object.fromEntries(row.map((cell, column) => [String(columns[column]), cell])),
 		}));
 	const entries = Object.entries(record);
-	if (entries.length < MIN_ROWS || !entries.every(([key]) => /^[-\d]/.test(key))) return undefined;
+	if (entries.length < MIN_KEYED_ROWS || !entries.every(([key]) => /^[-\d]/.test(key))) return undefined;
 	if (/^\d[\d.]{9}|^\d+(?::|[-/]\d+[-/])\d/.test(entries[0]![0]))
 		return entries.map(([timestamp, value]) => ({ timestamp, ...(isRecord(value) ? value : { value }) }));
 	const isIndexed = entries.every(

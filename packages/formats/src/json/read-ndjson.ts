@@ -16,6 +16,7 @@ import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
 import { linesOf, textOf } from "../text-stream.ts";
+import { unixMs } from "../time/read-time.ts";
 import { unreadable } from "../unreadable.ts";
 import { parseJson } from "./json-table.ts";
 
@@ -167,6 +168,5 @@ function parse(line: string): JsonRecord | undefined {
 
 /** Converts a timestamp to ms since 1970, preserving fractions of a millisecond in numbers. */
 function timeOf(value: unknown): number | undefined {
-	if (typeof value === "number" && value > 1e11 && value < 1e14) return value;
-	return typeof value === "number" && value > 1e9 && value < 1e11 ? value * 1_000 : readTimestamp(value);
+	return (typeof value === "number" ? unixMs(value) : undefined) ?? readTimestamp(value);
 }

@@ -108,7 +108,9 @@ export class JsonReader {
 		if (!needsInterpreting(first) || (presetFor(first, sensor.rules) ?? this.#target.preset)) return;
 		// Such a message may feed only other sensors, which would leave none to store the recipe.
 		if (senderKeys(first, sensor.rules, isGuessed).length > 0) return;
-		const hasTime = findTime(first, arrived, place).time !== undefined;
+		const { time } = findTime(first, arrived, place);
+		// A date without separators, such as 20270115050000, is centuries away as a Unix time.
+		const hasTime = typeof time === "number" ? time < 2 * arrived : time !== undefined;
 		const recipe = { ...sensor.recipe, ...suggest({ arrived, document, hasTime }) };
 		// JSON escapes the characters that the database cannot store.
 		if (

@@ -1,7 +1,8 @@
-import { DAY_MS, isRecord, type JsonRecord, readTimestamp, valueAt } from "@sensocto/protocol";
+import { DAY_MS, isRecord, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
+import { readTime } from "../time/read-time.ts";
 
 const EARLIEST_MS = Date.UTC(2010, 0);
 
@@ -49,11 +50,6 @@ const orLocal = (time: number | undefined, value: unknown): DeviceTime | undefin
 /** Whether a record is a GeoJSON feature. Its time is among its properties. */
 export function isFeature(record: JsonRecord): record is JsonRecord & { properties: JsonRecord } {
 	return record.type === "Feature" && isRecord(record.properties);
-}
-
-function readTime(value: unknown): number | undefined {
-	if (typeof value !== "string") return readTimestamp(value);
-	return readTimestamp(value.replace(/^(\d{4})\/(\d\d)\//, "$1-$2-").replace(/ (?:UTC|GMT)$/, "Z"));
 }
 
 /** Some devices wrap every field in `{value}`, including the time. */

@@ -1,4 +1,13 @@
 import { type JsonRecord, LIMITS, readNumberText, readState, readTimestamp } from "@sensocto/protocol";
+import { isTimeName } from "../recipe/names.ts";
+import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
+import { Reading } from "../recording.ts";
+import { isComment, tidy } from "../table/cells.ts";
+import { isUnitRow, splitTitle } from "../table/column-titles.ts";
+import { suggestRows } from "../table/suggest-rows.ts";
+import { isLog, LogRecords } from "../table/text-log.ts";
+import { findRecordTimes } from "../time/record-times.ts";
+import { isUnreadable } from "../unreadable.ts";
 
 /** A column name followed by its unit, such as `Temperature [°F]`. */
 const WITH_UNIT = /^(.*\S)\s*\[([^\]]+)\]$/;
@@ -14,22 +23,76 @@ export interface Table {
 	readonly rows: readonly JsonRecord[];
 	/** Number of the first row that has more cells than the header, if any. */
 	readonly longRow: number | undefined;
+	/** Number of the first line of a log that has no readable values, if any. */
+	readonly skippedLine?: number;
+}
+
+/** Number of lines, and of their characters, from which a layout is suggested. */
+const SAMPLE = { lines: 200, length: 65_536 };
+
+interface Column {
+	readonly name: string;
+	readonly unit?: string | null | undefined;
 }
 
 /**
- * Parses CSV (RFC 4180, or separated by semicolons or tabs). Lines that start with `#` are comments. The first other line
- * is the header.
+ * Parses a table. Returns undefined for other text.
  *
- * Returns undefined unless the text has a header, a first row that fits it, and a number, time or switch in some cell.
+ * A plain table is CSV (RFC 4180, or separated by semicolons or tabs) with the header in its first line that does not start
+ * with `#`. Any other layout that a file can have, including a log, is read if its rows have dates.
  */
-export function readTable(text: string, delimiter?: string): Table | undefined {
+export function readTable(
+	text: string,
+	delimiter?: string,
+	rules: Rules = RULES[CURRENT],
+): Table | undefined {
+	const plain = plainTable(text, delimiter);
+	const first = Object.values(plain?.rows[0] ?? {}).map(String);
+	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
+	if (plain !== undefined && !hasUnitRow) return plain;
+	const table = rules.fileNames ? suggestedTable(text, delimiter) : undefined;
+	return table !== undefined && findRecordTimes(table.rows) !== undefined ? table : plain;
+}
+
+/** Reads a text with the layout that the import would suggest. */
+function suggestedTable(text: string, delimiter: string | undefined): Table | undefined {
+	const lines = text.split(/\r\n?|\n/);
+	const sample = text.slice(0, SAMPLE.length).split(/\r\n?|\n/, SAMPLE.lines);
+	if (delimiter === undefined && isLog(sample)) return logRecords(lines);
+	try {
+		const reading = new Reading(0, { recipe: { version: 1, rows: { delimiter } } });
+		const { headLines, names, separator, units } = suggestRows(sample, "", reading, {});
+		const body = lines.slice(headLines).filter((line) => !isComment(line));
+		// A time's unit is part of its notation.
+		const columns = names.map((name, at) => ({ name, unit: isTimeName(name) ? null : units[at] }));
+		return tableOf(columns, readCells(body.map((line) => tidy(line, separator)).join("\n"), separator));
+	} catch (error) {
+		if (isUnreadable(error)) return undefined;
+		throw error;
+	}
+}
+
+function logRecords(lines: readonly string[]): Table {
+	const log = new LogRecords();
+	const rows = [...log.read(lines), log.last].map((record) => {
+		const columns = [...record.keys()].map(splitTitle);
+		return recordOf(columns, [...record.values()]);
+	});
+	return { rows, longRow: undefined, ...(log.skipped.count > 0 && { skippedLine: log.skipped.first }) };
+}
+
+/** Returns undefined unless the text has a header, a first row that fits it, and a number, time or switch in some cell. */
+function plainTable(text: string, delimiter: string | undefined): Table | undefined {
 	const lines = text.replace(/^#.*(\r?\n|$)/gm, "").trimStart();
 	const head = lines.slice(0, lines.search(/\r?\n|$/));
 	// A single column has no separator, so that `21,5` stays one cell.
 	const separator = delimiter ?? [";", "\t", ","].find((sign) => head.includes(sign)) ?? ";";
 	const [names = [], ...rows] = readCells(lines, separator);
-	const isLong = (cells: readonly string[]): boolean => cells.slice(names.length).some((cell) => cell !== "");
-	if (rows.length === 0 || isLong(rows[0]!) || (names.length > 1 && rows.every(({ length }) => length === 1)))
+	if (
+		rows.length === 0 ||
+		isLong(rows[0]!, names) ||
+		(names.length > 1 && rows.every(({ length }) => length === 1))
+	)
 		return undefined;
 	if (names.some((name) => NUMBER.test(name) || NOT_A_NAME.test(name) || name.length > LIMITS.nameLength))
 		return undefined;
@@ -38,18 +101,27 @@ export function readTable(text: string, delimiter?: string): Table | undefined {
 		const [, plain = name, unit] = WITH_UNIT.exec(name) ?? [];
 		return { name: plain, unit };
 	});
-	const records = rows.map((cells) => {
-		const entries: [string, unknown][] = [];
-		for (const [k, { name, unit }] of columns.entries()) {
-			const cell = cells[k];
-			if (cell === undefined) break;
-			if (cell === "" || name === "") continue;
-			const value = NUMBER.test(cell) ? Number(cell) : cell;
-			entries.push([name, unit === undefined ? value : { value, unit }]);
-		}
-		return Object.fromEntries(entries);
-	});
-	return { rows: records, longRow: rows.findIndex(isLong) + 1 || undefined };
+	return tableOf(columns, rows);
+}
+
+const isLong = (cells: readonly string[], header: readonly unknown[]): boolean =>
+	cells.slice(header.length).some((cell) => cell !== "");
+
+const tableOf = (columns: readonly Column[], rows: readonly string[][]): Table => ({
+	rows: rows.map((cells) => recordOf(columns, cells)),
+	longRow: rows.findIndex((cells) => isLong(cells, columns)) + 1 || undefined,
+});
+
+function recordOf(columns: readonly Column[], cells: readonly string[]): JsonRecord {
+	const entries: [string, unknown][] = [];
+	for (const [k, { name, unit }] of columns.entries()) {
+		const cell = cells[k];
+		if (cell === undefined) break;
+		if (cell === "" || name === "") continue;
+		const value = NUMBER.test(cell) ? Number(cell) : cell;
+		entries.push([name, unit ? { value, unit } : value]);
+	}
+	return Object.fromEntries(entries);
 }
 
 function isValue(cell: string): boolean {

@@ -1,7 +1,8 @@
-import { DAY_MS, HOUR_MS, readTimestamp } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import { LocalClock } from "../local-clock.ts";
 import { statedZone, unixDigits } from "../time/date-spellings.ts";
 import { timeReader } from "../time/read-stamps.ts";
+import { unixMs } from "../time/read-time.ts";
 import type { Recipe } from "./recipe.ts";
 
 /** Number of different zones in one message. Each needs a formatter, which is slow to create. */
@@ -47,11 +48,7 @@ const INVALID: ReadTime = () => Number.NaN;
 
 const toNumber = (text: string): number => (text.trim() === "" ? Number.NaN : Number(text));
 
-/** Reads a Unix time whose unit follows from its magnitude. */
-function readUnix(text: string): number {
-	const count = toNumber(text);
-	return count < 1e9 ? Number.NaN : (readTimestamp(count < 1e10 ? count * 1_000 : count) ?? Number.NaN);
-}
+const readUnix: ReadTime = (text) => unixMs(toNumber(text)) ?? Number.NaN;
 
 function readerOf(
 	{ format, unit }: NonNullable<Recipe["time"]>,

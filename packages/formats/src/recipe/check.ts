@@ -105,6 +105,12 @@ function repeatedOutlier({ name }: CheckedSignal, sorted: Float64Array): Finding
 	return undefined;
 }
 
+/** Returns whether a number is the limit of a binary or decimal field, which devices write if they have no value. */
+export function isFieldLimit(value: number): boolean {
+	const count = value < 0 ? -value : value + 1;
+	return /^-?9{3,}$/.test(String(value)) || (count >= 256 && Number.isInteger(Math.log2(count)));
+}
+
 function implausible({ name, type, unit }: CheckedSignal, sorted: Float64Array): Finding | undefined {
 	// Values that contradict their name are stored as plain numbers, and need a unit or a factor.
 	const isPlain = !unit && (type === NUMERIC.type || type === OTHER_NUMBER.type);
@@ -116,11 +122,12 @@ function implausible({ name, type, unit }: CheckedSignal, sorted: Float64Array):
 	const outside = sorted.filter((value) => value < min || value > max);
 	if (outside.length <= sorted.length / 100) return undefined;
 	const value = outside[outside.length >> 1]!;
-	const isCode = outside[0] === outside.at(-1) && outside.length < sorted.length;
+	const codes = [...new Set(outside)];
+	const isCode = (codes.length === 1 || codes.every(isFieldLimit)) && outside.length < sorted.length;
 	return {
 		code: "implausible",
 		phrase: phrase`"${name}" has values such as ${value}, outside the plausible range of ${min} to ${max}. Check its type, unit and factor.`,
-		...(isCode && { fix: { missing: [value] } }),
+		...(isCode && { fix: { missing: codes } }),
 	};
 }
 

@@ -66,6 +66,20 @@ export const TIME_NAME =
 /** Like {@link TIME_NAME}, for a key that may be in camel case. */
 export const isTimeName = (key: string): boolean => TIME_NAME.test(key.replace(/(?<=[a-z])(?=[A-Z])/g, "_"));
 
+/** The headers of the components of a time, and the range of their values. */
+export const TIME_COMPONENTS: readonly (readonly [title: RegExp, min: number, max: number])[] = [
+	[/^(?:year|yr|yy(?:yy)?|jahr)$/i, 0, 2_100],
+	[/^(?:month|mon?|monat)$/i, 1, 12],
+	[/^(?:day|dd|tag)$/i, 1, 31],
+	[/^(?:hour|hh|stunde)$/i, 0, 24],
+	[/^min(?:utes?)?$/i, 0, 59],
+	[/^(?:sec(?:onds?)?|ss|sekunde)$/i, 0, 60],
+	[/^(?:ms(?:ec)?|milli(?:s|seconds?)?)$/i, 0, 999],
+];
+
+/** Names of elapsed times, and of the date from which they count. */
+export const ELAPSED_NAMES = { times: /offset|elapsed/i, start: /start/i } as const;
+
 /** Keys of the time in a file of JSON Lines, best first. */
 export const LINE_TIME_NAMES: readonly string[] = words("timestamp time ts datetime date");
 
@@ -112,6 +126,9 @@ export const DEVICE_NAMES: readonly string[] = words(
 export const DEVICE_IDS: readonly string[] = words(
 	"deviceid sensorid nodeid stationid deveui deviceeui imei serialno serialnumber",
 );
+
+/** Fields that identify a device at any depth. A nested serial number may be that of a part. */
+export const NESTED_DEVICE = /^(?:dev|device|sensor|node|station)[-_]?(?:id|mac|eui)$/i;
 
 /** Fields that identify the sender of a message if their value is a hardware address. */
 export const ADDRESS_NAMES: readonly string[] = words("macaddress address addr id");

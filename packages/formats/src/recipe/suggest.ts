@@ -1,7 +1,9 @@
 import { DAY_MS, formatSelector, isRecord, type JsonRecord } from "@sensocto/protocol";
-import { timeCellsOf } from "../time/time-cells.ts";
+import { MIN_KEYED_ROWS } from "../json/json-table.ts";
+import { isId } from "../message/record-labels.ts";
+import { findRecordTimes } from "../time/record-times.ts";
 import { applyTime } from "./apply-time.ts";
-import { TIME_NAME } from "./names.ts";
+import { ELAPSED_NAMES, NESTED_DEVICE, PERSON_TITLE, plainName, TIME_NAMES } from "./names.ts";
 import type { Recipe } from "./recipe.ts";
 import { fieldsOf, KEY_FIELD } from "./row-fields.ts";
 
@@ -19,16 +21,13 @@ type Suggestion = Pick<Recipe, "rows" | "sensor" | "time">;
 /** Number of rows, fields and containers that are examined. */
 const SAMPLE_SIZE = 100;
 
-/** Fewer numbered keys are more likely channels than samples. */
-const MIN_KEYED_SAMPLES = 17;
-
-const DEVICE_ID = /^(?:dev|device|sensor)[-_]?(?:id|mac|eui)$/i;
-
 /** Suggests the rows, time and sensor of a message in which conventional field names do not reveal them. */
 export function suggest({ arrived, document, hasTime }: MessageSample): Suggestion {
-	if (Array.isArray(document) && !hasTime)
-		return timeColumn(document.slice(0, SAMPLE_SIZE).filter(isRecord), arrived);
-	return keyedSamples(document, arrived) ?? (isRecord(document) ? nestedDevice(document) : {});
+	const records = [document].flat().slice(0, SAMPLE_SIZE).filter(isRecord);
+	const sensor = isRecord(document) ? nestedDevice(document) : participants(records);
+	const time = hasTime ? undefined : timeOfRows(records, arrived);
+	if (time !== undefined) return { time, ...sensor };
+	return keyedRows(document, arrived) ?? sensor;
 }
 
 /** Returns the paths that may select the rows of a message. */
@@ -60,51 +59,56 @@ function containersOf(document: unknown): Container[] {
 	return found;
 }
 
-/** Returns whether a value is a date of the last 20 years. */
-function isDate(value: unknown, time: Recipe["time"], arrived: number): boolean {
+/** Returns whether a time lies within the last 20 years. */
+const isRecent = (ms: number, arrived: number): boolean =>
+	ms > arrived - 20 * 365 * DAY_MS && ms < arrived + DAY_MS;
+
+function isDate(value: unknown, arrived: number): boolean {
 	if (typeof value === "object") return false;
-	const ms = applyTime(
-		{ ...time, fields: [""] },
-		arrived,
-	)({ index: 0, count: 1, text: () => String(value) })!;
-	return ms > arrived - 20 * 365 * DAY_MS && ms < arrived + DAY_MS;
+	const read = applyTime({ fields: [""] }, arrived);
+	return isRecent(read({ index: 0, count: 1, text: () => String(value) })!, arrived);
 }
 
-/** Finds the column of dates in a table, by the rules for files. */
-function timeColumn(rows: readonly JsonRecord[], arrived: number): Suggestion {
-	for (const name of Object.keys(rows[0] ?? {}).slice(0, SAMPLE_SIZE)) {
-		if (!TIME_NAME.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, " "))) continue;
-		const cells = rows.map((row) => (typeof row[name] === "object" ? "" : String(row[name]).slice(0, 64)));
-		const found = timeCellsOf(cells, { name, unit: null, options: {}, number: Number });
-		if (new Set(cells).size < 2 || found === undefined || "ambiguous" in found || found.kind === "relative")
-			continue;
-		const time = { fields: [name], format: found.format, unit: found.unit };
-		if (found.assumed === undefined && isDate(cells[0], time, arrived)) return { time };
-	}
-	return {};
+/** Returns the time that a file with these rows would have, unless the arrival is more likely right. */
+function timeOfRows(records: readonly JsonRecord[], arrived: number): Recipe["time"] {
+	const { dates = [], isExact, time } = findRecordTimes(records) ?? {};
+	if (!isRecent(dates[0]!, arrived)) return undefined;
+	// One date may be in any zone, or describe something else than the reading.
+	const isNamed = time!.fields!.every((field) => TIME_NAMES.includes(plainName(field)));
+	return new Set(dates).size > 1 || (isExact && isNamed) ? time : undefined;
 }
 
-/** Finds samples whose keys are their times: dates, or seconds since a start next to them. */
-function keyedSamples(document: unknown, arrived: number): Suggestion | undefined {
+/** Finds an object whose keys are the times of rows, as in a file: dates, or seconds since a start next to it. */
+function keyedRows(document: unknown, arrived: number): Suggestion | undefined {
 	for (const { parent, path, value } of containersOf(document)) {
 		const keys = isRecord(value) ? Object.keys(value).slice(0, SAMPLE_SIZE) : [];
-		if (keys.length < MIN_KEYED_SAMPLES) continue;
+		if (keys.length < MIN_KEYED_ROWS) continue;
 		const rows = { path: `${path}[*]` };
-		if (keys.every((key) => isDate(key, {}, arrived))) return { rows, time: { fields: [KEY_FIELD] } };
-		if (!isRecord(parent) || !/offset/i.test(path) || !keys.every((key) => /^\d+$/.test(key))) continue;
+		if (keys.every((key) => isDate(key, arrived))) return { rows, time: { fields: [KEY_FIELD] } };
+		const isElapsed = ELAPSED_NAMES.times.test(path) && keys.every((key) => /^\d+$/.test(key));
+		if (!isElapsed || !isRecord(parent)) continue;
 		const start_field = Object.keys(parent)
 			.slice(0, SAMPLE_SIZE)
-			.find((key) => /start/i.test(key) && isDate(parent[key], {}, arrived));
+			.find((key) => ELAPSED_NAMES.start.test(key) && isDate(parent[key], arrived));
 		if (start_field !== undefined)
 			return { rows, time: { fields: [KEY_FIELD], format: "elapsed", unit: "s", start_field } };
 	}
 	return undefined;
 }
 
+/** Finds the column that separates the rows of several participants, as in a file. */
+function participants(records: readonly JsonRecord[]): Suggestion {
+	const field = Object.keys(records[0] ?? {}).find((key) => PERSON_TITLE.test(key));
+	if (field === undefined) return {};
+	const ids = new Set(records.map((record) => record[field]));
+	return ids.size > 1 && [...ids].every(isId) ? { sensor: { field } } : {};
+}
+
 /** Finds the only nested field that identifies a device. The first device stays in the addressed sensor. */
 function nestedDevice(document: JsonRecord): Suggestion {
 	const ids = [...fieldsOf(document, () => false)].filter(
-		([, { holder, key, value }]) => holder !== document && DEVICE_ID.test(key) && typeof value !== "object",
+		([, { holder, key, value }]) =>
+			holder !== document && NESTED_DEVICE.test(key) && typeof value !== "object",
 	);
 	if (ids.length !== 1) return {};
 	const [field, { value }] = ids[0]!;

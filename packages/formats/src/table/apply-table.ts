@@ -10,7 +10,7 @@ import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, hasSummaryLabel, isComment, isTotal, textOfCell, tidy } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
-import type { RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
+import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
 import {
 	hasTextCodes,
 	numberOrText,
@@ -91,7 +91,7 @@ export class TableRun {
 	}
 
 	/** Parses the lines and returns the blocks that are full. */
-	read(lines: readonly string[]): SampleBlock[] {
+	read(lines: readonly Line[]): SampleBlock[] {
 		for (const line of lines) if (++this.#line > this.#layout.headLines) this.#take(line);
 		return this.#full.splice(0);
 	}
@@ -110,12 +110,19 @@ export class TableRun {
 		this.#skipped.end();
 	}
 
-	#take(line: string): void {
+	/** Returns the cells of a row. Returns undefined for a comment, an empty line, or a row that is not complete yet. */
+	#cellsOf(line: string): string[] | undefined {
+		const { separator } = this.#layout;
+		const row = this.#open.length > 0 || line.includes('"') ? this.#joined(line) : line;
+		if (row === undefined || row === "" || isComment(row)) return undefined;
+		return cellsOf(tidy(row, separator), separator);
+	}
+
+	#take(line: Line): void {
 		const { fields, filter, long, separator } = this.#layout;
 		const width = fields.length;
-		const row = this.#open.length > 0 || line.includes('"') ? this.#joined(line) : line;
-		if (row === undefined || row === "" || isComment(row)) return;
-		const cells = cellsOf(tidy(row, separator), separator);
+		const cells = typeof line === "string" ? this.#cellsOf(line) : line;
+		if (cells === undefined) return;
 		if (filter !== null && cells[filter.column]?.trim() !== filter.equals) return;
 		if (cells.length > width && !this.#hasExtraCells) this.#checkExtraCells(cells.slice(width));
 		// Nearly all rows start with a digit, and then need no further test.
@@ -126,7 +133,7 @@ export class TableRun {
 		const { clock, takers } = this.#participantOf(cells);
 		const time = clock(cells);
 		if (Number.isNaN(time)) {
-			if (cells.some((cell) => cell.trim() !== "")) this.#skip(row);
+			if (cells.some((cell) => cell.trim() !== "")) this.#skip(cells.join(separator));
 		} else if (long !== null) this.#takeLong(time, cells);
 		else this.#takeWide(time, cells, takers);
 	}

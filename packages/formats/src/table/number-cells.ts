@@ -1,4 +1,5 @@
 import { phrase, readNumberText } from "@sensocto/protocol";
+import { isMoreContinuous } from "../recipe/continuity.ts";
 import { isCellUnit } from "../recipe/name-units.ts";
 import type { Reading, ReadOptions } from "../recording.ts";
 import { needsOption } from "../unreadable.ts";
@@ -83,7 +84,7 @@ export function decimalSign(
 	const millions = trimmed.find((cell) => /^[+-]?[1-9]\d{0,2}([.,])\d{3}\1\d{3}$/.test(cell));
 	if (millions !== undefined) return millions.includes(",") ? "point" : "comma";
 	if (commas.length + points.length === 0) return undefined;
-	if (commas.length === 0 && columns.some(crossesThousand)) {
+	if (commas.length === 0 && columns.some(groupsThousands)) {
 		reading.note(
 			"decimal_assumed",
 			phrase`${file}: the point in ${points[0]!} was read as a thousands separator.`,
@@ -102,10 +103,13 @@ export function decimalSign(
 	);
 }
 
-/** Returns whether numbers such as `987`, `995` and `1.012` are continuous only if the point separates thousands. */
-function crossesThousand(cells: readonly string[]): boolean {
-	const below = new Set(cells.filter((cell) => /^\s*[5-9]\d\d\s*$/.test(cell)));
-	return below.size > 1 && cells.some((cell) => /^\s*1\.\d{3}\s*$/.test(cell));
+/** Returns whether a column's magnitude is continuous only if its points separate thousands. */
+function groupsThousands(cells: readonly string[]): boolean {
+	const ratios = (decimal: Decimal): number[] => {
+		const sizes = cells.map((cell) => Math.abs(anyNumber(cell, decimal) ?? 0)).filter((size) => size > 0);
+		return sizes.slice(1).map((size, at) => Math.max(size / sizes[at]!, sizes[at]! / size));
+	};
+	return new Set(cells).size > 2 && isMoreContinuous(ratios("comma"), ratios("point"));
 }
 
 /** Fast path for plain signed decimals, which nearly all cells are. Faster than `Number`. Returns NaN for other cells. */

@@ -79,7 +79,7 @@ export function suggestRows(
 			phrase`no row of numbers`,
 			phrase`A table needs a column of numbers, and either a time column or a sampling rate. If the numbers are among words, set the delimiter and the header line.`,
 		);
-	const later = isDescribed || (headerLine ?? firstLine) !== undefined ? -1 : laterHeader(rows, first);
+	const later = isDescribed || (headerLine ?? firstLine) !== undefined ? -1 : largerTable(rows, first);
 	if (later !== -1) {
 		const line = above.length + starts[later]! + 1;
 		reading.note(
@@ -134,19 +134,17 @@ export function suggestRows(
 	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };
 }
 
-/** Returns the index of the last header if it follows other tables and has most of the rows, or else -1. */
-function laterHeader(rows: readonly (readonly string[])[], first: number): number {
+/** Returns the index of a later table's header if that table has most of the rows, or else -1. Empty rows separate tables. */
+function largerTable(rows: readonly (readonly string[])[], first: number): number {
 	const isBlank = (row: readonly string[]): boolean => row.every((cell) => cell.trim() === "");
-	const header = rows.findLastIndex(
-		(row, at) =>
-			at > first &&
-			isBlank(rows[at - 1]!) &&
-			row.filter(Boolean).length > 1 &&
-			row.some(isTimeTitle) &&
-			!row.some(isValue),
+	const isHeader = (row: readonly string[]): boolean =>
+		row.filter(Boolean).length > 1 && row.some(isTimeTitle) && !row.some(isValue);
+	const headers = [...rows.keys()].filter(
+		(at) => at > first && isBlank(rows[at - 1]!) && isHeader(rows[at]!),
 	);
-	const isRepeated = header !== -1 && rows.slice(0, first).some((row) => row.join() === rows[header]!.join());
-	return isRepeated || header > rows.length / 2 ? -1 : header;
+	const header = headers.find((at, k) => (headers[k + 1] ?? rows.length) - at >= rows.length / 2);
+	const isRepeated = rows.slice(0, first).some((row) => row.join() === rows[header ?? -1]?.join());
+	return header === undefined || isRepeated ? -1 : header;
 }
 
 /** Joins rows that contain quoted line breaks. Returns the rows and the line on which each starts. */

@@ -57,8 +57,13 @@ export interface KnownLayout extends Partial<TablePreamble> {
 	readonly units?: readonly (string | null)[];
 	/** The headers of a log. The list grows when a later line has a new label. */
 	readonly labels?: readonly string[];
+	/** Streams the lines as cells, if the table is generated. Its text is then not parsed again. */
+	readonly rows?: () => AsyncIterable<string[][]>;
 	readonly decimal?: NonNullable<ReadOptions["decimal"]>;
 }
+
+/** A line of a table: its text, or its cells. */
+export type Line = string | string[];
 
 /** Returns the time of a row in ms, or NaN if it has none. Must be called in row order. */
 export type RowClock = (cells: readonly string[]) => number;
@@ -66,7 +71,7 @@ export type RowClock = (cells: readonly string[]) => number;
 /** Indices of the columns that the user's recipe names. Null means none, and undefined leaves the choice open. */
 export interface ChosenColumns
 	extends Readonly<
-		Record<"filter" | "zone" | "sensor" | "name" | "value" | "unit", number | null | undefined>
+		Partial<Record<"filter" | "zone" | "sensor" | "name" | "value" | "unit", number | null | undefined>>
 	> {
 	readonly time?: readonly number[] | undefined;
 	readonly format?: TimeNotation["format"] | undefined;

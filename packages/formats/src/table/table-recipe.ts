@@ -2,7 +2,7 @@ import { phrase } from "@sensocto/protocol";
 import { DECIMAL_SIGNS } from "../import-options.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import type { Reading } from "../recording.ts";
-import type { Timing } from "../time/timing.ts";
+import type { Stamps } from "../time/timing.ts";
 import { unreadable } from "../unreadable.ts";
 import type { ChosenColumns, TableLayout } from "./table-layout.ts";
 
@@ -72,15 +72,15 @@ export function recipeOfLayout(
 			value_field: fieldAt(long?.value),
 			unit_field: fieldAt(long?.unit),
 		},
-		time: timeOf(timing, fields),
+		time: timing.kind === "stamps" ? recipeOfStamps(timing.stamps, fields) : { fields: [] },
 		sensor: { field: fieldAt(long?.sensor ?? person) },
 	};
 }
 
-function timeOf(timing: Timing, fields: readonly string[]): Recipe["time"] {
-	if (timing.kind !== "stamps") return { fields: [] };
-	if (timing.stamps.kind !== "field") return {};
-	const { notation, parts } = timing.stamps.field;
+/** Returns the part of a recipe that describes timestamps. It is empty if they combine two clocks. */
+export function recipeOfStamps(stamps: Stamps, fields: readonly string[]): NonNullable<Recipe["time"]> {
+	if (stamps.kind !== "field") return {};
+	const { notation, parts } = stamps.field;
 	return {
 		fields: parts.flatMap(({ columns }) => columns).map((index) => fields[index]!),
 		// Only the start of a recording shows whether these are times of day or elapsed times.

@@ -5,6 +5,7 @@ import type { FileSource, Reading } from "../recording.ts";
 import { CHUNK_ROWS, linesOf, textFile, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
 import { filterIfMajority, isComment, rowText } from "./cells.ts";
+import type { KnownLayout } from "./table-layout.ts";
 
 /** A longer line is not a log entry. */
 const MAX_LINE = 2_000;
@@ -40,11 +41,11 @@ export function isLog(lines: readonly string[]): boolean {
 	return labels.size > 0 && labels.size < logged.length / 2;
 }
 
-/** Returns a log as a tab-separated table, and its labels. The header lacks those that first occur in later rows. */
-export function logTable(
-	file: FileSource,
-	reading: Reading,
-): { table: FileSource; labels: readonly string[] } {
+/**
+ * Returns a log as a tab-separated table, and the layout with which the reader of tables takes its cells directly. The header
+ * lacks the labels that first occur in later rows.
+ */
+export function logTable(file: FileSource, reading: Reading): { table: FileSource; known: KnownLayout } {
 	const labels: string[] = [];
 	const columns = new Map<string, number>();
 	const rowOf = (record: ReadonlyMap<string, string>): string[] => {
@@ -56,44 +57,60 @@ export function logTable(
 		if (labels.length > MAX_COLUMNS) throw unreadable(file.name, phrase`more than ${MAX_COLUMNS} columns`);
 		return cells;
 	};
-	const table = textFile(file.name, async function* () {
+	async function* rows(): AsyncGenerator<string[][]> {
 		let isFirst = true;
 		for await (const records of recordsOf(file, reading)) {
-			const rows = records.map(rowOf);
-			if (isFirst) yield rowText(labels);
+			const cells = records.map(rowOf);
+			for (const row of cells) while (row.length < labels.length) row.push("");
+			yield isFirst ? [[...labels], ...cells] : cells;
 			isFirst = false;
-			yield rows.map((cells) => rowText(labels.map((_, at) => cells[at] ?? ""))).join("");
 		}
+	}
+	const table = textFile(file.name, async function* () {
+		for await (const some of rows()) yield some.map(rowText).join("");
 	});
-	return { table, labels };
+	return { table, known: { separator: "\t", labels, rows } };
 }
 
-/** Yields the records of a log in batches. A record continues over several lines until one of its labels repeats. */
-async function* recordsOf(file: FileSource, reading: Reading): AsyncGenerator<Map<string, string>[]> {
-	const skipped = { count: 0, first: 0 };
-	const records: Map<string, string>[] = [];
-	let record = new Map<string, string>();
-	let at = 0;
-	for await (const lines of linesOf(textOf(file), file.name))
+/** Joins the lines of a log to records. A record continues over several lines until one of its labels repeats. */
+export class LogRecords {
+	/** The number of lines without readable values, and the first of them. */
+	readonly skipped = { count: 0, first: 0 };
+	/** The record that further lines may continue. */
+	last = new Map<string, string>();
+	#line = 0;
+
+	/** Yields the records that these lines complete. */
+	*read(lines: readonly string[]): Generator<Map<string, string>> {
 		for (const line of lines) {
-			at++;
+			this.#line++;
 			if (!/[\p{L}\d]/u.test(line) || isComment(line)) continue;
 			const entry = entryOf(line);
 			if (entry === undefined) {
-				skipped.count++;
-				skipped.first ||= at;
-			} else if (record.size > MAX_COLUMNS || entry.some(([label]) => record.has(label))) {
-				if (records.push(record) === CHUNK_ROWS) yield records.splice(0);
-				record = new Map();
+				this.skipped.count++;
+				this.skipped.first ||= this.#line;
+			} else if (this.last.size > MAX_COLUMNS || entry.some(([label]) => this.last.has(label))) {
+				yield this.last;
+				this.last = new Map();
 			}
-			for (const [label, value] of entry ?? []) record.set(label, value);
+			for (const [label, value] of entry ?? []) this.last.set(label, value);
 		}
+	}
+}
+
+/** Yields the records of a log in batches. */
+async function* recordsOf(file: FileSource, reading: Reading): AsyncGenerator<Map<string, string>[]> {
+	const log = new LogRecords();
+	const records: Map<string, string>[] = [];
+	for await (const lines of linesOf(textOf(file), file.name))
+		for (const record of log.read(lines)) if (records.push(record) === CHUNK_ROWS) yield records.splice(0);
+	const { skipped } = log;
 	if (skipped.count > 0)
 		reading.note(
 			"value_unreadable",
 			phrase`${file.name}: lines without readable values were skipped (${skipped.count}, from line ${skipped.first}).`,
 		);
-	yield [...records, record];
+	yield [...records, log.last];
 }
 
 const hasData = (line: string): boolean => /\d/.test(line) && !isComment(line);

@@ -1,4 +1,4 @@
-import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
+import { PERSONAL_LABEL, TIME_COMPONENTS, TIME_NAME } from "../recipe/names.ts";
 import { filterIfMajority } from "../table/cells.ts";
 import type { TableSample } from "../table/table-layout.ts";
 import { CLOCK } from "./date-cells.ts";
@@ -7,17 +7,6 @@ import { textReader } from "./read-stamps.ts";
 import type { TimePart } from "./timing.ts";
 
 const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|20\d{6})$/;
-
-/** The headers of the components of a time, and the range of their values. */
-const COMPONENTS: readonly (readonly [title: RegExp, min: number, max: number])[] = [
-	[/^(?:year|yr|yy(?:yy)?|jahr)$/i, 0, 2_100],
-	[/^(?:month|mon?|monat)$/i, 1, 12],
-	[/^(?:day|dd|tag)$/i, 1, 31],
-	[/^(?:hour|hh|stunde)$/i, 0, 24],
-	[/^min(?:utes?)?$/i, 0, 59],
-	[/^(?:sec(?:onds?)?|ss|sekunde)$/i, 0, 60],
-	[/^(?:ms(?:ec)?|milli(?:s|seconds?)?)$/i, 0, 999],
-];
 
 /** The columns that contain a time, and its text in a row. */
 export interface TimeSource {
@@ -82,10 +71,10 @@ function componentsOf({ column, names }: TableSample): { date?: TimeSource; cloc
 		filterIfMajority(column(at), (cell) => Number(cell) >= min && Number(cell) <= max) !== undefined;
 	const isUntitled =
 		names.join("") === "" &&
-		COMPONENTS.slice(0, 6).every(([, min, max], at) => fits(at, at ? min : 1_990, max));
+		TIME_COMPONENTS.slice(0, 6).every(([, min, max], at) => fits(at, at ? min : 1_990, max));
 	const indices = isUntitled
 		? [0, 1, 2, 3, 4, 5]
-		: COMPONENTS.map(([title, min, max]) =>
+		: TIME_COMPONENTS.map(([title, min, max]) =>
 				names.findIndex((name, at) => title.test(name) && fits(at, min, max)),
 			);
 	// `mm` is also rainfall, and `min` a minimum.

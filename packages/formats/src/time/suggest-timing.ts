@@ -69,26 +69,28 @@ export function suggestTiming(
 
 /** Returns the instant from which times such as `14:30:00` count: midnight for times of day, or else the start. */
 function originOfClock(sample: TableSample, startMs: number, firstMs: number): number {
-	const { chosen, file, reading } = sample;
+	const { chosen, file, head, reading } = sample;
 	if (chosen.format === "elapsed") return startMs;
-	if (chosen.format !== "clock" && reading.options.startMs === undefined)
-		return startMs - countedTwice(sample, firstMs);
+	if (chosen.format !== "clock" && reading.options.startMs === undefined) {
+		const stated = /\d\d?:\d\d[\d:.]*(?: ?[AP]M)?/i.exec(head.start ?? "")?.[0] ?? "";
+		const statedMs = clockReader(false)(stated);
+		return areTimesOfDay(firstMs, statedMs) ? startMs - statedMs : startMs;
+	}
 	const clock = new LocalClock(reading.options.zone ?? "UTC");
 	const dayMs = Math.floor(clock.toWall(startMs) / DAY_MS) * DAY_MS;
 	const midnightMs = clock.toUtc(dayMs + (firstMs || 0)) - (firstMs || 0);
 	if (chosen.format === "clock") return midnightMs;
-	const isTimeOfDay = firstMs >= MINUTE_MS && Math.abs(midnightMs + firstMs - startMs) < MINUTE_MS;
+	const isTimeOfDay =
+		firstMs >= MINUTE_MS && midnightMs !== startMs && areTimesOfDay(firstMs, startMs - midnightMs);
 	if (isTimeOfDay) reading.note("layout_assumed", phrase`${file}: the times were read as times of day.`);
 	else if (firstMs >= MINUTE_MS && midnightMs !== startMs)
 		reading.note("layout_assumed", phrase`${file}: the times were added to the start time.`);
 	return isTimeOfDay ? midnightMs : startMs;
 }
 
-/** Returns the time of day of the stated start in ms if the rows have times of day, and 0 if they have elapsed times. */
-function countedTwice({ head }: TableSample, firstMs: number): number {
-	const startMs = clockReader(false)(/\d\d?:\d\d[\d:.]*(?: ?[AP]M)?/i.exec(head.start ?? "")?.[0] ?? "");
-	return firstMs > Math.max(startMs / 2, startMs - 60_000) ? startMs : 0;
-}
+/** Times of day begin at or after the start's time of day, whereas elapsed times begin near zero. Both are in ms. */
+const areTimesOfDay = (firstMs: number, startMs: number): boolean =>
+	firstMs > Math.max(startMs / 2, startMs - MINUTE_MS);
 
 /** Places each row at the end of its beat interval. */
 function beatTiming({ column, file, names, number, reading }: TableSample, startMs: () => number): Timing {

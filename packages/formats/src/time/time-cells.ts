@@ -1,4 +1,4 @@
-import { DAY_MS } from "@sensocto/protocol";
+import { isMoreContinuous } from "../recipe/continuity.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { ReadOptions, TimeUnit } from "../recording.ts";
 import { filterIfMajority } from "../table/cells.ts";
@@ -201,17 +201,16 @@ const ascends = (numbers: readonly number[]): boolean =>
 const median = (numbers: readonly number[]): number =>
 	numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
 
-/** Returns whether rows that are hours apart would jump by a year at each midnight, unless the year comes first. */
+/** Returns whether dates with two-digit years are continuous only if the year comes first. */
 function startsWithYear(cells: readonly RegExpExecArray[]): boolean {
-	const lastNumbers = new Set(cells.map((parts) => parts[4]));
-	const hours = new Set(cells.map((parts) => parts[5]));
-	if (cells[0]![4]!.length > 2 || lastNumbers.size < 2 || hours.size < 2) return false;
-	const longestStep = (format: TimeNotation["format"]): number => {
+	// Without different times of day, one row per day looks like one row per year.
+	if (cells[0]![4]!.length > 2 || new Set(cells.map((parts) => parts[5])).size < 2) return false;
+	const steps = (format: TimeNotation["format"]): number[] => {
 		const read = timeReader({ format, rewrite: "digits" }, "UTC", Number);
-		return Math.max(...stepsOf(cells.map(([text]) => read(text))).map(Math.abs));
+		return stepsOf(cells.map(([text]) => read(text)));
 	};
-	const hasJump = (format: TimeNotation["format"]): boolean => !(longestStep(format) < 300 * DAY_MS);
-	return longestStep("ymd") < 7 * DAY_MS && hasJump("dmy") && hasJump("mdy");
+	const changesLast = new Set(cells.map((parts) => parts[4])).size > 1;
+	return changesLast && [steps("dmy"), steps("mdy")].every((usual) => isMoreContinuous(steps("ymd"), usual));
 }
 
 function dates(cells: readonly RegExpExecArray[], chosen: ReadOptions["dateOrder"]): TimeCells | TimeProblem {

@@ -18,9 +18,11 @@ export function readPayload(text: string, message: Readings, target: Target): vo
 			message.sensor(target.sensorId).isHeartbeat = true;
 		return;
 	}
-	const { longRow, rows } = parsed.table;
+	const { longRow, rows, skippedLine } = parsed.table;
 	reader.rows(rows, true);
 	if (longRow !== undefined)
 		message.note(`Cells without a column name were not stored, first in row ${longRow}.`);
+	if (skippedLine !== undefined)
+		message.note(`Lines without readable values were not stored, first line ${skippedLine}.`);
 	for (const sensor of message.sensors) sensor.keepsTimes = true;
 }

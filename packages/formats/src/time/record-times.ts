@@ -1,0 +1,70 @@
+import type { JsonRecord } from "@sensocto/protocol";
+import { applyTime } from "../recipe/apply-time.ts";
+import { isTimeName, TIME_COMPONENTS } from "../recipe/names.ts";
+import type { Recipe } from "../recipe/recipe.ts";
+import { Reading } from "../recording.ts";
+import type { TableSample } from "../table/table-layout.ts";
+import { readPreamble } from "../table/table-preamble.ts";
+import { recipeOfStamps } from "../table/table-recipe.ts";
+import { isUnreadable } from "../unreadable.ts";
+import { findTimeColumn, type TimeColumn } from "./time-column.ts";
+
+/** The dates in a list of records. */
+export interface RecordTimes {
+	readonly time: NonNullable<Recipe["time"]>;
+	/** The dates of the first records, in ms since 1970. */
+	readonly dates: readonly number[];
+	/** Whether they state their zone. */
+	readonly isExact: boolean;
+}
+
+/** Number of records and fields, and of characters per value, that are examined. */
+const SAMPLE = { records: 100, fields: 100, length: 64 };
+
+/** Other dates in a message often describe its device, so only these fields are candidates. */
+const mayBeTime = (name: string): boolean =>
+	isTimeName(name.slice(0, SAMPLE.length)) || TIME_COMPONENTS.some(([title]) => title.test(name));
+
+const cellOf = (value: unknown): string =>
+	typeof value === "object" || value === undefined ? "" : String(value).slice(0, SAMPLE.length);
+
+/** Finds the dates of records as in the rows of a file. A message has no preview, so a guessed notation does not count. */
+export function findRecordTimes(records: readonly JsonRecord[]): RecordTimes | undefined {
+	const names = Object.keys(records[0] ?? {})
+		.slice(0, SAMPLE.fields)
+		.filter(mayBeTime);
+	if (names.length === 0) return undefined;
+	const rows = records.slice(0, SAMPLE.records).map((record) => names.map((name) => cellOf(record[name])));
+	const reading = new Reading(0);
+	const found = timeColumnIn(names, rows, reading);
+	if (found === null || found.isRelative || found.stamps.kind !== "field") return undefined;
+	found.noteAssumptions();
+	const reasons = new Set(reading.notes.map(({ reason }) => reason));
+	if (reasons.has("time_unit_assumed") || reasons.has("date_order_assumed")) return undefined;
+	const { zone } = found.stamps.field;
+	const time = { ...recipeOfStamps(found.stamps, names), ...(zone !== "UTC" && { zone }) };
+	const read = applyTime(time, 0);
+	const dates = rows.map((row) => read({ index: 0, count: 1, text: (name) => row[names.indexOf(name)] })!);
+	return Number.isNaN(dates[0]) ? undefined : { time, dates, isExact: !reasons.has("zone_assumed") };
+}
+
+/** Returns null if there is no time column, or if its dates are ambiguous. */
+function timeColumnIn(names: string[], rows: string[][], reading: Reading): TimeColumn | null {
+	const sample: TableSample = {
+		names: names.map((name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ")),
+		rows,
+		reading,
+		file: "",
+		chosen: {},
+		head: readPreamble([]),
+		units: names.map(() => null),
+		column: (index) => rows.map((row) => row[index]!).filter(Boolean),
+		number: (cell) => (cell === "" || Number.isNaN(Number(cell)) ? undefined : Number(cell)),
+	};
+	try {
+		return findTimeColumn(sample);
+	} catch (error) {
+		if (isUnreadable(error)) return null;
+		throw error;
+	}
+}
