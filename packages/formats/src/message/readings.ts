@@ -1,6 +1,22 @@
-import { type AttributeType, HOUR_MS, isRecord, type JsonPath, type JsonRecord, LIMITS, type Message, OTHER_NUMBER, type Phrase, type PhraseData, phraseText, type SensoctoError, STRUCTURED } from "@sensocto/protocol";
+import {
+	type AttributeType,
+	HOUR_MS,
+	isRecord,
+	type JsonPath,
+	type JsonRecord,
+	LIMITS,
+	type Message,
+	OTHER_NUMBER,
+	type Phrase,
+	type PhraseData,
+	phraseText,
+	readNumberText,
+	type SensoctoError,
+	STRUCTURED,
+} from "@sensocto/protocol";
 import { columnOf } from "../recipe/apply-column.ts";
 import { doubtAbout } from "../recipe/default-units.ts";
+import { isUnitText } from "../recipe/name-units.ts";
 import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { isBatteryVoltage } from "./battery-volts.ts";
