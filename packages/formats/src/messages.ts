@@ -4,7 +4,6 @@ export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { checkLines, PAYLOAD_LIMITS, unreadable } from "./message/payload-limits.ts";
-export { PRESETS, type Preset, presetFor } from "./message/presets.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
 	type KnownAttribute,
@@ -24,6 +23,8 @@ export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time
 export { layoutOf } from "./message/row-layout.ts";
 export { readTable, type Table } from "./message/table-text.ts";
 export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
+export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";
 export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";
 export { CURRENT, RULES } from "./recipe/rules.ts";
+export { VENDORS } from "./recipe/vendors.ts";

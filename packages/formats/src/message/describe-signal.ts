@@ -7,20 +7,21 @@ import {
 	unitSymbol,
 } from "@sensocto/protocol";
 import { columnOf } from "../recipe/apply-column.ts";
+import { vendorColumn } from "../recipe/apply-vendor.ts";
 import { cached } from "../recipe/cached.ts";
 import { unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import { CURRENT, RULES } from "../recipe/rules.ts";
 import { unitAmong } from "../recipe/stated-units.ts";
 import { contradicts, isTemperature, suggestColumn } from "../recipe/suggest-column.ts";
+import type { VendorColumn } from "../recipe/vendors.ts";
 import { numberIn } from "./field-values.ts";
 import type { Scope } from "./flatten.ts";
-import type { FieldHint } from "./presets.ts";
 import type { Signal } from "./readings.ts";
 import { idOf } from "./signal-names.ts";
 
-const hasImpliedUnits = ({ preset, sensor }: Scope): boolean =>
-	sensor.rules.impliedUnits || preset?.impliesUnits === true;
+const hasImpliedUnits = ({ vendor, sensor }: Scope): boolean =>
+	sensor.rules.impliedUnits || vendor?.units === "names";
 
 /** Returns the unit that a field's name or its neighbours state. */
 export function impliedUnit(scope: Scope): string | undefined {
@@ -33,7 +34,7 @@ export function impliedUnit(scope: Scope): string | undefined {
 }
 
 /** A device family's documentation takes precedence over the names that files use. */
-const usesFileNames = ({ preset, sensor }: Scope): boolean => sensor.rules.fileNames && preset === undefined;
+const usesFileNames = ({ vendor, sensor }: Scope): boolean => sensor.rules.fileNames && vendor === undefined;
 
 const columnNamed = cached((name) => suggestColumn(name, {}, RULES[CURRENT]));
 
@@ -46,12 +47,12 @@ export const isDigits = (value: unknown): value is string => typeof value === "s
 
 /** Suggests the signal of a field, given its first value. */
 export function describeSignal(scope: Scope, value: unknown): Signal {
-	const { position, preset, record, sensor } = scope;
-	const byName = preset?.fields?.find(
-		([pattern, { isLater }]) => pattern.test(position.name) && (!isLater || sensor.rules.laterPresets),
-	)?.[1];
-	const announced = preset?.announced?.get(position.name);
-	const hint: FieldHint = announced ? { ...announced, type: announced.type ?? byName?.type } : (byName ?? {});
+	const { position, vendor, record, sensor } = scope;
+	const byName = vendor && vendorColumn(vendor, position.name, sensor.rules);
+	const announced = vendor?.announced?.get(position.name);
+	const hint: VendorColumn = announced
+		? { ...announced, type: announced.type ?? byName?.type }
+		: (byName ?? {});
 	const name = hint.name ?? position.claimName();
 	// As a number, an identifier of this length would be rounded.
 	if (isDigits(value) && Number(value) > Number.MAX_SAFE_INTEGER) return { name, type: STRUCTURED.type };
@@ -66,7 +67,7 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 		unit,
 		type,
 		displayName,
-		awaitsUnit: preset?.awaitsUnit,
+		awaitsUnit: vendor?.units === "discovery",
 		record,
 		isSuggested: !announced,
 	};

@@ -11,13 +11,14 @@ import {
 	typeByValue,
 	typeOfAttribute,
 } from "@sensocto/protocol";
+import type { Vendor } from "../recipe/apply-vendor.ts";
+import { isSkipped, isUnlisted } from "../recipe/apply-vendor.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
 import type { Rules } from "../recipe/rules.ts";
 import { isMeasuredIn, type StatedUnit, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
 import { hasField, isNumeric } from "./field-values.ts";
-import type { Preset } from "./presets.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
@@ -33,7 +34,7 @@ export interface Scope {
 	readonly path: JsonPath;
 	readonly time?: unknown;
 	readonly unit?: string | undefined;
-	readonly preset?: Preset | undefined;
+	readonly vendor?: Vendor | undefined;
 	/** Units that apply only to the fields that they name or fit. */
 	readonly units?: readonly StatedUnit[];
 	/** The innermost record. */
@@ -44,7 +45,7 @@ export interface Scope {
 
 /** How a record relates to its surroundings. */
 export interface Placement {
-	/** `body` is the part of a message that a preset has selected and dated. */
+	/** `body` is the part of a message that a vendor's recipe has selected and dated. */
 	readonly place: "message" | "row" | "nested" | "body";
 	/** Fields whose values name the record. */
 	readonly labels?: readonly string[];
@@ -74,8 +75,8 @@ export class Flattener {
 		const position = this.#tops.get(sensor) ?? new Position(this.#budget);
 		this.#tops.set(sensor, position);
 		// Every scope has all fields, because copying objects of one shape is faster.
-		const [time, unit, preset, record]: undefined[] = [];
-		return { sensor, position, path, time, unit, preset, record, units: [] };
+		const [time, unit, vendor, record]: undefined[] = [];
+		return { sensor, position, path, time, unit, vendor, record, units: [] };
 	}
 
 	/** Reads an object. */
@@ -147,7 +148,7 @@ export class Flattener {
 		const role =
 			around !== false && (around?.type ?? "battery") === "battery" ? undefined : roleOf(key, value);
 		const named = outer.position.child(key);
-		const isIgnored = outer.preset?.ignore?.test(named.name) && !this.#known(outer, named);
+		const isIgnored = isSkipped(outer.vendor, named.name) && !this.#known(outer, named);
 		if (role === "secret" || isIgnored) return this.#message.skip("ignored", path);
 		const isWrapper =
 			(outer.position.isTop
@@ -173,7 +174,7 @@ export class Flattener {
 	/** Reads a whole payload as the value of the signal that its topic names. */
 	topic(name: string, value: unknown, outer: Scope): void {
 		const scope = { ...outer, position: outer.position.child(name) };
-		if (isSecret(name, value) || outer.preset?.ignore?.test(name)) this.#message.skip("ignored", undefined);
+		if (isSecret(name, value) || isSkipped(outer.vendor, name)) this.#message.skip("ignored", undefined);
 		else if (isObject(value)) this.#object(value, scope, true);
 		else this.#store(scope, value);
 	}
@@ -189,7 +190,7 @@ export class Flattener {
 			return this.#store({ ...scope, time: readDateOrLocal(value[0], arrived) }, value[1]);
 		const type = scope.position.isTop ? undefined : this.#wholeType(scope, value);
 		if (type?.shape === "structured") return this.#store(scope, value);
-		const isPlain = isTopLevel && scope.preset === undefined && !scope.position.isTop;
+		const isPlain = isTopLevel && scope.vendor === undefined && !scope.position.isTop;
 		const isDated = hasOwnTimes(value, arrived, scope.sensor.rules);
 		// A nested array under the name of a slow signal has channels: Tasmota sends `Temperature: [21, 22]`.
 		const isSamples = type?.shape === "vector" || type?.waveform || type?.type === "rr";
@@ -219,7 +220,7 @@ export class Flattener {
 		const { rules } = scope.sensor;
 		const labelsFor = labelKeys(items, arrived, false, rules);
 		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived, rules));
-		if (!items.some(isObject) && items.some(isNumber) && scope.preset === undefined)
+		if (!items.some(isObject) && items.some(isNumber) && scope.vendor === undefined)
 			this.#message.note(
 				`The array ${scope.position.name} was read as ${isSeries ? "consecutive samples" : "one signal per element"}.`,
 			);
@@ -285,7 +286,7 @@ export class Flattener {
 			const divisor = /(?:e7|i)$/i.test(key ?? "") ? 1e7 : 1;
 			return isNumeric(value) ? Number(String(value).replace(",", ".")) / divisor : undefined;
 		});
-		if (!(Math.abs(latitude!) <= 90 && Math.abs(longitude!) <= 180) || scope.preset?.only) return;
+		if (!(Math.abs(latitude!) <= 90 && Math.abs(longitude!) <= 180) || scope.vendor?.only) return;
 		this.#store(positionIn(scope), { latitude, longitude, ...(accuracy !== undefined && { accuracy }) });
 		for (const key of accuracy === undefined ? keys.slice(0, 2) : keys)
 			if (!this.#known(scope, scope.position.child(key!))) rest.delete(key!);
@@ -331,7 +332,7 @@ export class Flattener {
 
 	/** Nested text is mostly a description, so it is stored only if it is a number, a switch or a known signal. */
 	#isReading(value: unknown, scope: Scope, acceptsText: boolean): boolean {
-		if (acceptsText && (value !== null || scope.preset === undefined)) return true;
+		if (acceptsText && (value !== null || scope.vendor === undefined)) return true;
 		if (scope.position.signal !== undefined || this.#known(scope, scope.position)) return true;
 		return isNumber(value) || readState([false, true], value) !== undefined;
 	}
@@ -347,8 +348,8 @@ export class Flattener {
 	}
 
 	#store(scope: Scope, value: unknown): void {
-		const { path, position, preset, sensor, time, unit } = scope;
-		if (preset?.only?.test(position.name) === false) return this.#message.skip("unread", path, value);
+		const { path, position, vendor, sensor, time, unit } = scope;
+		if (isUnlisted(vendor, position.name)) return this.#message.skip("unread", path, value);
 		position.signal ??= describeSignal(scope, value);
 		// A neighbour's unit may differ from row to row. The device's documented format takes precedence over it.
 		const stated = unit ?? (position.signal.unit === undefined ? impliedUnit(scope) : undefined);

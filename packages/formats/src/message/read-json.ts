@@ -1,11 +1,11 @@
 import { isRecord, type JsonPath, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
+import { type Vendor, vendorOf } from "../recipe/apply-vendor.ts";
 import { isSecret } from "../recipe/names.ts";
 import { suggest } from "../recipe/suggest.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
-import { type Preset, presetFor } from "./presets.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { deviceKeys, isId, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, readDateOrLocal } from "./record-time.ts";
@@ -16,8 +16,8 @@ import { isSenml, readSenml } from "./senml.ts";
 export interface Target {
 	/** The sensor that the URL or topic names. Empty if the message must name its device. */
 	readonly sensorId: string;
-	/** The preset for messages that no preset recognises by their content. */
-	readonly preset?: Preset | undefined;
+	/** The recipe for messages that no recipe recognises by their content. */
+	readonly vendor?: Vendor | undefined;
 	/** Whether the sensor is the device that the message names. */
 	readonly isDevice?: boolean;
 }
@@ -74,7 +74,7 @@ export class JsonReader {
 	}
 
 	#named(name: string, payload: unknown): void {
-		const scope = { ...this.#flattener.scope(this.#sensor), preset: this.#target.preset };
+		const scope = { ...this.#flattener.scope(this.#sensor), vendor: this.#target.vendor };
 		if (!isRecord(payload) || payload.timestamp === undefined)
 			return this.#flattener.topic(name, payload, scope);
 		const { timestamp, ...value } = payload;
@@ -99,13 +99,13 @@ export class JsonReader {
 		if (rest !== undefined) this.#records(listed(rest), place, isTable);
 	}
 
-	/** Completes the recipe of a new sensor from its first message, unless a preset describes the message. */
+	/** Completes the recipe of a new sensor from its first message, unless a vendor's recipe describes the message. */
 	#suggest(document: unknown, place: Place): void {
 		const sensor = this.#sensor;
 		const { arrived, isGuessed } = this.#message;
 		const first: unknown = Array.isArray(document) ? document[0] : document;
 		sensor.isNew = false;
-		if (!needsInterpreting(first) || (presetFor(first, sensor.rules) ?? this.#target.preset)) return;
+		if (!needsInterpreting(first) || (vendorOf(first, sensor.rules) ?? this.#target.vendor)) return;
 		// Such a message may feed only other sensors, which would leave none to store the recipe.
 		if (senderKeys(first, sensor.rules, isGuessed).length > 0) return;
 		const { time } = findTime(first, arrived, place);
@@ -160,10 +160,10 @@ export class JsonReader {
 	}
 
 	/** Passes a record on to the recipe of its device, if that chooses rows. Returns whether it did. */
-	#delegates(record: JsonRecord, sensor: SensorReadings, preset?: Preset): boolean {
+	#delegates(record: JsonRecord, sensor: SensorReadings, vendor?: Vendor): boolean {
 		if (this.#target.isDevice || sensor.id === this.#target.sensorId || !choosesRows(sensor.recipe))
 			return false;
-		new JsonReader(this.#message, { sensorId: sensor.id, preset, isDevice: true }).document(record);
+		new JsonReader(this.#message, { sensorId: sensor.id, vendor, isDevice: true }).document(record);
 		return true;
 	}
 
@@ -191,9 +191,9 @@ export class JsonReader {
 			const { device, time = rowTime } = applied?.[index] ?? {};
 			const chosen = this.#chosenSensor(device);
 			this.#message.rowTime = time;
-			const preset = isFlat ? undefined : (presetFor(row, rules) ?? this.#target.preset);
-			if (preset !== undefined) {
-				this.#withPreset(row, path, preset, chosen);
+			const vendor = isFlat ? undefined : (vendorOf(row, rules) ?? this.#target.vendor);
+			if (vendor !== undefined) {
+				this.#withVendor(row, path, vendor, chosen);
 				continue;
 			}
 			if (layout?.(row)) continue;
@@ -243,10 +243,11 @@ export class JsonReader {
 		});
 	}
 
-	#withPreset(record: JsonRecord, path: JsonPath, preset: Preset, chosen: SensorReadings | undefined): void {
+	#withVendor(record: JsonRecord, path: JsonPath, vendor: Vendor, chosen: SensorReadings | undefined): void {
 		const { sensorId } = this.#target;
-		if (preset.devices !== undefined) {
-			const { devices: key, ...single } = preset;
+		const key = vendor.sensor?.keys_of;
+		if (key !== undefined) {
+			const single = { ...vendor, sensor: { name_field: vendor.sensor!.name_field } };
 			const devices = isRecord(record[key]) ? Object.entries(record[key]) : [];
 			for (const [device, body] of devices) {
 				const inner = { parent: { parent: path, key }, key: device };
@@ -255,33 +256,34 @@ export class JsonReader {
 			}
 			return;
 		}
-		const keys = (preset.device ?? []).filter((key) => isId(at(record, key)));
+		const keys = (vendor.sensor?.fields ?? []).filter((key) => isId(at(record, key)));
 		const device = keys.map((key) => at(record, key)).join("/");
 		// A sensor that has always stored this device's messages keeps receiving them.
 		const isOwn = device === "" || this.#isStoredDevice(record, keys) === true;
 		this.#body(
 			record,
 			path,
-			preset,
+			vendor,
 			chosen ?? (isOwn ? this.#sensor : this.#message.device(sensorId, device)),
 		);
 	}
 
-	#body(record: JsonRecord, path: JsonPath, preset: Preset, sensor: SensorReadings): void {
-		if (this.#delegates(record, sensor, preset)) return;
+	#body(record: JsonRecord, path: JsonPath, vendor: Vendor, sensor: SensorReadings): void {
+		if (this.#delegates(record, sensor, vendor)) return;
 		const { arrived } = this.#message;
-		const name = preset.deviceName && at(record, preset.deviceName);
+		const { clock, first_of: timeFields } = vendor.time ?? {};
+		const name = vendor.sensor?.name_field && at(record, vendor.sensor.name_field);
 		if (typeof name === "string" && name !== "") sensor.name = name;
-		sensor.keepsTimes ||= preset.keepsTimes === true;
-		sensor.isLive = preset.isLive === true && path === undefined;
-		const time = preset.time
+		sensor.keepsTimes ||= clock === "reliable";
+		sensor.isLive = clock === "live" && path === undefined;
+		const time = timeFields
 			?.map((key) => readDateOrLocal(at(record, key), arrived))
 			.find((each) => each !== undefined);
-		const scope: Scope = { ...this.#flattener.scope(sensor, path), preset, time };
-		if (preset.root === undefined)
-			return this.#flattener.record(record, scope, { place: preset.time ? "body" : "message" });
+		const scope: Scope = { ...this.#flattener.scope(sensor, path), vendor, time };
+		if (vendor.rows === undefined)
+			return this.#flattener.record(record, scope, { place: timeFields ? "body" : "message" });
 
-		const keys = preset.root.split(".");
+		const keys = vendor.rows.path.split(".");
 		const root = valueAt(record, keys);
 		for (const [key, value] of Object.entries(record)) {
 			const isStructured = this.#message.known(this.#target.sensorId, key)?.type.shape === "structured";
@@ -291,7 +293,7 @@ export class JsonReader {
 		}
 		if (!isRecord(root)) return;
 		const rootPath = keys.reduce<JsonPath>((parent, key) => ({ parent, key }), path);
-		this.#flattener.record(root, { ...scope, path: rootPath }, { place: preset.time ? "body" : "nested" });
+		this.#flattener.record(root, { ...scope, path: rootPath }, { place: timeFields ? "body" : "nested" });
 	}
 }
 

@@ -18,8 +18,6 @@ const SINCE = {
 	tuples: "1.1",
 	/** Units in the name of a field, and in its neighbours. */
 	impliedUnits: "1.1",
-	/** The presets and field hints that are marked with `isLater`. */
-	laterPresets: "1.1",
 	/** An announced binary sensor is stored as on or off, or as open or closed. */
 	plainStates: "1.1",
 	/** `online` and `offline` on a status topic under `sensocto/` are not values. */
@@ -46,10 +44,11 @@ const ONLY = {
 type Source = "file" | "message";
 
 /** Whether each rule applies. */
-export type Rules = Readonly<Record<keyof typeof SINCE | keyof typeof ONLY, boolean>>;
+export type Rules = Readonly<Record<keyof typeof SINCE | keyof typeof ONLY, boolean> & { release: Release }>;
 
 const rulesOf = (release: Release, source: Source = "message"): Rules =>
 	Object.fromEntries([
+		["release", release],
 		...Object.entries(SINCE).map(([rule, since]) => [rule, since <= release]),
 		...Object.entries(ONLY).map(([rule, only]) => [rule, only === source]),
 	]) as Rules;

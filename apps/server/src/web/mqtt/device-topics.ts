@@ -1,4 +1,4 @@
-import { PRESETS, type Preset } from "@sensocto/formats/messages";
+import { VENDORS, type Vendor } from "@sensocto/formats/messages";
 
 /** A family of topics on which devices publish with their default settings. */
 export interface DeviceTopic {
@@ -9,7 +9,7 @@ export interface DeviceTopic {
 	readonly pattern: RegExp;
 	/** A status topic reports whether the device is online. A service topic carries commands, logs or settings. */
 	readonly kind?: "status" | "service";
-	readonly preset?: Preset;
+	readonly vendor?: Vendor;
 	/** Whether the device also publishes these values on another topic by default. */
 	readonly isCopy?: true;
 }
@@ -30,39 +30,39 @@ export const ESPHOME_STATE =
 /** The first entry that matches both the topic and the kind of payload applies. */
 export const DEVICE_TOPICS: readonly DeviceTopic[] = [
 	...tasmota("LWT", { kind: "status" }),
-	...tasmota("SENSOR", { preset: PRESETS.tasmotaSensor }),
-	...tasmota("STATE", { preset: PRESETS.tasmotaState }),
+	...tasmota("SENSOR", { vendor: VENDORS.tasmotaSensor }),
+	...tasmota("STATE", { vendor: VENDORS.tasmotaState }),
 	...tasmota("INFO\\d", { kind: "service" }),
-	...tasmota("[A-Z]+\\d*", { preset: PRESETS.tasmotaResult }),
+	...tasmota("[A-Z]+\\d*", { vendor: VENDORS.tasmotaResult }),
 	...tasmota("(?<signal>POWER\\d*)", {}),
 	{ pattern: /^tasmota\/discovery\/|^cmnd\//, kind: "service" },
 
 	{ pattern: /^(?<sensor>zigbee2mqtt)\/bridge\/state$/, kind: "status" },
 	{ pattern: /^(?<sensor>zigbee2mqtt)\/(?<device>.+)\/availability$/, kind: "status" },
 	{ pattern: /^zigbee2mqtt\/(?:bridge\/|.+\/[gs]et(?:\/[^/]+)?$)/, kind: "service" },
-	{ pattern: /^(?<sensor>zigbee2mqtt)\/(?<device>.+)$/, preset: PRESETS.zigbee2mqtt },
+	{ pattern: /^(?<sensor>zigbee2mqtt)\/(?<device>.+)$/, vendor: VENDORS.zigbee2mqtt },
 
-	{ pattern: ESPHOME_STATE, preset: PRESETS.esphome },
+	{ pattern: ESPHOME_STATE, vendor: VENDORS.esphome },
 
 	{ pattern: /^shellies\/(?<sensor>[^/]+)\/online$/, kind: "status" },
 	{ pattern: /^shellies\/(?:.+\/)?(?:announce|command|set|info)$/, kind: "service" },
-	{ pattern: /^shellies\/(?<sensor>[^/]+)\/(?:sensor\/)?(?<signal>.+)$/, preset: PRESETS.shellyGen1 },
-	{ pattern: /^(?<sensor>.+)\/events\/rpc$/, preset: PRESETS.shellyEvent },
+	{ pattern: /^shellies\/(?<sensor>[^/]+)\/(?:sensor\/)?(?<signal>.+)$/, vendor: VENDORS.shellyGen1 },
+	{ pattern: /^(?<sensor>.+)\/events\/rpc$/, vendor: VENDORS.shellyEvent },
 	{
 		pattern: /^(?<sensor>.+)\/status\/(?<signal>[a-z\d]+:\d+|sys|wifi|mqtt|cloud|ws|ble)$/,
-		preset: PRESETS.shellyStatus,
+		vendor: VENDORS.shellyStatus,
 	},
 
-	{ pattern: /^(?<sensor>rtl_433)\/[^/]+\/events$/, preset: PRESETS.rtl433 },
+	{ pattern: /^(?<sensor>rtl_433)\/[^/]+\/events$/, vendor: VENDORS.rtl433 },
 	{
 		pattern: /^(?<sensor>rtl_433)\/[^/]+\/devices\/(?<device>.+)\/(?<signal>[^/]+)$/,
-		preset: PRESETS.rtl433,
+		vendor: VENDORS.rtl433,
 		isCopy: true,
 	},
 	{ pattern: /^rtl_433\/[^/]+\/states$/, kind: "service" },
 
 	{ pattern: /^(?<sensor>owntracks\/[^/]+\/[^/]+)$/, kind: "status" },
-	{ pattern: /^(?<sensor>owntracks\/[^/]+\/[^/]+)$/, preset: PRESETS.ownTracksOther },
+	{ pattern: /^(?<sensor>owntracks\/[^/]+\/[^/]+)$/, vendor: VENDORS.ownTracksOther },
 
 	{ pattern: /^(?<sensor>.+)\/(?:status|online|availability)$/, kind: "status" },
 ];

@@ -7,12 +7,12 @@ import {
 	JsonReader,
 	numberIn,
 	PAYLOAD_LIMITS,
-	type Preset,
-	presetFor,
 	RULES,
 	roleOf,
 	senderKeys,
 	timesIn,
+	type Vendor,
+	vendorOf,
 } from "@sensocto/formats/messages";
 import {
 	isRecord,
@@ -151,7 +151,7 @@ function readDeviceTopic(
 		if (signal === undefined && !isRecord(value)) continue;
 		const sensorId = device === undefined ? sensor : message.device(sensor, device).id;
 		const name = signal?.replaceAll("/", "_");
-		const reader = new JsonReader(message, { sensorId, preset: withAnnounced(family, entities, name) });
+		const reader = new JsonReader(message, { sensorId, vendor: withAnnounced(family, entities, name) });
 		if (name === undefined) reader.document(value);
 		else reader.value(name, value);
 		return { isCopy: family.isCopy === true };
@@ -159,13 +159,13 @@ function readDeviceTopic(
 	return undefined;
 }
 
-/** A device's own announcement is more precise than the preset of its family. */
-function withAnnounced({ preset }: DeviceTopic, entities: readonly Entity[], name = ""): Preset | undefined {
-	if (preset === undefined || entities.length === 0) return preset;
+/** A device's own announcement is more precise than the recipe of its family. */
+function withAnnounced({ vendor }: DeviceTopic, entities: readonly Entity[], name = ""): Vendor | undefined {
+	if (vendor === undefined || entities.length === 0) return vendor;
 	const stated = entities.flatMap(({ keys, signal: { type, unit } }) =>
 		keys === undefined || unit === undefined ? [] : [[keys.join("_") || name, { type, unit }] as const],
 	);
-	return { ...preset, announced: new Map(stated) };
+	return { ...vendor, announced: new Map(stated) };
 }
 
 /** Parses a status, which is also the last will of a broken connection. Returns whether the device is online. */
@@ -255,7 +255,7 @@ function readSelfDescribing(
 ): Publication | undefined {
 	const first: unknown = Array.isArray(value) ? value[0] : value;
 	const record = isRecord(first) ? first : {};
-	if (presetFor(record, RULES[CURRENT])?.device !== undefined) {
+	if (vendorOf(record, RULES[CURRENT])?.sensor?.fields !== undefined) {
 		new JsonReader(message, { sensorId: "" }).document(value);
 		return message.sensors.some(({ id }) => id === "") ? undefined : {};
 	}
