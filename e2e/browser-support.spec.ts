@@ -78,7 +78,7 @@ test("a phone with only the APIs of Safari 16.4 joins a session and measures", a
 	await page.getByTestId("send").click();
 	await expect(page.getByTestId("pacer")).toBeVisible();
 	await expect(page.getByTestId("own-quality")).toHaveText(/Breathing: (Weak|Good) signal/);
-	await expect(page.getByTestId("curve")).toBeVisible();
+	await expect(page.getByTestId("own-wave")).toBeVisible();
 });
 
 test("an older browser gets a notice instead of the app", async ({ page }) => {

@@ -99,7 +99,7 @@ test("the join page and the stage are accessible in both themes and fit phones",
 	await join.click();
 
 	const leave = page.getByRole("button", { name: "Leave", exact: true });
-	await expect(page.getByTestId("curve")).toHaveCount(2);
+	await expect(page.locator("[data-testid=ring][data-signal=true]")).toHaveCount(2);
 	await expectUsable(page, leave);
 	await page.getByTestId("sessions").click();
 	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();

@@ -49,9 +49,7 @@ test("four guests share their breathing, watch a video and pass control on their
 	for (const [place, name] of FRIENDS.entries()) phones.push(await joinOnPhone(browser, link, name, place));
 	for (const [place, phone] of phones.entries()) {
 		await beatOn(phone, 60 + 5 * place);
-		await expect(
-			phone.getByTestId("person-tile").filter({ hasText: "(you)" }).getByTestId("heart-rate"),
-		).toBeVisible();
+		await expect(phone.getByTestId("own-pulse")).toBeVisible();
 	}
 	await expect(page.getByTestId("person-here")).toHaveCount(5);
 

@@ -1,8 +1,8 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { CHROMIUM_ARGS, chromiumPath, fakeMediaArgs } from "./fixtures/chromium.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { countTaps, showOnStage, visibleControls } from "./fixtures/room.ts";
+import { countTaps, ringOf, rowOf, showOnStage, visibleControls } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test.use({
@@ -19,7 +19,8 @@ declare global {
 }
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const ownTile = (page: Page) => page.getByTestId("person-tile").filter({ hasText: "(you)" });
+const ownRing = (page: Page) => ringOf(page, "(you)");
+const expectSignal = (ring: Locator) => expect(ring).toHaveAttribute("data-signal", "true");
 
 async function expectAtMost(page: Page, count: number): Promise<void> {
 	await page.mouse.move(0, 0);
@@ -52,12 +53,15 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	await emulatePhone(context);
 	const phone = await context.newPage();
 	const taps = await countTaps(phone);
-	const ada = page.getByTestId("person-tile").filter({ hasText: "Ada" });
+	const ada = ringOf(page, "Ada");
 	const expectJoined = async (): Promise<void> => {
-		await expect(ownTile(phone).getByTestId("curve")).toBeVisible();
+		await expectSignal(ownRing(phone));
+		await expect(phone.getByTestId("wave")).toHaveAttribute("d", /Q/);
 		await expect(phone.getByTestId("stage")).toHaveAttribute("data-topology", "mesh");
-		await expect(ada.getByTestId("curve")).toBeVisible();
-		await expect(page.getByTestId("person-tile")).toHaveCount(2);
+		await expectSignal(ada);
+		await expect(rowOf(page, "Ada").getByTestId("wave")).toHaveAttribute("d", /Q/);
+		// Only the host's camera is on.
+		await expect(page.getByTestId("person-tile")).toHaveCount(1);
 	};
 
 	await test.step("joining", async () => {
@@ -98,22 +102,24 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	});
 
 	await test.step("a paced phase brings everyone to the pacer", async () => {
-		await showOnStage(phone, "Group rhythm");
-		await expect(phone.getByTestId("stage")).toHaveAttribute("data-view", "group");
+		await showOnStage(phone, "All signals");
+		await expect(phone.getByTestId("stage")).toHaveAttribute("data-view", "signals");
 		await button(page, "Next: Paced breathing").click();
 		await expect(phone.getByTestId("phase")).toHaveText("Paced breathing");
 		for (const each of [page, phone]) {
 			await expect(each.getByTestId("pacer")).toBeInViewport({ ratio: 1 });
-			await expect(ownTile(each)).toBeInViewport({ ratio: 0.9 });
+			await expect(ownRing(each)).toBeInViewport({ ratio: 0.9 });
 			expect(await graveFindings(each)).toEqual([]);
 		}
 		await expectAtMost(page, 12);
 		await expectAtMost(phone, 7);
 		await button(phone, "I need a pause").tap();
 		await expect(page.getByTestId("pauses")).toContainText("Ada");
+		await expect(rowOf(page, "Ada").getByLabel("Needs a pause")).toBeVisible();
 	});
 
 	await test.step("one tap returns after a reload and by the link, and a muted guest stays muted", async () => {
+		await expect(ada).toHaveAccessibleName(/Microphone on/);
 		await page.getByTestId("more").click();
 		await button(page, "Mute all").click();
 		await expect(button(phone, "Unmute")).toBeVisible();
@@ -123,7 +129,7 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 			await button(phone, "Join").tap();
 			await expectJoined();
 			expect(taps()).toBe(1);
-			await expect(ada.getByLabel("Microphone off")).toBeVisible();
+			await expect(ada).not.toHaveAccessibleName(/Microphone on/);
 			await expect(phone.getByTestId("pacer")).toBeVisible();
 		}
 		await button(phone, "I can continue").tap();
@@ -208,7 +214,7 @@ test("original sound turns off noise suppression, and is remembered", async ({ p
 	await page.getByLabel("Original sound").uncheck();
 	await expectProcessing(true);
 	// Reopening the microphone must not unmute it.
-	await expect(ownTile(page).getByLabel("Microphone off")).toBeVisible();
+	await expect(page.getByTestId("person-tile").getByLabel("Microphone off")).toBeVisible();
 });
 
 test("a guest can change what to measure in the waiting room", async ({ browser, page, platform }) => {
@@ -242,7 +248,7 @@ test("a guest can change what to measure in the waiting room", async ({ browser,
 	await guest.getByTestId("measure-breath").check();
 	await page.goto(`/rooms/${room.id}`);
 	await button(page, "Admit").click();
-	await expect(ownTile(guest).getByTestId("curve")).toBeVisible();
+	await expectSignal(ownRing(guest));
 	await expect(guest.getByTestId("restore")).toBeHidden();
 	await context.close();
 });
@@ -269,11 +275,11 @@ test("a newcomer waits until the host admits them", async ({ browser, page, plat
 	network.resolve();
 	await button(guest, "Join").click();
 	await expect(guest.getByText("Waiting for the host to admit you.")).toBeVisible();
-	await expect(page.getByTestId("person-tile")).toHaveCount(1);
+	await expect(page.getByTestId("ring")).toHaveCount(1);
 	await page.setViewportSize({ width: 320, height: 568 });
 	await expect(button(page, "Admit")).toBeInViewport({ ratio: 1 });
 	await expect(button(page, "Leave")).toBeInViewport({ ratio: 1 });
 	expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(568);
 	await page.getByRole("button", { name: /^Admit/ }).click();
-	await expect(page.getByTestId("person-tile").filter({ hasText: "Bo" }).getByTestId("curve")).toBeVisible();
+	await expectSignal(ringOf(page, "Bo"));
 });

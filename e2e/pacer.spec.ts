@@ -1,4 +1,5 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
+import { ringOf, showOnStage } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 declare global {
@@ -48,20 +49,36 @@ test("a phone follows the pacer, and plays a heartbeat until its data stops", as
 	await page.goto(`/rooms/${room.id}/lens/respiration`);
 	await page.getByRole("button", { name: "Breathe along" }).tap();
 	await pacer.getByLabel("Vibration").check();
-	await expect(pacer).toContainText(/[12]\d\.\d breaths per minute/);
+	await expect(pacer).toContainText(/[12]\d\.\d per minute/);
 	await expect.poll(() => outputs("vibrations")).toEqual(expect.arrayContaining(["250", "80,100,80"]));
 	expect(await outputs("tones")).toEqual([294]);
 	await expect(page.getByTestId("sync-verdict")).toContainText("paced");
 
-	const feel = page.getByRole("region", { name: "Feel someone" });
-	await feel.getByRole("button").tap();
+	await page.getByTestId("join").tap();
+	await page.getByTestId("send").tap();
+	await ringOf(page, "Ada").tap();
+	const feel = page.getByRole("region", { name: "Heartbeat" });
 	await expect(feel.getByRole("status")).toHaveText("Heartbeat only");
 	await expect.poll(() => outputs("tones")).toContain(70);
 	expect(await graveFindings(page)).toEqual([]);
 	belt.fallSilent();
 	await expect(feel.getByRole("status")).toHaveText("Waiting for a signal …");
 
+	await expect(ringOf(page, "Ada")).toHaveAccessibleName("Ada, No signal");
+	await feel.getByRole("button", { name: "Stop" }).tap();
+
+	await showOnStage(page, "Breathe");
+	await pacer.getByText("Rhythm:").tap();
+	await pacer.getByLabel("Inhale (s)").fill("45");
+	await pacer.getByLabel("Inhale (s)").blur();
+	await expect(pacer.getByRole("alert")).toHaveText(
+		"Inhale must be from 1 to 20 s. The rhythm was not changed.",
+	);
+	await expect(pacer.getByText("Rhythm:")).toContainText("4-6 s");
 	await pacer.getByRole("button", { name: "Stop pacer" }).tap();
 	await expect(page.getByTestId("pacer")).toBeHidden();
+	await expect(page.getByTestId("still-centre")).toBeVisible();
+	await showOnStage(page, "All signals");
+	await page.getByRole("link", { name: /^Breathing/ }).tap();
 	await expect(page.getByTestId("sync-verdict")).not.toContainText("paced");
 });

@@ -1,6 +1,6 @@
 import type { RoomView } from "@sensocto/protocol";
 import { beatOn, emulatePhone } from "./fixtures/emulated-phone.ts";
-import { joinAsGuest } from "./fixtures/room.ts";
+import { joinAsGuest, rowOf } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: { SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_PORT: "0" } });
@@ -26,7 +26,7 @@ test("the person and the host see each signal's state, and a missing signal is n
 	await joinAsGuest(phone, `${address}/R/${room.join_code}`, "Ada", ["belt"]);
 	const own = phone.getByTestId("own-quality");
 	const notice = phone.getByTestId("being-recorded");
-	const tile = page.getByTestId("person-tile").filter({ hasText: "Ada" });
+	const row = rowOf(page, "Ada");
 
 	await expect(own).toHaveText("Heart: No signal");
 	await page.getByTestId("sessions").click();
@@ -35,17 +35,18 @@ test("the person and the host see each signal's state, and a missing signal is n
 	);
 	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
 	await expect(notice).toHaveText("Recording is on, but there is no signal from you.");
-	await expect(tile).toContainText("Heart: No signal");
+	await expect(row).toContainText("Heart: No signal");
 
 	await beatOn(phone, 72);
 	await expect(own).toHaveText("Heart: Good signal");
 	await expect(notice).toContainText("Your pulse is being recorded.");
-	await expect(tile).toContainText("Heart: Good signal");
+	await expect(row.getByTestId("row-pulse")).toHaveText("72");
+	await expect(row).not.toContainText("No signal");
 
 	// The strap falls silent without disconnecting.
 	await phone.evaluate(() => clearInterval(window.emulated.heart));
 	await expect(phone.getByText("No values arrive.")).toBeVisible();
 	await expect(own).toHaveText("Heart: No signal");
 	await expect(notice).not.toContainText("being recorded");
-	await expect(tile).toContainText("Heart: No signal");
+	await expect(row).toContainText("Heart: No signal");
 });

@@ -49,7 +49,7 @@ test("WebKit joins a room, and shows the stage, a report and a menu", async ({ p
 	await expectText("own-quality").toMatch(/Breathing: (Weak|Good) signal/);
 	await startSession([{ name: "Paced", duration_s: 600, paced: true }]);
 	await expectText("phase").toBe("Paced");
-	expect((await webkit.size(byTestId("curve"))).height).toBeGreaterThan(0);
+	expect((await webkit.size(byTestId("own-wave"))).height).toBeGreaterThan(0);
 	await expectText("pacer-stage").toMatch(/Breathe (in|out)/);
 	for (const circle of [".lungs", ".orb"]) {
 		const { width, height } = await webkit.size(`${byTestId("pacer")} ${circle}`);

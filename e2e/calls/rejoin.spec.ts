@@ -1,6 +1,6 @@
 import { expect, type Page, test } from "@playwright/test";
 import { waitUntil } from "@sensocto/testkit";
-import { countTaps } from "../fixtures/room.ts";
+import { countTaps, ringOf } from "../fixtures/room.ts";
 import { CallRoom, flows, joinCall, PHONE } from "./call-room.ts";
 
 declare global {
@@ -66,6 +66,7 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 			.filter(({ attribute_type }) => attribute_type !== "signal_quality");
 		return Math.max(0, ...attributes.map(({ last_value }) => last_value?.timestamp ?? 0));
 	}
+	const expectMuted = () => expect(ringOf(ann.page, "Ben")).not.toHaveAccessibleName(/Microphone on/);
 	async function expectRestored(tapCount: number, isMuted = false): Promise<void> {
 		const since = Date.now();
 		await flows(ben, ann, "microphone", "mesh");
@@ -111,7 +112,7 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 					: getUserMedia(constraints);
 			microphone.dispatchEvent(new Event("ended"));
 		});
-		await expect(ann.page.getByLabel("Microphone off")).toBeVisible();
+		await expectMuted();
 		await setHidden(page, false);
 		await page.getByTestId("restore").tap();
 		await expectRestored(1);
@@ -125,12 +126,12 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 		for (const each of [page, ann.page])
 			await expect(each.getByTestId("stage")).toHaveAttribute("data-topology");
 		await expectRestored(0, true);
-		await expect(ann.page.getByLabel("Microphone off")).toBeVisible();
+		await expectMuted();
 	});
 	await test.step("a reload on another page", async () => {
 		await page.goto(`${room.origin}/my-data`);
 		await page.getByRole("button", { name: "Rejoin" }).tap();
 		await expectRestored(1, true);
-		await expect(ann.page.getByLabel("Microphone off")).toBeVisible();
+		await expectMuted();
 	});
 });

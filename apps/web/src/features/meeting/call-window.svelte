@@ -18,7 +18,7 @@ import { callTiles } from "./tiles.ts";
 const { room }: { room: MeetingRoom } = $props();
 
 const { call } = $derived(meeting);
-const tiles = $derived(call?.me && !callNow.hasStage ? callTiles(call, directory.sensors) : []);
+const tiles = $derived(callNow.hasStage ? [] : callTiles(call, directory.sensors));
 const shown = $derived(tiles.find(({ id }) => id === (call?.pinnedId ?? call?.speakerId)) ?? tiles[0]);
 
 $effect(() => {

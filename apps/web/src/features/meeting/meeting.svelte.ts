@@ -35,6 +35,7 @@ class Meeting {
 	#sources = $state.raw<readonly SourceId[]>(
 		BODY_SOURCES.filter((id) => remembered("sources").split(",").includes(id)),
 	);
+	#hasSelfView = $state(remembered("call:self-view") !== "off");
 	#measuring: Promise<unknown> = Promise.resolve();
 	/** Counts the ends of calls, so that a call whose code was still loading does not start afterwards. */
 	#hangUps = 0;
@@ -52,6 +53,16 @@ class Meeting {
 		if (!this.isCameraBlocked) return;
 		remember("call:video", "off");
 		this.media?.setCamera(false);
+	}
+
+	/** Whether the user sees their own video. This browser remembers it. */
+	get hasSelfView(): boolean {
+		return this.#hasSelfView;
+	}
+
+	set hasSelfView(isOn: boolean) {
+		this.#hasSelfView = isOn;
+		remember("call:self-view", isOn ? "on" : "off");
 	}
 
 	get isCameraBlocked(): boolean {

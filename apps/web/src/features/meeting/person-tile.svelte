@@ -1,86 +1,49 @@
 <script lang="ts">
-import Info from "@lucide/svelte/icons/info";
+import EyeOff from "@lucide/svelte/icons/eye-off";
 import Mic from "@lucide/svelte/icons/mic";
 import MicOff from "@lucide/svelte/icons/mic-off";
 import Pin from "@lucide/svelte/icons/pin";
-import Wind from "@lucide/svelte/icons/wind";
-import PersonTrace from "../../lenses/people/person-trace.svelte";
+import type { VideoSource } from "@sensocto/protocol";
 import { pulseSignals } from "../../lenses/people/pulse-signals.ts";
-import { attend } from "../../stores/attention/attention.ts";
 import { onVisibilityChange } from "../../stores/attention/visibility.ts";
-import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { sharedSources } from "../../stores/source-quality.ts";
-import { word } from "../../text/word.ts";
-import { LiveSignal } from "../../tiles/live-signal.svelte.ts";
 import type { Call } from "../calls/call.svelte.ts";
 import { isAttended } from "../calls/call-attention.ts";
 import OwnVideo from "../calls/own-video.svelte";
 import TilePulse from "../calls/pulse/tile-pulse.svelte";
-import SharedQuality from "../sensing/quality/shared-quality.svelte";
 import { meeting } from "./meeting.svelte.ts";
 import type { Tile } from "./tiles.ts";
 
 interface Props {
 	tile: Tile;
-	call: Call | undefined;
+	call: Call;
+	source?: VideoSource;
 	isMain?: boolean;
 	/** Colour token of the person. */
 	token?: string | undefined;
-	/** Whether the person has asked for a pause. */
-	needsPause?: boolean | undefined;
-	/** Whether to show the quality of the person's signals. */
-	hasQuality?: boolean;
 	/** Mutes the participant; undefined unless the user is a host. */
 	mute?: ((id: string) => void) | undefined;
 }
 
-const {
-	tile,
-	call,
-	isMain = false,
-	token = "--s3",
-	needsPause = false,
-	hasQuality = false,
-	mute,
-}: Props = $props();
+/** A participant's camera or shared screen. */
+const { tile, call, source = "camera", isMain = false, token = "--s3", mute }: Props = $props();
 
 /** Assumed delay of a participant's voice while there is no video whose delay can be measured, in ms. */
 const VOICE_DELAY_MS = 120;
 
-const { body, caller, id, isMe, name, other, source } = $derived(tile);
+const { body, caller, id, name, other } = $derived(tile);
+const isMe = $derived(other === undefined);
 const isCamera = $derived(source === "camera");
 const player = $derived(other?.players[source]);
-const ownTrack = $derived(isMe ? call?.media.track("camera") : null);
+const ownTrack = $derived(isMe && meeting.hasSelfView ? call.media.track("camera") : null);
 const hasPicture = $derived(
-	(isCamera ? caller?.video_enabled : caller?.screen_enabled) &&
+	(isCamera ? caller.video_enabled : caller.screen_enabled) &&
 		player?.transport !== undefined &&
-		call?.wants(id)[source] !== "none",
+		call.wants(id)[source] !== "none",
 );
-const isPinned = $derived(call?.pinnedId === id);
-const leadId = $derived(body?.lead.sensorId);
-const provenance = $derived(body?.sensors[0]?.provenance ?? "real");
-/** The stage shows this device's own state separately. */
-const sources = $derived(
-	body?.sensors.filter(({ sensor_id }) => sensor_id !== meeting.sensor?.sensorId).flatMap(sharedSources) ??
-		[],
-);
+const isPinned = $derived(call.pinnedId === id);
 let isVisible = $state(false);
 let pinButton = $state<HTMLElement>();
-
-const isOnScreen = (): boolean => isVisible;
-const curveEntry = $derived(body?.signals.breathing ?? body?.signals.beats);
-const curve = new LiveSignal(() => curveEntry, isOnScreen);
-const breaths = new LiveSignal(() => body?.signals.breaths, isOnScreen);
-const estimatedBreaths = new LiveSignal(() => body?.signals.estimatedBreaths, isOnScreen);
-const measuredRate = $derived(currentNumber(breaths));
-const breathingRate = $derived(measuredRate ?? currentNumber(estimatedBreaths));
-
-/** Omits an old value, because the tile has no space for its age. */
-function currentNumber({ facts }: LiveSignal): string | undefined {
-	if (facts?.state !== "live" && facts?.state !== "late") return undefined;
-	return /\d/.test(facts.value.text) ? facts.value.text : undefined;
-}
 
 $effect(() => {
 	const shown = other;
@@ -96,7 +59,7 @@ function show(host: HTMLElement): void {
 }
 
 function pictureTime(): number {
-	const now = call?.clock.isKnown ? call.clock.now() : session.serverNow();
+	const now = call.clock.isKnown ? call.clock.now() : session.serverNow();
 	return now - (player === undefined ? 0 : (player.delayMs ?? VOICE_DELAY_MS));
 }
 
@@ -107,7 +70,7 @@ function muteAndKeepFocus(): void {
 }
 
 function focus(isOn: boolean): void {
-	if (call === undefined || other === undefined || !isCamera) return;
+	if (other === undefined || !isCamera) return;
 	if (isOn) call.focusedId = id;
 	else if (call.focusedId === id) call.focusedId = undefined;
 }
@@ -118,11 +81,12 @@ function focus(isOn: boolean): void {
 <li
 	class="relative flex min-h-0 min-w-0 flex-col overflow-hidden rounded-box bg-surface-2"
 	class:main={isMain}
-	class:speaking={isCamera && caller?.speaking}
+	class:speaking={isCamera && caller.speaking}
 	tabindex={isCamera ? 0 : undefined}
 	data-testid="person-tile"
 	data-of={id}
 	data-shows={source}
+	style:--colour="var({token})"
 	onpointerenter={() => focus(true)}
 	onpointerleave={() => focus(false)}
 	onfocusin={() => focus(true)}
@@ -144,12 +108,10 @@ function focus(isOn: boolean): void {
 			<span class="badge-text absolute"
 				>{other.status === "connecting" ? "Connecting …" : "Cannot connect"}</span
 			>
-		{:else if needsPause}
-			<span class="badge-text absolute text-warn">Needs a pause</span>
 		{/if}
 		<span class="badge-text hstack absolute bottom-1.5 left-1.5 max-w-[calc(100%-12px)] gap-1">
-			{#if isCamera && caller?.audio_enabled === false}
-				<MicOff size={13} class="flex-none text-crit" role="img" aria-label="Microphone off" />
+			{#if isCamera && caller.audio_enabled === false}
+				<MicOff size={13} class="flex-none" role="img" aria-label="Microphone off" />
 			{/if}
 			<span class="truncate">
 				{#if isMe}
@@ -161,57 +123,33 @@ function focus(isOn: boolean): void {
 					Screen of {name}
 				{/if}
 			</span>
-			{#if provenance !== "real"}
-				<span class="text-muted">{word(provenance)}</span>
-			{/if}
 		</span>
 	</div>
-	{#if hasQuality && isVisible}
-		<div class="flex flex-wrap gap-x-3 bg-plot px-2 text-xs">
-			{#each sources as shared (shared.sensorId + shared.source)}
-				<SharedQuality {shared} />
-			{/each}
-		</div>
-	{/if}
-	{#if body && curveEntry && leadId !== undefined}
-		<div class="pointer-events-none bg-plot" data-testid="curve" {@attach attend({ sensorId: leadId })}>
-			<PersonTrace signal={curve} {token} height={40} />
-		</div>
-		{#if isVisible}
-			<TilePulse
-				signals={pulseSignals(body.sensors, body.signals.heart)}
-				{pictureTime}
-				isAttended={call !== undefined && isAttended(call.attention, id)}
-			>
-				{#if breathingRate}
-					<span class="badge-text hstack gap-1" data-testid="breathing-rate">
-						<Wind size={13} aria-hidden="true" />
-						{#if measuredRate}
-							<span class="hint">Breathing rate</span>
-						{:else}
-							<span class="hint">Estimated breathing rate</span>
-							<span class="text-soft" title="Estimated from the heartbeat" aria-hidden="true">Est.</span>
-						{/if}
-						<b>{breathingRate}</b>
-						<span class="text-soft max-[350px]:sr-only">/min</span>
-					</span>
-				{/if}
-			</TilePulse>
-		{/if}
+	{#if body && isCamera && isVisible}
+		<TilePulse
+			signals={pulseSignals(body.sensors, body.signals.heart)}
+			{pictureTime}
+			isAttended={isAttended(call.attention, id)}
+		/>
 	{/if}
 	{#if isCamera}
 		<span class="tools absolute top-0 right-0 flex">
-			{#if leadId !== undefined}
-				<a href={sensorHref(leadId)} aria-label="Details of {name}" title="Details of {name}"
-					><Info size={15} /></a
+			{#if ownTrack}
+				<button
+					type="button"
+					aria-label="Hide my own video"
+					title="Hide my own video"
+					onclick={() => (meeting.hasSelfView = false)}
 				>
+					<EyeOff size={15} />
+				</button>
 			{/if}
-			{#if other && mute && caller?.audio_enabled}
+			{#if other && mute && caller.audio_enabled}
 				<button type="button" aria-label="Mute {name}" title="Mute {name}" onclick={muteAndKeepFocus}>
 					<Mic size={15} />
 				</button>
 			{/if}
-			{#if other && call}
+			{#if other}
 				<button
 					bind:this={pinButton}
 					type="button"

@@ -8,10 +8,12 @@ export const canVibrate = "vibrate" in navigator && navigator.maxTouchPoints > 0
 export class Outputs {
 	readonly #sound: StoredNumber;
 	readonly #vibration: StoredNumber;
+	readonly #volume: StoredNumber;
 
 	constructor(feature: string) {
 		this.#sound = new StoredNumber(`${feature}-sound`, 1);
 		this.#vibration = new StoredNumber(`${feature}-vibration`, 0);
+		this.#volume = new StoredNumber(`${feature}-volume`, 0.5);
 	}
 
 	/** Whether sound plays. After a reload, it is off until a tap unlocks audio. Set it while handling a tap. */
@@ -22,6 +24,15 @@ export class Outputs {
 	set hasSound(isOn: boolean) {
 		if (isOn) audio.unlock();
 		this.#sound.value = Number(isOn);
+	}
+
+	/** The position of the volume slider, from 0 to 1. */
+	get volume(): number {
+		return this.#volume.value;
+	}
+
+	set volume(volume: number) {
+		this.#volume.value = volume;
 	}
 
 	get hasVibration(): boolean {
@@ -37,3 +48,6 @@ export class Outputs {
 		if (this.hasVibration) navigator.vibrate(pattern);
 	}
 }
+
+/** The outputs of the pacer. */
+export const pacerOutputs = new Outputs("pacer");

@@ -13,7 +13,7 @@ import {
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { SvelteMap, SvelteSet } from "svelte/reactivity";
-import { colorsKey, personColors } from "../../lenses/people/sensor-colors.ts";
+import { colorsKey, personColors, sensorColors } from "../../lenses/people/sensor-colors.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { lastKnown } from "../../stores/last-known.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
@@ -54,6 +54,10 @@ export class RoomSession {
 	readonly #colors = $derived.by(() => {
 		this.#colorsKey;
 		return untrack(() => personColors([...this.people.keys()], this.sensors));
+	});
+	readonly #sensorColors = $derived.by(() => {
+		this.#colorsKey;
+		return untrack(() => sensorColors(this.sensors));
 	});
 	readonly #isPaced = $derived.by(() => {
 		const run = this.surface<SharedPacer>("pacer")?.run;
@@ -171,6 +175,11 @@ export class RoomSession {
 	/** Returns the colour token of a user and their signals, or a neutral one if the user is not present. */
 	colorOf(personId: string): string {
 		return this.#colors.get(personId) ?? "--text-1";
+	}
+
+	/** Returns the colour token of the person who wears one of the room's sensors. */
+	colorOfSensor(sensorId: string): string {
+		return this.#sensorColors.get(sensorId) ?? "--text-1";
 	}
 
 	/** Returns the last received state of a shared surface. */

@@ -2,7 +2,7 @@
 import { person } from "../../stores/account/me.svelte.ts";
 import { peopleNames } from "../../stores/people-names.svelte.ts";
 import { sharedSources } from "../../stores/source-quality.ts";
-import { roomTiles } from "../meeting/tiles.ts";
+import { roomPeople } from "../meeting/room-people.ts";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import SharedQuality from "../sensing/quality/shared-quality.svelte";
 
@@ -10,15 +10,11 @@ import SharedQuality from "../sensing/quality/shared-quality.svelte";
 const { live }: { live: RoomSession } = $props();
 
 peopleNames.follow(() => live.sensors);
-const participants = $derived([...live.people.values()].filter(({ role }) => role !== "viewer"));
+const self = $derived({ id: person.me?.id ?? "" });
 const people = $derived(
-	roomTiles(
-		[],
-		participants,
-		live.sensors,
-		(owner) => peopleNames.of(owner),
-		Number.POSITIVE_INFINITY,
-	).filter(({ body, id }) => body !== undefined || id !== person.me?.id),
+	roomPeople(self, [...live.people.values()], live.sensors, (owner) => peopleNames.of(owner)).filter(
+		({ body, isMe }) => body !== undefined || !isMe,
+	),
 );
 </script>
 
@@ -31,7 +27,7 @@ const people = $derived(
 	data-testid="signal-check"
 >
 	<h3 class="font-semibold">Signal check</h3>
-	{#each people as { body, key, name } (key)}
+	{#each people as { body, id, name } (id)}
 		<div class="grid grid-cols-[1fr_2fr] gap-2">
 			<span class="truncate">{name}</span>
 			<div>

@@ -42,15 +42,20 @@ const BODY_TYPES: readonly string[] = [...MEASURES.beats, ...MEASURES.breathing]
  * connector, such as a belt and the phone that reads it. If two sensors of a connector measure the same body signal,
  * each body sensor is a separate person and the other sensors are unassigned. A replayed sensor is always a separate
  * person, because its data is unrelated to the user who replays it.
+ *
+ * @param ownerOf returns the owner of a sensor, for a caller who knows better than the directory
  */
-export function peopleOf(sensors: readonly SensorSummary[]): PersonSignals[] {
+export function peopleOf(
+	sensors: readonly SensorSummary[],
+	ownerOf = (sensor: SensorSummary): string | null => sensor.owner_id ?? null,
+): PersonSignals[] {
 	const people = new Map<SensorSummary, PersonSignals>();
 	const add = (own: readonly SensorSummary[], ownerId: string | null): void => {
 		people.set(own.find(isBodySensor)!, personOf(own, ownerId));
 	};
 	for (const sensor of sensors) if (isReplayed(sensor) && isBodySensor(sensor)) add([sensor], null);
 	const present = sensors.filter((sensor) => !isReplayed(sensor));
-	for (const [ownerId = null, owned] of Map.groupBy(present, ({ owner_id }) => owner_id)) {
+	for (const [ownerId, owned] of Map.groupBy(present, ownerOf)) {
 		if (ownerId !== null && fitsOnePerson(owned.filter(isBodySensor), MAX_WORN)) {
 			if (owned.some(isBodySensor)) add(owned, ownerId);
 			continue;

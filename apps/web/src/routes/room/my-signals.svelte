@@ -9,14 +9,12 @@ import LensChoice from "../../features/sensing/pulse/lens-choice.svelte";
 import QualityBadge from "../../features/sensing/quality/quality-badge.svelte";
 import type { SourceId } from "../../features/sensing/sensing.ts";
 import { SOURCE_DISPLAYS } from "../../features/sensing/source-display.ts";
-import type { PersonSignals } from "../../lenses/people/people-of.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 
-/** Chooses the signals that this device shares with the room, and shows the user's coherence. */
-const { room, body, close }: { room: RoomView; body: PersonSignals | undefined; close: () => void } =
-	$props();
+/** Chooses the signals that this device shares with the room. */
+const { room, close }: { room: RoomView; close: () => void } = $props();
 
 const pausing = new Attempt();
 const isHere = $derived(deviceSensor.roomId === room.id && deviceSensor.isSharing);
@@ -73,11 +71,7 @@ function pause(): Promise<void> {
 {#if meeting.isCameraBlocked}
 	<p>Your camera stays off while this phone measures.</p>
 {/if}
-{#if body}
-	{#await import("../../features/rooms/coherence/coherence-ring.svelte") then { default: CoherenceRing }}
-		<CoherenceRing sensors={body.sensors} />
-	{/await}
-{/if}
+<p>Coherence needs the beat-to-beat intervals of a fingertip or a chest strap.</p>
 {#if isHere && !deviceSensor.isKept}
 	<p>
 		The room can read your signals only while you are connected, so they would be missing from the host's

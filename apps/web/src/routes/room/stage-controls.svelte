@@ -1,17 +1,13 @@
 <script lang="ts">
 import HeartPulse from "@lucide/svelte/icons/heart-pulse";
 import LogOut from "@lucide/svelte/icons/log-out";
-import Presentation from "@lucide/svelte/icons/presentation";
 import type { RoomView } from "@sensocto/protocol";
 import MediaButtons from "../../features/calls/media-buttons.svelte";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
-import { enabledSurfaces } from "../../features/rooms/surfaces/registry.ts";
-import type { PersonSignals } from "../../lenses/people/people-of.ts";
-import { router } from "../../stores/navigation/router.svelte.ts";
-import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import MySignals from "./my-signals.svelte";
+import ShowButton from "./show-button.svelte";
 
 interface Props {
 	live: RoomSession;
@@ -20,32 +16,12 @@ interface Props {
 	view: string;
 	/** The view that the user has chosen in place of the group's. */
 	chosen: string | undefined;
-	/** The user's own signals. */
-	body: PersonSignals | undefined;
 }
 
-const { live, room, view, chosen, body }: Props = $props();
+const { live, room, view, chosen }: Props = $props();
 
 const media = $derived(meeting.media);
 const isSharingScreen = $derived(media?.sending.screen_enabled);
-const views = $derived([
-	{ name: "people", label: "People" },
-	...enabledSurfaces(room)
-		.toReversed()
-		.map(({ label, name }) => ({ name, label: word(label) })),
-	{ name: "group", label: "Group rhythm" },
-	{ name: "signals", label: "All signals" },
-]);
-
-function show(panel: string | null, close: () => void): void {
-	router.setQuery({ panel });
-	close();
-}
-
-function shareScreen(close: () => void): void {
-	void media?.setScreen(true);
-	close();
-}
 </script>
 
 <footer
@@ -59,61 +35,29 @@ function shareScreen(close: () => void): void {
 			{#snippet children(
 				close,
 			)}
-				<MySignals {room} {body} {close} />
+				<MySignals {room} {close} />
 			{/snippet}
 		</DialogButton>
 	{/if}
-	<DialogButton label="Show…" icon={Presentation} text="Show…" testid="show">
-		{#snippet children(
-			close,
-		)}
-			<h2>Show</h2>
-			<div class="grid grid-cols-2 gap-2">
-				{#each views as { label, name } (name)}
-					<button
-						type="button"
-						class="btn px-1"
-						class:btn-primary={view === name}
-						aria-pressed={view === name}
-						onclick={() => show(name, close)}
-					>
-						{label}
-					</button>
-				{/each}
-				{#if media?.canShareScreen && !isSharingScreen}
-					<button type="button" class="btn col-span-2" onclick={() => shareScreen(close)}>
-						Share your screen
-					</button>
-				{/if}
-			</div>
-			{#if live.mayChange}
-				<p>
-					Everyone follows you to a video, a 3D scene or the group's rhythm, and sees the pacer when it
-					starts.
-				</p>
-			{/if}
-			<div class="modal-action flex-wrap">
-				{#if chosen !== undefined}
-					<button type="button" class="btn" onclick={() => show(null, close)}>
-						Back to the group's view
-					</button>
-				{/if}
-				<button type="button" class="btn" onclick={close}>Close</button>
-			</div>
-		{/snippet}
-	</DialogButton>
+	{#if live.mayChange || !live.guided}
+		<ShowButton {live} {room} {view} {chosen} />
+	{/if}
 	{#if isSharingScreen}
 		<button type="button" class="btn btn-sm btn-primary" onclick={() => media?.setScreen(false)}>
 			Stop sharing your screen
 		</button>
 	{/if}
-	<button type="button" class="btn btn-sm text-crit" data-testid="leave-meeting" onclick={meeting.leave}>
+	<button type="button" class="btn btn-sm" data-testid="leave-meeting" onclick={meeting.leave}>
 		<LogOut size={15} aria-hidden="true" />
 		<span>Leave</span>
 	</button>
 </footer>
 
 <style>
+footer {
+	grid-area: controls;
+}
+
 footer.labelled > :global(.btn-sm) {
 	min-height: var(--touch);
 }
@@ -122,7 +66,7 @@ footer.labelled > :global(.btn-sm span) {
 	display: inline;
 }
 
-@media (max-width: 760px) {
+@media (max-width: 760px), (orientation: landscape) and (max-height: 500px) {
 	footer.labelled > :global(.btn-sm) {
 		flex: 1 1 auto;
 		flex-direction: column;

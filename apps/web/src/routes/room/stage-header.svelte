@@ -7,6 +7,8 @@ import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import RecordButton from "../../features/recordings/record-button.svelte";
 import AnnotateButton from "../../features/rooms/annotations/annotate-button.svelte";
 import AnnotationsPanel from "../../features/rooms/annotations/annotations-panel.svelte";
+import OutputSwitches from "../../features/rooms/output-switches.svelte";
+import { pacerOutputs } from "../../features/rooms/outputs.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import PeoplePanel from "../../features/rooms/workspace/people-panel.svelte";
 import NewPhase from "../../features/sessions/new-phase.svelte";
@@ -16,9 +18,21 @@ import Problem from "../../ui/problem.svelte";
 import AddSensors from "./add-sensors.svelte";
 import Invite from "./invite.svelte";
 import SessionsButton from "./sessions-button.svelte";
+import ShowButton from "./show-button.svelte";
 
-/** The room's name, and everything that is needed only occasionally. `now` is the server time in ms. */
-const { live, room, now }: { live: RoomSession; room: RoomView; now: number } = $props();
+interface Props {
+	live: RoomSession;
+	room: RoomView;
+	/** Server time in ms. */
+	now: number;
+	/** The view on the stage. */
+	view: string;
+	/** The view that the user has chosen in place of the group's. */
+	chosen: string | undefined;
+}
+
+/** The room's name, and everything that is needed only occasionally. */
+const { live, room, now, view, chosen }: Props = $props();
 
 const muting = new Attempt();
 const { call } = $derived(meeting);
@@ -72,6 +86,9 @@ $effect(() => {
 				{#if live.mayChange && live.guided}
 					<NewPhase guided={live.guided} />
 				{/if}
+				{#if !live.mayChange && live.guided}
+					<ShowButton {live} {room} {view} {chosen} onchoice={close} />
+				{/if}
 				{#if !live.mayChange}
 					<Invite {room} />
 				{/if}
@@ -88,9 +105,17 @@ $effect(() => {
 				<a class="btn btn-sm" href="/rooms">Your rooms</a>
 			</div>
 			<Problem message={muting.problem} />
+			<section aria-label="Pacer sound">
+				<h2>Pacer</h2>
+				<OutputSwitches outputs={pacerOutputs} hasVolume />
+			</section>
 			<PeoplePanel {live} />
 			{#if call}
 				<h2>Call settings</h2>
+				<label class="hstack touch-target gap-2.5">
+					<input type="checkbox" class="toggle" bind:checked={meeting.hasSelfView}>
+					Show my own video
+				</label>
 				<DeviceSettings media={call.media} />
 				{#if call.topology === "mesh"}
 					<p>End-to-end encrypted</p>

@@ -60,12 +60,12 @@ const recordedText = $derived.by(() => {
 <div class="grid justify-items-center px-3 pt-1 text-center text-sm text-soft phone:text-xs" role="status">
 	{#if recordedText}
 		<p data-testid="being-recorded">
-			<span class="mr-1 inline-block size-2 rounded-full bg-crit"></span>
+			<span class="mr-1 inline-block size-2 rounded-full bg-primary"></span>
 			{recordedText}
 		</p>
 	{/if}
 	<div
-		class="flex flex-wrap justify-center gap-x-5 text-[20px] leading-tight [@media(max-height:600px)]:text-[16px]"
+		class="flex flex-wrap justify-center gap-x-5 text-[15px] leading-tight [@media(max-height:600px)]:text-sm"
 		data-testid="own-quality"
 	>
 		{#each views as { id, quality } (id)}
@@ -74,7 +74,7 @@ const recordedText = $derived.by(() => {
 	</div>
 	{#if views.length > 0 || hint}
 		<!-- The line keeps its height, so that the pacer does not jump when a hint appears. -->
-		<p class="min-h-lh text-[14px] leading-tight [@media(max-height:600px)]:text-xs">{hint}</p>
+		<p class="min-h-lh text-sm leading-tight [@media(max-height:600px)]:text-xs">{hint}</p>
 	{/if}
 	{#each views as { missing, problem }, index (index)}
 		<Problem message={word(problem || missing)} />

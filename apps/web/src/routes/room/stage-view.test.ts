@@ -15,10 +15,10 @@ describe("groupView", () => {
 		[{}, "people"],
 		[{ hasOnlyDevices: true }, "signals"],
 		[{ isVideoPlaying: true, hasOnlyDevices: true }, "media"],
-		[{ isPaced: true, isVideoPlaying: true }, "pacer"],
+		[{ isPaced: true, isVideoPlaying: true }, "people"],
 		[{ isPaced: true, people: [{ role: "admin", panel: "media" }] }, "media"],
 		[{ people: [{ role: "member", panel: "media" }] }, "people"],
-		[{ isPaced: true, people: [{ role: "owner", panel: "signals" }] }, "pacer"],
+		[{ isPaced: true, people: [{ role: "owner", panel: "signals" }] }, "people"],
 		[{ hasScreen: true, people: [{ role: "owner", panel: "media" }] }, "screen"],
 	])("selects for %j the view %s", (facts, view) => {
 		expect(groupView({ ...IDLE, ...facts })).toBe(view);

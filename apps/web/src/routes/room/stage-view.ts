@@ -19,7 +19,7 @@ export function groupView(facts: StageFacts): string {
 		({ panel, role }) => (role === "owner" || role === "admin") && facts.followable.includes(panel ?? ""),
 	)?.panel;
 	if (chosen) return chosen;
-	if (facts.isPaced) return "pacer";
+	if (facts.isPaced) return "people";
 	if (facts.isVideoPlaying) return "media";
 	return facts.hasOnlyDevices ? "signals" : "people";
 }

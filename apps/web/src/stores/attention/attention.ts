@@ -84,10 +84,11 @@ function listen(node: HTMLElement, gesture: AttentionGesture): () => void {
 }
 
 /**
- * Reports `focus` attention for all attributes of a sensor, e.g. while its page is open. Returns a release function.
+ * Reports `focus` attention for one attribute of a sensor or for all, e.g. while its page is open. Returns a release
+ * function.
  */
-export function dwell(sensorId: string): () => void {
-	return tracker.hold(sensorId, "*", "focus");
+export function dwell(sensorId: string, attributeId = "*"): () => void {
+	return tracker.hold(sensorId, attributeId, "focus");
 }
 
 /** Sets the highest attention level for a sensor, even while the tab is hidden. Returns a release function. */

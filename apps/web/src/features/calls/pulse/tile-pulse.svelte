@@ -1,6 +1,6 @@
 <script lang="ts">
 import Heart from "@lucide/svelte/icons/heart";
-import { type Snippet, untrack } from "svelte";
+import { untrack } from "svelte";
 import { prefersReducedMotion } from "svelte/motion";
 import { BREATH_SPAN_MS, breathLevel } from "../../../lenses/people/breath-level.ts";
 import { freshness, type PulseSignals } from "../../../lenses/people/pulse-signals.ts";
@@ -15,12 +15,10 @@ interface Props {
 	/** Returns the server time at which the displayed video frame was captured. */
 	pictureTime: () => number;
 	isAttended: boolean;
-	/** More values, shown after the heart rate. */
-	children: Snippet;
 }
 
 /** Draws a person's heartbeat as the border of their tile, and their breath as a ring. */
-const { signals, pictureTime, isAttended, children }: Props = $props();
+const { signals, pictureTime, isAttended }: Props = $props();
 
 /** Age above which a heart rate is no longer shown, in ms. */
 const RATE_MS = 10_000;
@@ -94,16 +92,15 @@ $effect(() => {
 <div class="hstack absolute top-1.5 left-1.5 gap-1">
 	{#if rate !== undefined}
 		<span class="hstack gap-1 rounded-full bg-surface-0 px-2 py-0.5 text-xs" data-testid="heart-rate">
-			<Heart class="text-crit" size={13} fill="currentColor" aria-hidden="true" />
+			<Heart class="text-(--colour)" size={13} fill="currentColor" aria-hidden="true" />
 			<span class="hint">Heart rate</span>
 			<b>{rate}</b>
 		</span>
 	{/if}
-	{@render children()}
 	{#if buffers.breath && !prefersReducedMotion.current}
 		<span class="hstack rounded-full bg-surface-0 p-0.5 opacity-0" title="Breathing"
 			><span
-				class="size-4.5 rounded-full border-2 border-(--s7) will-change-transform"
+				class="size-4.5 rounded-full border-2 border-(--colour) will-change-transform"
 				data-testid="breath"
 				bind:this={ring}
 			></span></span
@@ -117,8 +114,8 @@ $effect(() => {
 	inset: 0;
 	border-radius: inherit;
 	box-shadow:
-		inset 0 0 0 3px var(--crit),
-		inset 0 0 18px var(--crit);
+		inset 0 0 0 3px var(--colour),
+		inset 0 0 18px var(--colour);
 	opacity: 0;
 	pointer-events: none;
 	will-change: opacity;

@@ -107,9 +107,9 @@ function pulse(ms: number): void {
 }
 </script>
 
-<p class="hstack gap-2.5" role="status" data-testid="feel-status">
+<p class="hstack gap-1.5" role="status" data-testid="feel-status">
 	<span class="text-muted" class:beating={hasHeart} bind:this={icon}
-		><HeartIcon size={20} fill="currentColor" aria-hidden="true" /></span
+		><HeartIcon size={16} fill="currentColor" aria-hidden="true" /></span
 	>
 	{#if hasHeart && hasBreath}
 		Heartbeat and breath
@@ -124,6 +124,6 @@ function pulse(ms: number): void {
 
 <style>
 .beating {
-	color: var(--crit);
+	color: var(--accent);
 }
 </style>

@@ -21,7 +21,7 @@ const { live, panel }: Props = $props();
 const TICK_MS = 500;
 
 const surfaces = $derived(enabledSurfaces(live.room));
-/** The surfaces that the user has opened or that have been in use. They stay, so that Feel someone keeps playing. */
+/** The surfaces that the user has opened or that have been in use. They stay, so that the panel does not jump. */
 const opened = new SvelteSet<string>();
 $effect(() => {
 	for (const { name } of surfaces)

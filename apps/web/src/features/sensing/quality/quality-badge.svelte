@@ -13,7 +13,7 @@ const { quality, source }: { quality: SignalQuality; source?: SourceId } = $prop
 const DISPLAYS = {
 	good: { icon: CircleCheck, token: "--ok", label: "Good signal" },
 	weak: { icon: TriangleAlert, token: "--warn", label: "Weak signal" },
-	none: { icon: CircleX, token: "--crit", label: "No signal" },
+	none: { icon: CircleX, token: "--warn", label: "No signal" },
 } as const;
 
 const display = $derived(DISPLAYS[quality]);

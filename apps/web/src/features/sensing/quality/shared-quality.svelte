@@ -5,8 +5,16 @@ import { word } from "../../../text/word.ts";
 import { LiveSignal } from "../../../tiles/live-signal.svelte.ts";
 import QualityBadge from "./quality-badge.svelte";
 
-/** The live quality of a source on another device. Without `hasAdvice`, the advice is only a tooltip. */
-const { shared, hasAdvice = false }: { shared: SharedSource; hasAdvice?: boolean } = $props();
+interface Props {
+	shared: SharedSource;
+	/** Without it, the advice is only a tooltip. */
+	hasAdvice?: boolean;
+	/** Whether to show nothing while the signal is good. */
+	hidesGood?: boolean;
+}
+
+/** The live quality of a source on another device. */
+const { shared, hasAdvice = false, hidesGood = false }: Props = $props();
 
 const ADVICE: Readonly<Record<BodySource, string>> = {
 	breath: "Ask them to lie still with the phone on their belly.",
@@ -29,8 +37,10 @@ const { advice, quality } = $derived.by(() => {
 </script>
 
 <div title={hasAdvice ? undefined : advice} {@attach attend({ sensorId })}>
-	<QualityBadge {quality} source={shared.source} />
+	{#if !hidesGood || quality !== "good"}
+		<QualityBadge {quality} source={shared.source} />
+	{/if}
 	{#if hasAdvice && advice}
-		<small class="block text-sm text-soft">{advice}</small>
+		<small class="block text-xs text-soft">{advice}</small>
 	{/if}
 </div>

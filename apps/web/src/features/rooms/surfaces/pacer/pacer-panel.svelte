@@ -1,18 +1,15 @@
 <script lang="ts">
-import type { SharedPacer } from "@sensocto/protocol";
 import { tick } from "svelte";
 import { onVisibilityChange } from "../../../../stores/attention/visibility.ts";
 import { audio } from "../../../../stores/audio.svelte.ts";
 import { router } from "../../../../stores/navigation/router.svelte.ts";
-import FeelSomeone from "../../feel/feel-someone.svelte";
 import JoinPrompt from "../join-prompt.svelte";
 import type { SurfaceProps } from "../surface.ts";
-import PacerControls from "./pacer-controls.svelte";
+import PacerSettings from "./pacer-settings.svelte";
 import PacerView from "./pacer-view.svelte";
 
-const { live, mayForce, clock, now }: SurfaceProps = $props();
+const { live, clock, now }: SurfaceProps = $props();
 
-const pacer = $derived(live.surface<SharedPacer>("pacer"));
 let card = $state<HTMLElement>();
 let isVisible = $state(false);
 let isPromptDismissed = $state(false);
@@ -35,11 +32,7 @@ async function join(): Promise<void> {
 <section class="card-surface vstack gap-3 px-4 py-3.5" aria-label="Pacer" bind:this={card}>
 	<h2>Pacer</h2>
 	<PacerView {live} {clock} />
-	{#if mayForce && live.mayWrite && pacer}
-		<div data-tools><PacerControls {live} {pacer} {now} /></div>
-	{:else if !live.isPaced}
-		<p class="text-soft">When the host starts the pacer, everyone breathes to the same rhythm.</p>
-	{/if}
+	<PacerSettings {live} {now} />
 	{#if live.isPaced && !isPromptDismissed && !audio.isUnlocked}
 		<JoinPrompt
 			heading="Pacer"
@@ -49,8 +42,4 @@ async function join(): Promise<void> {
 			dismiss={() => (isPromptDismissed = true)}
 		/>
 	{/if}
-</section>
-<section class="card-surface vstack gap-3 px-4 py-3.5" aria-label="Feel someone" data-tools>
-	<h2>Feel someone</h2>
-	<FeelSomeone {live} {clock} />
 </section>

@@ -1,4 +1,4 @@
 import type { Surface } from "../surface.ts";
 
-/** Paced breathing. The panel also contains Feel someone. */
+/** Paced breathing. */
 export const pacer: Surface = { name: "pacer", label: "Breathe", needsHost: true };

@@ -1,25 +1,25 @@
-<script lang="ts" module>
-import { SvelteSet } from "svelte/reactivity";
-import { Outputs } from "../../outputs.svelte.ts";
-
-const outputs = new Outputs("pacer");
-/** The mounted views. Only the first plays sound and vibrates. */
-const views = new SvelteSet<string>();
-</script>
-
 <script lang="ts">
 import { type BreathStage, pacerAt, type SharedPacer } from "@sensocto/protocol";
-import { onMount, untrack } from "svelte";
+import { untrack } from "svelte";
 import { prefersReducedMotion } from "svelte/motion";
 import { numberText } from "../../../../text/number-text.ts";
 import { word } from "../../../../text/word.ts";
-import OutputSwitches from "../../output-switches.svelte";
+import { pacerOutputs as outputs } from "../../outputs.svelte.ts";
 import type { RoomClock } from "../../room-clock.ts";
 import type { RoomSession } from "../../room-session.svelte.ts";
-import { lungLevel, playPacerTone } from "./pacer-tone.ts";
+import { EMPTY_SCALE, lungLevel, playPacerTone } from "./pacer-tone.ts";
 
-/** Renders the room's pacer as animation, sound and vibration. Shows nothing while the pacer is stopped. */
-const { live, clock }: { live: RoomSession; clock: RoomClock } = $props();
+interface Props {
+	live: RoomSession;
+	clock: RoomClock;
+	/** The text in the still circle while the pacer is stopped. Without it, a stopped pacer shows nothing. */
+	restText?: string | undefined;
+	/** Whether the circle is small, with its text beside it. */
+	isSmall?: boolean;
+}
+
+/** Renders the room's pacer as animation, sound and vibration. */
+const { live, clock, restText, isSmall = false }: Props = $props();
 
 /** The vibration patterns differ in length and count, because browsers cannot vary the strength. */
 const STAGES: Record<BreathStage, { label: string; vibration: number[] }> = {
@@ -32,21 +32,21 @@ const STAGES: Record<BreathStage, { label: string; vibration: number[] }> = {
 /** A stage that is further advanced than this gets no vibration, e.g. after a late join. */
 const MAX_CUE_PROGRESS = 0.2;
 
-const id = $props.id();
-onMount(() => {
-	views.add(id);
-	return () => views.delete(id);
-});
-
 const pacer = $derived(live.surface<SharedPacer>("pacer"));
 const { isPaced } = $derived(live);
-const isFirst = $derived([...views][0] === id);
 let stage = $state<BreathStage>();
 let rate = $state<number>();
 let orb = $state<HTMLElement>();
 
 $effect(() => {
-	if (isPaced && isFirst && outputs.hasSound) return untrack(() => playPacerTone(() => pacer, clock));
+	if (isPaced && outputs.hasSound)
+		return untrack(() =>
+			playPacerTone(
+				() => pacer,
+				clock,
+				() => outputs.volume,
+			),
+		);
 });
 
 $effect(() => {
@@ -57,11 +57,11 @@ $effect(() => {
 		const position = pacer && clock.isKnown ? pacerAt(pacer, clock.now()) : undefined;
 		if (position === undefined) return;
 		const next = position.phase < 0 ? undefined : position.stage;
-		if (isFirst && next !== undefined && next !== stage && position.progress < MAX_CUE_PROGRESS)
+		if (next !== undefined && next !== stage && position.progress < MAX_CUE_PROGRESS)
 			outputs.vibrate(STAGES[next].vibration);
 		stage = next;
 		rate = Math.round(position.rate * 10) / 10;
-		const level = (0.4 + 0.6 * lungLevel(position)).toFixed(4);
+		const level = (EMPTY_SCALE + (1 - EMPTY_SCALE) * lungLevel(position)).toFixed(4);
 		// With reduced motion, the circle changes its brightness instead of its size.
 		style.scale = prefersReducedMotion.current ? "1" : level;
 		style.opacity = prefersReducedMotion.current ? level : "1";
@@ -74,44 +74,104 @@ $effect(() => {
 </script>
 
 {#if isPaced}
-	<div class="pacer" data-testid="pacer">
-		<div class="lungs" aria-hidden="true"><div class="orb" bind:this={orb}></div></div>
-		<p class="stage" role="status" data-testid="pacer-stage">
-			{stage === undefined ? "Get ready" : word(STAGES[stage].label)}
-		</p>
-		{#if rate !== undefined}
-			<p class="text-soft">{numberText(rate, 1)} breaths per minute</p>
-		{/if}
-		<OutputSwitches {outputs} />
+	<div class="pacer" class:small={isSmall} data-testid="pacer">
+		<div class="lungs" aria-hidden="true">
+			<div class="orb" style:scale={EMPTY_SCALE} bind:this={orb}></div>
+		</div>
+		<div class="words">
+			<p class="stage" role="status" data-testid="pacer-stage">
+				{stage === undefined ? "Get ready" : word(STAGES[stage].label)}
+			</p>
+			{#if rate !== undefined && !isSmall}
+				<p class="rate">{numberText(rate, 1)} per minute</p>
+			{/if}
+		</div>
+	</div>
+{:else if restText !== undefined}
+	<div class="pacer" data-testid="still-centre">
+		<div class="lungs" aria-hidden="true"><div class="still"></div></div>
+		<p class="words rest">{restText}</p>
 	</div>
 {/if}
 
 <style>
 .pacer {
+	--size: var(--pacer-size, 220px);
 	display: grid;
-	justify-items: center;
-	gap: 4px;
+	place-items: center;
+}
+
+.pacer > * {
+	grid-area: 1 / 1;
 }
 
 .lungs {
-	width: min(100%, var(--pacer-size, 200px));
-	margin-bottom: 8px;
-	padding: 4px;
-	border: 2px solid var(--text-2);
+	width: var(--size);
+	height: var(--size);
 	border-radius: 50%;
 }
 
-.orb {
-	/* With the ratio on the parent and a height of 100 % here, WebKit adds the parent's padding twice. */
-	aspect-ratio: 1;
+/* The outline marks full lungs. */
+.lungs:has(.orb) {
+	background: color-mix(in srgb, var(--accent) 4%, transparent);
+	box-shadow: inset 0 0 0 1px color-mix(in srgb, var(--accent) 30%, transparent);
+}
+
+.lungs > * {
+	width: 100%;
+	height: 100%;
 	border-radius: 50%;
-	background: radial-gradient(color-mix(in srgb, var(--accent) 55%, transparent), var(--accent));
-	scale: 0.4;
+}
+
+/* The middle is translucent, so that the words are readable at every size. */
+.orb {
+	background: radial-gradient(
+		closest-side,
+		color-mix(in srgb, var(--glow) 14%, transparent) 25%,
+		color-mix(in srgb, var(--glow) 34%, transparent) 72%,
+		color-mix(in srgb, var(--glow) 72%, transparent) 96%,
+		var(--glow)
+	);
+	box-shadow: 0 0 calc(var(--size) / 6) color-mix(in srgb, var(--glow) 32%, transparent);
 	will-change: scale;
 }
 
+.still {
+	background: radial-gradient(closest-side, var(--surface-1) 55%, var(--surface-2));
+	box-shadow: inset 0 0 0 1px var(--line);
+	scale: 0.8;
+}
+
+.words {
+	position: relative;
+	text-align: center;
+}
+
 .stage {
-	font-size: 22px;
+	font-size: clamp(13px, var(--size) * 0.08, 28px);
 	font-weight: 600;
+	line-height: 1.2;
+}
+
+.rate {
+	color: var(--text-1);
+	font-size: clamp(10px, var(--size) * 0.045, 14px);
+}
+
+.rest {
+	max-width: calc(var(--size) * 0.66);
+	color: var(--text-1);
+	font-size: clamp(12px, var(--size) * 0.06, 18px);
+	line-height: 1.25;
+}
+
+.small {
+	display: flex;
+	gap: 8px;
+}
+
+.small .words {
+	width: 76px;
+	text-align: left;
 }
 </style>

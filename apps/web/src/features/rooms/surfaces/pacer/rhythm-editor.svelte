@@ -1,11 +1,12 @@
 <script lang="ts">
-import { BREATH_STAGES, type BreathStage, roundTo } from "@sensocto/protocol";
+import { BREATH_STAGES, type BreathStage, PACER_LIMITS, roundTo } from "@sensocto/protocol";
 import type { Rhythm } from "@sensocto/protocol/schemas";
 import { numberText } from "../../../../text/number-text.ts";
 import { word } from "../../../../text/word.ts";
-import { limited, PRESETS, rhythmOf, secondsOf } from "./rhythms.ts";
+import Problem from "../../../../ui/problem.svelte";
+import { exceededLimit, PRESETS, rhythmOf, secondsOf } from "./rhythms.ts";
 
-/** A collapsed editor for a breathing rhythm. A value outside the pacer's limits is replaced by the nearest valid one. */
+/** A collapsed editor for a breathing rhythm. It refuses a rhythm beyond the pacer's limits. */
 const { rhythm, change }: { rhythm: Rhythm; change: (rhythm: Rhythm) => void } = $props();
 
 const LABELS = { inhale: "Inhale", hold: "Hold", exhale: "Exhale", hold_out: "Hold empty" };
@@ -16,11 +17,26 @@ const lengthsText = (each: Rhythm): string =>
 		.map((seconds) => numberText(seconds, 1))
 		.join("-");
 
+let problem = $state("");
+
+function limitText(field: "rate" | BreathStage): string {
+	const [min, max] = PACER_LIMITS[field];
+	if (field === "rate")
+		return `The pacer allows ${min} to ${max} breaths per minute. The rhythm was not changed.`;
+	return `${word(LABELS[field])} must be from ${min} to ${max} s. The rhythm was not changed.`;
+}
+
+function choose(next: Rhythm): void {
+	const exceeded = exceededLimit(next);
+	problem = exceeded ? limitText(exceeded) : "";
+	if (!exceeded) change(next);
+}
+
 function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: number): void {
-	const value = limited(name, Number.isNaN(input.valueAsNumber) ? before : input.valueAsNumber);
-	input.valueAsNumber = value;
-	if (name === "rate") change({ ratio: rhythm.ratio, rate: value });
-	else change(rhythmOf((stage) => (stage === name ? value : secondsOf(rhythm, stage))));
+	const value = input.valueAsNumber;
+	if (name === "rate") choose({ ratio: rhythm.ratio, rate: value });
+	else choose(rhythmOf((stage) => (stage === name ? value : secondsOf(rhythm, stage))));
+	if (problem) input.valueAsNumber = before;
 }
 </script>
 
@@ -56,7 +72,7 @@ function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: numbe
 				class="btn col-span-2 h-auto px-1"
 				class:btn-primary={isSelected}
 				aria-pressed={isSelected}
-				onclick={() => change(preset)}
+				onclick={() => choose(preset)}
 			>
 				{word(title)}
 			</button>
@@ -65,5 +81,6 @@ function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: numbe
 			{@render field(stage, `${word(LABELS[stage])} (s)`, secondsOf(rhythm, stage))}
 		{/each}
 		{@render field("rate", "Breaths per minute", roundTo(rhythm.rate, 2))}
+		<Problem message={problem} class="col-span-full" />
 	</div>
 </details>

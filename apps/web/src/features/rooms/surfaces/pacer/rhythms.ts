@@ -8,15 +8,20 @@ import {
 } from "@sensocto/protocol";
 import type { Rhythm } from "@sensocto/protocol/schemas";
 
-/** Limits a number to the range that the pacer accepts. */
-export const limited = (field: "rate" | BreathStage, value: number): number =>
-	Math.min(PACER_LIMITS[field][1], Math.max(PACER_LIMITS[field][0], value));
-
-/** Returns the rhythm whose stages last these times, in s. */
+/** Returns the rhythm whose stages last these times, in s. It can be beyond the pacer's limits. */
 export function rhythmOf(seconds: (stage: BreathStage) => number): Rhythm {
-	const lengths = BREATH_STAGES.map((stage) => [stage, limited(stage, seconds(stage))]);
+	const lengths = BREATH_STAGES.map((stage) => [stage, seconds(stage)]);
 	const ratio: BreathRatio = Object.fromEntries(lengths);
-	return { rate: limited("rate", 60 / ratioSum(ratio)), ratio };
+	return { rate: 60 / ratioSum(ratio), ratio };
+}
+
+/** Returns the first field of a rhythm that is beyond the pacer's limits. */
+export function exceededLimit({ rate, ratio }: Rhythm): "rate" | BreathStage | undefined {
+	return [...BREATH_STAGES, "rate" as const].find((field) => {
+		const value = field === "rate" ? rate : (ratio[field] ?? 0);
+		const [min, max] = PACER_LIMITS[field];
+		return !(value >= min && value <= max);
+	});
 }
 
 /** Returns the length of a stage in s, rounded for display. */

@@ -1,0 +1,89 @@
+<script lang="ts">
+import { session } from "../../stores/session.svelte.ts";
+import { numberText } from "../../text/number-text.ts";
+import type { RoomPerson } from "../meeting/room-people.ts";
+import BodyWave from "./body-wave.svelte";
+import CoherenceRing from "./coherence-ring.svelte";
+import { LiveBody } from "./live-body.svelte.ts";
+import { COHERENCE_SPAN_MS } from "./live-coherence.ts";
+import type { PacerLevel } from "./pacer-history.svelte.ts";
+import { pacerPath } from "./wave-path.ts";
+
+/** The user's heart rate over the pacer's wave, with their pulse, breathing rate and coherence. */
+const { person, pacerLevel }: { person: RoomPerson; pacerLevel: PacerLevel } = $props();
+
+/** Interval between two drawings, in ms. The wave moves by about a pixel in this time. */
+const DRAW_MS = 100;
+
+const body = new LiveBody(() => person, COHERENCE_SPAN_MS);
+const { breathingRate, coherence, pulse } = $derived(body);
+let now = $state(session.serverNow());
+const pacer = $derived(pacerPath(pacerLevel, now));
+
+$effect(() => {
+	const timer = setInterval(() => {
+		if (!document.hidden) now = session.serverNow();
+	}, DRAW_MS);
+	return () => clearInterval(timer);
+});
+</script>
+
+<section class="card-surface overflow-hidden" aria-label="Your last minute" data-testid="own-wave">
+	<div class="hstack gap-x-3 px-3 pt-1.5 text-sm text-soft">
+		{#if pulse !== undefined}
+			<span class="whitespace-nowrap" data-testid="own-pulse"><b>{numberText(pulse, 0)}</b> bpm</span>
+		{/if}
+		{#if breathingRate && !breathingRate.isEstimated}
+			<span class="whitespace-nowrap"><b>{numberText(breathingRate.value, 1)}</b> breaths/min</span>
+		{/if}
+		{#if body.wave === "heart"}
+			<span class="hstack ml-auto min-h-7 min-w-0 gap-1.5 leading-none" data-testid="coherence">
+				{#if coherence.level > 0}
+					<span>Coherence</span>
+					<CoherenceRing level={coherence.level} />
+					<span class="font-semibold text-strong">{coherence.text}</span>
+				{:else}
+					<span class="text-right text-xs">Coherence: {coherence.text}</span>
+				{/if}
+			</span>
+		{/if}
+	</div>
+	<div class="plot"><BodyWave {body} {pacer} {now} /></div>
+	<p class="legend">
+		<span
+			><i class="h-0.5 bg-(--colour)"></i>{body.wave === "heart" ? "Your heart rate" : "Your breathing"}</span
+		>
+		{#if pacer}
+			<span><i class="h-2 bg-(--glow) opacity-40"></i>Pacer</span>
+		{/if}
+	</p>
+</section>
+
+<style>
+b {
+	color: var(--text-0);
+	font-size: 18px;
+	font-variant-numeric: tabular-nums;
+}
+
+.plot {
+	--wave-width: 2.5px;
+	height: clamp(44px, 14dvh - 36px, 110px);
+}
+
+.legend {
+	display: flex;
+	gap: 12px;
+	padding: 1px 12px 3px;
+	color: var(--text-2);
+	font-size: 11px;
+}
+
+i {
+	display: inline-block;
+	width: 12px;
+	margin-right: 5px;
+	vertical-align: middle;
+	border-radius: 2px;
+}
+</style>

@@ -1,0 +1,19 @@
+<script lang="ts">
+import type { SharedPacer } from "@sensocto/protocol";
+import OutputSwitches from "../../output-switches.svelte";
+import { pacerOutputs } from "../../outputs.svelte.ts";
+import type { RoomSession } from "../../room-session.svelte.ts";
+import PacerControls from "./pacer-controls.svelte";
+
+/** This device's sound and vibration, and for hosts the pacer's controls. `now` is the server time in ms. */
+const { live, now }: { live: RoomSession; now: number } = $props();
+
+const pacer = $derived(live.surface<SharedPacer>("pacer"));
+</script>
+
+<OutputSwitches outputs={pacerOutputs} hasVolume />
+{#if live.mayChange && live.mayWrite && pacer}
+	<PacerControls {live} {pacer} {now} />
+{:else if !live.isPaced}
+	<p class="text-soft">When the host starts the pacer, everyone breathes to the same rhythm.</p>
+{/if}
