@@ -1,5 +1,6 @@
 import path from "node:path";
 import type { Logger } from "pino";
+import { importAuthLibrary } from "./accounts/users/auth.ts";
 import { type Config, ConfigError, readConfig } from "./config.ts";
 import { drainLimitMs, FINISH_LIMIT_MS } from "./drain.ts";
 import { createLog } from "./infrastructure/log/create-log.ts";
@@ -38,6 +39,9 @@ export async function serve(readEnvironment: () => Environment): Promise<void> {
 	const limitMs = drainLimitMs(config) + STOP_LIMIT_MS;
 
 	const isSuccessor = process.env[SUCCESSOR_VARIABLE] !== undefined;
+	// On first use, the import would lengthen the pause of a reload, or delay the heartbeats of a cluster node.
+	if (config.authMode === "required" && (isSuccessor || config.settings.NATS_URL.length > 0))
+		await importAuthLibrary();
 	if (isSuccessor || config.worker.count > 1) {
 		const stop = stopOnce(log, () => limitMs);
 		onStopSignals(log, local, (reason) => stop(reason, () => local.stop()));

@@ -5,8 +5,6 @@ import { CrashRig } from "./crash-rig.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
-const SLOW_AT_FIRST = ["/api/docs/json", "/api/docs/yaml", "/api/auth/ok"];
-
 /** A running product whose database and processes a test can kill. */
 export interface Deployment {
 	/** The server for the next request; in a cluster, a random node. */
@@ -15,11 +13,6 @@ export interface Deployment {
 	killDatabase(): Promise<() => Promise<unknown>>;
 	/** Replaces one server process. */
 	restart(isKill: boolean): Promise<void>;
-	/**
-	 * Sends each node the requests whose first response blocks it. Together they take more than a second of CPU time. On a
-	 * busy machine, the other node then misses enough heartbeats to close the link, and with it room and document channels.
-	 */
-	warmUp?(): Promise<void>;
 	dispose(): Promise<void>;
 }
 
@@ -56,11 +49,6 @@ export async function twoNodes(settings: Settings): Promise<Deployment> {
 			process.kill(isKill ? "SIGKILL" : "SIGTERM");
 			await process.exited;
 			await rig.add();
-			await rig.linked();
-		},
-		warmUp: async () => {
-			for (const { url } of rig.servers)
-				for (const path of SLOW_AT_FIRST) await (await fetch(url + path)).text();
 			await rig.linked();
 		},
 		dispose: () => rig.dispose(),

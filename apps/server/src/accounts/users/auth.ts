@@ -9,6 +9,11 @@ import type { User } from "../../policy/identity.ts";
 import type { AuthContext } from "./auth-options.ts";
 import type { Endpoints } from "./openid-provider.ts";
 
+/** Imports the authentication library. The first call blocks the event loop for about half a second. */
+export function importAuthLibrary() {
+	return Promise.all([import("better-auth"), import("./auth-options.ts")]);
+}
+
 /** A signed-in user, with the fields that the web UI shows. */
 export interface SignedIn {
 	readonly who: User;
@@ -107,10 +112,7 @@ export class Auth {
 		const endpoints = this.#context.provider?.endpoints;
 		if (loaded?.db === kysely && loaded.endpoints === endpoints) return loaded;
 		const loading = (async (): Promise<Loaded> => {
-			const [{ betterAuth }, { authOptions }] = await Promise.all([
-				import("better-auth"),
-				import("./auth-options.ts"),
-			]);
+			const [{ betterAuth }, { authOptions }] = await importAuthLibrary();
 			const options = authOptions(this.#context, kysely);
 			return { db: kysely, endpoints, accounts: betterAuth(options) as unknown as BetterAuth };
 		})();

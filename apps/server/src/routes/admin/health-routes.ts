@@ -24,7 +24,7 @@ interface HealthContext {
 	readonly tree: () => TreeNode;
 }
 
-/** `/health/live`, `/health/serving`, `/health/ready`, `/metrics` and the API description. */
+/** `/health/live`, `/health/serving`, `/health/ready` and `/metrics`. */
 export async function healthRoutes(app: TypedApp, context: HealthContext): Promise<void> {
 	const timestamp = () => new Date(context.now()).toISOString();
 
@@ -65,10 +65,6 @@ export async function healthRoutes(app: TypedApp, context: HealthContext): Promi
 			return reply.type(contentType).send(body);
 		},
 	);
-
-	for (const path of ["/api/openapi.json", "/api/openapi"]) {
-		app.get(path, { config: PUBLIC, schema: { hide: true } }, () => app.swagger());
-	}
 }
 
 async function databaseCheck({ database }: HealthContext) {

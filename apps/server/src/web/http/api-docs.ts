@@ -1,36 +1,42 @@
 import swagger from "@fastify/swagger";
 import swaggerUi from "@fastify/swagger-ui";
 import { ERRORS } from "@sensocto/protocol";
-import type { FastifySchema } from "fastify";
-import { jsonSchemaTransform } from "fastify-type-provider-zod";
+import type { FastifyReply } from "fastify";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { version } from "../../infrastructure/version.ts";
+import { ApiDescription, type DescriptionFormat } from "./api-description.ts";
 
 /** Path of the interactive API documentation. */
 const PAGE = "/api/docs";
 
 const DESCRIPTION = `Sensors, history, people and the simulator. Every error has a stable code; see [the list of errors](${PAGE}/errors).`;
 
+const CONTENT_TYPES = { json: "application/json; charset=utf-8", yaml: "application/x-yaml" };
+
 /** Generates the OpenAPI description and its UI for all routes that are registered afterwards. */
 export async function describeApi(app: TypedApp): Promise<void> {
-	await app.register(swagger, {
-		openapi: {
-			openapi: "3.1.0",
-			info: { title: "Sensocto API", version: version(), description: DESCRIPTION },
-			components: {
-				securitySchemes: {
-					bearerAuth: { type: "http", scheme: "bearer" },
-					basicAuth: { type: "http", scheme: "basic", description: "An access token as the password." },
-				},
+	const description = new ApiDescription({
+		openapi: "3.1.0",
+		info: { title: "Sensocto API", version: version(), description: DESCRIPTION },
+		components: {
+			securitySchemes: {
+				bearerAuth: { type: "http", scheme: "bearer" },
+				basicAuth: { type: "http", scheme: "basic", description: "An access token as the password." },
 			},
-			security: [{ bearerAuth: [] }, { basicAuth: [] }],
 		},
-		transform: (document) => {
-			const { schema, url } = jsonSchemaTransform(document);
-			return { schema: schema?.hide === true ? schema : { ...schema, response: responsesOf(schema) }, url };
-		},
+		security: [{ bearerAuth: [] }, { basicAuth: [] }],
 	});
-	app.addHook("onRoute", ({ method, schema, url }) => {
+	const sender =
+		(format: DescriptionFormat) =>
+		async (_request: unknown, reply: FastifyReply): Promise<unknown> =>
+			reply.type(CONTENT_TYPES[format]).send(await description.text(format));
+	// Swagger UI requires this plugin. Its routes would generate the document synchronously, so they get other handlers.
+	await app.register(swagger);
+	app.addHook("onRoute", (route) => {
+		const { method, schema, url } = route;
+		if (url === `${PAGE}/json`) route.handler = sender("json");
+		if (url === `${PAGE}/yaml`) route.handler = sender("yaml");
+		description.add(route);
 		if (!url.startsWith("/api/") || schema?.hide === true) return;
 		for (const missing of ["summary", "response"] as const)
 			if (schema?.[missing] === undefined)
@@ -52,6 +58,12 @@ export async function describeApi(app: TypedApp): Promise<void> {
 		uiConfig: { layout: "BaseLayout", filter: true, docExpansion: "list", tryItOutEnabled: true },
 		theme: { title: "Sensocto API" },
 	});
+	for (const path of ["/api/openapi.json", "/api/openapi"])
+		app.get(
+			path,
+			{ config: { permission: "public", audit: { exempt: "no personal data" } }, schema: { hide: true } },
+			sender("json"),
+		);
 	app.get(
 		"/swaggerui",
 		{ config: { permission: "public", audit: { exempt: "no personal data" } }, schema: { hide: true } },
@@ -62,33 +74,6 @@ export async function describeApi(app: TypedApp): Promise<void> {
 		{ config: { permission: "public", audit: { exempt: "no personal data" } }, schema: { hide: true } },
 		(_request, reply) => reply.type("text/html").send(errorsPage()),
 	);
-}
-
-/** Schema of the error response of every route. */
-const FAILURE = {
-	description: "Error response. `error` is a code from the list of errors.",
-	type: "object",
-	properties: {
-		error: { type: "string" },
-		message: { type: "string" },
-		details: {},
-		errors: {
-			type: "object",
-			description: "The error in the format that clients of the Elixir server expect.",
-		},
-		ok: { type: "boolean" },
-		valid: { type: "boolean" },
-		code: { type: "string", description: "A more specific code for sign-in errors." },
-	},
-	required: ["error", "message"],
-};
-
-/** Drops `additionalProperties: false`: later versions may add response fields, which clients must accept. */
-const isOpen = (key: string, value: unknown): unknown =>
-	key === "additionalProperties" && value === false ? undefined : value;
-
-function responsesOf(schema: FastifySchema | undefined): object {
-	return { ...JSON.parse(JSON.stringify(schema?.response), isOpen), "4xx": FAILURE, "5xx": FAILURE };
 }
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);

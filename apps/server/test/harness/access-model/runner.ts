@@ -55,7 +55,6 @@ export class Runner {
 			// A kill may lose the last second of samples that were sent without a durable acknowledgement.
 			await world.flush();
 			await world.rig.restart(fault === "kill");
-			await world.rig.warmUp?.();
 		}
 		world.pickNodes();
 		if (fault === "revocation") await this.#revokeToken(choice.name);
