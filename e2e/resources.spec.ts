@@ -29,3 +29,45 @@ test("an operator finds a sensor in the tables, edits it and sees the audit entr
 	await page.getByRole("region", { name: "Related rows" }).getByText("Signals").click();
 	await expect(page.getByTestId("resource-row")).toHaveCount(1);
 });
+
+test("an operator defines a sensor type, sets a MAC address and links two sensors", async ({
+	page,
+	device,
+}) => {
+	const attributes = { temperature: { attribute_type: "temperature", sampling_rate: 10 } };
+	for (const name of ["Cellar", "Attic"]) {
+		const sensor = await device({ id: name.toLowerCase(), name, attributes });
+		sensor.play("temperature", () => 20);
+	}
+	const definitions = page.getByRole("definition");
+	await page.goto("/sensors/cellar");
+	await page.getByTestId("sensor-care").click();
+	await page.getByLabel("MAC address").fill("a4c1380b5eed");
+	const type = (await page.getByText("Sensor type:").textContent())!.split(": ")[1]!;
+	await page.getByTestId("care-save").click();
+	await expect(page.getByRole("dialog")).toBeHidden();
+
+	await page.goto("/admin/resources/sensor_types");
+	await page.getByTestId("resource-new").click();
+	const form = page.getByRole("form", { name: "New row" });
+	await form.getByLabel("Name").fill(type);
+	await form.getByLabel("Title").fill("Climate board");
+	await form.getByLabel("Allowed attributes").fill("humidity, pressure");
+	expect(await graveFindings(page)).toEqual([]);
+	await page.getByTestId("resource-save").click();
+	await expect(definitions.filter({ hasText: '["humidity","pressure"]' })).toBeVisible();
+	await page.getByRole("region", { name: "Related rows" }).getByText("Sensors").click();
+	await expect(page.getByRole("row", { name: "Cellar" })).toContainText("A4:C1:38:0B:5E:ED");
+
+	await page.goto("/admin/resources/sensor_sensor_connections");
+	await page.getByTestId("resource-new").click();
+	await form.getByLabel("From sensor").selectOption({ label: "Cellar · cellar" });
+	await form.getByLabel("To sensor").selectOption({ label: "Attic · attic" });
+	await page.getByTestId("resource-save").click();
+	await expect(definitions.getByRole("link")).toHaveText(["Cellar", "Attic"]);
+
+	await page.goto("/sensors/cellar");
+	await page.getByTestId("sensor-care").click();
+	await expect(page.getByText("Sensor type: Climate board")).toBeVisible();
+	await expect(page.getByText("Unexpected signals for this type: temperature.")).toBeVisible();
+});

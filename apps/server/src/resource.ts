@@ -7,6 +7,21 @@ import type { Identity } from "./policy/identity.ts";
 type Column<Table extends keyof Schema> = Table extends unknown ? keyof Schema[Table] & string : never;
 type RowOf<Table extends keyof Schema> = Readonly<Selectable<Schema[Table]>>;
 
+/** How a row is added on the admin pages. */
+export interface Creation {
+	readonly fields: z.ZodObject;
+	/** Adds the row, and returns the values of columns that identify it. */
+	insert(values: unknown): Promise<Readonly<Record<string, string>>>;
+}
+
+/** Declares the fields of a new row, and the function that receives their parsed values. */
+export function creation<Fields extends z.ZodObject>(
+	fields: Fields,
+	insert: (values: z.output<Fields>) => ReturnType<Creation["insert"]>,
+): Creation {
+	return { fields, insert };
+}
+
 /**
  * Describes how the admin pages show a table. Columns, keys and relations come from the database.
  *
@@ -21,6 +36,10 @@ export interface AdminResource<Table extends keyof Schema = keyof Schema> {
 	readonly label: Column<Table>;
 	/** Columns that contain credentials. */
 	readonly secret?: readonly Column<Table>[];
+	/** Columns of other tables that refer to a row by its label, without a foreign key. */
+	readonly namedIn?: readonly { readonly table: keyof Schema; readonly column: string }[];
+	/** Lets operators add rows; see {@link creation}. */
+	readonly create?: Creation;
 	/** The editable fields, picked from the schema that the entity's own routes use, so that each is declared once. */
 	readonly edit?: z.ZodObject;
 	/** Applies a change that has effects beyond the row, or rejects it for this caller. */

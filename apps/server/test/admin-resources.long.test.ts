@@ -1,10 +1,12 @@
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { push } from "./harness/access-fixture.ts";
 import { type BrowserSession, deviceToken, register } from "./harness/browser-session.ts";
 import { RawSocket } from "./harness/raw-socket.ts";
 import { TestServer } from "./launch-server.ts";
 
 const TABLES = "/api/admin/resources";
+const WITHIN = { timeout: 20_000 };
 
 let server: TestServer;
 let ann: BrowserSession;
@@ -110,6 +112,87 @@ describe("the admin tables", () => {
 		expect((await boss.send("DELETE", removal)).status).toBe(409);
 		expect((await boss.send("DELETE", path)).status).toBe(200);
 		expect((await ann.get("/api/rooms")).body.rooms).toEqual([]);
+	});
+
+	it("store the MAC address that the device, the owner or an admin gives, and hide it from viewers", async () => {
+		const token = encodeURIComponent(await deviceToken(ann));
+		const stored = async () => (await rowOf("sensors", "external_id", "board"))?.values;
+		async function connectDevice(sensor_name: string, mac_address?: string) {
+			const socket = await RawSocket.open(server.socketUrl(`vsn=2.0.0&token=${token}`), 2);
+			await push(socket, "sensor:board", "phx_join", { sensor_name, sensor_type: "probe", mac_address });
+			await push(socket, "sensor:board", "data", { data: { level: 1 } });
+			await expect.poll(stored, WITHIN).toMatchObject({ name: sensor_name, status: "online" });
+			await push(socket, "sensor:board", "phx_leave");
+			await socket.close();
+			return (await stored()).mac_address;
+		}
+		expect(await connectDevice("First", "a4-c1-38-0b-5e-ed")).toBe("A4:C1:38:0B:5E:ED");
+
+		const change = (mac_address: string) => ann.send("PATCH", "/api/sensors/board", { mac_address });
+		expect(JSON.stringify((await change("A4:C1")).body)).toContain("expected a MAC address");
+		expect((await change("02000000000a")).status).toBe(200);
+		expect(await connectDevice("Same board", "a4-c1-38-0b-5e-ed")).toBe("02:00:00:00:00:0A");
+		expect(await connectDevice("Silent board")).toBe("02:00:00:00:00:0A");
+		expect(await connectDevice("New board", "02:00:00:00:00:0B")).toBe("02:00:00:00:00:0B");
+
+		const path = `${TABLES}/sensors/${(await stored()).id}`;
+		await boss.send("PATCH", path, { mac_address: "02:00:00:00:00:0c", visibility: "public" });
+		expect((await ann.get("/api/sensors/board/hardware")).body.mac_address).toBe("02:00:00:00:00:0C");
+		const viewer = await register(server, "vic@example.org", undefined, "Vic");
+		expect((await viewer.get("/api/sensors/board")).body.sensor).toMatchObject({ sensor_id: "board" });
+		expect(JSON.stringify((await viewer.get("/api/sensors")).body)).not.toContain("02:00");
+		expect((await viewer.get("/api/sensors/board/hardware")).status).toBe(403);
+		expect((await boss.send("PATCH", path, { mac_address: null })).body.values.mac_address).toBeNull();
+	});
+
+	it("list the sensor types in use, and let an admin define, edit and delete types", async () => {
+		const types = `${TABLES}/sensor_types`;
+		const listed = await rowOf("sensor_types", "name", "probe");
+		expect(listed.values.title).toBeNull();
+		const probe = { name: "probe", title: "Soil probe", allowed_attributes: ["moisture"] };
+		expect((await ann.send("POST", types, probe)).status).toBe(403);
+		expect(await boss.send("POST", types, probe)).toMatchObject({
+			status: 201,
+			body: { id: listed.id, values: probe, related: [{ resource: "sensors", is: "probe", count: 1 }] },
+		});
+		expect((await boss.send("POST", types, probe)).status).toBe(409);
+		await boss.send("PATCH", `${types}/${listed.id}`, { allowed_attributes: ["moisture", "level"] });
+		expect((await ann.get("/api/sensors/board/hardware")).body.type).toEqual({
+			...probe,
+			allowed_attributes: ["moisture", "level"],
+		});
+		expect((await boss.send("DELETE", `${types}/${listed.id}`)).status).toBe(409);
+		expect((await boss.send("POST", types, { name: " " })).status).toBe(400);
+		const unused = (await boss.send("POST", types, { name: "scale" })).body;
+		expect((await boss.send("DELETE", `${types}/${unused.id}`)).status).toBe(200);
+	});
+
+	it("create rooms, members and links, which take effect immediately", async () => {
+		const [owner, member] = await Promise.all(
+			["ann", "vic"].map(async (name) => (await rowOf("users", "email", `${name}@example.org`)).id),
+		);
+		const create = (table: string, values: object) => boss.send("POST", `${TABLES}/${table}`, values);
+		const unknown = await create("rooms", { name: "Lab", owner_id: crypto.randomUUID() });
+		expect([unknown.status, unknown.body.message]).toEqual([400, expect.stringContaining("owner_id")]);
+		const room = (await create("rooms", { name: "Lab", owner_id: owner })).body;
+		const membership = { room_id: room.id, user_id: member, role: "admin" };
+		expect((await create("room_memberships", membership)).body.values).toMatchObject(membership);
+		expect((await create("room_memberships", membership)).status).toBe(409);
+		expect((await ann.get("/api/rooms")).body.rooms).toMatchObject([{ name: "Lab", member_count: 2 }]);
+		await expect
+			.poll(async () => (await boss.get(`${TABLES}/rooms/${room.id}`)).body.trail, WITHIN)
+			.toMatchObject([{ actor: "Boss", action: "create" }]);
+
+		const [belt, board] = await Promise.all(
+			["belt", "board"].map((id) => rowOf("sensors", "external_id", id)),
+		);
+		const link = { from_sensor_id: belt.id, to_sensor_id: board.id, kind: "derived" };
+		expect((await create("sensor_sensor_connections", { ...link, to_sensor_id: belt.id })).status).toBe(400);
+		expect((await create("sensor_sensor_connections", link)).status).toBe(201);
+		expect((await ann.get("/api/sensors/board/links")).body.links).toMatchObject([
+			{ relation: "source", sensor_id: "belt" },
+		]);
+		expect((await create("audit_log", {})).status).toBe(400);
 	});
 
 	it("revoke a session and close its connections", async () => {

@@ -24,6 +24,8 @@ export interface SensorIdentity {
 	provenance: "real" | "simulated" | "replayed";
 	/** Attribution of recorded data, at most 300 characters. */
 	source?: string;
+	/** Hardware address, such as `A4:C1:38:0B:5E:ED`. Only the sensor's owner and admins see it. */
+	macAddress?: string;
 	/** Access token. Can be empty if the server does not require one. */
 	bearerToken?: string;
 	/** ID of a room that the sensor belongs to while it is connected. */
@@ -54,6 +56,7 @@ export function sensorJoinParams(identity: SensorIdentity): Record<string, unkno
 		bearer_token: identity.bearerToken ?? "",
 		provenance: identity.provenance,
 		...(identity.source === undefined ? {} : { source: identity.source }),
+		...(identity.macAddress === undefined ? {} : { mac_address: identity.macAddress }),
 		...(identity.roomId === undefined ? {} : { room_id: identity.roomId }),
 	};
 }

@@ -50,6 +50,7 @@ export * from "./json-path.ts";
 export { hashLease } from "./lease-hash.ts";
 export * from "./limits.ts";
 export { ListenerSet } from "./listener-set.ts";
+export { readMacAddress } from "./mac-address.ts";
 export * from "./measurement.ts";
 export * from "./measurement-columns.ts";
 export * from "./pacer.ts";

@@ -135,6 +135,7 @@ describe("readSensorJoin", () => {
 			sampling_rate: fc.oneof(fc.double(), fc.nat(), fc.jsonValue()),
 			batch_size: fc.oneof(fc.integer(), fc.nat(12_000), fc.jsonValue()),
 			bearer_token: fc.oneof(text, fc.constantFrom("x".repeat(8192), "x".repeat(8193))),
+			mac_address: fc.oneof(text, fc.constant("a4-c1-38-0b-5e-ed")),
 			room_id: text,
 			provenance: fc.oneof(fc.constantFrom("real", "simulated", "replayed"), text),
 			source: text,

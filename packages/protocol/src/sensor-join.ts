@@ -1,6 +1,7 @@
 import { isEntityId, readText } from "./ids.ts";
 import { isRecord, type JsonRecord } from "./json.ts";
 import { LIMITS } from "./limits.ts";
+import { readMacAddress } from "./mac-address.ts";
 import { type AttributeMap, readAttributes } from "./sensor-attributes.ts";
 
 /** Where the samples of a sensor come from. */
@@ -17,6 +18,8 @@ export interface SensorJoin {
 	connectorId: string;
 	connectorName: string;
 	connectorType?: string;
+	/** In the form `A4:C1:38:0B:5E:ED`. */
+	macAddress?: string;
 	attributes: AttributeMap;
 	/** Hz. */
 	samplingRate: number;
@@ -79,6 +82,8 @@ export function readSensorJoin(topicId: string, params: unknown): SensorJoin | J
 		receiver: sensorType === "receiver",
 	};
 	if (connectorType !== undefined) join.connectorType = connectorType;
+	const macAddress = readMacAddress(input.mac_address);
+	if (macAddress !== undefined) join.macAddress = macAddress;
 	if (isEntityId(input.room_id)) join.roomId = input.room_id;
 	const source = readText(input.source, LIMITS.sourceLength);
 	if (source !== undefined) join.source = source;

@@ -94,6 +94,7 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("PATCH", at, { body: { sensor_name: "Gift", visibility: "public" } });
 	await ask("PATCH", `${at}/attributes/temp`, { body: { display_name: "Warmth" } });
 	await ask("GET", `${at}/access`);
+	await ask("GET", `${at}/hardware`);
 	await ask("GET", `${at}/attributes/temp/history?from=0`);
 	await ask("POST", "/api/sensors/strap/data", {
 		body: { rr: Array.from({ length: 200 }, (_, n) => 900 + (n % 7)) },
@@ -284,6 +285,7 @@ async function adminStory(ask: Ask): Promise<void> {
 	const { rows } = await ask("GET", `${at}?column=name&is=Ann`);
 	await ask("GET", `${at}/${rows[0].id}`);
 	await ask("PATCH", `${at}/${rows[0].id}`, { body: { role: "user" } });
+	await ask("POST", "/api/admin/resources/sensor_types", { body: { name: "chest-strap" } });
 	const tokens = await ask("GET", "/api/admin/resources/tokens");
 	await ask("DELETE", `/api/admin/resources/tokens/${tokens.rows[0].id}`);
 }

@@ -10,12 +10,10 @@ import { rest } from "./rest-client.ts";
 export type ResourceEntry = ResponseBody<typeof resourceEntrySchema>;
 
 /** One page of a table's rows. */
-export type ResourceList = ResponseBody<typeof resourceListSchema>;
+export type ResourceList = ResponseBody<typeof resourceListSchema> & { creatable: EditableFields };
 
 /** A row with its related data. */
-export type ResourceDetail = ResponseBody<typeof resourceDetailSchema> & {
-	editable: Readonly<Record<string, EditableField>>;
-};
+export type ResourceDetail = ResponseBody<typeof resourceDetailSchema> & { editable: EditableFields };
 
 /** One column of a table. */
 export type ResourceColumn = ResourceList["columns"][number];
@@ -25,10 +23,13 @@ export type ResourceLabels = ResourceList["labels"];
 
 /** JSON Schema of an editable field. */
 export interface EditableField {
-	readonly type?: string;
+	readonly type?: string | readonly string[];
 	readonly enum?: readonly string[];
 	readonly anyOf?: readonly EditableField[];
 }
+
+/** The fields of a form, by column. */
+export type EditableFields = Readonly<Record<string, EditableField>>;
 
 const at = (...parts: string[]): string =>
 	["/api/admin/resources", ...parts.map(encodeURIComponent)].join("/");
@@ -48,6 +49,8 @@ export const resourceApi = {
 	rows: (resource: string, query: URLSearchParams, signal: AbortSignal) =>
 		rest.request<ResourceList>(`${at(resource)}?${query}`, { signal }),
 	row: (resource: string, row: string) => rest.request<ResourceDetail>(at(resource, row)),
+	create: (resource: string, body: object) =>
+		rest.request<ResourceDetail>(at(resource), { method: "POST", body }),
 	change: (resource: string, row: string, body: object) =>
 		rest.request<ResourceDetail>(at(resource, row), { method: "PATCH", body }),
 	remove: (resource: string, row: string) => rest.request(at(resource, row), { method: "DELETE" }),

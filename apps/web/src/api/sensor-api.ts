@@ -5,12 +5,16 @@ import type {
 	ResponseBody,
 	removalSchema,
 	sensorAccessSchema,
+	sensorHardwareSchema,
 	shiftedSamplesSchema,
 } from "@sensocto/protocol/schemas";
 import { rest } from "./rest-client.ts";
 
 /** A sensor's ownership and access, relative to the current user. */
 export type SensorAccess = ResponseBody<typeof sensorAccessSchema>;
+
+/** A sensor's MAC address and type. */
+export type SensorHardware = ResponseBody<typeof sensorHardwareSchema>;
 
 /** Who can see a sensor besides its owner. */
 export type Visibility = SensorAccess["visibility"];
@@ -20,6 +24,7 @@ export interface SensorChange {
 	readonly sensor_name?: string | null;
 	readonly color?: string | null;
 	readonly hidden?: boolean;
+	readonly mac_address?: string | null;
 	readonly visibility?: Visibility;
 	readonly public_history?: "all";
 }
@@ -56,6 +61,7 @@ const changed = async (path: string, body: SensorChange | AttributeChange): Prom
 /** REST calls for sensor owners. */
 export const sensorApi = {
 	access: (id: string) => rest.request<SensorAccess>(at(id, "/access")),
+	hardware: (id: string) => rest.request<SensorHardware>(at(id, "/hardware")),
 	change: (id: string, body: SensorChange) => changed(at(id), body),
 	changeAttribute: (id: string, attribute: string, body: AttributeChange) =>
 		changed(at(id, `/attributes/${encodeURIComponent(attribute)}`), body),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { isRecord } from "../json.ts";
 import { LIMITS } from "../limits.ts";
+import { readMacAddress } from "../mac-address.ts";
 import { readAttributes } from "../sensor-attributes.ts";
 import { samplingRateSchema } from "./attribute-schemas.ts";
 import { entityIdSchema, textSchema } from "./text-schemas.ts";
@@ -37,6 +38,7 @@ export function sensorJoinSchema(topicId: string) {
 		connector_id: entityIdSchema.refine((id) => id.trim() !== "").catch(topicId),
 		connector_name: nameSchema.catch("Unknown"),
 		connector_type: nameSchema.optional().catch(undefined),
+		mac_address: z.unknown().transform(readMacAddress).optional(),
 		attributes: attributesSchema.optional(),
 		sampling_rate: samplingRateSchema.catch(10),
 		batch_size: z.int().min(1).max(LIMITS.batchMeasurements).catch(5),
@@ -53,6 +55,7 @@ export function sensorJoinSchema(topicId: string) {
 		connectorId: params.connector_id,
 		connectorName: params.connector_name,
 		connectorType: params.connector_type,
+		macAddress: params.mac_address,
 		attributes: params.attributes ?? {},
 		samplingRate: params.sampling_rate,
 		batchSize: params.batch_size,

@@ -1,6 +1,7 @@
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import { roomPrivacySchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { AdminResources } from "../../resource.ts";
+import { type AdminResources, creation } from "../../resource.ts";
 import type { Annotations } from "./annotations/annotations.ts";
 import type { RoomStore } from "./room-store.ts";
 import type { RoomSharing } from "./sharing/room-sharing.ts";
@@ -39,6 +40,17 @@ export const DEFAULT_DETAILS: RoomDetails = {
 	guest_retention: "always",
 };
 
+const newRoom = roomDetails
+	.pick({ name: true, description: true, is_public: true })
+	.partial({ description: true, is_public: true })
+	.extend({ owner_id: z.uuid() });
+
+const newMembership = z.object({
+	room_id: z.uuid(),
+	user_id: z.uuid(),
+	role: z.enum(["member", "viewer", "admin"]).default("member"),
+});
+
 /** Admin resources for rooms, their members and their sensors. Changes are propagated to connected clients. */
 export function roomResources(
 	store: RoomStore,
@@ -51,6 +63,10 @@ export function roomResources(
 			about: "Spaces in which people share sensors",
 			label: "name",
 			secret: ["join_code"],
+			create: creation(newRoom, async ({ description = null, is_public = false, name, owner_id }) => {
+				const { id } = await store.make(owner_id, { ...DEFAULT_DETAILS, name, description, is_public });
+				return { id };
+			}),
 			edit: roomDetails.partial(),
 			change: ({ id }, change) => store.change(store.get(id), change),
 			canRemove: true,
@@ -60,6 +76,15 @@ export function roomResources(
 			title: "Room members",
 			about: "A user's membership in a room",
 			label: "role",
+			create: creation(newMembership, async ({ role, room_id, user_id }) => {
+				const room = store.get(room_id);
+				if (room.members.has(user_id))
+					throw new SensoctoError("conflict", { received: phrase`this user is a member already` });
+				const member = { id: user_id, isGuest: false, isAdmitted: true, code: room.joinCode };
+				const given = await store.join(room, member, role === "viewer" ? "viewer" : "member");
+				if (given !== role) await store.setRole(room, member, role);
+				return { room_id, user_id };
+			}),
 			canRemove: true,
 			remove: ({ room_id, user_id }) => sharing.removeMember(store.get(room_id), user_id),
 		},

@@ -296,6 +296,12 @@ export class Ownership implements Worker {
 		await grants?.load();
 	}
 
+	/** Stores a new sensor's row now, instead of with its first sample. */
+	async store(id: string): Promise<void> {
+		const owned = this.#owned.get(id);
+		if (owned !== undefined) await this.#insert(owned);
+	}
+
 	/** Records how a sensor is shared with a room. This changes memory only; `GrantStore` persists it. */
 	share(id: string, room: RoomResource, sharing: Sharing | undefined): void {
 		if (sharing !== undefined) this.#entry(id).rooms.set(room, sharing);

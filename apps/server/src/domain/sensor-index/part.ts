@@ -13,6 +13,7 @@ import { loadKnownSensors } from "../sensors/recall/known-sensors.ts";
 import { DisplaySettingsStore } from "./display-settings.ts";
 import { OwnerRows } from "./owner-rows.ts";
 import { Ownership } from "./ownership.ts";
+import { SensorHardware } from "./sensor-hardware.ts";
 import { sensorResources } from "./sensor-resources.ts";
 import { Sources } from "./sources.ts";
 
@@ -32,6 +33,7 @@ export function sensorIndexPart(
 		areIdsSecret: config.settings.SENSOR_IDS_SECRET,
 		isShared: cluster.node !== undefined,
 	});
+	const hardware = new SensorHardware(database.ref, ownership, clock);
 	const sources = new Sources({ clock, ownership, peers: cluster.peers });
 	ownership.onPurged((id) => given.forget(id));
 	const load = async (target: typeof registry): Promise<void> => {
@@ -55,7 +57,7 @@ export function sensorIndexPart(
 					}
 				},
 			},
-			resources: sensorResources(ownership),
+			resources: sensorResources(ownership, hardware),
 			resourceLookups: { sensor: (id) => ownership.resource(id) },
 			metrics: (telemetry) =>
 				telemetry.gauge("sensocto_sensors", "Number of known sensors", () => registry.size),
@@ -64,6 +66,7 @@ export function sensorIndexPart(
 			registry,
 			stored,
 			given,
+			hardware,
 			ownership,
 			sources,
 			logRead,

@@ -1,6 +1,8 @@
+import { ATTRIBUTE_ID, LIMITS, readMacAddress } from "@sensocto/protocol";
 import { z } from "zod";
-import type { AdminResources } from "../../resource.ts";
+import { type AdminResources, creation } from "../../resource.ts";
 import type { Ownership } from "./ownership.ts";
+import type { SensorHardware } from "./sensor-hardware.ts";
 
 /** A sensor's owner and visibility. */
 export const sensorAccess = z.object({
@@ -12,23 +14,57 @@ export const sensorAccess = z.object({
 		),
 });
 
+/** A sensor's MAC address, which is converted to the form with capitals and colons. */
+export const macAddress = z
+	.string()
+	.max(64)
+	.overwrite((text) => readMacAddress(text) ?? text)
+	.refine((text) => readMacAddress(text) !== undefined, "expected a MAC address such as A4:C1:38:0B:5E:ED")
+	.nullable()
+	.describe("Hardware address. It applies until the device reports a new one.");
+
+const name = z.string().trim().min(1).max(LIMITS.nameLength);
+
+const sensorType = z
+	.object({
+		title: name.nullable(),
+		allowed_attributes: z
+			.array(z.string().regex(ATTRIBUTE_ID, "expected a signal ID such as heartrate"))
+			.max(LIMITS.attributesPerSensor),
+	})
+	.partial();
+
 /** Returns the admin resources for sensors and their signals. */
-export function sensorResources(ownership: Ownership): AdminResources {
+export function sensorResources(ownership: Ownership, hardware: SensorHardware): AdminResources {
 	return {
 		sensors: {
 			title: "Sensors",
 			about: "Sources of measurements",
 			label: "name",
 			audited: "external_id",
-			edit: sensorAccess.partial(),
-			change: ({ external_id }, { owner_id, visibility }) =>
-				ownership.change(external_id, {
-					...(owner_id !== undefined && { owner: owner_id }),
-					...(visibility !== undefined && { visibility }),
-				}),
+			edit: sensorAccess.extend({ mac_address: macAddress }).partial(),
+			change: async ({ external_id }, { mac_address, owner_id, visibility }) => {
+				if (owner_id !== undefined || visibility !== undefined)
+					await ownership.change(external_id, {
+						...(owner_id !== undefined && { owner: owner_id }),
+						...(visibility !== undefined && { visibility }),
+					});
+				if (mac_address !== undefined) await hardware.setMacAddress(external_id, mac_address);
+			},
 		},
 		sensor_attributes: { title: "Signals", about: "Signals that sensors measure", label: "attribute_id" },
-		sensor_types: { title: "Sensor types", about: "Categories of sensors", label: "name" },
+		sensor_types: {
+			title: "Sensor types",
+			about: "Categories of sensors",
+			label: "name",
+			namedIn: [{ table: "sensors", column: "sensor_type" }],
+			create: creation(z.object({ name, ...sensorType.shape }), async (type) => ({
+				id: await hardware.defineType(type),
+			})),
+			edit: sensorType,
+			canRemove: true,
+			remove: (type) => hardware.removeType(type.name),
+		},
 		given_names: {
 			title: "Display settings",
 			about: "Custom names, colours and units of sensors and signals",

@@ -32,7 +32,16 @@ const shownAnswer = { 200: resourceDetailSchema };
 
 type Described = Awaited<ReturnType<ResourceStore["describe"]>>;
 
-/** Admin routes for browsing all tables, and for editing or deleting rows where the resource allows it. */
+const fieldsOf = (schema: z.ZodObject | undefined) => (schema && z.toJSONSchema(schema).properties) ?? {};
+
+/** @throws SensoctoError `bad_request` that names each invalid field */
+function parseFields(schema: z.ZodObject, body: unknown): Row {
+	const parsed = schema.strict().safeParse(body);
+	if (!parsed.success) throw new SensoctoError("bad_request", { received: z.prettifyError(parsed.error) });
+	return parsed.data;
+}
+
+/** Admin routes for browsing all tables, and for creating, editing or deleting rows where the resource allows it. */
 export async function resourceRoutes(app: TypedApp, { audit, store }: ResourceRoutesContext): Promise<void> {
 	const auditedAs = ({ resource }: Described, { id, values }: ShownRow): string =>
 		resource.audited === undefined ? id : String(values[resource.audited]);
@@ -42,7 +51,7 @@ export async function resourceRoutes(app: TypedApp, { audit, store }: ResourceRo
 		columns: of.columns,
 		...row,
 		labels: await store.labels(of, [row]),
-		editable: of.resource.edit === undefined ? {} : (z.toJSONSchema(of.resource.edit).properties ?? {}),
+		editable: fieldsOf(of.resource.edit),
 		can_remove: of.resource.canRemove === true,
 		related: await store.related(of, row),
 		trail: await audit.of(of.name, auditedAs(of, row)),
@@ -87,7 +96,33 @@ export async function resourceRoutes(app: TypedApp, { audit, store }: ResourceRo
 				rows,
 				labels: await store.labels(of, rows),
 				is_more: isMore,
+				creatable: fieldsOf(of.resource.create?.fields),
 			};
+		},
+	);
+
+	app.post(
+		"/api/admin/resources/:resource",
+		{
+			config: { permission: "operations:change", audit: { inHandler: "create" } },
+			schema: {
+				summary: "Create a row, if its table allows it",
+				tags,
+				params: ofTable,
+				body: z.record(z.string(), z.unknown()),
+				response: { 201: resourceDetailSchema },
+			},
+		},
+		async ({ body, identity, params }, reply) => {
+			const of = await store.describe(params.resource);
+			const { create, title } = of.resource;
+			if (create === undefined)
+				throw new SensoctoError("bad_request", { received: `${title} cannot be created here` });
+			const values = parseFields(create.fields, body);
+			const row = await store.create(of, create, values);
+			note(identity, of, row, "create", values);
+			reply.code(201);
+			return shown(of, row);
 		},
 	);
 
@@ -118,13 +153,12 @@ export async function resourceRoutes(app: TypedApp, { audit, store }: ResourceRo
 		async ({ body, identity, params }) => {
 			const of = await store.describe(params.resource);
 			const row = await store.row(of, params.row);
-			const change = of.resource.edit?.strict().safeParse(body);
-			if (change?.success !== true)
-				throw new SensoctoError("bad_request", {
-					received: change ? z.prettifyError(change.error) : `${of.resource.title} cannot be changed here`,
-				});
-			await store.change(of, row, change.data, identity);
-			note(identity, of, row, "change", change.data);
+			const { edit, title } = of.resource;
+			if (edit === undefined)
+				throw new SensoctoError("bad_request", { received: `${title} cannot be changed here` });
+			const change = parseFields(edit, body);
+			await store.change(of, row, change, identity);
+			note(identity, of, row, "change", change);
 			return shown(of, await store.row(of, params.row));
 		},
 	);

@@ -1,5 +1,10 @@
 import { LIMITS, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
-import { type ResponseBody, sensorAccessSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
+import {
+	type ResponseBody,
+	sensorAccessSchema,
+	sensorHardwareSchema,
+	sensorResponseSchema,
+} from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type {
@@ -7,7 +12,8 @@ import type {
 	DisplaySettingsStore,
 } from "../../domain/sensor-index/display-settings.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
-import { sensorAccess } from "../../domain/sensor-index/sensor-resources.ts";
+import type { SensorHardware } from "../../domain/sensor-index/sensor-hardware.ts";
+import { macAddress, sensorAccess } from "../../domain/sensor-index/sensor-resources.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -20,6 +26,7 @@ import { sensorParams } from "./sensor-routes.ts";
 interface DisplayRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly givenNames: DisplaySettingsStore;
+	readonly hardware: SensorHardware;
 	readonly ownership: Ownership;
 	readonly registry: Registry<SensorRecord>;
 }
@@ -44,6 +51,7 @@ const ofSensor = z
 		sensor_name: name,
 		color,
 		hidden: z.boolean().describe("Whether the sensor is hidden from lists."),
+		mac_address: macAddress,
 		visibility: sensorAccess.shape.visibility,
 		public_history: z
 			.literal("all")
@@ -79,7 +87,7 @@ const ofAttribute = z
 
 /** Registers the routes for a sensor's display settings and visibility. */
 export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext): Promise<void> {
-	const { directory, givenNames, ownership, registry } = context;
+	const { directory, givenNames, hardware, ownership, registry } = context;
 	const tags = ["sensors"];
 
 	const known = (sensorId: string, attributeId = ""): SensorRecord => {
@@ -108,10 +116,11 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 				response: { 200: sensorResponseSchema },
 			},
 		},
-		async ({ body: { color, hidden, public_history, sensor_name, visibility }, params }) => {
+		async ({ body: { color, hidden, mac_address, public_history, sensor_name, visibility }, params }) => {
 			const record = known(params.id);
 			if (visibility !== undefined) await ownership.change(record.id, { visibility });
 			if (public_history !== undefined) await ownership.change(record.id, { publicGrants: "all history" });
+			if (mac_address !== undefined) await hardware.setMacAddress(record.id, mac_address);
 			await give(record, "", {
 				...(sensor_name !== undefined && { name: sensor_name }),
 				...(color !== undefined && { color }),
@@ -143,6 +152,21 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 				may_change: may(identity, "change", sensor),
 			};
 		},
+	);
+
+	app.get(
+		"/api/sensors/:id/hardware",
+		{
+			// A MAC address can identify a person across rooms and servers, so viewers do not get it.
+			config: { permission: "sensor:change", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "Get a sensor's MAC address and type",
+				tags,
+				params: sensorParams,
+				response: { 200: sensorHardwareSchema },
+			},
+		},
+		({ params }) => hardware.of(params.id),
 	);
 
 	app.patch(

@@ -34,7 +34,8 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	rooms: "name description join_code configuration",
 	sensor_attribute_chunks: "j",
 	sensor_attributes: "attribute_id attribute_type unit display_name",
-	sensors: "external_id sensor_type mac_address configuration source guest_id replay public_sharing",
+	sensors:
+		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing",
 	sessions: "token ip_address user_agent impersonated_by",
 	thresholds:
 		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format deliveries unit state_details",
@@ -77,7 +78,7 @@ const IMPERSONAL: Record<string, string> = {
 	room_sensor_types: "sensor_type settings",
 	room_simulations: "scenario",
 	room_states: "surface",
-	sensor_types: "name title allowed_attributes",
+	sensor_types: "title allowed_attributes",
 	server_lease: "holder address machine",
 	simulator_battery_states: "sensor_id attribute_id state",
 	simulator_connectors: "connector_id",

@@ -84,6 +84,11 @@ export const ERASURE_RULES = {
 			where (select bool_and(s.external_id = any($1)) from sensors s join connectors c on c.id = s.connector_id
 				where c.external_id = o.connector_id and s.owner_id is not distinct from o.owner_id)`,
 		"connectors.name": UNUSED_CONNECTORS,
+		// A type that no admin has defined is text from a device.
+		"sensor_types.name": `delete from sensor_types where id in (
+			select id from sensor_types t where title is null and allowed_attributes = '{}'
+				and not exists (select from sensors where sensor_type = t.name and external_id <> all($1))
+			for update skip locked)`,
 	},
 
 	/** A sensor that a deleted account has transferred, and that still refers to the account's device. */
@@ -93,8 +98,8 @@ export const ERASURE_RULES = {
 
 	/** The sensors of an erased person. They lose their names, and deleted samples can no longer be restored. */
 	device: {
-		"sensors.name": `update sensors set mac_address = null, source = null, name = '${DELETED_USER}'
-			where external_id = any($1)`,
+		"sensors.name": `update sensors set mac_address = null, reported_mac_address = null, source = null,
+			name = '${DELETED_USER}' where external_id = any($1)`,
 		"given_names.name": "update given_names set name = null where sensor_id = any($1)",
 		"connectors.name": UNUSED_CONNECTORS,
 		"removals.purge_at": "update removals set purge_at = 'epoch' where sensor_id = any($1)",

@@ -54,6 +54,8 @@ export interface SensorsTable extends Stamped {
 	name: string;
 	sensor_type: string;
 	mac_address: string | null;
+	/** The address that the device last reported. The owner may have corrected `mac_address` since. */
+	reported_mac_address: string | null;
 	configuration: ColumnType<unknown, string | undefined, string>;
 	visibility: Generated<"private" | "room" | "public">;
 	/** The grants to everyone. Null means one grant of all times. */

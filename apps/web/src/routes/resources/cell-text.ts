@@ -18,6 +18,9 @@ export function cellText({ kind }: Pick<ResourceColumn, "kind">, value: unknown)
 
 /** Formats a column name for display. */
 export function columnTitle(name: string): string {
-	const words = name.replaceAll("_", " ").replace(/ (id|at)$/, "");
+	const words = name
+		.replaceAll("_", " ")
+		.replace(/ (id|at)$/, "")
+		.replace(/\bmac\b/, "MAC");
 	return word(words.charAt(0).toUpperCase() + words.slice(1));
 }

@@ -24,6 +24,10 @@ $effect(() => {
 	});
 });
 
+async function change(values: object): Promise<void> {
+	detail = await resourceApi.change(resource, row, values);
+}
+
 const remove = () =>
 	attempt.run(async () => {
 		await resourceApi.remove(resource, row);
@@ -44,7 +48,7 @@ const remove = () =>
 		<div class="grid gap-3.5">
 			{#if Object.keys(detail.editable).length > 0}
 				{#key detail}
-					<ResourceForm {resource} {detail} onchange={(changed) => (detail = changed)} />
+					<ResourceForm fields={detail.editable} columns={detail.columns} row={detail} save={change} />
 				{/key}
 			{/if}
 			{#if detail.related.length > 0}

@@ -1,60 +1,87 @@
 <script lang="ts">
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { type EditableField, type ResourceDetail, resourceApi } from "../../api/resource-api.ts";
+import type { EditableFields, ResourceColumn, ResourceDetail } from "../../api/resource-api.ts";
+import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 import { columnTitle } from "./cell-text.ts";
+import { fieldValue, inputOf, kindOf, mayBeEmpty } from "./field-values.ts";
+import ReferenceField from "./reference-field.svelte";
 
 interface Props {
-	resource: string;
-	detail: ResourceDetail;
-	onchange: (detail: ResourceDetail) => void;
+	fields: EditableFields;
+	columns: readonly ResourceColumn[];
+	/** The row to edit. Without it, the form creates one. */
+	row?: Pick<ResourceDetail, "labels" | "values">;
+	/** Receives the changed fields of a row, or all fields of a new one. */
+	save: (values: Record<string, unknown>) => Promise<unknown>;
 }
 
-const { resource, detail, onchange }: Props = $props();
+const { fields, columns, row, save }: Props = $props();
 
 const attempt = new Attempt();
-let values = $state(untrack(() => ({ ...detail.values })));
+const before = untrack(() =>
+	Object.fromEntries(
+		Object.entries(fields).map(([name, field]) => [name, inputOf(field, row?.values[name])]),
+	),
+);
+let inputs = $state({ ...before });
 
-/** The type of a nullable field is nested in `anyOf`. */
-const kindOf = (field: EditableField): EditableField =>
-	field.anyOf?.find(({ type }) => type !== "null") ?? field;
-const isOptional = (field: EditableField): boolean => field.anyOf !== undefined;
-
-function save(event: SubmitEvent): void {
+function submit(event: SubmitEvent): void {
 	event.preventDefault();
-	const changed = Object.entries(detail.editable)
-		.map(([name, field]) => [name, values[name] === "" && isOptional(field) ? null : values[name]] as const)
-		.filter(([name, value]) => value !== detail.values[name]);
-	void attempt.run(async () =>
-		onchange(await resourceApi.change(resource, detail.id, Object.fromEntries(changed))),
-	);
+	const values = Object.entries(fields)
+		.filter(([name]) => row === undefined || inputs[name] !== before[name])
+		.map(([name, field]) => [name, fieldValue(field, inputs[name]!)]);
+	void attempt.run(() => save(Object.fromEntries(values)));
 }
 </script>
 
-<form class="card-surface grid content-start gap-1.5 p-4" onsubmit={save} aria-label="Edit">
-	{#each Object.entries(detail.editable) as [name, field] (name)}
+<form
+	class="card-surface grid content-start gap-1.5 p-4"
+	onsubmit={submit}
+	aria-label={row ? word("Edit") : word("New row")}
+>
+	{#each Object.entries(fields) as [name, field] (name)}
 		{@const kind = kindOf(field)}
+		{@const target = columns.find((column) => column.name === name)?.refersTo}
 		{#if kind.type === "boolean"}
 			<label class="check hstack gap-2.5 min-h-8">
-				<input type="checkbox" class="checkbox" bind:checked={values[name] as boolean}>
+				<input type="checkbox" class="checkbox" bind:checked={inputs[name] as boolean}>
 				{columnTitle(name)}
 			</label>
 		{:else}
 			<label for="field-{name}">{columnTitle(name)}</label>
-			{#if kind.enum}
-				<select class="select w-full" id="field-{name}" bind:value={values[name]}>
+			{#if target}
+				<ReferenceField
+					id="field-{name}"
+					{target}
+					required={!mayBeEmpty(field)}
+					currentLabel={row?.labels[name]?.[String(before[name])]}
+					bind:value={inputs[name] as string}
+				/>
+			{:else if kind.enum}
+				<select class="select w-full" id="field-{name}" bind:value={inputs[name]}>
 					{#each kind.enum as option (option)}
 						<option value={option}>{option}</option>
 					{/each}
 				</select>
 			{:else}
-				<input class="input w-full" id="field-{name}" required={!isOptional(field)} bind:value={values[name]}>
+				<input
+					class="input w-full"
+					id="field-{name}"
+					required={!mayBeEmpty(field)}
+					placeholder={kind.type === "array" ? word("Separated by commas") : ""}
+					bind:value={inputs[name]}
+				>
 			{/if}
 		{/if}
 	{/each}
 	<Problem message={attempt.problem} />
 	<button type="submit" class="btn btn-primary justify-self-start mt-1.5" data-testid="resource-save">
-		Save
+		{#if row}
+			Save
+		{:else}
+			Create
+		{/if}
 	</button>
 </form>

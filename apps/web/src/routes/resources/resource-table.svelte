@@ -9,6 +9,7 @@ import Problem from "../../ui/problem.svelte";
 import ScrollRegion from "../../ui/scroll-region.svelte";
 import { cellText, columnTitle } from "./cell-text.ts";
 import ResourceCell from "./resource-cell.svelte";
+import ResourceForm from "./resource-form.svelte";
 
 const { resource }: { resource: string } = $props();
 
@@ -16,6 +17,7 @@ const PAGE = 50;
 
 let list = $state.raw<ResourceList>();
 let problem = $state("");
+let isCreating = $state(false);
 
 /** The label column comes first. */
 const columns = $derived(
@@ -44,7 +46,13 @@ $effect(() => {
 $effect(() => {
 	resource;
 	list = undefined;
+	isCreating = false;
 });
+
+async function create(values: object): Promise<void> {
+	const { id } = await resourceApi.create(resource, values);
+	router.navigate(resourceHref(resource, id));
+}
 
 function filter(change: Record<string, string | null>): void {
 	router.setQuery({ ...change, is: null, offset: null });
@@ -57,6 +65,27 @@ function sortBy(name: string): void {
 
 <Problem message={problem} />
 {#if list}
+	{#if Object.keys(list.creatable).length > 0}
+		<div class="grid gap-3 mb-3 max-w-md">
+			<button
+				type="button"
+				class="btn justify-self-start"
+				class:btn-primary={!isCreating}
+				aria-expanded={isCreating}
+				data-testid="resource-new"
+				onclick={() => (isCreating = !isCreating)}
+			>
+				{#if isCreating}
+					Cancel
+				{:else}
+					New row
+				{/if}
+			</button>
+			{#if isCreating}
+				<ResourceForm fields={list.creatable} columns={list.columns} save={create} />
+			{/if}
+		</div>
+	{/if}
 	<search class="flex gap-2 mb-3">
 		<select
 			class="select w-auto phone:touch-square"

@@ -31,6 +31,9 @@ export const resourceListSchema = z.object({
 	rows: z.array(rowSchema),
 	labels: labelsSchema,
 	is_more: z.boolean(),
+	creatable: z
+		.record(z.string(), z.unknown())
+		.describe("JSON Schema of the fields of a new row; empty if the table does not allow new rows."),
 });
 
 /** One row with its related data. */

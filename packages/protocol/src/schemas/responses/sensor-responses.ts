@@ -210,6 +210,20 @@ export const sensorAccessSchema = z.object({
 	may_change: z.boolean(),
 });
 
+/** A sensor's MAC address, and the definition of its type. */
+export const sensorHardwareSchema = z.object({
+	mac_address: z.string().nullable(),
+	type: z.object({
+		name: z.string(),
+		title: z.string().nullable(),
+		allowed_attributes: z
+			.array(z.string())
+			.describe(
+				"The attribute ids that an admin expects of this type; empty for any. Others are stored too.",
+			),
+	}),
+});
+
 /** Deleted samples that can still be restored. */
 export const removalSchema = z.object({
 	id: z.uuid(),

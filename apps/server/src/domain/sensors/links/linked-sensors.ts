@@ -61,6 +61,16 @@ export class LinkedSensors {
 		});
 	}
 
+	/** Like {@link link}, for the primary keys of two stored sensors. @throws SensoctoError `bad_request` if they are equal */
+	async linkRows(rowId: string, otherRowId: string, relation: LinkedSensor["relation"]): Promise<void> {
+		const idOf = (id: string) =>
+			this.#kysely.selectFrom("sensors").select("external_id").where("id", "=", id).executeTakeFirstOrThrow();
+		const [sensor, other] = await Promise.all([idOf(rowId), idOf(otherRowId)]);
+		if (sensor.external_id === other.external_id)
+			throw new SensoctoError("bad_request", { received: phrase`the same sensor twice` });
+		await this.link(sensor.external_id, other.external_id, relation);
+	}
+
 	async unlink(sensorId: string, otherId: string, kysely: Kysely<Schema> = this.#kysely): Promise<void> {
 		await sql`
 			delete from sensor_sensor_connections k using sensors a, sensors b

@@ -2,6 +2,7 @@ import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import type { Base } from "../../../part.ts";
 import { linkRoutes } from "../../../routes/sensors/link-routes.ts";
 import type { SensorIndexPart } from "../../sensor-index/part.ts";
+import { linkResources } from "./link-resources.ts";
 import { LinkedSensors } from "./linked-sensors.ts";
 
 /** Links between sensors: pairs, and sensors derived from others. */
@@ -12,13 +13,6 @@ export function sensorLinksPart(
 	const linked = new LinkedSensors(database.ref);
 	return parts.make({
 		routes: (app) => linkRoutes(app, { linked, sensorIndex }),
-		resources: {
-			sensor_sensor_connections: {
-				title: "Linked sensors",
-				about: "Paired sensors, or a sensor derived from another",
-				label: "kind",
-				canRemove: true,
-			},
-		},
+		resources: linkResources(linked),
 	});
 }

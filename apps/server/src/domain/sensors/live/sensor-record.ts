@@ -15,6 +15,8 @@ export interface SensorIdentity {
 	readonly provenance: "real" | "simulated" | "replayed";
 	/** Attribution of a recording, or null. */
 	readonly source: string | null;
+	/** Set if the connected device has reported one. */
+	readonly macAddress?: string | undefined;
 }
 
 /** The state retained for a sensor while its processes are not running. The identity is in its record. */

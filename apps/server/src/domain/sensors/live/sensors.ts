@@ -320,5 +320,6 @@ function identityOf(join: SensorJoin): SensorIdentity {
 		connectorType: join.connectorType ?? null,
 		provenance: join.provenance,
 		source: join.source ?? null,
+		macAddress: join.macAddress,
 	};
 }

@@ -119,5 +119,6 @@ function describe({ id, identity }: SensorRecord): SensorDescriptor {
 		connectorType: identity.connectorType ?? undefined,
 		provenance: identity.provenance,
 		source: identity.source,
+		macAddress: identity.macAddress,
 	};
 }

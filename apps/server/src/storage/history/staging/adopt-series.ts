@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { moveBack } from "../removal/move-samples.ts";
-import { storable } from "../write/describe-sensors.ts";
+import { listSensorTypes, storable } from "../write/describe-sensors.ts";
 
 /** A sensor that receives staged samples. */
 export interface AdoptedSensor {
@@ -90,6 +90,7 @@ async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<
 			new Date(sensor.lastMs),
 		],
 	);
+	await listSensorTypes(client, [type]);
 	if (rows[0] !== undefined) return rows[0].id;
 	throw new SensoctoError("conflict", { received: phrase`the sensor was deleted: choose another sensor` });
 }

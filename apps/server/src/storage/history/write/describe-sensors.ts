@@ -22,6 +22,8 @@ export async function describeSensors(
 	for (const sensor of sensors) described.revisions.set(sensor, sensor.revision);
 	await upsertConnectors(client, sensors, newId);
 	const byExternalId = await upsertSensors(client, sensors, newId);
+	const types = sensors.flatMap(({ descriptor: d }) => (d.provenance === "derived" ? [] : d.type));
+	await listSensorTypes(client, types);
 	for (const sensor of sensors) {
 		const id = byExternalId.get(storable(sensor.descriptor.sensorId));
 		if (id === undefined) throw new Error("A sensor row is missing after its upsert.");
@@ -31,6 +33,15 @@ export async function describeSensors(
 	await withdrawAttributes(client, described.rowIds);
 	for (const [sensor, id] of described.rowIds) described.seriesIds.set(sensor, series.get(id) ?? new Map());
 	return described;
+}
+
+/** Adds the types that `sensor_types` lacks. The order lets shards that add the same ones wait instead of deadlocking. */
+export async function listSensorTypes(client: pg.ClientBase, types: readonly string[]): Promise<void> {
+	await client.query(
+		`insert into sensor_types (id, name)
+		select gen_random_uuid(), name from unnest($1::text[]) name order by name on conflict do nothing`,
+		[[...new Set(types.map(storable))]],
+	);
 }
 
 /** Creates an empty result. */
@@ -89,19 +100,22 @@ async function upsertSensors(client: pg.ClientBase, sensors: readonly SensorHand
 	const all = [...last];
 	await client.query(
 		`insert into sensors as s (id, external_id, connector_id, name, sensor_type, provenance, source, owner_id,
-			visibility)
-		select n.id, n.external_id, c.id, n.name, n.sensor_type, n.provenance, n.source, u.id, n.visibility
+			visibility, mac_address, reported_mac_address)
+		select n.id, n.external_id, c.id, n.name, n.sensor_type, n.provenance, n.source, u.id, n.visibility, n.mac, n.mac
 		from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
-				$9::uuid[], $10::text[])
-			as n (id, external_id, connector, connector_name, name, sensor_type, provenance, source, owner_id, visibility)
+				$9::uuid[], $10::text[], $11::text[])
+			as n (id, external_id, connector, connector_name, name, sensor_type, provenance, source, owner_id, visibility, mac)
 		left join users u on u.id = n.owner_id
 		join connectors c on c.external_id = n.connector and c.name = n.connector_name
 		order by n.external_id
 		on conflict (external_id) do update set connector_id = excluded.connector_id, name = excluded.name,
 			sensor_type = excluded.sensor_type, provenance = excluded.provenance, source = excluded.source,
+			mac_address = coalesce(nullif(excluded.mac_address, s.reported_mac_address), s.mac_address),
+			reported_mac_address = coalesce(excluded.mac_address, s.reported_mac_address),
 			removed_at = null, updated_at = now()
 		where s.removed_at is not null or (s.connector_id, s.name, s.sensor_type, s.provenance, s.source) is distinct from
-			(excluded.connector_id, excluded.name, excluded.sensor_type, excluded.provenance, excluded.source)`,
+			(excluded.connector_id, excluded.name, excluded.sensor_type, excluded.provenance, excluded.source)
+			or nullif(excluded.mac_address, s.reported_mac_address) is not null`,
 		[
 			all.map(newId),
 			all.map(([id]) => id),
@@ -114,6 +128,7 @@ async function upsertSensors(client: pg.ClientBase, sensors: readonly SensorHand
 			// Only an account can be stored as the owner here. A guest's id is not a UUID.
 			all.map(([, d]) => (d.ownerId && UUID.test(d.ownerId) ? d.ownerId : null)),
 			all.map(([, d]) => d.visibility ?? "room"),
+			all.map(([, d]) => d.macAddress ?? null),
 		],
 	);
 	const { rows } = await client.query<{ id: string; external_id: string }>(

@@ -13,6 +13,8 @@ export interface SensorDescriptor {
 	provenance: Provenance;
 	/** Attribution text. */
 	source?: string | null | undefined;
+	/** The address that the device reports. It replaces the stored one if it differs from the previous report. */
+	macAddress?: string | undefined;
 	/** Owner for a new row; an existing row keeps its owner. */
 	ownerId?: string | null;
 	/** Visibility for a new row. Default: `room`. */

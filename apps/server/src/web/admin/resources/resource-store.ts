@@ -1,10 +1,10 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { ResponseBody, resourceDetailSchema } from "@sensocto/protocol/schemas";
 import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Reads } from "../../../infrastructure/database/replica/reads.ts";
 import type { Identity } from "../../../policy/identity.ts";
-import type { AdminResource, AdminResources } from "../../../resource.ts";
+import type { AdminResource, AdminResources, Creation } from "../../../resource.ts";
 import { rowKey, rowValues } from "./row-key.ts";
 import { type Column, type Table, tableCatalogue } from "./table-catalogue.ts";
 
@@ -134,8 +134,11 @@ export class ResourceStore {
 		const related: Related[] = [];
 		for (const [resource, { title }] of Object.entries(this.#resources))
 			for (const { name: column, refersTo, type } of tables.get(resource)?.columns ?? []) {
-				if (refersTo?.table !== of.name) continue;
-				const is = String(values[refersTo.column]);
+				const isNamed = of.resource.namedIn?.some(
+					(each) => each.table === resource && each.column === column,
+				);
+				if (!isNamed && refersTo?.table !== of.name) continue;
+				const is = String(values[refersTo?.column ?? of.resource.label]);
 				const [found] = await this.#read<{ count: number }>(sql`
 					select count(*)::int as count from ${sql.table(resource)} where ${sql.ref(column)} = ${cast(is, type)}`);
 				related.push({ resource, title, column, is, count: found?.count ?? 0 });
@@ -143,9 +146,20 @@ export class ResourceStore {
 		return related;
 	}
 
+	/** Adds a row through the resource's handler, and returns it. */
+	async create(of: Declared, { insert }: Creation, values: Row): Promise<ShownRow> {
+		await this.#checkReferences(of, values);
+		const identifying = Object.entries(await insert(values));
+		const conditions = identifying.map(([name, is]) => condition(columnOf(of, name), { is }));
+		const { rows } = await sql<Row>`
+			select * from ${sql.table(of.name)} where ${sql.join(conditions, sql` and `)}`.execute(this.#kysely);
+		return this.row(of, rowKey(of.table, rows[0] ?? {}));
+	}
+
 	/** Updates a row, through the resource's `change` handler if it has one. */
 	async change(of: Declared, row: ShownRow, change: Row, who: Identity): Promise<void> {
 		if (Object.keys(change).length === 0) return;
+		await this.#checkReferences(of, change);
 		if (of.resource.change !== undefined) return of.resource.change(row.values, change, who);
 		const changes = Object.entries(change).map(([name, value]) => sql`${sql.ref(name)} = ${value}`);
 		if (of.columns.some(({ name }) => name === "updated_at")) changes.push(sql`updated_at = now()`);
@@ -158,6 +172,22 @@ export class ResourceStore {
 	async remove(of: Declared, { id, values }: ShownRow): Promise<void> {
 		if (of.resource.remove !== undefined) return of.resource.remove(values);
 		await sql`delete from ${sql.table(of.name)} where ${isRow(of, id)}`.execute(this.#kysely);
+	}
+
+	/** @throws SensoctoError `bad_request` if a value refers to a row that does not exist */
+	async #checkReferences({ columns }: Declared, values: Row): Promise<void> {
+		for (const { name, refersTo, type } of columns) {
+			const value = values[name];
+			if (refersTo === null || typeof value !== "string") continue;
+			const { rows } = await sql`
+				select from ${sql.table(refersTo.table)} where ${sql.ref(refersTo.column)} = ${cast(value, type)}`.execute(
+				this.#kysely,
+			);
+			if (rows.length === 0)
+				throw new SensoctoError("bad_request", {
+					received: phrase`${name} refers to a row that does not exist`,
+				});
+		}
 	}
 
 	async #read<T>(query: RawBuilder<unknown>): Promise<T[]> {
@@ -199,7 +229,7 @@ function columnOf({ columns, name }: Declared, wanted: string): Column {
 const cast = (value: string | readonly string[], type: string) =>
 	sql`${value}::text${sql.raw(type.endsWith("[]") ? "[]" : "")}::${sql.raw(type)}`;
 
-function condition({ name, type }: Column, { contains, is }: RowQuery) {
+function condition({ name, type }: Column, { contains, is }: Pick<RowQuery, "contains" | "is">) {
 	if (is !== undefined) return sql`${sql.ref(name)} = ${cast(is, type)}`;
 	return sql`strpos(lower(coalesce(${sql.ref(name)}::text, '')), lower(${contains ?? ""})) > 0`;
 }

@@ -2,7 +2,12 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
-import { type SensorChange, sensorApi, type Visibility } from "../../../api/sensor-api.ts";
+import {
+	type SensorChange,
+	type SensorHardware,
+	sensorApi,
+	type Visibility,
+} from "../../../api/sensor-api.ts";
 import { person } from "../../../stores/account/me.svelte.ts";
 import ColorField from "./color-field.svelte";
 import EditForm from "./edit-form.svelte";
@@ -26,6 +31,16 @@ let color = $state(before.color ?? null);
 let hidden = $state(before.hidden ?? false);
 let visibility = $state<Visibility>();
 let known: Visibility | undefined;
+let hardware = $state.raw<SensorHardware>();
+let macAddress = $state("");
+
+const allowed = $derived(hardware?.type.allowed_attributes ?? []);
+const unexpected = $derived(
+	sensor.attributes
+		.filter(({ attribute_id, provenance }) => provenance !== "derived" && !allowed.includes(attribute_id))
+		.map(({ attribute_id }) => attribute_id)
+		.join(", "),
+);
 
 /** Whether the user has an account. False on a server without accounts, where every user sees everything. */
 const hasPeople = $derived(person.me !== undefined && person.me.email !== null);
@@ -33,6 +48,8 @@ const hasPeople = $derived(person.me !== undefined && person.me.email !== null);
 void attempt.run(async () => {
 	known = (await sensorApi.access(before.sensor_id)).visibility;
 	visibility = known;
+	hardware = await sensorApi.hardware(before.sensor_id);
+	macAddress = hardware.mac_address ?? "";
 });
 
 function save(): Promise<SensorSummary> {
@@ -40,6 +57,7 @@ function save(): Promise<SensorSummary> {
 		...(name.trim() !== before.sensor_name && { sensor_name: name.trim() || null }),
 		...(color !== (before.color ?? null) && { color }),
 		...(hidden !== (before.hidden ?? false) && { hidden }),
+		...(macAddress !== (hardware?.mac_address ?? "") && { mac_address: macAddress.trim() || null }),
 		...(visibility !== undefined && visibility !== known && { visibility }),
 	};
 	return sensorApi.change(before.sensor_id, change);
@@ -51,6 +69,16 @@ function save(): Promise<SensorSummary> {
 		Name
 		<input class="input" maxlength="255" placeholder="Device default" bind:value={name}>
 	</label>
+	<label class="field">
+		MAC address
+		<input class="input" maxlength="64" placeholder="Optional" disabled={!hardware} bind:value={macAddress}>
+	</label>
+	{#if hardware}
+		<p>Sensor type: {hardware.type.title ?? hardware.type.name}</p>
+	{/if}
+	{#if allowed.length > 0 && unexpected !== ""}
+		<p role="status">Unexpected signals for this type: {unexpected}. They are stored anyway.</p>
+	{/if}
 	<ColorField bind:color />
 	<label class="check hstack gap-2.5 min-h-8">
 		<input type="checkbox" class="checkbox" bind:checked={hidden}>

@@ -1,0 +1,13 @@
+import { type Kysely, sql } from "kysely";
+import type { Migration } from "kysely/migration";
+
+/** Adds the MAC address that a device last reported, and lists the types of the existing sensors. */
+export const sensorHardwareMigration: Migration = {
+	async up(db: Kysely<unknown>): Promise<void> {
+		await sql`
+			alter table sensors add column reported_mac_address text;
+			insert into sensor_types (id, name)
+				select gen_random_uuid(), sensor_type from sensors where provenance <> 'derived' group by sensor_type
+				on conflict do nothing`.execute(db);
+	},
+};
