@@ -66,6 +66,11 @@ export class SensoctoServer {
 		return this.#process.pid;
 	}
 
+	/** The data folder. */
+	get dataDir(): string {
+		return this.#data;
+	}
+
 	async stop(): Promise<void> {
 		await this.#process.stop();
 		rmSync(this.#data, { recursive: true, force: true });

@@ -26,7 +26,8 @@ export type PeerStarter = (root: string) => Promise<Subject>;
 /** Debian installs servers in folders that may not be on a user's PATH. */
 const SERVER_PATH = `${process.env.PATH}:/usr/sbin:/usr/local/sbin`;
 
-function versionOf(command: string, flag: string, pattern: RegExp): string {
+/** Returns the version that a program prints. Throws `Unavailable` if it is not installed. */
+export function versionOf(command: string, flag: string, pattern: RegExp): string {
 	try {
 		const options = { env: { ...process.env, PATH: SERVER_PATH }, encoding: "utf8" } as const;
 		return pattern.exec(execFileSync(command, [flag], options))?.[1] ?? "of unknown version";

@@ -17,7 +17,8 @@ export async function storedBytes(
 		)
 		select person, sum(bytes)::float8 as bytes from (
 			select person, (
-				select sum(pg_column_size(dt) + coalesce(pg_column_size(v), pg_column_size(w), pg_column_size(j), 0))
+				select sum(pg_column_size(dt) + coalesce(pg_column_size(v), pg_column_size(w), pg_column_size(j), 0)
+					+ coalesce(pg_column_size(dt_codes), 0) + coalesce(pg_column_size(value_codes), 0))
 				from sensor_attribute_chunks c where c.series_id = series.series_id
 			) as bytes from series
 			union all

@@ -74,6 +74,7 @@ import { sourcesMigration } from "./migrations/0130-sources.ts";
 import { revokedSessionsMigration } from "./migrations/0140-revoked-sessions.ts";
 import { sensorRecipesMigration } from "./migrations/0145-sensor-recipes.ts";
 import { importRecipesMigration } from "./migrations/0150-import-recipes.ts";
+import { packedChunksMigration } from "./migrations/0155-packed-chunks.ts";
 import { sensorHardwareMigration } from "./migrations/0165-sensor-hardware.ts";
 
 /** Migrations by name. */
@@ -164,5 +165,6 @@ export const MIGRATIONS: Migrations = {
 	"0140-revoked-sessions": { ...revokedSessionsMigration, isCompatible: true },
 	"0145-sensor-recipes": { ...sensorRecipesMigration, isCompatible: true },
 	"0150-import-recipes": { ...importRecipesMigration, isCompatible: true },
+	"0155-packed-chunks": { ...packedChunksMigration, isCompatible: true },
 	"0165-sensor-hardware": { ...sensorHardwareMigration, isCompatible: true },
 };

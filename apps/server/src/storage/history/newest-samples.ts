@@ -46,15 +46,15 @@ export async function newestSamples(
 					when jsonb_typeof(c.value) = 'string'
 						then to_jsonb(left(c.value #>> '{}', ${LIMITS.listedTextLength}) || '…')
 				end as value,
-				coalesce(c.v[c.first : c.first + c.width - 1]::float8[], c.w[c.first : c.first + c.width - 1]) as numbers
+				(select array_agg(chunk_number(c.chunk, f) order by f)
+					from generate_series((c.n - 1) * c.width + 1, c.n * c.width) as f) as numbers
 			from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)
 			cross join lateral (
-				select late.*, (n - 1) * width + 1 as first
+				select *
 				from (
-					select v, w, seq, offset_ms, clock_set_ms, cardinality(dt) as n, j -> cardinality(dt) - 1 as value,
-						t0 + dt[cardinality(dt)] * interval '1 millisecond' as at,
-						coalesce(cardinality(v), cardinality(w), 1) / cardinality(dt) as width
-					from sensor_attribute_chunks
+					select chunk, seq, offset_ms, clock_set_ms, chunk_samples(chunk) as n, j -> cardinality(dt) - 1 as value,
+						t0 + dt[cardinality(dt)] * interval '1 millisecond' as at, chunk_stride(chunk) as width
+					from sensor_attribute_chunks chunk
 					where series_id = s.id and t0 >= s.hour
 						and t0 >= ${timestamp(day)}::timestamptz and t0 < ${timestamp(day + DAY_MS)}::timestamptz
 					order by t0 desc limit ${LATE_CHUNKS}

@@ -117,6 +117,16 @@ export interface SensorAttributeChunksTable {
 	dt_fraction: number[] | null;
 	/** Correction that the server added to the device's times, in ms; null if none. */
 	clock_set_ms: number | null;
+	/** Number of samples if the row is packed. The other columns of packed rows are described in `packing/packed-row.ts`. */
+	samples: number | null;
+	dt_start: number | null;
+	dt_step: number | null;
+	dt_codes: string | null;
+	value_base: number | null;
+	value_step: number | null;
+	value_divisor: number | null;
+	value_bits: number | null;
+	value_codes: string | null;
 }
 
 /** View: one row per sample. */

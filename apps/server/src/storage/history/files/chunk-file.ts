@@ -1,17 +1,34 @@
+import { once } from "node:events";
 import { createReadStream } from "node:fs";
 import { pipeline } from "node:stream";
 import { pipeline as piped } from "node:stream/promises";
-import { createGunzip, createGzip } from "node:zlib";
+import { constants, createGunzip, createGzip, createZstdCompress, createZstdDecompress } from "node:zlib";
 import type pg from "pg";
 import { from as copyFrom, to as copyTo } from "pg-copy-streams";
 import { SECTION_MS } from "../history-limits.ts";
+import { fromDifferences, toDifferences } from "../packing/code-differences.ts";
+import { bytesField, NULL_FIELD } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
 import { decodeChunk, READ_COLUMNS, type StoredChunk, timestamp } from "../read/chunk-query.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import type { TimeRange } from "../read/stored-hours.ts";
+import { COPY_HEADER, COPY_TRAILER, PACKED_COLUMNS } from "../write/copy-encoder.ts";
 
 /** The columns that readers decode, followed by the remaining columns of a chunk row. */
 const COLUMNS = `${READ_COLUMNS}, series_id, lo, hi, arrived_at, clock_set_ms`;
+const FIELDS = COLUMNS.split(",").length;
+const ALL_COLUMNS = `${COLUMNS}, ${PACKED_COLUMNS}`;
+
+const GZIP_FIRST_BYTE = 0x1f;
+
+/** Differences rarely repeat, so entropy coding does the work. Short matches would only disturb it. */
+const ZSTD = {
+	params: {
+		[constants.ZSTD_c_compressionLevel]: 1,
+		[constants.ZSTD_c_minMatch]: 7,
+		[constants.ZSTD_c_checksumFlag]: 1,
+	},
+};
 
 /**
  * Buffer size for reading and decompressing, in bytes. It is large because each buffer waits for a thread of the pool.
@@ -25,22 +42,26 @@ export interface Section {
 }
 
 /**
- * Yields the chunks that start within one section (see `SECTION_MS`) in the file format: gzipped PostgreSQL binary COPY.
+ * Yields the chunks that start within one section (see `SECTION_MS`) in the file format: compressed PostgreSQL binary
+ * COPY, which can be read without the database and copied back into it.
  *
- * This format can be read without the database and copied back into it unchanged.
+ * @param isPacked selects Zstandard, with the columns of packed rows and their value codes as differences. Otherwise the
+ * section is gzipped, as release 1.1 expects.
  */
 export async function* packSection(
 	client: pg.ClientBase,
 	seriesId: number,
 	from: number,
+	isPacked: boolean,
 ): AsyncGenerator<Buffer> {
 	const range = `t0 >= '${timestamp(from)}' and t0 < '${timestamp(from + SECTION_MS)}'`;
 	const rows = client.query(
-		copyTo(`copy (select ${COLUMNS} from sensor_attribute_chunks
+		copyTo(`copy (select ${isPacked ? ALL_COLUMNS : COLUMNS} from sensor_attribute_chunks
 			where series_id = ${Math.trunc(seriesId)} and ${range} order by t0, seq) to stdout (format binary)`),
 	);
+	if (isPacked) yield* pipeline(withCodes(rows, toDifferences), createZstdCompress(ZSTD), leaveErrorToReader);
 	// Use the fastest level. Higher levels save about 10% and take several times as long.
-	yield* pipeline(rows, createGzip({ level: 1 }), leaveErrorToReader);
+	else yield* pipeline(rows, createGzip({ level: 1 }), leaveErrorToReader);
 }
 
 /** Visits, in time order, the chunks of a section that start within a time range. */
@@ -53,20 +74,56 @@ export async function readSection(
 	const rows = new CopyRowReader((columns) => {
 		const t0 = decodeTime(columns[0]!);
 		// Filter first, because decoding samples takes most of the time.
-		if (t0 >= from && t0 <= to) visit(decodeChunk(columns));
+		if (t0 >= from && t0 <= to)
+			visit(decodeChunk(columns, convertCodes(columns, fromDifferences).slice(FIELDS)));
 	});
-	for await (const bytes of pipeline(
-		open(path, section),
-		createGunzip({ chunkSize: BUFFER_BYTES }),
-		leaveErrorToReader,
-	))
-		rows.push(bytes as Buffer);
+	for await (const bytes of (await openSection(path, section)).content) rows.push(bytes);
 }
 
 /** Copies the chunks of a section back into the database. */
 export async function unpackSection(client: pg.ClientBase, path: string, section: Section): Promise<void> {
-	const rows = client.query(copyFrom(`copy sensor_attribute_chunks (${COLUMNS}) from stdin (format binary)`));
-	await piped(open(path, section), createGunzip({ chunkSize: BUFFER_BYTES }), rows);
+	const { content, isPacked } = await openSection(path, section);
+	const columns = isPacked ? ALL_COLUMNS : COLUMNS;
+	const rows = client.query(copyFrom(`copy sensor_attribute_chunks (${columns}) from stdin (format binary)`));
+	await piped(isPacked ? withCodes(content, fromDifferences) : content, rows);
+}
+
+/** Returns the decompressed content of a section, and its format. */
+async function openSection(
+	path: string,
+	{ end, start }: Section,
+): Promise<{ content: AsyncIterable<Buffer>; isPacked: boolean }> {
+	const file = createReadStream(path, { start, end: end - 1, highWaterMark: BUFFER_BYTES });
+	await once(file, "readable");
+	const first: Buffer | null = file.read();
+	if (first === null) throw new Error("a history file ends before its section");
+	file.unshift(first);
+	const isPacked = first[0] !== GZIP_FIRST_BYTE;
+	const decompress = (isPacked ? createZstdDecompress : createGunzip)({ chunkSize: BUFFER_BYTES });
+	return { content: pipeline(file, decompress, leaveErrorToReader), isPacked };
+}
+
+/** Converts the value codes of a packed row. `bits` is their width. */
+type CodeConverter = (codes: Buffer, bits: number) => Buffer;
+
+/** Returns the fields of a row with converted value codes, if it has any. */
+function convertCodes(columns: (Buffer | null)[], convert: CodeConverter): (Buffer | null)[] {
+	const [bits, codes] = columns.slice(FIELDS).slice(-2);
+	return codes ? columns.with(-1, convert(codes, bits!.readInt16BE())) : columns;
+}
+
+/** Converts the value codes in a COPY stream of {@link ALL_COLUMNS}. */
+async function* withCodes(stream: AsyncIterable<Buffer>, convert: CodeConverter): AsyncGenerator<Buffer> {
+	const pieces: Buffer[] = [COPY_HEADER];
+	const rows = new CopyRowReader((columns) => {
+		pieces.push(Buffer.of(0, columns.length));
+		for (const field of convertCodes(columns, convert)) pieces.push(field ? bytesField(field) : NULL_FIELD);
+	});
+	for await (const bytes of stream) {
+		rows.push(bytes);
+		yield Buffer.concat(pieces.splice(0));
+	}
+	yield COPY_TRAILER;
 }
 
 /**
@@ -79,9 +136,6 @@ export function* sectionsOf(starts: ArrayLike<number>): Generator<Section & { re
 		if (end > start) yield { index, start, end };
 	}
 }
-
-const open = (path: string, { end, start }: Section) =>
-	createReadStream(path, { start, end: end - 1, highWaterMark: BUFFER_BYTES });
 
 /** No-op `pipeline` callback. An error destroys the last stream, so the reader of that stream receives it. */
 const leaveErrorToReader = (): void => {};

@@ -2,12 +2,11 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
-import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
 import { HISTORY, SECTION_MS } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { partitionName } from "../write/chunk-partitions.ts";
+import { partitionName, reclaimSpace } from "../write/chunk-partitions.ts";
 import { packSection } from "./chunk-file.ts";
 
 /** Number of sections per hour in a file. */
@@ -57,7 +56,7 @@ export class DayMover implements Worker {
 	 * @returns the number of (series, day) pairs moved
 	 */
 	async run(sleep: (ms: number) => Promise<void> = async () => {}): Promise<number> {
-		const { afterDays, clock, database } = this.#options;
+		const { afterDays, clock, database, log } = this.#options;
 		const end = (Math.floor(clock.now() / DAY_MS) - afterDays) * DAY_MS;
 		if (end <= this.#movedUntil) return 0;
 		const { rows } = await database.get().pool.query<{ day: Date; series: number[] }>(
@@ -80,7 +79,7 @@ export class DayMover implements Worker {
 				if (await this.#move(seriesId, day.getTime())) moved++;
 				await sleep((clock.monotonic() - startedAt) * (1 / HISTORY.moveShare - 1));
 			}
-			if (moved > before) await this.#freeSpace(day.getTime());
+			if (moved > before) await reclaimSpace(database.get().pool, partitionName(day.getTime() / DAY_MS), log);
 		}
 		this.#movedUntil = end;
 		return moved;
@@ -93,15 +92,15 @@ export class DayMover implements Worker {
 		let failure: Error | undefined;
 		try {
 			await client.query("begin");
-			const counts = await lockDay(client, seriesId, day);
-			if (counts === undefined) {
+			const locked = await lockDay(client, seriesId, day);
+			if (locked === undefined) {
 				await client.query("rollback");
 				return false;
 			}
 			const starts: number[] = [];
-			const { hash, size } = await store(packDay(client, seriesId, day, counts, starts));
+			const { hash, size } = await store(packDay(client, seriesId, day, locked, starts));
 			const chunks = Array.from({ length: 24 }, (_, hour) =>
-				counts.slice(hour * SECTIONS, (hour + 1) * SECTIONS).reduce((sum, count) => sum + count, 0),
+				locked.counts.slice(hour * SECTIONS, (hour + 1) * SECTIONS).reduce((sum, count) => sum + count, 0),
 			);
 			await client.query(
 				"insert into history_files (series_id, day, hash, starts, chunks) values ($1, $2, $3, $4, $5)",
@@ -128,43 +127,24 @@ export class DayMover implements Worker {
 			client.release(failure);
 		}
 	}
-
-	/** Returns the disk space of a day's deleted rows to the OS. PostgreSQL would otherwise reserve it for that partition. */
-	async #freeSpace(day: number): Promise<void> {
-		const { database, log } = this.#options;
-		try {
-			await inTransaction(database.get().pool, async (client) => {
-				const { rows } = await client.query<{ name: string; index: string }>(
-					`select x.indrelid::regclass::text as name, quote_ident(c.relname) as index
-					from pg_inherits i join pg_index x on x.indexrelid = i.inhrelid join pg_class c on c.oid = i.inhrelid
-					where i.inhparent = 'sensor_attribute_chunks_series'::regclass and x.indrelid = to_regclass($1)`,
-					[partitionName(day / DAY_MS)],
-				);
-				const [partition] = rows;
-				if (partition === undefined) return;
-				// CLUSTER rewrites the table as VACUUM FULL does, but can run in a transaction, so the lock timeout can be set
-				// locally.
-				await client.query("set local lock_timeout = '2s'");
-				await client.query(`cluster ${partition.name} using ${partition.index}`);
-			});
-		} catch (error) {
-			log.warn(
-				{ day: timestamp(day), error: (error as Error).message },
-				"failed to reclaim the disk space of a moved day",
-			);
-		}
-	}
 }
 
 /** SQL condition: chunks of a series ($1) that start in the given hours ($4) of a day ($2 to $3). */
 const OF_HOURS = `series_id = $1 and t0 >= $2::timestamptz and t0 < $3::timestamptz
 	and date_trunc('hour', t0, 'UTC') = any($4::timestamptz[])`;
 
+interface LockedDay {
+	/** The number of chunks in each section. */
+	readonly counts: readonly number[];
+	/** Whether the day has packed rows. It can have them only if the upgrade gate is open. */
+	readonly isPacked: boolean;
+}
+
 /**
  * Locks the `history_hours` rows of a day. A writer that stores samples for these hours waits, then marks them dirty.
- * @returns the chunk count of each section; undefined if there are no chunks or maintenance must process them first
+ * @returns undefined if there are no chunks or maintenance must process them first
  */
-async function lockDay(client: pg.ClientBase, seriesId: number, day: number): Promise<number[] | undefined> {
+async function lockDay(client: pg.ClientBase, seriesId: number, day: number): Promise<LockedDay | undefined> {
 	const range = [seriesId, timestamp(day), timestamp(day + DAY_MS)];
 	const { rows: hourRows } = await client.query<{ hour: Date; is_settled: boolean }>(
 		`select hour, not dirty and expired_at is null as is_settled from history_hours
@@ -172,8 +152,9 @@ async function lockDay(client: pg.ClientBase, seriesId: number, day: number): Pr
 		range,
 	);
 	if (!hourRows.every(({ is_settled }) => is_settled)) return undefined;
-	const { rows } = await client.query<{ section: number; chunks: number }>(
-		`select floor(extract(epoch from t0 - $2::timestamptz) * 1000 / $5)::int as section, count(*) as chunks
+	const { rows } = await client.query<{ section: number; chunks: number; packed: number }>(
+		`select floor(extract(epoch from t0 - $2::timestamptz) * 1000 / $5)::int as section, count(*) as chunks,
+			count(samples) as packed
 		from sensor_attribute_chunks where ${OF_HOURS} group by 1`,
 		[...range, hourRows.map(({ hour }) => hour), SECTION_MS],
 	);
@@ -181,7 +162,7 @@ async function lockDay(client: pg.ClientBase, seriesId: number, day: number): Pr
 	if (rows.length === 0) return undefined;
 	const counts = new Array<number>(24 * SECTIONS).fill(0);
 	for (const { chunks, section } of rows) counts[section] = chunks;
-	return counts;
+	return { counts, isPacked: rows.some(({ packed }) => packed > 0) };
 }
 
 /** Yields the content of a day's file. @param starts receives the start offset of each section */
@@ -189,14 +170,14 @@ async function* packDay(
 	client: pg.ClientBase,
 	seriesId: number,
 	day: number,
-	counts: readonly number[],
+	{ counts, isPacked }: LockedDay,
 	starts: number[],
 ): AsyncGenerator<Buffer> {
 	let size = 0;
 	for (const [section, count] of counts.entries()) {
 		starts.push(size);
 		if (count === 0) continue;
-		for await (const bytes of packSection(client, seriesId, day + section * SECTION_MS)) {
+		for await (const bytes of packSection(client, seriesId, day + section * SECTION_MS, isPacked)) {
 			size += bytes.length;
 			yield bytes;
 		}

@@ -3,9 +3,11 @@ import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
 import { HISTORY } from "../history-limits.ts";
-import { decodeFloat4, decodeFloat8, decodeTime } from "../read/binary-arrays.ts";
-import { decodeOffsets, type StoredChunk, timestamp } from "../read/chunk-query.ts";
+import { isPacked } from "../packing/packed-row.ts";
+import { decodeTime } from "../read/binary-arrays.ts";
+import { decodeChunk, READ_COLUMNS, READ_FIELDS, type StoredChunk, timestamp } from "../read/chunk-query.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
+import { PACKED_COLUMNS } from "../write/copy-encoder.ts";
 
 /** SQL expression for the time of a chunk's last sample. */
 const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
@@ -14,6 +16,8 @@ const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
 export interface HourChunk extends StoredChunk {
 	/** Which column holds the values: 32-bit floats, 64-bit floats or JSON. */
 	kind: 32 | 64 | "json";
+	/** Whether its row is packed. */
+	isPacked?: boolean;
 	/** NaN while unknown. */
 	arrivedMs: number;
 	/** Correction that the server added to the device's timestamps, or 0. */
@@ -104,7 +108,7 @@ async function* readChunks(
 ): AsyncGenerator<[seriesId: number, chunks: HourChunk[]]> {
 	const stream = client.query(
 		copyTo(`copy (
-			select series_id, t0, seq, dt, v, w, j, arrived_at, offset_ms, dt_fraction, clock_set_ms
+			select series_id, ${READ_COLUMNS}, arrived_at, clock_set_ms, ${PACKED_COLUMNS}
 			from sensor_attribute_chunks
 			where series_id in (${seriesIds.map(Math.trunc).join(",")}) and ${condition}
 			order by series_id, t0, seq) to stdout (format binary)`),
@@ -113,28 +117,27 @@ async function* readChunks(
 	const rows = new CopyRowReader(([id, ...columns]) => {
 		const seriesId = id!.readInt32BE();
 		const last = read.at(-1);
-		if (last?.[0] === seriesId) last[1].push(decodeChunk(columns));
-		else read.push([seriesId, [decodeChunk(columns)]]);
+		if (last?.[0] === seriesId) last[1].push(decodeHourChunk(columns));
+		else read.push([seriesId, [decodeHourChunk(columns)]]);
 	});
 	for await (const bytes of stream) {
 		rows.push(bytes as Buffer);
+		// A socket delivers up to 2 MB in one turn of the event loop, which can be two million packed samples.
+		await setImmediate();
 		// Hold back the last series, because more of its chunks may follow.
 		yield* read.splice(0, read.length - 1);
 	}
 	yield* read;
 }
 
-function decodeChunk(columns: readonly (Buffer | null)[]): HourChunk {
-	const [t0, seq, dt, v, w, j, arrivedAt, offset, fraction, clockSet] = columns;
+function decodeHourChunk(columns: readonly (Buffer | null)[]): HourChunk {
+	const [, , , v, w] = columns;
+	const [arrivedAt, clockSet, ...packed] = columns.slice(READ_FIELDS);
 	return {
-		t0: decodeTime(t0!),
-		seq: Number(seq!.readBigInt64BE()),
-		dt: decodeOffsets(dt!, fraction),
+		...decodeChunk(columns, packed),
 		kind: v ? 32 : w ? 64 : "json",
-		numbers: v ? decodeFloat4(v) : w ? decodeFloat8(w) : undefined,
-		values: j ? (JSON.parse(j.toString("utf8", 1)) as unknown[]) : undefined,
+		isPacked: isPacked(packed),
 		arrivedMs: arrivedAt ? decodeTime(arrivedAt) : Number.NaN,
-		offsetMs: offset ? offset.readFloatBE() : Number.NaN,
 		clockSetMs: clockSet ? clockSet.readDoubleBE() : 0,
 	};
 }

@@ -27,6 +27,8 @@ export interface MaintenanceOptions {
 	mayExpire?: () => boolean;
 	/** Fetches the files of moved days. See `DayMover`. */
 	obtain?: FetchFile;
+	/** The upgrade gate. Merged rows are packed once it is open. Default: closed. */
+	gate?: { readonly isOpen: boolean };
 }
 
 /** Maximum number of series skipped because of an unreadable hour. When it is exceeded, all are retried. */
@@ -149,7 +151,8 @@ export class HistoryMaintenance implements Worker {
 		const startedAt = clock.monotonic();
 		let failure: Error | undefined;
 		try {
-			const done = await processHours(client, batch, this.#options.obtain);
+			const mayPack = this.#options.gate?.isOpen ?? false;
+			const done = await processHours(client, { ...batch, mayPack }, this.#options.obtain);
 			this.processed += done;
 			this.backlog = Math.max(0, this.backlog - done);
 			this.#resize(batch.seriesIds.length, clock.monotonic() - startedAt);
@@ -221,6 +224,6 @@ export function maintenanceShare(backlog: number): number {
  * Checks whether the stored data caused a failure, so that a retry would fail too.
  * Errors from the driver itself either have a code or report a lost connection.
  */
-function isDataError(error: Error): boolean {
+export function isDataError(error: Error): boolean {
 	return isDataRejection(error) || (!("code" in error) && !isConnectionLost(error));
 }

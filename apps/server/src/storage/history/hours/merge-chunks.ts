@@ -1,9 +1,10 @@
 import { HISTORY } from "../history-limits.ts";
+import { encodePackedRow } from "../packing/packed-row.ts";
 import { SampleMerger } from "../read/sample-merger.ts";
 import {
-	type ArrivalStamp,
 	encodeJsonRow,
 	encodeNumericRow,
+	isPackedRow,
 	type SampleOffsets,
 	toJsonbText,
 	withSeq,
@@ -21,6 +22,9 @@ export interface MergedChunks {
 /** Overhead of a row in bytes: the row header and the array headers. */
 const ROW_BYTES = 110;
 
+/** Typical size of a sample in arrays, divided by its packed size. */
+const PACKING_GAIN = 6;
+
 /**
  * Merges the chunks of a closed hour into fewer, larger rows. They contain exactly the samples that a reader would get,
  * with each timestamp once.
@@ -28,15 +32,20 @@ const ROW_BYTES = 110;
  * Each row is small enough to be stored inline in its page (`HISTORY.mergedBytes`), where it is fastest to read. It
  * gets the highest write sequence number of its sources, so later writes still take precedence. Its arrival time and
  * clock offset come from the source of its last sample.
+ * @param mayPack whether the upgrade gate is open
  * @returns `undefined` if merging saves too little and there are no overlaps to resolve, or if the value kinds differ
  */
-export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedChunks | undefined> {
+export async function mergeChunks(
+	chunks: readonly HourChunk[],
+	mayPack = false,
+): Promise<MergedChunks | undefined> {
 	const [first] = chunks;
 	if (!first) return undefined;
 	const stride = strideOf(first);
 	if (chunks.some((chunk) => chunk.kind !== first.kind || strideOf(chunk) !== stride)) return undefined;
 	const hasFractions = chunks.some(({ dt }) => dt instanceof Float64Array);
-	const merged = first.kind === "json" ? new JsonRows() : new NumericRows(first.kind, stride, hasFractions);
+	const merged =
+		first.kind === "json" ? new JsonRows() : new NumericRows(first.kind, stride, hasFractions, mayPack);
 	const sourceOf = new Map<unknown, HourChunk>();
 	const merger = new SampleMerger<ArrayLike<unknown>>(stride, (t, values, at) =>
 		merged.add(t, values, at, sourceOf.get(values)!),
@@ -48,8 +57,18 @@ export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedC
 	});
 	merger.finish();
 	const { rows, spanMs } = merged.finish(newestSeq(chunks));
-	const isWorthwhile = rows.length <= chunks.length * HISTORY.mergeGain || !isResolved(chunks);
+	const isWorthwhile =
+		rows.length <= chunks.length * HISTORY.mergeGain ||
+		(rows.some(isPackedRow) && isMostlyArrays(chunks)) ||
+		!isResolved(chunks);
 	return isWorthwhile ? { rows, spanMs } : undefined;
+}
+
+/** Checks whether so many samples are stored as arrays that they take about as much space as the packed ones. */
+function isMostlyArrays(chunks: readonly HourChunk[]): boolean {
+	let excess = 0;
+	for (const { dt, isPacked } of chunks) excess += isPacked ? -dt.length : dt.length * PACKING_GAIN;
+	return excess > 0;
 }
 
 /** Checks that each timestamp occurs once and that chunks do not overlap. */
@@ -72,7 +91,8 @@ abstract class MergedRows {
 	readonly #encoded: Buffer[] = [];
 	readonly #maxSamples: number;
 	#spanMs = 0;
-	#source: HourChunk | undefined;
+	/** The source of each sample of the open row. */
+	protected readonly sources: HourChunk[] = [];
 	protected t0 = 0;
 	protected samples = 0;
 	protected dt: SampleOffsets;
@@ -84,7 +104,7 @@ abstract class MergedRows {
 	}
 
 	protected abstract push(values: ArrayLike<unknown>, at: number): void;
-	protected abstract encode(stamp: ArrivalStamp): Buffer;
+	protected abstract encode(): Buffer[];
 	protected get isFull(): boolean {
 		return this.samples === this.#maxSamples;
 	}
@@ -96,8 +116,8 @@ abstract class MergedRows {
 		if (ms !== Math.floor(ms) && this.dt instanceof Int32Array) this.dt = Float64Array.from(this.dt);
 		this.dt[this.samples] = ms;
 		this.push(values, at);
+		this.sources[this.samples] = source;
 		this.samples += 1;
-		this.#source = source;
 	}
 
 	finish(seq: number): MergedChunks {
@@ -108,7 +128,7 @@ abstract class MergedRows {
 	#cut(): void {
 		if (this.samples === 0) return;
 		this.#spanMs = Math.max(this.#spanMs, Math.ceil(this.dt[this.samples - 1]!));
-		this.#encoded.push(this.encode(this.#source!));
+		this.#encoded.push(...this.encode());
 		this.samples = 0;
 	}
 }
@@ -117,14 +137,22 @@ class NumericRows extends MergedRows {
 	readonly #bits: 32 | 64;
 	readonly #stride: number;
 	readonly #values: Float64Array;
+	readonly #mayPack: boolean;
+	/** Number of samples that fit into a row of arrays. */
+	readonly #arraySamples: number;
 
-	constructor(bits: 32 | 64, stride: number, hasFractions: boolean) {
+	constructor(bits: 32 | 64, stride: number, hasFractions: boolean, mayPack: boolean) {
 		const timeBytes = hasFractions ? 6 : 4;
-		const maxSamples = Math.floor((HISTORY.mergedBytes - ROW_BYTES) / (timeBytes + (stride * bits) / 8));
+		const sampleBytes = timeBytes + (stride * bits) / 8;
+		const arraySamples = Math.max(1, Math.floor((HISTORY.mergedBytes - ROW_BYTES) / sampleBytes));
+		const packedSamples = Math.min(HISTORY.chunkSamples, Math.floor(HISTORY.chunkValues / stride));
+		const maxSamples = Math.max(arraySamples, mayPack ? packedSamples : 0);
 		super(maxSamples, hasFractions);
 		this.#bits = bits;
 		this.#stride = stride;
-		this.#values = new Float64Array(Math.max(1, maxSamples) * stride);
+		this.#mayPack = mayPack;
+		this.#arraySamples = arraySamples;
+		this.#values = new Float64Array(maxSamples * stride);
 	}
 
 	protected push(values: ArrayLike<number>, at: number): void {
@@ -132,8 +160,24 @@ class NumericRows extends MergedRows {
 			this.#values[this.samples * this.#stride + field] = values[at + field]!;
 	}
 
-	protected encode(stamp: ArrivalStamp): Buffer {
-		return encodeNumericRow(this.t0, this.dt, this.samples, this.#values, this.#stride, this.#bits, stamp);
+	/** Encodes a range of the open row's samples. Their packed size is known only afterwards, so a large row is halved. */
+	protected encode(from = 0, to = this.samples): Buffer[] {
+		const startMs = Math.floor(this.dt[from]!);
+		const dt = from === 0 ? this.dt : this.dt.slice(from, to).map((ms) => ms - startMs);
+		const values = this.#values.subarray(from * this.#stride);
+		const encode = this.#mayPack ? encodePackedRow : encodeNumericRow;
+		const row = encode(
+			this.t0 + startMs,
+			dt,
+			to - from,
+			values,
+			this.#stride,
+			this.#bits,
+			this.sources[to - 1]!,
+		);
+		if (to - from <= this.#arraySamples || row.length <= HISTORY.mergedBytes) return [row];
+		const middle = (from + to) >> 1;
+		return [...this.encode(from, middle), ...this.encode(middle, to)];
 	}
 }
 
@@ -155,10 +199,10 @@ class JsonRows extends MergedRows {
 		this.#bytes += text.length;
 	}
 
-	protected encode(stamp: ArrivalStamp): Buffer {
-		const row = encodeJsonRow(this.t0, this.dt, this.samples, this.#texts, stamp);
+	protected encode(): Buffer[] {
+		const row = encodeJsonRow(this.t0, this.dt, this.samples, this.#texts, this.sources[this.samples - 1]!);
 		this.#texts = [];
 		this.#bytes = 0;
-		return row;
+		return [row];
 	}
 }

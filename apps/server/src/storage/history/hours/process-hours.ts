@@ -5,7 +5,7 @@ import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { SERIES_COLUMNS, type StoredSeries } from "../read/stored-series.ts";
 import { setSeriesId } from "../write/copy-encoder.ts";
-import { chunksOfHour, findCrossing, type HourChunk } from "./hour-chunks.ts";
+import { chunksOfHour, findCrossing, type HourChunk, readWithin } from "./hour-chunks.ts";
 import { mergeChunks } from "./merge-chunks.ts";
 import type { Rollup } from "./rollup.ts";
 import { storeRollups } from "./rollup-store.ts";
@@ -18,6 +18,8 @@ export interface HourBatch {
 	/** Start of the hour, in ms. */
 	hour: number;
 	seriesIds: readonly number[];
+	/** Whether the upgrade gate is open. */
+	mayPack?: boolean;
 }
 
 interface HourRow extends Omit<StoredSeries, "value_kind"> {
@@ -64,7 +66,7 @@ export async function processHours(
 
 async function inTransaction(
 	client: pg.ClientBase,
-	{ hour, seriesIds }: HourBatch,
+	{ hour, mayPack = false, seriesIds }: HourBatch,
 	obtain: FetchFile,
 ): Promise<number> {
 	const hourRows = await lockHours(client, hour, seriesIds);
@@ -76,7 +78,7 @@ async function inTransaction(
 		await splitChunks(client, seriesId, hour, spanMs);
 	const expired = hourRows.filter((hourRow) => hourRow.expired).map(idOf);
 	const unexpired = hourRows.filter((hourRow) => !hourRow.expired);
-	const outcomes = unexpired.length > 0 ? await processAll(client, hour, unexpired) : [];
+	const outcomes = unexpired.length > 0 ? await processAll(client, hour, unexpired, mayPack) : [];
 	const replaced = outcomes.filter(({ rows }) => rows !== undefined);
 	await deleteChunks(client, hour, [...expired, ...replaced.map(({ seriesId }) => seriesId)]);
 	await storeChunks(
@@ -95,6 +97,30 @@ async function inTransaction(
 	);
 	await clearDirtyFlags(client, hour, expired, outcomes);
 	return expired.length + outcomes.length;
+}
+
+/**
+ * Packs the rows of one merged hour of a series, and leaves its rollups as they are. It must be the first statement of
+ * the caller's transaction.
+ * @returns whether it has rewritten the rows
+ */
+export async function packHour(client: pg.ClientBase, seriesId: number, hour: number): Promise<boolean> {
+	// Losing the commit in a crash is harmless, because the packer's next synchronous commit records its progress.
+	await client.query("set transaction isolation level repeatable read; set local synchronous_commit = off");
+	const ofHour = "series_id = $1 and hour = $2::timestamptz";
+	const key = [seriesId, timestamp(hour)];
+	const locked = await client.query(
+		`select from history_hours where ${ofHour} and not dirty and expired_at is null for update`,
+		key,
+	);
+	if (locked.rowCount === 0) return false;
+	const merged = await mergeChunks(await readWithin(client, seriesId, hour, hour + HOUR_MS), true);
+	if (merged === undefined) return false;
+	for (const row of merged.rows) setSeriesId(row, 0, seriesId);
+	await deleteChunks(client, hour, [seriesId]);
+	await storeChunks(client, merged.rows);
+	await client.query(`update history_hours set span_ms = $3 where ${ofHour}`, [...key, merged.spanMs]);
+	return true;
 }
 
 const idOf = ({ series_id }: HourRow): number => series_id;
@@ -136,6 +162,7 @@ async function processAll(
 	client: pg.ClientBase,
 	hour: number,
 	hourRows: readonly HourRow[],
+	mayPack: boolean,
 ): Promise<Outcome[]> {
 	const empty = new Map(hourRows.map((hourRow) => [hourRow.series_id, hourRow]));
 	const outcomes: Outcome[] = [];
@@ -144,7 +171,7 @@ async function processAll(
 		const hourRow = empty.get(seriesId)!;
 		empty.delete(seriesId);
 		if (bytes > HISTORY.maintenanceBytes) continue;
-		const outcome = await processSeries(hourRow, hour, chunks);
+		const outcome = await processSeries(hourRow, hour, chunks, mayPack);
 		for (const row of outcome.rows ?? []) bytes += row.length;
 		outcomes.push(outcome);
 	}
@@ -152,9 +179,14 @@ async function processAll(
 	return outcomes;
 }
 
-async function processSeries(hourRow: HourRow, hour: number, chunks: readonly HourChunk[]): Promise<Outcome> {
+async function processSeries(
+	hourRow: HourRow,
+	hour: number,
+	chunks: readonly HourChunk[],
+	mayPack: boolean,
+): Promise<Outcome> {
 	const { series_id: seriesId, value_kind } = hourRow;
-	const merged = await mergeChunks(chunks);
+	const merged = await mergeChunks(chunks, mayPack);
 	for (const row of merged?.rows ?? []) setSeriesId(row, 0, seriesId);
 	const isNumeric = value_kind !== null && value_kind !== "jsonb";
 	const rollups = isNumeric ? await summariseHour({ ...hourRow, value_kind }, hour, chunks) : [];

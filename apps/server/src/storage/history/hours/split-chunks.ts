@@ -1,5 +1,6 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
+import { encodePackedRow } from "../packing/packed-row.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { encodeJsonRow, encodeNumericRow, setSeriesId, toJsonbText, withSeq } from "../write/copy-encoder.ts";
 import { type HourChunk, inSlices, readAcross, readCrossing } from "./hour-chunks.ts";
@@ -112,5 +113,6 @@ function encodePiece(chunk: HourChunk, from: number, to: number): Buffer {
 	}
 	const stride = numbers!.length / chunk.dt.length;
 	const piece = numbers!.slice(from * stride, to * stride);
-	return encodeNumericRow(t0, dt, dt.length, piece, stride, kind, chunk);
+	const encode = chunk.isPacked ? encodePackedRow : encodeNumericRow;
+	return encode(t0, dt, dt.length, piece, stride, kind, chunk);
 }

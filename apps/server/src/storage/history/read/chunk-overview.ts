@@ -38,13 +38,12 @@ export async function eachHour(
 		copyTo(`copy (
 			select array_agg(t0), array_agg(n), array_agg(last), array_agg(known), array_agg(lo_ms), array_agg(lo_value),
 				array_agg(hi_ms), array_agg(hi_value)
-			from (select t0, n, dt[n] as last, (lo is not null)::int as known,
-					dt[low] as lo_ms, coalesce(v[low]::float8, w[low]) as lo_value,
-					dt[high] as hi_ms, coalesce(v[high]::float8, w[high]) as hi_value
-				from (select *, cardinality(dt) as n, coalesce(lo, 0) + 1 as low, coalesce(hi, 0) + 1 as high
-					from sensor_attribute_chunks
-					where series_id = ${Math.trunc(seriesId)} and j is null
-						and t0 >= '${timestamp(fromMs)}' and t0 <= '${timestamp(toMs)}') chunk
+			from (select t0, chunk_samples(c) as n, dt[cardinality(dt)] as last, (lo is not null)::int as known,
+					floor(chunk_offset(c, coalesce(lo, 0) + 1))::int as lo_ms, chunk_number(c, coalesce(lo, 0) + 1) as lo_value,
+					floor(chunk_offset(c, coalesce(hi, 0) + 1))::int as hi_ms, chunk_number(c, coalesce(hi, 0) + 1) as hi_value
+				from sensor_attribute_chunks c
+				where series_id = ${Math.trunc(seriesId)} and j is null
+					and t0 >= '${timestamp(fromMs)}' and t0 <= '${timestamp(toMs)}'
 				order by t0) summary
 			group by date_bin('1 hour', t0, '2000-01-01') order by date_bin('1 hour', t0, '2000-01-01')
 		) to stdout (format binary)`),

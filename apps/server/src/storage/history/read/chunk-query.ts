@@ -2,8 +2,9 @@ import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
 import { HISTORY } from "../history-limits.ts";
-import { FRACTIONS, type SampleOffsets } from "../write/copy-encoder.ts";
-import { decodeFloat4, decodeFloat8, decodeInt2, decodeInt4, decodeTime } from "./binary-arrays.ts";
+import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";
+import { PACKED_COLUMNS, type SampleOffsets } from "../write/copy-encoder.ts";
+import { decodeTime } from "./binary-arrays.ts";
 import { CopyRowReader } from "./copy-row-reader.ts";
 import type { TimeRange } from "./stored-hours.ts";
 
@@ -13,7 +14,7 @@ export interface StoredChunk {
 	t0: number;
 	/** Write sequence number. */
 	seq: number;
-	/** ms since `t0`. Chunks can share the array. */
+	/** ms since `t0`. */
 	dt: SampleOffsets;
 	/** Numbers, `stride` per sample, when the chunk holds numbers. */
 	numbers: Float64Array | undefined;
@@ -25,13 +26,15 @@ export interface StoredChunk {
 
 /** The columns that {@link decodeChunk} expects. */
 export const READ_COLUMNS = "t0, seq, dt, v, w, j, dt_fraction, offset_ms";
+/** The number of {@link READ_COLUMNS}. */
+export const READ_FIELDS = READ_COLUMNS.split(",").length;
 
 /**
  * Visits every chunk of a series that starts in `[fromMs, toMs]`, in time order. Use `StoredHours.earliestStart` to
  * include chunks that start earlier and extend into a range.
  *
- * Rows are streamed with binary COPY and decoded without being retained, because one hour of a waveform is 15 MB on the
- * wire. After an error the connection is in the middle of a response and must be closed.
+ * Rows are streamed with binary COPY and decoded without being retained, because one hour of a waveform can be 15 MB on
+ * the wire. After an error the connection is in the middle of a response and must be closed.
  */
 export async function eachChunk(
 	client: pg.ClientBase,
@@ -116,21 +119,12 @@ async function copyChunks(
 	start: string,
 	visit: (chunk: StoredChunk) => void,
 ): Promise<void> {
-	// The chunks of an even signal have the same offsets. Sending them once halves the work on both sides. `*=` compares
-	// bytes, which is much faster than comparing elements.
-	const dt = `case when row(dt, dt_fraction)::record *= row(lag(dt) over w, lag(dt_fraction) over w)::record
-		then null else dt end`;
 	const stream = client.query(
 		copyTo(`copy (
-			select ${READ_COLUMNS.replace("dt", dt)} from sensor_attribute_chunks
-			where series_id = ${Math.trunc(seriesId)} and ${start}
-			window w as (order by t0, seq) order by t0, seq) to stdout (format binary)`),
+			select ${READ_COLUMNS}, ${PACKED_COLUMNS} from sensor_attribute_chunks
+			where series_id = ${Math.trunc(seriesId)} and ${start} order by t0, seq) to stdout (format binary)`),
 	);
-	let previous: StoredChunk | undefined;
-	const rows = new CopyRowReader((columns) => {
-		previous = decodeChunk(columns, previous);
-		visit(previous);
-	});
+	const rows = new CopyRowReader((columns) => visit(decodeChunk(columns, columns.slice(READ_FIELDS))));
 	for await (const bytes of stream) {
 		rows.push(bytes as Buffer);
 		// A socket delivers up to 2 MB in one turn of the event loop.
@@ -143,24 +137,22 @@ export function timestamp(ms: number): string {
 	return new Date(Math.min(Math.max(ms, HISTORY.time.min), HISTORY.time.max)).toISOString();
 }
 
-/** Decodes a row that starts with {@link READ_COLUMNS}. A row without `dt` has the offsets of the previous chunk. */
-export function decodeChunk(columns: readonly (Buffer | null)[], previous?: StoredChunk): StoredChunk {
+/**
+ * Decodes a row that starts with {@link READ_COLUMNS}.
+ * @param packed the row's fields of `PACKED_COLUMNS`, which older day files lack
+ */
+export function decodeChunk(
+	columns: readonly (Buffer | null)[],
+	packed: readonly (Buffer | null)[],
+): StoredChunk {
 	const [t0, seq, dt, v, w, j, fraction, offset] = columns;
 	return {
 		t0: decodeTime(t0!),
 		seq: Number(seq!.readBigInt64BE()),
-		dt: dt ? decodeOffsets(dt, fraction) : previous!.dt,
-		numbers: v ? decodeFloat4(v) : w ? decodeFloat8(w) : undefined,
+		dt: decodeOffsets(dt!, fraction, packed),
+		numbers: decodeNumbers(v, w, packed),
 		// The first byte of a binary jsonb is its version.
 		values: j ? (JSON.parse(j.toString("utf8", 1)) as unknown[]) : undefined,
 		offsetMs: offset ? offset.readFloatBE() : Number.NaN,
 	};
-}
-
-/** Decodes the time offsets of a chunk's samples from the columns `dt` and `dt_fraction`. */
-export function decodeOffsets(dt: Buffer, fraction: Buffer | null | undefined): SampleOffsets {
-	const whole = decodeInt4(dt);
-	if (!fraction) return whole;
-	const fractions = decodeInt2(fraction);
-	return new Float64Array(whole).map((ms, index) => ms + fractions[index]! / FRACTIONS);
 }

@@ -16,6 +16,10 @@ export const CHUNK_COLUMNS = "series_id, lo, hi, t0, dt, v, w, j, arrived_at, of
 /** Optional columns that follow `CHUNK_COLUMNS`. Few rows have them. */
 const RARE_COLUMNS = ", dt_fraction, clock_set_ms";
 const RARE_FIELDS = 2;
+/** The columns of a packed row that follow the rare ones. */
+export const PACKED_COLUMNS =
+	"samples, dt_start, dt_step, dt_codes, value_base, value_step, value_divisor, value_bits, value_codes";
+const PACKED_FIELDS = 9;
 
 /** Timestamp resolution: the number of steps per millisecond. */
 export const FRACTIONS = 1_024;
@@ -54,9 +58,23 @@ export function encodeNumericRow(
 	bits: 32 | 64,
 	stamp: ArrivalStamp = NO_STAMP,
 ): Buffer {
-	const count = samples * stride;
-	const width = bits === 32 ? 8 : 12;
 	const extremes = stride === 1 ? findExtremes(dt, values, samples) : undefined;
+	const row = encodeArrays(t0, dt, samples, values, samples * stride, bits, extremes, stamp);
+	return withRareColumns(row, dt, samples, stamp);
+}
+
+/** Encodes `CHUNK_COLUMNS` with `samples` offsets and `count` numbers. */
+export function encodeArrays(
+	t0: number,
+	dt: SampleOffsets,
+	samples: number,
+	values: Float64Array,
+	count: number,
+	bits: 32 | 64,
+	extremes: Extremes | undefined,
+	stamp: ArrivalStamp,
+): Buffer {
+	const width = bits === 32 ? 8 : 12;
 	const size =
 		(extremes ? 2 * POSITION_BYTES : 0) +
 		ROW_HEADER +
@@ -87,7 +105,7 @@ export function encodeNumericRow(
 		}
 	}
 	writeStamp(view, writeInt32(view, at, NULL), stamp);
-	return withRareColumns(row, dt, samples, stamp);
+	return row;
 }
 
 /** Encodes a chunk of structured samples, given as JSON texts, into column `j`. */
@@ -117,21 +135,43 @@ export type SampleOffsets = Int32Array | Float64Array;
 
 /** Returns the column list of a row encoded by this module, including `seq` if present. */
 export function columnsOf(row: Buffer): string {
-	const more = row.readInt16BE(0) - FIELDS;
-	return `${CHUNK_COLUMNS}${more >= RARE_FIELDS ? RARE_COLUMNS : ""}${more % 2 === 1 ? ", seq" : ""}`;
+	let more = row.readInt16BE(0) - FIELDS;
+	let columns = CHUNK_COLUMNS;
+	if (more >= RARE_FIELDS) {
+		columns += RARE_COLUMNS;
+		more -= RARE_FIELDS;
+	}
+	if (more >= PACKED_FIELDS) {
+		columns += `, ${PACKED_COLUMNS}`;
+		more -= PACKED_FIELDS;
+	}
+	return more === 1 ? `${columns}, seq` : columns;
+}
+
+/** Whether an encoded row is packed. */
+export function isPackedRow(row: Buffer): boolean {
+	return row.readInt16BE(0) >= FIELDS + RARE_FIELDS + PACKED_FIELDS;
+}
+
+/** Whether one of the offsets has a fraction of a millisecond. */
+export function hasFractions(dt: SampleOffsets, samples: number): boolean {
+	return dt instanceof Float64Array && dt.subarray(0, samples).some((ms) => !Number.isInteger(ms));
 }
 
 /** Appends the millisecond fractions and the clock correction, if the row has either. */
 function withRareColumns(row: Buffer, dt: SampleOffsets, samples: number, stamp: ArrivalStamp): Buffer {
-	const { clockSetMs = 0 } = stamp;
-	const hasFractions =
-		dt instanceof Float64Array && dt.subarray(0, samples).some((ms) => !Number.isInteger(ms));
-	if (!hasFractions && clockSetMs === 0) return row;
-	const fractions = Buffer.alloc(hasFractions ? 4 + ARRAY_HEADER + samples * 6 : 4);
+	const fractional = hasFractions(dt, samples) ? dt.subarray(0, samples) : undefined;
+	if (fractional === undefined && !stamp.clockSetMs) return row;
+	return withFields(row, rareFields(fractional, stamp));
+}
+
+/** Encodes the millisecond fractions of offsets, if they are given, and the clock correction. */
+export function rareFields(dt: SampleOffsets | undefined, { clockSetMs = 0 }: ArrivalStamp): Buffer[] {
+	const fractions = Buffer.alloc(dt ? 4 + ARRAY_HEADER + dt.length * 6 : 4);
 	const view = new DataView(fractions.buffer, fractions.byteOffset, fractions.length);
-	if (hasFractions) {
-		let at = writeArrayHeader(view, 0, OID.int2, samples, 6);
-		for (let index = 0; index < samples; index += 1, at += 6) {
+	if (dt) {
+		let at = writeArrayHeader(view, 0, OID.int2, dt.length, 6);
+		for (let index = 0; index < dt.length; index += 1, at += 6) {
 			view.setInt32(at, 2);
 			view.setInt16(at + 4, (dt[index]! - Math.floor(dt[index]!)) * FRACTIONS);
 		}
@@ -139,10 +179,11 @@ function withRareColumns(row: Buffer, dt: SampleOffsets, samples: number, stamp:
 	const clock = Buffer.alloc(clockSetMs === 0 ? 4 : 12);
 	clock.writeInt32BE(clockSetMs === 0 ? NULL : 8);
 	if (clockSetMs !== 0) clock.writeDoubleBE(clockSetMs, 4);
-	return withFields(row, [fractions, clock]);
+	return [fractions, clock];
 }
 
-function withFields(row: Buffer, fields: readonly Buffer[]): Buffer {
+/** Appends length-prefixed fields to an encoded row. */
+export function withFields(row: Buffer, fields: readonly Buffer[]): Buffer {
 	const out = Buffer.concat([row, ...fields]);
 	out.writeInt16BE(out.readInt16BE(0) + fields.length, 0);
 	return out;

@@ -1,5 +1,6 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import { HISTORY } from "../history-limits.ts";
+import { encodePackedRow } from "../packing/packed-row.ts";
 import {
 	type ArrivalStamp,
 	encodeJsonRow,
@@ -92,17 +93,10 @@ export class NumericChunk extends OpenChunk {
 	}
 
 	/** Encodes the samples as a row and empties the chunk. `clock` is the device's clock state. */
-	take(clock: Omit<ArrivalStamp, "arrivedMs">): Buffer {
+	take(clock: Omit<ArrivalStamp, "arrivedMs">, mayPack: boolean): Buffer {
 		const stamp = { ...clock, arrivedMs: this.arrivedMs };
-		const row = encodeNumericRow(
-			this.t0,
-			this.dt,
-			this.samples,
-			this.#values,
-			this.#stride,
-			this.#bits,
-			stamp,
-		);
+		const encode = mayPack ? encodePackedRow : encodeNumericRow;
+		const row = encode(this.t0, this.dt, this.samples, this.#values, this.#stride, this.#bits, stamp);
 		this.samples = 0;
 		return row;
 	}

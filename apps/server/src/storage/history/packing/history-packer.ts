@@ -1,0 +1,114 @@
+import { DAY_MS } from "@sensocto/protocol";
+import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
+import type { UpgradeGate } from "../../../infrastructure/database/upgrade-gate.ts";
+import { Job } from "../../../infrastructure/job.ts";
+import { HISTORY } from "../history-limits.ts";
+import { isDataError } from "../hours/maintenance.ts";
+import { packHour } from "../hours/process-hours.ts";
+import { timestamp } from "../read/chunk-query.ts";
+import { DEFAULT_PARTITION, partitionName, reclaimSpace } from "../write/chunk-partitions.ts";
+
+/** Dependencies of {@link HistoryPacker}. */
+export interface HistoryPackerOptions {
+	readonly database: DatabaseRef;
+	readonly clock: Clock;
+	readonly log: DatabaseLogger;
+	readonly gate: Pick<UpgradeGate, "isOpen">;
+}
+
+/**
+ * Packs the history that earlier releases stored as arrays, once, from the oldest day to the newest.
+ *
+ * 1. Each hour of a series is rewritten in one transaction. Its summaries do not change.
+ * 2. `history_packing` advances after a day's space has been reclaimed. After a crash, that day is repeated.
+ * 3. Dirty hours are left to maintenance, which packs whatever it merges.
+ */
+export class HistoryPacker implements Worker {
+	readonly #options: HistoryPackerOptions;
+	#isComplete = false;
+	readonly job: Job;
+
+	constructor(options: HistoryPackerOptions) {
+		this.#options = options;
+		this.job = new Job({ name: "Pack the history of earlier releases", everyMs: HISTORY.packMs, ...options });
+	}
+
+	start(scope: Scope): void {
+		// The promise never resolves once the scope has closed.
+		const sleep = (ms: number) => new Promise<void>((resolve) => void scope.after(ms, resolve));
+		this.job.start(scope, () => this.run(sleep));
+	}
+
+	/**
+	 * Packs the remaining days.
+	 * @param sleep sleeps for the given ms after each transaction, which leaves most of the time to other work
+	 * @returns the number of (series, hour) pairs rewritten
+	 */
+	async run(sleep: (ms: number) => Promise<void> = async () => {}): Promise<number> {
+		const { clock, database, gate, log } = this.#options;
+		if (this.#isComplete || !gate.isOpen) return 0;
+		let packed = 0;
+		for (let day = await this.#nextDay(); day !== undefined; day = await this.#nextDay()) {
+			packed += await this.#packDay(day, sleep);
+			// Rewriting today's partition would block new samples. They reuse its space.
+			if (day + DAY_MS <= clock.now())
+				await reclaimSpace(database.get().pool, partitionName(day / DAY_MS), log);
+			if ((await this.#nextDay(day + DAY_MS)) === undefined) {
+				await reclaimSpace(database.get().pool, DEFAULT_PARTITION, log);
+				break;
+			}
+			await this.#advance(timestamp(day + DAY_MS));
+		}
+		await this.#advance("infinity");
+		this.#isComplete = true;
+		return packed;
+	}
+
+	/** Returns the start (ms) of the first day with merged hours that is not packed yet, and not before `from`. */
+	async #nextDay(from: number = HISTORY.time.min): Promise<number | undefined> {
+		const { rows } = await this.#options.database.get().pool.query<{ day: Date | null }>(
+			`select date_trunc('day', min(hour), 'UTC') as day from history_hours
+			where not dirty and expired_at is null
+				and hour >= greatest($1::timestamptz, (select packed_until from history_packing))`,
+			[timestamp(from)],
+		);
+		return rows[0]!.day?.getTime();
+	}
+
+	async #packDay(day: number, sleep: (ms: number) => Promise<void>): Promise<number> {
+		const { clock, database, log } = this.#options;
+		const { rows } = await database.get().pool.query<{ series_id: number; hour: Date }>(
+			`select series_id, hour from history_hours h
+			where hour >= $1::timestamptz and hour < $2::timestamptz and not dirty and expired_at is null
+				and not exists (select from history_files f where f.series_id = h.series_id and f.day = $1::timestamptz)
+			order by hour, series_id`,
+			[timestamp(day), timestamp(day + DAY_MS)],
+		);
+		let packed = 0;
+		for (const { hour, series_id } of rows) {
+			const startedAt = clock.monotonic();
+			try {
+				if (await inTransaction(database.get().pool, (client) => packHour(client, series_id, hour.getTime())))
+					packed++;
+			} catch (error) {
+				if (!isDataError(error as Error)) throw error;
+				log.warn(
+					{ series: series_id, hour, error: (error as Error).message },
+					"an hour of history was not packed",
+				);
+			}
+			await sleep((clock.monotonic() - startedAt) * (1 / HISTORY.moveShare - 1));
+		}
+		return packed;
+	}
+
+	async #advance(until: string): Promise<void> {
+		await this.#options.database.get().pool.query(
+			`insert into history_packing (packed_until) values ($1::timestamptz)
+			on conflict (is_only) do update set packed_until = greatest(history_packing.packed_until, excluded.packed_until)`,
+			[until],
+		);
+	}
+}
