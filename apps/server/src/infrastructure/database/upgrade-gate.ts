@@ -15,6 +15,8 @@ export interface UpgradeGateOptions {
 	readonly isCluster: boolean;
 	/** Whether the operator keeps the gate closed, so that a rollback remains possible. */
 	readonly isHeld: boolean;
+	/** Whether a reload is in progress. If it fails, the previous release must be able to start again. */
+	readonly isReloading?: () => boolean;
 }
 
 /**
@@ -66,10 +68,11 @@ export class UpgradeGate implements Worker {
 	async start(scope: Scope): Promise<void> {
 		if (this.#isOpen) return;
 		if (await this.#tryOpen()) return this.#opened();
-		this.#options.log.warn(
-			{ waitsFor: this.#waitsFor },
-			"some new features stay off until the upgrade gate opens",
-		);
+		if (!this.#options.isReloading?.())
+			this.#options.log.warn(
+				{ waitsFor: this.#waitsFor },
+				"some new features stay off until the upgrade gate opens",
+			);
 		const check = async (): Promise<void> => {
 			// The database layer logs an outage.
 			const isOpen = await this.#tryOpen().catch(() => false);
@@ -87,7 +90,7 @@ export class UpgradeGate implements Worker {
 
 	/** Opens the gate in the database if nothing holds it. Returns whether it is open. */
 	async #tryOpen(): Promise<boolean> {
-		const { database, isCluster, isHeld, log } = this.#options;
+		const { database, isCluster, isHeld, isReloading, log } = this.#options;
 		// A node with an expired lease still counts, because a database outage expires all leases. The cluster deletes the
 		// row of a dead node. A single server has the database to itself, so it ignores rows that a cluster left behind.
 		const older = "select address from nodes where gate < $1 and $2";
@@ -95,7 +98,7 @@ export class UpgradeGate implements Worker {
 		const { rowCount } = await pool.query(
 			`update kysely_migration set is_compatible = false, version = $4
 			where name = $1::text and is_compatible and not $3 and not exists (${older})`,
-			[GATE.migration, isCluster, isHeld, GATE.version],
+			[GATE.migration, isCluster, isHeld || isReloading?.() === true, GATE.version],
 		);
 		if (rowCount === 1) log.info({ minimumVersion: GATE.version }, "opened the upgrade gate");
 		// A second statement also sees that another node has opened the gate concurrently.
