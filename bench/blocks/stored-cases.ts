@@ -140,6 +140,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		search: "GET /api/search?q=s&limit=50",
 		"search for many words": `GET /api/search?q=${times(50, () => "a").join("+")}&limit=50`,
 		"list of sensors": "GET /api/sensors",
+		"list of older sensors": "GET /api/older-sensors?q=a",
 		"list of rooms": "GET /api/rooms?sensors=true",
 		"list of public rooms": "GET /api/rooms/public?sensors=true",
 		alerts: "GET /api/alerts?limit=500",

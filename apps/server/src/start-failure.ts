@@ -1,5 +1,6 @@
 import type { Logger } from "pino";
 import type { Config } from "./config.ts";
+import { UnusableClusterError } from "./infrastructure/database/embedded/cluster-location.ts";
 import { NewerDataError } from "./infrastructure/database/migrate.ts";
 import { DatabaseInUseError } from "./infrastructure/database/server-lease.ts";
 import { failureText } from "./infrastructure/log/failure-text.ts";
@@ -29,7 +30,11 @@ export function reportStartFailure(error: unknown, config: Config, log: Logger):
 /** Returns the exit code of an error that needs no stack trace. Supervisors may have wrapped the error. */
 function knownFailure(error: unknown): { readonly message: string; readonly exitCode: number } | undefined {
 	if (error instanceof WorkerStartError) return error;
-	if (error instanceof NewerDataError || error instanceof StoreMismatchError)
+	if (
+		error instanceof NewerDataError ||
+		error instanceof StoreMismatchError ||
+		error instanceof UnusableClusterError
+	)
 		return { message: error.message, exitCode: 65 };
 	if (error instanceof DatabaseInUseError || error instanceof NatsMissingError)
 		return { message: error.message, exitCode: 69 };

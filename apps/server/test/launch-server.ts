@@ -23,6 +23,7 @@ const QUIET = {
 	PORT: "0",
 	HOST_SENSOR: "false",
 	SIMULATOR_ENABLED: "false",
+	BACKUP_ENABLED: "false",
 	LOG_LEVEL: "warn",
 	// Other tests keep the machine busy, and the server would pause devices.
 	LOAD_OVERRIDE: "normal",

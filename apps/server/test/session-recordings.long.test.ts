@@ -43,7 +43,7 @@ it("applies the room's permissions to a session under /api/recordings", async ()
 	expect(await ann.status(`/api/reports/${id}`)).toBe(200);
 });
 
-it("lists a person's session behind more hidden sessions than a list may contain", async () => {
+it("lists a person's session behind more hidden sessions than one query returns", async () => {
 	const [remaining, deleted] = [await ann.room(rex), await ann.room(rex)];
 	const socket = await rex.socket();
 	await push(socket, "sensor:strap", "phx_join");

@@ -9,6 +9,8 @@ const EXPIRING = ["sessions", "verifications", "tokens", "sensor_offers", "room_
 /** Dependencies of {@link Expiry}. */
 export interface ExpiryContext {
 	readonly clock: Clock;
+	/** The clock by which rows are deleted. Default: `clock`. */
+	readonly expiryClock?: Pick<Clock, "now">;
 	readonly database: DatabaseRef;
 	readonly log: DatabaseLogger;
 }
@@ -33,13 +35,13 @@ export class Expiry implements Worker {
 
 	/** Deletes all expired rows and returns their number. */
 	async purge(): Promise<number> {
-		const { clock, database } = this.#context;
+		const { clock, database, expiryClock = clock } = this.#context;
 		let rows = 0;
 		for (const table of EXPIRING) {
 			const { numDeletedRows } = await database
 				.get()
 				.kysely.deleteFrom(table)
-				.where("expires_at", "<=", new Date(clock.now()))
+				.where("expires_at", "<=", new Date(expiryClock.now()))
 				.executeTakeFirst();
 			rows += Number(numDeletedRows);
 		}

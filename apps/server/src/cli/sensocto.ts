@@ -8,6 +8,7 @@ import { adminCommand } from "./admin-command.ts";
 import { adoptFilesCommand, backupCommand, restoreCommand } from "./backup-commands.ts";
 import { configurationTable } from "./configuration-table.ts";
 import { defaultDataFolder } from "./default-data-folder.ts";
+import { doctorCommand } from "./doctor-command.ts";
 import { importCommand } from "./import-command.ts";
 import { peerCommand } from "./peer-command.ts";
 import { relayCommand } from "./relay-command.ts";
@@ -31,6 +32,7 @@ const USAGE = `Usage:
   sensocto admin --invite                          print a new link for the first admin
   sensocto admin EMAIL --reset-password            print a link with which a user chooses a new password
   sensocto admin EMAIL --reset-totp                turn off a user's two-factor authentication
+  sensocto doctor [--json]                         check the disk, backups, certificate, calls, email, clock and exposure
   sensocto backup FILE [--passphrase-file FILE]    write all data to a file; the server may be running
   sensocto restore FILE [--check | --replace [--drop-unknown]] [--passphrase-file FILE]
                                                    verify and restore a backup (docs/backup.md)
@@ -84,6 +86,7 @@ const COMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<num
 	import: importCommand,
 	token: tokenCommand,
 	admin: adminCommand,
+	doctor: doctorCommand,
 	backup: backupCommand,
 	restore: restoreCommand,
 	"adopt-files": adoptFilesCommand,

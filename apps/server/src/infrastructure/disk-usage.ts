@@ -1,4 +1,7 @@
+import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
+import path from "node:path";
+import { CLUSTER } from "./database/embedded/cluster-location.ts";
 
 /** Free space and size of a disk, in bytes. */
 export interface DiskUsage {
@@ -10,6 +13,14 @@ export interface DiskUsage {
 export async function diskUsage(folder: string): Promise<DiskUsage> {
 	const { bavail, blocks, bsize } = await statfs(folder);
 	return { free: bavail * bsize, size: blocks * bsize };
+}
+
+/** Returns the usage of the data directory's disk, or of the embedded database's if that has less space. */
+export async function dataDiskUsage(dataDir: string): Promise<DiskUsage> {
+	let folder = dataDir;
+	while (!existsSync(folder) && folder !== path.dirname(folder)) folder = path.dirname(folder);
+	const disks = await Promise.all([folder, path.join(dataDir, CLUSTER)].filter(existsSync).map(diskUsage));
+	return disks.reduce((fullest, disk) => (disk.free < fullest.free ? disk : fullest));
 }
 
 /** Formats a size for a message: "64 MB", "12 GB". */

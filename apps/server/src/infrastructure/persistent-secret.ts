@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 /**
@@ -15,7 +15,10 @@ export function persistentSecret(
 	isGood = (_text: string): boolean => true,
 ): string {
 	const existing = read(file);
-	if (existing !== "" && isGood(existing)) return existing;
+	if (existing !== "" && isGood(existing)) {
+		restrict(file);
+		return existing;
+	}
 	mkdirSync(path.dirname(file), { recursive: true });
 	// Write to a temporary file first, so that the file appears atomically.
 	const unfinished = `${file}.${randomBytes(8).toString("hex")}`;
@@ -29,6 +32,15 @@ export function persistentSecret(
 	}
 	rmSync(unfinished, { force: true });
 	return read(file);
+}
+
+/** Makes a file private again. A copy through a memory stick or a cloud drive is readable by everyone. */
+function restrict(file: string): void {
+	try {
+		chmodSync(file, 0o600);
+	} catch {
+		// The file is read-only or belongs to another account. It is usable nevertheless.
+	}
 }
 
 /** Returns an empty string if the file does not exist. */

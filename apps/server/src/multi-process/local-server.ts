@@ -7,6 +7,9 @@ import { coalescingClock } from "../infrastructure/idle-timers.ts";
 import { Listeners, type ListeningSocket } from "../infrastructure/listeners.ts";
 import type { Replaceable } from "./replace-server.ts";
 
+/** Exit status of a server that has lost accepted samples (`EX_IOERR`). */
+export const SAMPLES_LOST = 74;
+
 /** The server that runs in this process. Each start creates a new application. */
 export class LocalServer implements Replaceable {
 	readonly #config: Config;
@@ -73,7 +76,13 @@ export class LocalServer implements Replaceable {
 	async stop(): Promise<number> {
 		await this.#application?.drain();
 		await this.#application?.stop();
-		return 0;
+		const samples = this.#application?.lostSamples ?? 0;
+		if (samples === 0) return 0;
+		this.#log.fatal(
+			{ samples },
+			`${samples} samples are lost: neither the database nor the disk could store them`,
+		);
+		return SAMPLES_LOST;
 	}
 
 	readonly #logLateError = (error: Error): void =>

@@ -64,6 +64,6 @@ export function createPrimary(
 		start: () => root.start(),
 		greet: () => workers.greet(),
 		reload: (settings, signal) => workers.reload(settings, signal),
-		stop: () => root.stop().then(() => 0),
+		stop: () => root.stop().then(() => workers.exitStatus),
 	};
 }

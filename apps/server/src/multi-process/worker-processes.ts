@@ -4,6 +4,7 @@ import type { Logger } from "pino";
 import { SerialQueue } from "../infrastructure/serial-queue.ts";
 import type { Environment } from "../setting-names.ts";
 import { type ChildExitError, ChildServer } from "./child-server.ts";
+import { SAMPLES_LOST } from "./local-server.ts";
 import { SUCCESSOR_VARIABLE } from "./messages.ts";
 import { ReloadError, replaceServer } from "./replace-server.ts";
 
@@ -30,6 +31,8 @@ interface Slot {
 
 /** Runs the worker processes, and replaces each one that exits. */
 export class WorkerProcesses implements Worker {
+	/** The primary's exit status after {@link stop}. */
+	exitStatus = 0;
 	readonly #count: number;
 	readonly #environment: (index: number) => Record<string, string>;
 	readonly #log: Logger;
@@ -81,7 +84,8 @@ export class WorkerProcesses implements Worker {
 
 	async stop(): Promise<void> {
 		this.#isStopping = true;
-		await Promise.all(this.#slots.map(({ server }) => server.stop()));
+		const statuses = await Promise.all(this.#slots.map(({ server }) => server.stop()));
+		if (statuses.includes(SAMPLES_LOST)) this.exitStatus = SAMPLES_LOST;
 	}
 
 	async #replace(index: number, settings: Environment, signal: AbortSignal): Promise<void> {

@@ -90,6 +90,7 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	const at = "/api/sensors/gift";
 	await ask("POST", `${at}/data`, { body: [{ temp: 20 }, { temp: 21 }] });
 	await ask("GET", "/api/sensors");
+	await ask("GET", "/api/older-sensors");
 	await ask("GET", at);
 	await ask("PATCH", at, { body: { sensor_name: "Gift", visibility: "public" } });
 	await ask("PATCH", `${at}/attributes/temp`, { body: { display_name: "Warmth" } });
@@ -275,6 +276,7 @@ async function adminStory(ask: Ask): Promise<void> {
 	await ask("GET", "/api/admin/overview");
 	await ask("GET", "/api/admin/nodes");
 	await ask("GET", "/api/admin/gossip");
+	await ask("GET", "/api/admin/checks");
 	await ask("POST", "/api/admin/backups");
 	await waitUntil(async () => !(await ask("GET", "/api/admin/backups")).running, { timeoutMs: 60_000 });
 	await ask("GET", `/api/admin/backups/${(await ask("GET", "/api/admin/backups")).backups[0].name}`);

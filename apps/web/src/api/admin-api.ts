@@ -1,5 +1,5 @@
 import type { DashboardMode, DashboardOverview, GossipView, SystemLoad } from "@sensocto/protocol";
-import type { ClusterNode } from "@sensocto/protocol/schemas";
+import type { BackupStatus, Check, ClusterNode } from "@sensocto/protocol/schemas";
 import { type RestClient, rest } from "./rest-client.ts";
 
 const onNode = (node: string | undefined): string =>
@@ -16,6 +16,21 @@ export class AdminApi {
 	/** Returns the node's status. */
 	overview(signal?: AbortSignal, node?: string): Promise<DashboardOverview> {
 		return this.#client.request(`/api/admin/overview${onNode(node)}`, { signal });
+	}
+
+	/** Returns the results of the server's checks. */
+	async checks(signal?: AbortSignal): Promise<readonly Check[]> {
+		return (await this.#client.request<{ checks: Check[] }>("/api/admin/checks", { signal })).checks;
+	}
+
+	/** Returns the automatic backups. */
+	backups(signal?: AbortSignal): Promise<BackupStatus> {
+		return this.#client.request("/api/admin/backups", { signal });
+	}
+
+	/** Starts a backup, which continues in the background. */
+	startBackup(): Promise<BackupStatus> {
+		return this.#client.request("/api/admin/backups", { method: "POST" });
 	}
 
 	/** Returns the nodes of the cluster; none for a server that runs alone. */

@@ -3,6 +3,7 @@ import AlarmNotices from "../features/alerts/thresholds/alarm-notices.svelte";
 import PrivacyNotices from "../features/privacy/privacy-notices.svelte";
 import { noteSensorSeen } from "../routes/home/first-steps.svelte.ts";
 import { pageCode } from "../routes/page-code.svelte.ts";
+import { person } from "../stores/account/me.svelte.ts";
 import { callNow } from "../stores/call-now.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
@@ -42,6 +43,14 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 			<SideNav {page} />
 			<main id="main" tabindex="-1">
 				<ConnectionBanner />
+				<!-- The dashboard lists all checks, and a stage has its own notice. -->
+				{#if person.me && person.isOperator && page !== "admin" && !callNow.hasStage}
+					{#await import("../features/checks/checks-banner.svelte") then { default: ChecksBanner }}
+						<ChecksBanner />
+					{:catch}
+						<!-- The server is offline, which the connection banner reports. -->
+					{/await}
+				{/if}
 				<PrivacyNotices />
 				<RoomSharing {match} />
 				{#if page !== "sense" && !callNow.hasStage}

@@ -52,12 +52,22 @@ export class Guests {
 	/** Ids of guests that were created, got a new secret or were removed since they were last stored. */
 	readonly unsaved = new Set<string>();
 	readonly #clock: Clock;
+	readonly #expiryClock: Pick<Clock, "now">;
 	readonly #limits: GuestLimits;
 	readonly #onGone: (id: string) => void;
 	readonly #entries = new Map<string, GuestEntry>();
 
-	/** @param onGone Called for each guest that leaves or expires. */
-	constructor(clock: Clock, limits: GuestLimits, onGone: (id: string) => void = () => {}) {
+	/**
+	 * @param onGone Called for each guest that leaves or expires.
+	 * @param expiryClock The clock by which remembered guests are removed.
+	 */
+	constructor(
+		clock: Clock,
+		limits: GuestLimits,
+		onGone: (id: string) => void = () => {},
+		expiryClock: Pick<Clock, "now"> = clock,
+	) {
+		this.#expiryClock = expiryClock;
 		this.#clock = clock;
 		this.#limits = limits;
 		this.#onGone = onGone;
@@ -160,15 +170,17 @@ export class Guests {
 	}
 
 	removeExpired(): void {
-		for (const id of this.#entries.keys()) if (this.#active(id) === undefined) this.remove(id);
+		const [now, confirmed] = [this.#clock.now(), this.#expiryClock.now()];
+		for (const [id, { guest }] of this.#entries)
+			if (this.#active(id, guest.isRemembered ? confirmed : now) === undefined) this.remove(id);
 	}
 
-	#active(id: string): GuestEntry | undefined {
+	#active(id: string, now = this.#clock.now()): GuestEntry | undefined {
 		const entry = this.#entries.get(id);
 		if (entry === undefined) return undefined;
 		const { rememberDays = REMEMBER_DAYS } = this.#limits;
 		const idleMs = entry.guest.isRemembered ? rememberDays * DAY_MS : GUEST_IDLE_MS;
-		return this.#clock.now() - entry.seen <= idleMs ? entry : undefined;
+		return now - entry.seen <= idleMs ? entry : undefined;
 	}
 
 	#signedIn(signIn: string): GuestEntry | undefined {

@@ -77,6 +77,8 @@ export function callsPart(
 			},
 		},
 		{
+			/** Returns why the STUN responder or Janus is not working. */
+			failure: (): string | undefined => stun.problem || (hasJanus && janus.warning) || undefined,
 			/** Returns a channel's handle to the call of a room. */
 			open: (roomId: string, listener: CallListener): CallHandle =>
 				new CallHandle({ bus, owners, topic: callTopic(roomId), link: uuidV7(clock.now()) }, listener),
@@ -100,7 +102,7 @@ export function callsPart(
 export type CallsPart = ReturnType<typeof callsPart>;
 
 /** Returns the addresses on which STUN and Janus listen. A wildcard includes the others. */
-function mediaHosts({ host, settings }: Config): string[] {
+export function mediaHosts({ host, settings }: Config): string[] {
 	if (settings.CALL_HOST !== undefined) return [settings.CALL_HOST];
 	const hosts = [...new Set(settings.SHARE_ENABLED ? [host, settings.SHARE_HOST] : [host])];
 	const wildcard = ["::", "0.0.0.0"].find((each) => hosts.includes(each));

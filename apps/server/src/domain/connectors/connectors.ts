@@ -42,9 +42,6 @@ const IDLE_MS = 120_000;
 /** Maximum number of cached device tokens. The cache avoids repeated writes. */
 const MAX_CACHED_TOKENS = 10_000;
 
-/** Maximum number of connectors in a list. The most recently seen are returned. */
-const MAX_LISTED = 1_000;
-
 /**
  * The devices and apps that send sensor data.
  *
@@ -149,7 +146,7 @@ export class Connectors {
 			where s.provenance <> 'derived' and s.removed_at is null
 				and ${person === null ? sql`true` : sql`s.owner_id = ${person.id}`}
 				and ${id === null ? sql`true` : sql`c.id = ${id}`}
-			group by c.id order by max(s.last_seen_at) desc nulls last limit ${MAX_LISTED}`.execute(this.#kysely);
+			group by c.id order by max(s.last_seen_at) desc nulls last`.execute(this.#kysely);
 		return rows;
 	}
 

@@ -314,6 +314,16 @@ export class Ownership implements Worker {
 		for (const { id, rooms } of this.#owned.values()) if (rooms.has(room)) this.#notify(id);
 	}
 
+	/** Number of sensors, including those that the registry has evicted. */
+	get size(): number {
+		return this.#owned.size;
+	}
+
+	/** Returns the ids of all sensors. */
+	ids(): Iterable<string> {
+		return this.#owned.keys();
+	}
+
 	/** Returns the ids of a person's sensors. */
 	ownedBy(personId: string): string[] {
 		const claiming = [...this.#claiming].flatMap(({ id, owner }) => (owner === personId ? [id] : []));

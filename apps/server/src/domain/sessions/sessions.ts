@@ -1,7 +1,7 @@
 import { phrase, SESSION_LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -14,8 +14,8 @@ import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Participants } from "./participants.ts";
 import { pausedAt, progressOf, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
 
-/** Maximum number of sessions per list. The newest are returned. */
-const MAX_LISTED = 500;
+/** Number of sessions per query. Other work runs between the queries of a long list. */
+const PAGE_SIZE = 500;
 
 /** Dependencies of {@link Sessions}. */
 export interface SessionsContext {
@@ -49,23 +49,16 @@ export class Sessions {
 
 	/** Returns a room's sessions that the caller may see, newest first. */
 	async inRoom(who: Identity, roomId: string): Promise<GuidedSession[]> {
-		return this.#views(who, await this.#rows().where("room_id", "=", roomId).execute());
+		return this.#list(who, sql<boolean>`room_id = ${roomId}`);
 	}
 
 	/** Returns the sessions in which the caller can see a person as a participant, newest first. */
 	async ofPerson(who: Identity, personId: string): Promise<GuidedSession[]> {
 		const owned = this.#context.ownership.ownedBy(personId);
-		const query = this.#rows().where(sql<boolean>`sensors ?| ${owned}::text[]`);
-		const found: GuidedSession[] = [];
-		// Sessions that the caller may not see do not count towards the limit.
-		for (let offset = 0; found.length < MAX_LISTED; offset += MAX_LISTED) {
-			const rows = await query.offset(offset).execute();
-			for (const session of await this.#views(who, rows))
-				if (session.participants.some(({ sensors }) => sensors.some((id) => owned.includes(id))))
-					found.push(session);
-			if (rows.length < MAX_LISTED) break;
-		}
-		return found.slice(0, MAX_LISTED);
+		const all = await this.#list(who, sql<boolean>`sensors ?| ${owned}::text[]`);
+		return all.filter(({ participants }) =>
+			participants.some(({ sensors }) => sensors.some((id) => owned.includes(id))),
+		);
 	}
 
 	/** Starts a session and returns its id. @throws SensoctoError `session_running`, `too_many_recordings` */
@@ -195,6 +188,16 @@ export class Sessions {
 		await this.#context.recordings.load();
 	}
 
+	async #list(who: Identity, condition: RawBuilder<boolean>): Promise<GuidedSession[]> {
+		// By id, because a session that starts meanwhile shifts the pages.
+		const found = new Map<string, GuidedSession>();
+		for (let offset = 0; ; offset += PAGE_SIZE) {
+			const rows = await this.#rows().where(condition).offset(offset).execute();
+			for (const session of await this.#views(who, rows)) found.set(session.id, session);
+			if (rows.length < PAGE_SIZE) return [...found.values()];
+		}
+	}
+
 	async #views(who: Identity, rows: readonly SessionRow[]): Promise<GuidedSession[]> {
 		const { clock, participants, recordings } = this.#context;
 		const visible = rows.filter((row) => recordings.allows(who, "see", row));
@@ -214,7 +217,7 @@ export class Sessions {
 			.$narrowType<{ room_id: string }>()
 			.orderBy("from_at", "desc")
 			.orderBy("id", "desc")
-			.limit(MAX_LISTED);
+			.limit(PAGE_SIZE);
 	}
 
 	get #kysely() {

@@ -6,6 +6,7 @@ import { MIGRATIONS } from "./all-migrations.ts";
 import { APPLICATION, applicationName, createPool } from "./create-pool.ts";
 import { DiskSpace } from "./embedded/disk-space.ts";
 import { EmbeddedPostgres } from "./embedded/embedded-postgres.ts";
+import { otherClusters } from "./embedded/other-clusters.ts";
 import { isAlive } from "./embedded/postmaster-pid.ts";
 import { externalConnection } from "./external-connection.ts";
 import { GuardedPool } from "./guarded-pool.ts";
@@ -93,6 +94,8 @@ export interface GuardedAccess extends DatabaseAccess {
  * 5. `pool`, `kysely`, `use` and `health` use separate pools; see `CONNECTIONS`.
  */
 export class Database implements Worker, GuardedAccess {
+	/** Folders of other databases that the operator may have meant. They are found when this one is created. */
+	others: readonly string[] = [];
 	readonly #options: DatabaseOptions;
 	readonly #embedded: EmbeddedPostgres | undefined;
 	#pools: Readonly<Record<keyof typeof CONNECTIONS, pg.Pool>> | undefined;
@@ -165,6 +168,13 @@ export class Database implements Worker, GuardedAccess {
 				},
 				"database ready",
 			);
+			const isNew = applied.length === Object.keys(MIGRATIONS).length;
+			this.others = otherClusters(this.#options.dataDir, launch?.location, isNew);
+			if (this.others.length > 0)
+				logger.warn(
+					{ others: this.others },
+					`using ${isNew ? "a new, empty" : "a relocated"} database although another one exists in ${this.others[0]}; if data is missing, check DATA_DIR and DATABASE_URL`,
+				);
 		} catch (error) {
 			await this.#endPools();
 			throw error;

@@ -4,6 +4,7 @@ import type { ColumnType, Generated } from "kysely";
  * Every table and view, for Kysely. Each feature adds its own by declaration merging, in a `tables.ts` in its directory.
  */
 export interface Schema {
+	housekeeping: HousekeepingTable;
 	outbox: OutboxTable;
 }
 
@@ -17,6 +18,14 @@ export type Stamp = ColumnType<Date, Date | undefined, Date>;
 export interface Stamped {
 	created_at: Stamp;
 	updated_at: Stamp;
+}
+
+/** The state of the `ExpiryClock`. The table has one row. */
+export interface HousekeepingTable {
+	upgraded_at: Date | null;
+	confirmed_at: Date | null;
+	jumped_at: Date | null;
+	seen_at: Date | null;
 }
 
 /** Events to be delivered to other servers. */

@@ -12,6 +12,8 @@ import { GATE, type UpgradeGate } from "./upgrade-gate.ts";
 
 /** A lease that is not renewed expires after this long, in s. */
 const LEASE_S = 10;
+/** A lease that ends later than this was left by a server that crashed while the clock was wrong. */
+const MAX_AHEAD = sql`interval '10 min'`;
 const RENEW_MS = 1_000;
 const POLL_MS = 200;
 const INCOMPATIBLE = Object.keys(MIGRATIONS).filter((name) => !MIGRATIONS[name]!.isCompatible);
@@ -132,6 +134,7 @@ export class ServerLease implements Worker {
 					set (holder, address, machine, pid, expires_at) =
 						(excluded.holder, excluded.address, excluded.machine, excluded.pid, excluded.expires_at)
 					where server_lease.holder = any(${[...this.#ids, deadHolder]}::uuid[]) or server_lease.expires_at < clock_timestamp()
+						or server_lease.expires_at > clock_timestamp() + ${MAX_AHEAD}
 				returning id`.execute(kysely);
 			if (taken.rows.length > 0) return undefined;
 			const { rows } = await sql<Holder>`select holder, address, machine, pid from server_lease`.execute(

@@ -39,6 +39,8 @@ export class Mailer implements Worker {
 	#send: () => void = () => {};
 	/** Numbers of sent and failed emails since the start. */
 	readonly counts = { sent: 0, failed: 0 };
+	/** The error of the last attempt, if it failed. */
+	failure: string | undefined;
 
 	constructor(context: MailerContext) {
 		this.#context = context;
@@ -58,7 +60,12 @@ export class Mailer implements Worker {
 	async send(mail: Mail): Promise<void> {
 		const { clock, mailbox, transport } = this.#context;
 		if (transport === undefined) mailbox.keep(mail, clock.now());
-		else await transport(mail);
+		else
+			await transport(mail).catch((error: Error) => {
+				this.failure = error.message;
+				throw error;
+			});
+		this.failure = undefined;
 		this.counts.sent++;
 	}
 

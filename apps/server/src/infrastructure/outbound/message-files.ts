@@ -1,6 +1,7 @@
-import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Logger } from "pino";
+import { listOwnFiles } from "../own-files.ts";
 import { syncDirectory } from "../sync-directory.ts";
 
 /** Persistent storage of a queue's entries. No method rejects, because a full disk must not prevent a delivery. */
@@ -26,7 +27,7 @@ export function messageFiles(directory: string, log: Logger): MessageStore {
 	};
 	const load = async (): Promise<unknown[]> => {
 		const entries: unknown[] = [];
-		for (const name of await readdir(directory).catch(() => [])) {
+		for (const name of await listOwnFiles(directory).catch(() => [])) {
 			try {
 				if (name.endsWith(".tmp")) throw new Error("the write was interrupted");
 				entries.push(JSON.parse(await readFile(path.join(directory, name), "utf8")));

@@ -1,4 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
+import type { StorageStatus } from "@sensocto/protocol/schemas";
 import type { Ref, TreeNode } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
@@ -17,6 +18,7 @@ interface HealthContext {
 	readonly telemetry: Ref<Telemetry>;
 	readonly load: SystemLoad;
 	readonly breakers: Breakers;
+	readonly storage: () => Promise<StorageStatus>;
 	readonly now: () => number;
 	/** Whether the caller may read the metrics, which aggregate the data of all users. */
 	readonly mayMeasure: (request: FastifyRequest) => Promise<boolean>;
@@ -24,7 +26,7 @@ interface HealthContext {
 	readonly tree: () => TreeNode;
 }
 
-/** `/health/live`, `/health/serving`, `/health/ready` and `/metrics`. */
+/** `/health/live`, `/health/serving`, `/health/ready`, `/health/storage` and `/metrics`. */
 export async function healthRoutes(app: TypedApp, context: HealthContext): Promise<void> {
 	const timestamp = () => new Date(context.now()).toISOString();
 
@@ -55,6 +57,9 @@ export async function healthRoutes(app: TypedApp, context: HealthContext): Promi
 			.code(healthy ? 200 : 503)
 			.send({ status: healthy ? "healthy" : "degraded", checks, timestamp: timestamp() });
 	});
+
+	// The web UI polls this route. It needs no sign-in, because checking one can need the database.
+	app.get("/health/storage", { config: PUBLIC, schema: { hide: true } }, () => context.storage());
 
 	app.get(
 		"/metrics",

@@ -9,6 +9,7 @@ import { type SerialisedList, SharedList } from "../../domain/sensors/listing/sh
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
 import { findStoredSensor } from "../../domain/sensors/recall/known-sensors.ts";
+import type { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
 import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { knowsSignal } from "../../policy/computed-values.ts";
@@ -25,6 +26,7 @@ interface SensorRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	/** Stored sensors, for finding those that were evicted from the registry. */
 	readonly sensorStore: Pick<SensorStore, "find">;
+	readonly older: OlderSensors;
 	readonly historyReader: Pick<HistoryReader, "read">;
 	readonly load: SystemLoad;
 	readonly now: () => number;
@@ -38,6 +40,9 @@ interface SensorRoutesContext {
 
 /** Retry delay for a history request that was rejected because memory is low, in s. */
 const MEMORY_RETRY_S = 10;
+
+const OLDER_URL = "/api/older-sensors";
+const OLDER_PER_PAGE = 100;
 
 const DEFAULT_POINTS = 1_000;
 
@@ -104,16 +109,56 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			schema: {
 				summary: "List all sensors",
 				tags: ["sensors"],
-				response: { 200: z.object({ sensors: z.array(sensorSummarySchema) }) },
+				response: {
+					200: z.object({
+						sensors: z.array(sensorSummarySchema),
+						omitted: z
+							.int()
+							.optional()
+							.describe("Number of older offline sensors that are not in this list, if there are any."),
+						next: z.string().optional().describe("The URL that lists the omitted sensors."),
+					}),
+				},
 			},
 		},
 		async ({ headers, identity }, reply) => {
-			const written = await listFor(identity);
+			const omitted = await context.older.count(identity);
+			const listed = await listFor(identity);
+			const written = omitted === 0 ? listed : listed.with({ omitted, next: OLDER_URL });
 			reply.type("application/json; charset=utf-8").header("vary", "accept-encoding");
 			const accepted = headers["accept-encoding"] ?? "";
 			if (written.json.length < COMPRESSED_FROM_BYTES || !accepted.includes("gzip")) return written.json;
 			reply.header("content-encoding", "gzip");
 			return written.compressed();
+		},
+	);
+
+	app.get(
+		OLDER_URL,
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List the offline sensors that the list of all sensors omits",
+				tags: ["sensors"],
+				querystring: z.object({
+					q: z.string().max(200).optional().describe("Part of the name or id."),
+					after: z.string().max(1_000).optional().describe("The last id of the previous page."),
+				}),
+				response: {
+					200: z.object({
+						sensors: z.array(z.object({ sensor_id: z.string(), sensor_name: z.string() })),
+						total: z.int().describe("Number of matching sensors on all pages."),
+						next: z.string().nullable().describe("URL of the next page."),
+					}),
+				},
+			},
+		},
+		async ({ identity, query }) => {
+			const found = await context.older.page(identity, { ...query, limit: OLDER_PER_PAGE + 1 });
+			const sensors = found.sensors.slice(0, OLDER_PER_PAGE);
+			const following = new URLSearchParams({ q: query.q ?? "", after: sensors.at(-1)?.sensor_id ?? "" });
+			const next = found.sensors.length > OLDER_PER_PAGE ? `${OLDER_URL}?${following}` : null;
+			return { sensors, total: found.total, next };
 		},
 	);
 

@@ -180,6 +180,13 @@ export class AuditLog {
 		};
 	}
 
+	/** Deletes the entries from before a time in ms since 1970, and returns their number. */
+	async deleteBefore(time: number): Promise<number> {
+		// The pool has no statement timeout, which the first run on a large log could exceed.
+		const { pool } = this.#database.get();
+		return (await pool.query("delete from audit_log where at < $1", [new Date(time)])).rowCount ?? 0;
+	}
+
 	/** Returns the entries about one row, newest first. */
 	async of(entity: string, entityId: string, limit = 50): Promise<AuditEntry[]> {
 		return this.#database

@@ -13,8 +13,11 @@ it("lists every entry of DATA_DIR that the server's source names", () => {
 			([, name]) => name,
 		),
 	);
-	// Stored files are backed up by their rows. Imports and the NATS configuration do not survive a restart.
-	expect(new Set(names)).toEqual(new Set([...STATE, "blobs", "imports", "nats.conf"]));
+	// Stored files are backed up by their rows. Imports, the disk reserve and the NATS configuration do not survive a restart.
+	// A backup does not contain earlier backups.
+	expect(new Set(names)).toEqual(
+		new Set([...STATE, "backups", "blobs", "disk-reserve", "imports", "nats.conf"]),
+	);
 });
 
 it("replaces state files only on install, and marks the folder until the restore has finished", async () => {

@@ -2,6 +2,7 @@ import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, mkdtemp, open, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { listOwnFiles } from "../../infrastructure/own-files.ts";
 import { syncDirectory } from "../../infrastructure/sync-directory.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { BackupEntry } from "./backup-entry.ts";
@@ -42,10 +43,10 @@ export async function* readStateFiles(
 		const file = path.join(dataDir, name);
 		const stats = await unlessMissing(stat(file));
 		if (stats?.isDirectory()) {
-			const children = ((await unlessMissing(readdir(file))) ?? []).filter((child) => child !== "lock");
+			const children = (await listOwnFiles(file)).filter((child) => child !== "lock");
 			yield* readStateFiles(
 				dataDir,
-				children.sort().map((child) => `${name}/${child}`),
+				children.map((child) => `${name}/${child}`),
 			);
 		} else if (stats?.isFile()) {
 			await using handle = await unlessMissing(open(file));

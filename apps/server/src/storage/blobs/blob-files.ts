@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createBLAKE3 } from "hash-wasm";
+import { listOwnFiles } from "../../infrastructure/own-files.ts";
 import { syncDirectory } from "../../infrastructure/sync-directory.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 
@@ -92,7 +93,7 @@ export class BlobFiles {
 	async removeUnfinished(before: number): Promise<void> {
 		const unfinished = path.join(this.#folder, UNFINISHED);
 		await mkdir(unfinished, { recursive: true });
-		for (const name of await readdir(unfinished)) {
+		for (const name of await listOwnFiles(unfinished)) {
 			const entry = await unlessMissing(stat(path.join(unfinished, name)));
 			if (entry !== undefined && entry.mtimeMs < before)
 				await rm(path.join(unfinished, name), { force: true });
@@ -180,11 +181,9 @@ export class BlobFiles {
 
 	/** Yields every file with the time of its last write, in ms since 1970. */
 	async *list(): AsyncGenerator<Blob & { readonly at: number }> {
-		for (const part of await readdir(this.#folder)) {
-			// Finder leaves `.DS_Store` in the folders that it displays.
-			if (part === UNFINISHED || part.startsWith(".")) continue;
-			for (const hash of await readdir(path.join(this.#folder, part))) {
-				if (hash.startsWith(".")) continue;
+		for (const part of await listOwnFiles(this.#folder)) {
+			if (part === UNFINISHED) continue;
+			for (const hash of await listOwnFiles(path.join(this.#folder, part))) {
 				const entry = await unlessMissing(stat(path.join(this.#folder, part, hash)));
 				if (entry !== undefined) yield { hash, size: entry.size, at: entry.mtimeMs };
 			}

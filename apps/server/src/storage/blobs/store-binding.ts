@@ -3,6 +3,7 @@ import path from "node:path";
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { isOwnFile } from "../../infrastructure/own-files.ts";
 import { readStateFiles } from "../backup/state-files.ts";
 import { BlobFiles } from "./blob-files.ts";
 import type { MarkedStore } from "./shared/shared-storage.ts";
@@ -27,7 +28,7 @@ export function localStore(dataDir: string): MarkedStore {
 		const names: string[] = [];
 		// `blobs*` would not follow a symbolic link. The lobby's id is the same in every database.
 		for await (const file of glob(["blobs/??/*", "blobs-*/??/*", "room-files/*"], { cwd: dataDir }))
-			names.push(path.basename(file).replace(LOBBY_ROOM_ID, ""));
+			if (isOwnFile(path.basename(file))) names.push(path.basename(file).replace(LOBBY_ROOM_ID, ""));
 		for await (const { header } of readStateFiles(dataDir))
 			if ("path" in header && !/^(secret|iroh|share|room-files)/.test(header.path)) return [...names, ""];
 		return names;

@@ -26,4 +26,9 @@ export const historySettings = {
 	RETENTION_ROLLUP_DAYS: integer(0, 36_500)
 		.default(0)
 		.describe("Retention of the summaries of expired samples, in full days; 0 keeps them forever."),
+	RETENTION_DEMO_DAYS: integer(0, 36_500)
+		.optional()
+		.describe(
+			"Retention of the demo's samples outside recordings and sessions, in full days; 0 keeps them forever. Default: 1, except for the samples that an earlier version stored.",
+		),
 };

@@ -60,6 +60,12 @@ interface AttributeRow extends DescribedAttribute {
 	newest: NewestSample | undefined;
 }
 
+/** One page of sensors. `total` counts the matches of all pages. */
+export interface SensorNames {
+	readonly total: number;
+	readonly sensors: { sensor_id: string; sensor_name: string }[];
+}
+
 /** Reads stored sensors, to list offline sensors and to restore the state of those that reconnect. */
 export class SensorStore {
 	readonly #database: DatabaseRef;
@@ -85,6 +91,24 @@ export class SensorStore {
 		return this.#load((sensors) =>
 			sensors.where("s.provenance", "<>", "derived").where("s.external_id", "in", ids),
 		);
+	}
+
+	/** Returns the names of the given sensors whose id or name contains `q`, ordered by id and starting behind `after`. */
+	async names(
+		sensorIds: readonly string[],
+		{ after = "", limit, q = "" }: { after?: string | undefined; limit: number; q?: string | undefined },
+	): Promise<SensorNames> {
+		const { rows } = await sql<SensorNames>`
+			with matches as (
+				select external_id as sensor_id, name as sensor_name from sensors
+				where external_id = any(${sensorIds}) and provenance <> 'derived' and removed_at is null
+					and strpos(lower(name || ' ' || external_id), lower(${storable(q)})) > 0
+			), page as (select * from matches where sensor_id > ${storable(after)} order by sensor_id limit ${limit})
+			select (select count(*) from matches) as total,
+				(select coalesce(json_agg(page order by sensor_id), '[]') from page) as sensors`.execute(
+			this.#database.get().kysely,
+		);
+		return rows[0]!;
 	}
 
 	async #load(narrow: (all: SensorQuery) => SensorQuery): Promise<StoredSensor[]> {

@@ -85,7 +85,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("imports/:id removal annotation correction guest/:id", [UNKNOWN_ID]),
 		...all("hash", ["0".repeat(64)]),
 		...all("file", [`${"0".repeat(64)}.mp3`]),
-		...all("* name token secret type scenario", ["unknown"]),
+		...all("* name token secret type scenario after", ["unknown"]),
 	]);
 }
 

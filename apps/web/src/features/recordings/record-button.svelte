@@ -11,6 +11,7 @@ import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
 import Problem from "../../ui/problem.svelte";
 import { activeRecording } from "./active-recording.svelte.ts";
+import StorageNotice from "./storage-notice.svelte";
 
 interface Props {
 	/** Ids of the sensors to record. */
@@ -55,6 +56,7 @@ function begin(): Promise<void> {
 		<Square size={13} fill="currentColor" aria-hidden="true" />
 		Stop · {length}
 	</button>
+	<StorageNotice class="max-w-sm" />
 {:else if mayRecord && sensors.length > 0}
 	<button type="button" class="btn btn-sm" aria-label="Record" data-testid="record" onclick={begin}>
 		<Circle size={13} fill="currentColor" aria-hidden="true" />

@@ -5,6 +5,7 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import Problem from "../../ui/problem.svelte";
+import StorageNotice from "../recordings/storage-notice.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import { phaseProgress, phaseTimeText } from "./follow-phases.svelte.ts";
 import HostControls from "./host-controls.svelte";
@@ -46,6 +47,7 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 		{/if}
 		{#if live.mayChange}
 			<HostControls {guided} />
+			<StorageNotice class="basis-full" />
 		{:else if isOnStage && live.takesPart}
 			<button
 				type="button"

@@ -4,8 +4,10 @@ import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import AttentionCard from "./attention-card.svelte";
+import BackupsCard from "./backups-card.svelte";
 import BreakersCard from "./breakers-card.svelte";
 import BudgetCard from "./budget-card.svelte";
+import ChecksCard from "./checks-card.svelte";
 import { DashboardState } from "./dashboard-state.svelte.ts";
 import EventsCard from "./events-card.svelte";
 import FeaturesCard from "./features-card.svelte";
@@ -51,6 +53,9 @@ const sub = $derived(
 			<NodesCard nodes={board.nodes} selected={board.node} onselect={(node) => board.show(node)} />
 		{/if}
 		<div class="column vstack gap-3.5">
+			{#if overview.checks}
+				<ChecksCard checks={overview.checks} />
+			{/if}
 			{#if overview.load}
 				<LoadCard
 					load={overview.load}
@@ -76,6 +81,7 @@ const sub = $derived(
 			<EventsCard wires={overview.wires} />
 		</div>
 		<div class="column vstack gap-3.5">
+			<BackupsCard />
 			<AttentionCard {overview} />
 			<ModulesCard
 				modules={overview.modules}

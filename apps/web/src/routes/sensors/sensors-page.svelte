@@ -16,6 +16,7 @@ import ExportSignals from "../export/export-signals.svelte";
 import { attributeState } from "./attribute-state.ts";
 import ConnectDevice from "./connect-device.svelte";
 import ImportFiles from "./import/import-files.svelte";
+import OlderSensors from "./older-sensors.svelte";
 import SensorCards from "./sensor-cards.svelte";
 import { selectRows, sensorRow } from "./sensor-row.ts";
 import SensorTable from "./sensor-table.svelte";
@@ -98,6 +99,9 @@ function sort(key: SortKey): void {
 	{/if}
 </PageHeader>
 
+{#if directory.known}
+	<OlderSensors search={query.text} />
+{/if}
 {#if !directory.known}
 	<Loading class="page text-soft">Loading sensors …</Loading>
 {:else if directory.ids.length === 0}

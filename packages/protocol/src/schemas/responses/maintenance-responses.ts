@@ -23,3 +23,35 @@ export const backupStatusSchema = z.object({
 
 /** The automatic backups and their settings. */
 export type BackupStatus = z.infer<typeof backupStatusSchema>;
+
+/** Whether the server stores the samples that it accepts. */
+export const storageStatusSchema = z.object({
+	state: z
+		.enum(["ok", "delayed", "losing"])
+		.describe(
+			"`delayed`: samples wait in memory or in spill files. `losing`: some were lost in the last 10 minutes.",
+		),
+	disk_full: z.boolean(),
+});
+
+/** Whether the server stores the samples that it accepts. */
+export type StorageStatus = z.infer<typeof storageStatusSchema>;
+
+/** `delayed` while samples wait for the database, and `losing` after a recent loss. */
+export type StorageState = StorageStatus["state"];
+
+const phraseSchema = z.object({ pattern: z.string(), values: z.array(z.string()).readonly() });
+
+/** The result of one check of a server. */
+export const checkSchema = z.object({
+	id: z.enum(["disk", "storage", "backup", "certificate", "calls", "email", "clock", "exposure"]),
+	status: z
+		.enum(["ok", "notice", "warning", "error"])
+		.describe("A `notice` describes a limitation that may be intended."),
+	message: z.string(),
+	advice: z.string().nullable().describe("What to do. Null if the status is `ok`."),
+	phrases: z.array(phraseSchema).describe("The message and the advice in translatable form."),
+});
+
+/** The result of one check of a server. */
+export type Check = z.infer<typeof checkSchema>;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { checkSchema } from "./maintenance-responses.ts";
 
 const nodeFields = z.object({
 	id: z.string(),
@@ -151,6 +152,7 @@ export const overviewSchema = z.object({
 	}),
 	breakers: z.array(breakerSchema),
 	features: z.array(featureMetricsSchema).describe("Metrics, grouped by feature."),
+	checks: z.array(checkSchema).optional().describe("The results of this node's checks."),
 	jobs: z.array(jobSchema).describe("Recurring background jobs."),
 	wires: z.array(wireSchema).describe("Internal event topics between modules of the adaptive layer."),
 	tree: nodeSchema,

@@ -18,6 +18,12 @@ export class SerialisedList {
 		this.json = json;
 	}
 
+	/** Returns a copy whose JSON object has further fields. */
+	with(fields: object): SerialisedList {
+		const end = Buffer.from(`,${JSON.stringify(fields).slice(1)}`);
+		return new SerialisedList(Buffer.concat([this.json.subarray(0, -1), end]));
+	}
+
 	/** Returns the gzipped JSON. It is compressed once, off the event loop. */
 	compressed(): Promise<Buffer> {
 		this.#compressed ??= compressList(this.json);

@@ -3,7 +3,7 @@ import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
 
 /** Minimum free space. PostgreSQL writes its log in 16 MB files and stops if it cannot create the next one. */
-const MIN_FREE_BYTES = 64 * 1024 * 1024;
+export const MIN_FREE_BYTES = 64 * 1024 * 1024;
 /** SQLSTATE `disk_full`. */
 const DISK_FULL = "53100";
 /**

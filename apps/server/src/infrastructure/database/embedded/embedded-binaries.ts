@@ -1,4 +1,13 @@
-import { cpSync, existsSync, lstatSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import {
+	cpSync,
+	existsSync,
+	lstatSync,
+	readFileSync,
+	renameSync,
+	rmSync,
+	statSync,
+	symlinkSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { asciiPath } from "./ascii-path.ts";
@@ -112,6 +121,9 @@ function readableCopy(native: string, root: string): string {
 		version: string;
 	};
 	const copy = path.join(root, `pg-runtime-${version}`);
+	// A copy of the data directory may have lost the modes of the binaries.
+	const program = statSync(path.join(copy, "native", "bin", "postgres"), { throwIfNoEntry: false });
+	if (program !== undefined && (program.mode & 0o001) === 0) rmSync(copy, { recursive: true, force: true });
 	if (!existsSync(copy)) {
 		const unfinished = `${copy}.${process.pid}`;
 		rmSync(unfinished, { recursive: true, force: true });

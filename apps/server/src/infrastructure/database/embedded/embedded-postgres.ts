@@ -1,16 +1,17 @@
 import { execFile } from "node:child_process";
-import { readFileSync, realpathSync, renameSync, statSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, renameSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Clock } from "@sensocto/supervision";
 import { type FileLock, lockFile } from "../../file-lock.ts";
 import { pause, pollUntil } from "../poll-until.ts";
 import { CLUSTER_ROLE, freePort, readAccess, writeAccess } from "./cluster-access.ts";
-import { CLUSTER, type ClusterLocation, clusterLocation } from "./cluster-location.ts";
+import { CLUSTER, type ClusterLocation, clusterLocation, UnusableClusterError } from "./cluster-location.ts";
 import { type ChosenBinaries, type EmbeddedBinaries, embeddedBinaries } from "./embedded-binaries.ts";
 import { initCluster, isInitialised } from "./init-cluster.ts";
 import { withLaunchLock } from "./launch-lock.ts";
 import { disownPostmaster, isAlive, isPostmasterOf, readPostmaster } from "./postmaster-pid.ts";
 import { isResponding } from "./postmaster-probe.ts";
+import { recordEmptyFiles, repairCluster } from "./repair-cluster.ts";
 import { accountOf, type RunAs } from "./run-as.ts";
 import { READY_TIMEOUT_MS, startPostmaster } from "./start-postmaster.ts";
 
@@ -125,7 +126,8 @@ export class EmbeddedPostgres {
 		if (pid === undefined || !this.#location) return;
 		const location = this.#location;
 		this.#signal(location, pid, "INT");
-		if (await pollUntil(this.#clock, () => !isAlive(pid), STOP_TIMEOUT_MS)) return;
+		if (await pollUntil(this.#clock, () => !isAlive(pid), STOP_TIMEOUT_MS))
+			return recordEmptyFiles(location.cluster);
 		this.#signal(location, pid, "QUIT");
 		await pollUntil(this.#clock, () => !isAlive(pid), STOP_TIMEOUT_MS);
 	}
@@ -185,9 +187,14 @@ export class EmbeddedPostgres {
 	/** Creates the cluster if necessary and starts its server, which inherits the lock. */
 	async #startStopped(location: ClusterLocation, lock: FileLock): Promise<Launch> {
 		const created = !isInitialised(location.cluster);
+		if (created && existsSync(path.join(location.cluster, "base")))
+			throw new UnusableClusterError(
+				`The database in ${location.cluster} is incomplete: PG_VERSION is missing. Let the copy or synchronisation finish, or restore a backup into an empty folder.`,
+			);
 		const binaries = this.#binaries(location);
 		if (created) await initCluster(binaries.initdb, location.cluster, this.#account);
 		const cluster = realpathSync(location.cluster);
+		if (!created) repairCluster(cluster, this.#account);
 		disownPostmaster(cluster);
 		const port = await this.#launch(binaries, cluster, location.log, lock);
 		const programs = path.dirname(binaries.postgres);

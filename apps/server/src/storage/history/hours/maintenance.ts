@@ -7,15 +7,20 @@ import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { isDataRejection } from "../write/apply-flush.ts";
+import { expireDemo } from "./demo-retention.ts";
 import { deleteInactiveRows } from "./inactive-rows.ts";
 import { type HourBatch, processHours } from "./process-hours.ts";
-import { expire, type RetentionDays } from "./retention.ts";
+import { cutoff, expire, type RetentionDays } from "./retention.ts";
 
 export interface MaintenanceOptions {
 	database: DatabaseRef;
 	clock: Clock;
 	logger: DatabaseLogger;
 	retention: RetentionDays;
+	/** Retention of the demo's samples in days, and the time from which it applies. Default: forever. */
+	demoRetention?: () => { days: number; from: number };
+	/** The clock by which data expires. Default: `clock`. */
+	expiryClock?: Pick<Clock, "now">;
 	/** Returns the number of samples queued for writing. Maintenance pauses while it is high. */
 	waiting: () => number;
 	/** Returns whether deferrable work may run now. Default: always. */
@@ -207,10 +212,14 @@ export class HistoryMaintenance implements Worker {
 	}
 
 	async #expire(): Promise<void> {
-		const { clock, database, logger, retention } = this.#options;
+		const { clock, database, demoRetention, expiryClock = clock, logger, retention } = this.#options;
 		const { pool } = database.get();
-		await expire(pool, retention, clock.now(), logger);
-		await deleteInactiveRows(pool, clock.now());
+		const now = expiryClock.now();
+		await expire(pool, retention, now, logger);
+		await deleteInactiveRows(pool, now);
+		const { days = 0, from = 0 } = demoRetention?.() ?? {};
+		const before = cutoff(days, now);
+		if (before !== undefined) await expireDemo(pool, { from, before }, logger);
 	}
 }
 

@@ -52,7 +52,7 @@ async function expireReasons(pool: pg.Pool, before: number): Promise<void> {
 }
 
 /** Returns the time (ms) before which samples have expired, or `undefined` if they never expire. */
-function cutoff(days: number, nowMs: number): number | undefined {
+export function cutoff(days: number, nowMs: number): number | undefined {
 	return days > 0 ? (Math.floor(nowMs / DAY_MS) - days) * DAY_MS : undefined;
 }
 

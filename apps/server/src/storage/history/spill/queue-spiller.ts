@@ -2,6 +2,8 @@ import type { DatabaseLogger } from "../../../infrastructure/database/database.t
 import type { FlushTarget } from "../write/apply-flush.ts";
 import type { Flush } from "../write/flush.ts";
 import { type ShardQueue, sessionsOf } from "../write/shard-queue.ts";
+import type { DiskReserve } from "./disk-reserve.ts";
+import type { SpillGroup } from "./spill-record.ts";
 import type { SpillStore } from "./spill-store.ts";
 
 /**
@@ -9,17 +11,26 @@ import type { SpillStore } from "./spill-store.ts";
  *
  * 1. The in-flight flush is spilled first, because it may not have committed, and the session sequence numbers of later
  *    groups acknowledge its samples too. Its flush id is spilled with it, so that it is not stored twice.
- * 2. If the disk write fails, the rows are dropped and counted, and their barriers fail. A later attempt may succeed.
+ * 2. If the disk is full, the reserve is released and the write is repeated.
+ * 3. If the disk write still fails, the rows are dropped and counted, and their barriers fail. A later attempt may succeed.
  */
 export class QueueSpiller {
 	readonly #queue: ShardQueue;
 	readonly #spill: SpillStore;
 	readonly #target: FlushTarget;
 	readonly #logger: DatabaseLogger;
+	readonly #reserve: Pick<DiskReserve, "release"> | undefined;
 	#flightInFile: Flush | undefined;
 	#running: Promise<void> | undefined;
 
-	constructor(queue: ShardQueue, spill: SpillStore, target: FlushTarget, logger: DatabaseLogger) {
+	constructor(
+		queue: ShardQueue,
+		spill: SpillStore,
+		target: FlushTarget,
+		logger: DatabaseLogger,
+		reserve?: Pick<DiskReserve, "release">,
+	) {
+		this.#reserve = reserve;
 		this.#queue = queue;
 		this.#spill = spill;
 		this.#target = target;
@@ -38,6 +49,13 @@ export class QueueSpiller {
 		await this.#running;
 	}
 
+	/** Number of accepted samples that are only in memory. */
+	get unsaved(): number {
+		const { depth, inFlight } = this.#queue;
+		const inFile = inFlight === this.#flightInFile ? (inFlight?.rows ?? []) : [];
+		return depth - inFile.reduce((sum, row) => sum + row.samples, 0);
+	}
+
 	/** Spills at shutdown. Includes the in-flight flush even if no rows are queued behind it. */
 	async spillAll(): Promise<void> {
 		await this.spill();
@@ -53,7 +71,7 @@ export class QueueSpiller {
 		if (!group) return;
 		try {
 			await this.#appendFlight();
-			await this.#spill.append(group);
+			await this.#append(group);
 			this.#queue.spilled(group);
 		} catch (error) {
 			this.#queue.spilled(group, error as Error);
@@ -65,12 +83,23 @@ export class QueueSpiller {
 		}
 	}
 
+	async #append(group: SpillGroup): Promise<void> {
+		try {
+			await this.#spill.append(group);
+		} catch (error) {
+			const { code } = error as NodeJS.ErrnoException;
+			if (this.#reserve === undefined || (code !== "ENOSPC" && code !== "EDQUOT")) throw error;
+			await this.#reserve.release();
+			await this.#spill.append(group);
+		}
+	}
+
 	async #appendFlight(): Promise<void> {
 		const flight = this.#queue.inFlight;
 		if (!flight || flight.spilled || flight.rows.length === 0 || flight === this.#flightInFile) return;
 		const { writerId, shard } = this.#target;
 		const origin = { writerId, shard, flushId: flight.id };
-		await this.#spill.append({ rows: flight.rows, sessions: sessionsOf(flight.barriers), origin });
+		await this.#append({ rows: flight.rows, sessions: sessionsOf(flight.barriers), origin });
 		this.#flightInFile = flight;
 	}
 }

@@ -1,8 +1,8 @@
 import { statSync } from "node:fs";
 import * as fs from "node:fs/promises";
 import path from "node:path";
+import { listOwnFiles } from "../../../infrastructure/own-files.ts";
 import { syncDirectory } from "../../../infrastructure/sync-directory.ts";
-import { unlessMissing } from "../../../infrastructure/unless-missing.ts";
 
 /** The file system operations used for spilling. Tests replace them to inject failures. */
 export interface SpillFiles {
@@ -67,12 +67,7 @@ export const spillFiles: SpillFiles = {
 		await syncDirectory(directory);
 		await syncDirectory(path.dirname(file));
 	},
-	async list(directory) {
-		// Finder leaves `.DS_Store` in the folders that it displays.
-		return ((await unlessMissing(fs.readdir(directory))) ?? [])
-			.filter((name) => !name.startsWith("."))
-			.sort();
-	},
+	list: listOwnFiles,
 	makeDirectory,
 	removeDirectory: (directory) => fs.rm(directory, { recursive: true, force: true }),
 };

@@ -58,8 +58,9 @@ export const DEFAULT_PARTITION = "sensor_attribute_chunks_default";
 /**
  * Returns the disk space of a partition's deleted rows to the OS. PostgreSQL would otherwise reserve it for that
  * partition. A partition that does not exist is ignored, and a failure is logged.
+ * @returns false after a failure
  */
-export async function reclaimSpace(pool: pg.Pool, partition: string, log: DatabaseLogger): Promise<void> {
+export async function reclaimSpace(pool: pg.Pool, partition: string, log: DatabaseLogger): Promise<boolean> {
 	try {
 		await inTransaction(pool, async (client) => {
 			const { rows } = await client.query<{ name: string; index: string }>(
@@ -75,11 +76,13 @@ export async function reclaimSpace(pool: pg.Pool, partition: string, log: Databa
 			await client.query("set local lock_timeout = '2s'");
 			await client.query(`cluster ${found.name} using ${found.index}`);
 		});
+		return true;
 	} catch (error) {
 		log.warn(
 			{ partition, error: (error as Error).message },
 			"failed to reclaim the disk space of old history",
 		);
+		return false;
 	}
 }
 

@@ -3,6 +3,7 @@ import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/databa
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "../history-limits.ts";
+import type { DiskReserve } from "../spill/disk-reserve.ts";
 import { SpillDirectory } from "../spill/spill-directory.ts";
 import { type SpillFiles, spillFiles } from "../spill/spill-files.ts";
 import { SpillQuarantine } from "../spill/spill-quarantine.ts";
@@ -45,6 +46,8 @@ export interface RepoReplicatorPoolOptions {
 		limitBytes: number;
 		/** Defaults to the real file system. Tests replace it to inject failures. */
 		files?: SpillFiles;
+		/** Released when the disk is full. */
+		reserve?: Pick<DiskReserve, "release">;
 	};
 }
 
@@ -249,6 +252,17 @@ export class RepoReplicatorPool {
 		await Promise.all(this.#queues.map(reached));
 	}
 
+	/** Number of samples that were lost while they waited for the database. */
+	get overflowed(): number {
+		const inFiles = this.#spills.reduce((sum, spill) => sum + spill.lost, 0);
+		return this.#queues.reduce((sum, queue) => sum + queue.overflowed, inFiles);
+	}
+
+	/** Number of samples that are only in memory. After the workers have stopped, they are lost. */
+	get unsaved(): number {
+		return this.#replicators.reduce((sum, replicator) => sum + (replicator?.unsaved ?? 0), 0);
+	}
+
 	metrics(): ReplicatorMetrics {
 		const sum = (of: (queue: ShardQueue) => number) => this.#queues.reduce((total, q) => total + of(q), 0);
 		const total = (of: (spill: SpillStore) => number) =>
@@ -278,6 +292,7 @@ export class RepoReplicatorPool {
 					...this.#options,
 					queue,
 					spill: this.#spills[shard],
+					reserve: this.#options.spill?.reserve,
 					target: { writerId: this.#writerId, shard, partitions: this.#partitions },
 					onOffline: () => this.#release(),
 				});

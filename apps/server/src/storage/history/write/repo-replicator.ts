@@ -5,6 +5,7 @@ import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/databa
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "../history-limits.ts";
+import type { DiskReserve } from "../spill/disk-reserve.ts";
 import { QueueSpiller } from "../spill/queue-spiller.ts";
 import type { SpilledRecord, SpillStore } from "../spill/spill-store.ts";
 import { type Applied, applyFlush, type FlushTarget, isDataRejection } from "./apply-flush.ts";
@@ -26,6 +27,8 @@ export interface RepoReplicatorOptions {
 	flushTimeoutMs?: number | undefined;
 	/** Receives the rows that do not fit into memory. Without it, the oldest rows are dropped. */
 	spill?: SpillStore | undefined;
+	/** Disk space for the spill file. */
+	reserve?: Pick<DiskReserve, "release"> | undefined;
 	/** Called after a flush that stored an offline event. */
 	onOffline: () => void;
 }
@@ -60,7 +63,7 @@ export class RepoReplicator implements Worker {
 	constructor(options: RepoReplicatorOptions) {
 		this.#options = options;
 		const { logger, queue, spill, target } = options;
-		this.#relief = spill && new QueueSpiller(queue, spill, target, logger);
+		this.#relief = spill && new QueueSpiller(queue, spill, target, logger, options.reserve);
 	}
 
 	/** How long the oldest waiting sample has waited, in ms. */
@@ -68,6 +71,11 @@ export class RepoReplicator implements Worker {
 		const { queue, spill } = this.#options;
 		if (this.#waitingSince === undefined || queue.depth + (spill?.samples ?? 0) === 0) return 0;
 		return this.#options.clock.monotonic() - this.#waitingSince;
+	}
+
+	/** Number of accepted samples that are neither in the database nor in the spill file. */
+	get unsaved(): number {
+		return this.#relief?.unsaved ?? this.#options.queue.depth;
 	}
 
 	async start(scope: Scope): Promise<void> {

@@ -25,6 +25,8 @@ export class ShardQueue {
 	inFlight: Flush | undefined;
 	written = 0;
 	dropped = 0;
+	/** The part of `dropped` that had no room in memory or on disk. */
+	overflowed = 0;
 	/** Number of presence events dropped. */
 	lostEvents = 0;
 	readonly descriptions = new Set<SensorHandle>();
@@ -231,6 +233,7 @@ export class ShardQueue {
 		this.#spillingSamples -= samples;
 		if (!error) return;
 		this.dropped += samples;
+		this.overflowed += samples;
 		for (const row of rows) this.#sensorsWithLoss.add(row.series.sensor);
 	}
 
@@ -286,6 +289,7 @@ export class ShardQueue {
 			const row = this.#dequeue(this.#waveforms.length > 0 ? this.#waveforms : this.#others);
 			if (!row) return;
 			this.dropped += row.samples;
+			this.overflowed += row.samples;
 			this.#sensorsWithLoss.add(row.series.sensor);
 		}
 	}

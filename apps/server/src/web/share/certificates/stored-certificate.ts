@@ -64,6 +64,8 @@ export function loadOrCreateCertificate(
 			const parsed = read(stored);
 			if (!parsed?.issuer.raw.equals(authority.certificate.raw)) return false;
 			earlier = hostsOf(parsed.certificate);
+			// A start with a wrong clock may have issued a certificate for the future.
+			if (parsed.certificate.validFromDate.getTime() > now) return false;
 			return lasts(parsed, SERVER_MIN_DAYS_LEFT) && wanted.every((host) => earlier.includes(host));
 		},
 	);

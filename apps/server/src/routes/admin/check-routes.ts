@@ -1,0 +1,20 @@
+import { checkSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { ServerChecks } from "../../web/admin/checks/server-checks.ts";
+
+/** The route for the results of the server's checks. */
+export function checkRoutes(app: TypedApp, checks: ServerChecks): void {
+	app.get(
+		"/api/admin/checks",
+		{
+			config: { permission: "operations:see", audit: { exempt: "no personal data" } },
+			schema: {
+				summary: "Check the disk, storage, backups, certificate, calls, email, clock and exposure",
+				tags: ["operations"],
+				response: { 200: z.object({ checks: z.array(checkSchema) }) },
+			},
+		},
+		async ({ host }) => ({ checks: await checks.run(host) }),
+	);
+}

@@ -1,0 +1,48 @@
+import type { Phrase } from "@sensocto/protocol";
+import type { BackupStatus, Check, StorageState } from "@sensocto/protocol/schemas";
+import { isLoopback } from "../../../infrastructure/network-addresses.ts";
+import type { Config } from "../../../part.ts";
+
+/** What a check has found. Every problem comes with advice. */
+export type Finding =
+	| { readonly status: "ok"; readonly message: Phrase }
+	| { readonly status: Exclude<Check["status"], "ok">; readonly message: Phrase; readonly advice: Phrase };
+
+export const ok = (message: Phrase): Finding => ({ status: "ok", message });
+export const notice = (message: Phrase, advice: Phrase): Finding => ({ status: "notice", message, advice });
+export const warning = (message: Phrase, advice: Phrase): Finding => ({ status: "warning", message, advice });
+export const error = (message: Phrase, advice: Phrase): Finding => ({ status: "error", message, advice });
+
+/** The certificate that an HTTPS server presented, or the reason why the connection failed. */
+export type ServedCertificate =
+	| { readonly validFrom: number; readonly validTo: number }
+	| { readonly failure: string };
+
+/** The input of the checks. A running server and `sensocto doctor` each fill in what they can observe. */
+export interface Observations {
+	readonly config: Config;
+	readonly now: number;
+	readonly backups: Pick<BackupStatus, "backups"> & Partial<BackupStatus>;
+	/** Undefined if no server is observed. */
+	readonly storage?: { readonly state: StorageState; readonly lost: number };
+	readonly databaseFailure?: string | undefined;
+	readonly otherDatabases?: readonly string[];
+	/** When an existing installation got automatic backups, in ms since 1970. */
+	readonly upgradedAt?: number | undefined;
+	/** The time of the last run, if the clock contradicts it. */
+	readonly lastRunAt?: number | undefined;
+	readonly clockSkewMs?: number | undefined;
+	readonly callFailure?: string | undefined;
+	readonly mailFailure?: string | undefined;
+	readonly publicCertificate?: ServedCertificate | undefined;
+}
+
+/** Whether the settings show that people reach the server through a proxy, a tunnel or a public name. */
+export function isPublished({ publicOrigin, settings }: Config): boolean {
+	const hasPublicName = publicOrigin !== undefined && !isLoopback(new URL(publicOrigin).hostname);
+	return hasPublicName || settings.TRUSTED_PROXIES.length > 0;
+}
+
+/** Formats a time for a message, in a form that needs no translation: "2026-05-20 14:30 UTC". */
+export const timeText = (ms: number): string =>
+	`${new Date(ms).toISOString().slice(0, 16).replace("T", " ")} UTC`;
