@@ -12,7 +12,7 @@ export const bioSettings = {
 		.describe("Time zone for daily and weekly forecasts. Default: the system time zone."),
 	UPLINK_MBIT: integer(0, 1_000_000)
 		.default(0)
-		.describe("Maximum total bandwidth to all viewers, in Mbit/s. 0 means no limit."),
+		.describe("Maximum total bandwidth from one server process to its viewers, in Mbit/s. 0 means no limit."),
 	NOVELTY_DETECTOR: z
 		.enum(["robust", "welford"])
 		.default("robust")

@@ -204,7 +204,7 @@ describe("PredictiveLoadBalancer", () => {
 		expect(balancer.status.forecasts).toBe(0);
 		await rig.clock.advance(2 * MINUTE_MS);
 		expect(balancer.status.forecasts).toBe(1);
-		share({ contended: true, uplink: { lambda: 1, pauseBelow: 0 } });
+		share({ contended: true, uplink: { bytesPerSecond: 1, isFull: true } });
 		expect(balancer.status.forecasts).toBe(0);
 	});
 

@@ -195,8 +195,7 @@ export class PredictiveLoadBalancer implements Worker {
 	 */
 	#allocation({ lambda, uplink }: Allocation): void {
 		const now = this.#context.clock.now();
-		const contended =
-			lambda < Number.POSITIVE_INFINITY || (uplink?.lambda ?? lambda) < Number.POSITIVE_INFINITY;
+		const contended = lambda < Number.POSITIVE_INFINITY || uplink?.isFull === true;
 		this.#gate.contention(contended, now);
 		if (contended) this.#book.endAll(now, "The server is over budget.");
 	}

@@ -178,13 +178,18 @@ describe("ResourceArbiter", () => {
 		expect(allocation().epoch).toBe(epoch + 1);
 	});
 
-	it("uses the slower of the CPU and uplink rates", async () => {
+	it("publishes the uplink limit, and reports a full uplink without slowing devices", async () => {
+		const uplink = rig.wires.uplink.produce("LensRouter");
 		await start({ uplinkBytesPerSecond: 10_000 });
-		demand.set([high, { ...medium, bytes: 100 }, low]);
+		demand.set([high]);
 		await report(0.2, 3);
-		expect(allocation()).toMatchObject({ contended: true, reason: "uplink full" });
-		expect(rateHz(allocation(), { ...medium, bytes: 100 })).toBeCloseTo(10_000 / 100 / 120);
+		expect(allocation()).toMatchObject({ contended: false, uplink: { bytesPerSecond: 10_000 } });
+		uplink.send({ at: 0, isFull: true });
+		await report(0.2, 3);
+		expect(allocation()).toMatchObject({ contended: true, reason: "uplink full", uplink: { isFull: true } });
 		expect(rateHz(allocation(), high)).toBe(10);
+		rig.modes.set("ResourceArbiter", "off");
+		expect(allocation()).not.toHaveProperty("uplink");
 	});
 
 	it("targets the tuner's set-point plus the circadian shift", async () => {

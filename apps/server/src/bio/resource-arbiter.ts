@@ -1,12 +1,12 @@
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
-import type { DemandClass } from "./budget/allocate.ts";
-import { type CommonShares, sameShares, uncontended } from "./budget/allocate-shares.ts";
+import type { DemandClass, Shares } from "./budget/allocate.ts";
+import { sameShares, uncontended } from "./budget/allocate-shares.ts";
 import { BudgetController } from "./budget/budget-controller.ts";
 import { clampSetPoint, SET_POINT, targetPressure } from "./budget/set-point.ts";
 import { LearnedStates } from "./learned-states.ts";
 import type { Watched } from "./wire.ts";
-import type { Allocation, Budget, DayForecast, LoadReading, SetPoint } from "./wires.ts";
+import type { Allocation, Budget, DayForecast, LoadReading, SetPoint, UplinkReading } from "./wires.ts";
 
 /** Provides the current demand to the arbiter. */
 export interface DemandSource {
@@ -17,7 +17,7 @@ export interface DemandSource {
 }
 
 export interface ResourceArbiterOptions {
-	/** Limit on this node's outgoing bytes per second. If omitted, only CPU is allocated. */
+	/** Limit on the bytes per second that this node sends to viewers. The lens router enforces it. */
 	readonly uplinkBytesPerSecond?: number;
 }
 
@@ -90,6 +90,7 @@ export class ResourceArbiter implements Worker {
 		scope.defer(this.#target.end);
 		scope.defer(this.#day.end);
 		wires.load.consumeIn(scope, NAME, (reading: LoadReading) => this.#read(reading));
+		wires.uplink.consumeIn(scope, NAME, (reading: UplinkReading) => this.#uplinkChanged(reading));
 		scope.defer(this.#demand.onChange(scope.bind(() => this.#request())));
 		const changed = scope.bind((module: string) => {
 			if (module === NAME) this.#compute();
@@ -126,6 +127,11 @@ export class ResourceArbiter implements Worker {
 		if (due) this.#request();
 	}
 
+	#uplinkChanged({ isFull }: UplinkReading): void {
+		this.#record("uplink", Number(isFull), isFull ? "uplink full" : "viewers are no longer rationed");
+		this.#request();
+	}
+
 	/** Schedules a computation. It is delayed to coalesce changes, and runs at most once per second. */
 	#request(): void {
 		if (this.#pending !== null) return;
@@ -140,16 +146,17 @@ export class ResourceArbiter implements Worker {
 		const mode = this.#context.modes.of(NAME);
 		const before = this.#controller.shares;
 		const classes = mode === "off" ? [] : [...this.#demand.classes()];
-		const shares = this.#controller.share(classes, this.#options.uplinkBytesPerSecond);
+		const shares = this.#controller.share(classes);
 		const reason = this.#reason(shares);
 		const changed = before.contended !== shares.contended || before.pauseBelow > 0 !== shares.pauseBelow > 0;
 		if (changed && mode !== "off") this.#recordContention(shares, reason);
 		this.#publish(mode === "on" ? shares : uncontended(shares.demanded), mode === "on" ? reason : "");
 	}
 
-	#publish(shares: CommonShares, reason: string): void {
+	#publish(shares: Shares, reason: string): void {
 		const { clock, wires } = this.#context;
 		const latest = wires.allocation.latest;
+		const uplink = this.#uplink();
 		if (latest === undefined || !sameShares(latest, shares)) this.#epoch++;
 		this.#sendAllocation({
 			at: clock.now(),
@@ -157,27 +164,32 @@ export class ResourceArbiter implements Worker {
 			lambda: shares.lambda,
 			pauseBelow: shares.pauseBelow,
 			pools: shares.pools,
-			...(shares.uplink === undefined ? {} : { uplink: shares.uplink }),
-			contended: shares.contended,
+			...(uplink && { uplink }),
+			contended: shares.contended || uplink?.isFull === true,
 			demanded: shares.demanded,
 			granted: shares.granted,
 			budget: this.#controller.budget.unitsPerSecond,
-			reason,
+			reason: reason || (uplink?.isFull ? "uplink full" : ""),
 		});
 	}
 
+	#uplink(): Allocation["uplink"] {
+		const { modes, wires } = this.#context;
+		const bytesPerSecond = this.#options.uplinkBytesPerSecond;
+		if (bytesPerSecond === undefined || modes.of(NAME) !== "on") return undefined;
+		return { bytesPerSecond, isFull: wires.uplink.latest?.isFull === true };
+	}
+
 	/** Returns a human-readable reason for throttling. */
-	#reason({ contended, lambda, pauseBelow, uplink }: CommonShares): string {
+	#reason({ contended, lambda, pauseBelow }: Shares): string {
 		if (!contended) return "";
-		if (!Number.isFinite(lambda) && pauseBelow === 0) {
-			return uplink?.contended ? "uplink full" : "capacity reserved for alerts and forecasts";
-		}
+		if (!Number.isFinite(lambda) && pauseBelow === 0) return "capacity reserved for alerts and forecasts";
 		if (this.#load === undefined || this.#load.pressure < this.#setPoint(this.#load) / 2)
 			return "recovering from load";
 		return `server busy: ${this.#load.bottleneck}`;
 	}
 
-	#recordContention(shares: CommonShares, reason: string): void {
+	#recordContention(shares: Shares, reason: string): void {
 		if (!shares.contended) this.#record("share granted", 1, "all streams run at full rate");
 		else {
 			const granted = shares.demanded > 0 ? shares.granted / shares.demanded : 1;

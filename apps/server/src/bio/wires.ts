@@ -163,8 +163,15 @@ export interface Allocation {
 	readonly reason: string;
 	/** Per-pool λ for streams whose weight comes only from that kind of lease. Replaces `lambda` if it is smaller. */
 	readonly pools?: PoolLambdas;
-	/** The shares of the uplink, if it is limited, with bytes as the cost. The slower of the two rates applies. */
-	readonly uplink?: { readonly lambda: number; readonly pauseBelow: number; readonly pools?: PoolLambdas };
+	/** The limit on the traffic to viewers, if one is enforced, and whether viewers are rationed because of it. */
+	readonly uplink?: { readonly bytesPerSecond: number; readonly isFull: boolean };
+}
+
+/** A change in the state of a limited uplink. */
+export interface UplinkReading {
+	readonly at: number;
+	/** Whether viewers are rationed. */
+	readonly isFull: boolean;
 }
 
 /** λ for each kind of server-granted lease. Each kind is capped to its own share of the budget. */
@@ -208,6 +215,7 @@ export class Wires {
 	readonly setPoint = new Wire<SetPoint>("set-point");
 	readonly budget = new Wire<Budget>("budget");
 	readonly allocation = new Wire<Allocation>("allocation");
+	readonly uplink = new Wire<UplinkReading>("uplink");
 	readonly acks = new Wire<ViewerAck>("acks");
 	readonly synchrony = new Wire<SynchronyReading>("synchrony");
 

@@ -36,8 +36,16 @@ const ENDS: Readonly<Record<string, readonly [from: readonly string[], to: reado
 	budget: [["ResourceArbiter"], ["CircadianScheduler"]],
 	allocation: [
 		["ResourceArbiter"],
-		["Sensors", "LensRouter", "OutcomeMeter", "CircadianScheduler", "PredictiveLoadBalancer"],
+		[
+			"Sensors",
+			"LensRouter",
+			"UplinkScheduler",
+			"OutcomeMeter",
+			"CircadianScheduler",
+			"PredictiveLoadBalancer",
+		],
 	],
+	uplink: [["LensRouter"], ["ResourceArbiter"]],
 	acks: [["LensRouter"], ["OutcomeMeter"]],
 	synchrony: [["SyncComputer"], ["SyncRecorder"]],
 };

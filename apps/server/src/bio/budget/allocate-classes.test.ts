@@ -15,7 +15,6 @@ describe("DemandClasses", () => {
 		["cost", { cost: 6 }],
 		["level", { level: "low" }],
 		["pool", { pool: "novelty" }],
-		["bytes", { bytes: 3 }],
 		["claim without the lease", { without: { weight: 0.1, level: "none" } }],
 	])("separates streams that differ in %s", (_what, difference) => {
 		const classes = new DemandClasses();

@@ -47,12 +47,7 @@ export class DemandClasses implements Iterable<DemandClass> {
 }
 
 function sameKind(one: Stream, other: Stream): boolean {
-	return (
-		one.level === other.level &&
-		one.pool === other.pool &&
-		one.bytes === other.bytes &&
-		sameClaim(one.without, other.without)
-	);
+	return one.level === other.level && one.pool === other.pool && sameClaim(one.without, other.without);
 }
 
 function sameClaim(

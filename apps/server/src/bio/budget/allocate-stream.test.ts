@@ -35,14 +35,6 @@ describe("rateHz", () => {
 		expect(rateHz(allocation({ lambda: 10, pools }), novel)).toBeCloseTo(0.6);
 		expect(rateHz(allocation({ lambda: 10, pools }), { ...novel, pool: "predicted" })).toBeCloseTo(1);
 	});
-
-	it("uses the slower of the CPU rate (by cost) and the uplink rate (by bytes)", () => {
-		const uplink = { lambda: 1, pauseBelow: 0 };
-		expect(rateHz(allocation({ lambda: 20, uplink }), { ...viewed, bytes: 10 })).toBe(1);
-		expect(rateHz(allocation({ lambda: 10, uplink }), { ...viewed, bytes: 0.1 })).toBe(1);
-		expect(rateHz(allocation({ lambda: 20, uplink }), viewed)).toBe(2);
-		expect(rateHz(allocation({ lambda: 20, uplink }), { ...viewed, bytes: 0 })).toBe(2);
-	});
 });
 
 describe("windowMs", () => {

@@ -6,13 +6,10 @@ const FULL_RATE = { lambda: Number.POSITIVE_INFINITY, pauseBelow: 0 };
 /**
  * Returns the rate in Hz that an allocation gives a stream, or 0 if the stream is paused. Runs in constant time.
  *
- * If the uplink is also limited, the slower of the two rates applies. Without an allocation, a stream gets its full
- * rate.
+ * Without an allocation, a stream gets its full rate.
  */
 export function rateHz(allocation: Allocation | undefined, stream: Stream): number {
-	const rate = shareRate(allocation ?? FULL_RATE, stream);
-	if (allocation?.uplink === undefined || !stream.bytes) return rate;
-	return Math.min(rate, shareRate(allocation.uplink, { ...stream, cost: stream.bytes }));
+	return shareRate(allocation ?? FULL_RATE, stream);
 }
 
 /**

@@ -14,8 +14,6 @@ export interface Claim {
 export interface Stream extends Claim {
 	/** Cost units per message; greater than 0. */
 	readonly cost: number;
-	/** Bytes per message on the uplink. Only used if the uplink is limited. */
-	readonly bytes?: number;
 	/**
 	 * Set if the stream's demand comes only from a novelty alarm or a forecast. Each of these two pools gets at most
 	 * {@link POOL_SHARE} of the budget.

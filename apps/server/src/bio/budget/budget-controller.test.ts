@@ -72,13 +72,12 @@ describe("BudgetController", () => {
 		const before = withBudget(400);
 		const shares = before.share([viewed]);
 		const after = new BudgetController();
-		const { uplink: _, ...allocation } = shares;
 		after.resume(before.budget, {
 			at: 0,
 			epoch: 3,
 			budget: before.budget.unitsPerSecond,
 			reason: "",
-			...allocation,
+			...shares,
 		});
 		expect(after.shares).toEqual(shares);
 		expect(after.budget).toEqual(before.budget);

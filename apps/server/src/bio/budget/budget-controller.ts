@@ -1,7 +1,7 @@
 import type { SystemLoad } from "@sensocto/protocol";
 import type { Allocation } from "../wires.ts";
-import { allocate, type DemandClass } from "./allocate.ts";
-import { type CommonShares, resumed, sameShares, uncontended, uplinkShares } from "./allocate-shares.ts";
+import { allocate, type DemandClass, type Shares } from "./allocate.ts";
+import { resumed, sameShares, uncontended } from "./allocate-shares.ts";
 import { type BudgetState, INITIAL_BUDGET, stepBudget } from "./budget.ts";
 import { contractHz } from "./rate-bounds.ts";
 
@@ -34,7 +34,7 @@ const RECOMPUTE_FACTOR = 1.05;
  */
 export class BudgetController {
 	#budget: BudgetState = INITIAL_BUDGET;
-	#shares: CommonShares = uncontended(0);
+	#shares: Shares = uncontended(0);
 	/** The demand at the time the shares were computed. */
 	#classes: readonly DemandClass[] = [];
 	/** The budget at the time the shares were computed. */
@@ -46,7 +46,7 @@ export class BudgetController {
 	}
 
 	/** The current shares. */
-	get shares(): CommonShares {
+	get shares(): Shares {
 		return this.#shares;
 	}
 
@@ -78,14 +78,12 @@ export class BudgetController {
 		);
 	}
 
-	/** Divides the budget among the classes, and also the uplink if it is limited to `uplink` bytes per second. */
-	share(classes: readonly DemandClass[], uplink?: number): CommonShares {
+	/** Divides the budget among the classes. */
+	share(classes: readonly DemandClass[]): Shares {
 		const before = this.#shares;
 		this.#classes = classes;
 		this.#allocatedBudget = this.#budget.unitsPerSecond;
-		const shares = allocate(classes, this.#allocatedBudget, before.pauseBelow);
-		const sent = uplinkShares(classes, uplink, before.uplink?.pauseBelow);
-		const next = { ...shares, uplink: sent, contended: shares.contended || (sent?.contended ?? false) };
+		const next = allocate(classes, this.#allocatedBudget, before.pauseBelow);
 		const { contended, demanded, granted } = next;
 		this.#shares = sameShares(before, next) ? { ...before, contended, demanded, granted } : next;
 		return this.#shares;

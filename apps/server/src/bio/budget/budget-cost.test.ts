@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { messageBytes, messageCost } from "./budget-cost.ts";
+import { messageCost } from "./budget-cost.ts";
 
 describe("messageCost", () => {
 	it("counts the bytes plus a fixed overhead per viewer, for at least one viewer", () => {
@@ -18,13 +18,5 @@ describe("messageCost", () => {
 				expect(messageCost(cost - 200, 1)).toBe(cost);
 			}),
 		);
-	});
-});
-
-describe("messageBytes", () => {
-	it("returns 0 for a stream without viewers", () => {
-		expect(messageBytes(100, 0)).toBe(0);
-		expect(messageBytes(0, 5)).toBe(0);
-		expect(messageBytes(64, 4)).toBe(256);
 	});
 });

@@ -17,12 +17,6 @@ export function messageCost(bytes: number, viewers: number): number {
 	return stepUp((Math.max(0, bytes) + FIXED_UNITS) * Math.max(1, viewers));
 }
 
-/** Returns the uplink bytes of one message, rounded up like {@link messageCost}, or 0 if there are no viewers. */
-export function messageBytes(bytes: number, viewers: number): number {
-	const sent = Math.max(0, bytes) * Math.max(0, viewers);
-	return sent === 0 ? 0 : stepUp(sent);
-}
-
 /** Rounds up to the next step. The epsilon prevents a value that is exactly on a step from being rounded up. */
 function stepUp(value: number): number {
 	return 2 ** (Math.ceil(Math.log2(value) * STEPS_PER_OCTAVE - 1e-9) / STEPS_PER_OCTAVE);

@@ -1,7 +1,7 @@
 import { ListenerSet } from "@sensocto/protocol";
 import type { Stream } from "../../bio/budget/allocate.ts";
 import { DemandClasses } from "../../bio/budget/allocate-classes.ts";
-import { messageBytes, messageCost } from "../../bio/budget/budget-cost.ts";
+import { messageCost } from "../../bio/budget/budget-cost.ts";
 import type { DemandSource } from "../../bio/resource-arbiter.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
@@ -26,7 +26,6 @@ export function streamOf(record: SensorRecord, attention: AttentionTable): Strea
 		level: boundedBy(level, cap),
 		weight,
 		cost: messageCost(bytes, viewers),
-		bytes: messageBytes(bytes, viewers),
 		...(pool && { pool }),
 		...(without && { without: { level: boundedBy(without.level, cap), weight: without.weight } }),
 	};

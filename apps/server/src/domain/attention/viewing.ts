@@ -77,6 +77,7 @@ export class Viewing {
 			if (hasPast || context.registry.lookup(id)?.identity.provenance === "replayed")
 				context.logRead(who, id);
 		};
+		context.router.peek()?.add(this.#viewer);
 		const appeared = context.topics.onAttribute((sensorId, attributeId, hasBacklog) =>
 			this.#attributeAppeared(sensorId, attributeId, hasBacklog),
 		);
@@ -84,6 +85,11 @@ export class Viewing {
 			this.#visibilityChanged(sensorId, isSeen),
 		);
 		this.#unlisten = unlisten === undefined ? [appeared] : [appeared, unlisten];
+	}
+
+	/** Bytes by which the viewer's feeds have exceeded their share of a full uplink. */
+	get owedBytes(): number {
+		return this.#viewer.account.feeds.debt;
 	}
 
 	/** Number of streams watched. */

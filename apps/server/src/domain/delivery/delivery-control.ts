@@ -9,6 +9,7 @@ import type { Clock, Scope } from "@sensocto/supervision";
 import type { Allocation, ViewerAck, Wires } from "../../bio/wires.ts";
 import type { LevelWindows } from "./level-windows.ts";
 import { LANES_MS, type Lane, laneOf, WATCHED, type WatchLevel } from "./topics/delivery-class.ts";
+import { TURN_MS } from "./uplink/uplink-scheduler.ts";
 import type { StalledViewers } from "./viewers/stalled-viewers.ts";
 import type { Viewer } from "./viewers/viewer.ts";
 import { MAX_INTERVAL_MS, MIN_INTERVAL_MS } from "./viewers/viewer-pace.ts";
@@ -21,10 +22,13 @@ const CHOICES_MS: Readonly<Record<Exclude<DeliveryChoice, "auto">, number>> = {
 	minimal: MAX_INTERVAL_MS,
 };
 
+/** The lane whose window is reported to a viewer that the uplink limits. */
+const RATIONED_LANE = laneOf(TURN_MS.ordinary);
+
 const LEVELS: readonly WatchLevel[] = Object.values(WATCHED);
 
 /** The event topics that delivery uses. */
-export type DeliveryWires = Pick<Wires, "acks" | "allocation" | "load" | "outcome">;
+export type DeliveryWires = Pick<Wires, "acks" | "allocation" | "load" | "outcome" | "uplink">;
 
 /** Dependencies of {@link DeliveryControl}. */
 export interface DeliveryControlContext {
@@ -138,11 +142,13 @@ export class DeliveryControl {
 	}
 
 	#notice(viewer: Viewer): DeliveryNotice {
-		const slowest = Math.max(viewer.lane, this.#budgetLane(viewer));
+		const isLimited = viewer.isRationed && this.#context.clock.monotonic() < viewer.account.limitedUntil;
+		const slowest = Math.max(viewer.lane, this.#budgetLane(viewer), isLimited ? RATIONED_LANE : 0);
 		const interval_ms = LANES_MS[slowest]!;
 		const common = { interval_ms, chosen: viewer.chosen, ...(this.#load && { load: this.#load }) };
 		if (viewer.paused) return { ...common, label: "paused", reason: "tab hidden" };
 		if (viewer.service !== "live") return { ...common, label: "paused", reason: "your connection" };
+		if (isLimited) return { ...common, label: deliveryLabel(interval_ms), reason: "server busy: uplink" };
 		const reason = slowest === 0 ? null : this.#reason(viewer, slowest);
 		return { ...common, label: deliveryLabel(interval_ms), reason };
 	}

@@ -9,10 +9,11 @@ import { PromptFlush } from "./prompt-flush.ts";
 import { LANES_MS, type Lane, TICK_MS, type WatchLevel } from "./topics/delivery-class.ts";
 import type { StreamTopic } from "./topics/stream-topic.ts";
 import type { TopicTable } from "./topics/topic-table.ts";
+import { UplinkScheduler } from "./uplink/uplink-scheduler.ts";
 import { LaneSender } from "./viewers/lane-sender.ts";
 import { type OutcomeContext, OutcomeMeter } from "./viewers/outcome-meter.ts";
 import { type SeedContext, sendSeed } from "./viewers/seed-sender.ts";
-import { StalledViewers } from "./viewers/stalled-viewers.ts";
+import { StalledViewers, type StallHost } from "./viewers/stalled-viewers.ts";
 import type { Viewer, Watch } from "./viewers/viewer.ts";
 import { PACE_STEP_MS } from "./viewers/viewer-pace.ts";
 import { lanesOf, type Placed, ViewerPlacement } from "./viewers/viewer-placement.ts";
@@ -36,6 +37,7 @@ export interface LensRouterContext {
  *    other stream is sent early, so one viewer's scrolling does not affect other viewers.
  * 4. A viewer that does not keep up is in no group, and nothing is queued for it. When it recovers, it receives the
  *    newest sample of each stream that has advanced, marked as a gap, and then live delivery resumes.
+ * 5. While the uplink is full, viewers are in no group either, and {@link UplinkScheduler} sends their samples.
  */
 export class LensRouter implements Worker {
 	readonly #clock: Clock;
@@ -48,6 +50,7 @@ export class LensRouter implements Worker {
 	readonly #placement: ViewerPlacement;
 	readonly #watches: WatchTable;
 	readonly #stalled: StalledViewers;
+	readonly #uplink: UplinkScheduler;
 	readonly #control: DeliveryControl;
 	readonly #outcome: OutcomeMeter;
 	readonly #sender: LaneSender;
@@ -56,7 +59,7 @@ export class LensRouter implements Worker {
 	lastWatchAt = 0;
 
 	constructor(
-		{ codecs, epoch, groups, stalled, topics, viewers }: DeliveryState,
+		{ codecs, epoch, groups, stalled, topics, uplink, viewers }: DeliveryState,
 		context: LensRouterContext,
 	) {
 		const { clock, sensor, wires } = context;
@@ -67,9 +70,17 @@ export class LensRouter implements Worker {
 		this.#clock = clock;
 		this.#placement = new ViewerPlacement(groups);
 		this.#watches = new WatchTable(topics, this.#placement);
-		this.#stalled = new StalledViewers(stalled, this.#placement, {
+		const host: StallHost = {
 			seedContext: (viewer) => this.#seedContext(viewer),
 			readmit: (viewer) => this.#readmit(viewer),
+		};
+		this.#stalled = new StalledViewers(stalled, this.#placement, host);
+		this.#uplink = new UplinkScheduler(uplink, {
+			...host,
+			clock,
+			wires,
+			placement: this.#placement,
+			laneOf: (viewer, level) => this.#laneOf(viewer, level),
 		});
 		this.#control = new DeliveryControl({
 			clock,
@@ -99,6 +110,7 @@ export class LensRouter implements Worker {
 		everyWhile(scope, PACE_STEP_MS, hasWatches, () => this.step());
 		this.#control.start(scope);
 		this.#outcome.start(scope);
+		this.#uplink.start(scope);
 	}
 
 	/** Flushes the lanes whose window has elapsed. */
@@ -106,7 +118,9 @@ export class LensRouter implements Worker {
 		for (let lane = 0; lane < LANES_MS.length; lane++) {
 			if (this.#topics.dirty[lane]!.length > 0 && this.isIdle(lane)) this.flush(lane);
 		}
-		this.#stalled.tick(this.#clock.monotonic());
+		const at = this.#clock.monotonic();
+		this.#stalled.tick(at);
+		this.#uplink.tick(at);
 	}
 
 	/** Returns whether a lane's window has elapsed since its last flush, or will elapse within half a tick. */
@@ -123,6 +137,11 @@ export class LensRouter implements Worker {
 		this.#sender.send(dirty, lane);
 	}
 
+	/** Starts counting a new viewer's traffic towards the uplink limit, even if it watches no stream. */
+	add(viewer: Viewer): void {
+		this.#uplink.admit(viewer);
+	}
+
 	/** Starts watches for a viewer, or changes their level. */
 	watch(viewer: Viewer, topics: Iterable<StreamTopic>, level: WatchLevel, seedMs = 0): void {
 		const lane = this.#laneOf(viewer, level);
@@ -130,6 +149,7 @@ export class LensRouter implements Worker {
 		const known = wanted.map((topic) => viewer.watches.get(topic)).filter((watch) => watch !== undefined);
 		const lanes = lanesOf(known) | (1 << lane);
 		this.#viewers.add(viewer);
+		this.#uplink.admit(viewer);
 		this.#wake?.();
 		if (viewer.isServed) this.#catchUp(this.#watches.moves(viewer, wanted, level, lane));
 		// Seeds (the initial samples of a stream) are large. A viewer that keeps requesting them without reading its socket
@@ -168,6 +188,7 @@ export class LensRouter implements Worker {
 			for (const watch of watches) {
 				watch.position = Math.max(watch.position, seedPosition(watch.topic, LIMITS.seedMs, viewer));
 				watch.late = null;
+				watch.owesSeed = true;
 			}
 			if (viewer.isServed) this.#readmit(viewer);
 		}
@@ -200,6 +221,7 @@ export class LensRouter implements Worker {
 	 */
 	resume(viewer: Viewer): void {
 		if (!viewer.paused) return;
+		this.#uplink.admit(viewer);
 		viewer.paused = false;
 		viewer.pace.forget(this.#clock.monotonic());
 		for (const watch of viewer.watches.values()) skipLongPast(watch);
@@ -227,6 +249,7 @@ export class LensRouter implements Worker {
 	remove(viewer: Viewer): void {
 		this.unwatch(viewer, [...viewer.watches.keys()]);
 		this.#stalled.forget(viewer); // A flush during `unwatch` may have stalled it.
+		this.#uplink.forget(viewer);
 		this.#viewers.delete(viewer);
 	}
 
@@ -274,8 +297,14 @@ export class LensRouter implements Worker {
 	}
 
 	#seed(viewer: Viewer, watches: Watch[]): void {
-		if (!viewer.isServed || watches.length === 0) return;
+		if (watches.length === 0) return;
+		if (!viewer.isServed) {
+			for (const watch of watches) watch.owesSeed = true;
+			if (viewer.isRationed) this.#uplink.seed(viewer, watches);
+			return;
+		}
 		sendSeed(viewer, watches, this.#seedContext(viewer));
+		this.#uplink.charge(viewer);
 		viewer.seeded();
 		viewer.sent(this.#clock.monotonic());
 	}

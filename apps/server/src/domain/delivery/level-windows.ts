@@ -40,7 +40,7 @@ export class LevelWindows {
 		let changed = false;
 		DELIVERY_WINDOWS_MS.forEach((base, level) => {
 			const { level: attention, weight } = CLAIMS[level]!;
-			const stream = { weight, level: attention, cost: messageCost(TYPICAL_BYTES, 1), bytes: TYPICAL_BYTES };
+			const stream = { weight, level: attention, cost: messageCost(TYPICAL_BYTES, 1) };
 			const stretch = allocation.contended
 				? Math.max(1, RATE_BOUNDS[attention].max / rateHz(allocation, stream))
 				: 1;

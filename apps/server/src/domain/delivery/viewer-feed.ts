@@ -6,6 +6,8 @@ import type { VisibleSensors } from "../../policy/visible-sensors.ts";
 export interface FedViewer {
 	/** Bytes written to the viewer's socket that have not been transmitted yet. */
 	readonly bufferedBytes: number;
+	/** Bytes by which the feeds have exceeded their share of a full uplink. Optional updates wait until it is 0. */
+	readonly owedBytes: number;
 	readonly identity: Identity;
 	/** The sensors visible to the viewer, or null for all. */
 	readonly visibleSensors: VisibleSensors | null;

@@ -59,7 +59,7 @@ function sendScene(
 ): void {
 	const { viewer, watch } = watcher;
 	watcher.dueAt = at + watch.every_ms;
-	if (viewer.bufferedBytes > UNREAD_BYTES) return;
+	if (viewer.bufferedBytes > UNREAD_BYTES || viewer.owedBytes > 0) return;
 	const sensors = shown(watcher, directory);
 	for (const { sensor_id } of sensors) onShown?.(sensor_id);
 	const update: SceneUpdate = { at, entities: sensors.map(sceneEntity) };

@@ -39,7 +39,7 @@ export function feedSynchrony(context: SynchronyFeedContext, viewer: FedViewer):
 				if (watching.replace(shared, groupOf(room), true)) shared = undefined;
 				return;
 			}
-			if (viewer.bufferedBytes > UNREAD_BYTES) return;
+			if (viewer.bufferedBytes > UNREAD_BYTES || viewer.owedBytes > 0) return;
 			const allowed = viewer.visibleSensors === null ? json : withoutHiddenPast(json, viewer.visibleSensors);
 			for (const sensorId of sensorsWithPast(allowed)) logRead(viewer.identity, sensorId);
 			viewer.pushJson("synchrony", allowed);

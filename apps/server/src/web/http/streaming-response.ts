@@ -28,3 +28,9 @@ export function endStream(response: ServerResponse, clock: Clock): void {
 export function serverSentEvent(data: string, name?: string): string {
 	return name === undefined ? `data: ${data}\n\n` : `event: ${name}\ndata: ${data}\n\n`;
 }
+
+/** Returns the size of one write in the chunked transfer coding: its length in hexadecimal, its data and two CRLFs. */
+export function chunkBytes(chunk: string | Buffer): number {
+	const length = Buffer.byteLength(chunk);
+	return length.toString(16).length + length + 4;
+}

@@ -38,7 +38,8 @@ export interface Subscriber {
 	readonly identity: Identity;
 	/** Returns the number of bytes that were written but not transmitted yet. */
 	bufferedBytes(): number;
-	receive(batches: readonly LiveBatch[]): void;
+	/** Sends samples. Returns the number of bytes that they take on the wire. */
+	receive(batches: readonly LiveBatch[]): number;
 	/** Called if delivery cannot continue. The subscriber must disconnect. */
 	failed(): void;
 }
@@ -58,6 +59,7 @@ export interface LiveValuesContext extends ViewingContext {
  * must close the instance when the subscriber's token becomes invalid.
  */
 export class LiveValues implements ViewerSink {
+	sentBytes = 0;
 	readonly #context: LiveValuesContext;
 	readonly #subscriber: Subscriber;
 	readonly #visibleSensors: VisibleSensors | null;
@@ -156,7 +158,7 @@ export class LiveValues implements ViewerSink {
 					batches.push({ ...batch, sensorId });
 			}
 		}
-		if (batches.length > 0) this.#subscriber.receive(batches);
+		if (batches.length > 0) this.sentBytes += this.#subscriber.receive(batches);
 	}
 
 	#apply(selectors: readonly Selector[]): boolean {

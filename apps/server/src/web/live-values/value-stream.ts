@@ -2,7 +2,7 @@ import type { ServerResponse } from "node:http";
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock, Release } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
-import { endStream, serverSentEvent } from "../http/streaming-response.ts";
+import { chunkBytes, endStream, serverSentEvent } from "../http/streaming-response.ts";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "./live-values.ts";
 
 /** Interval of the lines that keep proxies from closing a quiet stream, in ms. */
@@ -97,7 +97,7 @@ export class ValueStream {
 		endStream(this.#response, this.#clock);
 	}
 
-	#write(batches: readonly LiveBatch[]): void {
+	#write(batches: readonly LiveBatch[]): number {
 		let text = "";
 		for (const { attributeId, samples, sensorId } of batches)
 			for (const sample of samples)
@@ -105,8 +105,10 @@ export class ValueStream {
 					JSON.stringify({ sensor_id: sensorId, attribute_id: attributeId, ...sample }),
 				);
 		// A string would be counted in characters instead of bytes.
-		if (this.#response.headersSent) this.#response.write(Buffer.from(text));
+		const bytes = Buffer.from(text);
+		if (this.#response.headersSent) this.#response.write(bytes);
 		else this.#first += text;
+		return chunkBytes(bytes);
 	}
 
 	#release(): void {

@@ -4,7 +4,7 @@ import type { LiveBatch, LiveValues, Selector, Subscriber } from "../live-values
 import { OWN_TOPICS } from "./publication.ts";
 import { REASONS } from "./reason-codes.ts";
 import { isValidFilter, matchesFilter } from "./topic-filter.ts";
-import { selectorOf, valueTopic } from "./value-topics.ts";
+import { publishBytes, selectorOf, valueTopic } from "./value-topics.ts";
 
 const ROOT = "sensocto";
 
@@ -135,7 +135,7 @@ export class MqttSubscriptions {
 		return values;
 	}
 
-	#receive(batches: readonly LiveBatch[]): void {
+	#receive(batches: readonly LiveBatch[]): number {
 		const packets = batches.flatMap(({ attributeId, isPast, samples, sensorId }) => {
 			const topic = valueTopic(ROOT, sensorId, attributeId);
 			const isWanted = this.#matching(topic).some((filter) => !(isPast && this.#withoutRetained.has(filter)));
@@ -145,6 +145,7 @@ export class MqttSubscriptions {
 		});
 		if (this.#held === undefined) this.#context.send(packets);
 		else this.#held.push(packets);
+		return packets.reduce((sum, { payload, topic }) => sum + publishBytes(topic, payload), 0);
 	}
 
 	#matching(topic: string): string[] {

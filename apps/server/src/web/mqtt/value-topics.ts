@@ -24,3 +24,8 @@ export function selectorOf(root: string, filter: string): Selector | undefined {
 function decode(escapes: string): string {
 	return Buffer.from(escapes.replaceAll("%", ""), "hex").toString();
 }
+
+/** Returns the size of a PUBLISH packet with QoS 0: a header of up to six bytes, the topic and the payload. */
+export function publishBytes(topic: string, payload: string | Buffer): number {
+	return 6 + Buffer.byteLength(topic) + Buffer.byteLength(payload);
+}

@@ -114,6 +114,11 @@ export class Connection implements ConnListener, ConnectionInfo {
 		return this.#conn.bufferedBytes;
 	}
 
+	/** Total bytes written to the client, with framing. */
+	get sentBytes(): number {
+		return this.#conn.sentBytes;
+	}
+
 	get maxReadDelayMs(): number {
 		return this.#channels.maxReadDelayMs;
 	}

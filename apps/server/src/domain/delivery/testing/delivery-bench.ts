@@ -12,6 +12,7 @@ import { TICK_MS } from "../topics/delivery-class.ts";
 import type { StreamTopic } from "../topics/stream-topic.ts";
 import { SubscriberGroups } from "../topics/subscriber-group.ts";
 import { TopicTable } from "../topics/topic-table.ts";
+import { Uplink } from "../uplink/uplink.ts";
 import { Viewer, type ViewerSink } from "../viewers/viewer.ts";
 import { PACE_STEP_MS } from "../viewers/viewer-pace.ts";
 
@@ -29,6 +30,7 @@ export interface Received {
 /** A fake viewer socket that decodes frames and can simulate a congested network. */
 export class TestSink implements ViewerSink {
 	bufferedBytes = 0;
+	sentBytes = 0;
 	/** Amount that each frame adds to `bufferedBytes`. */
 	bytesPerFrame = 0;
 	frames = 0;
@@ -43,6 +45,7 @@ export class TestSink implements ViewerSink {
 	sendBatch(head: string, body: Buffer): void {
 		this.frames++;
 		this.bufferedBytes += this.bytesPerFrame;
+		this.sentBytes += head.length + body.length;
 		const payload = JSON.parse(`{${head}${body}}`);
 		for (const [sensorId, attributes] of Object.entries<
 			Record<string, { seq: number; t0: number; dt: number[]; numbering?: number; gap?: { reason: string } }>
@@ -64,6 +67,7 @@ export class TestSink implements ViewerSink {
 
 	sendBinary(head: Uint8Array, body: Buffer): void {
 		this.bytes += head.length + body.length;
+		this.sentBytes += head.length + body.length;
 		this.frames++;
 		this.bufferedBytes += this.bytesPerFrame;
 		const strideOf = (stream: number) => this.#streams.get(stream)?.source?.ring.stride;
@@ -113,6 +117,7 @@ export class DeliveryBench {
 	readonly groups = new SubscriberGroups(this.codecs);
 	readonly viewers = new Set<Viewer>();
 	readonly stalled = new Set<Viewer>();
+	readonly uplink = new Uplink();
 	readonly wires = new Wires();
 	readonly router = new LensRouter(this, {
 		clock: this.clock,

@@ -21,21 +21,54 @@ export interface SeedContext {
  * Samples that follow a gap are sent in separate frames, which carry the reason. Each gap is reported once.
  */
 export function sendSeed(viewer: Viewer, watches: readonly Watch[], context: SeedContext): void {
-	for (const watch of watches) viewer.reportCatchUp(watch);
-	for (const [gap, group] of Map.groupBy(watches, (watch) => watch.gap))
-		sendGroup(viewer, group, gap, context);
-	for (const watch of watches) {
-		watch.gap = null;
-		watch.late = null;
-	}
+	for (const watch of watches) watch.owesSeed = true;
+	sendUnsent(viewer, watches, context);
 }
 
-function sendGroup(viewer: Viewer, watches: Watch[], gap: GapReason | null, context: SeedContext): void {
+/**
+ * Like {@link sendSeed}, but only the watches that owe a seed are sent as past samples. Advances the watches' positions.
+ *
+ * @returns the encoded length of each watch's samples.
+ */
+export function sendUnsent(
+	viewer: Viewer,
+	watches: readonly Watch[],
+	context: SeedContext,
+): Map<Watch, number> {
+	const lengths = new Map<Watch, number>();
+	for (const [isSeed, alike] of Map.groupBy(watches, (watch) => watch.owesSeed)) {
+		if (isSeed) for (const watch of alike) viewer.reportCatchUp(watch);
+		for (const [gap, group] of Map.groupBy(alike, (watch) => watch.gap))
+			sendGroup(viewer, group, { gap, isSeed, lengths }, context);
+	}
+	for (const watch of watches) {
+		watch.position = watch.topic.source?.ring.head ?? watch.position;
+		watch.gap = null;
+		watch.late = null;
+		watch.owesSeed = false;
+	}
+	return lengths;
+}
+
+/** What the frames of one group of watches have in common, and where their encoded lengths are recorded. */
+interface Group {
+	readonly gap: GapReason | null;
+	readonly isSeed: boolean;
+	readonly lengths: Map<Watch, number>;
+}
+
+function sendGroup(
+	viewer: Viewer,
+	watches: Watch[],
+	{ gap, isSeed, lengths }: Group,
+	context: SeedContext,
+): void {
 	const { codec, epoch, serverTime } = context;
 	const body = codec.newBody();
 	let frameGap: GapReason | null = null;
 	watches.sort((a, b) => a.topic.order - b.topic.order);
-	for (const { late, position, topic } of watches) {
+	for (const watch of watches) {
+		const { late, position, topic } = watch;
 		const attribute = topic.source;
 		if (attribute === null) continue;
 		const { head, tail } = attribute.ring;
@@ -49,14 +82,15 @@ function sendGroup(viewer: Viewer, watches: Watch[], gap: GapReason | null, cont
 			const why = (isFirst ? gap : null) ?? (attribute.leftOut?.has(from) ? LEFT_OUT : null);
 			const piece = codec.encode(topic, attribute, from, to, isFirst ? late : null, why);
 			const isFull = !isFirst || why !== frameGap || body.length + piece.length > SEED_BODY_CHARS;
-			if (isFull && !body.empty) viewer.send(body.take(), serverTime, epoch, true, frameGap);
+			if (isFull && !body.empty) viewer.send(body.take(), serverTime, epoch, isSeed, frameGap);
 			frameGap = why;
 			body.add(topic, piece);
+			lengths.set(watch, (lengths.get(watch) ?? 0) + piece.length);
 			from = to;
 			isFirst = false;
 		} while (from < head);
 	}
-	if (!body.empty) viewer.send(body.take(), serverTime, epoch, true, frameGap);
+	if (!body.empty) viewer.send(body.take(), serverTime, epoch, isSeed, frameGap);
 }
 
 /** Maximum length of a seed frame's body in characters. Even at three bytes each, device libraries accept this size. */

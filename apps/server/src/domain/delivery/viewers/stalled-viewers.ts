@@ -109,7 +109,7 @@ export class StalledViewers {
 	}
 
 	#snapshot(viewer: Viewer, at: number, everyMs: number): void {
-		if (viewer.paused || at - viewer.snapshotAt < everyMs) return;
+		if (viewer.paused || viewer.isRationed || at - viewer.snapshotAt < everyMs) return;
 		viewer.snapshotAt = at;
 		sendSnapshot(viewer, this.#host.seedContext(viewer));
 		viewer.sent(at);

@@ -20,6 +20,7 @@ import {
 import type { StreamTopic } from "../topics/stream-topic.ts";
 import type { SubscriberGroup } from "../topics/subscriber-group.ts";
 import type { LateSample } from "../topics/topic-lane.ts";
+import { UplinkAccount } from "../uplink/uplink-account.ts";
 import { ViewerPace } from "./viewer-pace.ts";
 
 /** Scratch buffer for the headers of binary frames. */
@@ -37,6 +38,8 @@ export interface ViewerSink {
 	delivery?(notice: DeliveryNotice): void;
 	/** Bytes written to the socket that have not been transmitted yet. */
 	readonly bufferedBytes: number;
+	/** Total bytes written for this viewer, with framing. Absent if its traffic does not use the uplink. */
+	readonly sentBytes?: number;
 }
 
 /** One viewer's subscription to one topic. */
@@ -60,6 +63,8 @@ export interface Watch {
 	seenTime: number;
 	/** The reason why samples before `position` are missing, or null if none are. */
 	gap: GapReason | null;
+	/** Whether the unsent samples start with a seed that could not be sent when it was due. */
+	owesSeed: boolean;
 }
 
 /**
@@ -77,7 +82,7 @@ export type Service = "live" | "behind" | "full" | "silent";
  *
  * Invariants:
  * 1. `watches` contains the viewer's subscriptions. `sets[lane]` contains the topics currently delivered in that lane.
- * 2. While the viewer is paused or not live, it is in no group, and each watch records where it stopped.
+ * 2. While the viewer is paused, rationed or not live, it is in no group, and each watch records where it stopped.
  */
 export class Viewer {
 	readonly sink: ViewerSink;
@@ -105,6 +110,9 @@ export class Viewer {
 	/** Whether the viewer's tab is hidden. */
 	paused = false;
 	service: Service = "live";
+	/** Whether the uplink is full, so that the viewer receives its samples from the uplink scheduler. */
+	isRationed = false;
+	readonly account = new UplinkAccount();
 	/** The delivery rate that the user selected, which overrides the measured one. */
 	chosen: DeliveryChoice = "auto";
 	/** The fastest lane that the connection or the user's selection allows. */
@@ -125,7 +133,7 @@ export class Viewer {
 
 	/** Whether the viewer currently receives live frames through groups. */
 	get isServed(): boolean {
-		return !this.paused && this.service === "live";
+		return !this.paused && !this.isRationed && this.service === "live";
 	}
 
 	/** Reports that a watch's unsent samples are about to be sent outside the live frames. */

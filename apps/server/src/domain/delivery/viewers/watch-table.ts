@@ -48,7 +48,18 @@ export class WatchTable {
 		const topic = this.#served(viewer, full, level);
 		const position = seedPosition(topic, seedMs, viewer);
 		const seenTime = Number.NEGATIVE_INFINITY;
-		const watch: Watch = { topic, level, seedMs, since, lane, position, late: null, seenTime, gap: null };
+		const watch: Watch = {
+			topic,
+			level,
+			seedMs,
+			since,
+			lane,
+			position,
+			late: null,
+			seenTime,
+			gap: null,
+			owesSeed: false,
+		};
 		viewer.watches.set(full, watch);
 		count(viewer, watch, 1);
 		this.#placement.put(viewer, watch);

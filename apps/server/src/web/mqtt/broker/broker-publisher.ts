@@ -2,7 +2,7 @@ import { LIMITS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-values/live-values.ts";
 import { matchesFilter } from "../topic-filter.ts";
-import { selectorOf, valueTopic } from "../value-topics.ts";
+import { publishBytes, selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE, discoveriesOf, expiryOf } from "./discovery.ts";
 import { Decline } from "./entity-classes.ts";
 
@@ -82,14 +82,20 @@ export class BrokerPublisher {
 		this.#values.close();
 	}
 
-	#receive(batches: readonly LiveBatch[]): void {
+	#receive(batches: readonly LiveBatch[]): number {
+		let bytes = 0;
 		for (const batch of batches) {
 			const topic = valueTopic(ROOT, batch.sensorId, batch.attributeId);
 			this.#announce(topic, batch);
 			// The broker's clients could not distinguish an old value from a new one.
-			if (!batch.isPast)
-				for (const sample of batch.samples) this.#context.publish(topic, JSON.stringify(sample));
+			if (batch.isPast) continue;
+			for (const sample of batch.samples) {
+				const payload = JSON.stringify(sample);
+				this.#context.publish(topic, payload);
+				bytes += publishBytes(topic, payload);
+			}
 		}
+		return bytes;
 	}
 
 	#announce(stateTopic: string, batch: LiveBatch): void {

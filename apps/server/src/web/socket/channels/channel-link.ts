@@ -12,6 +12,7 @@ export class ChannelLink implements ChannelSocket {
 	readonly wireTopic: string;
 	readonly joinRef: JsonRef;
 	channel: Channel | null = null;
+	sentBytes = 0;
 	/** Messages queued while the join is pending, with their frame sizes. Null once the channel is open. */
 	pending: { readonly message: Message; readonly bytes: number }[] | null = [];
 	#keys: ScanKeys | null = null;
@@ -77,22 +78,30 @@ export class ChannelLink implements ChannelSocket {
 
 	push(event: string, payload: object): void {
 		if (this.#silent) return;
+		const before = this.#connection.sentBytes;
 		this.#connection.send({ joinRef: this.joinRef, ref: null, topic: this.wireTopic, event, payload });
+		this.sentBytes += this.#connection.sentBytes - before;
 	}
 
 	pushJson(event: string, payloadJson: string): void {
 		if (this.#silent) return;
+		const before = this.#connection.sentBytes;
 		this.#connection.sendJson(this.joinRef, this.wireTopic, event, payloadJson);
+		this.sentBytes += this.#connection.sentBytes - before;
 	}
 
 	pushShared(event: string, head: string, body: Buffer): void {
 		if (this.#silent) return;
+		const before = this.#connection.sentBytes;
 		this.#connection.sendShared(this.joinRef, this.wireTopic, event, `{${head}`, body, "}");
+		this.sentBytes += this.#connection.sentBytes - before;
 	}
 
 	pushBinary(event: string, head: Uint8Array, body: Buffer): void {
 		if (this.#silent) return;
+		const before = this.#connection.sentBytes;
 		this.#connection.sendBinary(this.wireTopic, event, head, body);
+		this.sentBytes += this.#connection.sentBytes - before;
 	}
 
 	reply(ref: JsonRef, reply: ChannelReply): void {

@@ -52,6 +52,8 @@ export interface ChannelSocket {
 	/** The joined topic. */
 	readonly topic: Topic;
 	readonly connection: ConnectionInfo;
+	/** Total bytes that this channel has pushed, with framing. An in-process adapter has none. */
+	readonly sentBytes?: number;
 	/** Pushes an event to the client. */
 	push(event: string, payload: object): void;
 	/** Pushes an event whose payload is already serialized as JSON. */

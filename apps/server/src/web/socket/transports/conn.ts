@@ -20,6 +20,8 @@ export interface Conn {
 	pauseUntil?(done: Promise<void>): void;
 	/** Number of bytes in the send buffer. */
 	readonly bufferedBytes: number;
+	/** Total bytes of the messages sent, with the transport's framing. */
+	readonly sentBytes: number;
 }
 
 /** Receives the events of a connection from its transport. */

@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import type { Clock } from "@sensocto/supervision";
-import { endStream, serverSentEvent } from "../../http/streaming-response.ts";
+import { chunkBytes, endStream, serverSentEvent } from "../../http/streaming-response.ts";
 import type { Conn } from "./conn.ts";
 import { RoundTrips } from "./round-trips.ts";
 import { writeIfFull } from "./write-together.ts";
@@ -24,6 +24,7 @@ const PONG = "pong";
  */
 export class EventStreamConn implements Conn {
 	readonly carriesBinary = true;
+	sentBytes = 0;
 	readonly #response: ServerResponse;
 	readonly #clock: Clock;
 	readonly #closed: () => void;
@@ -67,14 +68,14 @@ export class EventStreamConn implements Conn {
 	}
 
 	sendText(text: string): void {
-		if (!this.#isClosed) this.#response.write(serverSentEvent(text));
+		if (!this.#isClosed) this.#write(serverSentEvent(text));
 	}
 
 	push(head: string, body: Buffer, tail: string): void {
 		if (this.#isClosed) return;
-		this.#response.write(`data: ${head}`);
-		this.#response.write(body);
-		this.#response.write(`${tail}\n\n`);
+		this.#write(`data: ${head}`);
+		this.#write(body);
+		this.#write(`${tail}\n\n`);
 		// Node corks an HTTP response until the next tick.
 		if (this.#response.socket !== null) writeIfFull(this.#response.socket);
 	}
@@ -111,7 +112,12 @@ export class EventStreamConn implements Conn {
 	}
 
 	#send(event: string, data: string): void {
-		if (!this.#isClosed) this.#response.write(serverSentEvent(data, event));
+		if (!this.#isClosed) this.#write(serverSentEvent(data, event));
+	}
+
+	#write(chunk: string | Buffer): void {
+		this.sentBytes += chunkBytes(chunk);
+		this.#response.write(chunk);
 	}
 
 	#markClosed(): void {

@@ -1,6 +1,9 @@
 import type { Clock } from "@sensocto/supervision";
 import type { Conn } from "./conn.ts";
 
+/** Approximate size of a poll's response without its messages, headers included. */
+const RESPONSE_BYTES = 1_000;
+
 /** Time that a poll waits for a message, in ms. Well below the client's timeout of 20 s. */
 const WAIT_MS = 10_000;
 
@@ -17,6 +20,7 @@ export type PollResponder = (messages: readonly string[] | null) => void;
  */
 export class LongPollConn implements Conn {
 	readonly carriesBinary = false;
+	sentBytes = 0;
 	readonly #clock: Clock;
 	readonly #closed: (code: number) => void;
 	#queue: string[] = [];
@@ -63,6 +67,9 @@ export class LongPollConn implements Conn {
 
 	sendText(text: string): void {
 		if (this.#isClosed) return;
+		// A response carries each message as a JSON string.
+		this.sentBytes +=
+			Buffer.byteLength(JSON.stringify(text)) + (this.#queue.length === 0 ? RESPONSE_BYTES : 1);
 		this.#queue.push(text);
 		this.#bytes += Buffer.byteLength(text);
 		if (this.#isFlushing || this.#poll === null) return;

@@ -27,6 +27,7 @@ const leaveToClose = (): void => {};
  */
 export class WsConn implements ByteSink, Conn, TextFrameSinks {
 	readonly carriesBinary = true;
+	sentBytes = 0;
 	readonly #ws: WebSocket;
 	readonly #socket: Socket;
 	readonly #clock: Clock;
@@ -170,6 +171,7 @@ export class WsConn implements ByteSink, Conn, TextFrameSinks {
 		this.#deferred?.resume();
 		writeTogether(this.#socket);
 		const header = length < 126 ? 2 : length < 65_536 ? 4 : 10;
+		this.sentBytes += header + length;
 		const start = Buffer.allocUnsafe(header + headBytes);
 		start[0] = opcode;
 		if (header === 2) start[1] = length;
