@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { SensoctoSocket, SensorStream } from "@sensocto/client";
+import { SensoctoSocket, SensorStream, ViewerSession } from "@sensocto/client";
 import type { DashboardOverview } from "@sensocto/protocol";
 import { FaultProxy, freePort } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -10,7 +10,7 @@ import { TestServer } from "../launch-server.ts";
 const LIMIT = 125_000;
 const LEADS = ["a", "b", "c", "d"];
 const WITHIN = { timeout: 30_000 };
-const MEASURE_MS = 3_000;
+const MEASURE_MS = 2_000;
 
 let server: TestServer;
 let mqttPort: number;
@@ -25,9 +25,14 @@ beforeAll(async () => {
 	const stream = new SensorStream(socket, {
 		...{ sensorId: "cap", sensorName: "Cap", sensorType: "eeg", connectorId: "cap", connectorName: "Cap" },
 		connectorType: "typescript",
+		provenance: "simulated",
 		attributes: Object.fromEntries(LEADS.map((id) => [id, { attribute_type: "eeg", sampling_rate: 1_000 }])),
 	});
 	await stream.open();
+	// This viewer receives nothing, but keeps the device from collecting large batches between the tests.
+	const anchor = new ViewerSession(socket, { viewId: "anchor" });
+	await anchor.open();
+	anchor.attention({ add: [{ sensor_id: "cap", kind: "view" }] });
 	let time = Date.now();
 	timer = setInterval(() => {
 		for (; time < Date.now(); time++) for (const id of LEADS) stream.record(id, 100 * Math.sin(time), time);
@@ -83,7 +88,7 @@ it.each([
 	["the receiver channel", 4, channel("sensor:cap", { sensor_type: "receiver" }), "measurement"],
 	["HTTP", 4, http, GAP],
 	["MQTT", 4, mqtt, GAP],
-])("limits the bytes of %s to %i viewers, and tells them", async (name, count, connect, expected) => {
+])("limits the bytes of %s to %i viewers, and reports it", async (name, count, connect, expected) => {
 	const proxy = await FaultProxy.listen({ port: name === "MQTT" ? mqttPort : server.port });
 	const received = () => proxy.connections.reduce((sum, { toClient }) => sum + toClient.bytesForwarded, 0);
 	const counted = async () => {
@@ -96,8 +101,8 @@ it.each([
 	for (const text of viewers) await expect.poll(() => text().includes(expected), WITHIN).toBe(true);
 	await sleep(MEASURE_MS);
 	const bytes = received();
-	// The saved bandwidth, the flush that overdraws it and the turns in progress come on top.
-	expect(bytes).toBeLessThan(LIMIT * ((performance.now() - start) / 1_000 + 5));
+	// The saved bandwidth, the overdraft and the turns in progress come on top.
+	expect(bytes).toBeLessThan(LIMIT * ((performance.now() - start) / 1_000 + 7));
 	expect(((await counted()) - countedBefore) / bytes).toBeGreaterThan(0.95);
 	await proxy.close();
 	await expect.poll(budget, WITHIN).toMatchObject({ contended: false });

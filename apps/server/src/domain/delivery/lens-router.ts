@@ -80,7 +80,7 @@ export class LensRouter implements Worker {
 			clock,
 			wires,
 			placement: this.#placement,
-			laneOf: (viewer, level) => this.#laneOf(viewer, level),
+			levels: this.#levels,
 		});
 		this.#control = new DeliveryControl({
 			clock,
@@ -91,7 +91,14 @@ export class LensRouter implements Worker {
 			repace: (viewer) => this.#repace(viewer),
 		});
 		this.#outcome = new OutcomeMeter({ clock, sensor, wires });
-		this.#sender = new LaneSender({ clock, codecs, epoch, outcome: this.#outcome, stalled: this.#stalled });
+		this.#sender = new LaneSender({
+			clock,
+			codecs,
+			epoch,
+			outcome: this.#outcome,
+			stalled: this.#stalled,
+			uplink: this.#uplink,
+		});
 	}
 
 	/** Number of frames written since startup. */

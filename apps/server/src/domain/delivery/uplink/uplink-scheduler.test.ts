@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LEFT_OUT } from "../../samples/left-out-marks.ts";
 import type { Encoding } from "../codecs/stream-codec.ts";
@@ -48,7 +49,7 @@ function rig(bytesPerSecond?: number, type = "ecg") {
 		await run(ms);
 		return ((bench.uplink.sentBytes - before) * 1_000) / ms;
 	};
-	return { bench, join, limit, rate, run, times };
+	return { append, bench, join, limit, rate, run, times };
 }
 
 describe("the uplink limit", () => {
@@ -107,6 +108,22 @@ describe("the uplink limit", () => {
 		expect([...focused.notices, ...small.notices]).toEqual([]);
 	});
 
+	it("lets a batch through that fits on average, but not one that is multiplied by many viewers", async () => {
+		const burst = async (viewers: number) => {
+			const { append, bench, join, times } = rig(20_000);
+			const sinks = Array.from({ length: viewers }, () => join([0]).sink);
+			for (let k = 0; k < 2_000; k++) append();
+			await bench.pass(5_000);
+			for (const sink of sinks) expect(sink.times("s0/ecg").at(-1)).toBe(times.at(-1));
+			return {
+				bytes: bench.uplink.sentBytes,
+				whole: sinks.filter((sink) => sink.times("s0/ecg").length === 2_000),
+			};
+		};
+		expect((await burst(4)).whole).toHaveLength(4);
+		expect((await burst(100)).bytes).toBeLessThan(20_000 * (5 + 5));
+	});
+
 	it("delays events but never skips them", async () => {
 		const { bench, join, run, times } = rig(4_000, "button");
 		const { sink } = join([0, 1, 2, 3]);
@@ -144,6 +161,55 @@ describe("the uplink limit", () => {
 		blocked.sink.bufferedBytes = 0;
 		await run(TICK_MS);
 		expect(blocked.sink.received.get("s0/ecg")!.at(-1)!.gap).toBe("your connection");
+	});
+
+	it("never repeats a sample, gives every jump a reason, and ends with the newest sample (property)", async () => {
+		const action = fc.record({
+			what: fc.constantFrom(
+				"burst",
+				"run",
+				"run",
+				"idle",
+				"fill",
+				"drain",
+				"pause",
+				"resume",
+				"focus",
+				"view",
+			),
+			viewer: fc.integer({ min: 0, max: 2 }),
+			count: fc.integer({ min: 1, max: 10 }),
+		});
+		const property = fc.asyncProperty(fc.array(action, { maxLength: 40, size: "max" }), async (actions) => {
+			const { append, bench, join, run, times } = rig(2_000);
+			const ends = [join([0, 1]), join([0, 1]), join([0, 1], "binary")];
+			for (const { count, viewer: index, what } of actions) {
+				const { sink, viewer } = ends[index]!;
+				if (what === "burst") for (let k = 0; k < 50 * count; k++) append();
+				else if (what === "run") await run(count * TICK_MS);
+				else if (what === "idle") await bench.pass(count * 500);
+				else if (what === "fill") sink.bufferedBytes = 2 ** 21;
+				else if (what === "drain") sink.bufferedBytes = 0;
+				else if (what === "pause" || what === "resume") bench.router[what](viewer);
+				else bench.router.watch(viewer, [bench.topic(0)], WATCHED[what]);
+			}
+			for (const { sink, viewer } of ends) {
+				sink.bufferedBytes = 0;
+				bench.router.resume(viewer);
+			}
+			await bench.pass(20_000);
+			for (const parts of ends.flatMap(({ sink }) =>
+				[0, 1].map((k) => sink.received.get(`s${k}/ecg`) ?? []),
+			)) {
+				let next = 0;
+				for (const { gap, seq, times: received } of parts) {
+					expect(Math.sign(seq - next)).toBe(gap === null ? 0 : 1);
+					next = seq + received.length;
+				}
+				expect(next).toBe(times.length);
+			}
+		});
+		await fc.assert(property, { numRuns: 25 });
 	});
 
 	it("ends rationing as soon as the limit is removed", async () => {

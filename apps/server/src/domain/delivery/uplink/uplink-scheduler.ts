@@ -1,16 +1,24 @@
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { Allocation, UplinkReading, Wires } from "../../../bio/wires.ts";
 import { LEFT_OUT } from "../../samples/left-out-marks.ts";
-import { LANES_MS, type Lane, TICK_MS, WATCHED, type WatchLevel } from "../topics/delivery-class.ts";
+import type { LevelWindows } from "../level-windows.ts";
+import { LANES_MS, type Lane, TICK_MS, WATCHED } from "../topics/delivery-class.ts";
+import type { StreamTopic } from "../topics/stream-topic.ts";
 import type { StallHost } from "../viewers/stalled-viewers.ts";
 import type { Viewer, Watch } from "../viewers/viewer.ts";
-import type { ViewerPlacement } from "../viewers/viewer-placement.ts";
+import { rewind, type ViewerPlacement } from "../viewers/viewer-placement.ts";
 import { hasUnsent, TurnSender } from "./turn-sender.ts";
 import type { Uplink } from "./uplink.ts";
 import type { Flow } from "./uplink-account.ts";
 
 /** A turn spends the flow's share of this many ms. Longer turns save framing, and shorter ones keep values fresher. */
 export const TURN_MS = { urgent: 250, ordinary: 500 } as const;
+
+/**
+ * The longest windows that a viewer's acknowledgements can impose, in ms. They mostly measure the turns themselves, and
+ * longer windows would make the turns larger.
+ */
+const MAX_PACED_MS = { urgent: 50, ordinary: 500 } as const;
 
 /** A flow that had nothing to send adds its share of up to this many ms to its next turn, so that batches fit. */
 const MAX_SAVED_MS = 2_000;
@@ -29,8 +37,7 @@ export interface UplinkSchedulerContext extends StallHost {
 	readonly clock: Clock;
 	readonly wires: Pick<Wires, "allocation" | "uplink">;
 	readonly placement: ViewerPlacement;
-	/** Returns the lane that a viewer's streams of this level would have without rationing. */
-	laneOf(viewer: Viewer, level: WatchLevel): Lane;
+	readonly levels: LevelWindows;
 }
 
 /**
@@ -55,6 +62,10 @@ export class UplinkScheduler {
 		this.#context = context;
 	}
 
+	get isLimited(): boolean {
+		return this.#uplink.isLimited;
+	}
+
 	start(scope: Scope): void {
 		const { allocation, uplink } = this.#context.wires;
 		const apply = (latest: Allocation | undefined): void =>
@@ -70,10 +81,21 @@ export class UplinkScheduler {
 		this.#uplink.viewers.add(viewer);
 		this.#uplink.charge(viewer);
 		if (this.#uplink.isFull || this.#uplink.isOverdrawn) this.#ration(viewer);
-		if (viewer.isRationed && !this.#uplink.isFull) this.#setFull(true);
 	}
 
-	/** Charges a seed immediately, so that the next request sees its cost. */
+	/**
+	 * Rations a viewer instead of letting it have a frame that would overdraw the uplink too far. Returns whether it did.
+	 *
+	 * @param dirty the streams of the lane's current frame.
+	 */
+	withholds(viewer: Viewer, bytes: number, lane: Lane, dirty: readonly StreamTopic[]): boolean {
+		if (this.#uplink.affords(bytes) || !this.#uplink.viewers.has(viewer)) return false;
+		this.#ration(viewer);
+		rewind(viewer, lane, dirty);
+		return true;
+	}
+
+	/** Charges a frame immediately, so that the next one sees its cost. */
 	charge(viewer: Viewer): void {
 		this.#uplink.charge(viewer);
 	}
@@ -120,6 +142,7 @@ export class UplinkScheduler {
 		if (viewer.isRationed) return;
 		if (viewer.isServed) this.#context.placement.withdraw(viewer);
 		viewer.isRationed = true;
+		if (!this.#uplink.isFull) this.#setFull(true);
 	}
 
 	#release(at: number): void {
@@ -136,19 +159,26 @@ export class UplinkScheduler {
 	}
 
 	#serveDue(viewer: Viewer, at: number, hasRoom: boolean): void {
-		const { account, levels } = viewer;
+		const { account } = viewer;
 		if (viewer.paused) return;
 		if (!viewer.drained) {
 			account.wasBlocked = true;
 			return;
 		}
 		for (const flow of hasRoom ? [account.urgent, account.ordinary] : [account.urgent]) {
-			const level = flow === account.urgent && levels[WATCHED.focus]! > 0 ? WATCHED.focus : WATCHED.view;
-			const windowMs = LANES_MS[this.#context.laneOf(viewer, level)]!;
-			if (flow.debt === 0 && at - flow.turnAt >= windowMs - TICK_MS / 2)
+			if (flow.debt === 0 && at - flow.turnAt >= this.#windowMs(viewer, flow) - TICK_MS / 2)
 				this.#turn(viewer, flow, viewer.watches.values(), at, false);
 		}
 		if (hasRoom) account.wasBlocked = false;
+	}
+
+	/** Returns the minimum time between two turns of a flow, in ms. */
+	#windowMs({ account, chosen, lane, levels }: Viewer, flow: Flow): number {
+		const isUrgent = flow === account.urgent;
+		const level = isUrgent && levels[WATCHED.focus]! > 0 ? WATCHED.focus : WATCHED.view;
+		const maxPacedMs = isUrgent ? MAX_PACED_MS.urgent : MAX_PACED_MS.ordinary;
+		const viewerMs = chosen === "auto" ? Math.min(LANES_MS[lane]!, maxPacedMs) : LANES_MS[lane]!;
+		return Math.max(viewerMs, LANES_MS[this.#context.levels.lane(level)]!);
 	}
 
 	/** Sends the unsent samples of those of the watches that belong to the flow. */

@@ -4,6 +4,9 @@ import type { Flow } from "./uplink-account.ts";
 /** Unused bandwidth is saved for up to this long, so that batches and seeds within the limit pass unchanged. */
 const BURST_MS = 2_000;
 
+/** A flush may overdraw the balance by the bandwidth of this many ms, so that an occasional large batch stays whole. */
+const OVERDRAFT_MS = 3_000;
+
 /** Fraction of the bandwidth that repays an overdraft. The flows share the rest. */
 const REPAID_SHARE = 0.1;
 
@@ -29,6 +32,8 @@ export class Uplink {
 	readonly #debtors = new Set<Flow>();
 	#bytesPerMs = Number.POSITIVE_INFINITY;
 	#balance = Number.POSITIVE_INFINITY;
+	#debtorsWeight = 0;
+	/** The smoothed weight of the debtors. */
 	#competingWeight = 0;
 	#at = 0;
 
@@ -51,6 +56,11 @@ export class Uplink {
 		return Number.isFinite(this.#bytesPerMs);
 	}
 
+	/** Returns whether a frame of this size stays within the permitted overdraft. */
+	affords(bytes: number): boolean {
+		return bytes <= this.#balance + this.#bytesPerMs * OVERDRAFT_MS;
+	}
+
 	/** Sets the limit, or removes it. A new limit starts without debts. */
 	limit(bytesPerSecond = Number.POSITIVE_INFINITY): void {
 		if (bytesPerSecond / 1_000 === this.#bytesPerMs) return;
@@ -59,6 +69,7 @@ export class Uplink {
 		this.#balance = this.#bytesPerMs * BURST_MS;
 		for (const flow of this.#debtors) flow.debt = 0;
 		this.#debtors.clear();
+		this.#debtorsWeight = 0;
 	}
 
 	/** Starts sharing. Until their activity is known, all viewers are assumed to compete. */
@@ -75,6 +86,7 @@ export class Uplink {
 		account.chargedBytes += bytes;
 		this.sentBytes += bytes;
 		if (isRationed && this.isLimited) {
+			if (flow.debt === 0) this.#debtorsWeight += flow.weight;
 			flow.debt += bytes;
 			this.#debtors.add(flow);
 		} else this.#balance -= bytes;
@@ -87,7 +99,7 @@ export class Uplink {
 
 	/** Returns the bandwidth that a flow can expect, in bytes per ms. */
 	shareOf({ weight }: Flow): number {
-		return (this.#bytesPerMs * weight) / (this.#competingWeight + weight);
+		return (this.#bytesPerMs * weight) / (Math.max(this.#competingWeight, this.#debtorsWeight) + weight);
 	}
 
 	/** Distributes the bandwidth of the time since the last call, and returns that time. Times are monotonic, in ms. */
@@ -105,7 +117,7 @@ export class Uplink {
 	/** Returns the bytes that no flow needed. */
 	#payDebts(bytes: number, at: number, elapsedMs: number): number {
 		const flows = [...this.#debtors].sort((a, b) => a.debt / a.weight - b.debt / b.weight);
-		let weight = flows.reduce((sum, flow) => sum + flow.weight, 0);
+		let weight = this.#debtorsWeight;
 		let left = bytes;
 		for (const flow of flows) {
 			const paid = Math.min(flow.debt, (left * flow.weight) / weight);
@@ -115,10 +127,10 @@ export class Uplink {
 			if (flow.debt > 0) continue;
 			flow.paidAt = at;
 			this.#debtors.delete(flow);
+			this.#debtorsWeight -= flow.weight;
 		}
-		let competing = 0;
-		for (const flow of this.#debtors) competing += flow.weight;
-		this.#competingWeight += (competing - this.#competingWeight) * Math.min(1, elapsedMs / SMOOTHING_MS);
+		this.#competingWeight +=
+			(this.#debtorsWeight - this.#competingWeight) * Math.min(1, elapsedMs / SMOOTHING_MS);
 		return left;
 	}
 }

@@ -6,6 +6,7 @@ import type { Encoding, StreamCodecs } from "../codecs/stream-codec.ts";
 import type { Lane } from "../topics/delivery-class.ts";
 import type { StreamTopic } from "../topics/stream-topic.ts";
 import type { SubscriberGroup } from "../topics/subscriber-group.ts";
+import type { UplinkScheduler } from "../uplink/uplink-scheduler.ts";
 import type { OutcomeMeter } from "./outcome-meter.ts";
 import type { StalledViewers } from "./stalled-viewers.ts";
 
@@ -17,6 +18,7 @@ export interface LaneSenderContext {
 	readonly epoch: number;
 	readonly outcome: OutcomeMeter;
 	readonly stalled: StalledViewers;
+	readonly uplink: UplinkScheduler;
 }
 
 /**
@@ -91,7 +93,8 @@ export class LaneSender {
 		topics: readonly StreamTopic[],
 		gap: GapReason | null,
 	): void {
-		const { clock, epoch, stalled } = this.#context;
+		const { clock, epoch, stalled, uplink } = this.#context;
+		const { isLimited } = uplink;
 		const body = group.body.take();
 		const at = clock.monotonic();
 		for (const viewer of group.members) {
@@ -99,8 +102,10 @@ export class LaneSender {
 				stalled.stall(viewer, group.lane, topics);
 				continue;
 			}
+			if (isLimited && uplink.withholds(viewer, body.length, group.lane, topics)) continue;
 			viewer.send(body, serverTime, epoch, false, gap);
 			viewer.sent(at);
+			if (isLimited) uplink.charge(viewer);
 			this.frames++;
 		}
 	}

@@ -4,7 +4,7 @@ import type { SeedContext } from "./seed-sender.ts";
 import { sendSnapshot } from "./snapshot-sender.ts";
 import type { Service, Viewer } from "./viewer.ts";
 import { SILENCE_MS } from "./viewer-pace.ts";
-import type { ViewerPlacement } from "./viewer-placement.ts";
+import { rewind, type ViewerPlacement } from "./viewer-placement.ts";
 
 /** Interval between snapshots for a viewer that is behind, in ms. */
 const BEHIND_EVERY_MS = 500;
@@ -47,14 +47,7 @@ export class StalledViewers {
 	 * @param dirty streams in the current frame.
 	 */
 	stall(viewer: Viewer, lane: Lane, dirty: readonly StreamTopic[]): void {
-		if (!this.#stop(viewer, viewer.overloaded ? "full" : "behind")) return;
-		for (const topic of dirty) {
-			const watch = viewer.watches.get(topic.full);
-			if (watch?.topic !== topic || watch.lane !== lane) continue;
-			const { sentFrom, sentLate } = topic.lanes[lane]!;
-			watch.position = sentFrom;
-			watch.late = sentLate;
-		}
+		if (this.#stop(viewer, viewer.overloaded ? "full" : "behind")) rewind(viewer, lane, dirty);
 	}
 
 	/** Stops live delivery to a viewer that has stopped acknowledging. */

@@ -1,4 +1,5 @@
 import { LANES_MS, type Lane } from "../topics/delivery-class.ts";
+import type { StreamTopic } from "../topics/stream-topic.ts";
 import type { SubscriberGroups } from "../topics/subscriber-group.ts";
 import type { Viewer, Watch } from "./viewer.ts";
 
@@ -13,6 +14,17 @@ export function lanesOf(places: Iterable<Placed>): LaneSet {
 	let lanes = 0;
 	for (const { lane } of places) lanes |= 1 << lane;
 	return lanes;
+}
+
+/** Moves the watches of a viewer that was withdrawn during a flush back to the start of the frame that it missed. */
+export function rewind(viewer: Viewer, lane: Lane, dirty: readonly StreamTopic[]): void {
+	for (const topic of dirty) {
+		const watch = viewer.watches.get(topic.full);
+		if (watch?.topic !== topic || watch.lane !== lane) continue;
+		const { sentFrom, sentLate } = topic.lanes[lane]!;
+		watch.position = sentFrom;
+		watch.late = sentLate;
+	}
 }
 
 /**
