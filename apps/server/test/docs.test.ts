@@ -53,7 +53,10 @@ describe("the documentation", () => {
 	});
 
 	it("has no broken relative links or anchors", () => {
-		const pages = globSync(["*.md", "docs/**/*.md", "{examples,packages/*}/README.md"], { cwd: ROOT });
+		const pages = globSync(
+			["*.md", "docs/**/*.md", "{examples,examples/dart,clients/*,packages/*}/README.md"],
+			{ cwd: ROOT },
+		);
 		const links = pages.flatMap((page) =>
 			relativeLinks(path.join(ROOT, page)).map((link) => ({ page, link })),
 		);

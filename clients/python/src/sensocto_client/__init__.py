@@ -1,0 +1,9 @@
+"""Streams samples to a Sensocto server, watches live values and reads the history into pandas."""
+
+from ._client import Client
+from ._common import SensoctoError
+from ._outbox import Counts
+from ._sensor import Attribute, Sensor
+from ._watch import Sample
+
+__all__ = ["Attribute", "Client", "Counts", "Sample", "SensoctoError", "Sensor"]

@@ -1,0 +1,86 @@
+"""The entry point."""
+
+from __future__ import annotations
+
+import math
+import os
+import re
+from collections.abc import Generator, Iterable, Mapping
+from typing import TYPE_CHECKING, Literal
+
+from ._common import Time, unix_ms
+from ._history import data_frame
+from ._http import Server, id_list
+from ._sensor import Attribute, Sensor, WhenFull
+from ._watch import Sample, watch
+
+if TYPE_CHECKING:
+    import pandas
+
+
+class Client:
+    """The address of a server, and an access token. The token defaults to the variable SENSOCTO_TOKEN."""
+
+    def __init__(self, url: str = "http://127.0.0.1:4000", token: str | None = None) -> None:
+        if not re.match(r"(http|ws)s?://[^/]", url):
+            raise ValueError(f"the URL must start with http:// or https://, but is {url!r}")
+        token = os.environ.get("SENSOCTO_TOKEN", "") if token is None else token
+        self._server = Server(re.sub("^ws", "http", url).rstrip("/"), token)
+
+    def sensor(
+        self,
+        sensor_id: str,
+        *,
+        name: str | None = None,
+        attributes: Mapping[str, Attribute] | None = None,
+        provenance: Literal["real", "simulated", "replayed"] = "real",
+        buffer_samples: int = 100_000,
+        when_full: WhenFull = "drop",
+    ) -> Sensor:
+        """Returns a sensor that connects in the background. Close it, or use it in a `with` statement.
+
+        If `buffer_samples` samples are pending, `record` drops the oldest one, or waits if `when_full` is "wait".
+        """
+        parameters = {
+            "sensor_id": sensor_id,
+            "sensor_name": name or sensor_id,
+            "attributes": dict(attributes or {}),
+            "provenance": provenance,
+            "connector_name": "Python",
+            "connector_type": "python",
+        }
+        return Sensor(self._server, parameters, buffer_samples, when_full)
+
+    def watch(
+        self,
+        sensors: str | Iterable[str],
+        attributes: str | Iterable[str] | None = None,
+        *,
+        duration_s: float | None = None,
+    ) -> Generator[Sample, None, None]:
+        """Yields the last value of each attribute, and then every new sample. Reconnects as needed.
+
+        Raises SensoctoError if a sensor is unknown or the token is invalid.
+        """
+        return watch(self._server, id_list(sensors), id_list(attributes), duration_s)
+
+    def history(
+        self,
+        sensor_id: str,
+        attributes: str | Iterable[str] | None = None,
+        *,
+        start: Time | None = None,
+        end: Time | None = None,
+    ) -> pandas.DataFrame:
+        """Returns stored samples at full resolution, with one row per time (UTC) and one column per signal.
+
+        A vector has a column per field, such as `accelerometer.x`. `attrs["signals"]` has each signal's unit and origin.
+        """
+        query = {
+            "sensors": id_list(sensor_id),
+            "attributes": id_list(attributes),
+            "from": None if start is None else math.floor(unix_ms(start)),
+            "to": None if end is None else math.ceil(unix_ms(end)),
+            "format": "ndjson",
+        }
+        return data_frame(self._server.records("/api/export", query))

@@ -1,0 +1,263 @@
+"""A sensor that streams from a background thread."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import math
+import secrets
+import threading
+import time
+from types import TracebackType
+from typing import Any, Literal, TypedDict
+
+import websockets
+from websockets.exceptions import WebSocketException
+
+from ._channel import Channel
+from ._common import SensoctoError, Time, log, retry_delay, unix_ms
+from ._http import Server
+from ._outbox import BATCH_SAMPLES, Counts, Outbox
+
+MAX_SAMPLE_BYTES = 256 * 1024
+JOIN_TIMEOUT_S = 30
+WARNING_INTERVAL_S = 10
+
+WhenFull = Literal["drop", "wait"]
+
+
+class Attribute(TypedDict, total=False):
+    """Optional metadata of a signal. The types are listed in docs/attribute-types.md."""
+
+    attribute_type: str
+    sampling_rate: float
+    unit: str
+    display_name: str
+
+
+class Sensor:
+    """Sends samples so that each is stored exactly once, across lost connections and restarts of the server.
+
+    Create it with `Client.sensor`. All methods can be called from any thread.
+    """
+
+    def __init__(self, server: Server, parameters: dict[str, Any], buffer_samples: int, when_full: WhenFull) -> None:
+        if buffer_samples < 1:
+            raise ValueError(f"buffer_samples must be at least 1, but is {buffer_samples}")
+        if when_full not in ("drop", "wait"):
+            raise ValueError(f'when_full must be "drop" or "wait", but is {when_full!r}')
+        self._url = f"ws{server.url.removeprefix('http')}/socket/websocket?vsn=2.0.0"
+        self._topic = f"sensor:{parameters['sensor_id']}"
+        self._parameters = {**parameters, "bearer_token": server.token, "session": secrets.token_hex(12)}
+        self._when_full = when_full
+        self._changed = threading.Condition()
+        """Guards the following fields, which both threads use."""
+        self._outbox = Outbox(buffer_samples)
+        self._channel: Channel | None = None
+        self._flushes = 0
+        self._is_closed = False
+        self._failure: BaseException | None = None
+        self._last_problem: Exception | None = None
+        self._reported_drops = 0
+        self._warned_at = -math.inf
+        self._wake: asyncio.Event | None = None
+        self._loop = asyncio.new_event_loop()
+        self._task = self._loop.create_task(self._stay_connected())
+        self._thread = threading.Thread(target=self._run, name=self._topic, daemon=True)
+        self._thread.start()
+
+    @property
+    def counts(self) -> Counts:
+        with self._changed:
+            outbox = self._outbox
+            return Counts(outbox.stored, outbox.pending, outbox.dropped, outbox.rejected)
+
+    @property
+    def is_connected(self) -> bool:
+        channel = self._channel
+        return channel is not None and channel.is_joined
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether the server has asked the sensor to send only events for now."""
+        channel = self._channel
+        return channel is not None and channel.is_paused
+
+    @property
+    def window_s(self) -> float | None:
+        """The time for which the server wants samples to be collected, or None while it is unknown."""
+        channel = self._channel
+        return None if channel is None else channel.window_s
+
+    def record(self, attribute: str, value: object, timestamp: Time | None = None, *, event: str | None = None) -> None:
+        """Buffers a sample. A sample with an `event`, such as "press", is sent immediately.
+
+        `value` is a JSON value, or a NumPy number or array. `timestamp` is in ms since 1970, and defaults to now.
+        Raises SensoctoError if the server has rejected the sensor for good.
+        """
+        at = round(time.time() * 1000, 3) if timestamp is None else unix_ms(timestamp)
+        measurement = {"attribute_id": attribute, "payload": value, "timestamp": at}
+        if event is not None:
+            measurement["event"] = event
+        text = json.dumps(measurement, separators=(",", ":"), default=_plain)
+        if len(text) > MAX_SAMPLE_BYTES:
+            raise ValueError(f"a sample of {attribute} has {len(text)} bytes; the limit is {MAX_SAMPLE_BYTES}")
+        with self._changed:
+            outbox = self._outbox
+            if self._when_full == "wait":
+                self._changed.wait_for(lambda: not outbox.is_full or self._is_closed or self._failure)
+            self._check()
+            if outbox.is_full and time.monotonic() >= self._warned_at + WARNING_INTERVAL_S:
+                self._warned_at = time.monotonic()
+                log.warning("%s: the buffer is full, dropping the oldest samples", self._topic)
+            outbox.add(text, event is not None)
+            if event is not None or len(outbox.samples) in (1, BATCH_SAMPLES, math.ceil(outbox.capacity / 2)):
+                self._wake_sender()
+
+    def flush(self, timeout_s: float | None = 30) -> None:
+        """Sends the buffered samples and waits until they are stored. Raises TimeoutError if that takes too long."""
+        with self._changed:
+            self._check()
+            self._flushes += 1
+            try:
+                self._wake_sender()
+                self._changed.wait_for(lambda: not self._outbox.pending or self._is_closed or self._failure, timeout_s)
+            finally:
+                self._flushes -= 1
+            if self._outbox.pending:
+                self._check()
+                raise TimeoutError(f"{self._outbox.pending} samples of {self._topic} are not stored: {self._cause()}")
+
+    def close(self, timeout_s: float | None = 30) -> None:
+        """Flushes and disconnects. The sensor is closed even if flushing raises an exception."""
+        try:
+            if not self._is_closed:
+                self.flush(timeout_s)
+        finally:
+            with self._changed:
+                if not self._is_closed and self._failure is None:
+                    self._loop.call_soon_threadsafe(self._task.cancel)
+                self._is_closed = True
+                self._changed.notify_all()
+            self._thread.join()
+
+    def __enter__(self) -> Sensor:
+        return self
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
+    ) -> None:
+        try:
+            self.close(30 if error is None else 3)
+        except (SensoctoError, TimeoutError) as problem:
+            if error is None:
+                raise
+            if problem is not error:
+                log.warning("%s", problem)
+
+    def _check(self) -> None:
+        if self._failure is not None:
+            raise self._failure
+        if self._is_closed:
+            raise ValueError(f"{self._topic} is closed")
+
+    def _cause(self) -> str:
+        if self.is_paused:
+            return "the server has paused the sensor"
+        if self.is_connected:
+            return "the server has not confirmed them"
+        return f"there is no connection ({self._last_problem!r})"
+
+    def _wake_sender(self) -> None:
+        if self._wake is not None:
+            self._loop.call_soon_threadsafe(self._wake.set)
+
+    def _run(self) -> None:
+        try:
+            self._loop.run_until_complete(self._task)
+        except asyncio.CancelledError:
+            pass  # The sensor was closed.
+        except Exception as error:
+            log.error("%s has stopped: %s", self._topic, error)
+            with self._changed:
+                self._failure = error
+                self._changed.notify_all()
+        finally:
+            self._loop.close()
+
+    async def _stay_connected(self) -> None:
+        attempt = 0
+        while True:
+            stored = self._outbox.stored
+            try:
+                # The library's pings serve as heartbeats, and detect a dead connection.
+                async with websockets.connect(self._url, close_timeout=2) as socket:  # type: ignore[attr-defined]
+                    await self._exchange(socket)
+            except (SensoctoError, OSError, EOFError, asyncio.TimeoutError, WebSocketException) as error:
+                if isinstance(error, SensoctoError) and not error.is_temporary:
+                    raise
+                self._last_problem = error
+                log.warning("%s is not connected, retrying: %r", self._topic, error)
+            if self._is_closed:
+                return
+            attempt = 0 if self._outbox.stored > stored else attempt + 1
+            await asyncio.sleep(retry_delay(attempt))
+
+    async def _exchange(self, socket: Any) -> None:
+        channel = Channel(self._topic, self._outbox)
+        wake = asyncio.Event()
+        with self._changed:
+            self._channel = channel
+            self._wake = wake
+        await socket.send(channel.join(self._parameters))
+        tasks = [asyncio.create_task(work(socket, channel, wake)) for work in (self._send, self._receive)]
+        try:
+            await asyncio.gather(*tasks)
+        except asyncio.CancelledError:
+            with contextlib.suppress(WebSocketException, asyncio.TimeoutError):
+                await asyncio.wait_for(socket.send(channel.leave()), 1)
+            raise
+        finally:
+            with self._changed:
+                self._channel = None
+                self._wake = None
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def _receive(self, socket: Any, channel: Channel, wake: asyncio.Event) -> None:
+        while True:
+            frame = await asyncio.wait_for(socket.recv(), None if channel.is_joined else JOIN_TIMEOUT_S)
+            with self._changed:
+                channel.receive(frame)
+                self._changed.notify_all()
+            wake.set()
+
+    async def _send(self, socket: Any, channel: Channel, wake: asyncio.Event) -> None:
+        was_paused = False
+        while True:
+            wake.clear()
+            with self._changed:
+                frames = []
+                drops = self._outbox.dropped - self._reported_drops
+                # After a pause, even a count of 0 is reported, so that the server does not estimate a loss.
+                if channel.window_s is not None and not channel.is_paused and (drops or was_paused):
+                    frames.append(channel.report_dropped(drops))
+                    self._reported_drops += drops
+                was_paused = channel.is_paused
+                frames += channel.due(time.monotonic(), self._flushes > 0)
+                wait_s = channel.wait_s(time.monotonic())
+            for frame in frames:
+                await socket.send(frame)
+            timer = None if wait_s is None else self._loop.call_later(wait_s, wake.set)
+            await wake.wait()
+            if timer is not None:
+                timer.cancel()
+
+
+def _plain(value: Any) -> Any:
+    """Converts NumPy values without importing NumPy."""
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    raise TypeError(f"a value of type {type(value).__name__} cannot be sent as JSON")
