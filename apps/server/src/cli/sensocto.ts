@@ -10,6 +10,7 @@ import { configurationTable } from "./configuration-table.ts";
 import { defaultDataFolder } from "./default-data-folder.ts";
 import { doctorCommand } from "./doctor-command.ts";
 import { importCommand } from "./import-command.ts";
+import { installCommand } from "./install/install-command.ts";
 import { peerCommand } from "./peer-command.ts";
 import { relayCommand } from "./relay-command.ts";
 import { reloadCommand } from "./reload-command.ts";
@@ -21,6 +22,8 @@ const USAGE = `Usage:
                                                    phones and other devices in the local network connect
   sensocto reload                                  switch the running server to the installed code and the
                                                    current .env, without closing its ports (docs/upgrading.md)
+  sensocto install HOSTNAME [--dry-run] [--yes] [--no-proxy] [--no-turn]
+                                                   set up this Debian or Ubuntu machine as a server with HTTPS
   sensocto simulate FILE --url URL [--duration S] [--token T]
                                                    run a scenario against a server
   sensocto import FILE... [--url URL] [--token T] [--sensor ID] [--zone ZONE]
@@ -82,6 +85,7 @@ function addSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 const COMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<number | undefined>>> = {
 	start: startCommand,
 	reload: reloadCommand,
+	install: installCommand,
 	simulate: simulateCommand,
 	import: importCommand,
 	token: tokenCommand,

@@ -1,6 +1,14 @@
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+	existsSync,
+	mkdirSync,
+	mkdtempSync,
+	readFileSync,
+	statSync,
+	symlinkSync,
+	writeFileSync,
+} from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 
@@ -31,17 +39,28 @@ export function asciiPath(file: string): string {
 
 /** Returns the folder's 8.3 path, unless its volume has no short names. Node has no API for it. */
 function shortName(folder: string): string | undefined {
-	// The path is passed in a variable, so that the interpreter treats none of its characters as syntax.
-	const { stdout } = spawnSync("cmd.exe", ["/d", "/v:off", "/c", 'for %I in ("%FOLDER%") do @echo %~sI'], {
-		encoding: "latin1",
-		env: { ...process.env, FOLDER: folder },
-		stdio: ["ignore", "pipe", "ignore"],
-		windowsHide: true,
-		windowsVerbatimArguments: true,
-	});
-	// There is no output if a policy forbids the command interpreter.
+	// The folder is the working directory, so that the interpreter treats none of its characters as syntax.
+	const { stdout } = spawnSync(
+		process.env.ComSpec ?? "cmd.exe",
+		["/d", "/c", "for %I in (.) do @echo %~fsI"],
+		{
+			cwd: folder,
+			encoding: "latin1",
+			stdio: ["ignore", "pipe", "ignore"],
+			windowsHide: true,
+			windowsVerbatimArguments: true,
+		},
+	);
+	// There is no output if a policy forbids the interpreter. In a network share, it prints another folder.
 	const short = stdout?.trim() ?? "";
-	return isAscii(short) && existsSync(short) ? short : undefined;
+	return isAscii(short) && isSameFolder(short, folder) ? short : undefined;
+}
+
+function isSameFolder(alias: string, folder: string): boolean {
+	const [first, second] = [alias, folder].map((each) =>
+		statSync(each, { bigint: true, throwIfNoEntry: false }),
+	);
+	return first !== undefined && first.dev === second?.dev && first.ino === second.ino;
 }
 
 /** Returns a junction that leads to the folder. Creating one needs no administrator rights. */
