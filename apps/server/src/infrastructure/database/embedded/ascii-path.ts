@@ -4,6 +4,7 @@ import {
 	existsSync,
 	mkdirSync,
 	mkdtempSync,
+	readdirSync,
 	readFileSync,
 	statSync,
 	symlinkSync,
@@ -39,10 +40,13 @@ export function asciiPath(file: string): string {
 
 /** Returns the folder's 8.3 path, unless its volume has no short names. Node has no API for it. */
 function shortName(folder: string): string | undefined {
+	// It asks for an entry of the folder, because Wine does not shorten the last name of a path.
+	const entry = readdirSync(folder).find((name) => /^[\w.-]+$/.test(name));
+	if (entry === undefined) return undefined;
 	// The folder is the working directory, so that the interpreter treats none of its characters as syntax.
 	const { stdout } = spawnSync(
 		process.env.ComSpec ?? "cmd.exe",
-		["/d", "/c", "for %I in (.) do @echo %~fsI"],
+		["/d", "/c", `for %I in (${entry}) do @echo %~fsI`],
 		{
 			cwd: folder,
 			encoding: "latin1",
@@ -52,7 +56,7 @@ function shortName(folder: string): string | undefined {
 		},
 	);
 	// There is no output if a policy forbids the interpreter. In a network share, it prints another folder.
-	const short = stdout?.trim() ?? "";
+	const short = path.dirname(stdout?.trim() ?? "");
 	return isAscii(short) && isSameFolder(short, folder) ? short : undefined;
 }
 
