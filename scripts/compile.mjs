@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
@@ -26,11 +26,11 @@ function checkImports(files) {
 
 const program = await rolldown({
 	cwd: ROOT,
-	// The second and third entry points run in separate processes.
+	// `main.ts` and every `…-program.ts` run in separate processes, so no module imports them.
 	input: [
 		"apps/server/src/cli/sensocto.ts",
 		"apps/server/src/main.ts",
-		"apps/server/src/storage/iroh/endpoint/endpoint-program.ts",
+		...globSync("apps/server/src/**/*-program.ts", { cwd: ROOT }),
 		"packages/client/src/index.ts",
 	],
 	platform: "node",
