@@ -1,4 +1,4 @@
-import type { SharedPacer } from "@sensocto/protocol";
+import { pacerAt, type SharedPacer } from "@sensocto/protocol";
 import type { GuidedSession, RunningSession } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
@@ -141,6 +141,21 @@ it("runs the pacer during paced phases, and stops it when the session ends early
 	}
 	await host.ok("PATCH", path, { ended: true });
 	await expect.poll(isPaced, WITHIN).toBe(false);
+});
+
+it.each([
+	["another phase", [{ name: "Rest" }]],
+	["the end of the session", []],
+])("completes the pacer's breath when a timed phase is followed by %s", async (_, rest) => {
+	const room = await host.room(ann);
+	const last = await watch(ann, room.id);
+	const rhythm = { rate: 2, ratio: { inhale: 1, hold: 0, exhale: 1 } };
+	await start(room.path, [{ name: "Paced", paced: true, duration_s: 4, rhythm }, ...rest]);
+	const breathsAtEnd = () => {
+		const pacer = last<SharedPacer>("pacer");
+		return pacer?.run && pacerAt(pacer, pacer.run.until_ms - 1)?.phase;
+	};
+	await expect.poll(breathsAtEnd, WITHIN).toBeCloseTo(1, 1);
 });
 
 it("stops a pacer that a host started by hand when the baseline of a paced session begins", async () => {

@@ -98,6 +98,16 @@ export function pacerAt({ rate, ratio, run }: SharedPacer, timeMs: number): Pace
 	return { ...breathPosition(ratio, Math.max(0, phase) % 1), phase, rate: current };
 }
 
+/**
+ * Returns the server time at which the breath that is under way at `timeMs` ends, assuming that its rate stays the same.
+ * Undefined if the pacer is not running then.
+ */
+export function breathEndAt(pacer: SharedPacer, timeMs: number): number | undefined {
+	const position = pacerAt(pacer, timeMs);
+	if (position === undefined) return undefined;
+	return timeMs + ((Math.ceil(position.phase) - position.phase) * 60_000) / position.rate;
+}
+
 /** Returns the fraction of a breath that is completed at a position. */
 export function breathFraction(ratio: BreathRatio, { progress, stage }: BreathPosition): number {
 	const before = ratioSum(ratio, BREATH_STAGES.slice(0, BREATH_STAGES.indexOf(stage)));

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { breathEndAt, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql, type UpdateObject } from "kysely";
 import type { Logger } from "pino";
@@ -13,7 +13,7 @@ import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Participants } from "./participants.ts";
 import type { SessionsContext } from "./sessions.ts";
-import { pausedAt, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
+import { hasRunOut, pausedAt, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
 
 /**
  * Time after its phase at which the pacer ends by itself, in ms. Normally it is stopped before that, or the next paced
@@ -71,10 +71,22 @@ export class SessionEffects {
 
 	/** Stops the pacer if a session was ended or deleted during a paced phase. */
 	async ended(row: SessionRow): Promise<void> {
-		const { clock, live, store } = this.#context;
+		const { clock, store } = this.#context;
 		const room = store.find(row.room_id);
-		if (room !== undefined && timelineOf(row, clock.now()).phases.at(-1)!.paced)
-			await live.get().pace(room, { do: "stop" });
+		const last = timelineOf(row, clock.now()).phases.at(-1)!;
+		if (room !== undefined && last.paced) await this.#stopPacer(room, last);
+	}
+
+	/** Stops the pacer after a phase. If the phase's time is up, the pacer first completes its breath. */
+	async #stopPacer(room: Room, phase: Timeline["phases"][number] | undefined): Promise<void> {
+		const { clock } = this.#context;
+		const live = this.#context.live.get();
+		const pacer = await live.pacer(room);
+		const isTimeUp = phase !== undefined && phase.to <= clock.now() && hasRunOut(phase);
+		const isRunning = pacer.run !== null && pacer.run.until_ms > clock.now();
+		const endMs = isTimeUp && isRunning ? breathEndAt(pacer, phase.to) : undefined;
+		const duration_ms = (endMs ?? 0) - clock.now();
+		await live.pace(room, duration_ms >= 1 ? { do: "start", duration_ms } : { do: "stop" });
 	}
 
 	/** A pacer that a host started by hand keeps running when one unpaced phase follows another. */
@@ -88,7 +100,8 @@ export class SessionEffects {
 		if (isNewPhase && rhythm) await live.pace(room, { do: "set", ...rhythm });
 		if (paced && !isPaused)
 			await live.pace(room, { do: "start", duration_ms: Math.max(0, to - clock.now()) + PACER_GRACE_MS });
-		else if (isPaused || (isNewPhase && ownsPacer)) await live.pace(room, { do: "stop" });
+		else if (isPaused) await live.pace(room, { do: "stop" });
+		else if (isNewPhase && ownsPacer) await this.#stopPacer(room, timeline.phases.at(-2));
 	}
 
 	/** Stores the pacer's rate for the report. A host can change it at any time. */

@@ -41,6 +41,11 @@ export function timelineOf(
 	return { phases, end: from };
 }
 
+/** Whether a phase has lasted its planned time, as opposed to being ended by a host. */
+export function hasRunOut({ actual_ms, duration_s, from, to }: Timeline["phases"][number]): boolean {
+	return actual_ms === undefined && duration_s !== null && to - from >= duration_s * 1_000;
+}
+
 /** Returns the start of a session's current pause in ms, or undefined if it is running or has ended. */
 export const pausedAt = ({ end, phases }: Timeline): number | undefined =>
 	end === null ? phases.at(-1)!.paused?.find(({ to }) => to === null)?.from : undefined;

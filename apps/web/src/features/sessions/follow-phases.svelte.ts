@@ -1,8 +1,19 @@
+import type { SharedPacer } from "@sensocto/protocol";
 import type { SessionProgress } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { audio } from "../../stores/audio.svelte.ts";
+import { session } from "../../stores/session.svelte.ts";
 import { playingTime } from "../../text/playing-time.ts";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
+
+/** The length of the slowest breath, in ms. */
+const MAX_BREATH_MS = 30_000;
+
+/** Whether the pacer is completing the last breath of a paced phase that has ended. */
+function isCompletingBreath(live: RoomSession): boolean {
+	if (!live.isPaced || live.guided?.phases.at(-1)?.paced) return false;
+	return live.surface<SharedPacer>("pacer")!.run!.until_ms - session.serverNow() <= MAX_BREATH_MS;
+}
 
 /** Plays a chime when a phase starts or the session ends. Must be called during component initialization. */
 export function announcePhases(live: () => RoomSession): void {
@@ -10,7 +21,7 @@ export function announcePhases(live: () => RoomSession): void {
 	/** Null until the first join, because the phase that is running at that time is no change. */
 	let announced: string | undefined | null = null;
 	$effect(() => {
-		if (live().joins === 0) return;
+		if (live().joins === 0 || (announced !== null && isCompletingBreath(live()))) return;
 		if (announced !== null && announced !== phase) untrack(() => audio.chime());
 		announced = phase;
 	});
