@@ -87,3 +87,16 @@ it("does not let a host's link widen the audience", async () => {
 		await run.share();
 	}, "guest");
 });
+
+it("hides what a paired phone sends before it shares and during a pause, even if it is paired again", async () => {
+	await expectTwins(async (run) => {
+		const share = await run.pairPhone();
+		await run.watch();
+		await run.send(10, HIDDEN);
+		await share();
+		await run.send(10);
+		await run.pause(true);
+		await run.pairPhone();
+		await run.send(10, HIDDEN);
+	}, "guest");
+});

@@ -71,6 +71,8 @@ export interface CallParticipant extends CallSending {
 	arrived: boolean;
 	/** False while the server waits for the client to reconnect. */
 	connected: boolean;
+	/** See {@link CallJoin.listen_only}. It becomes false when the participant starts to send. */
+	listen_only?: boolean;
 }
 
 /** A STUN or TURN server, in the form of `RTCIceServer`. */
@@ -102,6 +104,8 @@ export interface CallState extends Partial<CallNetwork> {
 export interface CallJoin extends Partial<CallSending> {
 	endpoint_id?: string;
 	sensor_id?: string;
+	/** Whether the client joins only to play the call. If the call is full, it gives up its place to any other client. */
+	listen_only?: boolean;
 	topology?: CallTopology;
 	generation?: number;
 }

@@ -20,11 +20,21 @@ type Credential =
 			readonly epoch?: number;
 			/** True for the simulator and the host sensor, which run inside the server. */
 			readonly isInternal?: true;
+			/** Set for a paired phone, which has only the permissions of `pairing.ts`. */
+			readonly pairing?: Pairing;
 	  }
 	/** A viewer token: may see these sensors (null for all), within the permissions of its creator. */
 	| { readonly kind: "view"; readonly sensors: ReadonlySet<string> | null; readonly person?: Person }
 	| User
 	| Guest;
+
+/** What a paired phone is for: one sensor of its person in one room. */
+export interface Pairing {
+	readonly sensorId: string;
+	readonly roomId: string;
+	/** Name of the credential that paired the phone. The phone's access ends with it. */
+	readonly parent: string | null;
+}
 
 /** A signed-in user. */
 export interface User {

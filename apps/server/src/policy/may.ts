@@ -8,6 +8,7 @@ import {
 	subtractRanges,
 } from "./grants.ts";
 import { type Identity, type Person, personOf } from "./identity.ts";
+import { pairingAllows } from "./pairing.ts";
 import type { NoteResource, ProfileResource, Resource, SensorResource } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
 import { mayInRoom, mayKick, type RoomAction, type RoomResource } from "./rooms.ts";
@@ -31,7 +32,7 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
  * 3. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
 export function may(who: Identity, action: Action, resource: Resource): boolean {
-	if (who.kind === "anonymous") return false;
+	if (who.kind === "anonymous" || !pairingAllows(who, action, resource)) return false;
 	const isRead = action === "see" || action === "see past";
 	if (who.kind === "view" && (!isRead || resource.kind !== "sensor" || !isNamed(who, resource.id)))
 		return false;

@@ -75,6 +75,15 @@ export class Caller {
 		return { id, code, path: `/api/rooms/${id}` };
 	}
 
+	/** Pairs a phone in a room. Returns a client with the phone's key, and the id of its sensor. */
+	async pairPhone(roomPath: string): Promise<{ phone: Caller; sensorId: string }> {
+		const { path } = await this.ok("POST", `${roomPath}/phone`);
+		const { body } = await new BrowserSession(this.server).post("/api/auth/phone", {
+			code: path.split("/").at(-1),
+		});
+		return { phone: new Caller(this.server, body.key), sensorId: body.sensor_id };
+	}
+
 	socket(): Promise<RawSocket> {
 		return RawSocket.open(this.server.socketUrl(`vsn=2.0.0&token=${encodeURIComponent(this.token)}`), 2);
 	}

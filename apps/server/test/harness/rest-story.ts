@@ -80,6 +80,13 @@ async function returningStory(ask: Ask): Promise<void> {
 	const { token, user } = await ask("POST", "/api/auth/guest", { body: {} });
 	await ask("POST", "/api/rooms/join", { token, body: { code: room.join_code } });
 	await ask("POST", "/api/me/remember", { token });
+	const phone = await ask("POST", `/api/rooms/${room.id}/phone`, { token });
+	const { key, sensor_id } = await ask("POST", "/api/auth/phone", {
+		body: { code: phone.path.split("/").at(-1) },
+	});
+	await ask("POST", `/api/sensors/${sensor_id}/data`, { token: key, body: { heartrate: 60 } });
+	await ask("POST", "/api/auth/phone/share", { body: { key } });
+	await ask("DELETE", `/api/rooms/${room.id}/phone`, { token });
 	const { path } = await ask("POST", `/api/rooms/${room.id}/members/${user.id}/device-link`);
 	await ask("POST", "/api/auth/device-link", { body: { token: path.split("/").at(-1) } });
 	await ask("GET", "/api/auth/guest");

@@ -18,3 +18,7 @@ export const fetchShareAddresses = (): Promise<ShareAddresses> => rest.request<S
  */
 export const linkForOthers = (address: string | null | undefined, path: string): string =>
 	new URL(path, address ?? location.origin).href;
+
+/** Whether a link works only on this machine. */
+export const isLoopback = (link: string): boolean =>
+	/^(localhost|127\.|\[::1\])/.test(new URL(link).hostname);

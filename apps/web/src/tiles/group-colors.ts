@@ -22,6 +22,8 @@ export function groupColors(
 	const taken = new Set([...reserved, ...tokens.values()]);
 	for (const id of ids) {
 		if (tokens.has(id)) continue;
+		// Use the whole palette again, so that neighbours in a large group still differ.
+		if (SERIES_COLORS.every((_, k) => taken.has(`--s${k + 1}`))) taken.clear();
 		const preferred = seriesStyle(id).token;
 		const first = Number(preferred.slice(3)) - 1;
 		const free = SERIES_COLORS.map((_, k) => `--s${((first + k) % SERIES_COLORS.length) + 1}`).find(

@@ -33,6 +33,11 @@ export const ACCOUNT_ERRORS = defineErrors({
 		expected: "This link was already used, has expired or is no longer allowed.",
 		advice: "Ask your host for a new link.",
 	},
+	invalid_phone_code: {
+		status: 410,
+		expected: "This QR code was already used or has expired, or the phone was disconnected.",
+		advice: "Select My signals and then Use my phone on your other device, and scan the new code.",
+	},
 	device_link_denied: {
 		status: 403,
 		expected:

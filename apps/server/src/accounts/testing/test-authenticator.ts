@@ -36,6 +36,7 @@ export function testAuthenticator(
 			? ANN
 			: null;
 	return new Authenticator({
+		identifyPhone: async () => null,
 		openTo: openTo({ authMode: mode, settings: { AUTH_MODE: mode, SHARE_ENABLED: isShared } }),
 		tokens: { verify },
 		ownToken: "own",

@@ -20,7 +20,9 @@ export interface TokensTable extends Stamped {
 		| "api"
 		| "first_admin"
 		| "invitation"
-		| "device_link";
+		| "device_link"
+		| "phone_code"
+		| "phone_key";
 	subject: string;
 	claims: ColumnType<unknown, string | undefined, string>;
 	expires_at: Date;

@@ -194,3 +194,20 @@ it("answers any sequence of events without crashing, and never exceeds its limit
 		{ numRuns: 400 },
 	);
 });
+
+it("gives the place of the newest listener to a sender, but not the place of anyone who has sent", async () => {
+	const listeners = Array.from({ length: 8 }, (_, index) => client(`listener${index}`));
+	for (const listener of listeners) await listener.join({ listen_only: true });
+	expect(await client("ninth").join({ listen_only: true })).toMatchObject({ code: "call_full" });
+
+	for (const enabled of [true, false])
+		await listeners[7]!.handle.request({ kind: "toggle", source: "microphone", enabled });
+	const host = client("host");
+	await host.join({ audio_enabled: true, listen_only: false });
+	expect(listeners[6]!.of("call_ended")).toEqual([{ reason: "call_full" }]);
+	expect(host.state().people.map(({ listen_only }) => listen_only)).toEqual([
+		...Array(6).fill(true),
+		false,
+		false,
+	]);
+});

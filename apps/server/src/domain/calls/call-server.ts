@@ -67,6 +67,7 @@ type Answer = object | SensoctoError;
  * 3. A new topology or a restarted Janus starts a new generation. Media events of other generations are rejected.
  * 4. It stores nothing. After a restart, the new server rebuilds its state from the clients that rejoin. It adopts
  *    their generation, so their mesh connections stay open.
+ * 5. A client that only listens never keeps another kind of client out of a full call.
  */
 export class CallServer implements Worker {
 	readonly #roomId: string;
@@ -152,8 +153,13 @@ export class CallServer implements Worker {
 			this.#members.get(user_id) ?? [...this.#members.values()].find((each) => each.link === link);
 		const hasJanus = this.#janusRoom !== undefined || this.#context.janus.client !== undefined;
 		const limit = hasJanus ? CALL_LIMITS.janusPeople : CALL_LIMITS.meshPeople;
-		if (earlier === undefined && this.#members.size >= limit)
-			return new SensoctoError("call_full", { limit });
+		const isSending = Object.values(SENDING_FIELD).some((field) => join[field]);
+		const listensOnly = join.listen_only === true && !isSending;
+		if (earlier === undefined && this.#members.size >= limit) {
+			const listener = [...this.#members.values()].findLast(({ view }) => view.listen_only);
+			if (listener === undefined || listensOnly) return new SensoctoError("call_full", { limit });
+			this.#drop(listener, "call_full");
+		}
 		const isFirst = this.#members.size === 0;
 		const isReturning = earlier?.view.endpoint_id === endpoint_id;
 		if (earlier !== undefined && isReturning) {
@@ -174,6 +180,7 @@ export class CallServer implements Worker {
 			speaking: false,
 			arrived: false,
 			connected: true,
+			...(join.listen_only !== undefined && { listen_only: listensOnly }),
 		};
 		this.#members.set(user_id, { view, personId, link });
 		this.#cancelIdle?.();
@@ -220,7 +227,10 @@ export class CallServer implements Worker {
 		if (source === "microphone" && !enabled) this.#setSpeaking(member, false);
 		if (view[field] === enabled) return {};
 		view[field] = enabled;
-		return this.#emit(CHANGE_EVENT[source], { user_id: view.user_id, [field]: enabled });
+		this.#emit(CHANGE_EVENT[source], { user_id: view.user_id, [field]: enabled });
+		if (!view.listen_only) return {};
+		view.listen_only = false;
+		return this.#emitState();
 	}
 
 	#setSpeaking({ view }: Member, speaking: boolean): Answer {
@@ -307,8 +317,9 @@ export class CallServer implements Worker {
 
 	#returnToMesh(): void {
 		this.#startGeneration("mesh");
-		for (const member of [...this.#members.values()].slice(CALL_LIMITS.meshPeople))
-			this.#drop(member, "call_full");
+		const rank = ({ view }: Member): number => (view.listen_only ? 1 : 0);
+		const members = [...this.#members.values()].sort((a, b) => rank(a) - rank(b));
+		for (const member of members.slice(CALL_LIMITS.meshPeople)) this.#drop(member, "call_full");
 		this.#emitState();
 	}
 

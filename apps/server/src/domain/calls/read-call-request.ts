@@ -70,7 +70,7 @@ export function readCallRequest(
 }
 
 function readJoin(fields: Record<string, unknown>): CallJoin | SensoctoError {
-	const { endpoint_id, generation, sensor_id, topology } = fields;
+	const { endpoint_id, generation, listen_only, sensor_id, topology } = fields;
 	const join: CallJoin = {};
 	if (endpoint_id !== undefined) {
 		if (typeof endpoint_id !== "string" || !/^[\w-]{1,64}$/.test(endpoint_id))
@@ -80,6 +80,10 @@ function readJoin(fields: Record<string, unknown>): CallJoin | SensoctoError {
 	if (sensor_id !== undefined) {
 		if (!isId(sensor_id)) return invalid("sensor_id", "an id");
 		join.sensor_id = sensor_id;
+	}
+	if (listen_only !== undefined) {
+		if (typeof listen_only !== "boolean") return invalid("listen_only", "a boolean");
+		join.listen_only = listen_only;
 	}
 	if (generation !== undefined || topology !== undefined) {
 		if (!isCount(generation)) return invalid("generation", "a non-negative integer");

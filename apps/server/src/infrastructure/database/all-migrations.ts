@@ -76,6 +76,7 @@ import { sensorRecipesMigration } from "./migrations/0145-sensor-recipes.ts";
 import { importRecipesMigration } from "./migrations/0150-import-recipes.ts";
 import { packedChunksMigration } from "./migrations/0155-packed-chunks.ts";
 import { sensorHardwareMigration } from "./migrations/0165-sensor-hardware.ts";
+import { pairedPhonesMigration } from "./migrations/0170-paired-phones.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
 
 /** Migrations by name. */
@@ -168,5 +169,6 @@ export const MIGRATIONS: Migrations = {
 	"0150-import-recipes": { ...importRecipesMigration, isCompatible: true },
 	"0155-packed-chunks": { ...packedChunksMigration, isCompatible: true },
 	"0165-sensor-hardware": { ...sensorHardwareMigration, isCompatible: true },
+	"0170-paired-phones": { ...pairedPhonesMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
 };

@@ -118,7 +118,8 @@ export const ERASURE_RULES = {
 		"announcements.owner": DELETE,
 		"sensor_offers.email": `delete from sensor_offers where lower(email) = any(${EMAILS})`,
 		"tokens.subject": `delete from tokens
-			where purpose = 'invitation' and subject = any(${EMAILS}) or purpose = 'device_link' and subject = any($1)`,
+			where purpose = 'invitation' and subject = any(${EMAILS})
+				or purpose in ('device_link', 'phone_code', 'phone_key') and subject = any($1)`,
 		"verifications.value": `delete from verifications where value = any($1)
 			or exists (select from unnest(${EMAILS}) email where strpos(lower(value), to_json(email)::text) > 0)`,
 		"audit_log.changes": `update audit_log set changes = '{}' where changes <> '{}' and (

@@ -3,11 +3,13 @@ import { Job } from "../../infrastructure/job.ts";
 import { type Base, worker } from "../../part.ts";
 import { createDeviceLinkRoute, openDeviceLinkRoutes } from "../../routes/accounts/device-link-routes.ts";
 import { guestMergeRoute } from "../../routes/accounts/guest-merge-routes.ts";
+import { openPairedPhoneRoutes, pairPhoneRoutes } from "../../routes/accounts/paired-phone-routes.ts";
 import { peopleRoutes } from "../../routes/accounts/people-routes.ts";
 import type { WebParts } from "../web-parts.ts";
 import { DeviceLinks } from "./device-links.ts";
 import { Erasure } from "./erasure.ts";
 import { FileErasure } from "./file-erasure.ts";
+import { PairedPhones } from "./paired-phones.ts";
 
 type Dependencies = Pick<
 	WebParts,
@@ -29,7 +31,7 @@ type Dependencies = Pick<
 
 const ERASE_EVERY_MS = 30_000;
 
-/** Public profiles, moving a guest to a new device or to an account, and the erasure of personal data. */
+/** Public profiles, moving a guest to a new device or to an account, paired phones, and the erasure of personal data. */
 export function peoplePart({ clock, log, parts }: Base, dependencies: Dependencies) {
 	const { accounts, audit, blobs, cluster, database, documents, history } = dependencies;
 	const { mail, mirrors, sensorIndex, quotas, recordings, rooms, sensors } = dependencies;
@@ -84,14 +86,20 @@ export function peoplePart({ clock, log, parts }: Base, dependencies: Dependenci
 		tokens: accounts.tokenStore,
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
+	const phones = new PairedPhones({ ...moving, sharing: rooms.sharing, tokens: accounts.tokenStore });
+	const pairing = { audit: audit.log, gate: database.gate, me, phones, store: rooms.store };
 	return parts.make({
 		workers: [worker("Erasure", () => ({ start }))],
 		jobs: [job],
 		resources: files.resources,
-		openRoutes: async (app) => openDeviceLinkRoutes(app, linking),
+		openRoutes: async (app) => {
+			openDeviceLinkRoutes(app, linking);
+			openPairedPhoneRoutes(app, pairing);
+		},
 		routes: async (app) => {
 			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
 			createDeviceLinkRoute(app, linking);
+			pairPhoneRoutes(app, pairing);
 			guestMergeRoute(app, { ...moving, quotas: quotas.quotas });
 		},
 	});

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import type { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
 import type { ModelNote, ModelRoom, ModelSensor, Share } from "./model.ts";
-import { checkDeviceLink } from "./scenes.ts";
+import { checkDeviceLink, checkPairedPhone } from "./scenes.ts";
 import { GUEST, NAMES, SIGNAL, WITHIN, type World } from "./world.ts";
 
 /** The arguments of an operation. An operation on a sensor is performed by the sensor's current owner. */
@@ -357,6 +357,12 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 				},
 			};
 		},
+		"pair a phone": () => ({
+			request: [by, "POST", `${real.path}/phone`],
+			// The phone does not get an admin's role.
+			allowed: !room.isDeleted && (room.isHost(name) || room.roles.get(name) === "member"),
+			apply: ({ path }) => checkPairedPhone(world, name, path),
+		}),
 		ban: () =>
 			hasAccount &&
 			!hasDevice && {

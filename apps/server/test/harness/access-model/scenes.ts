@@ -6,7 +6,7 @@ import { Caller, push } from "../access-fixture.ts";
 import { BrowserSession } from "../browser-session.ts";
 import { documentOver } from "./listener.ts";
 import { type Probe, probeRoutes, probesFor, sendProbe } from "./route-probes.ts";
-import { GUEST, WITHIN, type World } from "./world.ts";
+import { GUEST, NAMES, WITHIN, type World } from "./world.ts";
 
 /** Routes that return values computed from past samples, which are no markers. */
 const COMPUTES_FROM_PAST = /\/(analysis|reports)\//;
@@ -137,4 +137,32 @@ export async function checkDeviceLink(world: World, path: string, index: number)
 		(await world.admin.ok("POST", `${room.path}/members/${device.id}/device-link`, { full_access: true }))
 			.path,
 	);
+}
+
+/** A paired phone can read nothing, not even what its person may, and cannot send data for the person's other sensors. */
+export async function checkPairedPhone(world: World, name: string, path: string): Promise<void> {
+	const { server } = world.as(name);
+	const { body } = await new BrowserSession(server).post("/api/auth/phone", { code: path.split("/").at(-1) });
+	const phone = new Caller(server, body.key);
+	const probes = probesFor(world, name).filter(({ isSecondary }) => !isSecondary);
+	for (const { path, route, status, text } of await Promise.all(
+		probes.map((probe) => sendProbe(phone, probe)),
+	)) {
+		const source = `paired phone: ${route.method} ${path}`;
+		if (!/^(public|in handler)/.test(route.permission)) expect(status, source).toBe(401);
+		if (status < 400) expect(world.markers.find(text), source).toEqual([]);
+	}
+	const socket = await phone.socket();
+	const topics = [
+		...["viewer:phone", `lobby:${world.as(name).id}`, "connector:phone"],
+		...world.rooms.flatMap(({ id }) => [`room:${id}`, `call:${id}`, `doc:${id}`]),
+		...NAMES.map((sensor) => `sensor:${world.idOf(sensor)}`),
+	];
+	for (const topic of topics)
+		for (const sensor_type of ["phone", "receiver"])
+			expect(
+				await push(socket, topic, "phx_join", { bearer_token: phone.token, sensor_type }),
+				`paired phone: ${topic}`,
+			).toHaveProperty("error");
+	await socket.close();
 }

@@ -12,7 +12,7 @@ const SECRET_SIGNALS = ["fetal_movement", "tremor"];
 
 /** Generated IDs and codes, the server's address, and times from the database's clock. */
 const GENERATED = [
-	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|127\.0\.0\.1:\d+/g,
+	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|paired-[\w~.-]+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|127\.0\.0\.1:\d+/g,
 	/"(ip_address|expires_at|\w+ed_at)":"[^"]*"/g,
 ];
 
@@ -39,7 +39,8 @@ export class TwinRun {
 	bob!: Caller;
 	zoe!: Caller;
 	room!: Awaited<ReturnType<Caller["room"]>>;
-	readonly sensorId: string;
+	sensorId: string;
+	readonly #bobsId: string;
 	readonly #stepped: SteppedServer;
 	readonly #twin: number;
 	readonly #seed: number;
@@ -57,6 +58,7 @@ export class TwinRun {
 		this.#seed = seed;
 		this.#startMs = stepped.clock.now();
 		this.sensorId = `strap${stepped.clock.monotonic()}`;
+		this.#bobsId = `${this.sensorId}b`;
 		this.#routes = routes.filter(
 			(route) =>
 				(route.method === "GET" || readsByPost(route)) &&
@@ -84,8 +86,8 @@ export class TwinRun {
 		this.zoe = await Caller[kind](server, "Zoe");
 		this.room = await this.ann.room(this.bob, this.zoe);
 		await this.#connect(this.zoe, this.sensorId);
-		await this.#connect(this.bob, `${this.sensorId}b`);
-		await this.request(this.bob, "POST", `${this.room.path}/sensors/${this.sensorId}b`);
+		await this.#connect(this.bob, this.#bobsId);
+		await this.request(this.bob, "POST", `${this.room.path}/sensors/${this.#bobsId}`);
 		const session = { name: "Session", plan: [{ name: "Rest" }] };
 		this.#sessionId = (
 			await this.request(this.ann, "POST", `${this.room.path}/sessions`, session)
@@ -112,6 +114,14 @@ export class TwinRun {
 	/** Connects Zoe's device again, with further join parameters. */
 	reconnect(params = {}): Promise<void> {
 		return this.#connect(this.zoe, this.sensorId, params);
+	}
+
+	/** Replaces Zoe's device with a phone that she has paired. Returns a function that taps Share on the phone. */
+	async pairPhone(): Promise<() => Promise<unknown>> {
+		const { phone, sensorId } = await this.#stepped.during(this.zoe.pairPhone(this.room.path));
+		await this.#connect(phone, sensorId, { bearer_token: phone.token });
+		this.sensorId = sensorId;
+		return () => this.request(phone, "POST", "/api/auth/phone/share", { key: phone.token });
 	}
 
 	/** Discards what was received so far, and subscribes a reader to everything. */
@@ -146,7 +156,7 @@ export class TwinRun {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
 			await this.#frame(this.sensorId, t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret });
-			await this.#frame(`${this.sensorId}b`, t0, bob.second(this.#second, false));
+			await this.#frame(this.#bobsId, t0, bob.second(this.#second, false));
 			await this.#collectPushes();
 			this.#second++;
 		}
@@ -178,7 +188,7 @@ export class TwinRun {
 			}),
 		];
 		// Bob's sensor is the same in both runs.
-		const isAboutBob = (path: string): boolean => path.includes(`${this.sensorId}b`) && !path.includes("%2C");
+		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
 		for (const probe of probes.filter(({ isSecondary, path }) => !isSecondary && !isAboutBob(path))) {
 			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, probe));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);

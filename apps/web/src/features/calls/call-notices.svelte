@@ -46,7 +46,11 @@ function problemText(problem: ConnectionProblem, names: string): string {
 	{#if call.topology === "janus"}
 		<p class="text-xs text-muted">Through the server, which decrypts the call</p>
 	{/if}
-	{#if !call.isJoined && call.endReason === undefined}
+	{#if call.place.isKeptOut && call.place.hasSent}
+		<p>The call is full, so no one can hear or see you. You join when a place is free.</p>
+	{:else if call.place.isKeptOut}
+		<p class="text-xs text-muted">This device plays the call when a place in it is free.</p>
+	{:else if call.me && !call.isJoined}
 		<p>
 			{call.topology === "mesh"
 				? "No connection to the server. The call continues, but no one can join."

@@ -20,6 +20,8 @@ import { session } from "../../stores/session.svelte.ts";
 import { RoomClock } from "../rooms/room-clock.ts";
 import { ownSensorId } from "../sensing/remembered.ts";
 import { type CallAttention, cameraQuality } from "./call-attention.ts";
+import { isSending } from "./call-need.ts";
+import { CallPlace } from "./call-place.svelte.ts";
 import type { LocalMedia } from "./local-media.svelte.ts";
 import { Participant } from "./participant.svelte.ts";
 import { JanusTransport } from "./transports/janus-transport.ts";
@@ -46,12 +48,14 @@ const TOGGLES = {
 	screen_enabled: "toggle_screen",
 } as const;
 
-/** Rejoin errors that end the call. After any other error, the client retries. */
-const FINAL: Readonly<Record<string, CallEndReason>> = {
+/** Why a call has ended for good. A client that finds the call full waits for a place instead. */
+export type FinalReason = Exclude<CallEndReason, "call_full">;
+
+/** Join errors that end the call. After any other error, the client retries. */
+const FINAL: Readonly<Record<string, FinalReason>> = {
 	unauthorized: "removed",
 	not_room_member: "removed",
 	calls_disabled: "calls_disabled",
-	call_full: "call_full",
 };
 
 /**
@@ -62,13 +66,15 @@ const FINAL: Readonly<Record<string, CallEndReason>> = {
  * 2. A new generation gets a new transport. A previous mesh stays open until every participant has switched.
  * 3. `participant_left` closes a connection at once. If a participant is only missing from `call_state`, the connection
  *    closes after a delay.
+ * 4. The client is a participant only while it needs a {@link CallPlace}. Otherwise it watches who is in the call.
  */
 export class Call {
 	readonly media: LocalMedia;
+	readonly place: CallPlace;
 	readonly others = new SvelteMap<string, Participant>();
 	/** The server's clock, as a function of `performance.now()`. */
 	readonly clock: RoomClock;
-	/** This client's entry in the server's list of participants. */
+	/** This client's entry in the server's list of participants; undefined while it only watches. */
 	me = $state.raw<CallParticipant>();
 	topology = $state<CallTopology>("mesh");
 	/** Whether the server counts this client as a participant at the moment. */
@@ -82,7 +88,7 @@ export class Call {
 	isSmall = $state(false);
 	/** Name of the host who muted the user. */
 	mutedBy = $state<string>();
-	endReason = $state<CallEndReason>();
+	endReason = $state<FinalReason>();
 	readonly #channel: Channel;
 	readonly #endpointId = randomId();
 	readonly #stops: (() => void)[] = [];
@@ -100,6 +106,7 @@ export class Call {
 
 	constructor(roomId: string, media: LocalMedia) {
 		this.media = media;
+		this.place = new CallPlace(roomId);
 		this.#channel = session.socket.channel(callTopic(roomId));
 		this.clock = new RoomClock(
 			async () => ((await this.#channel.push("time", {})) as { server_time_ms: number }).server_time_ms,
@@ -126,28 +133,26 @@ export class Call {
 		return this.#players().some(({ isBlocked }) => isBlocked);
 	}
 
-	/** Joins the call. @throws SensoctoError if the server rejects the join; the caller must then call {@link leave} */
+	/** Starts to follow the call. @throws SensoctoError if the server rejects the join; the caller must then call {@link leave} */
 	async join(): Promise<void> {
 		this.#listen();
 		await this.#channel.join();
-		await this.#joinCall();
 		if (this.#stops.length === 0) return;
 		const timer = setInterval(() => this.#check(), CHECK_MS);
 		this.#stops.push(
 			() => clearInterval(timer),
 			this.#channel.onJoin(() => this.#rejoin()),
 			this.#channel.onRefused((error) => this.#channel.state !== "joined" && this.#refused(error)),
+			$effect.root(() => {
+				$effect(() => this.#takeOrGiveUpPlace());
+			}),
 		);
 	}
 
 	leave(): void {
 		for (const stop of this.#stops.splice(0)) stop();
 		void this.#channel.leave();
-		this.isJoined = false;
-		this.#transport?.close();
-		this.#closePrevious();
-		for (const other of this.others.values()) other.close();
-		this.others.clear();
+		this.#disconnect();
 	}
 
 	/** Returns the qualities in which this client wants a participant's videos. */
@@ -180,14 +185,20 @@ export class Call {
 	#listen(): void {
 		const on = <T>(event: string, take: (payload: T) => void) =>
 			this.#stops.push(this.#channel.on(event, (payload) => take(payload as T)));
-		on<CallState>(
-			"call_state",
-			(state) => state.ice_servers && this.#takeState(state as CallState & CallNetwork),
-		);
+		on<CallState>("call_state", (state) => {
+			this.place.listed = state.people;
+			if (state.ice_servers && this.#userId) this.#takeState(state as CallState & CallNetwork);
+		});
 		on<{ user_id: string }>("call_joined", ({ user_id }) => (this.#userId = user_id));
 		on<{ user_id: string }>("participant_left", ({ user_id }) => this.#drop(user_id));
 		for (const change of ["audio_changed", "video_changed", "screen_changed", "speaking"])
-			on<CallParticipant>(`participant_${change}`, (fields) => this.#takeActivity(fields.user_id, fields));
+			on<CallParticipant>(`participant_${change}`, (fields) => {
+				const { place } = this;
+				place.listed = place.listed.map((each) =>
+					each.user_id === fields.user_id ? { ...each, ...fields } : each,
+				);
+				this.#takeActivity(fields.user_id, fields);
+			});
 		on<{ data: ServerMediaEvent & { generation: number } }>("media_event", ({ data }) => {
 			if (data.generation === this.#state?.generation) this.#transport?.receive(data);
 		});
@@ -205,7 +216,7 @@ export class Call {
 		navigator.mediaDevices?.addEventListener("devicechange", this.resume, listeners);
 		this.#stops.push(
 			() => listeners.abort(),
-			// Use faster heartbeats during the call. The default would take 30 s to detect a network change.
+			// Use faster heartbeats in a meeting. The default would take 30 s to detect a network change.
 			session.socket.watch(),
 			this.#channel.onState((state) => (this.isJoined &&= state === "joined")),
 			$effect.root(() => {
@@ -218,10 +229,51 @@ export class Call {
 		);
 	}
 
+	get #needsPlace(): boolean {
+		// A restarted server lists only those who have rejoined so far.
+		return this.place.isNeeded(this.me && Array.from(this.others.values(), ({ view }) => view));
+	}
+
+	/** Runs in an effect. */
+	#takeOrGiveUpPlace(): void {
+		const { media, place } = this;
+		if (!place.hasSent && (isSending(media.sending) || media.pushToTalk)) {
+			place.hasSent = true;
+			// A listener gives up its place to a sender.
+			place.fullAt = undefined;
+		}
+		if (this.#needsPlace) untrack(() => this.isJoined || this.#rejoin());
+		else if (this.me !== undefined) {
+			this.#channel.send("leave_call", {});
+			untrack(() => this.#disconnect());
+		}
+	}
+
+	/** Closes the media connections. The channel stays open. */
+	#disconnect(): void {
+		this.isJoined = false;
+		this.me = undefined;
+		this.topology = "mesh";
+		this.maxQuality = "high";
+		this.#userId = undefined;
+		this.#state = undefined;
+		this.#transport?.close();
+		this.#transport = undefined;
+		this.#closePrevious();
+		for (const other of this.others.values()) other.close();
+		this.others.clear();
+	}
+
 	async #joinCall(): Promise<void> {
 		const { sending } = this.media;
 		const last = this.#state && { topology: this.#state.topology, generation: this.#state.generation };
-		const join: CallJoin = { endpoint_id: this.#endpointId, sensor_id: ownSensorId(), ...sending, ...last };
+		const join: CallJoin = {
+			endpoint_id: this.#endpointId,
+			sensor_id: ownSensorId(),
+			listen_only: !this.place.hasSent,
+			...sending,
+			...last,
+		};
 		this.#reported = { ...sending, speaking: false };
 		this.#arrivalReported = undefined;
 		await this.#channel.push("join_call", join);
@@ -231,6 +283,7 @@ export class Call {
 
 	#rejoin(): void {
 		if (this.#isJoining || this.#channel.state !== "joined") return;
+		if (!this.#needsPlace || !this.place.mayTry) return;
 		this.#isJoining = true;
 		this.#joinCall()
 			.catch((error: SensoctoError) => this.#refused(error))
@@ -238,11 +291,14 @@ export class Call {
 	}
 
 	#refused({ code }: SensoctoError): void {
-		const reason = FINAL[code];
+		const reason = code === "call_full" ? code : FINAL[code];
 		if (reason !== undefined) this.#end(reason);
 	}
 
 	#end(reason: CallEndReason): void {
+		if (reason === "call_full") this.place.fullAt = performance.now();
+		// A listener that another device of the user replaces just stops playing the call.
+		if (reason === "call_full" || (reason === "replaced" && !this.place.hasSent)) return this.#disconnect();
 		this.leave();
 		this.endReason = reason;
 	}
@@ -254,6 +310,7 @@ export class Call {
 		this.#state = state;
 		this.topology = state.topology;
 		this.isJoined = true;
+		this.place.fullAt = undefined;
 		for (const other of this.others.values())
 			if (!state.people.some(({ user_id }) => user_id === other.id)) other.absentSince ??= performance.now();
 		for (const view of state.people) {

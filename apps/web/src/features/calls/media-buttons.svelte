@@ -78,7 +78,8 @@ function pressed(event: KeyboardEvent): void {
 
 <style>
 .off {
-	color: var(--crit);
-	border-color: var(--crit);
+	color: var(--text-1);
+	background: none;
+	border-color: var(--text-2);
 }
 </style>

@@ -1,4 +1,5 @@
 import type { CallSource } from "@sensocto/protocol";
+import { audio } from "../../stores/audio.svelte.ts";
 import type { Transport } from "./transports/transport.ts";
 
 /** Polling interval for detecting the first audio on a new receiver, in ms. Browsers have no event for it. */
@@ -45,14 +46,14 @@ export class RemotePlayer {
 		if ((this.#next ?? this.#current)?.receiver === receiver) return;
 		discard(this.#next);
 		const isAudio = this.#source === "microphone";
-		const element = Object.assign(document.createElement(isAudio ? "audio" : "video"), {
+		const element = Object.assign(isAudio ? audio.media.takeVoice() : document.createElement("video"), {
 			muted: true,
 			playsInline: true,
 			srcObject: new MediaStream([receiver.track]),
 		});
 		const next = { element, receiver, transport };
 		this.#next = next;
-		element.addEventListener("pause", () => this.resume());
+		element.onpause = () => this.resume();
 		// Until its first frame, the new video is transparent and lies behind the current one.
 		this.root.prepend(element);
 		this.resume();
@@ -126,6 +127,8 @@ export class RemotePlayer {
 
 function discard(playing: Playing | undefined): void {
 	if (playing === undefined) return;
+	playing.element.onpause = null;
 	playing.element.srcObject = null;
 	playing.element.remove();
+	if (playing.element instanceof HTMLAudioElement) audio.media.returnVoice(playing.element);
 }

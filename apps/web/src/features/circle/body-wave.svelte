@@ -38,8 +38,8 @@ svg {
 }
 
 .pacer {
-	fill: var(--glow);
-	fill-opacity: 0.2;
+	fill: color-mix(in srgb, var(--glow) 70%, var(--glow-core));
+	fill-opacity: 0.22;
 }
 
 .line {

@@ -20,7 +20,7 @@ const PULSE_MS = 8_000;
 const BREATHING_RATE_MS = 30_000;
 
 /** Returns the age of a stream's newest sample in ms; infinite if it has none. */
-export function ageOf(buffer: StreamBuffer | undefined, now: number): number {
+function ageOf(buffer: StreamBuffer | undefined, now: number): number {
 	return buffer?.length ? now - buffer.offsetMs - buffer.lastTime : Number.POSITIVE_INFINITY;
 }
 
@@ -84,9 +84,11 @@ export class LiveBody {
 	/** The signal that the person's wave shows. */
 	readonly wave = $derived(this.breath !== undefined && this.pulse === undefined ? "breath" : "heart");
 
+	readonly #hasBeats = $derived(ageOf(this.beats, this.now) < PULSE_MS);
+
 	readonly coherence: LiveCoherence = $derived.by(() => {
 		this.#coherenceStep;
-		this.hasSignal;
+		this.#hasBeats;
 		return liveCoherence(this.beats, session.serverNow());
 	});
 

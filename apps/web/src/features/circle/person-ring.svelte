@@ -176,8 +176,8 @@ $effect(() => {
 }
 
 .heart {
-	width: clamp(10px, var(--ring) * 0.3, 30px);
-	height: clamp(10px, var(--ring) * 0.3, 30px);
+	width: clamp(8px, var(--ring) * 0.3, 30px);
+	height: clamp(8px, var(--ring) * 0.3, 30px);
 	background: var(--colour);
 	box-shadow: 0 0 calc(min(var(--ring), 100px) / 7) color-mix(in srgb, var(--colour) 60%, transparent);
 	scale: 0.66;

@@ -1,11 +1,11 @@
 <script lang="ts">
 import Maximize from "@lucide/svelte/icons/maximize-2";
 import PhoneOff from "@lucide/svelte/icons/phone-off";
-import type { CallEndReason } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { callNow, type MeetingRoom } from "../../stores/call-now.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
+import type { FinalReason } from "../calls/call.svelte.ts";
 import CallDialog from "../calls/call-dialog.svelte";
 import CallNotices from "../calls/call-notices.svelte";
 import MediaButtons from "../calls/media-buttons.svelte";
@@ -42,12 +42,11 @@ function acknowledge(): void {
 	else meeting.hangUp();
 }
 
-function endText(reason: CallEndReason): string {
-	const texts: Record<CallEndReason, string> = {
+function endText(reason: FinalReason): string {
+	const texts: Record<FinalReason, string> = {
 		replaced: "You joined this call in another tab or on another device.",
 		removed: "You no longer have permission to join this room's call.",
 		calls_disabled: "A host turned off calls in this room.",
-		call_full: "The call is full. Without the media server, it is limited to eight people.",
 	};
 	return texts[reason];
 }

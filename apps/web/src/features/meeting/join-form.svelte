@@ -11,7 +11,7 @@ import OwnVideo from "../calls/own-video.svelte";
 import ConsentText from "../privacy/consent-text.svelte";
 import type { SourceId } from "../sensing/sensing.ts";
 import { SOURCE_DISPLAYS } from "../sensing/source-display.ts";
-import { meeting } from "./meeting.svelte.ts";
+import { CAN_CALL, meeting } from "./meeting.svelte.ts";
 
 interface Props {
 	room: RoomPrivacy & { name: string; is_public: boolean; calls_enabled: boolean };
@@ -30,7 +30,7 @@ const { room, takesPart = true, action, enter, children, foot }: Props = $props(
 
 const loading = new Attempt();
 const { media, sources } = $derived(meeting);
-const hasCall = $derived(takesPart && room.calls_enabled);
+const hasCall = $derived(CAN_CALL && takesPart && room.calls_enabled);
 const camera = $derived(media?.track("camera"));
 let hasOptions = $state(false);
 let hasBegun = false;
@@ -128,6 +128,8 @@ function send(): Promise<void> {
 				<Mic size={18} aria-hidden="true" />
 				{meeting.isCameraBlocked ? "Turn on microphone" : "Turn on camera and microphone"}
 			</button>
+		{:else if takesPart && room.calls_enabled}
+			<p class="text-sm">This browser cannot make calls. Everything else works.</p>
 		{/if}
 		<Problem message={loading.problem} />
 		{#if hasCall}

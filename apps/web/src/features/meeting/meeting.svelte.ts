@@ -14,6 +14,9 @@ import type { SourceId } from "../sensing/sensing.ts";
 /** The keys under which `LocalMedia` remembers whether the microphone and the camera are on. */
 const MEDIA_KEYS = ["call:audio", "call:video"];
 
+/** Whether the browser has WebRTC, which Lockdown Mode and some privacy settings turn off. */
+export const CAN_CALL: boolean = typeof RTCPeerConnection === "function";
+
 /** Whether a phone that measures this signal cannot film the user's face. */
 const blocksCamera = (id: SourceId): boolean => id !== "belt";
 
@@ -153,7 +156,7 @@ class Meeting {
 		awakeScreen.want("session", true);
 	}
 
-	/** Joins the room's call, unless this tab is in it. */
+	/** Follows the room's call, which this tab joins while there is something to send or play. */
 	connect(): Promise<void> {
 		const hangUps = this.#hangUps;
 		return this.connecting.run(async () => {

@@ -3,8 +3,14 @@ import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import { person } from "../../stores/account/me.svelte.ts";
 import { signInOptions } from "../account/sign-in-options.svelte.ts";
 
-/** `room` is undefined for signals that are not shared with a room. */
-const { room }: { room: (RoomPrivacy & { is_public: boolean }) | undefined } = $props();
+interface Props {
+	/** Undefined for signals that are not shared with a room. */
+	room: (RoomPrivacy & { is_public: boolean }) | undefined;
+	/** Whether the signals belong to a guest, if they are not those of this browser's user. */
+	isGuest?: boolean;
+}
+
+const { room, isGuest }: Props = $props();
 
 const audience = $derived.by(() => {
 	if (room === undefined) return "Only you and the server's admins";
@@ -13,7 +19,9 @@ const audience = $derived.by(() => {
 });
 const days = $derived(signInOptions.current.retention_days);
 /** A visitor who is not signed in joins as a guest. */
-const isRecordingsOnly = $derived(person.me?.is_guest !== false && room?.guest_retention === "recordings");
+const isRecordingsOnly = $derived(
+	(isGuest ?? person.me?.is_guest !== false) && room?.guest_retention === "recordings",
+);
 </script>
 
 <span data-testid="consent">

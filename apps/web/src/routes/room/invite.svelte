@@ -1,7 +1,7 @@
 <script lang="ts">
 import UserPlus from "@lucide/svelte/icons/user-plus";
 import type { RoomView } from "@sensocto/protocol";
-import { fetchShareAddresses, linkForOthers } from "../../api/share-api.ts";
+import { fetchShareAddresses, isLoopback, linkForOthers } from "../../api/share-api.ts";
 import { joinPath, roomHref } from "../../features/rooms/room-api.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
@@ -22,7 +22,6 @@ const spaced = $derived(code === null ? "" : `${code.slice(0, 4)} ${code.slice(4
 /** The address at which phones reach this server. The link falls back to the page's origin if it is unknown. */
 const server = new Loaded(fetchShareAddresses());
 const link = $derived(code === null ? "" : linkForOthers(server.value?.address, joinPath(code)));
-const isLoopback = $derived(/^(localhost|127\.|\[::1\])/.test(link === "" ? "" : new URL(link).hostname));
 let copied = $state(false);
 
 async function copy(button: HTMLElement): Promise<void> {
@@ -48,7 +47,7 @@ async function copy(button: HTMLElement): Promise<void> {
 				>{spaced}</output
 			>
 			<p class="link wrap-anywhere select-all" data-testid="invite-link">{link}</p>
-			{#if isLoopback}
+			{#if isLoopback(link)}
 				<p>
 					Other devices cannot reach this address yet. Start the server with
 					<code>npm run share</code>.

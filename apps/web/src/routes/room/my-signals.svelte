@@ -4,17 +4,18 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
+import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import LensChoice from "../../features/sensing/pulse/lens-choice.svelte";
-import QualityBadge from "../../features/sensing/quality/quality-badge.svelte";
 import type { SourceId } from "../../features/sensing/sensing.ts";
-import { SOURCE_DISPLAYS } from "../../features/sensing/source-display.ts";
+import SourceButton from "../../features/sensing/source-button.svelte";
+import { person } from "../../stores/account/me.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
-import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
+import UseMyPhone from "./use-my-phone.svelte";
 
 /** Chooses the signals that this device shares with the room. */
-const { room, close }: { room: RoomView; close: () => void } = $props();
+const { live, room, close }: { live: RoomSession; room: RoomView; close: () => void } = $props();
 
 const pausing = new Attempt();
 const isHere = $derived(deviceSensor.roomId === room.id && deviceSensor.isSharing);
@@ -38,35 +39,16 @@ function pause(): Promise<void> {
 <h2>My signals</h2>
 <div class="vstack gap-2">
 	{#each BODY_SOURCES as id (id)}
-		{@const display = SOURCE_DISPLAYS[id]}
-		{@const { isShared, missing, note, phase, problem, quality } = deviceSensor.view(id)}
-		{@const isOn = meeting.sources.includes(id) || (isHere && isShared)}
-		<button
-			type="button"
-			class="hstack min-h-14 gap-3 rounded-box border border-line px-3.5 py-1.5 text-left aria-pressed:border-accent"
-			aria-pressed={isOn}
-			disabled={missing !== "" && !isOn}
-			data-testid="share-{id}"
-			onclick={() => toggle(id, isOn)}
-		>
-			<display.icon size={22} color="var({display.token})" class="flex-none" aria-hidden="true" />
-			<span class="flex-1">
-				{#if phase === "on"}
-					<QualityBadge {quality} source={id} />
-				{:else}
-					<b class="font-semibold">{word(display.title)}</b>
-				{/if}
-				<small class="block text-sm text-soft">{word(missing || note || display.about)}</small>
-			</span>
-			{#if missing === "" || isOn}
-				<b class="font-semibold text-link">{phase === "starting" ? "Starting …" : isOn ? "Stop" : "Share"}</b>
-			{/if}
-		</button>
-		<Problem message={word(problem)} />
+		{@const view = deviceSensor.view(id)}
+		{@const isOn = meeting.sources.includes(id) || (isHere && view.isShared)}
+		<SourceButton {id} {view} {isOn} onclick={() => toggle(id, isOn)} />
 		{#if id === "pulse"}
 			<LensChoice />
 		{/if}
 	{/each}
+	{#if !person.me?.restricted_to}
+		<UseMyPhone {live} roomId={room.id} />
+	{/if}
 </div>
 {#if meeting.isCameraBlocked}
 	<p>Your camera stays off while this phone measures.</p>

@@ -35,7 +35,7 @@ const isSharingScreen = $derived(media?.sending.screen_enabled);
 			{#snippet children(
 				close,
 			)}
-				<MySignals {room} {close} />
+				<MySignals {live} {room} {close} />
 			{/snippet}
 		</DialogButton>
 	{/if}

@@ -74,7 +74,7 @@ $effect(() => {
 				<button type="button" class="btn" onclick={close}>Done</button>
 			</div>
 			<div class="cluster gap-2">
-				{#if live.mayChange && call}
+				{#if live.mayChange && call?.isJoined}
 					<button
 						type="button"
 						class="btn btn-sm"
@@ -112,12 +112,18 @@ $effect(() => {
 			<PeoplePanel {live} />
 			{#if call}
 				<h2>Call settings</h2>
+				{#if !call.place.hasSent}
+					<label class="hstack touch-target gap-2.5">
+						<input type="checkbox" class="toggle" bind:checked={call.place.plays}>
+						Play the call on this device
+					</label>
+				{/if}
 				<label class="hstack touch-target gap-2.5">
 					<input type="checkbox" class="toggle" bind:checked={meeting.hasSelfView}>
 					Show my own video
 				</label>
 				<DeviceSettings media={call.media} />
-				{#if call.topology === "mesh"}
+				{#if call.isJoined && call.topology === "mesh"}
 					<p>End-to-end encrypted</p>
 				{/if}
 			{/if}

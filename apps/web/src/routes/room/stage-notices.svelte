@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { SensorSummary } from "@sensocto/protocol";
 import CallNotices from "../../features/calls/call-notices.svelte";
-import { meeting } from "../../features/meeting/meeting.svelte.ts";
+import { CAN_CALL, meeting } from "../../features/meeting/meeting.svelte.ts";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import QualityBadge from "../../features/sensing/quality/quality-badge.svelte";
@@ -57,7 +57,10 @@ const recordedText = $derived.by(() => {
 });
 </script>
 
-<div class="grid justify-items-center px-3 pt-1 text-center text-sm text-soft phone:text-xs" role="status">
+<div
+	class="grid justify-items-center px-3 pt-1 text-center text-sm text-balance text-soft phone:px-2 phone:text-[11px] [@media(max-height:600px)]:text-[11px]"
+	role="status"
+>
 	{#if recordedText}
 		<p data-testid="being-recorded">
 			<span class="mr-1 inline-block size-2 rounded-full bg-primary"></span>
@@ -74,7 +77,7 @@ const recordedText = $derived.by(() => {
 	</div>
 	{#if views.length > 0 || hint}
 		<!-- The line keeps its height, so that the pacer does not jump when a hint appears. -->
-		<p class="min-h-lh text-sm leading-tight [@media(max-height:600px)]:text-xs">{hint}</p>
+		<p class="min-h-lh text-sm leading-tight phone:text-xs [@media(max-height:600px)]:text-xs">{hint}</p>
 	{/if}
 	{#each views as { missing, problem }, index (index)}
 		<Problem message={word(problem || missing)} />
@@ -87,6 +90,8 @@ const recordedText = $derived.by(() => {
 		</button>
 	{/if}
 </div>
-{#if call?.me}
+{#if call}
 	<CallNotices {call} hasDetails={live.mayChange} />
+{:else if !CAN_CALL && live.takesPart && live.room?.calls_enabled}
+	<p class="px-3 text-center text-xs text-muted">This browser cannot make calls. Everything else works.</p>
 {/if}

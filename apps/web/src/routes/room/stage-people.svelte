@@ -11,10 +11,12 @@ import type { RoomClock } from "../../features/rooms/room-clock.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import PacerSettings from "../../features/rooms/surfaces/pacer/pacer-settings.svelte";
 import PacerView from "../../features/rooms/surfaces/pacer/pacer-view.svelte";
+import SharedQuality from "../../features/sensing/quality/shared-quality.svelte";
 import { ownSensorId } from "../../features/sensing/remembered.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { peopleNames } from "../../stores/people-names.svelte.ts";
+import { sharedSources } from "../../stores/source-quality.ts";
 import Problem from "../../ui/problem.svelte";
 import VideoTiles from "./video-tiles.svelte";
 
@@ -34,7 +36,10 @@ interface Props {
 const { live, room, view, tiles, clock, now }: Props = $props();
 
 peopleNames.follow(() => live.sensors);
-const pacerLevel = followPacer(() => live.surface<SharedPacer>("pacer"), clock);
+const pacerLevel = followPacer(
+	() => live.surface<SharedPacer>("pacer"),
+	() => clock.now(),
+);
 const muting = new Attempt();
 const { call } = $derived(meeting);
 
@@ -46,6 +51,12 @@ const isPrivate = $derived(room.live_audience === "hosts" && !live.mayChange);
 const people = $derived(isPrivate ? everyone.filter(({ isMe }) => isMe) : everyone);
 const me = $derived(people.find(({ isMe }) => isMe));
 const isMeasured = $derived(people.some(({ body }) => body !== undefined));
+/** The stage shows the state of this device's own sources separately. */
+const otherSources = $derived(
+	me?.body?.sensors
+		.filter(({ sensor_id }) => sensor_id !== meeting.sensor?.sensorId)
+		.flatMap(sharedSources) ?? [],
+);
 const rows = $derived(people.filter(({ body, isMe }) => !isMe || body !== undefined));
 const pausedIds = $derived(live.mayChange ? (live.guided?.pauses.map(({ user_id }) => user_id) ?? []) : []);
 
@@ -106,7 +117,14 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 	<Problem message={muting.problem} />
 </div>
 {#if isCircleLarge && me?.body}
-	<div class="own" style:--colour="var({colorOf(me)})"><OwnWave person={me} {pacerLevel} /></div>
+	<div class="own" style:--colour="var({colorOf(me)})">
+		<OwnWave person={me} {pacerLevel} />
+		<div class="cluster justify-center gap-x-4 text-center">
+			{#each otherSources as shared (shared.sensorId + shared.source)}
+				<SharedQuality {shared} />
+			{/each}
+		</div>
+	</div>
 {/if}
 {#if view === "pacer"}
 	<div class="side settings">

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { RoomView, SharedMedia, SharedObject3D } from "@sensocto/protocol";
 import { onMount, type Snippet, untrack } from "svelte";
-import { meeting } from "../../features/meeting/meeting.svelte.ts";
+import { CAN_CALL, meeting } from "../../features/meeting/meeting.svelte.ts";
 import PersonTile from "../../features/meeting/person-tile.svelte";
 import { callTiles } from "../../features/meeting/tiles.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
@@ -39,7 +39,7 @@ onMount(() => {
 	return () => (callNow.hasStage = false);
 });
 
-const hasCall = $derived(room.calls_enabled && live.takesPart);
+const hasCall = $derived(CAN_CALL && room.calls_enabled && live.takesPart);
 $effect(() => {
 	if (hasCall) untrack(() => void meeting.connect());
 	else untrack(() => meeting.closeMedia());
@@ -92,7 +92,7 @@ $effect(() => {
 	data-view={view}
 	data-topology={call?.isJoined ? call.topology : undefined}
 >
-	<div class="top">
+	<div class="top" class:compact={live.guided && !live.mayChange}>
 		<StageHeader {live} {room} {now} {view} {chosen} />
 		<SessionBar {live} isOnStage />
 		{#each surfaces as surface (surface)}
@@ -147,6 +147,41 @@ $effect(() => {
 
 .top {
 	grid-area: top;
+}
+
+/* On a phone, a participant's session and menu share one row, which leaves more space for the circle. */
+@media (max-width: 760px), (orientation: landscape) and (max-height: 500px) {
+	.compact {
+		display: grid;
+		grid-template-columns: minmax(0, 1fr) auto;
+		align-items: start;
+	}
+
+	.compact > :global(*) {
+		grid-column: span 2;
+	}
+
+	.compact > :global(header) {
+		grid-area: 1 / 2;
+		padding: 6px 8px 0 0;
+	}
+
+	.compact > :global(header > :first-child) {
+		position: absolute;
+		clip-path: inset(50%);
+	}
+
+	.compact > :global([data-testid="session-bar"]) {
+		grid-area: 1 / 1;
+		column-gap: 8px;
+		padding: 6px 6px 0 12px;
+		background: none;
+		border: 0;
+	}
+
+	.compact :global([data-testid="phase"]) {
+		font-size: 15px;
+	}
 }
 
 .notices {

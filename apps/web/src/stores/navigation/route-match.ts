@@ -16,6 +16,7 @@ export type PublicPage =
 	| "first-admin"
 	| "invitation"
 	| "new-device"
+	| "paired-phone"
 	| "join"
 	| "welcome";
 
@@ -72,6 +73,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/first-admin/:token", page: "first-admin" },
 	{ pattern: "/invitation/:token", page: "invitation" },
 	{ pattern: "/new-device/:token", page: "new-device" },
+	{ pattern: "/phone/:code", page: "paired-phone" },
 ];
 
 const ENTRANCE: ReadonlySet<string> = new Set<PublicPage>([
@@ -84,6 +86,7 @@ const ENTRANCE: ReadonlySet<string> = new Set<PublicPage>([
 		"first-admin",
 		"invitation",
 		"new-device",
+		"paired-phone",
 		"join",
 		"welcome",
 	] as const),

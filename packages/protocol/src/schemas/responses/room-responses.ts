@@ -18,6 +18,14 @@ export const roomPrivacySchema = z.object({
 
 export type RoomPrivacy = z.infer<typeof roomPrivacySchema>;
 
+/** What a phone gets for the code that pairs it with a person in a room. */
+export const pairedPhoneSchema = z.object({
+	key: z.string().describe("The `bearer_token` of the sensor's channel. It grants nothing else."),
+	sensor_id: z.string().describe("The only sensor id that the phone can send data for."),
+	person: z.object({ name: z.string(), is_guest: z.boolean() }),
+	room: roomPrivacySchema.extend({ id: z.string(), name: z.string(), is_public: z.boolean() }),
+});
+
 const audience = z.enum(["none", "hosts", "members", "public"]);
 
 /** Who can see a sensor that is shared with a room. Each audience includes the narrower ones listed before it. */

@@ -18,6 +18,8 @@ export interface ShareIdentity {
 	readonly name: string;
 	/** The room that the sensor is in while it is connected. */
 	readonly roomId: string | undefined;
+	/** The credential for this sensor, if the socket has none. */
+	readonly bearerToken?: string;
 }
 
 /**
@@ -118,7 +120,7 @@ export class SensorShare {
 	}
 
 	#open(): void {
-		const { id, name, roomId } = this.#identity();
+		const { bearerToken, id, name, roomId } = this.#identity();
 		const identity: SensorIdentity = {
 			sensorId: id,
 			sensorName: name,
@@ -128,6 +130,7 @@ export class SensorShare {
 			connectorType: "browser",
 			attributes: this.#attributes,
 			provenance: "real",
+			...(bearerToken === undefined ? {} : { bearerToken }),
 			...(roomId === undefined ? {} : { roomId }),
 		};
 		const stream = new DurableStream(this.#socket, identity, { bufferSamples: BUFFER_SAMPLES });

@@ -127,9 +127,9 @@ $effect(() => {
 .orb {
 	background: radial-gradient(
 		closest-side,
-		color-mix(in srgb, var(--glow) 14%, transparent) 25%,
-		color-mix(in srgb, var(--glow) 34%, transparent) 72%,
-		color-mix(in srgb, var(--glow) 72%, transparent) 96%,
+		color-mix(in srgb, var(--glow-core) 20%, transparent) 10%,
+		color-mix(in srgb, color-mix(in srgb, var(--glow), var(--glow-core)) 42%, transparent) 66%,
+		color-mix(in srgb, var(--glow) 82%, transparent) 95%,
 		var(--glow)
 	);
 	box-shadow: 0 0 calc(var(--size) / 6) color-mix(in srgb, var(--glow) 32%, transparent);

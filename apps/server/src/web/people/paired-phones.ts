@@ -1,0 +1,140 @@
+import { hash } from "node:crypto";
+import { HOUR_MS, MINUTE_MS, SensoctoError } from "@sensocto/protocol";
+import { sql } from "kysely";
+import { credentialOf } from "../../accounts/credentials.ts";
+import {
+	identifyPhone,
+	PHONE_KEY_PREFIX,
+	type PhoneClaims,
+	phoneIdentity,
+} from "../../accounts/tokens/phone-keys.ts";
+import type { TokenStore } from "../../accounts/tokens/token-store.ts";
+import type { Room } from "../../domain/rooms/room.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import { type Identity, isGuestId } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+
+/** Lifetimes of a QR code and of a phone's key, in ms. A session lasts at most as long as the key. */
+const CODE_MS = 10 * MINUTE_MS;
+const KEY_MS = 12 * HOUR_MS;
+
+/** Dependencies of {@link PairedPhones}. */
+export interface PairedPhonesContext {
+	readonly database: DatabaseRef;
+	readonly endRevoked: () => Promise<void>;
+	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
+	readonly sharing: Pick<RoomSharing, "add">;
+	readonly store: Pick<RoomStore, "find">;
+	readonly tokens: Pick<TokenStore, "issue" | "redeem" | "verify">;
+}
+
+/** What a phone learns when it uses its code. */
+export interface PairedPhone {
+	readonly key: string;
+	/** The id with which the phone joins its sensor's channel. */
+	readonly sensorId: string;
+	readonly person: { readonly id: string; readonly name: string };
+	readonly room: Room;
+}
+
+/** A person has the same sensor in a room every week, whichever phone they pair. */
+const sensorIdOf = (personId: string, roomId: string): string =>
+	`paired-${hash("sha256", `${personId} ${roomId}`).slice(0, 16)}`;
+
+/**
+ * Adds a phone as a silent sensor of a person who is in a room on another device.
+ *
+ * Invariants:
+ * 1. A code works once. The phone's key only sends one sensor's samples, and shares them with the code's room.
+ * 2. A person has one paired phone per room. Pairing another disconnects it.
+ * 3. The code and the key end with the sign-in that created the code.
+ */
+export class PairedPhones {
+	readonly #context: PairedPhonesContext;
+
+	constructor(context: PairedPhonesContext) {
+		this.#context = context;
+	}
+
+	/** Creates a code, which replaces the person's earlier one. @throws SensoctoError `not_room_member` */
+	async createCode(
+		who: Identity,
+		person: PairedPhone["person"],
+		room: Room,
+	): Promise<{ secret: string; expiresAtMs: number }> {
+		const { ownership, tokens } = this.#context;
+		// Without an admin's role, which the phone does not get.
+		const member: Identity = {
+			kind: "token",
+			name: "",
+			person: { id: person.id, role: isGuestId(person.id) ? "guest" : "user" },
+		};
+		if (!may(member, "share", room)) throw new SensoctoError("not_room_member");
+		const sensorId = ownership.resolveForFeeding(member, sensorIdOf(person.id, room.id));
+		const parent = credentialOf(who, () => true);
+		const claims: PhoneClaims = { name: person.name, parent, roomId: room.id, sensorId };
+		await this.#delete(["phone_code"], person.id, room.id);
+		return tokens.issue({ purpose: "phone_code", subject: person.id, claims, parent, ttlMs: CODE_MS });
+	}
+
+	/** Exchanges a code for a key. @throws SensoctoError `invalid_phone_code` */
+	async useCode(code: string): Promise<PairedPhone> {
+		const { endRevoked, store, tokens } = this.#context;
+		const stored = await tokens.verify(code, "phone_code");
+		if (stored === undefined) throw new SensoctoError("invalid_phone_code");
+		const { subject } = stored;
+		const claims = stored.claims as PhoneClaims;
+		const room = store.find(claims.roomId);
+		// Of concurrent requests, only one redeems the code.
+		const isRedeemed = (await tokens.redeem(code, "phone_code")) !== undefined;
+		if (!isRedeemed || room === undefined || !may(phoneIdentity(stored), "share", room))
+			throw new SensoctoError("invalid_phone_code");
+		await this.#delete(["phone_key"], subject, room.id);
+		await endRevoked();
+		const { secret } = await tokens.issue({
+			purpose: "phone_key",
+			subject,
+			claims,
+			parent: claims.parent,
+			ttlMs: KEY_MS,
+		});
+		const person = { id: subject, name: claims.name };
+		return { key: PHONE_KEY_PREFIX + secret, sensorId: sensorIdOf(subject, room.id), person, room };
+	}
+
+	/**
+	 * Keeps a phone's connected sensor in its room, so that reports can read it, and resumes sharing.
+	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`, and the errors of `RoomSharing.add`
+	 */
+	async share(key: string): Promise<{ who: Identity; roomId: string; sensorId: string }> {
+		const { ownership, sharing, store, tokens } = this.#context;
+		const who = await identifyPhone(tokens, key);
+		if (who?.kind !== "token" || who.pairing === undefined) throw new SensoctoError("invalid_phone_code");
+		const { roomId, sensorId } = who.pairing;
+		const room = store.find(roomId);
+		if (room === undefined || !may(who, "share", room)) throw new SensoctoError("not_room_member");
+		if (!may(who, "share", ownership.resource(sensorId)))
+			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
+		await sharing.add(who, room, sensorId);
+		return { who, roomId, sensorId };
+	}
+
+	/** Revokes a person's code and key for a room. The samples so far stay shared. */
+	async disconnect(personId: string, roomId: string): Promise<void> {
+		await this.#delete(["phone_code", "phone_key"], personId, roomId);
+		await this.#context.endRevoked();
+	}
+
+	async #delete(purposes: ("phone_code" | "phone_key")[], personId: string, roomId: string): Promise<void> {
+		await this.#context.database
+			.get()
+			.kysely.deleteFrom("tokens")
+			.where("subject", "=", personId)
+			.where("purpose", "in", purposes)
+			.where(sql<boolean>`claims ->> 'roomId' = ${roomId}`)
+			.execute();
+	}
+}

@@ -1,0 +1,17 @@
+import type { pairedPhoneSchema, ResponseBody } from "@sensocto/protocol/schemas";
+import { rest } from "./rest-client.ts";
+
+/** The key of a paired phone, with its person and its room. */
+export type PhonePairing = ResponseBody<typeof pairedPhoneSchema>;
+
+const pathOf = (roomId: string): string => `/api/rooms/${encodeURIComponent(roomId)}/phone`;
+
+/** Pairs a phone with a person in a room. The phone itself calls `useCode` and `share`. */
+export const phoneApi = {
+	createLink: (roomId: string) =>
+		rest.request<{ path: string; expires_at: string }>(pathOf(roomId), { method: "POST" }),
+	disconnect: (roomId: string) => rest.request(pathOf(roomId), { method: "DELETE" }),
+	useCode: (code: string) =>
+		rest.request<PhonePairing>("/api/auth/phone", { method: "POST", body: { code } }),
+	share: (key: string) => rest.request("/api/auth/phone/share", { method: "POST", body: { key } }),
+};

@@ -1,0 +1,110 @@
+import { SensoctoSocket, systemClock } from "@sensocto/client";
+import { createSubscriber } from "svelte/reactivity";
+import { ApiError } from "../../api/api-error.ts";
+import { type PhonePairing, phoneApi } from "../../api/phone-api.ts";
+import { sensorName } from "../../features/sensing/device-name.ts";
+import { Sensing, type SourceId, type SourceView } from "../../features/sensing/sensing.ts";
+import { SensorShare } from "../../features/sensing/sharing/sensor-share.ts";
+import { MotionAccess } from "../../features/sensing/sources/motion-access.ts";
+import { SampleClock } from "../../features/sensing/sources/sample-clock.ts";
+import { type SensingNavigator, sourcesOf } from "../../features/sensing/this-device.ts";
+import { BODY_SOURCES } from "../../stores/source-quality.ts";
+import { word } from "../../text/word.ts";
+import { awakeScreen } from "../../ui/awake-screen.ts";
+
+/** This phone as the sensor of a person who is in a room on another device. It has its own socket and receives nothing. */
+export class PairedSensor {
+	/** Why the signals do not reach the room; "" if they do. */
+	problem = $state("");
+	isConnected = $state(false);
+	readonly #subscribe = createSubscriber((update) => {
+		this.#update = update;
+	});
+	#update = (): void => {};
+	readonly #key: string;
+	readonly #socket: SensoctoSocket;
+	readonly #share: SensorShare;
+	readonly #sensing: Sensing;
+	/** Whether the user has chosen to share, and the server has not learned of it yet. */
+	#isConsentPending = false;
+
+	constructor({ key, person, room, sensor_id: id }: PhonePairing) {
+		this.#key = key;
+		this.#socket = new SensoctoSocket(location.origin, { params: { token: key } });
+		this.#socket.onState((state) => (this.isConnected = state === "open"));
+		const identity = { id, name: sensorName(person.name, word("phone")), roomId: room.id, bearerToken: key };
+		this.#share = new SensorShare(
+			this.#socket,
+			() => identity,
+			(problem) => this.#joined(problem),
+		);
+		// The server measures the offset of this device's clock.
+		const time = new SampleClock(
+			() => performance.now(),
+			() => Date.now(),
+		);
+		const browser = {
+			window,
+			access: new MotionAccess(window, () => {}),
+			navigator: navigator as unknown as SensingNavigator,
+		};
+		const sources = sourcesOf(browser, systemClock, time);
+		this.#sensing = new Sensing(
+			sources,
+			this.#share,
+			() => this.#changed(),
+			systemClock,
+			() => time.now(),
+		);
+	}
+
+	view(id: SourceId): SourceView {
+		this.#subscribe();
+		return this.#sensing.view(id);
+	}
+
+	/** Measures and shares a source. Call it while handling a tap, which permission prompts require. */
+	async start(id: SourceId): Promise<void> {
+		this.problem = "";
+		this.#isConsentPending = true;
+		await this.#sensing.start(id);
+		this.#socket.connect();
+		this.#sensing.share(id);
+	}
+
+	end(id: SourceId): void {
+		this.#sensing.end(id);
+	}
+
+	close(): void {
+		this.#sensing.stop();
+		void this.#share.stop().then(() => this.#socket.close());
+	}
+
+	/** A join without a tap must not undo a pause from the other device. */
+	#joined(problem: string): void {
+		if (problem !== "") {
+			const isRefused = this.#share.stream?.failure?.code === "unauthorized";
+			return this.#fail(
+				isRefused ? "This phone was disconnected. To continue, scan a new QR code." : problem,
+			);
+		}
+		if (!this.#isConsentPending) return;
+		this.#isConsentPending = false;
+		phoneApi.share(this.#key).catch((error: unknown) => this.#fail(ApiError.from(error).message));
+	}
+
+	/** Stops measuring, so that the phone never appears to share when it does not. */
+	#fail(problem: string): void {
+		this.problem = problem;
+		this.#sensing.stop();
+	}
+
+	#changed(): void {
+		this.#update();
+		awakeScreen.want(
+			"sensor",
+			BODY_SOURCES.some((id) => this.#sensing.view(id).phase !== "off"),
+		);
+	}
+}

@@ -1,0 +1,46 @@
+<script lang="ts">
+import { onDestroy, untrack } from "svelte";
+import type { PhonePairing } from "../../api/phone-api.ts";
+import ConsentText from "../../features/privacy/consent-text.svelte";
+import SourceButton from "../../features/sensing/source-button.svelte";
+import { capture } from "../../stores/capture.ts";
+import { pulse } from "../../stores/pulse.svelte.ts";
+import { BODY_SOURCES } from "../../stores/source-quality.ts";
+import { word } from "../../text/word.ts";
+import { awakeScreen } from "../../ui/awake-screen.ts";
+import Problem from "../../ui/problem.svelte";
+import { PairedSensor } from "./paired-sensor.svelte.ts";
+
+/** Chooses what a paired phone measures. */
+const { paired }: { paired: PhonePairing } = $props();
+
+const sensor = untrack(() => new PairedSensor(paired));
+onDestroy(() => sensor.close());
+const isSharing = $derived(BODY_SOURCES.some((id) => sensor.view(id).isShared));
+
+/** A locked phone closes its camera, and opening it again needs the user's tap. */
+function wake(): void {
+	if (!document.hidden && sensor.view("pulse").phase === "on" && !capture.hasCamera) sensor.end("pulse");
+}
+</script>
+
+<svelte:document onvisibilitychange={wake} />
+
+<h1>{paired.room.name}</h1>
+<p class="text-soft">
+	This phone measures for {paired.person.name}. It stays silent; follow the session on your other device.
+</p>
+{#each BODY_SOURCES as id (id)}
+	{@const view = sensor.view(id)}
+	{@const isOn = view.phase !== "off"}
+	<SourceButton {id} {view} {isOn} onclick={() => (isOn ? sensor.end(id) : sensor.start(id))} />
+{/each}
+<Problem message={sensor.problem} />
+<p class="min-h-lh text-sm" role="status">
+	{#if isSharing && sensor.isConnected}
+		{word(pulse.poll(() => awakeScreen.problem)) || "Keep this page open."}
+	{:else if isSharing}
+		Connecting …
+	{/if}
+</p>
+<p class="text-sm text-soft"><ConsentText room={paired.room} isGuest={paired.person.is_guest} /></p>
