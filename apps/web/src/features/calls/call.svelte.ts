@@ -89,6 +89,8 @@ export class Call {
 	/** Name of the host who muted the user. */
 	mutedBy = $state<string>();
 	endReason = $state<FinalReason>();
+	/** Whether this client was a participant when the call ended for it. */
+	wasParticipant = false;
 	readonly #channel: Channel;
 	readonly #endpointId = randomId();
 	readonly #stops: (() => void)[] = [];
@@ -299,6 +301,7 @@ export class Call {
 		if (reason === "call_full") this.place.fullAt = performance.now();
 		// A listener that another device of the user replaces just stops playing the call.
 		if (reason === "call_full" || (reason === "replaced" && !this.place.hasSent)) return this.#disconnect();
+		this.wasParticipant = this.me !== undefined;
 		this.leave();
 		this.endReason = reason;
 	}

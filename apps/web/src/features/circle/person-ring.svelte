@@ -113,24 +113,24 @@ $effect(() => {
 	role="option"
 	tabindex="-1"
 	aria-selected={isSelected}
-	aria-label={label}
 	title={name}
 	data-testid="ring"
 	data-person={person.id}
 	data-signal={body.hasSignal}
 >
+	<span class="sr-only">{label}</span>
 	<div class="lungs" class:breathing={isBreathing} data-testid="ring-breath" bind:this={lungs}></div>
 	{#if hasPulse && prefersReducedMotion.current}
-		<b class="number">{numberText(pulse!, 0)}</b>
+		<b class="number" aria-hidden="true">{numberText(pulse!, 0)}</b>
 	{:else if hasPulse}
 		<div class="heart" data-testid="ring-heart" bind:this={heart}></div>
 	{/if}
 	{#if needsPause}
-		<span class="mark text-warn"><Hand size={12} /></span>
+		<span class="mark text-warn"><Hand size={12} aria-hidden="true" /></span>
 	{:else if microphone}
-		<span class="mark" class:speaking={microphone === "speaking"}><Mic size={12} /></span>
+		<span class="mark" class:speaking={microphone === "speaking"}><Mic size={12} aria-hidden="true" /></span>
 	{/if}
-	<span class="name">{person.isMe ? "You" : person.name}</span>
+	<span class="name" aria-hidden="true">{person.isMe ? "You" : person.name}</span>
 </div>
 
 <style>

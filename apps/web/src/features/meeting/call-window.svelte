@@ -28,7 +28,10 @@ $effect(() => {
 });
 
 $effect(() => {
-	if (call?.endReason !== undefined) untrack(() => meeting.closeMedia());
+	if (call?.endReason === undefined) return;
+	untrack(() => meeting.closeMedia());
+	// A user who was not in the call needs no explanation of its end.
+	if (!call.wasParticipant) untrack(acknowledge);
 });
 
 // Leave on sign-out. The sign-in page would otherwise show a call that the server no longer supervises.
@@ -55,7 +58,7 @@ function endText(reason: FinalReason): string {
 <svelte:window onpagehide={meeting.suspend} />
 <svelte:document onvisibilitychange={() => document.hidden || meeting.wake()} />
 
-{#if call?.endReason}
+{#if call?.endReason && call.wasParticipant}
 	<CallDialog title="You have left the call" onclose={acknowledge}>
 		<p>{endText(call.endReason)}</p>
 		<div class="modal-action">

@@ -1,4 +1,5 @@
 import { SensoctoSocket, systemClock } from "@sensocto/client";
+import { SensoctoError } from "@sensocto/protocol";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
 import { type PhonePairing, phoneApi } from "../../api/phone-api.ts";
@@ -36,7 +37,7 @@ export class PairedSensor {
 		this.#share = new SensorShare(
 			this.#socket,
 			() => identity,
-			(problem) => this.#joined(problem),
+			(problem, cause) => this.#joined(problem, cause),
 		);
 		// The server measures the offset of this device's clock.
 		const time = new SampleClock(
@@ -82,9 +83,9 @@ export class PairedSensor {
 	}
 
 	/** A join without a tap must not undo a pause from the other device. */
-	#joined(problem: string): void {
+	#joined(problem: string, cause: unknown): void {
 		if (problem !== "") {
-			const isRefused = this.#share.stream?.failure?.code === "unauthorized";
+			const isRefused = cause instanceof SensoctoError && cause.code === "unauthorized";
 			return this.#fail(
 				isRefused ? "This phone was disconnected. To continue, scan a new QR code." : problem,
 			);

@@ -12,6 +12,9 @@ import { DESCRIPTIONS, DOWNSAMPLED, type SharedAttribute } from "./shared-attrib
 /** Samples buffered while offline: more than ten minutes of all motion attributes at a low rate. */
 const BUFFER_SAMPLES = 60_000;
 
+/** Receives the message and the cause if sharing fails, and "" once it works. */
+type ProblemListener = (text: string, cause?: unknown) => void;
+
 /** The sensor's public identity. */
 export interface ShareIdentity {
 	readonly id: string;
@@ -32,7 +35,7 @@ export interface ShareIdentity {
 export class SensorShare {
 	readonly #socket: SensoctoSocket;
 	readonly #identity: () => ShareIdentity;
-	readonly #problem: (text: string) => void;
+	readonly #problem: ProblemListener;
 	readonly #attributes: Record<string, AttributeDescription> = {};
 	readonly #thinnings = new Map<string, Downsampler>();
 	readonly #declaredRates = new Map<SharedAttribute, number>();
@@ -45,9 +48,8 @@ export class SensorShare {
 
 	/**
 	 * @param identity called whenever the sensor joins
-	 * @param problem called with an error message if sharing fails, and with "" once it works
 	 */
-	constructor(socket: SensoctoSocket, identity: () => ShareIdentity, problem: (text: string) => void) {
+	constructor(socket: SensoctoSocket, identity: () => ShareIdentity, problem: ProblemListener) {
 		this.#socket = socket;
 		this.#identity = identity;
 		this.#problem = problem;
@@ -140,8 +142,19 @@ export class SensorShare {
 		stream.onProblem((error) => stream.failure && failed(error));
 		const failed = (error: unknown): void => {
 			if (this.#stream !== stream || (error instanceof SensoctoError && error.code === "timeout")) return;
-			this.#problem(ApiError.from(error).message);
+			this.#problem(ApiError.from(error).message, error);
 		};
+		// The stream keeps trying to rejoin after its credential was revoked, and would look healthy meanwhile.
+		let isRefused = false;
+		stream.channel.onRefused((error) => {
+			if (error.code !== "unauthorized") return;
+			isRefused = true;
+			failed(error);
+		});
+		stream.channel.onJoin(() => {
+			if (isRefused) this.#problem("");
+			isRefused = false;
+		});
 		this.#turn = this.#turn.then(async () => {
 			if (this.#stream !== stream) return;
 			// Not awaited: while offline, the stream opens later, and subsequent steps must not block on it.
