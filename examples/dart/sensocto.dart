@@ -158,6 +158,7 @@ class SensorStream {
       _socket = null;
       _window?.cancel();
       _window = null;
+      socket.pingInterval = null; // Its timer would keep a command-line program running.
       unawaited(socket.close());
     }
   }

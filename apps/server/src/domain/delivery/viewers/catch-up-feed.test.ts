@@ -6,16 +6,27 @@ const MIB = 1_048_576;
 /** Returns a feed for a fake viewer whose unread bytes the test controls. */
 function viewer() {
 	const pushed: string[] = [];
-	const state = { unread: 0, whole: "all 2" as string | undefined };
+	const state = { unread: 0, owed: 0, whole: "all 2" as string | undefined };
 	const feed = new CatchUpFeed<string>({
 		push: (update) => pushed.push(update.trim()),
 		unreadBytes: () => state.unread,
+		owedBytes: () => state.owed,
 		whole: () => state.whole,
 	});
 	return { feed, pushed, state };
 }
 
 describe("CatchUpFeed", () => {
+	it("suspends updates that exceed their share of the uplink, until the excess is made up for", () => {
+		const { feed, pushed, state } = viewer();
+		feed.begin("all".padEnd(50_000));
+		for (const [update, owed] of Object.entries({ a: 50_000, b: 70_000, c: 1, d: 0, e: 100 })) {
+			state.owed = owed;
+			feed.update(update);
+		}
+		expect(pushed).toEqual(["all", "a", "all 2", "e"]);
+	});
+
 	it("suspends updates for a viewer that does not read, then sends a full snapshot and resumes", () => {
 		const { feed, pushed, state } = viewer();
 		feed.begin("all".padEnd(MIB));
