@@ -3,6 +3,7 @@ import { connect as connectPlain } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { connect, type PeerCertificate } from "node:tls";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock, waitUntil } from "@sensocto/testkit";
 import { pino } from "pino";
@@ -79,6 +80,14 @@ it("renews its certificate without a restart, and only when the address that pho
 	addresses[0] = "192.168.1.20"; // home again
 	await look();
 	expect((await shown()).serialNumber).toBe(second.serialNumber);
+});
+
+it("renews its certificate before it expires, without a restart", async () => {
+	const { clock, shown } = await launch(["192.168.1.20"]);
+	const expiry = Date.parse((await shown()).valid_to);
+	clock.stepWall(expiry - clock.now() - DAY_MS);
+	await clock.advance(HOUR_MS);
+	await waitUntil(async () => Date.parse((await shown()).valid_to) > expiry, { what: "a new certificate" });
 });
 
 it("drops silent clients, and stops even while a handshake is in progress", async () => {

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Ref, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import {
@@ -41,7 +42,8 @@ const NETWORK_CHECK_MS = 5_000;
 /**
  * Serves the web application to the local network over HTTPS. Phones allow sensor access only on HTTPS pages.
  *
- * Invariant: a generated certificate changes only when the address that phones use changes. See `loadOrCreateCertificate`.
+ * Invariant: a generated certificate changes only before it expires, and when the address that phones use changes.
+ * See `loadOrCreateCertificate`.
  */
 export class ShareServer implements Worker {
 	readonly #context: ShareServerContext;
@@ -84,8 +86,10 @@ export class ShareServer implements Worker {
 		const { net } = this.#listener;
 		this.#port = await listeners.listen("HTTPS", net, { host, port });
 		scope.listen(net, "error", (error: Error) => scope.fail(error));
-		if (given === undefined) scope.every(NETWORK_CHECK_MS, () => this.#followNetwork());
-		else followCertificate(scope, server, given, this.#credentials, log);
+		if (given === undefined) {
+			scope.every(NETWORK_CHECK_MS, () => this.#followNetwork());
+			scope.every(HOUR_MS, () => this.#renew());
+		} else followCertificate(scope, server, given, this.#credentials, log);
 		log.info({ host, port: this.port }, "listening on the local network");
 	}
 
@@ -98,10 +102,15 @@ export class ShareServer implements Worker {
 		// Nothing needs to change while the machine is offline or when it returns to the same network.
 		if (address === undefined || address === this.#address) return;
 		this.#address = address;
+		await this.#renew();
+		this.#context.log.info({ address }, "this machine's local network address has changed");
+	}
+
+	/** Replaces the generated certificate if it expires soon or lacks the current address. */
+	async #renew(): Promise<void> {
 		const credentials = await this.#certificate();
 		if (credentials.cert !== this.#credentials.cert) this.#server.setSecureContext(credentials);
 		this.#credentials = credentials;
-		this.#context.log.info({ address }, "this machine's local network address has changed");
 	}
 
 	async #certificate(): Promise<TlsCredentials> {
