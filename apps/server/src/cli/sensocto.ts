@@ -62,6 +62,10 @@ async function startCommand(args: readonly string[]): Promise<number | undefined
 	}
 	// npm turns the flag of `npm start --share` into a variable instead of passing it on.
 	const isNpmShare = process.env.npm_command === "start" && process.env.npm_config_share === "true";
+	for (const name of ["port", "host"]) {
+		if (process.env.npm_command === "start" && process.env[`npm_config_${name}`] !== undefined)
+			console.error(`Warning: --${name} is ignored. Set the variable ${name.toUpperCase()} instead.`);
+	}
 	const addFlags = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
 		if (args.includes("--demo")) env.SIMULATOR_AUTOSTART ??= "demo";
 		if (args.includes("--share") || isNpmShare) env.SHARE_ENABLED = "true";

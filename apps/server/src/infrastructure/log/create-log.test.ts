@@ -56,13 +56,17 @@ describe("the log", () => {
 				log.error({ child: "Repo", event: "crash", err: new Error("refused") }, "supervision");
 			}
 			log.error(REPORTED_ELSEWHERE, "busy port");
-			log.fatal({ err: new Error("no disk") }, "the server could not start");
+			const cause = new Error("the disk is full");
+			log.fatal(
+				{ err: new Error(`no database: ${cause.message}.`, { cause }) },
+				"the server could not start",
+			);
 		}
 		now.mockRestore();
 		expect(terminal.text.replaceAll(/^\S+ +/gm, "")).toBe(
 			"error Repo crashed: refused\n" +
 				"error Repo crashed: refused  repeats 2\n" +
-				"error the server could not start: no disk\n",
+				"error the server could not start: no database: the disk is full.\n",
 		);
 		expect(file.text.trim().split("\n")).toHaveLength(6);
 	});

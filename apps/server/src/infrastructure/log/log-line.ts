@@ -6,6 +6,9 @@ const COMMON = new Set(["level", "time", "pid", "hostname", "msg", "err"]);
 /** Maximum length of a field. The JSON format contains the full value. */
 const FIELD_LENGTH = 120;
 
+/** Longer messages are not searched for repetitions, because the search takes quadratic time. */
+const MAX_CHECKED_LENGTH = 2_000;
+
 type Style = Parameters<typeof styleText>[0];
 
 /** Prefix and style for entries at or above each pino level. */
@@ -54,7 +57,9 @@ export function logLine(given: LogEntry, isColoured: boolean, showsStacks = fals
 			: text;
 	const { style, word } = MARKS.find(({ level }) => entry.level >= level)!;
 	const error = entry.err;
-	const what = [entry.msg, error?.message].filter((text) => text !== undefined && text !== "").join(": ");
+	const what = [entry.msg, withoutEcho(error?.message ?? "")]
+		.filter((text) => text !== undefined && text !== "")
+		.join(": ");
 	const fields = Object.entries(entry)
 		.filter(([name, value]) => !COMMON.has(name) && value !== false)
 		.map(([name, value]) => `${name} ${shortened(value)}`);
@@ -70,6 +75,16 @@ function inWords(entry: LogEntry): LogEntry {
 	const { child, event, ...others } = entry;
 	const description = entry.msg === "supervision" ? SUPERVISION[String(event)] : undefined;
 	return description === undefined ? entry : { ...others, msg: `${child} ${description}` };
+}
+
+/** Pino appends an error's cause to its message, even if the message already quotes it. */
+function withoutEcho(message: string): string {
+	if (message.length > MAX_CHECKED_LENGTH) return message;
+	for (const { index } of message.matchAll(/: (?=.{10})/g)) {
+		const start = message.slice(0, index);
+		if (start.includes(message.slice(index + 2))) return start;
+	}
+	return message;
 }
 
 function shortened(value: unknown): string {
