@@ -6,7 +6,7 @@ import { expect, test } from "./fixtures/test.ts";
 const port = await freePort();
 test.use({ settings: { MQTT_PORT: String(port) } });
 
-test("the fields of an unrecognised message can be mapped in one dialog", async ({ page }) => {
+test("the fields of an unrecognised message can be mapped in the recipe editor", async ({ page }) => {
 	const device = await mqtt.connectAsync(`mqtt://127.0.0.1:${port}`, { reconnectPeriod: 0 });
 	const publish = (level: number) =>
 		device.publishAsync(
@@ -25,10 +25,12 @@ test("the fields of an unrecognised message can be mapped in one dialog", async 
 	await expect(guessed).toContainText("Stored in a sensor that is named after the topic.");
 	await expect(message).toContainText("These fields were not stored.");
 	await expect(message).toContainText("<b>full</b>");
-	await message.getByRole("button", { name: "Map fields" }).click();
+	await message.getByRole("button", { name: "Recipe" }).click();
 	await page.getByRole("combobox", { name: "Sensor" }).fill("{2}-{$.node}");
 	await page.getByRole("group", { name: "$.tank.level" }).getByLabel("Unit").fill("cm");
 	await page.getByRole("group", { name: "$.tank.warmth" }).getByLabel("Factor").fill("0.1");
+	await page.keyboard.press("Tab");
+	await expect(page.getByRole("group", { name: "$.tank.warmth" })).toContainText("21.5");
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByRole("button", { name: "Save" }).click();
 	await expect(message).not.toContainText("$.tank.level");

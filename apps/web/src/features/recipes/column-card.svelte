@@ -14,10 +14,12 @@ interface Props {
 	readonly signals: readonly PreviewedSignal[];
 	readonly findings: readonly Finding[];
 	readonly showsSensor: boolean;
+	/** Whether the column is stored as a mapping, which has no type, codes or states. */
+	readonly isMapping: boolean;
 	readonly change: (changes: RecipeColumn) => void;
 }
 
-const { change, column, field, findings, showsSensor, signals }: Props = $props();
+const { change, column, field, findings, isMapping, showsSensor, signals }: Props = $props();
 
 /** Maximum number of sensors that are plotted. */
 const MAX_PLOTS = 3;
@@ -75,15 +77,17 @@ const types = $derived(
 				value={column.unit === undefined ? first?.unit : column.unit}
 				onText={(unit) => change({ unit: unit ?? null })}
 			/>
-			<div class="col-span-2">
-				<OptionChoice
-					label="Type"
-					choices={types}
-					value={column.type}
-					suggested={first?.type === OTHER_NUMBER.type ? NUMERIC.type : first?.type}
-					choose={(type) => change({ type })}
-				/>
-			</div>
+			{#if !isMapping}
+				<div class="col-span-2">
+					<OptionChoice
+						label="Type"
+						choices={types}
+						value={column.type}
+						suggested={first?.type === OTHER_NUMBER.type ? NUMERIC.type : first?.type}
+						choose={(type) => change({ type })}
+					/>
+				</div>
+			{/if}
 			<OptionInput
 				label="Factor"
 				step="any"
@@ -98,17 +102,19 @@ const types = $derived(
 				value={column.offset}
 				onNumber={(offset) => change({ offset })}
 			/>
-			<OptionInput
-				label="Missing (0; n/a)"
-				value={column.missing?.join("; ")}
-				onText={(text) => change({ missing: text === undefined ? undefined : parseCodes(text) })}
-			/>
-			<OptionInput
-				label="States (on=1; off=0)"
-				value={statesText(column.states)}
-				validate={(text) => (parseStates(text) ? "" : word("Enter states such as on=1; off=0"))}
-				onText={(text) => change({ states: text === undefined ? undefined : parseStates(text) })}
-			/>
+			{#if !isMapping}
+				<OptionInput
+					label="Missing (0; n/a)"
+					value={column.missing?.join("; ")}
+					onText={(text) => change({ missing: text === undefined ? undefined : parseCodes(text) })}
+				/>
+				<OptionInput
+					label="States (on=1; off=0)"
+					value={statesText(column.states)}
+					validate={(text) => (parseStates(text) ? "" : word("Enter states such as on=1; off=0"))}
+					onText={(text) => change({ states: text === undefined ? undefined : parseStates(text) })}
+				/>
+			{/if}
 		</div>
 	{/if}
 </fieldset>

@@ -20,9 +20,11 @@ interface Props {
 	readonly submit: () => void;
 	/** Error messages and buttons, which stay in view. */
 	readonly actions: Snippet;
+	/** The settings of a topic that has no sensor yet. They replace those for the rows, the time and the sensor. */
+	readonly mapping?: Snippet;
 }
 
-const { actions, change, isFile, preview, recipe, submit }: Props = $props();
+const { actions, change, isFile, mapping, preview, recipe, submit }: Props = $props();
 
 /** Number of columns that are listed at a time. */
 const PAGE = 20;
@@ -97,6 +99,7 @@ function onsubmit(event: SubmitEvent): void {
 						signals={own}
 						findings={found}
 						showsSensor={sensors > 1}
+						isMapping={mapping !== undefined}
 						change={(changes) => change(withColumn(recipe, field, changes))}
 					/>
 				{/if}
@@ -106,7 +109,11 @@ function onsubmit(event: SubmitEvent): void {
 			{/if}
 		</div>
 		<div class="grid min-w-0 gap-4">
-			<RecipeSettings {recipe} {table} {isFile} {change} />
+			{#if mapping}
+				{@render mapping()}
+			{:else}
+				<RecipeSettings {recipe} {table} {isFile} {change} />
+			{/if}
 		</div>
 	</div>
 	<div class="action-bar -bottom-6 -mb-6 grid gap-2 border-t border-line bg-surface-1 py-3">

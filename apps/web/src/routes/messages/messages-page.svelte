@@ -1,5 +1,5 @@
 <script lang="ts">
-import Plus from "@lucide/svelte/icons/plus";
+import ListChecks from "@lucide/svelte/icons/list-checks";
 import Trash2 from "@lucide/svelte/icons/trash-2";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type MessageMapping, messageApi, type UnrecognisedMessage } from "../../api/message-api.ts";
@@ -12,7 +12,7 @@ import DialogButton from "../../ui/dialog-button.svelte";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
-import MappingForm from "./mapping-form.svelte";
+import TopicRecipeForm from "./topic-recipe-form.svelte";
 
 const REFRESH_MS = 3_000;
 
@@ -80,11 +80,11 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 					{/each}
 				</ul>
 				{#if message.fields.length > 0}
-					<DialogButton label="Map fields" icon={Plus} text="Map fields" testid="map">
+					<DialogButton label="Recipe" icon={ListChecks} text="Recipe" testid="map">
 						{#snippet children(
 							close,
 						)}
-							<MappingForm
+							<TopicRecipeForm
 								{message}
 								{close}
 								usedSensor={mappings.find((each) => keyOf(each) === keyOf(message))?.sensor_id}
