@@ -90,7 +90,9 @@ function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
 		return (stated ?? signal.unit) === undefined && column.unit
 			? { ...signal, unit: column.unit, keepsUnit: true }
 			: signal;
-	const unit = beside === undefined ? (stated ?? signal.unit ?? column.unit ?? undefined) : signal.unit;
+	// The last word of a quotient is not its unit.
+	const named = column.unit?.includes("/") ? column.unit : (signal.unit ?? column.unit ?? undefined);
+	const unit = beside === undefined ? (stated ?? named) : signal.unit;
 	if (column.type === undefined) return stated === undefined ? { ...signal, unit, keepsUnit: true } : signal;
 	const fits = (beside ?? unit) !== undefined || !contradicts(column.type, Float64Array.of(first));
 	return { ...signal, type: fits ? column.type : OTHER_NUMBER.type, unit, keepsUnit: true };

@@ -102,8 +102,8 @@ function bracketedUnit(name: string): string | undefined {
 /** Number of characters of a name that are examined. */
 const MAX_NAME_LENGTH = 200;
 
-/** A name that is only a unit, such as the lead `V`, or that ends in a setting, such as `ECG 150 Hz` or `wind_10m`. */
-const NO_OWN_UNIT = /^[a-z]{1,3}$|(?<![a-z\d])\d+ ?[a-z]+\W?$/i;
+/** A name that is only a short unit, such as the lead `V`, or that ends in a setting, such as `ECG 150 Hz` or `wind_10m`. */
+const NO_OWN_UNIT = /^[a-z]{1,2}$|(?<![a-z\d])\d+ ?[a-z]+\W?$/i;
 
 /** Returns the unit that the name of a column or field states, and the name without a final unit. */
 export function splitName(full: string): { bare: string; unit: string | undefined } {
@@ -115,6 +115,8 @@ export function splitName(full: string): { bare: string; unit: string | undefine
 		INNER_UNIT.exec(name)?.[0] ??
 		bracketedUnit(name);
 	const listed = NO_OWN_UNIT.test(name) ? undefined : unitOfName(name);
+	// A name such as `bpm` denotes a type, which has a unit of its own.
+	if (listed === name.toLowerCase() && typeNamed(name)) return { bare: name, unit: undefined };
 	return { bare: name.slice(0, suffix?.index), unit: unit ? unitSymbol(unit) : listed };
 }
 

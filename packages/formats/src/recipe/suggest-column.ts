@@ -68,14 +68,16 @@ function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rul
 	return rules.valuesDecide && type !== listed && isRate ? type : undefined;
 }
 
+const listedType = (name: string) => typeNamed(BEAT_NAME.test(name) ? "rr" : name);
+
 /** Reads a name that consists of a catalogue name, in the singular or plural, and that type's own unit. */
 function listedWithUnit(name: string, { lastWords }: Rules): RecipeColumn | undefined {
-	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z])/);
+	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z]|ms$)/);
 	const last = words.pop()!.toLowerCase();
 	if (words.length === 0 || !isUnit(last)) return undefined;
 	for (let from = 0; from < (lastWords ? words.length : 1); from++) {
 		const rest = words.slice(from).join("_");
-		const listed = typeNamed(rest) ?? typeNamed(rest.replace(/s$/, ""));
+		const listed = listedType(rest) ?? listedType(rest.replace(/s$/, ""));
 		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))
 			return { type: listed.type, unit: listed.unit };
 	}

@@ -1,4 +1,5 @@
 import { isUnit } from "@sensocto/protocol";
+import { isCellUnit } from "../recipe/name-units.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import { cellsOf, SEPARATORS, textOfCell } from "./cells.ts";
 import type { KnownLayout, TablePreamble } from "./table-layout.ts";
@@ -90,7 +91,7 @@ export const isTimeTitle = (cell: string): boolean => TIME_NAME.test(cell) && !i
 const unbracketed = (cell: string): string => cell.trim().replace(/^[[(](.*)[\])]$/, "$1");
 
 const isUnitCell = (cell: string): boolean =>
-	isUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
+	isCellUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
 
 /** Removes the unit from a header. */
 export const withoutUnit = (title: string): string => WITH_UNIT.exec(title)?.[1] ?? title;
