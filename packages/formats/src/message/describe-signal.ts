@@ -1,5 +1,6 @@
 import {
 	inferredAttribute,
+	isRecord,
 	NUMERIC,
 	OTHER_NUMBER,
 	STRUCTURED,
@@ -79,7 +80,8 @@ function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
 	const { recipe, rules } = scope.sensor;
 	const stored = columnOf(recipe, signal.name);
 	if (stored !== undefined) return stored.type === undefined ? signal : { ...signal, keepsUnit: true };
-	const first = numberIn(Array.isArray(value) ? value[0] : value);
+	const samples = isRecord(value) ? value.values : value;
+	const first = numberIn(Array.isArray(samples) ? samples[0] : value);
 	if (first === undefined) return signal;
 	const beside = scope.unit ?? (signal.unit === undefined ? impliedUnit(scope) : undefined);
 	const stated = beside ?? unitByValue(value);

@@ -62,6 +62,8 @@ function suggestedTable(text: string, delimiter: string | undefined): Table | un
 	try {
 		const reading = new Reading(0, { recipe: { version: 1, rows: { delimiter } } });
 		const { headLines, names, separator, units } = suggestRows(sample, "", reading, {});
+		// Nobody would see that rows were left out, so a text with several tables stays unrecognised.
+		if (reading.notes.some(({ reason }) => reason === "layout_assumed")) return undefined;
 		const body = lines.slice(headLines).filter((line) => !isComment(line));
 		// A time's unit is part of its notation.
 		const columns = names.map((name, at) => ({ name, unit: isTimeName(name) ? null : units[at] }));

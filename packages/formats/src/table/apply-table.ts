@@ -92,7 +92,8 @@ export class TableRun {
 
 	/** Parses the lines and returns the blocks that are full. */
 	read(lines: readonly Line[]): SampleBlock[] {
-		for (const line of lines) if (++this.#line > this.#layout.headLines) this.#take(line);
+		const { headLines, lastLine = Number.POSITIVE_INFINITY } = this.#layout;
+		for (const line of lines) if (++this.#line > headLines && this.#line <= lastLine) this.#take(line);
 		return this.#full.splice(0);
 	}
 

@@ -28,7 +28,7 @@ const MAX_FACT_ROWS = 100;
 
 /** The position of a table in its file, its headers and its first rows. */
 interface TableRows
-	extends Pick<TableLayout, "separator" | "headLines" | "valued">,
+	extends Pick<TableLayout, "separator" | "headLines" | "lastLine" | "valued">,
 		Pick<TableSample, "head" | "names" | "units"> {
 	readonly data: string[][];
 }
@@ -79,14 +79,15 @@ export function suggestRows(
 			phrase`no row of numbers`,
 			phrase`A table needs a column of numbers, and either a time column or a sampling rate. If the numbers are among words, set the delimiter and the header line.`,
 		);
-	const later = isDescribed || (headerLine ?? firstLine) !== undefined ? -1 : largerTable(rows, first);
-	if (later !== -1) {
-		const line = above.length + starts[later]! + 1;
+	const later = isDescribed || (headerLine ?? firstLine) !== undefined ? undefined : largerTable(rows, first);
+	if (later !== undefined) {
+		const line = above.length + starts[later.header]! + 1;
+		const lastLine = later.next === undefined ? undefined : above.length + starts[later.next]!;
 		reading.note(
 			"layout_assumed",
 			phrase`${file} has several tables. The one with its header in line ${line} was read.`,
 		);
-		return suggestRows(sample, file, reading, known, line);
+		return { ...suggestRows(sample.slice(0, lastLine), file, reading, known, line), lastLine };
 	}
 	const filled = rows
 		.slice(first, first + SAMPLE_ROWS)
@@ -134,8 +135,11 @@ export function suggestRows(
 	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };
 }
 
-/** Returns the index of a later table's header if that table has most of the rows, or else -1. Empty rows separate tables. */
-function largerTable(rows: readonly (readonly string[])[], first: number): number {
+/** Finds a later table that has most of the rows. Returns the indices of its header and of the next table's. */
+function largerTable(
+	rows: readonly (readonly string[])[],
+	first: number,
+): { header: number; next: number | undefined } | undefined {
 	const isBlank = (row: readonly string[]): boolean => row.every((cell) => cell.trim() === "");
 	const isHeader = (row: readonly string[]): boolean =>
 		row.filter(Boolean).length > 1 && row.some(isTimeTitle) && !row.some(isValue);
@@ -143,8 +147,10 @@ function largerTable(rows: readonly (readonly string[])[], first: number): numbe
 		(at) => at > first && isBlank(rows[at - 1]!) && isHeader(rows[at]!),
 	);
 	const header = headers.find((at, k) => (headers[k + 1] ?? rows.length) - at >= rows.length / 2);
-	const isRepeated = rows.slice(0, first).some((row) => row.join() === rows[header ?? -1]?.join());
-	return header === undefined || isRepeated ? -1 : header;
+	if (header === undefined) return undefined;
+	const repeatsHeader = (row: readonly string[]): boolean => row.join() === rows[header]!.join();
+	if (rows.slice(0, first).some(repeatsHeader)) return undefined;
+	return { header, next: headers.find((at) => at > header && !repeatsHeader(rows[at]!)) };
 }
 
 /** Joins rows that contain quoted line breaks. Returns the rows and the line on which each starts. */

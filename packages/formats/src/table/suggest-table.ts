@@ -1,8 +1,8 @@
-import { findAttributeType, type JsonRecord, phrase, readNumberText } from "@sensocto/protocol";
+import { convertUnit, findAttributeType, type JsonRecord, phrase, readNumberText } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
-import { isCellUnit, splitName } from "../recipe/name-units.ts";
+import { isCellUnit, isUnitText, splitName } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import type { Reading } from "../recording.ts";
@@ -69,7 +69,7 @@ export function suggestTable(
 		!isOwn &&
 		(PERSONAL_LABEL.test(names[index]!) ||
 			(time?.others.includes(index) === true && /^timestamp/i.test(names[index]!)));
-	const neighbours = unitsIn(firstRecord(context));
+	const neighbours = unitsIn(firstRecord(context)).filter(([, unit]) => isNeighbourUnit(unit));
 	const all = indices.flatMap((index) => valueColumn(context, index, neighbours));
 	// In a wide table written by Sensocto, "signal" and "value" are ordinary column names.
 	const long = isDescribed || (isOwn && !names.includes("attribute_id")) ? null : longOf(context, all);
@@ -187,6 +187,10 @@ function isDuplicateTime({ column, names }: TableSample, index: number, hasTime:
 		cells.every((cell) => /^\s*\d{4}-\d\d-\d\d[T ]\d/.test(cell))
 	);
 }
+
+/** A column `unit` may also name a ward. Beat intervals are scaled by their magnitude, which a time unit would prevent. */
+const isNeighbourUnit = (text: string): boolean =>
+	isUnitText(text) && convertUnit(1, text, "ms") === undefined;
 
 /** Returns the first row as a record, without the texts that change in later rows. */
 function firstRecord({ column, names, number }: TableSample): JsonRecord {

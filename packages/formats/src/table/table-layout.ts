@@ -101,6 +101,8 @@ export interface TableLayout {
 	readonly filter: { readonly column: number; readonly equals: string } | null;
 	/** Number of lines before the first data row. */
 	readonly headLines: number;
+	/** Number of the last line, if another table follows. */
+	readonly lastLine?: number | undefined;
 	/** Whether the times are numbers that count from the start of a recording. */
 	readonly isElapsed: boolean;
 	/** The name of each column in a recipe. */
