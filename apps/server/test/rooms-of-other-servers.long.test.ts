@@ -155,7 +155,9 @@ describe.skipIf(problem !== undefined)(
 			await bothHave("first", "from here", "alone");
 
 			const peer = (...more: string[]) =>
-				launchProcess(...network.command(process.execPath, CLI_PROGRAM, "peer", link, ...more));
+				launchProcess(...network.command(process.execPath, CLI_PROGRAM, "peer", link, ...more), {
+					env: { XDG_STATE_HOME: bob!.dataDir },
+				});
 			const follower = await peer("--json");
 			await follower.waitForOutput(/alone/);
 			expect((await (await peer("--note", "by a program")).exited).code).toBe(0);

@@ -12,7 +12,7 @@ export type {
 	RoomState,
 	SharedRoom,
 } from "./room-state.ts";
-export type { Access, MayShow, Refusal, SyncProblem } from "./sync/doc-link.ts";
+export type { Access, IsAuthorisedRoot, MayShow, Refusal, SyncProblem } from "./sync/doc-link.ts";
 export { splitFrame } from "./sync/doc-link.ts";
 export { type FrameChannel, syncOverChannel } from "./sync/sync-over-channel.ts";
 export type { DocOptions, Link, Origin } from "./synced-doc.ts";

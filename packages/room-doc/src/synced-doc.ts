@@ -6,6 +6,7 @@ import { type DocChange, MAX_WRITES } from "./epochs/take-changes.ts";
 import {
 	type Access,
 	DocLink,
+	type IsAuthorisedRoot,
 	type LinkHost,
 	type MayShow,
 	type Refusal,
@@ -45,6 +46,10 @@ export interface Link {
 	/** Handles a frame. If it is rejected, the link is closed, and the transport should close its connection too. */
 	receive(bytes: Uint8Array): Refusal | undefined;
 	close(): void;
+	/** Whether this copy has everything that the peer has stored. False until the peer has announced its heads. */
+	readonly isCurrent: boolean;
+	/** Whether the peer has stored every change of this copy. */
+	readonly isSaved: boolean;
 }
 
 /** Maximum length of a written value, in characters of JSON. */
@@ -142,12 +147,17 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 
 	/** Number of changes that the leader has not yet confirmed as stored. */
 	get unsaved(): number {
-		return this.#doc.changesSince([this.#doc.rootHash, ...this.#leadSaved]).length;
+		return this.#countSince(this.#leadSaved);
 	}
 
 	/** Whether this copy has everything that the leader has stored. False until the leader has announced its heads. */
 	get isCurrent(): boolean {
-		return this.#leadSaved.length > 0 && this.#leadSaved.every((hash) => this.#doc.has(hash));
+		return this.#contains(this.#leadSaved);
+	}
+
+	/** The first changes of the retained epochs, oldest first. */
+	get roots(): Uint8Array[] {
+		return this.#doc.rootsAfter(-1).map(({ bytes }) => bytes);
 	}
 
 	/** Calls `callback` whenever the leader announces its stored heads. Returns an unsubscribe function. */
@@ -258,13 +268,16 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	 * @param send Sends a frame to the peer's `receive`. Frames may be lost.
 	 * @param access The peer's access level. Default: `write`.
 	 * @param mayShow Which ephemeral values the peer may publish. Default: all.
+	 * @param isAuthorisedRoot Which of the leader's {@link roots} a peer without `lead` access may pass on. Default: none.
 	 */
 	connect(
 		send: (bytes: Uint8Array<ArrayBuffer>) => void,
 		access: Access = "write",
 		mayShow: MayShow = () => true,
+		isAuthorisedRoot: IsAuthorisedRoot = () => false,
 	): Link {
-		const link = new DocLink(this.#host, send, access, mayShow);
+		const self = this;
+		const link = new DocLink(this.#host, send, access, mayShow, isAuthorisedRoot);
 		this.#links.add(link);
 		link.beat();
 		for (const message of this.#values.messages) link.sendEphemeral(message);
@@ -279,6 +292,12 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 				link.close();
 				this.#links.delete(link);
 			},
+			get isCurrent() {
+				return self.#contains(link.peerSaved);
+			},
+			get isSaved() {
+				return self.#countSince(link.peerSaved) === 0;
+			},
 		};
 	}
 
@@ -292,6 +311,14 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		this.#values.expire();
 		this.#doc.unloadEndedEpoch();
 		this.#update("remote");
+	}
+
+	#countSince(heads: readonly string[]): number {
+		return this.#doc.changesSince([this.#doc.rootHash, ...heads]).length;
+	}
+
+	#contains(heads: readonly string[]): boolean {
+		return heads.length > 0 && heads.every((hash) => this.#doc.has(hash));
 	}
 
 	#onApplied(changes: readonly DocChange[], origin: Origin, from?: DocLink): void {

@@ -1,37 +1,32 @@
 import { randomBytes, randomUUID } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir, userInfo } from "node:os";
-import path from "node:path";
+import { userInfo } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { type Json, loadAutomerge, type Path, RoomDoc } from "@sensocto/room-doc";
-import { type Scope, Supervisor, systemClock } from "@sensocto/supervision";
-import { LeaderLink } from "../storage/documents/tickets/leader-link.ts";
-import { encodeTicket, type RoomTicket, readTicket } from "../storage/documents/tickets/room-ticket.ts";
-import { bindAddresses } from "../storage/iroh/bind-addresses.ts";
-import { IrohConnectionManager } from "../storage/iroh/iroh-connection-manager.ts";
-import { TopicMesh } from "../storage/iroh/mesh/topic-mesh.ts";
-import { PROTOCOLS } from "../storage/iroh/protocols.ts";
+import { readTicket } from "../storage/documents/tickets/room-ticket.ts";
+import { ALL_FILES, listedFiles, readFileAddress, saveFile } from "./peer-files.ts";
+import { openPeerFolder } from "./peer-folder.ts";
+import { PeerNode } from "./peer-node.ts";
 
-const BEAT_MS = 10_000;
 /** Polling interval, in ms. */
 const POLL_MS = 50;
 /** Timeout for a response from the room's server, in ms. */
 const RESPONSE_TIMEOUT_MS = 30_000;
 
-const log = {
-	debug: () => {},
-	info: () => {},
-	warn: (_fields: object, message: string) => console.error(message),
-	error: (_fields: object, message: string) => console.error(message),
-};
+const USAGE =
+	"Usage: sensocto peer TICKET [--note TEXT] [--fetch all|URL|HASH]... [--output FOLDER] [--json]";
 
 /** `sensocto peer TICKET`: joins a room without running a server. Returns the exit code. */
 export async function peerCommand(args: readonly string[]): Promise<number> {
 	const { positionals, values } = parseArgs({
 		args: [...args],
 		allowPositionals: true,
-		options: { json: { type: "boolean", default: false }, note: { type: "string" } },
+		options: {
+			fetch: { type: "string", multiple: true, default: [] },
+			json: { type: "boolean", default: false },
+			note: { type: "string" },
+			output: { type: "string" },
+		},
 	});
 	const ticket = positionals.length === 1 ? readTicket(positionals[0]!) : undefined;
 	if (ticket === undefined) {
@@ -39,7 +34,12 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 			console.error(
 				"The ticket is invalid or incomplete. Create a link in the room's settings under “Other servers” and put it in quotes.",
 			);
-		console.error("Usage: sensocto peer TICKET [--note TEXT] [--json]");
+		console.error(USAGE);
+		return 64;
+	}
+	const problem = fetchProblem(values);
+	if (problem !== undefined) {
+		console.error(`${problem}\n${USAGE}`);
 		return 64;
 	}
 	if (values.note !== undefined && ticket.rights === "read") {
@@ -51,44 +51,63 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 	const outputClosed = new Promise<void>((resolve) => void process.stdout.on("error", () => resolve()));
 	await loadAutomerge();
 	const doc = new RoomDoc({ session: randomBytes(16).toString("hex"), now: Date.now });
+	if (values.fetch.length === 0) printChanges(doc, values.json);
+	const isFollowing = values.note === undefined && values.fetch.length === 0;
+	const folder = await openPeerFolder(ticket);
+	const node = new PeerNode(doc, ticket, folder.path);
+	await node.start();
+	try {
+		if (!(await waitFor(() => (isFollowing ? node.isConnected : node.isCurrent)))) {
+			console.error(
+				"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.",
+			);
+			return 1;
+		}
+		if (isFollowing) return await follow(outputClosed);
+		const isNoted = values.note === undefined || (await addNote(doc, node, values.note));
+		const areFetched = await fetchFiles(doc, node, values);
+		return isNoted && areFetched ? 0 : 1;
+	} finally {
+		await node.stop();
+		await folder.release();
+	}
+}
+
+/** The options that select and place downloads. */
+interface FetchOptions {
+	readonly fetch: readonly string[];
+	readonly json: boolean;
+	readonly output?: string | undefined;
+}
+
+function fetchProblem({ fetch, output }: FetchOptions): string | undefined {
+	if (output !== undefined && fetch.length === 0) return "--output needs --fetch.";
+	const invalid = fetch.find((text) => text !== ALL_FILES && readFileAddress(text) === undefined);
+	if (invalid === undefined) return undefined;
+	return `--fetch expects "all", the URL of an upload (/api/media/…) or a BLAKE3 hash, got ${JSON.stringify(invalid)}.`;
+}
+
+function printChanges(doc: RoomDoc, isJson: boolean): void {
 	doc.subscribe((place, value) => {
 		// Presence and pointer positions change constantly and are not part of the document.
 		if (place[0] === "participants" || place[0] === "ticks") return;
 		const change = { path: place, value: value ?? null };
-		console.log(values.json ? JSON.stringify(change) : lineOf(doc, place, value));
+		console.log(isJson ? JSON.stringify(change) : lineOf(doc, place, value));
 	});
-	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-peer-"));
-	const peer = connected(doc, ticket, folder);
-	await peer.start();
-	try {
-		if (await waitFor(() => doc.isCurrent)) return await participate(doc, values.note, outputClosed);
-		console.error(
-			"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.",
-		);
-		return 1;
-	} finally {
-		await peer.stop();
-		rmSync(folder, { recursive: true });
-	}
 }
 
-/**
- * With `text`, adds an annotation and returns once it is stored. Otherwise runs until a signal arrives or the output
- * closes.
- */
-async function participate(
-	doc: RoomDoc,
-	text: string | undefined,
-	outputClosed: Promise<void>,
-): Promise<number> {
-	if (text === undefined) {
-		await new Promise((resolve) => {
-			process.once("SIGINT", resolve);
-			process.once("SIGTERM", resolve);
-			void outputClosed.then(resolve);
-		});
-		return 0;
-	}
+/** Runs until a signal arrives or the output closes. */
+async function follow(outputClosed: Promise<void>): Promise<number> {
+	await new Promise((resolve) => {
+		process.once("SIGINT", resolve);
+		process.once("SIGTERM", resolve);
+		void outputClosed.then(resolve);
+	});
+	return 0;
+}
+
+/** Adds an annotation. Returns whether a server has stored it. */
+async function addNote(doc: RoomDoc, node: PeerNode, text: string): Promise<boolean> {
 	const now = Date.now();
 	const { username } = userInfo();
 	doc.putAnnotation({
@@ -100,45 +119,33 @@ async function participate(
 		author: { id: `peer:${username}`, name: username },
 		created_at: new Date(now).toISOString(),
 	});
-	if (await waitFor(() => doc.unsaved === 0)) return 0;
-	console.error("The room's server has not stored the annotation.");
-	return 1;
+	const isSaved = await waitFor(() => node.isSaved);
+	if (!isSaved) console.error("The room's server has not stored the annotation.");
+	else if (doc.unsaved > 0)
+		console.error("The room's home server is not connected. Another server has stored the annotation.");
+	return isSaved;
 }
 
-/** Creates a temporary Iroh node that synchronises the document with the room's server. */
-function connected(doc: RoomDoc, ticket: RoomTicket, folder: string): Supervisor {
-	const base = { clock: systemClock, log };
-	const connection = new IrohConnectionManager({
-		...base,
-		folder,
-		isOn: true,
-		bind: bindAddresses("0.0.0.0", 0),
-		protocols: Object.values(PROTOCOLS),
-		relays: ticket.relay_url === undefined ? [] : [ticket.relay_url],
-		relayToken: process.env.IROH_RELAY_TOKEN || undefined,
-	});
-	const mesh = new TopicMesh({
-		...base,
-		network: connection,
-		random: Math.random,
-		admits: () => false,
-		proof: () => Buffer.from(encodeTicket(ticket)),
-	});
-	const document = {
-		start: (scope: Scope) => {
-			const leader = new LeaderLink(doc, ticket, mesh);
-			scope.defer(() => leader.close());
-			scope.every(BEAT_MS, () => {
-				doc.beat();
-				leader.beat();
-			});
-		},
-	};
-	return new Supervisor("Peer", { strategy: "rest_for_one" }, [
-		{ id: "IrohConnectionManager", create: () => connection },
-		{ id: "TopicMesh", create: () => mesh },
-		{ id: "Document", create: () => document },
-	]);
+/** Downloads the requested files and prints their names. Returns whether all have arrived. */
+async function fetchFiles(
+	doc: RoomDoc,
+	node: PeerNode,
+	{ fetch, json, output = "." }: FetchOptions,
+): Promise<boolean> {
+	const addresses = new Set(fetch.flatMap((text) => readFileAddress(text) ?? listedFiles(doc)));
+	if (fetch.length > 0 && addresses.size === 0)
+		console.error("The room's playlists contain no uploaded files.");
+	let areFetched = true;
+	for (const address of addresses) {
+		try {
+			const saved = await saveFile(node, address, output);
+			console.log(json ? JSON.stringify({ address, ...saved }) : saved.file);
+		} catch (error) {
+			console.error(`Failed to fetch ${address}: ${(error as Error).message}`);
+			areFetched = false;
+		}
+	}
+	return areFetched;
 }
 
 /** Polls until the condition is true. Returns false on timeout. */

@@ -43,6 +43,8 @@ const USAGE = `Usage:
   sensocto relay [--host ADDRESS] [--port N]       relay traffic between servers that cannot connect directly
   sensocto peer TICKET [--note TEXT] [--json]      print a remote room's shared state as it changes; --note
                                                    adds an annotation; --json prints JSON lines
+  sensocto peer TICKET --fetch all|URL|HASH [--output FOLDER]
+                                                   download a remote room's files
   sensocto settings                                print the table of settings
   sensocto --version                               print the version
 

@@ -23,6 +23,9 @@ export type Access = "read" | "write" | "lead";
 /** Whether a peer may publish an ephemeral value with this kind and id. */
 export type MayShow = (kind: string, id: string) => boolean;
 
+/** Whether the leader is known to have started an epoch with this first change, so that any peer may pass it on. */
+export type IsAuthorisedRoot = (root: Uint8Array) => boolean;
+
 /** The reason why a frame was rejected. */
 export type Refusal = "too_large" | "unreadable";
 
@@ -113,7 +116,9 @@ export class DocLink {
 	readonly #send: (bytes: Uint8Array<ArrayBuffer>) => void;
 	readonly #access: Access;
 	readonly #mayShow: MayShow;
+	readonly #isAuthorisedRoot: IsAuthorisedRoot;
 	#isOpen = true;
+	#peerSaved: readonly string[] = [];
 	#session = 0;
 	#sync: SyncState;
 	/** Whether the sync session has progressed since the last heads arrived. */
@@ -128,12 +133,19 @@ export class DocLink {
 		send: (bytes: Uint8Array<ArrayBuffer>) => void,
 		access: Access,
 		mayShow: MayShow,
+		isAuthorisedRoot: IsAuthorisedRoot,
 	) {
 		this.#host = host;
 		this.#send = send;
 		this.#access = access;
 		this.#mayShow = mayShow;
+		this.#isAuthorisedRoot = isAuthorisedRoot;
 		this.#sync = this.#newSync();
+	}
+
+	/** Heads of this epoch up to which the peer has stored everything. */
+	get peerSaved(): readonly string[] {
+		return this.#peerSaved;
 	}
 
 	close(): void {
@@ -165,6 +177,7 @@ export class DocLink {
 
 	/** Resets the link after a new epoch has started. */
 	renew(): void {
+		this.#peerSaved = [];
 		this.#hasRequested = false;
 		this.#hasSentRoots = false;
 		this.#restart(this.#session + 1);
@@ -224,7 +237,7 @@ export class DocLink {
 	#takeRoot({ epoch, parts: [bytes, oldest] }: Frame): void {
 		const { doc, isSaved } = this.#host;
 		if (epoch < doc.epoch) return;
-		if (this.#access !== "lead") {
+		if (this.#access !== "lead" && (bytes === undefined || !this.#isAuthorisedRoot(bytes))) {
 			if (epoch > doc.epoch) this.#host.report({ kind: "ahead", epoch });
 			return;
 		}
@@ -268,6 +281,7 @@ export class DocLink {
 
 	#takeSaved({ parts }: Frame): void {
 		const heads = readHeads(parts);
+		this.#peerSaved = heads;
 		if (this.#access === "lead") this.#host.leaderSaved(heads);
 	}
 

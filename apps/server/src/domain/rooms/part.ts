@@ -97,6 +97,7 @@ export function roomsPart(
 		downloads: blobs.downloads,
 		neighbours: () => iroh.mesh.neighbours,
 		network: iroh.connection,
+		held: documents.held,
 		rights: documents.rights,
 		rows: documents.tickets,
 	});

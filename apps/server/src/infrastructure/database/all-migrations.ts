@@ -75,6 +75,7 @@ import { revokedSessionsMigration } from "./migrations/0140-revoked-sessions.ts"
 import { sensorRecipesMigration } from "./migrations/0145-sensor-recipes.ts";
 import { importRecipesMigration } from "./migrations/0150-import-recipes.ts";
 import { packedChunksMigration } from "./migrations/0155-packed-chunks.ts";
+import { roomPeersMigration } from "./migrations/0160-room-peers.ts";
 import { sensorHardwareMigration } from "./migrations/0165-sensor-hardware.ts";
 import { pairedPhonesMigration } from "./migrations/0170-paired-phones.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
@@ -168,6 +169,7 @@ export const MIGRATIONS: Migrations = {
 	"0145-sensor-recipes": { ...sensorRecipesMigration, isCompatible: true },
 	"0150-import-recipes": { ...importRecipesMigration, isCompatible: true },
 	"0155-packed-chunks": { ...packedChunksMigration, isCompatible: true },
+	"0160-room-peers": { ...roomPeersMigration, isCompatible: true },
 	"0165-sensor-hardware": { ...sensorHardwareMigration, isCompatible: true },
 	"0170-paired-phones": { ...pairedPhonesMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },

@@ -177,7 +177,8 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 		},
 		async ({ params }) => {
 			const { id } = store.get(params.id);
-			return { leader: await others.leader(id), guests: rights.visitors(id).length };
+			const guests = rights.visitors(id).length + (await others.peers(id));
+			return { leader: await others.leader(id), guests };
 		},
 	);
 

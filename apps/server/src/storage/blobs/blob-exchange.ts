@@ -2,7 +2,7 @@ import type { Scope } from "@sensocto/supervision";
 import type { Link, LinkListener } from "../iroh/link.ts";
 import { PROTOCOLS } from "../iroh/protocols.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
-import { FileLinks, type FileLinksOptions, fileContent } from "./file-links.ts";
+import { FileLinks, type FileLinksOptions, fileContent, requestFile } from "./file-links.ts";
 
 const HASH_BYTES = 32;
 
@@ -41,7 +41,7 @@ export class BlobExchange {
 		const { files, log, neighbours } = this.#options;
 		for (const peer of neighbours()) {
 			try {
-				await this.#links.ask({ id: peer }, PROTOCOLS.blob, Buffer.from(hash, "hex"), (answer) =>
+				await requestFile(this.#options, { id: peer }, PROTOCOLS.blob, Buffer.from(hash, "hex"), (answer) =>
 					files.write(
 						fileContent(answer, (bytes) => bytes === size),
 						hash,

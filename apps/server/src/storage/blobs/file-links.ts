@@ -21,52 +21,13 @@ export interface FileLinksOptions {
 	readonly files: Pick<BlobFiles, "pathOf">;
 }
 
-/** Transfers stored files between servers. Each transfer uses its own link for the request and the file. */
+/** Sends stored files to other nodes. Each transfer uses its own link for the request and the file. */
 export class FileLinks {
 	readonly #options: FileLinksOptions;
 	#sending = 0;
 
 	constructor(options: FileLinksOptions) {
 		this.#options = options;
-	}
-
-	/**
-	 * Requests a file from a peer.
-	 *
-	 * @param take Reads the response, which ends early on a timeout or a broken link.
-	 * @throws Error if the peer is unreachable or `take` throws
-	 */
-	async ask<T>(
-		peer: PeerAddress,
-		protocol: string,
-		question: Uint8Array,
-		take: (answer: AsyncIterable<Buffer>) => Promise<T>,
-	): Promise<T> {
-		const { clock, network } = this.#options;
-		const answer = new PassThrough();
-		const stalled = () => answer.destroy(new Error("timed out waiting for the peer"));
-		let timer = clock.setTimeout(stalled, STALLED_MS);
-		let link: Link | undefined;
-		try {
-			await network.connect(peer, protocol, (opened) => {
-				link = opened;
-				link.write(question);
-				return {
-					received: (bytes) => {
-						clock.clearTimeout(timer);
-						timer = clock.setTimeout(stalled, STALLED_MS);
-						// Backpressure: the peer waits until the received bytes are written to disk.
-						if (!answer.write(bytes)) return once(answer, "drain").then(() => {});
-					},
-					closed: () => answer.end(),
-				};
-			});
-			return await take(answer);
-		} finally {
-			clock.clearTimeout(timer);
-			link?.close("done");
-			answer.destroy();
-		}
 	}
 
 	/** Sends a file's size (u64) and content. The peer then closes the link. @throws Error if the file is missing */
@@ -89,6 +50,53 @@ export class FileLinks {
 		} finally {
 			this.#sending--;
 		}
+	}
+}
+
+/**
+ * Requests a file from a peer.
+ *
+ * @param take Reads the response, which ends early on a timeout or a broken link.
+ * @throws Error if the peer is unreachable or `take` throws
+ */
+export async function requestFile<T>(
+	{ clock, network }: Pick<FileLinksOptions, "clock" | "network">,
+	peer: PeerAddress,
+	protocol: string,
+	question: Uint8Array,
+	take: (answer: AsyncIterable<Buffer>) => Promise<T>,
+): Promise<T> {
+	const answer = new PassThrough();
+	const stalled = () => answer.destroy(new Error("timed out waiting for the peer"));
+	let timer = clock.setTimeout(stalled, STALLED_MS);
+	let link: Link | undefined;
+	let closeReason: string | undefined;
+	try {
+		await network.connect(peer, protocol, (opened) => {
+			link = opened;
+			link.write(question);
+			return {
+				received: (bytes) => {
+					clock.clearTimeout(timer);
+					timer = clock.setTimeout(stalled, STALLED_MS);
+					// Backpressure: the peer waits until the received bytes are written to disk.
+					if (!answer.write(bytes)) return once(answer, "drain").then(() => {});
+				},
+				closed: (reason) => {
+					closeReason = reason;
+					answer.end();
+				},
+			};
+		});
+		return await take(answer);
+	} catch (error) {
+		// A peer reports a refusal as the reason for closing the link.
+		if (closeReason === undefined) throw error;
+		throw new Error(`${(error as Error).message} (${closeReason})`, { cause: error });
+	} finally {
+		clock.clearTimeout(timer);
+		link?.close("done");
+		answer.destroy();
 	}
 }
 

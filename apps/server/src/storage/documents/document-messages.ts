@@ -81,6 +81,8 @@ export type DocumentMessage =
 	| { readonly kind: "list"; readonly state: ListState }
 	/** The people who are in the room on other servers. */
 	| { readonly kind: "people"; readonly people: readonly PresentPerson[] }
+	/** The digests of the first changes of the retained epochs, for the peer list. */
+	| { readonly kind: "roots"; readonly roots: readonly string[] }
 	/** A frame for a peer, in base64. */
 	| { readonly kind: "frame"; readonly link: string; readonly frame: string }
 	/** The link names of the peers to which this link's client should connect directly. */

@@ -28,6 +28,8 @@ const BATCH = 1_000;
 export interface StoredDocument {
 	/** The ticket for the document's leader (its home server), or undefined if this server is the leader. */
 	readonly ticket: RoomTicket | undefined;
+	/** The newest peer list that the leader has signed, if this server has received one. */
+	readonly peerList: string | undefined;
 	readonly saved: SavedDoc & { readonly changes: readonly DocChange[] };
 	/** Whether the snapshot can contain annotations about sensors. */
 	readonly needsPurge: boolean;
@@ -124,7 +126,7 @@ export class DocumentStore implements Worker {
 			log.debug({ event: "sensocto.iroh.document.create", room: roomId }, "created a room document");
 		const document = await kysely
 			.selectFrom("room_docs")
-			.select(["snapshot", "ticket", "needs_purge"])
+			.select(["snapshot", "ticket", "peer_list", "needs_purge"])
 			.where("room_id", "=", roomId)
 			.executeTakeFirst();
 		if (document === undefined) throw new SensoctoError("room_not_found", { room_id: roomId });
@@ -139,9 +141,16 @@ export class DocumentStore implements Worker {
 			.execute();
 		return {
 			ticket,
+			peerList: document.peer_list ?? undefined,
 			needsPurge: document.needs_purge,
 			saved: { changes, ...(document.snapshot !== null && { snapshot: document.snapshot }) },
 		};
+	}
+
+	/** Stores the newest peer list of a document that another server leads. */
+	async storePeerList(roomId: string, text: string): Promise<void> {
+		const { kysely } = this.#context.database.get();
+		await kysely.updateTable("room_docs").set({ peer_list: text }).where("room_id", "=", roomId).execute();
 	}
 
 	/** Saves an unreadable document to a file and resets it in the database. Returns the file's path. */

@@ -2,25 +2,24 @@ import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { documentTopic, SensoctoError } from "@sensocto/protocol";
 import { type DocChange, type Link, type Path, RoomDoc, splitFrame } from "@sensocto/room-doc";
-import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
 import type { Fence, Owners } from "../../infrastructure/cluster/owners.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
-import type { TopicMesh } from "../iroh/mesh/topic-mesh.ts";
 import { DocumentGuard, type DocumentWriter } from "./document-guard.ts";
-import type { DocumentCall, DocumentMessage } from "./document-messages.ts";
+import type { DocumentCall, DocumentMessage, ListState } from "./document-messages.ts";
 import type { DocumentStore, StoredDocument } from "./document-store.ts";
 import { LinkRateLimit } from "./link-rate-limit.ts";
 import { changeList, LISTS, readList, removeSources, storedList } from "./list-changes.ts";
 import { PeerRing } from "./peer-ring.ts";
+import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
+import { rootDigest } from "./peers/peer-list.ts";
 import { Quarantine } from "./quarantine.ts";
 import type { RoomTables } from "./room-tables.ts";
 import { SharedPresence } from "./shared-presence.ts";
 import { TableMirror } from "./table-mirror.ts";
-import type { HeldTickets } from "./tickets/held-tickets.ts";
-import { LeaderLink } from "./tickets/leader-link.ts";
 import { isExpired, type RoomTicket } from "./tickets/room-ticket.ts";
 
 /**
@@ -49,15 +48,12 @@ const CHANGES_PER_STEP = 10;
 const MAX_STORED_CHANGES = 500;
 
 /** Dependencies of {@link DocumentSyncWorker}. */
-export interface DocumentSyncContext {
-	readonly clock: Clock;
+export interface DocumentSyncContext extends PeerServices {
 	readonly log: Logger;
 	readonly bus: Bus;
 	readonly owners: Owners;
 	readonly store: DocumentStore;
 	readonly tables: RoomTables;
-	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "join">;
-	readonly held: HeldTickets;
 	/** Whether tickets have been issued for a room's document. */
 	readonly isShared: (roomId: string) => boolean;
 	/** This server's name, as shown to people on other servers. */
@@ -98,10 +94,9 @@ export class DocumentSyncWorker implements Worker {
 	readonly #closing = new SerialQueue();
 	/** Keeps received frames in order while they wait for the room's controllers. */
 	readonly #frames = new SerialQueue();
-	/** The leader's ticket and the link to it. Undefined if this server leads the document. */
+	/** The leader's ticket, and the links to it and to its other peers. Undefined if this server leads the document. */
 	#ticket: RoomTicket | undefined;
-	#leader: LeaderLink | undefined;
-	#endLeader: () => void = () => {};
+	#peers: DocumentPeers | undefined;
 	#scope!: Scope;
 	#fence: Fence = null;
 	/** Settles when all changes so far are stored. */
@@ -118,14 +113,16 @@ export class DocumentSyncWorker implements Worker {
 		this.#scope = scope;
 		const { clock, owners, store } = this.#context;
 		this.#fence = owners.fence(documentTopic(this.#roomId));
-		const { needsPurge, saved: stored, ticket } = await store.read(this.#roomId);
+		const { needsPurge, peerList, saved: stored, ticket } = await store.read(this.#roomId);
+		this.#ticket = ticket;
 		const saved = await this.#load(stored);
 		this.#presence = new SharedPresence(this.#doc, this.#context);
 		this.#quarantine = new Quarantine(this.#doc, clock, { needsPurge, saved });
 		for (const { hash } of saved.changes) this.#stored.add(hash);
 		this.#doc.onChanges((changes) => this.#store(changes));
 		const { log, tables } = this.#context;
-		this.#mirror = new TableMirror(this.#roomId, this.#doc, { log, scope, tables });
+		const readList = (list: ListState["list"]) => this.#readList(list);
+		this.#mirror = new TableMirror(this.#roomId, this.#doc, { log, readList, scope, tables });
 		this.#guard = new DocumentGuard(
 			this.#doc,
 			tables.annotationRights(this.#roomId),
@@ -153,8 +150,8 @@ export class DocumentSyncWorker implements Worker {
 		// Another server claimed the document first and will receive the calls.
 		if (claim === undefined) return scope.done();
 		scope.defer(() => void claim.release(this.#storing));
-		scope.defer(() => this.#endLeader());
-		if (ticket !== undefined) this.#follow(ticket);
+		scope.defer(() => this.#peers?.close());
+		if (ticket !== undefined) this.#follow(ticket, peerList);
 	}
 
 	async stop(): Promise<void> {
@@ -187,17 +184,27 @@ export class DocumentSyncWorker implements Worker {
 		}
 	}
 
-	#follow(ticket: RoomTicket): void {
-		const { held, mesh, tables } = this.#context;
-		this.#endLeader();
-		const release = held.hold(ticket);
-		const leader = new LeaderLink(this.#doc, ticket, mesh, (name) => tables.storeName(this.#roomId, name));
+	#follow(ticket: RoomTicket, storedList: string | undefined): void {
+		const { store, tables } = this.#context;
+		this.#peers?.close();
 		this.#ticket = ticket;
-		this.#leader = leader;
-		this.#endLeader = () => {
-			leader.close();
-			release();
-		};
+		this.#peers = new DocumentPeers(ticket, this.#context, {
+			doc: this.#doc,
+			storedList,
+			storeList: (text) => store.storePeerList(this.#roomId, text),
+			named: (name) => tables.storeName(this.#roomId, name),
+			send: (deliver) => this.#quarantine.send(deliver),
+			receive: (link, frame) => this.#applyInOrder(link, undefined, frame),
+		});
+	}
+
+	/**
+	 * Only the leader undoes the changes of other servers, because several judges could undo each other's corrections
+	 * forever. The others hide invalid entries until it has done so.
+	 */
+	#readList(list: ListState["list"]): ListState {
+		const state = readList(this.#doc, list);
+		return this.#ticket === undefined ? state : this.#context.tables.validList(state);
 	}
 
 	async #repairTables(): Promise<void> {
@@ -219,7 +226,7 @@ export class DocumentSyncWorker implements Worker {
 			case "change list":
 				// If this server's copy is read-only, return the unchanged list, which makes the caller revert its change.
 				if (!isReadOnly) changeList(doc, call.change);
-				return this.#storing.then(() => readList(doc, call.change.list));
+				return this.#storing.then(() => this.#readList(call.change.list));
 			case "put annotations":
 				if (isReadOnly) return new SensoctoError("looking_only");
 				for (const annotation of call.annotations) doc.putAnnotation(annotation);
@@ -238,7 +245,7 @@ export class DocumentSyncWorker implements Worker {
 				return this.#ticket === undefined ? this.#closing.run(() => this.#closeEpoch(true)) : undefined;
 			case "read":
 				return {
-					lists: LISTS.map((list) => readList(doc, list)),
+					lists: LISTS.map((list) => this.#readList(list)),
 					annotations: Object.values(doc.state.annotations),
 				};
 			case "is withheld":
@@ -260,7 +267,7 @@ export class DocumentSyncWorker implements Worker {
 			case "disconnect":
 				return this.#disconnect(call.link);
 			case "follow":
-				this.#follow(call.ticket);
+				this.#follow(call.ticket, this.#peers?.list?.text);
 				// The clients' access may have changed, so they must reconnect.
 				return this.#disconnectAll();
 			case "end":
@@ -287,7 +294,7 @@ export class DocumentSyncWorker implements Worker {
 			if (part === "participants") this.#publish({ kind: "people", people: this.#presence.elsewhere });
 			const list = LISTS.find((each) => each === part);
 			if (list !== undefined) {
-				const state = readList(this.#doc, list);
+				const state = this.#readList(list);
 				tables.storeList(this.#roomId, storedList(state));
 				this.#publish({ kind: "list", state });
 			}
@@ -302,6 +309,7 @@ export class DocumentSyncWorker implements Worker {
 			this.#context.log.debug(sent, "sent a document frame to a peer");
 			this.#publish({ kind: "frame", link, frame: Buffer.from(bytes).toString("base64") });
 		};
+		if (writer.kind === "peer") this.#publishRoots(this.#doc.roots);
 		const allowance = new LinkRateLimit(this.#context.clock);
 		const connection = this.#doc.connect((bytes) => this.#quarantine.send(() => send(bytes)), access);
 		this.#links.set(link, { link: connection, allowance, writer });
@@ -338,28 +346,40 @@ export class DocumentSyncWorker implements Worker {
 			length: frame.length,
 		};
 		this.#context.log.debug(received, "received a document frame from a peer");
-		const apply = async (): Promise<boolean> => {
-			for (const part of splitFrame(Buffer.from(frame, "base64"), CHANGES_PER_STEP))
-				if (!(await this.#apply(peer, part))) return false;
-			return true;
-		};
-		if (peer.allowance.allows(frame.length) && (await this.#frames.run(apply))) return;
+		const { allowance, link, writer } = peer;
+		if (
+			allowance.allows(frame.length) &&
+			(await this.#applyInOrder(link, writer, Buffer.from(frame, "base64")))
+		)
+			return;
 		this.#disconnect(name);
 		this.#publish({ kind: "ended", link: name });
 	}
 
-	/** Applies the allowed changes of a frame. Returns false if the frame is malformed. */
-	async #apply({ link, writer }: Peer, frame: Uint8Array): Promise<boolean> {
+	/**
+	 * Applies the allowed changes of a frame. Returns false if the frame is malformed.
+	 * @param writer Undefined for another follower of the document, whose changes the leader checks.
+	 */
+	#applyInOrder(link: Link, writer: DocumentWriter | undefined, frame: Uint8Array): Promise<boolean> {
+		return this.#frames.run(async () => {
+			for (const part of splitFrame(frame, CHANGES_PER_STEP))
+				if (!(await this.#apply(link, writer, part))) return false;
+			return true;
+		});
+	}
+
+	async #apply(link: Link, writer: DocumentWriter | undefined, frame: Uint8Array): Promise<boolean> {
 		const { clock, tables } = this.#context;
 		await yieldIfBusy();
-		const review = await tables.listReview(this.#roomId);
+		const review = writer && (await tables.listReview(this.#roomId));
 		if (this.#quarantine.isActive || this.#scope.signal.aborted) return true;
 		let isTaken = false;
+		const receive = (): void => {
+			isTaken = link.receive(frame) === undefined;
+		};
 		this.#quarantine.screen(() => {
-			const parts = this.#guard.check(writer, review, () => {
-				isTaken = link.receive(frame) === undefined;
-			});
-			for (const [part, isChanged] of parts)
+			if (writer === undefined || review === undefined) return receive();
+			for (const [part, isChanged] of this.#guard.check(writer, review, receive))
 				if (isChanged) this.#markChanged(part.split("/"));
 				else this.#changedParts.delete(part);
 		});
@@ -409,7 +429,7 @@ export class DocumentSyncWorker implements Worker {
 
 	async #beat(): Promise<void> {
 		this.#doc.beat();
-		this.#leader?.beat();
+		this.#peers?.beat();
 		if (this.#isWithheld && this.#links.size > 0) this.#disconnectAll();
 		if (this.#quarantine.isActive) await this.#purge();
 		const { changes, bytes } = this.#doc.growth;
@@ -418,7 +438,9 @@ export class DocumentSyncWorker implements Worker {
 		if (this.#ticket === undefined && isGrown && now - this.#epochBeganAt >= EPOCH.afterMs)
 			await this.#closing.run(() => this.#closeEpoch(false));
 		else if (this.#stored.size >= MAX_STORED_CHANGES) await this.#compact();
-		if (this.#links.size === 0 && !this.#isWaiting && now - this.#usedAt >= IDLE_MS) this.#scope.done();
+		// The other peers depend on this copy while the leader is down.
+		const isNeeded = this.#links.size > 0 || this.#isWaiting || this.#peers?.list !== undefined;
+		if (!isNeeded && now - this.#usedAt >= IDLE_MS) this.#scope.done();
 	}
 
 	/** Whether there are local changes that the leader has not yet confirmed as stored. */
@@ -452,6 +474,7 @@ export class DocumentSyncWorker implements Worker {
 			return;
 		}
 		if (!isFirst) throw new Error("another server has already started the next epoch of this document");
+		this.#publishRoots([...this.#doc.roots, root.bytes]);
 		if (isPurge) this.#quarantine.end(() => this.#doc.closeEpoch(root));
 		else this.#doc.closeEpoch(root);
 		if (forgetsEarlier) this.#doc.forgetEarlierEpochs();
@@ -481,6 +504,11 @@ export class DocumentSyncWorker implements Worker {
 			// Nothing is lost: the changes remain stored until the next attempt.
 			log.warn({ err: error, room: this.#roomId }, "failed to compact the document; will retry");
 		}
+	}
+
+	/** Must precede the frames with these roots, so that a peer can pass on every epoch that it has received. */
+	#publishRoots(roots: readonly Uint8Array[]): void {
+		if (this.#context.isShared(this.#roomId)) this.#publish({ kind: "roots", roots: roots.map(rootDigest) });
 	}
 
 	#publish(message: DocumentMessage): void {

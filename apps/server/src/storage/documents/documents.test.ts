@@ -96,6 +96,7 @@ async function start(clock: Clock = systemClock) {
 			keyOf: () => "",
 		}),
 		listReview: async () => (_before: ListState, after: ListState) => after,
+		validList: (state: ListState) => state,
 		storeAnnotation: async (_room: string, id: string) => {
 			database.get();
 			storedIds.push(id);
@@ -108,9 +109,11 @@ async function start(clock: Clock = systemClock) {
 		mesh: {
 			dial: () => {},
 			forget: () => {},
+			isRefused: () => false,
 			join: () => ({ publish: () => {}, sendTo: () => {}, peers: new Set<string>(), leave: () => {} }),
 		},
 		held: new HeldTickets(),
+		node: { identity: { id: "", secretKey: "" }, state: { kind: "off" }, connect: async () => {} },
 		isShared: () => false,
 		serverName: "test",
 		clock,

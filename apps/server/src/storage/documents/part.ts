@@ -55,6 +55,7 @@ export function documentsPart(
 		store,
 		supervisor,
 		held,
+		node: connection,
 		// Prefer the node that runs the live room, where a new document also gets the playlist changes that are not stored
 		// yet. A document led by another server must run on the node that runs Iroh.
 		preferredNode: (roomId) => ownerNode(hasHomeElsewhere(roomId) ? IROH_CLAIM : roomTopic(roomId)),
@@ -102,7 +103,7 @@ export function documentsPart(
 					title: "Room documents",
 					about: "Shared playlists, scenes and annotations of a room",
 					label: "room_id",
-					secret: ["secret", "ticket"],
+					secret: ["secret", "ticket", "roster", "peer_list"],
 				},
 			},
 			statistics: {

@@ -23,7 +23,11 @@ export class Quarantine {
 	/** The frames that wait for the result of {@link screen}. */
 	#held: (() => void)[] | undefined;
 
-	constructor(doc: RoomDoc, clock: Clock, { needsPurge, saved }: Omit<StoredDocument, "ticket">) {
+	constructor(
+		doc: RoomDoc,
+		clock: Clock,
+		{ needsPurge, saved }: Pick<StoredDocument, "needsPurge" | "saved">,
+	) {
 		this.#doc = doc;
 		this.#clock = clock;
 		this.#coversEarlierEpochs = needsPurge || sensorAnnotationIds(doc).length > 0;

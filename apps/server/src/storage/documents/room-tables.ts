@@ -26,6 +26,8 @@ export interface RoomTables {
 	annotationRights(roomId: string): AnnotationRights;
 	/** Returns the rules for list edits, given the room's current settings and controllers. Never rejects. */
 	listReview(roomId: string): Promise<ListReview>;
+	/** Returns a list without the items and the player state that the room channel would reject from anyone. */
+	validList(state: ListState): ListState;
 	/** Stores the name that the room has on its leader. */
 	storeName(roomId: string, name: string): void;
 	storeList(roomId: string, list: StoredList): void;

@@ -3,7 +3,8 @@ import { belongsInDocument } from "@sensocto/protocol";
 import type { RoomDoc } from "@sensocto/room-doc";
 import type { Scope } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import { beginList, readList, storedList } from "./list-changes.ts";
+import type { ListState } from "./document-messages.ts";
+import { beginList, storedList } from "./list-changes.ts";
 import { sensorAnnotationIds } from "./quarantine.ts";
 import type { RoomTables } from "./room-tables.ts";
 
@@ -15,6 +16,7 @@ export interface TableMirrorContext {
 	readonly log: Logger;
 	readonly scope: Scope;
 	readonly tables: RoomTables;
+	readonly readList: (list: ListState["list"]) => ListState;
 }
 
 /** Keeps the tables that mirror one room's document equal to it. */
@@ -42,11 +44,11 @@ export class TableMirror {
 
 	/** Writes the lists and annotations that differ from the document, and returns their number. */
 	async repair(): Promise<number> {
-		const { tables } = this.#context;
+		const { readList, tables } = this.#context;
 		const stored = await tables.read(this.#roomId);
 		let repaired = 0;
 		for (const list of stored.lists) {
-			const shared = storedList(readList(this.#doc, list.list));
+			const shared = storedList(readList(list.list));
 			// An empty list has no playback to compare, and earlier versions stored none.
 			const player = (list.item_id === null ? undefined : list.player) ?? shared.player;
 			if (isDeepStrictEqual(shared, { ...list, player })) continue;

@@ -1,5 +1,6 @@
-import type { Generated } from "kysely";
+import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
+import type { StoredRoster } from "./peers/peer-roster.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
@@ -21,6 +22,10 @@ export interface RoomDocsTable extends Stamped {
 	secret: string | null;
 	/** The ticket for the room's home server; null if this server is the home server. */
 	ticket: string | null;
+	/** On the home server: the peers that it has admitted. */
+	roster: ColumnType<StoredRoster | null, never, string>;
+	/** On the other servers: the newest peer list that the home server has signed. */
+	peer_list: string | null;
 	/** Whether the snapshot can contain annotations about sensors, which clients must not receive. */
 	needs_purge: Generated<boolean>;
 }

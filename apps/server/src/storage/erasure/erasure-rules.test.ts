@@ -74,7 +74,7 @@ const IMPERSONAL: Record<string, string> = {
 	nodes: "id version address fingerprint gate",
 	outbox: "topic subject",
 	room_doc_changes: "hash",
-	room_docs: "doc_id heads secret ticket",
+	room_docs: "doc_id heads secret ticket roster peer_list",
 	room_sensor_types: "sensor_type settings",
 	room_simulations: "scenario",
 	room_states: "surface",

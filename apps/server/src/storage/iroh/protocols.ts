@@ -6,4 +6,6 @@ export const PROTOCOLS = {
 	blob: "sensocto/blob/1",
 	/** Transfers one file of a room that both servers share. See `../../domain/rooms/files/file-exchange.ts`. */
 	roomFile: "sensocto/room-file/1",
+	/** Asks a room's home server whether it has revoked all tickets. See `../documents/peers/document-peers.ts`. */
+	revocation: "sensocto/revocation/1",
 } as const;

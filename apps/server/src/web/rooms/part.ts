@@ -74,6 +74,7 @@ export function roomEndpointsPart(
 	const others = new RemoteRooms({
 		clock,
 		documents: shared,
+		held: documents.held,
 		mesh: iroh.mesh,
 		rights,
 		rows: tickets,

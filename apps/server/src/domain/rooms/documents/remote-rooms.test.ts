@@ -33,6 +33,7 @@ it("reports the connection state of a room's leader, and an expired ticket", asy
 	const others = new RemoteRooms({
 		clock,
 		documents: { call: async () => {} },
+		held: { find: () => undefined },
 		mesh: { isIn: (topic, peer) => inTopic.has(`${topic} ${peer}`), isRefused: () => isRefused },
 		rights: { isValid: () => false, isConnecting: true, isOwn: () => false },
 		rows: {

@@ -3,7 +3,9 @@ import type { ResponseBody, roomHomeServerSchema } from "@sensocto/protocol/sche
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
+import { readPeerList } from "../../../storage/documents/peers/peer-list.ts";
 import type { DocumentRights } from "../../../storage/documents/tickets/document-rights.ts";
+import type { HeldTickets } from "../../../storage/documents/tickets/held-tickets.ts";
 import {
 	isExpired,
 	leaderOf,
@@ -16,6 +18,9 @@ import type { Room } from "../room.ts";
 import { DEFAULT_DETAILS } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
 
+/** Interval for restarting the document workers of rooms that have a peer list, in ms. */
+const REOPEN_MS = 30_000;
+
 /** State of the connection to a room's leader: the remote server that hosts the room. */
 type RoomLeader = NonNullable<ResponseBody<typeof roomHomeServerSchema>["leader"]>;
 
@@ -23,6 +28,7 @@ type RoomLeader = NonNullable<ResponseBody<typeof roomHomeServerSchema>["leader"
 export interface RemoteRoomsContext {
 	readonly clock: Clock;
 	readonly documents: Pick<DocumentRegistry, "call">;
+	readonly held: Pick<HeldTickets, "find">;
 	readonly mesh: Pick<TopicMesh, "isIn" | "isRefused">;
 	readonly rights: Pick<DocumentRights, "isValid" | "isConnecting" | "isOwn">;
 	readonly rows: TicketRows;
@@ -44,16 +50,16 @@ export class RemoteRooms implements Worker {
 		this.#context = context;
 	}
 
-	/** Synchronises all remote rooms once. Their workers stop again when idle. */
+	/** Synchronises all remote rooms. The worker of a room without a peer list stops again when it is idle. */
 	start(scope: Scope): void {
-		const { documents, rows } = this.#context;
-		scope.run(async () => {
-			// A room that fails now is synchronised when a client joins it.
-			for (const { roomId } of await rows.visiting().catch(() => [])) {
-				if (scope.signal.aborted) return;
-				await documents.call(roomId, { kind: "read" }).catch(() => {});
-			}
-		});
+		scope.run(this.#synchronise(scope, () => true));
+		// The other peers depend on this server, so a worker that has crashed or lost its node must not wait for a client.
+		const { clock, rights } = this.#context;
+		const hasPeers = (text: string | null): boolean => {
+			const list = readPeerList(text ?? "");
+			return list !== undefined && !isExpired(list, clock.now());
+		};
+		scope.every(REOPEN_MS, () => rights.isConnecting && this.#synchronise(scope, hasPeers));
 	}
 
 	/**
@@ -68,15 +74,34 @@ export class RemoteRooms implements Worker {
 
 	/** Returns the connection state of a room's leader, or null if this server leads the room. */
 	async leader(roomId: string): Promise<RoomLeader | null> {
-		const { clock, mesh, rows } = this.#context;
-		const [visit] = await rows.visiting({ roomId });
-		const ticket = visit && readTicket(visit.ticket);
+		const { clock, mesh } = this.#context;
+		const ticket = await this.#ticketOf(roomId);
 		if (ticket === undefined) return null;
 		const place = [ticket.gossip_topic, leaderOf(ticket)] as const;
 		const answer = (state: RoomLeader["state"]) => ({ state, ticket_expires_at: ticket.expires_at });
 		if (isExpired(ticket, clock.now())) return answer("expired");
 		if (mesh.isIn(...place)) return answer("connected");
 		return answer(mesh.isRefused(...place) ? "refused" : "away");
+	}
+
+	/** Returns the number of peers that this server is connected to for a remote room, without its leader. */
+	async peers(roomId: string): Promise<number> {
+		const ticket = await this.#ticketOf(roomId);
+		return (ticket && this.#context.held.find(ticket)?.size) ?? 0;
+	}
+
+	async #ticketOf(roomId: string): Promise<RoomTicket | undefined> {
+		const [visit] = await this.#context.rows.visiting({ roomId });
+		return visit && readTicket(visit.ticket);
+	}
+
+	async #synchronise(scope: Scope, isWanted: (peerList: string | null) => boolean): Promise<void> {
+		const { documents, rows } = this.#context;
+		// A room that fails now is synchronised later, or when a client joins it.
+		for (const { peerList, roomId } of await rows.visiting().catch(() => [])) {
+			if (scope.signal.aborted) return;
+			if (isWanted(peerList)) await documents.call(roomId, { kind: "is withheld" }).catch(() => {});
+		}
 	}
 
 	async #open(ticket: RoomTicket, owner: () => Promise<string>): Promise<Room> {

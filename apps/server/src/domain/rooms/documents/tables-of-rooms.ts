@@ -2,6 +2,7 @@ import { type Annotation, roomTopic } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
 import type { AnnotationRights, ListReview } from "../../../storage/documents/document-guard.ts";
+import type { ListState } from "../../../storage/documents/document-messages.ts";
 import { LISTS } from "../../../storage/documents/list-changes.ts";
 import type { RoomTables, StoredList } from "../../../storage/documents/room-tables.ts";
 import type { AnnotationPermissions } from "../annotations/annotation-permissions.ts";
@@ -12,7 +13,7 @@ import type { SavedStates } from "../live/saved-states.ts";
 import { roomDetails } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
 import { SURFACES } from "../surfaces/registry.ts";
-import { reviewList } from "../surfaces/review-list.ts";
+import { reviewList, validList } from "../surfaces/review-list.ts";
 import { surfaceOf } from "./shared-list.ts";
 
 /** Reads and writes shared room state in the tables `room_states` and `room_annotations`. */
@@ -73,6 +74,10 @@ export class TablesOfRooms implements RoomTables {
 			const surface = { isOn: SURFACES[name]!.isOn(room), controllerId: controllers[name] ?? null };
 			return reviewList(before, after, { clock, personId, surface });
 		};
+	}
+
+	validList(state: ListState): ListState {
+		return validList(state, this.#live.clock);
 	}
 
 	storeName(roomId: string, text: string): void {

@@ -84,9 +84,10 @@ async function server(identity: NodeIdentity, { led, visit }: Shares = {}, limit
 		// Large files try HTTP first, which is unreachable in this test.
 		hostOf: async () => undefined,
 		downloads: { offer: (file) => ({ ...file, port: 1, name: "0".repeat(64), key: "0".repeat(64) }) },
+		held: { find: () => undefined },
 		rights: {
 			opens: (text) => (led !== undefined && text === encodeTicket(led.ticket) ? led.roomId : undefined),
-			visitors: (roomId) => (led?.roomId === roomId ? led.visitors : []),
+			writers: (roomId) => (led?.roomId === roomId ? led.visitors : []),
 		},
 		rows: {
 			shared: async () =>
@@ -96,7 +97,7 @@ async function server(identity: NodeIdentity, { led, visit }: Shares = {}, limit
 			visiting: async ({ roomId } = {}) =>
 				visit === undefined || (roomId !== undefined && roomId !== visit.roomId)
 					? []
-					: [{ roomId: visit.roomId, ticket: encodeTicket(visit.ticket) }],
+					: [{ roomId: visit.roomId, ticket: encodeTicket(visit.ticket), peerList: null }],
 		},
 	});
 	const reached = {

@@ -18,12 +18,17 @@ const MAX_CACHED = 1_000;
 
 const ADDRESS = /^\/api\/media\/([\w-]+)\/([\w-]+\.\w+)$/;
 
+const HASH = /^[\da-f]{64}$/;
+
 /** Dependencies of {@link RoomFiles}. */
 export interface RoomFilesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
 	readonly log: Logger;
-	readonly blobs: Pick<BlobStore, "addReference" | "named" | "removeReference" | "sizeOf" | "store">;
+	readonly blobs: Pick<
+		BlobStore,
+		"addReference" | "find" | "named" | "removeReference" | "roomsWith" | "sizeOf" | "store"
+	>;
 	/** Fetches a stored file to this server. Returns false if no server has it. */
 	readonly obtain: (blob: Blob) => Promise<boolean>;
 	readonly exchange: Pick<FileExchange, "fetch" | "start">;
@@ -61,7 +66,9 @@ export class RoomFiles implements Worker {
 
 	start(scope: Scope): void {
 		const { exchange, log } = this.#context;
-		exchange.start(scope, (roomId, address, peer) => this.ensureLocal(roomId, address, peer));
+		exchange.start(scope, (roomId, address, peer) =>
+			HASH.test(address) ? this.#byHash(roomId, address) : this.ensureLocal(roomId, address, peer),
+		);
 		this.#earlier.moveAll().catch((error: Error) => {
 			log.warn(
 				{ err: error },
@@ -161,6 +168,13 @@ export class RoomFiles implements Worker {
 		const fetching = this.#fetching.get(key) ?? this.#fetch(roomId, address, known?.size ?? 0, forPeer);
 		this.#fetching.set(key, fetching);
 		return await fetching.finally(() => this.#fetching.delete(key));
+	}
+
+	/** Returns a file that a room references, by its content hash. */
+	async #byHash(roomId: string, hash: string): Promise<Blob | undefined> {
+		const { blobs, obtain } = this.#context;
+		const file = (await blobs.roomsWith(hash)).includes(roomId) ? await blobs.find(hash) : undefined;
+		return file !== undefined && (await obtain(file)) ? file : undefined;
 	}
 
 	/** Returns the rooms that may have a file: those that reference or list it, and the room of the upload. */

@@ -78,6 +78,15 @@ const SCENES: ListType<Object3DItem, Object3DState> = {
 const isSameExceptTime = (a: object, b: object): boolean =>
 	isDeepStrictEqual({ ...a, revision: 0, server_time_ms: 0 }, { ...b, revision: 0, server_time_ms: 0 });
 
+/** Returns a list without the items and the player state that the room channel would reject from anyone. */
+export function validList({ items: given, list, player }: ListState, clock: Clock): ListState {
+	const type: ListType<Item, ListState["player"]> = list === "media" ? MEDIA : SCENES;
+	const unique = new Map<string, Item>(given.map((item) => [item.id, item]));
+	const items = [...unique.values()].flatMap((item) => (ITEM_ID.test(item.id) && type.readItem(item)) || []);
+	const initial = (list === "media" ? new MediaPlayer(clock) : new Object3DPlayer()).state;
+	return { list, items: items.slice(0, MAX_ITEMS), player: type.readPlayer(player) ?? initial } as ListState;
+}
+
 /**
  * Returns the list that results from an edit in the room's document, without the parts that the room channel would
  * refuse.

@@ -6,6 +6,8 @@ import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
 import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import type { DocumentCall } from "../document-messages.ts";
+import { signPeerList } from "../peers/peer-list.ts";
+import type { StoredRoster } from "../peers/peer-roster.ts";
 import { DocumentEndpoint } from "../tickets/document-endpoint.ts";
 import { LeaderLink } from "../tickets/leader-link.ts";
 import { readTicket, signTicket } from "../tickets/room-ticket.ts";
@@ -57,7 +59,14 @@ export async function shareDocument(
 			links.set(link, led.connect(send, access));
 		}
 	};
-	const context = { bus, mesh: meshes[0], holds: () => true, call, read: readTicket };
+	const roster = {
+		clock: systemClock,
+		isRevoked: () => false,
+		sign: (content: StoredRoster) => signPeerList(content, leader.identity),
+		load: async () => null,
+		save: async () => {},
+	};
+	const context = { bus, mesh: meshes[0], holds: () => true, call, read: readTicket, roster };
 	const endpoint = new DocumentEndpoint({ name: "Shared", roomId }, topicId, context);
 
 	const addrs = leader.state.kind === "up" ? [...leader.state.addresses] : [];

@@ -3,6 +3,8 @@ import type { Bus } from "../../../infrastructure/cluster/bus.ts";
 import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
 import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import type { DocumentCall, DocumentMessage } from "../document-messages.ts";
+import { type PeerList, readAddresses } from "../peers/peer-list.ts";
+import { PeerRoster, type PeerRosterContext } from "../peers/peer-roster.ts";
 import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
 import type { RoomTicket } from "./room-ticket.ts";
 import type { SharedDocument } from "./ticket-rows.ts";
@@ -17,6 +19,7 @@ export interface DocumentEndpointContext {
 	readonly call: (roomId: string, call: DocumentCall) => Promise<unknown>;
 	/** Parses a ticket. Returns undefined unless it is currently valid for this document. */
 	readonly read: (ticket: string) => RoomTicket | undefined;
+	readonly roster: PeerRosterContext;
 }
 
 /**
@@ -32,6 +35,7 @@ export class DocumentEndpoint implements TopicListener {
 	readonly #context: DocumentEndpointContext;
 	readonly #topic: Topic;
 	readonly #unsubscribe: () => void;
+	readonly #roster: PeerRoster;
 	/** The ticket of each connected node, by node id, which is also the name of its link. */
 	readonly #admitted = new Map<string, RoomTicket>();
 
@@ -43,6 +47,7 @@ export class DocumentEndpoint implements TopicListener {
 		this.#roomName = name;
 		this.#roomId = roomId;
 		this.#context = context;
+		this.#roster = new PeerRoster(topicId, context.roster, (peer, list) => this.#sendList(peer, list));
 		this.#topic = context.mesh.join(Buffer.from(topicId, "hex"), this);
 		this.#unsubscribe = context.bus.subscribe(documentTopic(roomId), (message) =>
 			this.#onMessage(message as DocumentMessage),
@@ -65,10 +70,28 @@ export class DocumentEndpoint implements TopicListener {
 		return [...this.#admitted.keys()].filter((peer) => this.#isAdmitted(peer));
 	}
 
+	/** Ids of the admitted nodes with write access. */
+	get writers(): string[] {
+		return this.visitors.filter((peer) => this.#admitted.get(peer)?.rights === "write");
+	}
+
+	/** Must be called once per second. */
+	beat(): void {
+		this.#roster.beat();
+	}
+
+	/** Sends the list that revokes all peers, which pass it on to those that are not connected here. */
+	announceRevocation(): void {
+		if (this.#topic.peers.size === 0) return;
+		const list = this.#roster.revokeAll();
+		for (const peer of this.#topic.peers) this.#sendList(peer, list);
+	}
+
 	/** Nothing to do: nodes send their tickets unprompted. */
 	joined(): void {}
 
 	left(peer: string): void {
+		this.#roster.leave(peer);
 		if (this.#admitted.delete(peer)) this.#call({ kind: "disconnect", link: peer });
 	}
 
@@ -78,10 +101,13 @@ export class DocumentEndpoint implements TopicListener {
 		if (payload[0] === PEER_MESSAGE.ticket) this.#admit(peer, content.toString());
 		else if (payload[0] === PEER_MESSAGE.frame && this.#isAdmitted(peer))
 			this.#call({ kind: "receive", link: peer, frame: content.toString("base64") });
+		else if (payload[0] === PEER_MESSAGE.addresses && this.#isAdmitted(peer))
+			this.#roster.enter(peer, this.#admitted.get(peer)!, readAddresses(content.toString()));
 	}
 
 	close(): void {
 		this.#unsubscribe();
+		this.#roster.close();
 		for (const peer of [...this.#admitted.keys()]) this.left(peer);
 		this.#topic.leave();
 	}
@@ -105,7 +131,12 @@ export class DocumentEndpoint implements TopicListener {
 		this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.name, Buffer.from(this.#roomName)));
 	}
 
+	#sendList(peer: string, { text }: PeerList): void {
+		this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.list, Buffer.from(text)));
+	}
+
 	#onMessage(message: DocumentMessage): void {
+		if (message.kind === "roots") this.#roster.setRoots(message.roots);
 		if (message.kind === "frame" && this.#isAdmitted(message.link))
 			this.#topic.sendTo(message.link, peerMessage(PEER_MESSAGE.frame, Buffer.from(message.frame, "base64")));
 		if (message.kind !== "ended") return;

@@ -55,9 +55,15 @@ beforeEach(async () => {
 		clock,
 		mesh,
 		relay: undefined,
-		node: { identity: leader, state: { kind: "up", id: leader.id, ticket: "", addresses: [] } },
+		node: {
+			accept: () => () => {},
+			identity: leader,
+			state: { kind: "up", id: leader.id, ticket: "", addresses: [] },
+		},
 		rows: {
 			shared: async () => [],
+			roster: async () => null,
+			storeRoster: async () => {},
 			share: async (roomId) => {
 				if (!secrets.has(roomId)) secrets.set(roomId, String(++made).padStart(64, "0"));
 				return { roomId, name: "Studio", docId: roomId, secret: secrets.get(roomId)! };

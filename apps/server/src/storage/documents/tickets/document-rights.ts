@@ -1,7 +1,14 @@
 import { createHash } from "node:crypto";
+import { isRecord } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
+import { frame } from "../../iroh/frames.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
+import type { Link } from "../../iroh/link.ts";
+import { listenOnce } from "../../iroh/one-request.ts";
+import { PROTOCOLS } from "../../iroh/protocols.ts";
+import { type PeerList, signPeerList } from "../peers/peer-list.ts";
+import type { StoredRoster } from "../peers/peer-roster.ts";
 import { DocumentEndpoint, type DocumentEndpointContext } from "./document-endpoint.ts";
 import { isExpired, leaderOf, type RoomTicket, readTicket, signTicket } from "./room-ticket.ts";
 import type { TicketIssuer, TicketIssuers } from "./ticket-issuers.ts";
@@ -13,17 +20,20 @@ export const MAX_SHOWN_TICKETS = 64;
 /** Delay before a failed database query is retried, in ms. */
 const RETRY_MS = 5_000;
 
+/** Interval for removing revoked and expired peers from the peer lists, in ms. */
+const BEAT_MS = 1_000;
+
 /** Maximum number of network addresses in a ticket. */
 const MAX_ADDRESSES = 16;
 
 /** Dependencies of {@link DocumentRights}. */
 export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bus" | "call" | "mesh"> {
 	readonly clock: Clock;
-	readonly node: Pick<IrohConnectionManager, "identity" | "state">;
+	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
 	/** The relay through which this node is reached when a direct connection is impossible. */
 	readonly relay: string | undefined;
 	readonly issuers: Pick<TicketIssuers, "add" | "check" | "isRevoked">;
-	readonly rows: Pick<TicketRows, "share" | "shared" | "unshare">;
+	readonly rows: Pick<TicketRows, "roster" | "share" | "shared" | "storeRoster" | "unshare">;
 }
 
 /** The rights and lifetime of a requested ticket. */
@@ -39,6 +49,7 @@ export interface TicketRequest {
  * 1. A ticket is valid for one document until it expires, its issuer loses access or all of the document's tickets
  *    are revoked.
  * 2. A document has an endpoint ({@link DocumentEndpoint}) while it has tickets. Its worker starts when a peer connects.
+ * 3. Every revocation results in a newer peer list, with which the peers enforce it among themselves.
  */
 export class DocumentRights implements Worker {
 	readonly #context: DocumentRightsContext;
@@ -46,6 +57,10 @@ export class DocumentRights implements Worker {
 	readonly #updates = new SerialQueue();
 	/** By room. */
 	readonly #endpoints = new Map<string, { readonly topicId: string; readonly endpoint: DocumentEndpoint }>();
+	/** Whether the endpoints have been read from the database, so that a topic without one is known to be revoked. */
+	#isLoaded = false;
+	/** The `issued_at` of the last signed peer list. */
+	#listedAt = 0;
 
 	constructor(context: DocumentRightsContext) {
 		this.#context = context;
@@ -53,7 +68,14 @@ export class DocumentRights implements Worker {
 
 	start(scope: Scope): void {
 		scope.defer(() => {
-			for (const roomId of [...this.#endpoints.keys()]) this.#close(roomId);
+			this.#isLoaded = false;
+			for (const { endpoint } of this.#endpoints.values()) endpoint.close();
+			this.#endpoints.clear();
+		});
+		const answer = async (question: unknown, link: Link) => this.#answerRevocation(question, link);
+		scope.defer(this.#context.node.accept(PROTOCOLS.revocation, (link) => listenOnce(link, answer)));
+		scope.every(BEAT_MS, () => {
+			for (const { endpoint } of this.#endpoints.values()) endpoint.beat();
 		});
 		scope.run(this.#openAll(scope));
 	}
@@ -164,6 +186,11 @@ export class DocumentRights implements Worker {
 		return this.#endpoints.get(roomId)?.endpoint.visitors ?? [];
 	}
 
+	/** Returns the ids of the {@link visitors} with write access. */
+	writers(roomId: string): string[] {
+		return this.#endpoints.get(roomId)?.endpoint.writers ?? [];
+	}
+
 	/** Whether a node that presents these space-separated tickets may connect. */
 	admits(proof: Uint8Array): boolean {
 		const texts = Buffer.from(proof).toString().split(" ", MAX_SHOWN_TICKETS);
@@ -176,11 +203,30 @@ export class DocumentRights implements Worker {
 		return ticket !== undefined && this.isValid(ticket) ? ticket : undefined;
 	}
 
+	/** Sends the list that revokes all peers to one that was not connected when its room's tickets were revoked. */
+	#answerRevocation(question: unknown, link: Link): void {
+		const text = isRecord(question) ? question.ticket : undefined;
+		const ticket = typeof text === "string" ? readTicket(text) : undefined;
+		if (ticket === undefined || !this.isOwn(ticket)) throw new Error("expected a ticket of this server");
+		const { gossip_topic, room_id } = ticket;
+		if (!this.#isLoaded || this.topicOf(room_id) === gossip_topic) throw new Error("not revoked");
+		const list = this.#signList({ gossip_topic, issued_at: 0, peers: [], roots: [] });
+		link.write(frame(0, Buffer.from(list.text)));
+	}
+
+	#signList(roster: StoredRoster): PeerList {
+		const { clock, node } = this.#context;
+		this.#listedAt = Math.max(Math.floor(clock.now()), this.#listedAt + 1, roster.issued_at + 1);
+		return signPeerList({ ...roster, issued_at: this.#listedAt }, node.identity);
+	}
+
 	/** Retries in the background while the database is down, so that it does not delay the start. */
 	async #openAll(scope: Scope): Promise<void> {
 		const documents = await this.#context.rows.shared().catch(() => undefined);
-		if (documents === undefined) scope.after(RETRY_MS, () => this.#openAll(scope));
-		else if (!scope.signal.aborted) for (const document of documents) this.#open(document);
+		if (documents === undefined) return void scope.after(RETRY_MS, () => this.#openAll(scope));
+		if (scope.signal.aborted) return;
+		for (const document of documents) this.#open(document);
+		this.#isLoaded = true;
 	}
 
 	#open(document: SharedDocument): void {
@@ -188,7 +234,7 @@ export class DocumentRights implements Worker {
 		const topicId = topicOf(document);
 		if (this.#endpoints.get(roomId)?.topicId === topicId) return;
 		this.#close(roomId);
-		const { bus, call, mesh } = this.#context;
+		const { bus, call, clock, issuers, mesh, rows } = this.#context;
 		const read = (text: string) => {
 			const ticket = this.#read(text);
 			return ticket?.room_id === roomId ? ticket : undefined;
@@ -199,12 +245,21 @@ export class DocumentRights implements Worker {
 			mesh,
 			holds: (ticket) => this.isValid(ticket),
 			read,
+			roster: {
+				clock,
+				isRevoked: (ticket) => issuers.isRevoked(ticket),
+				sign: (roster) => this.#signList(roster),
+				load: () => rows.roster(roomId),
+				save: (roster) => rows.storeRoster(roomId, roster),
+			},
 		});
 		this.#endpoints.set(roomId, { topicId, endpoint });
 	}
 
 	#close(roomId: string): void {
-		this.#endpoints.get(roomId)?.endpoint.close();
+		const endpoint = this.#endpoints.get(roomId)?.endpoint;
+		endpoint?.announceRevocation();
+		endpoint?.close();
 		this.#endpoints.delete(roomId);
 	}
 }

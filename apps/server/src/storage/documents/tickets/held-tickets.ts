@@ -1,23 +1,58 @@
+import { type PeerList, readPeerList } from "../peers/peer-list.ts";
 import { MAX_SHOWN_TICKETS } from "./document-rights.ts";
 import { encodeTicket, leaderOf, type RoomTicket } from "./room-ticket.ts";
 
-/** The tickets of other servers that are in use here. Each is presented to the server that issued it. */
+/** A ticket that is in use, with the peers of its room. */
+export interface HeldTicket {
+	readonly ticket: RoomTicket;
+	/** The newest peer list, unless it has expired. */
+	readonly list: PeerList | undefined;
+	/** Number of connected peers, without the home server. */
+	readonly size: number;
+	/** Returns the rights of another peer, or undefined if this node must not exchange anything with it. */
+	rightsOf(peer: string): RoomTicket["rights"] | undefined;
+	/** Returns the list that this node presents to be admitted by a peer. */
+	proofFor(peer: string): string | undefined;
+	/** Whether a node that presents a list may connect. The list is adopted if it is newer. */
+	admits(peer: string, shown: PeerList): boolean;
+}
+
+/**
+ * The tickets of other servers that are in use here. A ticket is presented only to the server that issued it. The
+ * other peers of its room get the peer list instead.
+ */
 export class HeldTickets {
-	readonly #texts = new Map<string, Set<string>>();
+	readonly #held = new Set<HeldTicket>();
 
 	/** Starts presenting a ticket. Returns a function that stops it. */
-	hold(ticket: RoomTicket): () => void {
-		const [leader, text] = [leaderOf(ticket), encodeTicket(ticket)];
-		const texts = this.#texts.get(leader) ?? new Set();
-		this.#texts.set(leader, texts.add(text));
-		return () => {
-			texts.delete(text);
-			if (texts.size === 0 && this.#texts.get(leader) === texts) this.#texts.delete(leader);
-		};
+	hold(held: HeldTicket): () => void {
+		this.#held.add(held);
+		return () => this.#held.delete(held);
 	}
 
-	/** Returns the tickets to present when connecting to a node. */
+	/** Returns the peers of a ticket's room, or undefined while its document is not in use. */
+	find(ticket: RoomTicket): HeldTicket | undefined {
+		return [...this.#held].find(
+			(held) =>
+				held.ticket.gossip_topic === ticket.gossip_topic && leaderOf(held.ticket) === leaderOf(ticket),
+		);
+	}
+
+	/** Returns the tickets and peer lists to present when connecting to a node. */
 	proofFor(peer: string): Uint8Array {
-		return Buffer.from([...(this.#texts.get(peer) ?? [])].slice(-MAX_SHOWN_TICKETS).join(" "));
+		const held = [...this.#held];
+		const lists = held.flatMap((each) => each.proofFor(peer) ?? []);
+		const tickets = held.flatMap(({ ticket }) => (leaderOf(ticket) === peer ? encodeTicket(ticket) : []));
+		return Buffer.from([...lists, ...tickets].slice(-MAX_SHOWN_TICKETS).join(" "));
+	}
+
+	/** Whether a node that presents these space-separated peer lists may connect. */
+	admits(peer: string, proof: Uint8Array): boolean {
+		if (this.#held.size === 0) return false;
+		const texts = Buffer.from(proof).toString().split(" ", MAX_SHOWN_TICKETS);
+		return texts.some((text) => {
+			const list = readPeerList(text);
+			return list !== undefined && [...this.#held].some((held) => held.admits(peer, list));
+		});
 	}
 }

@@ -4,6 +4,14 @@ import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
 import { encodeTicket, leaderOf, type RoomTicket } from "./room-ticket.ts";
 
+/** Options of a {@link LeaderLink}. */
+export interface LeaderLinkOptions {
+	/** Called with the name that the room has on the leader. */
+	readonly named?: (name: string) => void;
+	/** Returns this node's addresses. Without this option, the leader does not put the node on its peer list. */
+	readonly addresses?: () => readonly string[];
+}
+
 /**
  * Synchronises a document with its leader whenever the leader is reachable.
  *
@@ -15,18 +23,17 @@ export class LeaderLink implements TopicListener {
 	readonly #ticket: RoomTicket;
 	readonly #mesh: Pick<TopicMesh, "dial" | "forget">;
 	readonly #topic: Topic;
-	readonly #named: (name: string) => void;
+	readonly #options: LeaderLinkOptions;
 	#link: Link | undefined;
 	#hasReceived = false;
 
-	/** @param named Called with the name that the room has on the leader. */
 	constructor(
 		doc: RoomDoc,
 		ticket: RoomTicket,
 		mesh: Pick<TopicMesh, "dial" | "forget" | "join">,
-		named: (name: string) => void = () => {},
+		options: LeaderLinkOptions = {},
 	) {
-		this.#named = named;
+		this.#options = options;
 		this.#doc = doc;
 		this.#ticket = ticket;
 		this.#mesh = mesh;
@@ -55,7 +62,7 @@ export class LeaderLink implements TopicListener {
 	received(payload: Uint8Array, peer: string, isDirect: boolean): void {
 		// The leader also relays what others publish in the topic.
 		if (!isDirect || peer !== leaderOf(this.#ticket)) return;
-		if (payload[0] === PEER_MESSAGE.name) this.#named(Buffer.from(payload.subarray(1)).toString());
+		if (payload[0] === PEER_MESSAGE.name) this.#options.named?.(Buffer.from(payload.subarray(1)).toString());
 		if (payload[0] !== PEER_MESSAGE.frame) return;
 		this.#hasReceived = true;
 		if (this.#link?.receive(payload.subarray(1)) !== undefined) this.#link = undefined;
@@ -75,6 +82,8 @@ export class LeaderLink implements TopicListener {
 	#enter(): void {
 		this.#leave();
 		this.#send(PEER_MESSAGE.ticket, Buffer.from(encodeTicket(this.#ticket)));
+		const addresses = this.#options.addresses?.();
+		if (addresses !== undefined) this.#send(PEER_MESSAGE.addresses, Buffer.from(addresses.join(" ")));
 		this.#link = this.#doc.connect((frame) => this.#send(PEER_MESSAGE.frame, frame), "lead");
 	}
 

@@ -6,6 +6,10 @@ export const PEER_MESSAGE = {
 	frame: 1,
 	/** From the leader: the room's name. */
 	name: 2,
+	/** To the leader, after the ticket: the sender's space-separated addresses, for the peer list. */
+	addresses: 3,
+	/** From the leader or any peer: the signed peer list. */
+	list: 4,
 } as const;
 
 export function peerMessage(kind: number, content: Uint8Array): Uint8Array {

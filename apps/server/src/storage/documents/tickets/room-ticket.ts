@@ -44,8 +44,9 @@ export const leaderAddress = ({ bootstrap_peers }: Pick<RoomTicket, "bootstrap_p
 	return { id: node_id, direct: addrs };
 };
 
-/** Whether a ticket has expired. @param now In ms since 1970. */
-export const isExpired = ({ expires_at }: RoomTicket, now: number): boolean => expires_at * 1_000 <= now;
+/** Whether a ticket, a peer list or one of its entries has expired. @param now In ms since 1970. */
+export const isExpired = ({ expires_at }: Pick<RoomTicket, "expires_at">, now: number): boolean =>
+	expires_at * 1_000 <= now;
 
 /** Returns the canonical form of a ticket for signing. Its prefix distinguishes it from all other signed data. */
 const signedText = (ticket: Omit<RoomTicket, "signature">): string =>

@@ -4,6 +4,7 @@ import { type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import type { StoredRoster } from "../peers/peer-roster.ts";
 import { encodeTicket, type RoomTicket } from "./room-ticket.ts";
 
 /** A document for which tickets have been issued. */
@@ -59,20 +60,31 @@ export class TicketRows {
 		await this.#kysely.updateTable("room_docs").set({ secret: null }).where("room_id", "=", roomId).execute();
 	}
 
+	/** Returns the peers that this server has admitted to a room, or null if there have been none. */
+	async roster(roomId: string): Promise<StoredRoster | null> {
+		const query = this.#kysely.selectFrom("room_docs").select("roster").where("room_id", "=", roomId);
+		return (await query.executeTakeFirst())?.roster ?? null;
+	}
+
+	async storeRoster(roomId: string, roster: StoredRoster): Promise<void> {
+		const values = { roster: JSON.stringify(roster) };
+		await this.#kysely.updateTable("room_docs").set(values).where("room_id", "=", roomId).execute();
+	}
+
 	/** Returns the local rooms that another server leads, with their tickets, optionally filtered by document or room. */
 	async visiting(
 		of: { readonly docId?: string; readonly roomId?: string } = {},
-	): Promise<{ readonly roomId: string; readonly ticket: string }[]> {
+	): Promise<{ readonly roomId: string; readonly ticket: string; readonly peerList: string | null }[]> {
 		const rows = await this.#kysely
 			.selectFrom("room_docs")
 			.innerJoin("rooms", "rooms.id", "room_docs.room_id")
-			.select(["room_id", "ticket"])
+			.select(["room_id", "ticket", "peer_list"])
 			.where("ticket", "is not", null)
 			.where("deleted_at", "is", null)
 			.$if(of.docId !== undefined, (query) => query.where("doc_id", "=", of.docId!))
 			.$if(of.roomId !== undefined, (query) => query.where("room_id", "=", of.roomId!))
 			.execute();
-		return rows.map((row) => ({ roomId: row.room_id, ticket: row.ticket! }));
+		return rows.map((row) => ({ roomId: row.room_id, ticket: row.ticket!, peerList: row.peer_list }));
 	}
 
 	/** Associates a room with a ticket and the ticket's document. */

@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from "node:util";
 import type { PeerAddress } from "../peer-address.ts";
 
 /**
  * Maximum number of heartbeats between connection attempts, before ±50% jitter. After a network outage, users may wait
  * this long for the servers to reconnect.
  */
-const MAX_WAIT_BEATS = 6;
+const MAX_WAIT_BEATS = 4;
 /** A connection that lasts this many heartbeats counts as stable. If it is lost, the first retry is immediate. */
 const STABLE_BEATS = 30;
 
@@ -17,9 +18,9 @@ export interface DiallerOptions {
 }
 
 interface Target {
-	readonly address: PeerAddress;
-	/** Reference count: the number of callers that want this peer connected. */
-	uses: number;
+	readonly id: string;
+	/** One per caller that wants this peer connected, newest first. They are tried in turn, because any may be stale. */
+	readonly addresses: PeerAddress[];
 	failures: number;
 	waitBeats: number;
 	connectedBeats: number;
@@ -40,15 +41,18 @@ export class Dialler {
 	}
 
 	add(address: PeerAddress): void {
-		const uses = (this.#targets.get(address.id)?.uses ?? 0) + 1;
-		const target = { address, uses, failures: 0, waitBeats: 0, connectedBeats: 0, isDialling: false };
-		this.#targets.set(address.id, target);
+		const { id } = address;
+		const addresses = [address, ...(this.#targets.get(id)?.addresses ?? [])];
+		const target = { id, addresses, failures: 0, waitBeats: 0, connectedBeats: 0, isDialling: false };
+		this.#targets.set(id, target);
 		this.#try(target);
 	}
 
-	remove(peer: string): void {
-		const target = this.#targets.get(peer);
-		if (target !== undefined && --target.uses === 0) this.#targets.delete(peer);
+	remove(address: PeerAddress): void {
+		const addresses = this.#targets.get(address.id)?.addresses ?? [];
+		const index = addresses.findIndex((each) => isDeepStrictEqual(each, address));
+		addresses.splice(Math.max(0, index), 1);
+		if (addresses.length === 0) this.#targets.delete(address.id);
 	}
 
 	/** Resets the backoff and dials all peers. Call this when the network has come up. */
@@ -67,7 +71,7 @@ export class Dialler {
 
 	#try(target: Target): void {
 		const { connect, isConnected, random } = this.#options;
-		if (isConnected(target.address.id)) {
+		if (isConnected(target.id)) {
 			if (++target.connectedBeats === STABLE_BEATS) {
 				target.failures = 0;
 				target.waitBeats = 0;
@@ -77,9 +81,10 @@ export class Dialler {
 		target.connectedBeats = 0;
 		if (target.isDialling || --target.waitBeats >= 0) return;
 		target.isDialling = true;
+		const address = target.addresses[target.failures % target.addresses.length]!;
 		// Add jitter, so that peers that were disconnected together do not reconnect at the same moment.
 		target.waitBeats = Math.round(Math.min(2 ** target.failures++, MAX_WAIT_BEATS) * (0.5 + random()));
-		connect(target.address)
+		connect(address)
 			.catch(() => {}) // The attempt is retried, and the dashboard shows the missing peer.
 			.finally(() => {
 				target.isDialling = false;

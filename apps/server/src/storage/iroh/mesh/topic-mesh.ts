@@ -156,7 +156,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 	forget(address: string): void {
 		const peer = readPeerAddress(address);
 		if (peer === undefined) return;
-		this.#dialler.remove(peer.id);
+		this.#dialler.remove(peer);
 		if (!this.#dialler.has(peer.id)) this.#refusing.delete(peer.id);
 	}
 

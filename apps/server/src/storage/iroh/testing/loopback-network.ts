@@ -14,6 +14,8 @@ const ENTER = isRoot ? ["--net"] : ["--user", "--preserve-credentials", "--net"]
 
 const FAMILIES = ["-4", "-6"] as const;
 
+type Family = (typeof FAMILIES)[number];
+
 /** Returns the reason why a network namespace cannot be created here, or undefined if it can. */
 export function networkProblem(): string | undefined {
 	if (process.platform !== "linux") return "network namespaces are Linux's";
@@ -42,6 +44,8 @@ export class LoopbackNetwork {
 		readonly inside: ChildProcess;
 		readonly folder: string;
 	}[] = [];
+	/** The routing rules of the current partition. */
+	readonly #rules: { readonly family: Family; readonly priority: number }[] = [];
 
 	private constructor(keeper: ChildProcess) {
 		this.#keeper = keeper;
@@ -67,25 +71,36 @@ export class LoopbackNetwork {
 			stdio: ["ignore", "ignore", "pipe", "pipe", lockFd],
 		});
 
-	/** Simulates a network partition between all nodes by blocking UDP. Databases and web servers stay reachable. */
-	partition(): void {
+	/**
+	 * Simulates a network partition between all nodes by blocking UDP. Databases and web servers stay reachable.
+	 * @param except Pairs of IPv4 ports that still reach each other.
+	 */
+	partition(except: readonly (readonly [number, number])[] = []): void {
+		this.heal();
+		for (const [a, b] of except)
+			for (const ports of [`sport ${a} dport ${b}`, `sport ${b} dport ${a}`])
+				this.#addRule("-4", 1, `ipproto udp ${ports} lookup local`);
 		for (const family of FAMILIES) {
 			// The rule for local addresses has the highest priority. Lower it, so that the blocking rule can come first.
-			this.#ip(family, "rule add pref 2 lookup local");
+			this.#addRule(family, 3, "lookup local");
+			this.#addRule(family, 2, "ipproto udp unreachable");
 			this.#ip(family, "rule del pref 0");
-			this.#ip(family, "rule add pref 1 ipproto udp unreachable");
 		}
 	}
 
 	/** Undoes {@link partition}. */
 	heal(): void {
-		for (const family of FAMILIES) {
-			this.#ip(family, "rule add pref 0 lookup local");
-			for (const priority of [1, 2]) this.#ip(family, `rule del pref ${priority}`);
-		}
+		if (this.#rules.length === 0) return;
+		for (const family of FAMILIES) this.#ip(family, "rule add pref 0 lookup local");
+		for (const { family, priority } of this.#rules.splice(0)) this.#ip(family, `rule del pref ${priority}`);
 	}
 
-	#ip(family: (typeof FAMILIES)[number], command: string): void {
+	#addRule(family: Family, priority: number, rule: string): void {
+		this.#ip(family, `rule add pref ${priority} ${rule}`);
+		this.#rules.push({ family, priority });
+	}
+
+	#ip(family: Family, command: string): void {
 		const { status, stderr } = spawnSync(...this.command(findProgram("ip")!, family, ...command.split(" ")), {
 			encoding: "utf8",
 		});

@@ -4,30 +4,54 @@ import type { PeerAddress } from "../peer-address.ts";
 /** An in-process network without sockets. Data is delivered in the next microtask. */
 export class MemoryNetwork {
 	readonly #nodes = new Map<string, MemoryNode>();
+	#reaches: (from: string, to: string) => boolean = () => true;
+	/** Data that waits for a partition to heal, as it would in a QUIC connection. */
+	readonly #delayed: Parameters<MemoryNetwork["carry"]>[] = [];
 
 	node(id: string): MemoryNode {
-		const node = new MemoryNode(id, this.#nodes);
+		const node = new MemoryNode(id, this);
 		this.#nodes.set(id, node);
 		return node;
+	}
+
+	/** Returns a node, unless a partition separates it from `from`. */
+	find(from: string, id: string): MemoryNode | undefined {
+		return this.#reaches(from, id) ? this.#nodes.get(id) : undefined;
+	}
+
+	/** Replaces the current partition. @param reaches Whether two nodes can reach each other. */
+	partition(reaches: (from: string, to: string) => boolean): void {
+		this.#reaches = reaches;
+		for (const delayed of this.#delayed.splice(0)) this.carry(...delayed);
+	}
+
+	heal(): void {
+		this.partition(() => true);
+	}
+
+	/** Calls `deliver` as soon as one node reaches the other. */
+	carry(from: string, to: string, deliver: () => void): void {
+		if (this.#reaches(from, to)) queueMicrotask(deliver);
+		else this.#delayed.push([from, to, deliver]);
 	}
 }
 
 export class MemoryNode implements PeerNetwork {
 	readonly id: string;
-	readonly #nodes: ReadonlyMap<string, MemoryNode>;
+	readonly network: MemoryNetwork;
 	readonly #acceptors = new Map<string, OpenLink>();
 	/** If set, the node silently stops sending and receiving. */
 	isDead = false;
 	/** If set, the node's writes stay buffered. */
 	isStalled = false;
 
-	constructor(id: string, nodes: ReadonlyMap<string, MemoryNode>) {
+	constructor(id: string, network: MemoryNetwork) {
 		this.id = id;
-		this.#nodes = nodes;
+		this.network = network;
 	}
 
 	async connect({ id }: PeerAddress, protocol: string, open: OpenLink): Promise<void> {
-		const peer = this.#nodes.get(id);
+		const peer = this.network.find(this.id, id);
 		const accept = peer?.isDead === false ? peer.#acceptors.get(protocol) : undefined;
 		if (peer === undefined || accept === undefined) throw new Error("no response");
 		const ours = new MemoryLink(this, peer, true);
@@ -84,7 +108,7 @@ class MemoryLink implements Link {
 	}
 
 	#later(deliver: () => void): void {
-		queueMicrotask(() => {
+		this.#from.network.carry(this.#from.id, this.#to.id, () => {
 			if (!this.#from.isDead && !this.#to.isDead && !this.other.#isClosed) deliver();
 		});
 	}

@@ -1,0 +1,114 @@
+import type { Blob } from "../../../storage/blobs/blob-files.ts";
+import {
+	type FileLinksOptions,
+	fileContent,
+	requestFile,
+	takeHead,
+} from "../../../storage/blobs/file-links.ts";
+import { DOWNLOAD_BYTES, fetchDownload, readDownload } from "../../../storage/blobs/one-time-downloads.ts";
+import type { HeldTicket } from "../../../storage/documents/tickets/held-tickets.ts";
+import {
+	encodeTicket,
+	leaderAddress,
+	type RoomTicket,
+} from "../../../storage/documents/tickets/room-ticket.ts";
+import { requestFrame } from "../../../storage/iroh/one-request.ts";
+import type { PeerAddress } from "../../../storage/iroh/peer-address.ts";
+import { PROTOCOLS } from "../../../storage/iroh/protocols.ts";
+
+const HASH_BYTES = 32;
+/**
+ * Sent in place of the file's hash when the response contains a one-time download URL instead of the
+ * file.
+ */
+export const DOWNLOAD_MARKER = Buffer.alloc(HASH_BYTES);
+
+/** A file request from one server to another. */
+type FileRequest = {
+	/** The file's URL path, or its content hash. */
+	readonly address: string;
+	/** Whether the requester accepts an HTTP download. Servers that do not know this field send the file directly. */
+	readonly borrows?: boolean;
+} & (
+	| /** Request to the server that leads the room's document. */ { readonly ticket: string }
+	/** Request from the leader or a listed peer to a follower, identified by the document's id. */
+	| { readonly document: string }
+);
+
+/** A server that may have a file, and the request that authorises fetching it. */
+export interface Source {
+	readonly peer: PeerAddress;
+	readonly question: FileRequest;
+}
+
+/** The size limit and destination of a download. */
+export interface DownloadTarget {
+	readonly maxBytes: number;
+	readonly store: (content: AsyncIterable<Buffer>, hash: string) => Promise<Blob>;
+}
+
+/** Dependencies of {@link FileDownloader}. */
+export interface FileDownloaderOptions extends Pick<FileLinksOptions, "clock" | "network"> {
+	readonly log: { debug(fields: object, message: string): void };
+	/** The IP address of a connected node. */
+	readonly hostOf: (peer: string) => Promise<string | undefined>;
+}
+
+/**
+ * Returns the nodes from which a ticket holder can request a file, in the order in which it should try them.
+ *
+ * Read-only peers are omitted, because the sender states a file's hash and could therefore replace its content.
+ * @param connected The ids of the connected nodes.
+ */
+export function sourcesOf(
+	ticket: RoomTicket,
+	peers: Pick<HeldTicket, "list" | "rightsOf"> | undefined,
+	connected: ReadonlySet<string>,
+	address: string,
+): Source[] {
+	const home = { peer: leaderAddress(ticket), question: { address, ticket: encodeTicket(ticket) } };
+	const question = { address, document: ticket.docs_namespace };
+	const others = (peers?.list?.peers ?? [])
+		.filter(({ node_id }) => connected.has(node_id) && peers?.rightsOf(node_id) === "write")
+		.map(({ addrs, node_id }) => ({ peer: { id: node_id, direct: addrs }, question }));
+	return connected.has(home.peer.id) ? [home, ...others] : [...others, home];
+}
+
+/** Downloads room files from other nodes. Large files use HTTP if possible, otherwise the slower direct connection. */
+export class FileDownloader {
+	readonly #options: FileDownloaderOptions;
+
+	constructor(options: FileDownloaderOptions) {
+		this.#options = options;
+	}
+
+	/** Downloads a file from one server. @param borrows Whether to use HTTP if possible. */
+	async download(source: Source, { maxBytes, store }: DownloadTarget, borrows = true): Promise<Blob> {
+		const { clock, hostOf, log } = this.#options;
+		const { peer, question } = source;
+		const text = requestFrame({ ...question, borrows });
+		const { file, loan } = await requestFile(
+			this.#options,
+			peer,
+			PROTOCOLS.roomFile,
+			text,
+			async (answer) => {
+				const { head, rest } = await takeHead(answer, HASH_BYTES);
+				if (borrows && head.equals(DOWNLOAD_MARKER))
+					return { loan: readDownload((await takeHead(rest, DOWNLOAD_BYTES)).head), file: undefined };
+				const content = fileContent(rest, (size) => size <= maxBytes);
+				return { file: await store(content, head.toString("hex")), loan: undefined };
+			},
+		);
+		if (file !== undefined) return file;
+		try {
+			const host = await hostOf(peer.id);
+			if (host === undefined) throw new Error("no direct connection to the peer");
+			if (loan.size > maxBytes) throw new Error(`the file is too large (${loan.size} bytes)`);
+			return await store(fetchDownload(host, loan, clock), loan.hash);
+		} catch (error) {
+			log.debug({ err: error, peer: peer.id }, "failed to fetch a room file over HTTP");
+			return this.download(source, { maxBytes, store }, false);
+		}
+	}
+}

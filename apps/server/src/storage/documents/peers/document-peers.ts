@@ -1,0 +1,259 @@
+import type { Link, RoomDoc } from "@sensocto/room-doc";
+import type { Clock } from "@sensocto/supervision";
+import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
+import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
+import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
+import { askOnce } from "../../iroh/one-request.ts";
+import { PROTOCOLS } from "../../iroh/protocols.ts";
+import { LinkRateLimit } from "../link-rate-limit.ts";
+import type { HeldTicket, HeldTickets } from "../tickets/held-tickets.ts";
+import { LeaderLink } from "../tickets/leader-link.ts";
+import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
+import { encodeTicket, isExpired, leaderAddress, leaderOf, type RoomTicket } from "../tickets/room-ticket.ts";
+import {
+	type ListedPeer,
+	MAX_PEER_LIST_LENGTH,
+	type PeerList,
+	readPeerList,
+	rootDigest,
+} from "./peer-list.ts";
+
+/** The services with which a node reaches the other nodes of a room. */
+export interface PeerServices {
+	readonly clock: Clock;
+	readonly held: Pick<HeldTickets, "hold">;
+	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "isRefused" | "join">;
+	readonly node: Pick<IrohConnectionManager, "connect" | "identity" | "state">;
+}
+
+/** The owner of the document that {@link DocumentPeers} synchronises. */
+export interface PeersHost {
+	readonly doc: RoomDoc;
+	/** The peer list that was last stored, if any. */
+	readonly storedList: string | undefined;
+	/** Stores a newer peer list. After a failure, it is called again. */
+	storeList(text: string): Promise<void>;
+	/** Called with the name that the room has on its home server. */
+	named(name: string): void;
+	/** Calls `deliver`, which sends a frame to a peer, unless the document is withheld. */
+	send(deliver: () => void): void;
+	/** Passes a peer's frame to its link. Returns false if the frame is malformed. */
+	receive(link: Link, frame: Uint8Array): Promise<boolean>;
+}
+
+interface PeerLink {
+	readonly link: Link;
+	readonly rights: ListedPeer["rights"];
+	readonly allowance: LinkRateLimit;
+}
+
+/**
+ * Synchronises a document that another server leads: with that home server, and with the peers on its signed list.
+ *
+ * 1. Frames pass between two peers only while the newest list names both, and neither it nor their entries have expired.
+ * 2. A link has the rights that the list gives its peer. A read-only peer therefore cannot write or relay changes.
+ * 3. A peer can pass on the start of an epoch only if the list authorises it.
+ * 4. A newer list is passed on to the peers, so that admissions and revocations spread without the home server.
+ */
+export class DocumentPeers implements HeldTicket, TopicListener {
+	readonly ticket: RoomTicket;
+	readonly #services: PeerServices;
+	readonly #host: PeersHost;
+	readonly #ownId: string;
+	readonly #leader: LeaderLink;
+	readonly #topic: Topic;
+	readonly #release: () => void;
+	readonly #links = new Map<string, PeerLink>();
+	#dialled: readonly string[] = [];
+	#list: PeerList | undefined;
+	#storedText: string | undefined;
+	#isStoring = false;
+	#isClosed = false;
+
+	constructor(ticket: RoomTicket, services: PeerServices, host: PeersHost) {
+		const { held, mesh, node } = services;
+		this.ticket = ticket;
+		this.#services = services;
+		this.#host = host;
+		this.#ownId = node.identity.id;
+		this.#storedText = host.storedList;
+		this.#release = held.hold(this);
+		this.#leader = new LeaderLink(host.doc, ticket, mesh, {
+			named: (name) => host.named(name),
+			addresses: () => (node.state.kind === "up" ? node.state.addresses : []),
+		});
+		this.#topic = mesh.join(Buffer.from(ticket.gossip_topic, "hex"), this);
+		this.#take(readPeerList(host.storedList ?? ""));
+	}
+
+	get list(): PeerList | undefined {
+		return this.#list !== undefined && !this.#isExpired(this.#list) ? this.#list : undefined;
+	}
+
+	/** The links to the connected peers with write access. */
+	get writers(): Link[] {
+		return [...this.#links].flatMap(([peer, { link }]) => (this.rightsOf(peer) === "write" ? link : []));
+	}
+
+	get size(): number {
+		return this.#links.size;
+	}
+
+	rightsOf(peer: string): ListedPeer["rights"] | undefined {
+		if (peer === this.#ownId || this.#entryOf(this.#ownId) === undefined) return undefined;
+		return this.#entryOf(peer)?.rights;
+	}
+
+	proofFor(peer: string): string | undefined {
+		return this.#entryOf(peer) === undefined ? undefined : this.#list?.text;
+	}
+
+	admits(peer: string, shown: PeerList): boolean {
+		if (!this.#isForRoom(shown)) return false;
+		this.#take(shown);
+		// After all peers were revoked, a former peer is admitted to learn of it.
+		return this.#mayKnowList(peer) && shown.peers.some(({ node_id }) => node_id === peer);
+	}
+
+	/** Must be called on every heartbeat of the document. */
+	beat(): void {
+		const { mesh } = this.#services;
+		this.#leader.beat();
+		this.#evaluate();
+		const isListed = this.#entryOf(this.#ownId) !== undefined;
+		if (isListed && mesh.isRefused(this.ticket.gossip_topic, leaderOf(this.ticket))) this.#askForRevocation();
+	}
+
+	joined(peer: string): void {
+		if (this.#mayKnowList(peer)) this.#sendList(peer);
+		this.#evaluate();
+	}
+
+	left(): void {
+		this.#evaluate();
+	}
+
+	received(payload: Uint8Array, peer: string, isDirect: boolean): void {
+		// Peers also relay what others publish in the topic.
+		if (!isDirect) return;
+		if (payload[0] === PEER_MESSAGE.list) this.#takeText(Buffer.from(payload.subarray(1)).toString(), peer);
+		if (payload[0] === PEER_MESSAGE.frame) this.#receive(peer, payload.subarray(1));
+	}
+
+	close(): void {
+		this.#isClosed = true;
+		this.#topic.leave();
+		this.#evaluate();
+		this.#leader.close();
+		this.#release();
+	}
+
+	#receive(peer: string, frame: Uint8Array): void {
+		const open = this.#links.get(peer);
+		if (open === undefined || this.rightsOf(peer) !== open.rights) return;
+		// The next heartbeat opens a new link.
+		const drop = (): void => {
+			open.link.close();
+			if (this.#links.get(peer) === open) this.#links.delete(peer);
+		};
+		if (open.allowance.allows(frame.length))
+			this.#host.receive(open.link, frame).then((isTaken) => isTaken || drop(), drop);
+		else drop();
+	}
+
+	#takeText(text: string, from?: string): void {
+		if (text !== this.#list?.text) this.#take(readPeerList(text), from);
+	}
+
+	#take(list: PeerList | undefined, from?: string): void {
+		const before = this.#list;
+		if (list === undefined || !this.#isForRoom(list) || list.issued_at <= (before?.issued_at ?? -1)) return;
+		this.#list = list;
+		// The list goes first, because a new peer's frames are ignored without it. A removed peer gets it too.
+		const wasListed = new Set(before?.peers.map(({ node_id }) => node_id));
+		for (const peer of this.#topic.peers)
+			if (peer !== from && (wasListed.has(peer) || this.#mayKnowList(peer))) this.#sendList(peer);
+		this.#evaluate();
+	}
+
+	/** Makes the connections, the links and the stored list match the newest list. */
+	#evaluate(): void {
+		const { mesh } = this.#services;
+		const peers = this.#isClosed ? [] : (this.list?.peers ?? []);
+		const partners = peers.filter(({ node_id }) => this.rightsOf(node_id) !== undefined);
+		const addresses = partners.map(({ addrs, node_id }) => [node_id, ...addrs].join("@"));
+		const dialled = this.#dialled;
+		this.#dialled = addresses;
+		for (const address of dialled) if (!addresses.includes(address)) mesh.forget(address);
+		for (const address of addresses) if (!dialled.includes(address)) mesh.dial(address);
+		for (const [peer, { link, rights }] of this.#links) {
+			if (this.#topic.peers.has(peer) && this.rightsOf(peer) === rights) continue;
+			link.close();
+			this.#links.delete(peer);
+		}
+		for (const { node_id, rights } of partners)
+			if (this.#topic.peers.has(node_id) && !this.#links.has(node_id)) this.#open(node_id, rights);
+		this.#store();
+	}
+
+	#open(peer: string, rights: ListedPeer["rights"]): void {
+		const deliver = (frame: Uint8Array): void => {
+			if (this.rightsOf(peer) === rights) this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.frame, frame));
+		};
+		const link = this.#host.doc.connect(
+			(frame) => this.#host.send(() => deliver(frame)),
+			rights,
+			undefined,
+			(root) => this.#list?.roots.includes(rootDigest(root)) === true,
+		);
+		this.#links.set(peer, { link, rights, allowance: new LinkRateLimit(this.#services.clock) });
+	}
+
+	#store(): void {
+		const text = this.#list?.text;
+		if (text === undefined || text === this.#storedText || this.#isStoring) return;
+		this.#isStoring = true;
+		this.#host.storeList(text).then(
+			() => {
+				this.#isStoring = false;
+				this.#storedText = text;
+				this.#store();
+			},
+			() => {
+				// The next heartbeat retries.
+				this.#isStoring = false;
+			},
+		);
+	}
+
+	/** A home server that refuses this node may only be starting, so its refusal alone does not end the mesh. */
+	#askForRevocation(): void {
+		const question = { ticket: encodeTicket(this.ticket) };
+		const target = { peer: leaderAddress(this.ticket), protocol: PROTOCOLS.revocation };
+		askOnce(this.#services, target, question, MAX_PEER_LIST_LENGTH).then(
+			(answer) => this.#isClosed || this.#takeText(answer.toString()),
+			() => {}, // The room's tickets are not revoked, or the next heartbeat asks again.
+		);
+	}
+
+	#sendList(peer: string): void {
+		this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.list, Buffer.from(this.#list!.text)));
+	}
+
+	/** A list contains addresses, so only the peers that it names may know it, unless it is empty. */
+	#mayKnowList(peer: string): boolean {
+		return this.list?.peers.length === 0 || this.#entryOf(peer) !== undefined;
+	}
+
+	#entryOf(peer: string): ListedPeer | undefined {
+		return this.list?.peers.find((entry) => entry.node_id === peer && !this.#isExpired(entry));
+	}
+
+	#isForRoom({ gossip_topic, home }: PeerList): boolean {
+		return home === leaderOf(this.ticket) && gossip_topic === this.ticket.gossip_topic;
+	}
+
+	#isExpired(signed: { readonly expires_at: number }): boolean {
+		return isExpired(signed, this.#services.clock.now());
+	}
+}

@@ -1,0 +1,173 @@
+import { isDeepStrictEqual } from "node:util";
+import { HOUR_MS } from "@sensocto/protocol";
+import type { Clock } from "@sensocto/supervision";
+import { isExpired, type RoomTicket } from "../tickets/room-ticket.ts";
+import { type ListedPeer, MAX_LISTED_PEERS, PEER_LIST_S, type PeerList } from "./peer-list.ts";
+
+/** Age at which a list is replaced although its content is unchanged, in ms. */
+const RENEW_MS = HOUR_MS;
+
+/** Maximum number of lists that announcements cause between two heartbeats. Every peer verifies and stores each one. */
+const MAX_LISTS_PER_BEAT = 5;
+
+/** A listed peer with the fields that only the home server knows. */
+interface AdmittedPeer extends ListedPeer {
+	/** The signature of the peer's ticket. */
+	readonly signature: string;
+	/** When the peer was last connected, in ms since 1970, to within {@link RENEW_MS}. */
+	readonly seen_at: number;
+}
+
+/** The content of a room's latest peer list, as the home server stores it. */
+export interface StoredRoster extends Pick<PeerList, "gossip_topic" | "issued_at" | "roots"> {
+	readonly peers: AdmittedPeer[];
+}
+
+/** Dependencies of {@link PeerRoster}. */
+export interface PeerRosterContext {
+	readonly clock: Pick<Clock, "now">;
+	readonly isRevoked: (ticket: Pick<RoomTicket, "signature">) => boolean;
+	/** Signs a list that is later than `issued_at` and than all lists that were signed before. */
+	readonly sign: (roster: StoredRoster) => PeerList;
+	readonly load: () => Promise<StoredRoster | null>;
+	readonly save: (roster: StoredRoster) => Promise<void>;
+}
+
+/**
+ * Maintains the peer list of one room on its home server.
+ *
+ * 1. A peer is listed once it has presented a valid ticket and announced its addresses. Version 1.1 announces none.
+ * 2. It stays listed while it is disconnected, and across restarts of this server, until its ticket ends or it has been
+ *    absent for the lifetime of a list.
+ * 3. The roster is in memory only while peers are connected, because another node of a cluster may serve them next.
+ */
+export class PeerRoster {
+	readonly #topic: string;
+	readonly #context: PeerRosterContext;
+	readonly #send: (peer: string, list: PeerList) => void;
+	readonly #connected = new Map<string, Omit<AdmittedPeer, "seen_at">>();
+	/** Connected peers that have not received a list since they announced themselves. */
+	readonly #waiting = new Set<string>();
+	#roots: string[] | undefined;
+	#roster: StoredRoster | undefined;
+	#list: PeerList | undefined;
+	#listsSinceBeat = 0;
+	#isSaved = true;
+	/** Whether a database query is running. */
+	#isBusy = false;
+	#isClosed = false;
+
+	/** @param send Sends a list to a peer, if that peer is connected. */
+	constructor(topic: string, context: PeerRosterContext, send: (peer: string, list: PeerList) => void) {
+		this.#topic = topic;
+		this.#context = context;
+		this.#send = send;
+	}
+
+	/** Lists a peer that has presented this ticket. */
+	enter(node_id: string, { expires_at, rights, signature }: RoomTicket, addrs: string[]): void {
+		this.#connected.set(node_id, { node_id, addrs, rights, expires_at, signature });
+		this.#waiting.add(node_id);
+		if (this.#listsSinceBeat < MAX_LISTS_PER_BEAT) this.#evaluate();
+	}
+
+	leave(peer: string): void {
+		this.#connected.delete(peer);
+		this.#waiting.delete(peer);
+	}
+
+	/** Authorises these first changes of epochs, so that the peers can pass them on to each other. */
+	setRoots(roots: readonly string[]): void {
+		if (isDeepStrictEqual(roots, this.#roots)) return;
+		this.#roots = [...roots];
+		this.#evaluate();
+	}
+
+	/** Applies revocations and retries failed queries. Must be called once per second. */
+	beat(): void {
+		this.#listsSinceBeat = 0;
+		this.#evaluate();
+		if (this.#connected.size > 0 || !this.#isSaved) return;
+		this.#roster = undefined;
+		this.#list = undefined;
+	}
+
+	/** Returns the list that revokes all peers. No list follows it. */
+	revokeAll(): PeerList {
+		this.close();
+		return this.#context.sign(this.#empty(this.#roster?.issued_at));
+	}
+
+	close(): void {
+		this.#isClosed = true;
+	}
+
+	#evaluate(): void {
+		if (this.#isClosed) return;
+		const before = this.#roster;
+		if (before === undefined) {
+			if (this.#connected.size > 0) this.#query(() => this.#load());
+			return;
+		}
+		const next = { ...before, peers: this.#peers(before), roots: this.#roots ?? before.roots };
+		const isDue = this.#context.clock.now() - before.issued_at >= RENEW_MS;
+		if (this.#list === undefined || isDue || !isDeepStrictEqual(contentOf(next), contentOf(before))) {
+			this.#list = this.#context.sign(next);
+			this.#roster = { ...next, issued_at: this.#list.issued_at };
+			this.#isSaved = false;
+			this.#listsSinceBeat++;
+			// A removed peer gets the list too, so that it stops connecting to the others.
+			for (const { node_id } of [...before.peers, ...next.peers]) this.#waiting.add(node_id);
+		}
+		for (const peer of this.#waiting) this.#send(peer, this.#list);
+		this.#waiting.clear();
+		if (!this.#isSaved) this.#query(() => this.#save());
+	}
+
+	/** Returns the peers to list, ordered by id. A full list prefers connected peers, then those with write access. */
+	#peers({ peers }: StoredRoster): AdmittedPeer[] {
+		const { clock, isRevoked } = this.#context;
+		const now = clock.now();
+		const absent = peers.filter(({ node_id }) => !this.#connected.has(node_id));
+		const present = Array.from(this.#connected.values(), (peer) => ({ ...peer, seen_at: now }));
+		const writersFirst = (a: AdmittedPeer, b: AdmittedPeer): number =>
+			Number(b.rights === "write") - Number(a.rights === "write") || b.seen_at - a.seen_at;
+		return [...present.sort(writersFirst), ...absent.sort(writersFirst)]
+			.filter((peer) => now - peer.seen_at < PEER_LIST_S * 1_000 && !isExpired(peer, now) && !isRevoked(peer))
+			.slice(0, MAX_LISTED_PEERS)
+			.sort((a, b) => (a.node_id < b.node_id ? -1 : 1));
+	}
+
+	async #load(): Promise<void> {
+		const stored = await this.#context.load();
+		// The topic changes when all tickets are revoked.
+		this.#roster = stored?.gossip_topic === this.#topic ? stored : this.#empty();
+	}
+
+	async #save(): Promise<void> {
+		const roster = this.#roster!;
+		await this.#context.save(roster);
+		this.#isSaved = roster === this.#roster;
+	}
+
+	#query(run: () => Promise<void>): void {
+		if (this.#isBusy) return;
+		this.#isBusy = true;
+		run().then(
+			() => {
+				this.#isBusy = false;
+				this.#evaluate();
+			},
+			() => {
+				// The database is down. The next heartbeat retries.
+				this.#isBusy = false;
+			},
+		);
+	}
+
+	#empty(issued_at = 0): StoredRoster {
+		return { gossip_topic: this.#topic, issued_at, peers: [], roots: [] };
+	}
+}
+
+const contentOf = ({ peers, roots }: StoredRoster) => [peers.map(({ seen_at: _, ...peer }) => peer), roots];

@@ -1,0 +1,262 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Annotation } from "@sensocto/protocol";
+import type { DocChange } from "@sensocto/room-doc";
+import { Ref, Supervisor } from "@sensocto/supervision";
+import { FakeClock } from "@sensocto/testkit";
+import { pino } from "pino";
+import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
+import { LocalOwners } from "../../../infrastructure/cluster/local-owners.ts";
+import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
+import { loadOrCreateIdentity, type NodeIdentity } from "../../iroh/node-identity.ts";
+import { MemoryNetwork, type MemoryNode } from "../../iroh/testing/memory-network.ts";
+import { DocumentActivity } from "../document-activity.ts";
+import type { DocumentCall, DocumentContent } from "../document-messages.ts";
+import { DocumentRegistry } from "../document-registry.ts";
+import type { DocumentSnapshot, DocumentStore } from "../document-store.ts";
+import type { StoredRoster } from "../peers/peer-roster.ts";
+import type { RoomTables } from "../room-tables.ts";
+import { DocumentRights } from "../tickets/document-rights.ts";
+import { HeldTickets } from "../tickets/held-tickets.ts";
+import type { RoomTicket } from "../tickets/room-ticket.ts";
+
+/** The id of the simulated room on every server. */
+export const ROOM_ID = "0193f1a0-0000-7000-8000-000000000001";
+
+const log = pino({ level: "silent" });
+
+/** Tables that store nothing and permit every change. */
+const TABLES: RoomTables = {
+	read: async () => ({ lists: [], annotations: [] }),
+	removedAnnotations: async () => [],
+	annotationRights: () => ({
+		mayAdd: () => true,
+		mayRemove: () => true,
+		isMember: () => false,
+		keyOf: () => "",
+	}),
+	listReview: async () => (_before, after) => after,
+	validList: (state) => state,
+	storeName: () => {},
+	storeList: () => {},
+	storeAnnotation: async () => true,
+};
+
+/** The rows of a server that survive a crash. */
+interface Rows {
+	ticket?: RoomTicket | undefined;
+	peerList?: string | undefined;
+	secret?: string | undefined;
+	roster?: StoredRoster;
+	snapshot?: Uint8Array;
+	readonly changes: Map<string, DocChange>;
+	/** Signatures of revoked tickets. */
+	readonly revoked: Set<string>;
+}
+
+/** One run of a simulated server. */
+interface Run {
+	readonly activity: DocumentActivity;
+	readonly held: HeldTickets;
+	readonly mesh: TopicMesh;
+	readonly node: MemoryNode;
+	readonly registry: DocumentRegistry;
+	readonly rights: DocumentRights;
+	readonly supervisor: Supervisor;
+}
+
+/** A room on several servers with the real workers and mesh. Only time, the network and the database are simulated. */
+export class SimulatedRoom {
+	readonly clock = new FakeClock();
+	readonly network = new MemoryNetwork();
+	readonly random: () => number;
+	/** The home server comes first. */
+	readonly servers: SimulatedServer[] = [];
+
+	constructor(random: () => number) {
+		this.random = random;
+	}
+
+	get home(): SimulatedServer {
+		return this.servers[0]!;
+	}
+
+	/** Starts the home server, or another server that joins with a new ticket. */
+	async add(rights: RoomTicket["rights"] = "write", lifetimeS = 604_800): Promise<SimulatedServer> {
+		const server = new SimulatedServer(this);
+		// Tickets that differ only in their holder would have the same signature.
+		const wanted = { rights, lifetimeS: lifetimeS + this.servers.length };
+		server.rows.ticket = await this.servers[0]?.run.rights.issue({ id: ROOM_ID, name: "Evening" }, wanted);
+		this.servers.push(server);
+		await server.start();
+		await this.clock.advance(1_000);
+		return server;
+	}
+
+	/** Separates the groups from each other and from all other servers. A server may be in several groups. */
+	partition(...groups: readonly (readonly SimulatedServer[])[]): void {
+		const ids = groups.map((group) => new Set(group.map(({ identity }) => identity.id)));
+		this.network.partition((from, to) => ids.some((group) => group.has(from) && group.has(to)));
+	}
+
+	async stop(): Promise<void> {
+		for (const server of this.servers) await server.kill();
+	}
+}
+
+/** A server of a {@link SimulatedRoom}. */
+export class SimulatedServer {
+	readonly identity = newIdentity();
+	readonly rows: Rows = { changes: new Map(), revoked: new Set() };
+	readonly #room: SimulatedRoom;
+	run!: Run;
+
+	constructor(room: SimulatedRoom) {
+		this.#room = room;
+	}
+
+	get isRunning(): boolean {
+		return !this.run.node.isDead;
+	}
+
+	/** The epoch and the heads of the document. */
+	get version(): string {
+		const doc = this.run.activity.inUse.get(ROOM_ID)?.();
+		return `${doc?.epoch} ${doc?.heads}`;
+	}
+
+	call(call: DocumentCall): Promise<unknown> {
+		return this.run.registry.call(ROOM_ID, call);
+	}
+
+	/** Adds an annotation with this id. Resolves to whether the server acknowledged it before it was killed. */
+	async note(id: string, text = id): Promise<boolean> {
+		const { node } = this.run;
+		const author = { id: "ada", name: "Ada" };
+		const created_at = "2026-01-01T00:00:00.000Z";
+		const note: Annotation = { id, type: "note", at: 0, data: { text }, sensor_id: null, author, created_at };
+		await this.call({ kind: "put annotations", annotations: [note] });
+		return !node.isDead;
+	}
+
+	async read(): Promise<DocumentContent> {
+		return (await this.call({ kind: "read" })) as DocumentContent;
+	}
+
+	/** Returns the sorted ids of the annotations. */
+	async notes(): Promise<string[]> {
+		return (await this.read()).annotations.map(({ id }) => id).sort();
+	}
+
+	async start(): Promise<void> {
+		const { clock, network, random } = this.#room;
+		const { identity } = this;
+		const memory = network.node(identity.id);
+		const node = {
+			identity,
+			state: { kind: "up", id: identity.id, ticket: "", addresses: ["127.0.0.1:1"] } as const,
+			accept: memory.accept.bind(memory),
+			connect: memory.connect.bind(memory),
+		};
+		const held = new HeldTickets();
+		const mesh: TopicMesh = new TopicMesh({
+			clock,
+			log,
+			random,
+			network: memory,
+			admits: (peer, proof) => rights.admits(proof) || held.admits(peer, proof),
+			proof: (peer) => held.proofFor(peer),
+		});
+		const shared = { bus: new LocalBus(), clock, mesh, node };
+		const documents = new Ref<Supervisor>("documents");
+		const { rows, store } = storageOf(this.rows, memory);
+		const registry: DocumentRegistry = new DocumentRegistry({
+			...shared,
+			held,
+			log,
+			store,
+			isShared: (roomId) => rights.isShared(roomId),
+			owners: new LocalOwners(),
+			serverName: identity.id,
+			supervisor: documents,
+			tables: TABLES,
+		});
+		const rights: DocumentRights = new DocumentRights({
+			...shared,
+			rows,
+			call: (...call) => registry.call(...call),
+			issuers: {
+				add: async () => true,
+				check: async () => {},
+				isRevoked: ({ signature }) => this.rows.revoked.has(signature),
+			},
+			relay: undefined,
+		});
+		const options = { strategy: "one_for_one", clock } as const;
+		const supervisor = new Supervisor("server", { ...options, maxRestarts: 0 }, [
+			{ id: "mesh", create: () => mesh },
+			{ id: "documents", create: () => new Supervisor("documents", options), ref: documents },
+			{ id: "rights", create: () => rights },
+		]);
+		this.run = { activity: store.activity, held, mesh, node: memory, registry, rights, supervisor };
+		await supervisor.start();
+		await this.read();
+	}
+
+	/** Ends the server without a last message or write. */
+	async kill(): Promise<void> {
+		this.run.node.isDead = true;
+		await this.run.supervisor.stop();
+	}
+}
+
+/** Returns database access in which a write takes one turn of the event loop, and is lost if the node dies meanwhile. */
+function storageOf(rows: Rows, node: MemoryNode) {
+	const write = async (apply: () => unknown): Promise<void> => {
+		await nextTurn();
+		if (!node.isDead) apply();
+	};
+	const append = (_room: string, changes: readonly DocChange[]) =>
+		write(() => changes.map((change) => rows.changes.set(change.hash, change)));
+	const shared = () => ({ roomId: ROOM_ID, name: "Evening", docId: ROOM_ID, secret: rows.secret! });
+	const store = {
+		activity: new DocumentActivity(),
+		append,
+		read: async () => ({
+			ticket: rows.ticket,
+			peerList: rows.peerList,
+			needsPurge: false,
+			saved: { snapshot: rows.snapshot, changes: [...rows.changes.values()] },
+		}),
+		beginEpoch: (room: string, root: DocChange) => append(room, [root]).then(() => true),
+		compact: (_room: string, { bytes, covers }: DocumentSnapshot) =>
+			write(() => {
+				rows.snapshot = bytes;
+				for (const hash of covers) rows.changes.delete(hash);
+			}),
+		storePeerList: (_room: string, peerList: string) => write(() => Object.assign(rows, { peerList })),
+	};
+	return {
+		store: store as unknown as DocumentStore,
+		rows: {
+			roster: async () => rows.roster ?? null,
+			storeRoster: (_room: string, roster: StoredRoster) => write(() => Object.assign(rows, { roster })),
+			share: async () => {
+				rows.secret ??= newIdentity().secretKey;
+				return shared();
+			},
+			shared: async () => (rows.secret === undefined ? [] : [shared()]),
+			unshare: () => write(() => Object.assign(rows, { secret: undefined })),
+		},
+	};
+}
+
+/** Creates a key pair that no file stores. */
+export function newIdentity(): NodeIdentity {
+	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-identity-"));
+	const identity = loadOrCreateIdentity(path.join(folder, "identity"), 0, log);
+	rmSync(folder, { recursive: true });
+	return identity;
+}
