@@ -13,7 +13,7 @@ const ROUNDS = 4;
 it.skipIf(networkProblem() !== undefined)(
 	"five servers under partitions and kills have equal heads 12 s after healing, and lose nothing",
 	{ timeout: 900_000 },
-	() =>
+	({ annotate }) =>
 		withSeed(async (rng) => {
 			const network = await LoopbackNetwork.open();
 			const copies: RoomCopy[] = [];
@@ -60,7 +60,7 @@ it.skipIf(networkProblem() !== undefined)(
 				const areEqual = async () =>
 					new Set(await Promise.all(copies.map((copy) => copy.version()))).size === 1;
 				await waitUntil(areEqual, { timeoutMs: BUSY * MERGE_MS, intervalMs: 200, what: "equal heads" });
-				console.log(`round ${round}: equal heads after ${Math.round(performance.now() - healedAt)} ms`);
+				await annotate(`round ${round}: equal heads after ${Math.round(performance.now() - healedAt)} ms`);
 				for (const copy of copies)
 					await expect.poll(() => copy.notes()).toEqual(expect.arrayContaining(acknowledged));
 			}

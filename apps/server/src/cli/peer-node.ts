@@ -131,7 +131,10 @@ export class PeerNode {
 				return this.#storing;
 			},
 			named: () => {},
-			send: (deliver) => deliver(),
+			send: (deliver, rights) => {
+				// This node stores nothing itself. The sync protocol recovers a dropped frame.
+				if (rights === "write" || this.isSaved) deliver();
+			},
 			receive: async (link, frame) => link.receive(frame) === undefined,
 		});
 		this.#peers = peers;

@@ -9,11 +9,10 @@ import type { Fence, Owners } from "../../infrastructure/cluster/owners.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DocumentGuard, type DocumentWriter } from "./document-guard.ts";
+import { DocumentLinks } from "./document-links.ts";
 import type { DocumentCall, DocumentMessage, ListState } from "./document-messages.ts";
 import type { DocumentStore, StoredDocument } from "./document-store.ts";
-import { LinkRateLimit } from "./link-rate-limit.ts";
 import { changeList, LISTS, readList, removeSources, storedList } from "./list-changes.ts";
-import { PeerRing } from "./peer-ring.ts";
 import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
 import { rootDigest } from "./peers/peer-list.ts";
 import { Quarantine } from "./quarantine.ts";
@@ -60,12 +59,6 @@ export interface DocumentSyncContext extends PeerServices {
 	readonly serverName: string;
 }
 
-interface Peer {
-	readonly link: Link;
-	readonly allowance: LinkRateLimit;
-	readonly writer: DocumentWriter;
-}
-
 /**
  * Owns one room's document: stores it and merges the changes of browsers, servers and other peers.
  *
@@ -78,14 +71,12 @@ interface Peer {
 export class DocumentSyncWorker implements Worker {
 	readonly #roomId: string;
 	readonly #context: DocumentSyncContext;
-	readonly #links = new Map<string, Peer>();
-	/** Assigns direct connections between browsers, so that they keep synchronising if this server goes down. */
-	readonly #ring = new PeerRing();
 	/** Hashes of stored changes that no snapshot covers. */
 	readonly #stored = new Set<string>();
 	/** Parts of the document that peers have changed and that are not published yet. */
 	readonly #changedParts = new Set<string>();
 	#doc!: RoomDoc;
+	#links!: DocumentLinks;
 	#guard!: DocumentGuard;
 	#mirror!: TableMirror;
 	#presence!: SharedPresence;
@@ -128,6 +119,14 @@ export class DocumentSyncWorker implements Worker {
 			tables.annotationRights(this.#roomId),
 			await tables.removedAnnotations(this.#roomId),
 		);
+		this.#links = new DocumentLinks(this.#roomId, this.#doc, {
+			clock,
+			log,
+			publish: (message) => this.#publish(message),
+			send: (...frame) => this.#send(...frame),
+			apply: (...frame) => this.#applyInOrder(...frame),
+			applied: () => this.#frames.settled,
+		});
 		this.#doc.subscribe((path) => this.#markChanged(path), "remote");
 		if (saved.snapshot === undefined && saved.changes.length === 0) {
 			await this.#mirror.fillDocument();
@@ -192,8 +191,9 @@ export class DocumentSyncWorker implements Worker {
 			doc: this.#doc,
 			storedList,
 			storeList: (text) => store.storePeerList(this.#roomId, text),
+			onFrame: (...frame) => this.#links.logFrame(...frame),
 			named: (name) => tables.storeName(this.#roomId, name),
-			send: (deliver) => this.#quarantine.send(deliver),
+			send: (deliver, rights) => this.#send(deliver, rights === "read"),
 			receive: (link, frame) => this.#applyInOrder(link, undefined, frame),
 		});
 	}
@@ -257,19 +257,18 @@ export class DocumentSyncWorker implements Worker {
 					this.#presence.show(call.people);
 				return;
 			case "connect":
-				return this.#connect({ ...call, access: isReadOnly ? "read" : call.access });
+				if (call.writer.kind === "peer") this.#publishRoots(doc.roots);
+				return this.#links.connect({ ...call, access: isReadOnly ? "read" : call.access });
 			case "receive":
-				return this.#receive(call.link, call.frame);
+				return this.#links.receive(call.link, call.frame);
 			case "signal":
-				if (this.#ring.neighbours(call.link).includes(call.to))
-					this.#publish({ kind: "signal", link: call.to, from: call.link, signal: call.signal });
-				return;
+				return this.#links.signal(call);
 			case "disconnect":
-				return this.#disconnect(call.link);
+				return this.#links.disconnect(call.link);
 			case "follow":
 				this.#follow(call.ticket, this.#peers?.list?.text);
 				// The clients' access may have changed, so they must reconnect.
-				return this.#disconnectAll();
+				return this.#links.disconnectAll();
 			case "end":
 				return this.#scope.done();
 		}
@@ -303,57 +302,14 @@ export class DocumentSyncWorker implements Worker {
 		this.#changedParts.clear();
 	}
 
-	#connect({ access, link, meets, writer }: DocumentCall & { kind: "connect" }): void {
-		const send = (bytes: Uint8Array) => {
-			const sent = { event: "sensocto.iroh.sync.send", room: this.#roomId, link, bytes: bytes.length };
-			this.#context.log.debug(sent, "sent a document frame to a peer");
-			this.#publish({ kind: "frame", link, frame: Buffer.from(bytes).toString("base64") });
-		};
-		if (writer.kind === "peer") this.#publishRoots(this.#doc.roots);
-		const allowance = new LinkRateLimit(this.#context.clock);
-		const connection = this.#doc.connect((bytes) => this.#quarantine.send(() => send(bytes)), access);
-		this.#links.set(link, { link: connection, allowance, writer });
-		// Read-only clients get no direct peers, because the server would reject the changes that they relay.
-		if (meets && access !== "read") this.#introduce(this.#ring.enter(link));
-	}
-
-	#disconnect(name: string): void {
-		const peer = this.#links.get(name);
-		// The peer's last frames may still be queued.
-		void this.#frames.settled.then(() => peer?.link.close());
-		this.#links.delete(name);
-		this.#introduce(this.#ring.leave(name));
-	}
-
-	#disconnectAll(): void {
-		for (const link of [...this.#links.keys()]) this.#disconnect(link);
-		this.#publish({ kind: "ended" });
-	}
-
-	/** Sends these clients their current list of direct peers. */
-	#introduce(links: readonly string[]): void {
-		for (const link of links)
-			this.#publish({ kind: "neighbours", link, neighbours: this.#ring.neighbours(link) });
-	}
-
-	async #receive(name: string, frame: string): Promise<void> {
-		const peer = this.#links.get(name);
-		if (peer === undefined) return;
-		const received = {
-			event: "sensocto.iroh.sync.receive",
-			room: this.#roomId,
-			link: name,
-			length: frame.length,
-		};
-		this.#context.log.debug(received, "received a document frame from a peer");
-		const { allowance, link, writer } = peer;
-		if (
-			allowance.allows(frame.length) &&
-			(await this.#applyInOrder(link, writer, Buffer.from(frame, "base64")))
-		)
-			return;
-		this.#disconnect(name);
-		this.#publish({ kind: "ended", link: name });
+	/** Sends a frame unless the document is withheld. A read-only peer gets it once its changes are stored. */
+	#send(deliver: () => void, isReadOnlyPeer: boolean): void {
+		// The document sends a change before it passes the change to the store.
+		const whenStored = () =>
+			Promise.resolve()
+				.then(() => this.#storing)
+				.then(deliver);
+		this.#quarantine.send(isReadOnlyPeer ? () => this.#scope.run(whenStored) : deliver);
 	}
 
 	/**
@@ -430,7 +386,7 @@ export class DocumentSyncWorker implements Worker {
 	async #beat(): Promise<void> {
 		this.#doc.beat();
 		this.#peers?.beat();
-		if (this.#isWithheld && this.#links.size > 0) this.#disconnectAll();
+		if (this.#isWithheld && this.#links.size > 0) this.#links.disconnectAll();
 		if (this.#quarantine.isActive) await this.#purge();
 		const { changes, bytes } = this.#doc.growth;
 		const now = this.#context.clock.monotonic();

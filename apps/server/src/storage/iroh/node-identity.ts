@@ -59,7 +59,7 @@ export function isSignedBy(id: string, text: string, signature: string): boolean
 }
 
 /** Derives the node id (the public key) from a secret key. */
-const nodeIdOf = (secretKey: string): string =>
+export const nodeIdOf = (secretKey: string): string =>
 	createPublicKey(privateKeyOf(secretKey)).export({ format: "der", type: "spki" }).toString("hex", 12);
 
 const privateKeyOf = (secretKey: string): KeyObject =>

@@ -289,7 +289,7 @@ describe("the peer list", () => {
 		await clock.advance(6_000);
 		const [entry] = home.rows.roster!.peers;
 		for (let n = 1; n < MAX_LISTED_PEERS; n++)
-			home.rows.roster!.peers.push({ ...entry!, node_id: newIdentity().id, rights: "read" });
+			home.rows.roster!.peers.push({ ...entry!, node_id: newIdentity(room.random).id, rights: "read" });
 		const c = await room.add("read");
 		expect(idsOn(c)).toHaveLength(MAX_LISTED_PEERS);
 		expect(idsOn(c)).toEqual(expect.arrayContaining([b.identity.id, c.identity.id]));

@@ -7,7 +7,7 @@ import { askOnce } from "../../iroh/one-request.ts";
 import { PROTOCOLS } from "../../iroh/protocols.ts";
 import { LinkRateLimit } from "../link-rate-limit.ts";
 import type { HeldTicket, HeldTickets } from "../tickets/held-tickets.ts";
-import { LeaderLink } from "../tickets/leader-link.ts";
+import { LeaderLink, type LeaderLinkOptions } from "../tickets/leader-link.ts";
 import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
 import { encodeTicket, isExpired, leaderAddress, leaderOf, type RoomTicket } from "../tickets/room-ticket.ts";
 import {
@@ -35,8 +35,13 @@ export interface PeersHost {
 	storeList(text: string): Promise<void>;
 	/** Called with the name that the room has on its home server. */
 	named(name: string): void;
-	/** Calls `deliver`, which sends a frame to a peer, unless the document is withheld. */
-	send(deliver: () => void): void;
+	/**
+	 * Calls `deliver`, which sends a frame to a peer, unless the document is withheld. A read-only peer must get only
+	 * stored changes: it cannot pass a change on, so its copy would differ forever if a crash lost the original.
+	 */
+	send(deliver: () => void, rights: ListedPeer["rights"]): void;
+	/** Called for each document frame that is sent to a node, or received from it. */
+	readonly onFrame?: LeaderLinkOptions["onFrame"];
 	/** Passes a peer's frame to its link. Returns false if the frame is malformed. */
 	receive(link: Link, frame: Uint8Array): Promise<boolean>;
 }
@@ -80,6 +85,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		this.#release = held.hold(this);
 		this.#leader = new LeaderLink(host.doc, ticket, mesh, {
 			named: (name) => host.named(name),
+			onFrame: host.onFrame,
 			addresses: () => (node.state.kind === "up" ? node.state.addresses : []),
 		});
 		this.#topic = mesh.join(Buffer.from(ticket.gossip_topic, "hex"), this);
@@ -151,6 +157,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 	#receive(peer: string, frame: Uint8Array): void {
 		const open = this.#links.get(peer);
 		if (open === undefined || this.rightsOf(peer) !== open.rights) return;
+		this.#host.onFrame?.("receive", peer, frame.length);
 		// The next heartbeat opens a new link.
 		const drop = (): void => {
 			open.link.close();
@@ -198,10 +205,12 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 
 	#open(peer: string, rights: ListedPeer["rights"]): void {
 		const deliver = (frame: Uint8Array): void => {
-			if (this.rightsOf(peer) === rights) this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.frame, frame));
+			if (this.rightsOf(peer) !== rights) return;
+			this.#host.onFrame?.("send", peer, frame.length);
+			this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.frame, frame));
 		};
 		const link = this.#host.doc.connect(
-			(frame) => this.#host.send(() => deliver(frame)),
+			(frame) => this.#host.send(() => deliver(frame), rights),
 			rights,
 			undefined,
 			(root) => this.#list?.roots.includes(rootDigest(root)) === true,

@@ -1,6 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
+import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Annotation } from "@sensocto/protocol";
 import type { DocChange } from "@sensocto/room-doc";
@@ -10,7 +8,7 @@ import { pino } from "pino";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { LocalOwners } from "../../../infrastructure/cluster/local-owners.ts";
 import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { loadOrCreateIdentity, type NodeIdentity } from "../../iroh/node-identity.ts";
+import { type NodeIdentity, nodeIdOf } from "../../iroh/node-identity.ts";
 import { MemoryNetwork, type MemoryNode } from "../../iroh/testing/memory-network.ts";
 import { DocumentActivity } from "../document-activity.ts";
 import type { DocumentCall, DocumentContent } from "../document-messages.ts";
@@ -108,13 +106,14 @@ export class SimulatedRoom {
 
 /** A server of a {@link SimulatedRoom}. */
 export class SimulatedServer {
-	readonly identity = newIdentity();
+	readonly identity: NodeIdentity;
 	readonly rows: Rows = { changes: new Map(), revoked: new Set() };
 	readonly #room: SimulatedRoom;
 	run!: Run;
 
 	constructor(room: SimulatedRoom) {
 		this.#room = room;
+		this.identity = newIdentity(room.random);
 	}
 
 	get isRunning(): boolean {
@@ -244,7 +243,7 @@ function storageOf(rows: Rows, node: MemoryNode) {
 			roster: async () => rows.roster ?? null,
 			storeRoster: (_room: string, roster: StoredRoster) => write(() => Object.assign(rows, { roster })),
 			share: async () => {
-				rows.secret ??= newIdentity().secretKey;
+				rows.secret ??= randomBytes(32).toString("hex");
 				return shared();
 			},
 			shared: async () => (rows.secret === undefined ? [] : [shared()]),
@@ -253,10 +252,8 @@ function storageOf(rows: Rows, node: MemoryNode) {
 	};
 }
 
-/** Creates a key pair that no file stores. */
-export function newIdentity(): NodeIdentity {
-	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-identity-"));
-	const identity = loadOrCreateIdentity(path.join(folder, "identity"), 0, log);
-	rmSync(folder, { recursive: true });
-	return identity;
+/** Creates a key pair from a seeded source, because the order of the node ids decides which links are kept. */
+export function newIdentity(random: () => number): NodeIdentity {
+	const secretKey = Buffer.from(Array.from({ length: 32 }, () => Math.floor(random() * 256))).toString("hex");
+	return { secretKey, id: nodeIdOf(secretKey) };
 }

@@ -10,6 +10,8 @@ export interface LeaderLinkOptions {
 	readonly named?: (name: string) => void;
 	/** Returns this node's addresses. Without this option, the leader does not put the node on its peer list. */
 	readonly addresses?: () => readonly string[];
+	/** Called for each document frame that is sent to a node, or received from it. */
+	readonly onFrame?: ((direction: "send" | "receive", peer: string, bytes: number) => void) | undefined;
 }
 
 /**
@@ -65,6 +67,7 @@ export class LeaderLink implements TopicListener {
 		if (payload[0] === PEER_MESSAGE.name) this.#options.named?.(Buffer.from(payload.subarray(1)).toString());
 		if (payload[0] !== PEER_MESSAGE.frame) return;
 		this.#hasReceived = true;
+		this.#options.onFrame?.("receive", peer, payload.length - 1);
 		if (this.#link?.receive(payload.subarray(1)) !== undefined) this.#link = undefined;
 	}
 
@@ -84,7 +87,10 @@ export class LeaderLink implements TopicListener {
 		this.#send(PEER_MESSAGE.ticket, Buffer.from(encodeTicket(this.#ticket)));
 		const addresses = this.#options.addresses?.();
 		if (addresses !== undefined) this.#send(PEER_MESSAGE.addresses, Buffer.from(addresses.join(" ")));
-		this.#link = this.#doc.connect((frame) => this.#send(PEER_MESSAGE.frame, frame), "lead");
+		this.#link = this.#doc.connect((frame) => {
+			this.#options.onFrame?.("send", leaderOf(this.#ticket), frame.length);
+			this.#send(PEER_MESSAGE.frame, frame);
+		}, "lead");
 	}
 
 	#leave(): void {
