@@ -100,6 +100,7 @@ export class RemoteRooms implements Worker {
 		// A room that fails now is synchronised later, or when a client joins it.
 		for (const { peerList, roomId } of await rows.visiting().catch(() => [])) {
 			if (scope.signal.aborted) return;
+			// Any call starts the worker. This one returns no content.
 			if (isWanted(peerList)) await documents.call(roomId, { kind: "is withheld" }).catch(() => {});
 		}
 	}
