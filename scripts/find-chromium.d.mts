@@ -7,3 +7,6 @@ export interface Machine {
 
 /** Returns the path of a Chromium-based browser, or `undefined` if none is installed. */
 export function findChromium(machine?: Machine): string | undefined;
+
+/** Returns the notice that the browser tests did not run, with the command that installs a browser. */
+export function withoutChromium(platform?: NodeJS.Platform): string;

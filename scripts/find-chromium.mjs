@@ -45,6 +45,23 @@ export function findChromium({ env = process.env, exists = isFile, platform = pr
 	return [...within([...onPath, "/usr/bin"], COMMANDS), ...installed].find(exists);
 }
 
+/** @type {Partial<Record<NodeJS.Platform, string>>} */
+const INSTALL_COMMANDS = {
+	darwin: "brew install --cask google-chrome",
+	win32: "winget install Google.Chrome",
+};
+
+/**
+ * Returns the notice that the browser tests did not run, with the command that installs a browser.
+ *
+ * @param {NodeJS.Platform} [platform]
+ * @returns {string}
+ */
+export function withoutChromium(platform = process.platform) {
+	const command = INSTALL_COMMANDS[platform] ?? "sudo apt-get install chromium";
+	return `The browser tests did not run, because Chromium was not found. Set CHROMIUM to its path, or install it:\n  ${command}`;
+}
+
 /** @param {string} file */
 function isFile(file) {
 	try {

@@ -9,6 +9,7 @@ import path from "node:path";
  * @property {string[]} [failures] one description for each failure
  * @property {string[]} [failedFiles] the files to run again
  * @property {string[]} [retried] descriptions of tests that failed and then passed on a retry
+ * @property {string[]} [notes] notices for the end of the output
  */
 
 /**
@@ -106,6 +107,7 @@ export function summarize(outcomes) {
 	if (retried.length > 0)
 		sections.push(`Failed, then passed on a retry (not counted as passed):\n${retried.join("\n")}`);
 	if (failures.length > 0) sections.push(`Failed:\n${failures.join("\n")}`);
+	sections.push(...new Set(all("notes")));
 	sections.push(`${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`);
 	return { text: sections.join("\n\n"), ok: failures.length === 0 && passed > 0 };
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { platformNode } from "../bin/platform-node.mjs";
-import { findChromium } from "./find-chromium.mjs";
+import { findChromium, withoutChromium } from "./find-chromium.mjs";
 import { startInBackground } from "./in-background.mjs";
 import { COMPILE_CACHE, ROOT } from "./prepare.mjs";
 import { afterRerun, benchmarkOutcome, playwrightOutcome, vitestOutcome } from "./test-results.mjs";
@@ -65,8 +65,8 @@ export function playwright(projects, workers, isInLab = false) {
 		name,
 		run() {
 			if (findChromium() === undefined) {
-				console.error("\nThe browser tests need Chromium: install it, or set CHROMIUM to its path.\n");
-				return process.env.CI ? { failures: [`${name}: Chromium not found`] } : { skipped: 1 };
+				const notes = [withoutChromium()];
+				return process.env.CI ? { notes, failures: [`${name}: Chromium not found`] } : { notes, skipped: 1 };
 			}
 			const file = newFile("json");
 			const args = [

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { withoutChromium } from "../../../scripts/find-chromium.mjs";
 import { afterRerun, playwrightOutcome, summarize, vitestOutcome } from "../../../scripts/test-results.mjs";
 
 const spec = (title: string, status: string, results: object[] = []) => ({
@@ -13,6 +14,13 @@ describe("the summary of a test run", () => {
 		const { ok, text } = summarize([playwrightOutcome({ stats: { expected: 1, skipped: 0 }, suites })]);
 		expect(text).toMatch(/on a retry.*\ne2e\/a.spec.ts > shaky\n\n1 passed, 0 failed$/);
 		expect(ok).toBe(true);
+	});
+
+	it("ends with the command that installs a missing browser, once", () => {
+		const skipped = { skipped: 1, notes: [withoutChromium("linux")] };
+		expect(summarize([skipped, { passed: 2 }, skipped]).text).toMatch(
+			/^The browser tests did not run.*\n {2}sudo apt-get install chromium\n\n2 passed, 0 failed, 2 skipped$/,
+		);
 	});
 
 	it("fails for a failed browser test and for a file that could not be loaded", () => {
