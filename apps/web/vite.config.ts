@@ -4,10 +4,12 @@ import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import tailwind from "@tailwindcss/vite";
 import { defineConfig, type Plugin } from "vite";
+import { manual } from "./build/manual.ts";
 import { recordInputs } from "./build/record-inputs.ts";
 import { TARGETS } from "./build/targets.ts";
 import { texts } from "./build/texts.ts";
 
+const root = path.join(import.meta.dirname, "../..");
 const backend = process.env.SENSOCTO_URL ?? "http://127.0.0.1:4000";
 
 /**
@@ -34,7 +36,7 @@ const compress: Plugin = {
 /** Build of the web UI; `vite dev` forwards API and socket to the server named by `SENSOCTO_URL`. */
 export default defineConfig({
 	root: import.meta.dirname,
-	plugins: [texts, svelte(), tailwind(), compress, recordInputs(path.join(import.meta.dirname, "../.."))],
+	plugins: [texts, manual(root), svelte(), tailwind(), compress, recordInputs(root)],
 	build: {
 		outDir: "dist",
 		target: TARGETS,
@@ -73,7 +75,17 @@ export default defineConfig({
 	},
 	server: {
 		// By default Vite serves the entire repository, including the secrets in `.data`.
-		fs: { allow: [".", "../../packages", "../../examples", "../../node_modules"] },
+		fs: {
+			allow: [
+				".",
+				"../../packages",
+				"../../docs",
+				"../../README.md",
+				"../../SECURITY.md",
+				"../../examples",
+				"../../node_modules",
+			],
+		},
 		proxy: {
 			"/api": backend,
 			"/auth/": backend,

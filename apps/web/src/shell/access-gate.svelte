@@ -10,7 +10,9 @@ import { session } from "../stores/session.svelte.ts";
 const { children }: { children: Snippet } = $props();
 
 const isOpen = $derived(
-	!person.isUnknown || isPublicPage(router.match?.page) || router.match?.page === "mailbox",
+	!person.isUnknown ||
+		isPublicPage(router.match?.page) ||
+		["help", "mailbox"].includes(router.match?.page ?? ""),
 );
 // The connection closes when the session expires, so recheck the user then. Send one request at a time: during a
 // network outage each request occupies one of the browser's six connections, and the event stream needs one to

@@ -2,6 +2,7 @@ import Activity from "@lucide/svelte/icons/activity";
 import Bell from "@lucide/svelte/icons/bell";
 import ChartNoAxesColumn from "@lucide/svelte/icons/chart-no-axes-column";
 import CircleDot from "@lucide/svelte/icons/circle-dot";
+import CircleQuestionMark from "@lucide/svelte/icons/circle-question-mark";
 import Gauge from "@lucide/svelte/icons/gauge";
 import House from "@lucide/svelte/icons/house";
 import Rows3 from "@lucide/svelte/icons/rows-3";
@@ -48,6 +49,7 @@ const ALL: readonly NavEntry[] = [
 		isRare: true,
 		isForOperators: true,
 	},
+	{ href: "/help", label: "Help", page: "help", icon: CircleQuestionMark, isRare: true },
 ];
 
 const BUILT: readonly NavEntry[] = ALL.filter((entry) => pageLoader(entry.page) !== undefined);

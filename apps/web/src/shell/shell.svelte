@@ -33,7 +33,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 </script>
 
 <AccessGate>
-	{#if isPublicPage(page)}
+	{#if isPublicPage(page) || (page === "help" && person.isUnknown)}
 		<main id="main">{@render content()}</main>
 	{:else}
 		<a class="skip btn btn-primary" href="#main">Skip to content</a>

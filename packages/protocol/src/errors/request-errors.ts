@@ -118,7 +118,7 @@ export const REQUEST_ERRORS = defineErrors({
 		expected: "The file could not be read.",
 		received: "{file} has {received}.",
 		also: "{remedy}",
-		advice: "docs/files.md lists the formats that can be imported.",
+		advice: "The manual lists the formats that can be imported: /help/files#import-formats",
 	},
 	file_too_large: {
 		status: 413,

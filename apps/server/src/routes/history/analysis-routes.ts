@@ -83,7 +83,7 @@ export async function analysisRoutes(
 			schema: {
 				summary: "Analyse heart rate variability",
 				description:
-					"Uses a stored ECG, RR intervals or pulse wave. See docs/analysis.md. Not a medical device.",
+					"Uses a stored ECG, RR intervals or pulse wave. See [the manual](/help/analysis). Not a medical device.",
 				tags: ["sensors"],
 				params: z.object({ id }),
 				querystring,
@@ -109,7 +109,8 @@ export async function analysisRoutes(
 			config: { permission: "platform:see", audit: { inHandler: "read history" } },
 			schema: {
 				summary: "Analyse the synchrony of a group",
-				description: "Uses stored breathing or RR intervals. See docs/analysis.md. Not a medical device.",
+				description:
+					"Uses stored breathing or RR intervals. See [the manual](/help/analysis). Not a medical device.",
 				tags: ["sensors"],
 				querystring: group,
 				response: { 200: z.object({ synchrony: storedSynchronySchema }) },

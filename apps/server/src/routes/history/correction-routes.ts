@@ -74,7 +74,7 @@ export async function correctionRoutes(
 			config: { permission: "sensor:change", audit: "correct a beat" },
 			schema: {
 				summary: "Add, remove or exclude a beat, or exclude a time range",
-				description: "The samples are not changed. See docs/analysis.md.",
+				description: "The samples are not changed. See [the manual](/help/analysis).",
 				tags,
 				params,
 				body,

@@ -29,7 +29,7 @@ const querystring = z.object({
 		.enum(["corrected", "stored"])
 		.default("corrected")
 		.describe("Whether RR intervals include the owner's manual corrections."),
-	format: z.enum(EXPORT_FORMATS).default("csv").describe("File format. See docs/files.md."),
+	format: z.enum(EXPORT_FORMATS).default("csv").describe("File format. See [the manual](/help/files)."),
 });
 
 const file = {

@@ -81,7 +81,7 @@ const options = z.object({
 		.string()
 		.max(100_000)
 		.optional()
-		.describe("A recipe as JSON; see docs/recipes.md. The other options override its parts."),
+		.describe("A recipe as JSON; see [the manual](/help/recipes). The other options override its parts."),
 	recipe_key: text
 		.optional()
 		.describe("A key for this kind of file, by which the recipe can be found again."),
@@ -116,7 +116,7 @@ const response = { 200: importResponseSchema };
 
 const DESCRIPTION =
 	"The body is either a single file or a form (multipart/form-data) with one or more files. A form can carry the parameters as fields. " +
-	"docs/files.md lists the formats. An import is atomic. Importing the same file again returns the earlier import.";
+	"[The manual](/help/files) lists the formats. An import is atomic. Importing the same file again returns the earlier import.";
 
 /** Registers the routes for importing recordings into the history. */
 export async function importRoutes(app: TypedApp, imports: Imports): Promise<void> {

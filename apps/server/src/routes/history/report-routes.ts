@@ -19,7 +19,7 @@ const CSV = { description: "The file.", content: { "text/csv": { schema: z.strin
 const MAX_SENSORS = 100;
 
 const description =
-	"Uses only signals whose history you may read. See docs/sessions.md. Not a medical device.";
+	"Uses only signals whose history you may read. See [the manual](/help/sessions). Not a medical device.";
 const params = z.object({ id: z.uuid().describe("The id of a session or of one of your recordings.") });
 const person = z.string().min(1).max(1_000).describe("The `id` of a person in the report.");
 const detrend = detrendSchema.default("none");

@@ -58,7 +58,7 @@ export function streamRoutes(app: TypedApp, context: StreamRoutesContext): void 
 			schema: {
 				summary: "Stream live values",
 				description:
-					"Sends the last value of each attribute, and then every new sample. See docs/live-values.md.",
+					"Sends the last value of each attribute, and then every new sample. See [the manual](/help/live-values).",
 				tags: ["sensors"],
 				querystring,
 				response: { 200: samples },

@@ -1,8 +1,11 @@
 <script lang="ts">
 import ChevronLeft from "@lucide/svelte/icons/chevron-left";
+import CircleQuestionMark from "@lucide/svelte/icons/circle-question-mark";
 import EllipsisVertical from "@lucide/svelte/icons/ellipsis-vertical";
 import type { Snippet } from "svelte";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
+import { helpHref } from "../../stores/navigation/help-href.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
 import PaletteButton from "./palette-button.svelte";
 import ThemeMenu from "./theme-menu.svelte";
 import TimeControl from "./time-control.svelte";
@@ -49,6 +52,14 @@ let isOpen = $state(false);
 		{/if}
 	</div>
 	{@render beside?.()}
+	<a
+		class="btn btn-ghost btn-sm btn-square phone:hidden"
+		href={helpHref(router.match?.page)}
+		title="Help for this page"
+	>
+		<CircleQuestionMark size={18} strokeWidth={1.7} aria-hidden="true" />
+		<span class="hint">Help for this page</span>
+	</a>
 	{#if back}
 		<button
 			type="button"

@@ -179,6 +179,7 @@ const useToken = (event: SubmitEvent) => {
 						<button type="submit" class="btn" data-testid="unlock">Continue</button>
 					</form>
 				</details>
+				<a class="content-center touch-target text-link underline" href="/help">Help</a>
 			</div>
 		{/snippet}
 	</AccountForm>

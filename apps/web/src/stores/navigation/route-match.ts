@@ -3,7 +3,7 @@ export type PageName =
 	| ("home" | "lobby" | "sensors" | "sensor" | "simulator" | "admin" | "resources" | "settings" | "mailbox")
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
-	| ("alarms" | "conditions" | "report" | "session")
+	| ("alarms" | "conditions" | "help" | "report" | "session")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -60,6 +60,8 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 		{ pattern: `${base}/:resource`, page: "resources" as const },
 		{ pattern: `${base}/:resource/:row`, page: "resources" as const },
 	]),
+	{ pattern: "/help", page: "help" },
+	{ pattern: "/help/:page", page: "help" },
 	{ pattern: "/settings", page: "settings" },
 	{ pattern: "/my-data", page: "my-data" },
 	{ pattern: "/mobile/link", page: "mobile-link" },

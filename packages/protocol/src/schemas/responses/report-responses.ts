@@ -21,7 +21,7 @@ export type ReportProblem = z.infer<typeof problemSchema>;
 
 const measurementSchema = z.object({
 	value: z.number().nullable(),
-	problem: problemSchema.nullable().describe("Why the value is null. See docs/sessions.md."),
+	problem: problemSchema.nullable().describe("Why the value is null. See [the manual](/help/sessions)."),
 });
 
 /** A value, or the reason why there is none. */
@@ -62,7 +62,7 @@ const personSchema = z.object({
 	phases: z
 		.array(
 			measuresSchema.extend({
-				coherence: measurementSchema.describe("Mean, in percent. See docs/sessions.md."),
+				coherence: measurementSchema.describe("Mean, in percent. See [the manual](/help/sessions)."),
 				heart_swing: measurementSchema.describe("Height of the heart rate's main wave, in beats per minute."),
 				estimated_breathing_rate: measurementSchema
 					.exactOptional()

@@ -1,0 +1,22 @@
+/** A heading of the manual and the text up to the next one. */
+export interface ManualSection {
+	readonly title: string;
+	/** The level of the heading, from 1. */
+	readonly depth: number;
+	readonly anchor: string;
+	readonly html: string;
+}
+
+/** A page of the manual, as `build/manual.ts` converts it. */
+export interface ManualPage {
+	/** The last part of its URL. */
+	readonly name: string;
+	readonly title: string;
+	readonly sections: readonly ManualSection[];
+}
+
+/** A group of pages in the contents. */
+export interface ManualGroup {
+	readonly title: string;
+	readonly entries: readonly { readonly title: string; readonly url: string; readonly html: string }[];
+}

@@ -1,0 +1,31 @@
+import type { PageName } from "./route-match.ts";
+
+/** The part of the manual that describes each page. */
+export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
+	admin: "monitoring",
+	alarms: "alarms",
+	compare: "guide-researcher",
+	conditions: "analysis#results-by-condition",
+	"iroh-gossip": "room-storage",
+	"join-ticket": "room-storage",
+	lobby: "rooms#the-lobby",
+	messages: "http-and-mqtt#unrecognised-messages",
+	"my-data": "privacy#my-data",
+	"new-room": "guide-group-host",
+	recordings: "guide-researcher",
+	report: "sessions#report",
+	resources: "accounts",
+	room: "rooms",
+	"room-settings": "rooms#roles-and-permissions",
+	rooms: "guide-group-host",
+	sense: "phone",
+	sensor: "sensors",
+	sensors: "sensors",
+	settings: "web-ui#preferences",
+};
+
+/** Returns the URL of the help for a page, or of the manual's contents. */
+export function helpHref(page: PageName | undefined): string {
+	const topic = page && HELP_OF_PAGE[page];
+	return topic === undefined ? "/help" : `/help/${topic}`;
+}

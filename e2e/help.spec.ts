@@ -1,0 +1,75 @@
+import { HELP_OF_PAGE } from "../apps/web/src/stores/navigation/help-href.ts";
+import { expect, test } from "./fixtures/test.ts";
+
+test("the manual loads only when it is opened, and its search leads to a section", async ({ page }) => {
+	const scripts: string[] = [];
+	page.on("request", (request) => scripts.push(request.url()));
+	await page.goto("/alarms");
+	await expect(page.getByRole("heading", { name: "Alarms", level: 1 })).toBeVisible();
+	expect(scripts.filter((url) => url.includes("help-page"))).toEqual([]);
+
+	await page.getByRole("link", { name: "Help for this page" }).click();
+	await expect(page).toHaveURL(/\/help\/alarms$/);
+	await expect(page.getByRole("heading", { level: 1 })).toContainText("Alarms");
+	expect(scripts.filter((url) => url.includes("help-page"))).toHaveLength(1);
+	await page.screenshot({ path: "/tmp/lead-help1.png" });
+
+	await page.getByRole("searchbox", { name: "Search the manual" }).fill("waiting rom");
+	await page.screenshot({ path: "/tmp/lead-help2.png" });
+	await page
+		.getByTestId("help-matches")
+		.getByRole("link", { name: "Waiting room", exact: true })
+		.first()
+		.click();
+	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
+	await page.reload();
+	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
+	await page.setViewportSize({ width: 360, height: 740 });
+	await page.screenshot({ path: "/tmp/lead-help3.png" });
+	await page.goto("/help");
+	await page.getByRole("link", { name: "Installation" }).waitFor();
+	await page.screenshot({ path: "/tmp/lead-help4.png" });
+});
+
+test("every link into and within the manual has its target, and every picture loads", async ({ page }) => {
+	await page.goto("/help");
+	await expect(page.getByRole("link", { name: "Guide for group hosts" })).toBeVisible();
+	const linksOfPage = () =>
+		page
+			.locator('main a[href^="/help/"]')
+			.evaluateAll((links) => links.map((link) => link.getAttribute("href")));
+	const links = new Set([
+		...Object.values(HELP_OF_PAGE).map((topic) => `/help/${topic}`),
+		...(await linksOfPage()),
+	]);
+	const targets = new Set<string>();
+	for (const link of links) {
+		const [path] = link.split("#");
+		if (targets.has(path)) continue;
+		await page.evaluate((url) => {
+			history.pushState(null, "", url);
+			dispatchEvent(new PopStateEvent("popstate"));
+		}, path);
+		await expect(page.locator("article h1")).toBeVisible();
+		targets.add(path);
+		for (const id of await page.locator("article [id]").evaluateAll((all) => all.map((each) => each.id)))
+			targets.add(`${path}#${id}`);
+		for (const found of await linksOfPage()) links.add(found);
+		await page
+			.locator("article img")
+			.evaluateAll((images) => Promise.all(images.map((image) => image.decode())));
+	}
+	expect(targets.size).toBeGreaterThan(300);
+	expect([...links].filter((link) => !targets.has(link))).toEqual([]);
+});
+
+test.describe("on a server that requires a sign-in", () => {
+	test.use({ settings: { AUTH_MODE: "required" } });
+
+	test("the manual needs no account", async ({ page }) => {
+		await page.goto("/sign-in");
+		await page.getByRole("link", { name: "Help" }).click();
+		await page.getByRole("link", { name: "Troubleshooting" }).click();
+		await expect(page.getByRole("heading", { name: "Troubleshooting", level: 1 })).toBeVisible();
+	});
+});
