@@ -89,19 +89,19 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 const countSamples = (leads: readonly Float64Array[]): number =>
 	leads.reduce((sum, { length }) => sum + length, 0);
 
-function linesOf(lead: Float64Array, person: string, from: number): Buffer[] {
+function linesOf(lead: Float64Array, person: string, from: number): Buffer<ArrayBuffer>[] {
 	const lines = Array.from(
 		lead,
 		(value, index) => `chest,person=${person} lead=${value} ${from + index * LEAD_INTERVAL_MS}\n`,
 	);
-	const bodies: Buffer[] = [];
+	const bodies: Buffer<ArrayBuffer>[] = [];
 	for (let at = 0; at < lines.length; at += LINES_PER_REQUEST)
 		bodies.push(Buffer.from(lines.slice(at, at + LINES_PER_REQUEST).join("")));
 	return bodies;
 }
 
 /** Returns the CPU time of all the store's processes, in µs. */
-async function write(store: Store, bodies: readonly Buffer[]): Promise<number> {
+async function write(store: Store, bodies: readonly Buffer<ArrayBuffer>[]): Promise<number> {
 	const before = treeUsage(store.pid);
 	for (const body of bodies) {
 		const response = await fetch(`${store.url}/write?db=test&precision=ms`, { method: "POST", body });

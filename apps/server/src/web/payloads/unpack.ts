@@ -1,4 +1,4 @@
-import { isUtf8 } from "node:buffer";
+import { isAscii, isUtf8 } from "node:buffer";
 import { unzipSync } from "node:zlib";
 import { BYTE_ESCAPE, PAYLOAD_LIMITS, unreadable } from "@sensocto/formats/messages";
 
@@ -32,8 +32,10 @@ export function unpack(payload: Buffer | string): string {
 	const bytes = isCompressed(payload) ? decompress(payload) : payload;
 	const start = bytes.toString("hex", 0, 4);
 	const encoding = start.startsWith("fffe") ? "utf-16le" : start.startsWith("feff") ? "utf-16be" : "utf-8";
+	const decoder = encoding === "utf-8" ? UTF_8 : new TextDecoder(encoding);
+	const decoded = isAscii(bytes) ? bytes.toString("latin1") : decoder.decode(bytes);
 	// Firmware often sends the terminator of a C string.
-	const text = (encoding === "utf-8" ? UTF_8 : new TextDecoder(encoding)).decode(bytes).replace(/\0$/, "");
+	const text = decoded.endsWith("\0") ? decoded.slice(0, -1) : decoded;
 	const format = BINARY.find(([pattern]) => pattern.test(start))?.[1];
 	if (format !== undefined) throw unreadable(format);
 	if (CONTROL.test(text) || text.startsWith("\uFFFD"))
