@@ -104,3 +104,25 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 	await send(234);
 	await expect(page.getByTestId("attribute-temperature")).toContainText("23.4");
 });
+
+test("a sensor's page warns of implausible values, and offers the recipe of a similar device", async ({
+	page,
+	platform,
+}) => {
+	for (const id of ["attic", "cellar"])
+		await platform.api(`/api/sensors/${id}/data`, "POST", { humidity: 455 });
+	const recipe = { version: 1, columns: { humidity: { type: "humidity", factor: 0.1 } } };
+	await platform.api("/api/sensors/attic/recipe", "PUT", { recipe });
+	await platform.api("/api/sensors/cellar/recipe", "PUT", {
+		recipe: { version: 1, columns: { humidity: { type: "humidity" } } },
+	});
+	await page.goto("/sensors/cellar");
+	await expect(page.getByTestId("recipe-warnings")).toContainText("outside the plausible range");
+	await page.screenshot({ path: "/tmp/lead-warn.png" });
+	await page.getByRole("button", { name: "Check the recipe" }).click();
+	await page.getByRole("button", { name: "Use the recipe of attic" }).click();
+	await expect(columnOf(page, "humidity")).toContainText("45.5");
+	await page.screenshot({ path: "/tmp/lead-offer.png" });
+	await page.getByRole("button", { name: "Save" }).click();
+	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
+});

@@ -86,3 +86,20 @@ it("shows messages and misfits only to the owner, without secrets", async () => 
 	const invalid = await ann.send("PUT", path, { recipe: { version: 1, time: { zone: "Mars" } } });
 	expect([invalid.status, invalid.body.message]).toEqual([422, expect.stringMatching(/time.zone/)]);
 });
+
+it("offers the recipe of a device with the same fields to its owner alone", async () => {
+	const bob = await Caller.user(server);
+	await ann.ok("POST", "/api/sensors/tank-1/data", { depth: 215 });
+	await ann.ok("POST", "/api/sensors/tank-2/data", { depth: 220 });
+	await ann.ok("POST", "/api/sensors/scale/data", { mass: 70 });
+	await bob.ok("POST", "/api/sensors/tank-3/data", { depth: 225 });
+	const offers = async (caller: Caller, id: string) =>
+		(await caller.ok("GET", `/api/sensors/${id}/recipe`)).offers;
+	expect(await offers(ann, "tank-2")).toEqual([]);
+
+	const columns = { depth: { factor: 0.1, unit: "cm" } };
+	await ann.ok("PUT", "/api/sensors/tank-1/recipe", { recipe: { version: 1, columns } });
+	expect(await offers(ann, "tank-2")).toMatchObject([{ sensor_name: "tank-1", recipe: { columns } }]);
+	expect(await offers(ann, "scale")).toEqual([]);
+	expect(await offers(bob, "tank-3")).toEqual([]);
+});

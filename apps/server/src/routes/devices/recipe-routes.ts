@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
 import { SensoctoError } from "@sensocto/protocol";
 import {
@@ -13,6 +14,7 @@ import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-sta
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
 import { knownAttributes } from "../../web/payloads/known-attributes.ts";
 import type { MessageReader } from "../../web/payloads/message-reader.ts";
 import type { RecentInput, RecentMessages } from "../../web/payloads/recent-messages.ts";
@@ -20,6 +22,7 @@ import { changedLabels, type Labels, previewRecipe, textOf } from "../../web/pay
 import type { Recipes } from "../../web/payloads/recipes.ts";
 import { redact } from "../../web/payloads/redact.ts";
 import { RECIPE_OF_1_1 } from "../../web/payloads/sender-recipes.ts";
+import { adoptedRecipe, type TopicRecipe } from "../../web/payloads/similar-recipes.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
 import { ownersFor } from "./mapping-routes.ts";
 
@@ -33,13 +36,17 @@ interface RecipeRoutesContext extends Pick<SensorIndexPart, "given" | "ownership
 
 const tags = ["sensors"];
 
+/** Number of other devices whose recipes are compared with a sensor's, and that are offered. */
+const MAX_COMPARED = 200;
+const MAX_OFFERS = 3;
+
 const body = z
 	.object({ recipe: recipeSchema })
 	.meta({ examples: [{ recipe: { version: 1, columns: { temp: { unit: "°F", missing: [-99] } } } }] });
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, gate, given, reader, recent, recipes, registry } = context;
+	const { directory, gate, given, ownership, reader, recent, recipes, registry } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -53,6 +60,26 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		return input !== undefined && ownersFor(who, "see").includes(input.owner) ? input : undefined;
 	}
 
+	function topicRecipe(sensorId: string): TopicRecipe | undefined {
+		const topic = recent.get(sensorId)?.messages.at(-1)?.topic;
+		const recipe = recipes.get(sensorId);
+		return topic === undefined || recipe === undefined ? undefined : { topic, recipe };
+	}
+
+	function offersFor(who: Identity, sensorId: string, { owner }: RecentInput): SensorRecipe["offers"] {
+		const own = topicRecipe(sensorId);
+		const offers: SensorRecipe["offers"] = [];
+		for (const id of recent.sensorsOf(owner).slice(0, MAX_COMPARED)) {
+			const other = topicRecipe(id);
+			const recipe = own && other && adoptedRecipe(own, other);
+			if (recipe === undefined || offers.some((offer) => isDeepStrictEqual(offer.recipe, recipe))) continue;
+			if (registry.lookup(id) === undefined || !may(who, "change", ownership.resource(id))) continue;
+			offers.push({ sensor_id: id, sensor_name: directory.get().show(id).sensor_name, recipe });
+			if (offers.length === MAX_OFFERS) break;
+		}
+		return offers;
+	}
+
 	function view(who: Identity, sensorId: string): SensorRecipe {
 		const recipe = recipes.get(sensorId);
 		const input = inputFor(who, sensorId);
@@ -64,6 +91,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 				text: redact(textOf(message)),
 			})),
 			misfits: [...(input?.misfits.values() ?? [])],
+			offers: input === undefined ? [] : offersFor(who, sensorId, input),
 		};
 	}
 

@@ -74,6 +74,11 @@ export class RecentMessages {
 		return this.#bySensor.get(sensorId);
 	}
 
+	/** Returns the ids of the sensors whose sender has this owner, starting with the most recently active. */
+	sensorsOf(owner: string | null): string[] {
+		return [...this.#bySensor].flatMap(([id, input]) => (input.owner === owner ? id : [])).reverse();
+	}
+
 	add(sensorId: string, sentId: string, message: RawMessage, misfits: readonly Misfit[]): void {
 		const { at, bytes, owner } = message;
 		const before = this.get(sensorId);

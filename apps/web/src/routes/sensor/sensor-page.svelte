@@ -25,6 +25,7 @@ import ExportSignals from "../export/export-signals.svelte";
 import type { PageProps } from "../pages.ts";
 import AttributePanel from "./attribute-panel.svelte";
 import DeviceNotes from "./device-notes.svelte";
+import RecipeWarnings from "./edit/recipe-warnings.svelte";
 import { sampleEdits } from "./edit/sample-edits.svelte.ts";
 import SensorSettings from "./edit/sensor-settings.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
@@ -106,6 +107,7 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 			<OfflineNote {sensor} {axis} />
 			<SharedHistoryNote sensorId={id} />
 			<DeviceNotes {sensor} />
+			<RecipeWarnings {id} />
 			{#if attributes.length === 0}
 				<EmptyState title="No signals yet">
 					{#if sensor.refusal}

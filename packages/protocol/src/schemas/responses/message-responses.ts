@@ -73,6 +73,11 @@ export const sensorRecipeSchema = z.object({
 		.array(z.object({ topic: z.string(), at: z.iso.datetime(), text: z.string() }))
 		.describe("The last messages, oldest first and without secrets."),
 	misfits: z.array(misfitSchema).describe("The parts of messages that did not fit the recipe."),
+	offers: z
+		.array(z.object({ sensor_id: z.string(), sensor_name: z.string(), recipe: recipeSchema }))
+		.describe(
+			"The recipes of the caller's other devices with a similar topic and fields, adapted to this sensor.",
+		),
 });
 
 /** See {@link sensorRecipeSchema}. */

@@ -1,5 +1,5 @@
 import { phraseText } from "@sensocto/protocol";
-import type { Recipe } from "@sensocto/protocol/schemas";
+import type { Recipe, SensorRecipe } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../../api/api-error.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import type { Preview } from "../../../features/recipes/preview.ts";
@@ -16,6 +16,10 @@ export class LiveRecipe {
 	#latest = 0;
 	recipe = $state.raw<Recipe>({ version: 1 });
 	preview = $state.raw<Preview>();
+	/** The parts of messages that did not fit the recipe. */
+	misfits = $state.raw<readonly string[]>([]);
+	/** The recipes of the owner's other devices of the same kind. */
+	offers = $state.raw<SensorRecipe["offers"]>([]);
 	/** Why the preview failed; empty if it succeeded. */
 	problem = $state("");
 
@@ -32,7 +36,7 @@ export class LiveRecipe {
 	async refresh(): Promise<void> {
 		const turn = ++this.#latest;
 		try {
-			const { messages, misfits } = await this.#load();
+			const { messages, misfits, offers } = await this.#load();
 			const read = await recipeApi.preview(this.#id, this.recipe);
 			const { assumedUnits, check } = await import("@sensocto/formats");
 			if (turn !== this.#latest) return;
@@ -42,6 +46,8 @@ export class LiveRecipe {
 			);
 			const guesses = assumedUnits(read.signals, this.recipe).map((each) => phraseText(each, word));
 			this.problem = "";
+			this.misfits = problems;
+			this.offers = offers;
 			this.preview = {
 				table: {
 					fields: read.fields,

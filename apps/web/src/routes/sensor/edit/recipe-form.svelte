@@ -25,6 +25,11 @@ onMount(() => {
 <h2 class="text-[17px]">Recipe</h2>
 <p>The recipe describes how this device's messages are read. Changes apply from the next message.</p>
 {#if live.preview}
+	{#each live.offers as { recipe, sensor_id, sensor_name } (sensor_id)}
+		<button type="button" class="btn h-auto justify-self-start" onclick={() => live.change(recipe)}>
+			Use the recipe of {sensor_name}
+		</button>
+	{/each}
 	<RecipeEditor
 		recipe={live.recipe}
 		preview={live.preview}
