@@ -131,3 +131,10 @@ test("the mobile sign-in link contains the user's name and a valid token", async
 	expect([user.display_name, searchParams.get("user")]).toEqual(["Bo", "Bo"]);
 	expect(await graveFindings(page)).toEqual([]);
 });
+
+test("the manual needs no account", async ({ page }) => {
+	await page.goto("/sign-in");
+	await page.getByRole("link", { name: "Help" }).click();
+	await page.getByRole("link", { name: "Troubleshooting" }).click();
+	await expect(page.getByRole("heading", { name: "Troubleshooting", level: 1 })).toBeVisible();
+});

@@ -12,10 +12,8 @@ test("the manual loads only when it is opened, and its search leads to a section
 	await expect(page).toHaveURL(/\/help\/alarms$/);
 	await expect(page.getByRole("heading", { level: 1 })).toContainText("Alarms");
 	expect(scripts.filter((url) => url.includes("help-page"))).toHaveLength(1);
-	await page.screenshot({ path: "/tmp/lead-help1.png" });
 
 	await page.getByRole("searchbox", { name: "Search the manual" }).fill("waiting rom");
-	await page.screenshot({ path: "/tmp/lead-help2.png" });
 	await page
 		.getByTestId("help-matches")
 		.getByRole("link", { name: "Waiting room", exact: true })
@@ -24,11 +22,6 @@ test("the manual loads only when it is opened, and its search leads to a section
 	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
 	await page.reload();
 	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
-	await page.setViewportSize({ width: 360, height: 740 });
-	await page.screenshot({ path: "/tmp/lead-help3.png" });
-	await page.goto("/help");
-	await page.getByRole("link", { name: "Installation" }).waitFor();
-	await page.screenshot({ path: "/tmp/lead-help4.png" });
 });
 
 test("every link into and within the manual has its target, and every picture loads", async ({ page }) => {
@@ -61,15 +54,4 @@ test("every link into and within the manual has its target, and every picture lo
 	}
 	expect(targets.size).toBeGreaterThan(300);
 	expect([...links].filter((link) => !targets.has(link))).toEqual([]);
-});
-
-test.describe("on a server that requires a sign-in", () => {
-	test.use({ settings: { AUTH_MODE: "required" } });
-
-	test("the manual needs no account", async ({ page }) => {
-		await page.goto("/sign-in");
-		await page.getByRole("link", { name: "Help" }).click();
-		await page.getByRole("link", { name: "Troubleshooting" }).click();
-		await expect(page.getByRole("heading", { name: "Troubleshooting", level: 1 })).toBeVisible();
-	});
 });

@@ -118,11 +118,9 @@ test("a sensor's page warns of implausible values, and offers the recipe of a si
 	});
 	await page.goto("/sensors/cellar");
 	await expect(page.getByTestId("recipe-warnings")).toContainText("outside the plausible range");
-	await page.screenshot({ path: "/tmp/lead-warn.png" });
 	await page.getByRole("button", { name: "Check the recipe" }).click();
 	await page.getByRole("button", { name: "Use the recipe of attic" }).click();
 	await expect(columnOf(page, "humidity")).toContainText("45.5");
-	await page.screenshot({ path: "/tmp/lead-offer.png" });
 	await page.getByRole("button", { name: "Save" }).click();
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });

@@ -19,14 +19,18 @@ $effect(() => {
 </script>
 
 <article class="text-md leading-relaxed wrap-break-word" lang="en">
-	{#each page.sections as { anchor, depth, html, title } (page.name + anchor)}
+	{#each page.sections as section (section)}
+		{@const { anchor, depth, html, title } = section}
 		<svelte:element this={HEADINGS[depth - 1]} id={anchor}>{title}</svelte:element>
 		<!-- The HTML is built from the project's own Markdown files. -->
 		{@html html}
 		{#if depth === 1 && outline.length >= MIN_OUTLINE}
-			<nav class="card-surface my-4 flex flex-wrap gap-x-5 gap-y-1.5 px-4 py-3 text-base" aria-label="On this page">
-				{#each outline as section (section.anchor)}
-					<a href="/help/{page.name}#{section.anchor}">{section.title}</a>
+			<nav
+				class="card-surface my-4 flex flex-wrap gap-x-5 gap-y-1.5 px-4 py-3 text-base"
+				aria-label="On this page"
+			>
+				{#each outline as entry (entry.anchor)}
+					<a href="/help/{page.name}#{entry.anchor}">{entry.title}</a>
 				{/each}
 			</nav>
 		{/if}
