@@ -22,10 +22,10 @@ const matches = $derived(query.trim() === "" ? undefined : searchManual(query.sl
 
 <div class="mx-auto grid w-full max-w-215 grid-cols-1 gap-5 px-5.5 pt-4 pb-28 phone:px-3.5">
 	<div class="cluster gap-x-4 gap-y-1 print:hidden">
-		<a class="touch-target text-link underline" href="/">Home</a>
-		<a class="touch-target text-link underline" href="/help">Contents</a>
+		<a class="content-center touch-target text-link underline" href="/">Home</a>
+		<a class="content-center touch-target text-link underline" href="/help">Contents</a>
 		<input
-			class="input min-w-48 flex-1"
+			class="input min-w-64 flex-1"
 			type="search"
 			aria-label="Search the manual"
 			placeholder="Search the manual (in English)"

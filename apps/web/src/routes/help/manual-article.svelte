@@ -103,6 +103,7 @@ article :global {
 	}
 
 	td {
+		min-width: 8em;
 		border-top: 1px solid var(--line);
 	}
 }
