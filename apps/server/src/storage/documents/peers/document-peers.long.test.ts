@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { HOUR_MS } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng, withSeed } from "@sensocto/testkit";
@@ -335,7 +336,7 @@ async function disturb(room: SimulatedRoom, rng: SeededRng) {
 			// A kill races with the write.
 			const noted = server.note(`note ${step}`).catch(() => false);
 			if (action === "kill") {
-				for (let turn = rng.int(0, 2); turn > 0; turn--) await clock.flush();
+				for (let turn = rng.int(0, 2); turn > 0; turn--) await nextTurn();
 				await server.kill();
 			}
 			if (await noted) kept.add(`note ${step}`);
@@ -355,8 +356,6 @@ it.for(Array.from({ length: Number(process.env.MESH_RUNS ?? 4) }, (_, run) => ru
 				for (const server of servers) if (!server.isRunning) await server.start();
 				room.network.heal();
 				await clock.advance(MERGE_MS);
-				// The home server may have started an epoch with the last heartbeat.
-				for (let turn = 0; turn < 200; turn++) await clock.flush();
 				expect(servers.map(({ version }) => version)).toEqual(Array(5).fill(room.home.version));
 				const notes = await room.home.notes();
 				expect([...kept].filter((id) => !notes.includes(id))).toEqual([]);

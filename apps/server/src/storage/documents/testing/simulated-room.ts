@@ -65,9 +65,33 @@ interface Run {
 	readonly supervisor: Supervisor;
 }
 
+/** Number of turns of the event loop without a message after which the servers count as idle. */
+const QUIET_TURNS = 10;
+
+/** A clock that stands still while the servers exchange messages. Their writes and pauses take real turns. */
+class SettlingClock extends FakeClock {
+	readonly #messages: () => number;
+
+	/** @param messages Returns the number of messages so far. */
+	constructor(messages: () => number) {
+		super();
+		this.#messages = messages;
+	}
+
+	override async flush(): Promise<void> {
+		for (let quiet = 0; quiet < QUIET_TURNS; ) {
+			const before = this.#messages();
+			await nextTurn();
+			quiet = this.#messages() === before ? quiet + 1 : 0;
+		}
+	}
+}
+
 /** A room on several servers with the real workers and mesh. Only time, the network and the database are simulated. */
 export class SimulatedRoom {
-	readonly clock = new FakeClock();
+	readonly clock = new SettlingClock(() =>
+		this.servers.reduce((sum, server) => sum + (server.run?.mesh.counts.received ?? 0), 0),
+	);
 	readonly network = new MemoryNetwork();
 	readonly random: () => number;
 	/** The home server comes first. */
