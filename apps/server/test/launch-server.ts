@@ -126,6 +126,12 @@ export class TestServer {
 		return tool.output;
 	}
 
+	/** Stops the server, and returns a new one with the same data and settings. */
+	async restart(): Promise<TestServer> {
+		await this.process.stop(STOP_MS);
+		return TestServer.launch(this.#env);
+	}
+
 	/** Stops the server, waits for it to exit and removes its data. */
 	async stop(): Promise<ProcessExit> {
 		const exit = await this.process.stop(STOP_MS);

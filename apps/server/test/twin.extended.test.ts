@@ -31,6 +31,23 @@ it("keeps nothing that was computed from deleted samples", async () => {
 	});
 });
 
+it("keeps practice from a room that had an open grant, live and stored", async () => {
+	await expectTwins(async (run) => {
+		await run.share();
+		await run.watch();
+		await run.send(11);
+		const plan = [{ name: "Breathing", paced: true }];
+		const { session } = await run.request(run.zoe, "POST", "/api/practice", { name: "Practice", plan });
+		const practicePath = `/api/rooms/${session.room_id}`;
+		await run.request(run.zoe, "POST", `${practicePath}/sensors/${run.sensorId}`);
+		run.sessionIds.push(session.id);
+		await run.send(WARM_S, HIDDEN);
+		await run.request(run.zoe, "PATCH", `${practicePath}/sessions/${session.id}`, { ended: true });
+		await run.share();
+		await run.send(10);
+	}, "guest");
+});
+
 it("treats `public` as a grant", async () => {
 	await expectTwins(async (run) => {
 		await run.share();

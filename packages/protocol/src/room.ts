@@ -4,6 +4,9 @@ import type { roomMemberSchema, roomSchema } from "./schemas/responses/room-resp
 /** Id of the lobby, the room that contains all users and every sensor that they may see. */
 export const LOBBY_ROOM_ID = "00000000-0000-8000-8000-000000000001";
 
+/** Id of the room with simulated people that `sensocto start --demo` creates. */
+export const DEMO_ROOM_ID = "00000000-0000-8000-8000-000000000002";
+
 /** A room as sent to clients. */
 export type RoomView = z.infer<typeof roomSchema>;
 

@@ -11,9 +11,11 @@ export { RECORDED_TRACKS, RECORDED_WAVEFORMS } from "./recordings/recording-cata
 export { RecordingStore } from "./recordings/recording-store.ts";
 export type { ConnectorControl } from "./runtime/connector-control.ts";
 export type { ConnectorReport } from "./runtime/connector-server.ts";
+export { type PastSample, type PastSamplesOptions, pastSamples } from "./runtime/past-samples.ts";
 export { SPEED_LIMITS } from "./runtime/signal-clock.ts";
 export { type SimulationOptions, SimulationRun, type SimulationState } from "./runtime/simulation-run.ts";
 export { forNewRun, readSnapshot, type SimulationSnapshot } from "./runtime/simulation-snapshot.ts";
+export type { PacerLookup } from "./runtime/source-factory.ts";
 export { GENERATOR_NAMES, type GeneratorName } from "./scenario/generator-params.ts";
 export { loadScenario } from "./scenario/load-scenario.ts";
 export { type Scenario, type ScenarioSummary, summarise } from "./scenario/scenario.ts";

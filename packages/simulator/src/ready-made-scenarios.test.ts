@@ -34,6 +34,7 @@ describe("ready-made scenarios", () => {
 		expect(names).toEqual([
 			"breathing-study",
 			"demo",
+			"demo-room",
 			"disturbances",
 			"environment-station",
 			"eye-tracking",

@@ -70,6 +70,7 @@ async function startCommand(args: readonly string[]): Promise<number | undefined
 	}
 	const addFlags = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
 		if (args.includes("--demo")) env.SIMULATOR_AUTOSTART ??= "demo";
+		if (args.includes("--demo") && env.SIMULATOR_AUTOSTART === "demo") env.DEMO_ROOM ??= "true";
 		if (args.includes("--share") || isNpmShare) env.SHARE_ENABLED = "true";
 		return env;
 	};

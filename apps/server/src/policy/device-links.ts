@@ -1,5 +1,5 @@
 import type { Identity } from "./identity.ts";
-import { may, mayRemoveMember, readableRanges, seesEverything } from "./may.ts";
+import { may, mayRemoveMember, readableRanges, readsAllResults, seesEverything } from "./may.ts";
 import type { NoteResource, SensorResource } from "./resources.ts";
 import type { RoomResource } from "./rooms.ts";
 
@@ -32,7 +32,7 @@ export function mayLinkDevice(who: Identity, { id, notes, rooms, sensors }: Gues
 
 function readsWholeSensor(who: Identity, sensor: SensorResource): boolean {
 	const shares = [...sensor.rooms];
-	if (!shares.every(([room]) => may(who, "change", room))) return false;
+	if (!shares.every(([room]) => readsAllResults(who, room))) return false;
 	// An open grant shows whether samples preceded it. For closed grants, the caller must check the stored samples.
 	const candidates = shares.filter(
 		([, { grants }]) =>

@@ -1,7 +1,7 @@
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
 import type { SensorResource } from "./resources.ts";
-import type { RoomResource } from "./rooms.ts";
+import { type RoomResource, readsPractice } from "./rooms.ts";
 import { effectiveTerms, isInAudience, type Terms } from "./sharing.ts";
 
 /**
@@ -93,7 +93,9 @@ export function isSharedLive(person: Person, sensor: SensorResource): boolean {
 export function grantsFor(person: Person, sensor: SensorResource): Grant[] {
 	const ofRooms = usableSharing(sensor).flatMap(([room, { grants, terms }]) =>
 		grants.filter(({ audience }) =>
-			isInAudience(person, effectiveTerms(room, { ...terms, history: audience }).history, room),
+			room.practiceOf === undefined
+				? isInAudience(person, effectiveTerms(room, { ...terms, history: audience }).history, room)
+				: audience !== "none" && readsPractice(person, room),
 		),
 	);
 	if (sensor.visibility !== "public") return ofRooms;

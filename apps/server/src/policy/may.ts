@@ -11,7 +11,7 @@ import { type Identity, type Person, personOf } from "./identity.ts";
 import { pairingAllows } from "./pairing.ts";
 import type { NoteResource, ProfileResource, Resource, SensorResource } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
-import { mayInRoom, mayKick, type RoomAction, type RoomResource } from "./rooms.ts";
+import { mayInRoom, mayKick, type RoomAction, type RoomResource, readsPractice } from "./rooms.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.
@@ -91,6 +91,12 @@ export function mayRemoveMember(who: Identity, other: string, room: RoomResource
 	return may(who, "change", room) && room.members.get(other) !== "owner";
 }
 
+/** Whether a caller gets the results of all participants in a room's sessions, as far as the caller may read their signals. */
+export function readsAllResults(who: Identity, room: RoomResource): boolean {
+	const person = personOf(who);
+	return may(who, "guide", room) || (who.kind !== "view" && person !== null && readsPractice(person, room));
+}
+
 /** Whether a caller may see a person's name: if the profile is visible to the caller, or if they share a room. */
 export function mayKnowName(who: Identity, profile: ProfileResource, rooms: Iterable<RoomResource>): boolean {
 	if (may(who, "see", profile)) return true;
@@ -139,7 +145,8 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 		case "session":
 			// A participant keeps access after leaving the room.
 			if (action === "see" && resource.sensors.some(({ owner }) => owner === person.id)) return true;
-			return mayInRoom(person, action === "see" ? "see" : "change", resource.room);
+			if (action === "see" && readsPractice(person, resource.room)) return true;
+			return mayInRoom(person, action === "see" ? "see" : "guide", resource.room);
 		case "connector":
 			return resource.owner === person.id || (resource.owner === null && action === "feed");
 		case "messages":

@@ -40,6 +40,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/me/data": true,
 	"PATCH /api/me/rooms/:id/sensors": ({ body, params }, roomId) => params.id === roomId && onlyPauses(body),
 	"GET /api/people": true,
+	"GET /api/progress": true,
 	"GET /api/replays": true,
 	"GET /api/reports/:id": true,
 	"GET /api/reports/:id/comparison": true,

@@ -16,6 +16,10 @@ export interface RoomResource {
 	/** Members who joined a public room without its code. */
 	readonly uninvited?: ReadonlySet<string>;
 	readonly privacy?: RoomPrivacy;
+	/** Set for a practice room: the id of the person who practises in it, and who is its only member. */
+	readonly practiceOf?: string | undefined;
+	/** For a practice room, returns the rooms with whose hosts the person shares their practice. */
+	readonly sharedWith?: () => readonly RoomResource[];
 }
 
 /** Actions in a room. */
@@ -26,6 +30,8 @@ export type RoomAction =
 	| "take part"
 	/** Add or remove a sensor that the caller may share. */
 	| "share"
+	/** Start, control and delete sessions. */
+	| "guide"
 	/** Change the name, settings and room code, and remove other people's sensors. */
 	| "change"
 	/** Run a simulation in it. */
@@ -37,8 +43,8 @@ export type RoomAction =
 const ALLOWED: Readonly<Record<RoomRole, readonly RoomAction[]>> = {
 	viewer: ["see"],
 	member: ["see", "take part", "share"],
-	admin: ["see", "take part", "share", "change", "simulate"],
-	owner: ["see", "take part", "share", "change", "simulate", "promote", "delete"],
+	admin: ["see", "take part", "share", "guide", "change", "simulate"],
+	owner: ["see", "take part", "share", "guide", "change", "simulate", "promote", "delete"],
 };
 
 /**
@@ -59,7 +65,12 @@ export function mayInRoom(person: Person, action: RoomAction, room: RoomResource
 	const role = room.members.get(person.id);
 	if (room.isLobby === true) return action === "see" || action === "take part";
 	if (role === undefined) return action === "see" && isOpenToAll(room);
-	return ALLOWED[role].includes(action);
+	return ALLOWED[role].includes(action) || (action === "guide" && room.practiceOf === person.id);
+}
+
+/** Whether a person may read the history and the sessions of someone else's practice room. It gives no live access. */
+export function readsPractice(person: Person, room: RoomResource): boolean {
+	return room.sharedWith?.().some((group) => mayInRoom(person, "change", group)) === true;
 }
 
 /** Whether a person may remove a member. The owner can remove anyone else; an admin can remove members and viewers. */

@@ -1,6 +1,7 @@
 import { type RecordingStore, SimulationRun } from "@sensocto/simulator";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { HostContext } from "./host-worker.ts";
+import { type RoomPacersContext, watchPacers } from "./room-pacers.ts";
 import { restoreRun, saveRun } from "./run-state.ts";
 import type { LibraryEntry } from "./scenario-library.ts";
 import type { SimulatorStateStore } from "./simulator-state-store.ts";
@@ -9,6 +10,8 @@ import type { SimulatorStateStore } from "./simulator-state-store.ts";
 export interface SimulationContext extends HostContext {
 	readonly store: SimulatorStateStore;
 	readonly recordings: RecordingStore;
+	/** Without it, simulated people see no pacer. */
+	readonly pacers?: RoomPacersContext;
 }
 
 /** Interval at which a run's state is saved, in ms. */
@@ -31,7 +34,7 @@ export class SimulationWorker implements Worker {
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { clock, random, recordings, store, token, url } = this.#context;
+		const { clock, pacers, random, recordings, store, token, url } = this.#context;
 		const { name, scenario } = this.entry;
 		this.#run = new SimulationRun({
 			scenario,
@@ -40,6 +43,7 @@ export class SimulationWorker implements Worker {
 			token,
 			random,
 			recordings,
+			...(pacers && { pacer: watchPacers(scope, scenario, pacers) }),
 			snapshot: await restoreRun(store, name),
 			onError: (error) => scope.fail(error),
 		});

@@ -8,6 +8,7 @@ declare module "../infrastructure/database/schema.ts" {
 		simulator_track_positions: SimulatorTrackPositionsTable;
 		simulator_battery_states: SimulatorBatteryStatesTable;
 		room_simulations: RoomSimulationsTable;
+		demo_room_steps: { step: "room" | "sessions" };
 	}
 }
 

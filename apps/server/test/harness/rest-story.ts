@@ -217,6 +217,11 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	const person = session.participants[0].user_id ?? "sensor:there";
 	await ask("GET", `/api/reports/${session.id}/comparison?person=${person}`);
 	await ask("DELETE", guided);
+	await ask("POST", "/api/practice", {
+		body: { name: "Practice", plan: [{ name: "Breathing", paced: true }] },
+	});
+	for (const method of ["PUT", "GET", "DELETE"]) await ask(method, `${at}/practice`);
+	for (const path of ["/api/progress", "/api/me/resonance"]) await ask("GET", path);
 	await ask("POST", "/api/sensors/there/pause");
 	await ask("PATCH", `${at.replace("/api", "/api/me")}/sensors`, { body: { paused: false } });
 	await ask("DELETE", `${at}/sensors/there`);

@@ -15,6 +15,16 @@ export interface BreathingGroup {
 	coupling: number;
 }
 
+/** The source of a person's breaths. */
+export interface Breathing {
+	/** Mean breathing rate, Hz. */
+	readonly meanHz: number;
+	/** Returns the number of breaths since the epoch at a time in seconds. Inhalations start at integer values. */
+	phaseAt(timeS: number): number;
+	/** For a rate that varies widely: returns how far breathing has put the heart ahead of its mean rhythm, s. */
+	heartLeadAt?(timeS: number): number;
+}
+
 export interface BreathRhythmOptions {
 	seed: number;
 	/** The person's own rate, breaths per minute. */
@@ -35,7 +45,7 @@ const GROUP_VARIATION = 0.02;
  * and noise decays at the rate K·cos δ. For |Δω| > K it drifts with phase slips. Both cases have closed-form
  * solutions, so the phase at any time can be computed without history.
  */
-export class BreathRhythm {
+export class BreathRhythm implements Breathing {
 	readonly #ownHz: number;
 	readonly #wobble: ToneNoise;
 	readonly #group: { hz: number; wobble: ToneNoise } | undefined;

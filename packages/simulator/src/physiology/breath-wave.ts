@@ -1,8 +1,8 @@
 import { uniformAt } from "../random/hash.ts";
-import type { BreathRhythm } from "./breath-rhythm.ts";
+import type { Breathing } from "./breath-rhythm.ts";
 
 /** Fraction of a breath spent inhaling. */
-const INHALE = 0.38;
+export const INHALE = 0.38;
 /** Fraction at the end of a breath during which the chest is at rest. */
 const REST = 0.1;
 
@@ -16,10 +16,10 @@ export interface BreathWaveOptions {
 
 /** Chest expansion of a person, in percent of the belt's range: asymmetric breaths of varying depth. */
 export class BreathWave {
-	readonly #rhythm: BreathRhythm;
+	readonly #rhythm: Breathing;
 	readonly #options: BreathWaveOptions;
 
-	constructor(rhythm: BreathRhythm, options: BreathWaveOptions) {
+	constructor(rhythm: Breathing, options: BreathWaveOptions) {
 		this.#rhythm = rhythm;
 		this.#options = options;
 	}

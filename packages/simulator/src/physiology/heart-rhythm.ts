@@ -1,6 +1,6 @@
 import { deriveSeed, uniformAt } from "../random/hash.ts";
 import { ToneNoise } from "../random/tone-noise.ts";
-import type { BreathRhythm } from "./breath-rhythm.ts";
+import type { Breathing } from "./breath-rhythm.ts";
 
 const TAU = 2 * Math.PI;
 /** Number of beat times to cache. */
@@ -43,15 +43,17 @@ export class HeartRhythm {
 	readonly #meanHz: number;
 	readonly #seed: number;
 	readonly #ectopics: number;
-	readonly #breath: BreathRhythm;
+	readonly #breath: Breathing;
 	readonly #sinusArrhythmia: number;
+	readonly #variability: number;
 	readonly #modulations: readonly ToneNoise[];
 	readonly #cachedIndex = new Float64Array(CACHED_BEATS).fill(Number.NaN);
 	readonly #cachedTime = new Float64Array(CACHED_BEATS);
 
-	constructor(breath: BreathRhythm, options: HeartRhythmOptions) {
+	constructor(breath: Breathing, options: HeartRhythmOptions) {
 		const { variability } = options;
 		this.#breath = breath;
+		this.#variability = variability;
 		this.#seed = deriveSeed(options.seed, "heart");
 		this.#meanHz = options.ratePerMinute / 60;
 		this.#ectopics = options.ectopics;
@@ -111,7 +113,12 @@ export class HeartRhythm {
 	}
 
 	#phaseAt(timeS: number): number {
-		let phase = this.#meanHz * timeS + this.#sinusArrhythmia * Math.sin(TAU * this.#breath.phaseAt(timeS));
+		const leadS = this.#breath.heartLeadAt?.(timeS);
+		const arrhythmia =
+			leadS === undefined
+				? this.#sinusArrhythmia * Math.sin(TAU * this.#breath.phaseAt(timeS))
+				: this.#variability * this.#meanHz * leadS;
+		let phase = this.#meanHz * timeS + arrhythmia;
 		for (const modulation of this.#modulations) phase += modulation.integralAt(timeS);
 		return phase;
 	}

@@ -1,8 +1,9 @@
 import { deriveSeed } from "../random/hash.ts";
 import { traitOf } from "../random/tone-noise.ts";
-import { type BreathingGroup, BreathRhythm } from "./breath-rhythm.ts";
+import { type Breathing, type BreathingGroup, BreathRhythm } from "./breath-rhythm.ts";
 import { BreathWave } from "./breath-wave.ts";
 import { HeartRhythm } from "./heart-rhythm.ts";
+import { PacerFollower, type PacerView } from "./pacer-follower.ts";
 
 /** Traits of simulated people. Each person's rates deviate randomly from the means. */
 export interface PersonTraits {
@@ -20,22 +21,27 @@ export interface PersonTraits {
 	sighs: number;
 	/** Probability that a breath is held. */
 	holds: number;
+	/** How steadily the person follows the pacer of their room, from 0 to 1. Without it, they ignore the pacer. */
+	follows_pacer?: number;
 }
 
 /** A simulated person with one breathing rhythm and one heart rhythm, shared by all sensors on that person. */
 export class Person {
-	readonly breath: BreathRhythm;
+	readonly breath: Breathing;
 	readonly breathWave: BreathWave;
 	readonly heart: HeartRhythm;
 
-	constructor(seed: number, traits: PersonTraits, group?: BreathingGroup) {
+	constructor(seed: number, traits: PersonTraits, group?: BreathingGroup, pacer?: PacerView) {
 		const own = (name: string, centre: number, spread: number): number =>
 			traitOf(deriveSeed(seed, name), centre, spread);
-		this.breath = new BreathRhythm({
-			seed,
-			ratePerMinute: Math.max(4, own("breathing rate", traits.breathing_rate, traits.breathing_rate_spread)),
-			...(group ? { group } : {}),
-		});
+		const ratePerMinute = Math.max(
+			4,
+			own("breathing rate", traits.breathing_rate, traits.breathing_rate_spread),
+		);
+		this.breath =
+			pacer === undefined || traits.follows_pacer === undefined
+				? new BreathRhythm({ seed, ratePerMinute, ...(group ? { group } : {}) })
+				: new PacerFollower({ seed, ratePerMinute, pacer, steadiness: traits.follows_pacer });
 		this.breathWave = new BreathWave(this.breath, {
 			seed: deriveSeed(seed, "breaths"),
 			sighs: traits.sighs,

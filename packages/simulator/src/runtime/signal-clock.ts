@@ -45,6 +45,12 @@ export class SignalClock {
 		return signal_s === wall_s && speed === 1 ? wallS : signal_s + speed * (wallS - wall_s);
 	}
 
+	/** Returns the wall-clock time for a signal time at the current speed, both in seconds since the simulation's epoch. */
+	wallAt(signalS: number): number {
+		const { signal_s, speed, wall_s } = this.#anchor;
+		return wall_s + (signalS - signal_s) / speed;
+	}
+
 	/** Changes the signal speed from the given wall-clock time (in s) onward. */
 	setSpeed(speed: number, wallS: number): void {
 		if (speed === this.#anchor.speed) return;

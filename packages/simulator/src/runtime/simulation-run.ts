@@ -8,7 +8,7 @@ import { simulationTime } from "./sample-clock.ts";
 import { SensorServer } from "./sensor-server.ts";
 import { isSpeed, SignalClock, SPEED_LIMITS } from "./signal-clock.ts";
 import { readSnapshot, type SimulationSnapshot } from "./simulation-snapshot.ts";
-import { SourceFactory } from "./source-factory.ts";
+import { type PacerLookup, SourceFactory } from "./source-factory.ts";
 import { WorkSlices } from "./work-slices.ts";
 
 /** Interval at which samples are generated, ms. Half of the shortest batch window that a server requests. */
@@ -37,6 +37,8 @@ export interface SimulationOptions {
 	/** Source of uniform random numbers, used to jitter reconnects. It does not affect the signals. */
 	random?: () => number;
 	WebSocket?: WebSocketConstructor;
+	/** Finds the pacer for people with the trait `follows_pacer`. Without it, they breathe freely. */
+	pacer?: PacerLookup;
 	/** Recording cache to share with other runs. */
 	recordings?: RecordingStore;
 	/**
@@ -123,6 +125,7 @@ export class SimulationRun {
 			nowMs,
 			startedAtMs,
 			snapshot: this.#snapshot,
+			pacer: this.#options.pacer,
 		});
 		const connectors: ConnectorServer[] = [];
 		this.#slices.begin();

@@ -1,5 +1,7 @@
+import { pacerAt, type SharedPacer } from "@sensocto/protocol";
 import type { Disturbance } from "../events/disturbance.ts";
 import { disturbancesOf } from "../events/disturbances-of.ts";
+import type { PacerView } from "../physiology/pacer-follower.ts";
 import { Person } from "../physiology/person.ts";
 import { deriveSeed, uniformAt } from "../random/hash.ts";
 import type { RecordingStore } from "../recordings/recording-store.ts";
@@ -7,9 +9,12 @@ import type { Scenario, ScenarioConnector, ScenarioSensor } from "../scenario/sc
 import { Subject } from "../subject/subject.ts";
 import { AttributeSource } from "./attribute-source.ts";
 import { createGenerator } from "./create-generator.ts";
-import { SampleClock, simulationTime } from "./sample-clock.ts";
+import { SampleClock, SIMULATION_EPOCH_MS, simulationTime } from "./sample-clock.ts";
 import type { SignalClock } from "./signal-clock.ts";
 import type { SimulationSnapshot } from "./simulation-snapshot.ts";
+
+/** Returns the pacer that the wearer of a sensor sees at a time in ms since 1970, or undefined if there is none. */
+export type PacerLookup = (sensorId: string, timeMs: number) => SharedPacer | undefined;
 
 /** Options shared by all attribute sources of a run. */
 export interface SourceOptions {
@@ -21,6 +26,7 @@ export interface SourceOptions {
 	/** Start of the run's timeline, ms since 1970. */
 	startedAtMs: number;
 	snapshot?: SimulationSnapshot | undefined;
+	pacer?: PacerLookup | undefined;
 }
 
 /** Creates the attribute sources of a scenario's sensors. Sensors on the same person share one `Person`. */
@@ -76,8 +82,19 @@ export class SourceFactory {
 				ratePerMinute: group.rate,
 				coupling: group.coupling,
 			},
+			this.#pacerViewOf(sensor.id),
 		);
 		this.#people.set(sensor.personId, person);
 		return person;
+	}
+
+	#pacerViewOf(sensorId: string): PacerView | undefined {
+		const { pacer, signal } = this.#options;
+		if (pacer === undefined) return undefined;
+		return (timeS) => {
+			const timeMs = SIMULATION_EPOCH_MS + 1_000 * signal.wallAt(timeS);
+			const state = pacer(sensorId, timeMs);
+			return state && pacerAt(state, timeMs);
+		};
 	}
 }

@@ -21,6 +21,7 @@ const person = z.strictObject({
 	ectopics: share.optional(),
 	sighs: share.optional(),
 	holds: share.optional(),
+	follows_pacer: z.number().min(0).max(1).optional(),
 });
 
 /** The sea around a station. The defaults describe a temperate coast. */

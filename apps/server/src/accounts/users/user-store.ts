@@ -274,10 +274,11 @@ export class UserStore {
 		const recordingRows = this.#kysely
 			.selectFrom("recordings")
 			.select(["id", "name", "sensors", "from_at as from", "to_at as to"])
-			.where("owner_id", "=", userId)
 			// A session belongs to its room, and stays there when its host leaves.
 			.where(
-				sql<boolean>`(room_id is null or room_id in (select room_id from room_memberships where user_id = ${userId}))`,
+				sql<boolean>`(owner_id = ${userId}
+					and (room_id is null or room_id in (select room_id from room_memberships where user_id = ${userId}))
+					or room_id in (select id from rooms where practice_user_id = ${userId}))`,
 			)
 			.execute();
 		const thresholdRows = this.#kysely

@@ -26,6 +26,12 @@ export const recordingLimit = (owner: string): RowLimit => ({
 	error: () => new SensoctoError("too_many_recordings", { limit: MAX_PER_USER }),
 });
 
+/** Returns the limit on the sessions in a practice room. */
+export const practiceLimit = (roomId: string): RowLimit => ({
+	...recordingLimit(""),
+	rows: sql`recordings where room_id = ${roomId}`,
+});
+
 /** Interval for checking that owners of running recordings still have access, in ms. */
 const CHECK_MS = 1_000;
 
@@ -92,6 +98,11 @@ export class Recordings implements Worker {
 	/** Returns the users who are recording a sensor now. */
 	recordersOf(sensorId: string): string[] {
 		return [...(this.#recorders.get(sensorId) ?? [])];
+	}
+
+	/** Returns the person with whose permissions a recording runs. Undefined for practice whose person no longer exists. */
+	recorderOf({ owner_id, room_id }: RecordingRow): string | undefined {
+		return owner_id ?? this.#context.store.find(room_id!)?.practiceOf;
 	}
 
 	/** Ends the running recordings of a deleted account. */
@@ -186,7 +197,11 @@ export class Recordings implements Worker {
 	}
 
 	/** Renames or stops a recording. An existing end time is kept. @throws SensoctoError `recording_not_found` */
-	async change(owner: string, id: string, change: { name?: string; ended?: true }): Promise<Recording> {
+	async change(
+		owner: string | null,
+		id: string,
+		change: { name?: string; ended?: true },
+	): Promise<Recording> {
 		const now = new Date(this.#context.clock.now());
 		const row = await this.#kysely
 			.updateTable("recordings")
@@ -196,7 +211,7 @@ export class Recordings implements Worker {
 				...(change.ended && { to_at: row.fn.coalesce("to_at", row.val(now)), pauses: "{}" }),
 			}))
 			.where("id", "=", id)
-			.where("owner_id", "=", owner)
+			.where("owner_id", "is not distinct from", owner)
 			.returningAll()
 			.executeTakeFirst();
 		if (row === undefined) throw new SensoctoError("recording_not_found", { id });
@@ -205,11 +220,11 @@ export class Recordings implements Worker {
 	}
 
 	/** Deletes a recording but not its samples. @throws SensoctoError `recording_not_found` */
-	async remove(owner: string, id: string): Promise<void> {
+	async remove(owner: string | null, id: string): Promise<void> {
 		const row = await this.#kysely
 			.deleteFrom("recordings")
 			.where("id", "=", id)
-			.where("owner_id", "=", owner)
+			.where("owner_id", "is not distinct from", owner)
 			.returning("id")
 			.executeTakeFirst();
 		if (row === undefined) throw new SensoctoError("recording_not_found", { id });
@@ -252,10 +267,13 @@ export class Recordings implements Worker {
 	#update(): void {
 		const { attention, identityOf, ownership } = this.#context;
 		const [before, now] = [this.#recorders, new Map<string, Set<string>>()];
-		for (const { owner_id: owner, sensors } of this.#running)
-			for (const id of sensors)
+		for (const row of this.#running) {
+			const owner = this.recorderOf(row);
+			if (owner === undefined) continue;
+			for (const id of row.sensors)
 				if (historyStart(identityOf(owner), ownership.resource(id)) !== NO_HISTORY)
 					now.set(id, (now.get(id) ?? new Set<string>()).add(owner));
+		}
 		this.#recorders = now;
 		for (const id of new Set([...before.keys(), ...now.keys()])) {
 			if (!before.has(id)) attention.add(id, "*", "view");

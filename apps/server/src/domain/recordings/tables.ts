@@ -10,7 +10,8 @@ declare module "../../infrastructure/database/schema.ts" {
 
 export interface RecordingsTable extends Stamped {
 	id: string;
-	owner_id: string;
+	/** Null for practice, which belongs to the person of its room. */
+	owner_id: string | null;
 	name: string;
 	/** The sensors' ids as used in the protocol and the API. */
 	sensors: ColumnType<string[], string, string>;

@@ -1,6 +1,7 @@
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { type ProgressRoutesContext, progressRoutes } from "../../routes/history/progress-routes.ts";
 import { reportRoutes } from "../../routes/history/report-routes.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
@@ -14,7 +15,7 @@ import { Reports } from "./reports.ts";
 
 interface Dependencies {
 	readonly accounts: {
-		readonly me: { accountOf(who: Identity): Promise<string | null> };
+		readonly me: ProgressRoutesContext["me"] & { accountOf(who: Identity): Promise<string | null> };
 		readonly roles: { identityOf(id: string): Identity };
 	};
 	readonly analysis: AnalysisPart;
@@ -46,5 +47,10 @@ export function reportsPart(
 	const context = { queue, synchrony, annotations: rooms.annotations, exports: exports.signals };
 	const reports = new Reports({ ...context, access });
 	const imports = new ImportStore(database.ref);
-	return parts.make({ routes: (app) => reportRoutes(app, reports, { ...context, imports }) });
+	return parts.make({
+		routes: async (app) => {
+			await reportRoutes(app, reports, { ...context, imports });
+			progressRoutes(app, { me: accounts.me, reports });
+		},
+	});
 }

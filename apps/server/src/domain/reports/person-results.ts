@@ -7,6 +7,7 @@ import { type PageCalls, type SignalInfo, servePages, withPages } from "../analy
 import { phaseCoherence } from "./coherence-results.ts";
 import { estimatedBreathing } from "./estimated-breathing.ts";
 import { MIN_USABLE_MS, measure } from "./measures.ts";
+import { pacedResults } from "./paced-results.ts";
 import { pausesOf, withoutPauses } from "./pauses.ts";
 import { resonanceOf } from "./resonance.ts";
 import { type Member, rangeOf, type Subject } from "./subjects.ts";
@@ -53,7 +54,7 @@ export function analysePerson(
 
 /** Measures a person in each phase and each step. */
 function personResults(
-	{ detrend, member, outline, step_ms: stepMs }: Job,
+	{ detrend, infos, member, outline, step_ms: stepMs }: Job,
 	tracks: readonly Track[],
 ): Results {
 	const options = { detrend: detrend !== "none", timeDomainOnly: true };
@@ -75,17 +76,21 @@ function personResults(
 	const estimates = estimatedBreathing(phases);
 	const resonance = resonanceOf(outline, waves);
 	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
+	const byPhase = waves.map(({ coherence, heart_swing }, index) => ({
+		...phases[index]!.measures,
+		coherence,
+		heart_swing,
+		...(estimates && { estimated_breathing_rate: estimates[index]! }),
+	}));
+	const paced = pacedResults(outline.phases, byPhase);
 	return {
 		...member,
+		...(infos.some(({ provenance }) => provenance === "simulated") && { is_simulated: true }),
 		sources: [...used],
 		beat_source: phases.some(({ isPulse }) => isPulse) ? "ppg" : beatSourceOf(tracks),
 		clock_shift_ms,
-		phases: waves.map(({ coherence, heart_swing }, index) => ({
-			...phases[index]!.measures,
-			coherence,
-			heart_swing,
-			...(estimates && { estimated_breathing_rate: estimates[index]! }),
-		})),
+		phases: byPhase,
+		...(paced && { paced }),
 		...(resonance && { resonance }),
 		timeline,
 	};

@@ -1,7 +1,7 @@
 import type { Annotation } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import { may, readsBetween } from "../../policy/may.ts";
+import { may, readsAllResults, readsBetween } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
@@ -9,7 +9,7 @@ import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Sessions } from "../sessions/sessions.ts";
-import { type Member, rangeOf, type Subject, subjectOf } from "./subjects.ts";
+import { type Member, rangeOf, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
 
 /** Dependencies of {@link ReportAccess}. */
 export interface ReportAccessContext {
@@ -20,7 +20,7 @@ export interface ReportAccessContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly sessions: Pick<Sessions, "get" | "inRoom" | "ofPerson">;
+	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "inRoom" | "ofPerson">;
 	readonly store: Pick<RoomStore, "resource">;
 }
 
@@ -55,7 +55,7 @@ export class ReportAccess {
 	/** Returns the people whose results a reader gets: all for a host, and their own for a participant. */
 	shown(who: Identity, { members, roomId }: Subject): readonly Member[] {
 		const { ownership, store } = this.#context;
-		if (roomId === null || may(who, "change", store.resource(roomId))) return members;
+		if (roomId === null || readsAllResults(who, store.resource(roomId))) return members;
 		return members.filter(({ sensors }) => sensors.every((id) => may(who, "share", ownership.resource(id))));
 	}
 
@@ -80,6 +80,19 @@ export class ReportAccess {
 			.filter(({ from }) => from < outline.from)
 			.map((session) => subjectOf(session, clock.now()))
 			.filter((subject) => this.shown(who, subject).some(({ id }) => id === person.id));
+	}
+
+	/** Yields the sessions in which the reader gets the results of a person or a sensor, newest first. */
+	async *attendedBy(who: Identity, memberId: string): AsyncGenerator<[Subject, Member]> {
+		const { clock, sessions } = this.#context;
+		const sought = memberId.startsWith(SENSOR_PREFIX)
+			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
+			: { personId: memberId };
+		for (const session of await sessions.attendedBy(who, sought)) {
+			const subject = subjectOf(session, clock.now());
+			const member = this.shown(who, subject).find(({ id }) => id === memberId);
+			if (member !== undefined) yield [subject, member];
+		}
 	}
 
 	/**

@@ -1,6 +1,6 @@
 import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
-import type { Comparison, Report } from "@sensocto/protocol/schemas";
+import type { Comparison, Progress, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import { withListedIds } from "../../policy/identity.ts";
 import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
@@ -12,12 +12,17 @@ import { groupResults, partsOf } from "./group-results.ts";
 import { withheld } from "./measures.ts";
 import { analysePerson, stepOf } from "./person-results.ts";
 import type { ReportAccess } from "./report-access.ts";
+import { isResonanceTest } from "./resonance.ts";
 import { findMember, type Member, rangeOf, type Subject } from "./subjects.ts";
 
 /** Returns the maximum length of a report of this many sensors, in hours. */
 export const maxHours = (sensors: number): number => Math.min(24, 500 / sensors);
 /** Maximum number of sessions in a comparison. */
 const MAX_COMPARED = 12;
+/** Maximum number of resonance tests that are analysed to find one that names a rate. */
+const MAX_TESTS = 5;
+/** Options for results whose timeline is not used. */
+const WITHOUT_TIMELINE = { detrend: "none", step_ms: 24 * HOUR_MS } as const;
 /** Maximum number of steps in the timeline of a report, and of a comparison, which prints them as a table. */
 const MAX_STEPS = { report: 120, comparison: 8 };
 /** Longer reports have one point of synchrony per window of the index. */
@@ -117,6 +122,39 @@ export class Reports {
 			sessions.push({ ...subject.outline, results });
 		}
 		return { step_ms, sessions };
+	}
+
+	/**
+	 * Returns one page of a person's results in their finished paced sessions. It is empty for an unknown person.
+	 * @throws SensoctoError `too_many_analyses`
+	 */
+	async progress(
+		who: Identity,
+		personId: string,
+		{ before, limit }: { before?: string | undefined; limit: number },
+	): Promise<Progress> {
+		const sessions: Progress["sessions"] = [];
+		for await (const [subject, member] of this.#context.access.attendedBy(who, personId)) {
+			const { from, id, is_practice, is_running, name, phases } = subject.outline;
+			const isEarlier = before === undefined || Date.parse(from) < Date.parse(before);
+			if (!isEarlier || is_running || !phases.some(({ paced }) => paced)) continue;
+			if (sessions.length === limit) return { sessions, has_more: true };
+			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
+			sessions.push({ id, name, from, is_practice, person_name: member.name, results: results.paced! });
+		}
+		return { sessions, has_more: false };
+	}
+
+	/** Returns the resonance rate that a person's reports have named last, per minute. */
+	async resonanceRate(who: Identity, personId: string): Promise<number | null> {
+		let tests = 0;
+		for await (const [subject, member] of this.#context.access.attendedBy(who, personId)) {
+			if (!isResonanceTest(subject.outline)) continue;
+			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
+			const rate = results.resonance?.rate ?? null;
+			if (rate !== null || ++tests === MAX_TESTS) return rate;
+		}
+		return null;
 	}
 
 	#analyse(who: Identity, member: Member, subject: Subject, options: Pick<Report, "detrend" | "step_ms">) {

@@ -21,18 +21,27 @@ interface Trial extends PhaseCoherence {
 	readonly rate: number;
 }
 
+/** Returns the pacer's rate in a phase that can be part of a resonance test. */
+function testedRateOf({ pacer_rate: rate }: Subject["outline"]["phases"][number]): number | undefined {
+	return rate && rate.min === rate.max && rate.min >= TEST.min && rate.min <= TEST.max ? rate.min : undefined;
+}
+
+/** Whether a session has ended, and has enough steady pacer rates for a resonance test. */
+export function isResonanceTest({ is_running, phases }: Subject["outline"]): boolean {
+	return !is_running && new Set(phases.flatMap((phase) => testedRateOf(phase) ?? [])).size >= TEST.rates;
+}
+
 /** Returns the pacer rate with the largest heart rate swing, or undefined unless the session is a resonance test. */
 export function resonanceOf(
-	{ is_running, phases }: Subject["outline"],
+	outline: Subject["outline"],
 	results: readonly PhaseCoherence[],
 ): Report["people"][number]["resonance"] {
-	const trials = phases.flatMap(({ pacer_rate: rate }, index) =>
-		rate && rate.min === rate.max && rate.min >= TEST.min && rate.min <= TEST.max
-			? { rate: rate.min, ...results[index]! }
-			: [],
-	);
+	if (!isResonanceTest(outline)) return undefined;
+	const trials = outline.phases.flatMap((phase, index) => {
+		const rate = testedRateOf(phase);
+		return rate === undefined ? [] : { rate, ...results[index]! };
+	});
 	const rates = ratesOf(trials);
-	if (is_running || rates.length < TEST.rates) return undefined;
 	const measured = trials.filter(({ heart_swing }) => heart_swing.value !== null);
 	const missing = trials.filter(({ rate }) => !ratesOf(measured).includes(rate));
 	// Without a clear peak elsewhere, a missing swing could have been the peak.

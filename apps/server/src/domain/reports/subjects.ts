@@ -2,6 +2,9 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { GuidedSession, Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 
+/** The start of the id of a {@link Member} that is a sensor. */
+export const SENSOR_PREFIX = "sensor:";
+
 /** A person, or a sensor that belongs to no participant. */
 export interface Member {
 	readonly id: string;
@@ -12,20 +15,23 @@ export interface Member {
 
 /** A session or recording, as far as one reader may see it. */
 export interface Subject {
-	readonly outline: Pick<Report, "from" | "id" | "is_running" | "name" | "phases" | "to">;
+	readonly outline: Pick<Report, "from" | "id" | "is_practice" | "is_running" | "name" | "phases" | "to">;
 	readonly roomId: string | null;
 	readonly members: readonly Member[];
 }
 
 /** The fields of a session that a report uses. A plain recording has no room and one phase. */
-export type Source = Pick<GuidedSession, "from" | "id" | "name" | "participants" | "phases" | "to"> & {
+export type Source = Pick<
+	GuidedSession,
+	"from" | "id" | "is_practice" | "name" | "participants" | "phases" | "to"
+> & {
 	readonly room_id: string | null;
 	readonly paused_at?: string | null;
 };
 
 /** Returns the subject of a report. A running session ends at `nowMs`. */
 export function subjectOf(
-	{ from, id, name, participants, paused_at, phases, room_id, to }: Source,
+	{ from, id, is_practice, name, participants, paused_at, phases, room_id, to }: Source,
 	nowMs: number,
 ): Subject {
 	const end = to ?? new Date(Math.max(nowMs, Date.parse(paused_at ?? phases.at(-1)!.from))).toISOString();
@@ -36,6 +42,7 @@ export function subjectOf(
 			from,
 			to: end,
 			is_running: to === null,
+			...(is_practice && { is_practice }),
 			phases: phases.map((phase) => ({
 				...phase,
 				to: phase.to ?? end,
@@ -45,7 +52,7 @@ export function subjectOf(
 		},
 		roomId: room_id,
 		members: participants.map(({ name, sensors, user_id }) => ({
-			id: user_id ?? `sensor:${sensors[0]}`,
+			id: user_id ?? `${SENSOR_PREFIX}${sensors[0]}`,
 			userId: user_id,
 			name,
 			sensors,

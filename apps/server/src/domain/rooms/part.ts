@@ -17,6 +17,7 @@ import { FileExchange } from "./files/file-exchange.ts";
 import { RoomFiles } from "./files/room-files.ts";
 import { LiveRooms } from "./live/live-rooms.ts";
 import { SavedStates } from "./live/saved-states.ts";
+import { PracticeRooms } from "./practice-rooms.ts";
 import type { RoomEvent } from "./room.ts";
 import { roomResources } from "./room-resources.ts";
 import { RoomRows } from "./room-rows.ts";
@@ -87,7 +88,8 @@ export function roomsPart(
 	});
 	sensors.clockListeners.add((record) => void grants.clockSet(record));
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const sharing = new RoomSharing({ ...sensorIndex, grants, rows, store });
+	const practice = new PracticeRooms({ gate: database.gate, ownership: sensorIndex.ownership, rows, store });
+	const sharing = new RoomSharing({ ...sensorIndex, grants, practice, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
 	const exchange = new FileExchange({
 		clock,
@@ -207,6 +209,7 @@ export function roomsPart(
 			grants,
 			live,
 			phase,
+			practice,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, { clock, owners }),
 			notePermissions,
 			rows,

@@ -5,6 +5,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { isGuestId } from "../../policy/identity.ts";
 import { readTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { type Departure, Room, type RoomEvent, revokesTickets, type WithEvent } from "./room.ts";
 import { RoomGuestRows } from "./room-guest-rows.ts";
@@ -64,11 +65,12 @@ export class RoomRows {
 		const rows = await this.#kysely
 			.selectFrom("rooms")
 			.select(["id", "owner_id", "join_code", "created_at", "updated_at", ...DETAILS])
+			.select(sql<string | null>`coalesce(practice_user_id::text, practice_guest_id)`.as("practice_of"))
 			.select(({ selectFrom }) => [
 				selectFrom("room_docs").select("ticket").where(isInRoom("room_docs")).as("ticket"),
 				jsonArrayFrom(
 					selectFrom("room_memberships as m")
-						.select(["user_id", "role", "is_uninvited"])
+						.select(["user_id", "role", "is_uninvited", "shares_practice"])
 						.where(isInRoom("m")),
 				).as("members"),
 				jsonArrayFrom(
@@ -85,7 +87,7 @@ export class RoomRows {
 			.where("deleted_at", "is", null)
 			.$if(id !== undefined, (query) => query.where("id", "=", id!))
 			.execute();
-		return rows.map(({ grants, guests, members, requests, ticket, ...row }) => {
+		return rows.map(({ grants, guests, members, practice_of, requests, ticket, ...row }) => {
 			const { created_at, id, join_code, owner_id, updated_at, ...details } = row;
 			const room = new Room({
 				id,
@@ -96,10 +98,12 @@ export class RoomRows {
 				ledElsewhere: ticket === null ? null : (readTicket(ticket)?.rights ?? null),
 			});
 			room.updatedAt = updated_at;
-			for (const { is_uninvited, role, user_id } of members) {
+			for (const { is_uninvited, role, shares_practice, user_id } of members) {
 				room.members.set(user_id, role);
 				if (is_uninvited) room.uninvited.add(user_id);
+				if (shares_practice) room.practiceSharers.add(user_id);
 			}
+			if (practice_of !== null) addPractitioner(room, practice_of);
 			for (const guest of guests) addGuest(room, guest);
 			for (const request of requests)
 				room.joinRequests.set(request.person_id, { ...request, expires_at: new Date(request.expires_at) });
@@ -332,4 +336,11 @@ function addGuest(room: Room, row: Selectable<RoomGuestsTable>): void {
 	room.members.set(guest_id, role);
 	room.guests.add(guest_id);
 	if (is_uninvited) room.uninvited.add(guest_id);
+	if (row.shares_practice) room.practiceSharers.add(guest_id);
+}
+
+function addPractitioner(room: Room, personId: string): void {
+	room.practiceOf = personId;
+	room.members.set(personId, "member");
+	if (isGuestId(personId)) room.guests.add(personId);
 }

@@ -62,7 +62,7 @@ export interface Joiner {
  * 1. A change is stored before it takes effect. The exceptions must work during an outage: a guest joins or leaves,
  *    and a visiting sensor connects or disconnects. `GrantStore` stores the changes to a room's sensors.
  * 2. Changes to one room are serialised.
- * 3. The lobby can be looked up like any other room, but appears in no list.
+ * 3. The lobby and the practice rooms can be looked up like any other room, but appear in no list.
  * 4. Listeners are notified after a change has taken effect for permissions: immediately on this server, and through
  *    the outbox on other servers and after a crash. They may be notified twice.
  */
@@ -137,7 +137,14 @@ export class RoomStore implements Worker {
 
 	/** Returns a person's rooms, newest first. */
 	of(personId: string): Room[] {
-		return [...this.#rooms.values()].filter(({ members }) => members.has(personId)).sort(newestFirst);
+		return [...this.#rooms.values()]
+			.filter(({ members, practiceOf }) => members.has(personId) && practiceOf === undefined)
+			.sort(newestFirst);
+	}
+
+	/** Returns a person's practice rooms. An account has several if it has taken over guests who had practised. */
+	practiceRoomsOf(personId: string): Room[] {
+		return [...this.#rooms.values()].filter(({ practiceOf }) => practiceOf === personId);
 	}
 
 	/** Returns the rooms that everyone can see, newest first. */
@@ -151,9 +158,9 @@ export class RoomStore implements Worker {
 	}
 
 	/** @throws SensoctoError `room_full` if the person owns too many rooms. */
-	async make(ownerId: string, details: RoomDetails): Promise<Room> {
+	async make(ownerId: string, details: RoomDetails, fixedId?: string): Promise<Room> {
 		const createdAt = this.#now;
-		const id = uuidV7(createdAt.getTime());
+		const id = fixedId ?? uuidV7(createdAt.getTime());
 		const event: RoomEvent = { kind: "made" };
 		const room = await this.#withCode(async (joinCode) => {
 			const made = new Room({ id, ownerId, joinCode, details, createdAt });
@@ -167,6 +174,7 @@ export class RoomStore implements Worker {
 
 	change(room: Room, change: Partial<RoomDetails>): Promise<void> {
 		return this.#enqueueIfExists(room, async () => {
+			if (room.practiceOf !== undefined) throw new SensoctoError("forbidden");
 			const now = this.#now;
 			const becomesPrivate =
 				(room.isPublic && change.is_public === false) ||
@@ -287,7 +295,7 @@ export class RoomStore implements Worker {
 				await this.#tryToStore(
 					room,
 					id,
-					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited }, event),
+					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, shares_practice: false }, event),
 				);
 				room.guests.add(id);
 			} else await rows.setMember(room.id, id, { role, isUninvited, now: this.#now, event });
@@ -355,6 +363,7 @@ export class RoomStore implements Worker {
 	/** Removes a departed guest or a deleted account from memory, including the rooms that the person owned. */
 	forgetPerson(id: string): void {
 		for (const room of this.#rooms.values()) room.guestDepartures.delete(id);
+		for (const room of this.practiceRoomsOf(id)) this.#dismiss(room, { kind: "closed" });
 		for (const room of this.of(id)) {
 			if (room.ownerId === id) this.#dismiss(room, { kind: "closed" });
 			else this.#forget(room, id, { kind: "left", personId: id });
@@ -393,9 +402,9 @@ export class RoomStore implements Worker {
 	#refresh(room: Room, now: Room, event: RoomEvent): void {
 		const { ownership } = this.#context;
 		this.#codes.delete(room.joinCode);
-		const { details, joinCode, joinRequests, ledElsewhere, ownerId, updatedAt } = now;
-		Object.assign(room, { details, joinCode, joinRequests, ledElsewhere, ownerId, updatedAt });
-		if (!room.isLobby) this.#codes.set(joinCode, room);
+		const { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt } = now;
+		Object.assign(room, { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt });
+		if (joinCode !== "") this.#codes.set(joinCode, room);
 		room.copyMembers(now);
 		for (const id of new Set([...room.sharing.keys(), ...now.sharing.keys()])) {
 			const stored = now.sharing.get(id);
@@ -439,13 +448,17 @@ export class RoomStore implements Worker {
 		room.members.delete(personId);
 		room.guests.delete(personId);
 		room.uninvited.delete(personId);
+		room.practiceSharers.delete(personId);
 		this.#context.ownership.roomChanged(room);
 		this.#emit(room, event);
 	}
 
 	#admit(room: Room): void {
 		this.#rooms.set(room.id, room);
-		this.#codes.set(room.joinCode, room);
+		if (room.practiceOf === undefined) this.#codes.set(room.joinCode, room);
+		else
+			room.sharedWith = () =>
+				this.of(room.practiceOf!).filter(({ practiceSharers }) => practiceSharers.has(room.practiceOf!));
 		for (const [sensorId, sharing] of room.sharing) this.#share(room, sensorId, sharing);
 	}
 
@@ -467,9 +480,10 @@ export class RoomStore implements Worker {
 		);
 	}
 
-	/** Runs a serialised change that is not allowed for the lobby. @throws SensoctoError `lobby_is_open` */
+	/** Runs a serialised change that is not allowed for the lobby or a practice room. @throws SensoctoError `lobby_is_open`, `forbidden` */
 	async #enqueueUnlessLobby<T>(room: Room, make: () => Promise<T>): Promise<T> {
 		if (room.isLobby) throw new SensoctoError("lobby_is_open");
+		if (room.practiceOf !== undefined) throw new SensoctoError("forbidden");
 		return this.#enqueueIfExists(room, make);
 	}
 

@@ -11,7 +11,7 @@ import type { RoomJoinRequestsTable } from "./tables.ts";
 /** Constructor options of {@link Room}. */
 export interface RoomStart {
 	readonly id: string;
-	/** Empty for the lobby, as is `joinCode`. */
+	/** Empty for the lobby and for practice rooms, as is `joinCode`. */
 	readonly ownerId: string;
 	readonly joinCode: string;
 	readonly details: RoomDetails;
@@ -32,6 +32,8 @@ export class Room implements RoomResource {
 	readonly guests = new Set<string>();
 	/** Members who joined while the room was public, without its code. */
 	readonly uninvited = new Set<string>();
+	/** Members who share their practice with the room's hosts. */
+	readonly practiceSharers = new Set<string>();
 	/** Departures of guests, by id. Those of users are read from the database when needed. */
 	readonly guestDepartures = new Map<string, Departure>();
 	/** The requests in the waiting room by person id, oldest first. */
@@ -47,6 +49,8 @@ export class Room implements RoomResource {
 	 * keeps their in-memory state.
 	 */
 	readonly unstored = new Set<string>();
+	practiceOf: string | undefined;
+	sharedWith: () => readonly RoomResource[] = () => [];
 	details: RoomDetails;
 	ownerId: string;
 	joinCode: string;
@@ -102,7 +106,7 @@ export class Room implements RoomResource {
 			if (this.unstored.has(id)) continue;
 			copyEntry(members, this.members, id);
 			copyEntry(guestDepartures, this.guestDepartures, id);
-			for (const set of ["guests", "uninvited"] as const)
+			for (const set of ["guests", "uninvited", "practiceSharers"] as const)
 				this[set][newer[set].has(id) ? "add" : "delete"](id);
 		}
 		if (!this.isPublic) this.uninvited.clear();
@@ -126,6 +130,8 @@ export type RoomEvent =
 	| { readonly kind: "made" | "closed" }
 	| { readonly kind: "changed"; readonly revokesTickets?: true }
 	| { readonly kind: "join requests changed" }
+	/** A member has started or stopped sharing their practice. */
+	| { readonly kind: "practice sharing changed" }
 	/** The display settings of a sensor type changed. */
 	| { readonly kind: "sensor types changed" }
 	| { readonly kind: "sensor added" | "sensor removed" | "sharing changed"; readonly sensorId: string }

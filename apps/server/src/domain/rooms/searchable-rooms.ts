@@ -9,8 +9,9 @@ export function searchableRooms(store: RoomStore): Searchable {
 		all: () => Array.from(store.all(), ({ id }) => id),
 		onChange: (listener) => store.onChange(({ id, isLobby }) => isLobby || listener(id)),
 		text: (id) => {
-			const details = store.find(id)?.details;
-			return details && { name: details.name, about: details.description ?? "" };
+			const room = store.find(id);
+			if (room === undefined || room.practiceOf !== undefined) return undefined;
+			return { name: room.details.name, about: room.details.description ?? "" };
 		},
 		isVisibleTo: (who, id) => may(who, "see", store.resource(id)),
 		show: (id) => {

@@ -23,9 +23,12 @@ export interface RoomsTable extends Stamped {
 	id: string;
 	name: string;
 	description: string | null;
-	/** Null only for the lobby, as is `join_code`. */
+	/** Null only for the lobby and for practice rooms, as is `join_code`. */
 	owner_id: string | null;
 	join_code: string | null;
+	/** In a practice room, one of these two is the person who practises. */
+	practice_user_id: string | null;
+	practice_guest_id: string | null;
 	is_public: Generated<boolean>;
 	is_persisted: Generated<boolean>;
 	waiting_room: Generated<boolean>;
@@ -47,6 +50,8 @@ export interface RoomMembershipsTable {
 	joined_at: Stamp;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
+	/** Whether the room's hosts may read the member's practice. */
+	shares_practice: Generated<boolean>;
 }
 
 /** How a former member last left a room. */
@@ -68,6 +73,8 @@ export interface RoomGuestsTable {
 	blocked_code: string | null;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
+	/** Whether the room's hosts may read the guest's practice. */
+	shares_practice: Generated<boolean>;
 }
 
 /** A newcomer in a room's waiting room. */

@@ -1,6 +1,7 @@
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../policy/may.ts";
+import { practiceRoutes } from "../../routes/rooms/practice-routes.ts";
 import { type SessionRoutesContext, sessionRoutes } from "../../routes/rooms/session-routes.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import type { Room } from "../rooms/room.ts";
@@ -22,7 +23,7 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 	const { accounts, cluster, database, sensorIndex, rooms, sensors } = dependencies;
 	const { guests, me, roles, users } = accounts;
 	const { ownership, registry } = sensorIndex;
-	const { annotations, live, store } = rooms;
+	const { annotations, live, practice, store } = rooms;
 	const { recordings } = dependencies.recordings;
 	const identityOf = (id: string): Identity => roles.identityOf(id);
 	// The sensors of absent members stay in a room, but are offline.
@@ -40,7 +41,10 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 	return parts.make(
 		{
 			workers: [worker("RunningSessions", () => running)],
-			routes: (app) => sessionRoutes(app, { me, recordings, sessions, store }),
+			routes: async (app) => {
+				await sessionRoutes(app, { me, recordings, sessions, store });
+				practiceRoutes(app, { me, participants, practice, sessions, store });
+			},
 		},
 		{ running, sessions },
 	);

@@ -16,7 +16,7 @@ export interface ParticipantsContext {
 	readonly users: { names(ids: readonly string[]): Promise<ReadonlyMap<string, string>> };
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly store: Pick<RoomStore, "of">;
+	readonly store: Pick<RoomStore, "find" | "of">;
 }
 
 /**
@@ -46,12 +46,14 @@ export class Participants {
 	/** Returns the participants of each session, limited to the sensors whose history of that time the caller may read. */
 	async of(who: Identity, rows: readonly SessionRow[]): Promise<GuidedSession["participants"][]> {
 		const { ownership, registry, store } = this.#context;
-		const owners = new Set(rows.flatMap(({ sensors }) => sensors.flatMap((id) => this.#wearerOf(id) ?? [])));
+		const owners = new Set(
+			rows.flatMap(({ room_id, sensors }) => sensors.flatMap((id) => this.#wearerOf(id, room_id) ?? [])),
+		);
 		const names = await this.names(
 			[...owners].filter((id) => mayKnowName(who, { kind: "profile", id, isPublic: false }, store.of(id))),
 		);
-		return rows.map(({ from_at, sensors, to_at }) =>
-			[...Map.groupBy(sensors, (id) => this.#wearerOf(id))].flatMap(([user_id, all]) => {
+		return rows.map(({ from_at, room_id, sensors, to_at }) =>
+			[...Map.groupBy(sensors, (id) => this.#wearerOf(id, room_id))].flatMap(([user_id, all]) => {
 				const readable = all.filter((id) =>
 					readsBetween(who, ownership.resource(id), from_at.getTime(), (to_at?.getTime() ?? Infinity) - 1),
 				);
@@ -66,12 +68,12 @@ export class Participants {
 		);
 	}
 
-	/** Simulated and replayed sensors do not measure their owner. */
-	#wearerOf(sensorId: string): string | null {
-		const { ownership, registry } = this.#context;
+	/** Simulated and replayed sensors do not measure their owner. In practice, a sensor without an owner measures the person. */
+	#wearerOf(sensorId: string, roomId: string): string | null {
+		const { ownership, registry, store } = this.#context;
 		const provenance = registry.lookup(sensorId)?.identity.provenance;
 		return provenance === "simulated" || provenance === "replayed"
 			? null
-			: ownership.resource(sensorId).owner;
+			: (ownership.resource(sensorId).owner ?? store.find(roomId)?.practiceOf ?? null);
 	}
 }

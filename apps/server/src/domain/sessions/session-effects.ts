@@ -30,7 +30,7 @@ export interface SessionEffectsContext extends Pick<SessionsContext, "recordable
 	readonly live: { get(): Pick<LiveRooms, "pace" | "pacer"> };
 	readonly log: Logger;
 	readonly participants: Pick<Participants, "names">;
-	readonly recordings: Pick<Recordings, "load">;
+	readonly recordings: Pick<Recordings, "load" | "recorderOf">;
 	readonly store: Pick<RoomStore, "find">;
 }
 
@@ -44,14 +44,16 @@ export class SessionEffects {
 
 	/** Adds new sensors to a running session, updates the pacer, annotates new phases, and stores the end. */
 	async apply(row: SessionRow): Promise<void> {
-		const { clock, identityOf, recordable, store } = this.#context;
+		const { clock, identityOf, recordable, recordings, store } = this.#context;
 		const { end, phases } = timelineOf(row, clock.now());
 		const room = store.find(row.room_id);
-		// The session records with its owner's permissions, so it cannot continue without them.
-		if (room === undefined || !may(identityOf(row.owner_id), "change", room))
+		const owner = recordings.recorderOf(row);
+		// The session records with its host's permissions, so it cannot continue without them. Practice ends with its room.
+		const isAllowed =
+			room !== undefined && (row.owner_id === null || may(identityOf(row.owner_id), "guide", room));
+		if (!isAllowed || owner === undefined)
 			return this.#update(row, { to_at: new Date(end ?? clock.now()), pauses: "{}" });
-		const added =
-			end === null ? recordable(room, row.owner_id).filter((id) => !row.sensors.includes(id)) : [];
+		const added = end === null ? recordable(room, owner).filter((id) => !row.sensors.includes(id)) : [];
 		if (added.length > 0)
 			await this.#update(row, {
 				sensors: sql`(sensors - ${added}::text[]) || ${JSON.stringify(added)}::jsonb`,
@@ -117,6 +119,8 @@ export class SessionEffects {
 
 	async #annotate({ id, owner_id, room_id }: SessionRow, phases: Timeline["phases"]): Promise<void> {
 		const { annotations, log, participants } = this.#context;
+		// Practice has no audience for annotations.
+		if (owner_id === null) return;
 		const author = { id: owner_id, name: (await participants.names([owner_id])).get(owner_id) ?? "" };
 		try {
 			for (const { from, id, name } of phases)

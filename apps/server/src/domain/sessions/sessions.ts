@@ -6,10 +6,11 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { type Recordings, recordingLimit } from "../recordings/recordings.ts";
+import { practiceLimit, type Recordings, recordingLimit } from "../recordings/recordings.ts";
 import type { StoredPhase } from "../recordings/tables.ts";
 import type { RoomPerson } from "../rooms/live/presence.ts";
 import type { Room } from "../rooms/room.ts";
+import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Participants } from "./participants.ts";
 import { pausedAt, progressOf, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
@@ -23,7 +24,8 @@ export interface SessionsContext {
 	readonly database: DatabaseRef;
 	readonly ownership: Pick<Ownership, "ownedBy">;
 	readonly participants: Participants;
-	readonly recordings: Pick<Recordings, "allows" | "load">;
+	readonly recordings: Pick<Recordings, "allows" | "change" | "load">;
+	readonly store: Pick<RoomStore, "find" | "practiceRoomsOf">;
 	/** Returns the sensors of a room that a host's session records now. */
 	readonly recordable: (room: Room, hostId: string) => string[];
 }
@@ -54,22 +56,38 @@ export class Sessions {
 
 	/** Returns the sessions in which the caller can see a person as a participant, newest first. */
 	async ofPerson(who: Identity, personId: string): Promise<GuidedSession[]> {
-		const owned = this.#context.ownership.ownedBy(personId);
-		const all = await this.#list(who, sql<boolean>`sensors ?| ${owned}::text[]`);
+		return this.attendedBy(who, { personId });
+	}
+
+	/** Like {@link ofPerson}, for a person or for a sensor. */
+	async attendedBy(
+		who: Identity,
+		{ personId, sensorId }: { personId?: string; sensorId?: string },
+	): Promise<GuidedSession[]> {
+		const { ownership, store } = this.#context;
+		const worn = personId === undefined ? [sensorId] : ownership.ownedBy(personId);
+		// Without accounts, the sensors that a person practises with have no owner.
+		const practiceRooms = personId === undefined ? [] : store.practiceRoomsOf(personId).map(({ id }) => id);
+		const all = await this.#list(
+			who,
+			sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`,
+		);
 		return all.filter(({ participants }) =>
-			participants.some(({ sensors }) => sensors.some((id) => owned.includes(id))),
+			participants.some(({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id))),
 		);
 	}
 
 	/** Starts a session and returns its id. @throws SensoctoError `session_running`, `too_many_recordings` */
 	async start(room: Room, hostId: string, name: string, plan: readonly PlannedPhase[]): Promise<string> {
 		const { clock, recordable, recordings } = this.#context;
-		const row = await withinLimits(this.#kysely, [recordingLimit(hostId)], (transaction) =>
+		const isPractice = room.practiceOf !== undefined;
+		const limit = isPractice ? practiceLimit(room.id) : recordingLimit(hostId);
+		const row = await withinLimits(this.#kysely, [limit], (transaction) =>
 			transaction
 				.insertInto("recordings")
 				.values({
 					id: uuidV7(clock.now()),
-					owner_id: hostId,
+					owner_id: isPractice ? null : hostId,
 					room_id: room.id,
 					name,
 					sensors: JSON.stringify(recordable(room, hostId)),
@@ -83,6 +101,15 @@ export class Sessions {
 		if (row === undefined) throw new SensoctoError("session_running");
 		await recordings.load();
 		return row.id;
+	}
+
+	/** Ends a room's running session, if there is one. */
+	async endRunning(roomId: string): Promise<void> {
+		const row = await this.#rows()
+			.where("room_id", "=", roomId)
+			.where("to_at", "is", null)
+			.executeTakeFirst();
+		if (row !== undefined) await this.#context.recordings.change(row.owner_id, row.id, { ended: true });
 	}
 
 	/**
@@ -165,8 +192,8 @@ export class Sessions {
 		await recordings.load();
 	}
 
-	/** Returns the id of the account whose recording a session is. @throws SensoctoError `session_not_found` */
-	async ownerOf(roomId: string, id: string): Promise<string> {
+	/** Returns the id of the account whose recording a session is, or null for practice. @throws SensoctoError `session_not_found` */
+	async ownerOf(roomId: string, id: string): Promise<string | null> {
 		const row = await this.#rows().where("id", "=", id).where("room_id", "=", roomId).executeTakeFirst();
 		if (row === undefined) throw new SensoctoError("session_not_found", { id });
 		return row.owner_id;
@@ -199,10 +226,14 @@ export class Sessions {
 	}
 
 	async #views(who: Identity, rows: readonly SessionRow[]): Promise<GuidedSession[]> {
-		const { clock, participants, recordings } = this.#context;
+		const { clock, participants, recordings, store } = this.#context;
 		const visible = rows.filter((row) => recordings.allows(who, "see", row));
 		const people = await participants.of(who, visible);
-		return visible.map((row, index) => ({ ...progressOf(row, clock.now()), participants: people[index]! }));
+		return visible.map((row, index) => ({
+			...progressOf(row, clock.now()),
+			...(store.find(row.room_id)?.practiceOf !== undefined && { is_practice: true }),
+			participants: people[index]!,
+		}));
 	}
 
 	#stored(phase: PlannedPhase): StoredPhase {

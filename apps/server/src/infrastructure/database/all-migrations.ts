@@ -78,6 +78,8 @@ import { packedChunksMigration } from "./migrations/0155-packed-chunks.ts";
 import { roomPeersMigration } from "./migrations/0160-room-peers.ts";
 import { sensorHardwareMigration } from "./migrations/0165-sensor-hardware.ts";
 import { pairedPhonesMigration } from "./migrations/0170-paired-phones.ts";
+import { practiceMigration } from "./migrations/0175-practice.ts";
+import { demoRoomMigration } from "./migrations/0176-demo-room.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
 
 /** Migrations by name. */
@@ -172,5 +174,7 @@ export const MIGRATIONS: Migrations = {
 	"0160-room-peers": { ...roomPeersMigration, isCompatible: true },
 	"0165-sensor-hardware": { ...sensorHardwareMigration, isCompatible: true },
 	"0170-paired-phones": { ...pairedPhonesMigration, isCompatible: true },
+	"0175-practice": { ...practiceMigration, isCompatible: true },
+	"0176-demo-room": { ...demoRoomMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
 };

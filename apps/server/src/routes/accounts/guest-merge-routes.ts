@@ -6,6 +6,7 @@ import { setCookie } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import { GUEST_COOKIE, type Guests } from "../../accounts/guests/guests.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { PracticeRooms } from "../../domain/rooms/practice-rooms.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { Joiner, RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
@@ -21,6 +22,7 @@ export interface GuestMergeContext {
 	readonly guests: Pick<Guests, "byToken" | "remove">;
 	readonly guestStore: Pick<GuestUserStore, "save">;
 	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
+	readonly practice: Pick<PracticeRooms, "transfer">;
 	readonly quotas: Pick<Quotas, "receive">;
 	readonly store: Pick<RoomStore, "join" | "of" | "setRole">;
 }
@@ -59,9 +61,10 @@ export function guestMergeRoute(app: TypedApp, context: GuestMergeContext): void
 
 /** The guest is removed last, so the call can be repeated after a failure. */
 async function merge(context: GuestMergeContext, guestId: string, user: User): Promise<void> {
-	const { database, endRevoked, guests, guestStore, ownership, store } = context;
+	const { database, endRevoked, guests, guestStore, ownership, practice, store } = context;
 	for (const room of store.of(guestId))
 		if (!room.members.has(user.id)) await joinAs(store, room, guestId, user.id);
+	await practice.transfer(guestId, user.id);
 	for (const sensorId of ownership.ownedBy(guestId))
 		await ownership.change(sensorId, { owner: user.id, isSamePerson: true });
 	await sql`

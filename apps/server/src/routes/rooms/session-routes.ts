@@ -33,7 +33,7 @@ const one = { 200: z.object({ session: guidedSessionSchema }) };
 const list = { 200: z.object({ sessions: z.array(guidedSessionSchema) }) };
 const done = { 200: doneSchema };
 
-/** Registers the routes of sessions. Only a room's hosts can start and change them. */
+/** Registers the routes of sessions. Only a room's hosts, or a person who practises, can start and change them. */
 export async function sessionRoutes(
 	app: TypedApp,
 	{ me, recordings, sessions, store }: SessionRoutesContext,
@@ -68,14 +68,14 @@ export async function sessionRoutes(
 	app.post(
 		"/api/rooms/:id/sessions",
 		{
-			config: { permission: "room:change", audit: "start a session" },
+			config: { permission: "room:guide", audit: "start a session" },
 			schema: { summary: "Start a session", tags, params: roomParams, body: newSessionSchema, response: one },
 		},
 		async ({ body: { name, plan }, identity, params: { id } }) => {
 			const room = store.get(id);
 			if (room.isLobby) throw new SensoctoError("forbidden");
 			if (room.ledElsewhere === "read") throw new SensoctoError("looking_only");
-			const started = await sessions.start(room, await me.account(identity), name, plan);
+			const started = await sessions.start(room, room.practiceOf ?? (await me.account(identity)), name, plan);
 			return { session: await sessions.get(identity, started) };
 		},
 	);
@@ -83,7 +83,7 @@ export async function sessionRoutes(
 	app.post(
 		"/api/rooms/:id/sessions/:session/next",
 		{
-			config: { permission: "room:change", audit: "start the next phase" },
+			config: { permission: "room:guide", audit: "start the next phase" },
 			schema: {
 				summary: "Start the next phase; after the last phase, end the session",
 				tags,
@@ -101,7 +101,7 @@ export async function sessionRoutes(
 	app.patch(
 		"/api/rooms/:id/sessions/:session",
 		{
-			config: { permission: "room:change", audit: "change a session" },
+			config: { permission: "room:guide", audit: "change a session" },
 			schema: {
 				summary: "Pause, resume, end or rename a session",
 				tags,
@@ -120,7 +120,7 @@ export async function sessionRoutes(
 	app.delete(
 		"/api/rooms/:id/sessions/:session",
 		{
-			config: { permission: "room:change", audit: "delete a session" },
+			config: { permission: "room:guide", audit: "delete a session" },
 			schema: { summary: "Delete a session (its samples are kept)", tags, params, response: done },
 		},
 		async ({ params: { id, session } }) => {

@@ -100,7 +100,7 @@ export function peoplePart({ clock, log, parts }: Base, dependencies: Dependenci
 			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
 			createDeviceLinkRoute(app, linking);
 			pairPhoneRoutes(app, pairing);
-			guestMergeRoute(app, { ...moving, quotas: quotas.quotas });
+			guestMergeRoute(app, { ...moving, practice: rooms.practice, quotas: quotas.quotas });
 		},
 	});
 }

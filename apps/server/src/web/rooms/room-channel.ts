@@ -103,6 +103,8 @@ export class RoomChannel implements Channel, Attendee {
 			if (this.#context.isLive) this.#socket.push("sensor_types_changed", { room_id });
 			return;
 		}
+		// Other members must not learn when someone changes this choice.
+		if (event.kind === "practice sharing changed") return;
 		if (event.kind === "joined") {
 			const role = this.#room.members.get(event.personId);
 			this.#socket.push("member_joined", { room_id, user_id: event.personId, role });

@@ -46,6 +46,8 @@ export class RoomViews {
 				may(who, "change", room) && {
 					waiting: waitingIn(room).map(({ name, person_id }) => ({ id: person_id, name })),
 				}),
+			...(room.practiceOf !== undefined && { is_practice: true }),
+			...(room.practiceSharers.has(personId) && { shares_practice: true }),
 			owner_id: room.ownerId,
 			join_code: role === null || !this.#seesCode(who, room, personId) ? null : room.joinCode,
 			my_role: role,
@@ -107,7 +109,7 @@ export class RoomViews {
 	 * sensors that are hidden from the public.
 	 */
 	#seesCode(who: Identity, room: Room, personId: string): boolean {
-		if (room.isLobby || !may(who, "share", room)) return false;
+		if (room.joinCode === "" || !may(who, "share", room)) return false;
 		return (
 			!room.uninvited.has(personId) ||
 			may(who, "change", room) ||

@@ -105,6 +105,16 @@ export async function checkSession(world: World, name: string): Promise<void> {
 		}
 }
 
+/** Hosts with whom a person shares their practice get its report. Only the person sees the practice room. */
+export async function checkPractice(world: World, name: string): Promise<void> {
+	const [{ model }, caller, practice] = [world, world.as(name), world.practices.at(-1)];
+	if (practice === undefined) return;
+	const isOwn = name === practice.person || model.isAdmin(name);
+	expect(await caller.status(`/api/rooms/${practice.roomId}`), "practice room").toBe(isOwn ? 200 : 404);
+	const isRead = isOwn || model.readsPracticeOf(name, practice.person);
+	expect(await caller.status(`/api/reports/${practice.id}`), "report of practice").toBe(isRead ? 200 : 404);
+}
+
 /** Unrecognised messages and mappings are visible to their owner. Those of the server are visible to admins. */
 export async function checkMessages(world: World, name: string): Promise<void> {
 	const [{ operator }, caller, isAdmin] = [world, world.as(name), world.model.isAdmin(name)];

@@ -24,6 +24,15 @@ export interface ModelSensor {
 	isPublicStopped: boolean;
 }
 
+/** The relation between a sensor and its owner's practice room. */
+export interface Practice {
+	/** The steps whose samples belong to the practice. */
+	readonly steps: Set<number>;
+	isOpen: boolean;
+	/** See {@link Share.isHidden}. */
+	isHidden: boolean;
+}
+
 /** The relation between one sensor and one room. */
 export interface Share {
 	consent: Terms;
@@ -57,6 +66,7 @@ export class ModelRoom {
 	codeVersion = 0;
 	readonly roles = new Map<string, Role>([["host", "owner"]]);
 	readonly uninvited = new Set<string>();
+	readonly practiceSharers = new Set<string>();
 	readonly formerViewers = new Set<string>();
 	/** Version of the code at the time of each removal. */
 	readonly removedAt = new Map<string, number>();
@@ -106,6 +116,7 @@ export class ModelRoom {
 		else this.formerViewers.delete(name);
 		this.roles.delete(name);
 		this.uninvited.delete(name);
+		this.practiceSharers.delete(name);
 		this.removedAt.delete(name);
 	}
 
@@ -146,6 +157,8 @@ export class AccessModel {
 	step = 0;
 	readonly people: Map<string, { isBanned: boolean; isAdmin: boolean }>;
 	readonly sensors: Map<string, ModelSensor>;
+	/** By sensor. */
+	readonly practice = new Map<string, Practice>();
 	readonly rooms = [new ModelRoom(), new ModelRoom()];
 
 	constructor(names: readonly string[]) {
@@ -202,15 +215,30 @@ export class AccessModel {
 
 	/** Whether a person may read the samples of a step from the history. */
 	reads(name: string, sensor: string, step: number): boolean {
+		if (this.#practiceSteps(name, sensor).has(step)) return true;
 		return this.#decide(name, sensor, step, (room, { covered }) =>
 			room.reaches(name, "history", covered.get(step)),
 		);
 	}
 
 	readsAny(name: string, sensor: string): boolean {
+		if (this.#practiceSteps(name, sensor).size > 0) return true;
 		return this.#decide(name, sensor, Number.POSITIVE_INFINITY, (room, { covered }) =>
 			[...covered.values()].some((audience) => room.reaches(name, "history", audience)),
 		);
+	}
+
+	/** Whether a person hosts a room with which another person shares their practice. */
+	readsPracticeOf(name: string, other: string): boolean {
+		return this.rooms.some((room) => room.practiceSharers.has(other) && this.manages(name, room));
+	}
+
+	/** Returns the steps that a person may read because the sensor's owner shares their practice. */
+	#practiceSteps(name: string, sensor: string): ReadonlySet<number> {
+		const practice = this.practice.get(sensor);
+		const isRead =
+			practice?.isHidden === false && this.readsPracticeOf(name, this.sensors.get(sensor)!.owner);
+		return isRead ? practice.steps : new Set();
 	}
 
 	/** Whether a person may learn a sensor's name and ID. */
@@ -258,6 +286,12 @@ export class AccessModel {
 					share.covered.set(this.step, share.consent.history);
 				} else Object.assign(share, { openedAt: undefined, isFirst: false });
 			}
+			const practice = this.practice.get(sensor);
+			if (practice === undefined) continue;
+			practice.isHidden ||= visibility === "private";
+			// Sharing the sensor with a room ends its use for practice.
+			practice.isOpen &&= this.sharesOf(sensor).every(({ isPaused }) => isPaused);
+			if (practice.isOpen && !practice.isHidden) practice.steps.add(this.step);
 		}
 		// A ticket ends for good when its issuer cannot see the room.
 		for (const room of this.rooms)

@@ -46,6 +46,12 @@ export const STOPS: readonly ScriptedStep[] = [
 	["pause", { sensor: "ann", check: ["bob"] }],
 	["resume", { sensor: "ann", check: ["bob", "ann"] }],
 
+	// An open grant does not cover practice. Only the hosts of a room with which it is shared read it.
+	["practise", { sensor: "ann", check: ["bob"] }],
+	["share practice", { name: "ann", check: ["bob", "gil"] }],
+	["resume", { sensor: "ann" }],
+	["stop sharing practice", { name: "ann", check: ["host"] }],
+
 	// Sharing with the second room must not reveal the sensor, or its private period, to the first.
 	["make private", { sensor: "ann" }],
 	["share", { sensor: "ann", index: 1, check: ["bob"], fault: "restart" }],

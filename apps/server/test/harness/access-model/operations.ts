@@ -31,6 +31,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 	const [by, host, person] = [world.as(name), world.as("host"), model.people.get(name)!];
 	const [state, owner, id] = [model.sensors.get(sensor)!, world.ownerOf(sensor), world.idOf(sensor)];
 	const share = room.shares.get(sensor);
+	const practice = model.practice.get(sensor);
 	const [sensorPath, sharePath] = [`/api/sensors/${id}`, `/api/sensors/${id}/rooms/${real.id}`];
 	const accountPath = `/api/admin/resources/users/${by.id}`;
 	const isOther = name !== "host" && room.roles.has(name) && !room.isDeleted;
@@ -68,7 +69,9 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 	const visibility = (visibility: ModelSensor["visibility"]): Plan => ({
 		request: [owner, "PATCH", sensorPath, { visibility }],
 		apply: () => {
-			if (state.visibility === "private") for (const each of model.sharesOf(sensor)) each.isHidden = false;
+			if (state.visibility === "private")
+				for (const each of [...model.sharesOf(sensor), ...(practice ? [practice] : [])])
+					each.isHidden = false;
 			state.visibility = visibility;
 			if (visibility === "public") state.isPublicStopped = false;
 		},
@@ -215,6 +218,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			request: [owner, "POST", `${sensorPath}/pause`],
 			apply: () => {
 				for (const each of model.sharesOf(sensor)) each.isPaused = true;
+				if (practice !== undefined) practice.isOpen = false;
 				model.stopPublic(sensor);
 			},
 		}),
@@ -249,7 +253,10 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		withdraw: () => ({ request: [owner, "DELETE", sharePath], apply: () => withdraw(sensor) }),
 		"withdraw all own sensors": () => ({
 			request: [by, "DELETE", `/api/me/rooms/${real.id}/sensors`],
-			apply: () => ownedBy(name).map(withdraw),
+			apply: () => {
+				ownedBy(name).map(withdraw);
+				room.practiceSharers.delete(name);
+			},
 		}),
 		"take the sensor out": () =>
 			share?.openedAt !== undefined && {
@@ -269,6 +276,32 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 				},
 			},
 
+		// Practice. The guest's is covered by practice.long.test.ts, because it also rules out links for a new device.
+		practise: () =>
+			state.owner !== GUEST && {
+				request: [owner, "POST", "/api/practice", { name: "Practice", plan: [{ name: "Phase" }] }],
+				isUnlogged: true,
+				apply: async ({ session: { id: sessionId, room_id } }) => {
+					await owner.ok("POST", `/api/rooms/${room_id}/sensors/${id}`);
+					await owner.ok("PATCH", `/api/rooms/${room_id}/sessions/${sessionId}`, { ended: true });
+					for (const each of model.sharesOf(sensor)) each.isPaused = true;
+					model.stopPublic(sensor);
+					if (state.visibility === "private") state.visibility = "room";
+					model.practice.set(sensor, { steps: practice?.steps ?? new Set(), isOpen: true, isHidden: false });
+					world.practices.push({ id: sessionId, person: state.owner, roomId: room_id });
+				},
+			},
+		"share practice": () => ({
+			request: [by, "PUT", `${real.path}/practice`],
+			allowed: model.seesRoom(name, room) && room.roles.has(name),
+			apply: () => room.practiceSharers.add(name),
+		}),
+		"stop sharing practice": () => ({
+			request: [by, "DELETE", `${real.path}/practice`],
+			allowed: model.seesRoom(name, room) && room.roles.has(name),
+			apply: () => room.practiceSharers.delete(name),
+		}),
+
 		// Sensors
 		"make private": () => visibility("private"),
 		"make visible to rooms": () => visibility("room"),
@@ -286,6 +319,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 				apply: () => {
 					state.owner = name;
 					if (state.visibility === "public") state.visibility = "room";
+					model.practice.delete(sensor);
 					state.unpublished.clear();
 					state.isPublicStopped = false;
 					for (const each of model.rooms)

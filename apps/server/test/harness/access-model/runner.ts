@@ -4,6 +4,7 @@ import type { Answer } from "../browser-session.ts";
 import {
 	checkMail,
 	checkMessages,
+	checkPractice,
 	checkReplay,
 	checkRooms,
 	checkSensors,
@@ -103,6 +104,7 @@ export class Runner {
 		if (!world.model.isAdmin(name)) expect(await probeRoutes(world, name)).toEqual([]);
 		await checkSensors(world, name);
 		await checkSession(world, name);
+		await checkPractice(world, name);
 		await checkMessages(world, name);
 		await checkRooms(world, name, listener);
 		await this.#receives(listener, name);

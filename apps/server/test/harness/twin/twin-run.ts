@@ -39,6 +39,8 @@ export class TwinRun {
 	bob!: Caller;
 	zoe!: Caller;
 	room!: Awaited<ReturnType<Caller["room"]>>;
+	/** The sessions about which the reader sends requests. */
+	readonly sessionIds: string[] = [];
 	sensorId: string;
 	readonly #bobsId: string;
 	readonly #stepped: SteppedServer;
@@ -49,7 +51,6 @@ export class TwinRun {
 	readonly #devices = new Map<string, RawSocket>();
 	#reader!: Caller;
 	#viewer: RawSocket | undefined;
-	#sessionId = "";
 	#second = 0;
 
 	constructor(stepped: SteppedServer, twin: number, seed: number, routes: readonly Route[]) {
@@ -89,9 +90,9 @@ export class TwinRun {
 		await this.#connect(this.bob, this.#bobsId);
 		await this.request(this.bob, "POST", `${this.room.path}/sensors/${this.#bobsId}`);
 		const session = { name: "Session", plan: [{ name: "Rest" }] };
-		this.#sessionId = (
-			await this.request(this.ann, "POST", `${this.room.path}/sessions`, session)
-		).session.id;
+		this.sessionIds.push(
+			(await this.request(this.ann, "POST", `${this.room.path}/sessions`, session)).session.id,
+		);
 	}
 
 	/** Sends a request that must succeed. */
@@ -172,7 +173,7 @@ export class TwinRun {
 		const common = {
 			rooms: [this.room],
 			people: [this.zoe.id],
-			sessions: [this.#sessionId],
+			sessions: this.sessionIds,
 			searches: SECRET_SIGNALS,
 			from: this.#startMs,
 			to: this.now + 600_000,

@@ -45,9 +45,19 @@ const beatSource = z.enum(["ecg", "rr", "ppg"]).nullable().describe("`ppg` gives
 
 const range = { from: z.iso.datetime(), to: z.iso.datetime() };
 
+const pacedSchema = z.object({
+	coherence: measurementSchema.describe("In percent."),
+	heart_swing: measurementSchema.describe("In beats per minute."),
+	...measuresSchema.pick({ heart_rate: true, rmssd: true, breathing_rate: true }).shape,
+});
+
+/** One person's results over all paced phases of a session. */
+export type PacedResults = z.infer<typeof pacedSchema>;
+
 const outlineSchema = z.object({
 	id: z.string(),
 	name: z.string(),
+	is_practice: z.literal(true).optional().describe("Set if one person practised alone."),
 	...range,
 	is_running: z.boolean().describe("If true, `to` is the time of the request."),
 	phases: z.array(sessionPhaseSchema.extend(range)),
@@ -56,6 +66,7 @@ const outlineSchema = z.object({
 const personSchema = z.object({
 	id: z.string().describe("A user id, or `sensor:` and the id of a sensor that belongs to no participant."),
 	name: z.string(),
+	is_simulated: z.literal(true).optional().describe("Set if the signals come from the simulator."),
 	sources: z.array(z.string()).describe("Names of the sensors that the results come from."),
 	beat_source: beatSource,
 	clock_shift_ms: z.number().describe("The largest estimated clock offset by which a signal was shifted."),
@@ -72,6 +83,7 @@ const personSchema = z.object({
 			}),
 		)
 		.describe("One entry per phase."),
+	paced: pacedSchema.optional().describe("The means of the paced phases, weighted by their lengths."),
 	resonance: z
 		.object({
 			rate: z.number().nullable(),
@@ -123,6 +135,18 @@ export const comparisonSchema = z.object({
 });
 
 export type Comparison = z.infer<typeof comparisonSchema>;
+
+/** One person's results in their finished paced sessions, newest first. */
+export const progressSchema = z.object({
+	sessions: z.array(
+		outlineSchema
+			.pick({ id: true, name: true, from: true, is_practice: true })
+			.extend({ person_name: z.string(), results: pacedSchema }),
+	),
+	has_more: z.boolean().describe("If true, pass the last session's `from` as `before` to continue."),
+});
+
+export type Progress = z.infer<typeof progressSchema>;
 
 const text = z.string();
 const place = z.object({ phase_number: z.number(), phase: text, ...range, measure: text, unit: text });

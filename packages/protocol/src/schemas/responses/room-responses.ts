@@ -70,6 +70,11 @@ export const roomSchema = z.object({
 		.nullable()
 		.describe("Lets its holder join the room. Null for viewers and non-members."),
 	my_role: roomRole.nullable().describe("The caller's role in the room; null for non-members."),
+	is_practice: z.literal(true).optional().describe("Set for the room in which one person practises alone."),
+	shares_practice: z
+		.literal(true)
+		.optional()
+		.describe("Set if you share your practice with the room's hosts."),
 	led_elsewhere: z
 		.enum(["read", "write"])
 		.nullable()

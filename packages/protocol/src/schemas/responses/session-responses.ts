@@ -64,6 +64,7 @@ export type SessionProgress = z.infer<typeof sessionProgressSchema>;
 
 /** A session: a recording in a room, with named phases. (`sessionSchema` describes a sign-in.) */
 export const guidedSessionSchema = sessionProgressSchema.extend({
+	is_practice: z.literal(true).optional().describe("Set if one person practised alone."),
 	participants: z
 		.array(
 			z.object({

@@ -3,7 +3,7 @@ import { isActive, type Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
 import type { Visibility } from "../../../policy/resources.ts";
 import type { RoomResource } from "../../../policy/rooms.ts";
-import { effectiveTerms, needsConsent } from "../../../policy/sharing.ts";
+import { effectiveTerms, needsConsent, type Terms } from "../../../policy/sharing.ts";
 
 /** A room in which a sensor is shared. */
 interface DescribedRoom {
@@ -15,6 +15,13 @@ interface DescribedRoom {
 
 const toIso = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
 
+/** Nobody else sees practice live, and hosts read it only if the person shares it. */
+function termsInForce(room: RoomResource, agreed: Terms): Terms {
+	const terms = effectiveTerms(room, agreed);
+	if (room.practiceOf === undefined) return terms;
+	return { ...terms, live: "none", history: room.sharedWith?.().length ? terms.history : "none" };
+}
+
 /** Describes to a sensor's owner how the sensor is shared with a room. */
 export function describeSharing(
 	{ id, name, settings }: DescribedRoom,
@@ -23,7 +30,7 @@ export function describeSharing(
 ): SensorSharing {
 	const { grants, isHidden, isPaused, owner } = sharing;
 	const agreed = { ...sharing.terms, history: grants.at(-1)?.audience ?? "none" };
-	const terms = settings === undefined ? agreed : effectiveTerms(settings, agreed);
+	const terms = settings === undefined ? agreed : termsInForce(settings, agreed);
 	const shown = (audience: Audience): Audience => (isHidden || settings === undefined ? "none" : audience);
 	const asksForMore = settings !== undefined && needsConsent(settings, sharing.terms, owner);
 	return {

@@ -7,6 +7,7 @@ import type { Registry } from "../../../registry/registry.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { PracticeRooms } from "../practice-rooms.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -35,6 +36,7 @@ export interface SharingUpdate {
 export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
 	readonly ownership: Pick<Ownership, "change" | "resource">;
+	readonly practice: Pick<PracticeRooms, "share">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
 	readonly store: Pick<RoomStore, "find" | "get" | "leave" | "restore">;
@@ -68,6 +70,7 @@ export class RoomSharing {
 		const affectsPast = isPrivate || room.sharing.get(sensorId)?.isHidden || changesHistory;
 		if (affectsPast && isRestricted) throw new SensoctoError("restricted_sign_in");
 		const wasStopped = isPrivate || isRestricted;
+		await this.#separatePractice(room, sensorId);
 		await this.#reveal(sensorId);
 		const isImported =
 			!isRestricted && registry.lookup(sensorId)?.identity.connectorId === IMPORTER.connectorId;
@@ -83,7 +86,7 @@ export class RoomSharing {
 				return withHistory({ ...fresh, terms, wasStopped: wasStopped || before.wasStopped }, history);
 			return withHistory({ ...before, ...RESUMED, terms, isPermanent: true }, history, !isActive(before));
 		});
-		await this.#resumePublic(sensorId);
+		if (room.practiceOf === undefined) await this.#resumePublic(sensorId);
 	}
 
 	/** Adds a sensor of the platform permanently, such as a simulated one. @throws SensoctoError `room_full`, `lobby_is_open` */
@@ -115,14 +118,16 @@ export class RoomSharing {
 			if (resumes && (room === undefined || !may(who, "share", room))) throw new SensoctoError("forbidden");
 			return withHistory(agree && room ? withTerms(after, termsOf(room)) : after, history, resumes);
 		};
+		const isResuming = paused === undefined ? agree : !paused;
 		if (agree) {
 			// A request that is rejected must leave a private sensor private.
 			change(room?.sharing.get(sensorId));
 			await this.#reveal(sensorId);
 		}
+		if (isResuming && room?.sharing.has(sensorId)) await this.#separatePractice(room, sensorId);
 		if (paused) await this.#endPublic(sensorId, "pause", roomId);
 		await grants.change(roomId, sensorId, change);
-		if (paused === undefined ? agree : !paused) await this.#resumePublic(sensorId);
+		if (isResuming && room?.practiceOf === undefined) await this.#resumePublic(sensorId);
 	}
 
 	/** Pauses or resumes all of a person's sensors in a room. Withdrawn sensors stay withdrawn. */
@@ -131,13 +136,16 @@ export class RoomSharing {
 			if (paused || !isWithdrawn) await this.update(who, roomId, sensorId, { paused });
 	}
 
-	/** Withdraws all of a person's sensors from a room. */
+	/** Withdraws all of a person's sensors from a room, and stops sharing their practice with it. */
 	async withdrawAll(personId: string, roomId: string): Promise<void> {
+		const { practice, store } = this.#context;
+		const room = store.find(roomId);
+		if (room?.practiceSharers.has(personId)) await practice.share(room, personId, false);
 		for (const [sensorId] of await this.#sharingOf(personId, roomId)) await this.withdraw(roomId, sensorId);
 	}
 
 	/** Pauses a sensor in all rooms, including deleted ones, and ends its public visibility. */
-	async pauseEverywhere(sensorId: string): Promise<void> {
+	async pauseEverywhere(sensorId: string, exceptRoomId?: string): Promise<void> {
 		const { ownership, rows } = this.#context;
 		const { rooms } = ownership.resource(sensorId);
 		await this.#endPublic(sensorId, "pause");
@@ -146,7 +154,7 @@ export class RoomSharing {
 			...Array.from(rooms, ([{ id }]) => id),
 			...stored.map((row) => row.roomId),
 		]))
-			await this.#pause(roomId, sensorId);
+			if (roomId !== exceptRoomId) await this.#pause(roomId, sensorId);
 	}
 
 	/** Deletes a room's grants at the owner's request. A device that reconnects with the room's id does not share again. */
@@ -174,6 +182,7 @@ export class RoomSharing {
 	async beginVisit(room: Room, sensorId: string): Promise<void> {
 		const { grants, ownership } = this.#context;
 		const first = newSharing(ownership.resource(sensorId).owner, termsOf(room), false);
+		if (!room.sharing.get(sensorId)?.isPaused) await this.#separatePractice(room, sensorId);
 		await grants.change(room.id, sensorId, (before, now) => (before ? comeBack(before, now) : first), true);
 	}
 
@@ -251,6 +260,16 @@ export class RoomSharing {
 		const { ownership } = this.#context;
 		if (ownership.resource(sensorId).publicSharing?.isPaused)
 			await ownership.change(sensorId, { publicGrants: "resume" });
+	}
+
+	/**
+	 * Prepares a sensor for sharing with a room. A sensor is shared either with a practice room or with anyone else, so
+	 * that no other grant covers practice.
+	 */
+	async #separatePractice(room: Room, sensorId: string): Promise<void> {
+		if (room.practiceOf !== undefined) return this.pauseEverywhere(sensorId, room.id);
+		for (const [other, sharing] of [...this.#context.ownership.resource(sensorId).rooms])
+			if (other.practiceOf !== undefined && isActive(sharing)) await this.#pause(other.id, sensorId);
 	}
 
 	#checkChangeable({ id }: Room): void {

@@ -1,0 +1,35 @@
+import type { Measurement, PacedResults } from "@sensocto/protocol/schemas";
+import { found } from "./measures.ts";
+import { rangeOf, type Subject } from "./subjects.ts";
+
+type Phase = Subject["outline"]["phases"][number];
+
+/** Returns the length of a phase without its pauses, in ms. */
+function activeMsOf(phase: Phase): number {
+	const [whole, ...pauses] = [phase, ...(phase.paused ?? [])].map(rangeOf).map(({ from, to }) => to - from);
+	return pauses.reduce((rest, pause) => rest - pause, whole!);
+}
+
+/** Averages a person's results over the paced phases, weighted by their lengths. Undefined if no phase was paced. */
+export function pacedResults(
+	phases: readonly Phase[],
+	results: readonly PacedResults[],
+): PacedResults | undefined {
+	const paced = phases
+		.flatMap((phase, index) => (phase.paced ? { weight: activeMsOf(phase), results: results[index]! } : []))
+		.sort((a, b) => b.weight - a.weight);
+	if (paced.length === 0) return undefined;
+	const mean = (key: keyof PacedResults): Measurement => {
+		const known = paced.filter(({ results }) => results[key].value !== null);
+		if (known.length === 0) return paced[0]!.results[key];
+		const total = known.reduce((sum, { weight }) => sum + weight, 0);
+		return found(known.reduce((sum, { results, weight }) => sum + (results[key].value! * weight) / total, 0));
+	};
+	return {
+		coherence: mean("coherence"),
+		heart_swing: mean("heart_swing"),
+		heart_rate: mean("heart_rate"),
+		rmssd: mean("rmssd"),
+		breathing_rate: mean("breathing_rate"),
+	};
+}

@@ -1,0 +1,58 @@
+import { progressSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Reports } from "../../domain/reports/reports.ts";
+import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+
+/** Dependencies of {@link progressRoutes}. */
+export interface ProgressRoutesContext {
+	readonly me: { view(who: Identity): Promise<{ readonly id: string }> };
+	readonly reports: Pick<Reports, "progress" | "resonanceRate">;
+}
+
+/** Maximum number of sessions per page. Each is analysed on request. */
+const MAX_PAGE = 30;
+
+const config = { permission: "platform:see", audit: { inHandler: "read history" } } satisfies RouteConfig;
+const tags = ["sessions"];
+
+const querystring = z.object({
+	person: z.string().min(1).max(1_000).optional().describe("The `id` of a person in a report. Default: me."),
+	before: z.iso
+		.datetime({ offset: true })
+		.optional()
+		.describe("Only sessions that started before this time."),
+	limit: z.coerce.number().int().min(1).max(MAX_PAGE).default(12),
+});
+
+/** Registers the routes for a person's results over many sessions. */
+export function progressRoutes(app: TypedApp, { me, reports }: ProgressRoutesContext): void {
+	app.get(
+		"/api/progress",
+		{
+			config,
+			schema: {
+				summary: "List a person's results in paced sessions, alone and in groups, newest first",
+				description: "Contains only the sessions in whose reports you get this person's results.",
+				tags,
+				querystring,
+				response: { 200: progressSchema },
+			},
+		},
+		async ({ identity, query }) =>
+			reports.progress(identity, query.person ?? (await me.view(identity)).id, query),
+	);
+
+	app.get(
+		"/api/me/resonance",
+		{
+			config,
+			schema: {
+				summary: "Get the resonance rate that my reports have named last",
+				tags,
+				response: { 200: z.object({ rate: z.number().nullable().describe("Breaths per minute.") }) },
+			},
+		},
+		async ({ identity }) => ({ rate: await reports.resonanceRate(identity, (await me.view(identity)).id) }),
+	);
+}

@@ -1,0 +1,96 @@
+import { DEMO_ROOM_ID } from "@sensocto/protocol";
+import type { Scenario } from "@sensocto/simulator";
+import type { Scope, Worker } from "@sensocto/supervision";
+import type { Logger } from "pino";
+import { DEFAULT_DETAILS } from "../domain/rooms/room-resources.ts";
+import type { RoomRows } from "../domain/rooms/room-rows.ts";
+import type { RoomStore } from "../domain/rooms/room-store.ts";
+import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
+import type { DatabaseRef } from "../infrastructure/database/database.ts";
+import { type DemoSessionsContext, storeDemoSessions } from "./demo-sessions.ts";
+import type { SimulatorManager } from "./simulator-manager.ts";
+
+const SCENARIO = "demo-room";
+
+/** Interval between attempts, in ms, and their maximum number per start of the server. */
+const RETRY = { afterMs: 2_000, attempts: 30 } as const;
+
+/** Dependencies of {@link DemoRoom}. */
+export interface DemoRoomContext extends DemoSessionsContext {
+	readonly database: DatabaseRef;
+	readonly log: Logger;
+	readonly manager: { get(): Pick<SimulatorManager, "get" | "startScenario"> };
+	readonly owner: () => Promise<string>;
+	readonly rows: Pick<RoomRows, "ids">;
+	readonly sharing: Pick<RoomSharing, "addUnowned">;
+	readonly store: Pick<RoomStore, "find" | "make">;
+}
+
+/**
+ * Sets up the demo room in the background: the room with its simulated people, and then their earlier sessions.
+ *
+ * Each step is recorded when it is complete and is never repeated, so whatever the user deletes stays deleted.
+ */
+export class DemoRoom implements Worker {
+	readonly #context: DemoRoomContext;
+
+	constructor(context: DemoRoomContext) {
+		this.#context = context;
+	}
+
+	start(scope: Scope): void {
+		scope.run(() => this.#attempt(scope, 1));
+	}
+
+	async #attempt(scope: Scope, attempt: number): Promise<void> {
+		let failure: unknown;
+		try {
+			if (await this.#setUp(scope.signal)) return;
+		} catch (error) {
+			failure = error;
+			this.#context.log.debug({ err: error }, "failed to set up the demo room; retrying");
+		}
+		if (scope.signal.aborted) return;
+		if (attempt < RETRY.attempts) scope.after(RETRY.afterMs, () => this.#attempt(scope, attempt + 1));
+		else
+			this.#context.log.warn({ err: failure }, "failed to set up the demo room; the next start tries again");
+	}
+
+	/** Returns false while the simulated people have not stored their first samples. */
+	async #setUp(signal: AbortSignal): Promise<boolean> {
+		const { database, manager, store } = this.#context;
+		const rows = await database.get().kysely.selectFrom("demo_room_steps").select("step").execute();
+		const done = new Set(rows.map(({ step }) => step));
+		const { scenario } = await manager.get().get(SCENARIO);
+		if (!done.has("room")) await this.#createRoom(scenario);
+		const room = store.find(DEMO_ROOM_ID);
+		if (room === undefined || !sensorIdsOf(scenario).some((id) => room.sensors.has(id))) return true;
+		await manager.get().startScenario(SCENARIO);
+		// With this row, the scenario stops when the room is deleted.
+		await database
+			.get()
+			.kysely.insertInto("room_simulations")
+			.values({ room_id: room.id, scenario: SCENARIO })
+			.onConflict((conflict) => conflict.doNothing())
+			.execute();
+		return done.has("sessions") || storeDemoSessions(this.#context, room, scenario, signal);
+	}
+
+	async #createRoom(scenario: Scenario): Promise<void> {
+		const { database, owner, rows, sharing, store } = this.#context;
+		const details = {
+			...DEFAULT_DETAILS,
+			name: "Demo room (simulated)",
+			description: "Everyone in this room is simulated, and so are its earlier sessions.",
+			calls_enabled: false,
+		};
+		// After a crash during this step, the room may exist, or even be deleted.
+		if (!(await rows.ids()).has(DEMO_ROOM_ID)) await store.make(await owner(), details, DEMO_ROOM_ID);
+		const room = store.find(DEMO_ROOM_ID);
+		if (room !== undefined) for (const id of sensorIdsOf(scenario)) await sharing.addUnowned(room, id);
+		await database.get().kysely.insertInto("demo_room_steps").values({ step: "room" }).execute();
+	}
+}
+
+const sensorIdsOf = ({ connectors }: Scenario): string[] =>
+	connectors.flatMap(({ sensors }) => sensors.map(({ id }) => id));

@@ -1,0 +1,192 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { DAY_MS, HOUR_MS, MINUTE_MS, type SharedPacer } from "@sensocto/protocol";
+import { pastSamples, type Scenario } from "@sensocto/simulator";
+import type { Clock } from "@sensocto/supervision";
+import type pg from "pg";
+import type { StoredPhase } from "../domain/recordings/tables.ts";
+import { LEAD_IN_MS } from "../domain/reports/reports.ts";
+import type { Room } from "../domain/rooms/room.ts";
+import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
+import type { HistoryPart } from "../storage/history/part.ts";
+import { findSignals, type StoredSignal } from "../storage/history/read/stored-signals.ts";
+import type { AdoptedSensor } from "../storage/history/staging/adopt-series.ts";
+import type { StagedSamples, StagedSeries } from "../storage/history/staging/staged-samples.ts";
+
+const RATIO = { inhale: 4, hold: 0, exhale: 6 };
+
+/** A phase: its name, its length in minutes, and the pacer's rate if it is paced. */
+type Phase = readonly [name: string, minutes: number, rate?: number];
+
+const PACED: readonly Phase[] = [
+	["Baseline", 2],
+	["Paced breathing", 6, 6],
+	["Rest", 2],
+];
+const RESONANCE_TEST = [6.5, 6, 5.5, 5, 4.5].map((rate): Phase => [`Breathing at ${rate}/min`, 2, rate]);
+
+/** One session a week, oldest first. `skill` scales how steadily the people follow the pacer. */
+const WEEKS = [
+	{ name: "Week 1 (simulated)", phases: PACED, skill: 0.5 },
+	{ name: "Week 2 (simulated)", phases: PACED, skill: 0.6 },
+	{ name: "Resonance test (simulated)", phases: RESONANCE_TEST, skill: 1 },
+	{ name: "Week 4 (simulated)", phases: PACED, skill: 0.7 },
+	{ name: "Week 5 (simulated)", phases: PACED, skill: 0.78 },
+	{ name: "Week 6 (simulated)", phases: PACED, skill: 1.1 },
+] as const;
+
+/** Dependencies of {@link storeDemoSessions}. */
+export interface DemoSessionsContext {
+	readonly clock: Clock;
+	readonly history: Pick<HistoryPart, "reader" | "stage">;
+}
+
+/** A session that is being generated. Times are in ms since 1970. */
+interface PastSession {
+	readonly name: string;
+	readonly skill: number;
+	readonly fromMs: number;
+	readonly toMs: number;
+	readonly phases: readonly StoredPhase[];
+	/** The pacer of each paced phase. */
+	readonly pacers: readonly SharedPacer[];
+}
+
+/** The staged series of the scenario, by sensor id and attribute id. */
+type Series = ReadonlyMap<string, ReadonlyMap<string, StagedSeries>>;
+
+/**
+ * Simulates earlier sessions of the demo room, and stores them and their samples in one transaction. Their reports are
+ * computed on request, like any others.
+ *
+ * @returns false while the live run has not stored every signal. The earlier samples are added to its series.
+ */
+export async function storeDemoSessions(
+	{ clock, history }: DemoSessionsContext,
+	room: Room,
+	scenario: Scenario,
+	signal: AbortSignal,
+): Promise<boolean> {
+	const stored = new Map<string, StoredSignal[]>();
+	for (const { attributes, id } of scenario.connectors.flatMap(({ sensors }) => sensors)) {
+		const signals = await findSignals(
+			history.reader,
+			id,
+			attributes.map((each) => each.id),
+		);
+		if (signals.length < attributes.length) return false;
+		stored.set(id, signals);
+	}
+	const nowMs = clock.now();
+	const yesterdayMs = Math.floor(nowMs / HOUR_MS) * HOUR_MS - DAY_MS;
+	const sessions = WEEKS.map((week, index) =>
+		plan(week, yesterdayMs - 7 * DAY_MS * (WEEKS.length - 1 - index)),
+	);
+	const staged = history.stage(uuidV7(nowMs));
+	const series: Series = new Map(
+		Array.from(stored, ([id, signals]) => [
+			id,
+			new Map(signals.map((each) => [each.attribute_id, stage(staged, each)])),
+		]),
+	);
+	try {
+		for (const session of sessions) await simulate(scenario, session, series, signal);
+		await staged.adopt(adopted(scenario, series, sessions.at(-1)!.toMs), async (client) => {
+			for (const session of sessions) await insertSession(client, room, session, [...series.keys()]);
+			await client.query("insert into demo_room_steps values ('sessions')");
+		});
+	} catch (error) {
+		// After a stop, `StagingCleaner` deletes the samples.
+		if (!signal.aborted) await staged.discard();
+		throw error;
+	}
+	return true;
+}
+
+function plan({ name, phases, skill }: (typeof WEEKS)[number], fromMs: number): PastSession {
+	const pacers: SharedPacer[] = [];
+	let atMs = fromMs;
+	const stored = phases.map(([phaseName, minutes, rate]): StoredPhase => {
+		const run = { at_ms: atMs, phase: 0, ramp_ms: 0, until_ms: atMs + minutes * MINUTE_MS };
+		atMs = run.until_ms;
+		const phase = { id: uuidV7(run.at_ms), name: phaseName, duration_s: 60 * minutes };
+		if (rate === undefined) return { ...phase, paced: false };
+		pacers.push({ rate, ratio: RATIO, run: { ...run, from_rate: rate } });
+		return { ...phase, paced: true, rhythm: { rate, ratio: RATIO }, pacer_rate: { min: rate, max: rate } };
+	});
+	return { name, skill, fromMs, toMs: atMs, phases: stored, pacers };
+}
+
+function stage(staged: StagedSamples, signal: StoredSignal): StagedSeries {
+	return staged.series({
+		attributeType: signal.attribute_type,
+		unit: signal.unit,
+		samplingRateHz: signal.sampling_rate_hz,
+		provenance: "simulated",
+		precision: signal.value_kind === "float4" ? 32 : 64,
+		stride: signal.stride,
+	});
+}
+
+async function simulate(
+	scenario: Scenario,
+	{ fromMs, pacers, skill, toMs }: PastSession,
+	series: Series,
+	signal: AbortSignal,
+): Promise<void> {
+	const thatWeek = structuredClone(scenario);
+	for (const { traits } of thatWeek.connectors.flatMap(({ sensors }) => sensors))
+		traits.follows_pacer = Math.min(1, skill * (traits.follows_pacer ?? 0));
+	const pacer = (_: string, timeMs: number) => pacers.findLast(({ run }) => run!.at_ms <= timeMs);
+	for await (const samples of pastSamples(thatWeek, { fromMs: fromMs - LEAD_IN_MS, toMs, pacer })) {
+		for (const { attributeId, payload, sensorId, timestampMs } of samples)
+			series
+				.get(sensorId)!
+				.get(attributeId)!
+				.handle.append(timestampMs, payload as number);
+		await nextTurn();
+		signal.throwIfAborted();
+	}
+}
+
+function adopted({ connectors }: Scenario, series: Series, lastMs: number): AdoptedSensor[] {
+	return connectors.flatMap((connector) =>
+		connector.sensors.map(({ id, name, type }) => ({
+			sensorId: id,
+			name,
+			type,
+			connectorId: connector.id,
+			connectorName: connector.name,
+			connectorType: connector.type,
+			source: "",
+			ownerId: null,
+			visibility: "public" as const,
+			lastMs,
+			newId: () => uuidV7(lastMs),
+			attributes: Array.from(series.get(id)!, ([attributeId, { key }]) => ({ key, attributeId })),
+		})),
+	);
+}
+
+async function insertSession(
+	client: pg.ClientBase,
+	room: Room,
+	{ fromMs, name, phases, toMs }: PastSession,
+	sensorIds: readonly string[],
+): Promise<void> {
+	const offsets = Object.fromEntries(sensorIds.map((id) => [id, 0]));
+	await client.query(
+		`insert into recordings (id, owner_id, room_id, name, from_at, to_at, sensors, phases, clock_offsets)
+		values ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+		[
+			uuidV7(fromMs),
+			room.ownerId,
+			room.id,
+			name,
+			new Date(fromMs),
+			new Date(toMs),
+			JSON.stringify(sensorIds),
+			JSON.stringify(phases),
+			JSON.stringify(offsets),
+		],
+	);
+}

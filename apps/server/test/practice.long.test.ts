@@ -1,0 +1,176 @@
+import type { Progress } from "@sensocto/protocol/schemas";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
+import {
+	backdate,
+	breathingPerson,
+	PLAN,
+	RESONANCE_RATES,
+	resonatingPerson,
+} from "./harness/past-session.ts";
+import { queryDatabase } from "./harness/query-database.ts";
+import { TestServer } from "./launch-server.ts";
+
+const DAY_MS = 86_400_000;
+const START = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
+
+let server: TestServer;
+let [host, gil, bob] = [] as Caller[] as [Caller, Caller, Caller];
+let room: { id: string; code: string; path: string };
+let practice: { id: string; room_id: string };
+
+const start = async (by: Caller, plan: object[] = PLAN) =>
+	(await by.ok("POST", "/api/practice", { name: "Practice", plan })).session;
+const progress = (reader: Caller, query = ""): Promise<Progress> =>
+	reader.ok("GET", `/api/progress?person=${gil.id}${query}`);
+const namesFor = async (reader: Caller) => (await progress(reader)).sessions.map(({ name }) => name);
+
+/** Stores earlier samples of one of Gil's sensors, and shares all of them with a room. */
+async function upload(sensorId: string, csv: string, roomId: string): Promise<void> {
+	await gil.feed(sensorId, csv);
+	// Without a current sample, the old ones would look like a device clock that is behind.
+	await gil.feed(sensorId, `time,battery\n${Date.now()},90`);
+	await gil.ok("POST", `/api/rooms/${roomId}/sensors/${sensorId}`, { history: "all" });
+}
+
+beforeAll(async () => {
+	server = await TestServer.launch(AUTH_REQUIRED);
+	host = await Caller.user(server, "Host");
+	gil = await Caller.guest(server, "Gil");
+	bob = await Caller.user(server, "Bob");
+	await gil.ok("POST", "/api/me/remember");
+	room = await host.room(gil, bob);
+	await upload("in-group", breathingPerson(START - DAY_MS, 17, ["rr"]), room.id);
+	const { session } = await host.ok("POST", `${room.path}/sessions`, { name: "Evening", plan: PLAN });
+	await backdate(server.dataDir, session.id, START - DAY_MS, ["in-group"]);
+	practice = await start(gil);
+	await upload("at-home", breathingPerson(START, 12, ["rr", "respiration"]), practice.room_id);
+	await backdate(server.dataDir, practice.id, START, ["at-home"]);
+});
+afterAll(() => server?.stop());
+
+it("lets a guest run, pause and end a paced session alone, and survives a restart", {
+	timeout: 180_000,
+}, async () => {
+	const lea = await Caller.guest(server, "Lea");
+	const rhythm = { rate: 5.5, ratio: { inhale: 4, hold: 0, exhale: 6 } };
+	const first = await start(lea);
+	const { id, room_id } = await start(lea, [{ name: "Breathing", duration_s: 600, paced: true, rhythm }]);
+	expect(room_id).toBe(first.room_id);
+	const read = async (sessionId: string) => (await lea.ok("GET", `/api/sessions/${sessionId}`)).session;
+	expect((await read(first.id)).to).not.toBeNull();
+	server = await server.restart();
+	for (const caller of [host, gil, bob, lea]) caller.server = server;
+	await lea.feed("strap", { rr: 900 });
+	await lea.ok("POST", `/api/rooms/${room_id}/sensors/strap`);
+	await expect
+		.poll(() => read(id), { timeout: 20_000 })
+		.toMatchObject({
+			is_practice: true,
+			participants: [{ user_id: lea.id, name: "Lea" }],
+			phases: [{ pacer_rate: { min: 5.5, max: 5.5 } }],
+		});
+	const path = `/api/rooms/${room_id}/sessions/${id}`;
+	expect((await lea.ok("PATCH", path, { paused: true })).session.paused_at).not.toBeNull();
+	expect((await lea.ok("PATCH", path, { ended: true })).session.to).not.toBeNull();
+	await lea.ok("DELETE", path);
+
+	await lea.ok("POST", "/api/me/forget");
+	expect(await queryDatabase(server.dataDir, `select id from rooms where id = '${room_id}'`)).toEqual([]);
+});
+
+it("lists a practice room nowhere, and lets nobody change or enter it", async () => {
+	const path = `/api/rooms/${practice.room_id}`;
+	expect((await gil.ok("GET", "/api/rooms")).rooms.map(({ id }: { id: string }) => id)).toEqual([room.id]);
+	expect(JSON.stringify(await gil.ok("GET", "/api/search?q=practice"))).not.toContain(practice.room_id);
+	expect((await gil.ok("GET", path)).room).toMatchObject({ is_practice: true, join_code: null });
+	const operator = await Caller.operator(server);
+	for (const by of [gil, operator]) {
+		expect((await by.send("PATCH", path, { is_public: true })).status).toBe(403);
+		expect((await by.send("POST", `${path}/code`)).status).toBe(403);
+		expect((await by.send("DELETE", path)).status).toBe(403);
+		expect((await by.send("GET", `${path}/ticket`)).status).toBeGreaterThanOrEqual(400);
+	}
+	expect((await gil.send("POST", `${path}/leave`)).status).toBe(403);
+	expect((await bob.send("POST", `${path}/join`)).status).toBe(404);
+});
+
+it("gives a person one result per paced session, alone and in groups, in pages", async () => {
+	const { sessions } = await progress(gil);
+	expect(sessions).toMatchObject([{ id: practice.id, is_practice: true }, { name: "Evening" }]);
+	const { report } = await gil.ok("GET", `/api/reports/${practice.id}`);
+	expect(sessions[0]!.results).toEqual(report.people[0].paced);
+	expect(sessions[0]!.results.coherence).toEqual(report.people[0].phases[1].coherence);
+	expect(sessions[0]!.results.coherence.value).toBeGreaterThan(75);
+	expect(await progress(gil, "&limit=1")).toEqual({ sessions: [sessions[0]], has_more: true });
+	expect(await progress(gil, `&before=${sessions[0]!.from}`)).toEqual({
+		sessions: [sessions[1]],
+		has_more: false,
+	});
+});
+
+it("shows practice only to the hosts of a room with which it is shared, and never live", async () => {
+	const link = () => host.send("POST", `${room.path}/members/${gil.id}/device-link`);
+	expect(await namesFor(host)).toEqual(["Evening"]);
+	expect(await host.status(`/api/reports/${practice.id}`)).toBe(404);
+	// The host could use the link, and would then own the practice.
+	expect((await link()).status).toBe(403);
+
+	await gil.ok("PUT", `${room.path}/practice`);
+	expect((await host.ok("GET", `${room.path}/practice`)).people).toEqual([{ id: gil.id, name: "Gil" }]);
+	expect(await progress(host)).toEqual(await progress(gil));
+	expect(await namesFor(bob)).toEqual([]);
+	expect(await host.status("/api/sensors/at-home")).toBe(404);
+	expect(await push(await host.socket(), `room:${practice.room_id}`, "phx_join")).toHaveProperty("error");
+	expect((await host.send("DELETE", `/api/rooms/${practice.room_id}/sessions/${practice.id}`)).status).toBe(
+		404,
+	);
+});
+
+it.each([
+	["stopping", "DELETE", () => `${room.path}/practice`],
+	["leaving", "POST", () => `${room.path}/leave`],
+	["withdrawing", "DELETE", () => `/api/me/rooms/${room.id}/sensors`],
+])("ends the sharing for good after %s", async (_, method, path) => {
+	await gil.ok("PUT", `${room.path}/practice`);
+	expect(await namesFor(host)).toContain("Practice");
+	await gil.ok(method, path());
+	await gil.ok("POST", "/api/rooms/join", { code: room.code });
+	expect(await namesFor(host)).not.toContain("Practice");
+	expect(await queryDatabase(server.dataDir, "select role from room_guests where shares_practice")).toEqual(
+		[],
+	);
+});
+
+it("remembers the last resonance rate that a report has named", async () => {
+	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: null });
+	const phases = RESONANCE_RATES.map((rate) => ({
+		name: String(rate),
+		duration_s: 120,
+		paced: true,
+		pacer_rate: { min: rate, max: rate },
+	}));
+	// The later test has no peak.
+	for (const [days, amplitudes] of [
+		[4, [50, 70, 110, 70, 50]],
+		[3, [60, 60, 60, 60, 60]],
+	] as const) {
+		const { id, room_id } = await start(gil);
+		await upload("at-home", resonatingPerson(START - days * DAY_MS, amplitudes), room_id);
+		await backdate(server.dataDir, id, START - days * DAY_MS, ["at-home"], phases);
+	}
+	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: 5.5 });
+});
+
+it("moves a guest's practice to an account, together with the choice to share it", async () => {
+	await gil.ok("PUT", `${room.path}/practice`);
+	const before = (await progress(gil)).sessions.map(({ id }) => id);
+	const user = await Caller.user(server, "Gil");
+	const cookie = `sensocto_guest=${gil.token.slice("guest:".length).replace(":", ".")}`;
+	const headers = { authorization: `Bearer ${user.token}`, cookie, origin: server.url };
+	expect((await fetch(`${server.url}/api/me/merge-guest`, { method: "POST", headers })).status).toBe(200);
+	gil = user;
+	expect((await progress(user)).sessions.map(({ id }) => id)).toEqual(before);
+	expect(await namesFor(host)).toContain("Practice");
+	expect(JSON.stringify(await user.ok("GET", "/api/me/export"))).toContain(practice.id);
+});
