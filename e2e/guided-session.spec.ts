@@ -168,7 +168,7 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 		"The pacer was set to 6 breaths per minute.",
 	);
 	await expect(phone.getByText("Pauses are left out of the results.")).toBeVisible();
-	await expect(phone.getByText("Details", { exact: true })).toHaveCount(0);
+	await expect(phone.getByText("Analysis options")).toHaveCount(0);
 	await page.getByTestId("sessions").click();
 	await expect(page.getByTestId("session")).toContainText("1 person");
 	await expect(page.getByLabel("Template")).toHaveValue(/^Same as/);

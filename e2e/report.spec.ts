@@ -40,7 +40,10 @@ test("a host reads a report, and prints and exports one client's part with earli
 		await platform.api(`${roomPath}/annotations`, "POST", { at: today + 500_000, audience, data: { text } });
 
 	await page.goto(`/reports/${id}`);
+	await expect(page.getByTestId("report-outcome")).toContainText(/Mira\s*\d+ %.*Tove\s*Pulse only/s);
 	const people = page.getByTestId("report-person");
+	await expect(people.first()).toBeHidden();
+	await page.getByTestId("report-details").click();
 	await expect(people).toHaveCount(4);
 	await expect(people.first().getByRole("row", { name: /Slow breathing/ })).toContainText(/paced\s*64/);
 	await expect(people.nth(2)).toContainText("Pulse only: The sensor sent a heart rate");
@@ -54,6 +57,7 @@ test("a host reads a report, and prints and exports one client's part with earli
 		/You slowed from 12 to 6(\.5)? breaths per minute\./,
 	);
 	await page.getByRole("button", { name: "Compare sessions" }).click();
+	await expect(page.getByTestId("report-outcome")).toContainText(/Coherence: High.*Last time: \d+ %/s);
 	const comparison = page.getByTestId("report-comparison");
 	await expect(comparison.getByRole("rowheader")).toHaveCount(6);
 	await page.getByRole("button", { name: "By start" }).click();
@@ -67,6 +71,8 @@ test("a host reads a report, and prints and exports one client's part with earli
 	await page.getByRole("button", { name: "Export CSV" }).click();
 	expect((await download).suggestedFilename()).toMatch(/^report-.*\.csv$/);
 
+	// A print has the details even if they are closed.
+	await page.getByTestId("report-details").click();
 	await page.emulateMedia({ media: "print" });
 	const printed = await page.locator("body").innerText();
 	expect(printed).toMatch(/^Tuesday breathing group.*Mira.*five minutes a day.*How to read/s);

@@ -59,6 +59,8 @@ test("WebKit joins a room, and shows the stage, a report and a menu", async ({ p
 	expect(await webkit.errors()).toEqual([]);
 
 	await webkit.goto(`${platform.url}/reports/${earlier.id}`);
+	await expectText("report-outcome").toMatch(/Coherence/);
+	await webkit.click(byTestId("report-details"));
 	await expectText("report-person").toMatch(/paced\s*64/);
 	const menuHeight = async (): Promise<number> => (await webkit.size("#more-pages")).height;
 	expect(await menuHeight()).toBe(0);

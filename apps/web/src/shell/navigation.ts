@@ -74,6 +74,7 @@ export function isCurrent(entry: NavEntry, page: PageName | undefined): boolean 
 		"room-settings": "rooms",
 		session: "rooms",
 		report: "recordings",
+		progress: "home",
 	};
 	return entry.page === (page && (partOf[page] ?? page));
 }

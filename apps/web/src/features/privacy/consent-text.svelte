@@ -5,7 +5,7 @@ import { signInOptions } from "../account/sign-in-options.svelte.ts";
 
 interface Props {
 	/** Undefined for signals that are not shared with a room. */
-	room: (RoomPrivacy & { is_public: boolean }) | undefined;
+	room: (RoomPrivacy & { is_public: boolean; is_practice?: true | undefined }) | undefined;
 	/** Whether the signals belong to a guest, if they are not those of this browser's user. */
 	isGuest?: boolean;
 }
@@ -14,6 +14,7 @@ const { room, isGuest }: Props = $props();
 
 const audience = $derived.by(() => {
 	if (room === undefined) return "Only you and the server's admins";
+	if (room.is_practice) return "Only you, the server's admins and the hosts you choose";
 	if (room.live_audience === "hosts") return "Only the room's hosts";
 	return room.is_public ? "All people on this server" : "All people in this room";
 });

@@ -5,6 +5,7 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
+import PracticeSharers from "../practice/practice-sharers.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
 import { reportHref, sessionApi } from "./session-api.ts";
@@ -60,6 +61,9 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 		<p>No sessions in this room yet.</p>
 	{:else}
 		<SessionList {sessions} remove={isHost ? remove : undefined} />
+	{/if}
+	{#if isHost}
+		<PracticeSharers roomId={room.id} />
 	{/if}
 	{#if recordings.length > 0}
 		<h2>Your recordings of this room's sensors</h2>

@@ -45,7 +45,7 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 		{#if !isOnStage}
 			<a class="btn btn-sm btn-primary" href={screenHref(guided.room_id)}>Join session</a>
 		{/if}
-		{#if live.mayChange}
+		{#if live.mayChange || live.room?.is_practice}
 			<HostControls {guided} />
 			<StorageNotice class="basis-full" />
 		{:else if isOnStage && live.takesPart}
@@ -83,5 +83,10 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 		>
 			<X size={16} />
 		</button>
+		{#if person.me?.is_guest}
+			{#await import("../account/keep-or-delete.svelte") then { default: KeepOrDelete }}
+				<KeepOrDelete class="basis-full pb-1.5" />
+			{/await}
+		{/if}
 	</section>
 {/if}

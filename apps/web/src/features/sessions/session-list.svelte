@@ -31,7 +31,7 @@ function confirm(session: GuidedSession): void {
 				<small>
 					{dateTimeText(from)}
 					· {to === null ? "Running now" : duration(Date.parse(to) - Date.parse(from))} ·
-					{counted(participants.length, "person", "people")}
+					{session.is_practice ? "Alone" : counted(participants.length, "person", "people")}
 				</small>
 			</a>
 			{#if remove && to !== null}

@@ -17,6 +17,13 @@ const phase = (name: string, minutes: number | null, paced = false): PlannedPhas
 	paced,
 });
 
+/** Returns the phases of a resonance test in the user's language. */
+export const resonancePlan = (): PlannedPhase[] =>
+	RESONANCE_RATES.map((rate) => ({
+		...phase(`Breathing at ${numberText(rate, 1)}/min`, 2, true),
+		rhythm: { ...PRESETS.Even, rate },
+	}));
+
 /** Returns the built-in templates in the user's language. */
 export function builtInTemplates(): Template[] {
 	return [
@@ -30,10 +37,7 @@ export function builtInTemplates(): Template[] {
 		},
 		{
 			title: "Find the resonance rate, 10 min",
-			plan: RESONANCE_RATES.map((rate) => ({
-				...phase(`Breathing at ${numberText(rate, 1)}/min`, 2, true),
-				rhythm: { ...PRESETS.Even, rate },
-			})),
+			plan: resonancePlan(),
 		},
 		{ title: "Resting measurement, 6 min", plan: [phase("Settle in", 1), phase("Rest", 5)] },
 		{ title: "Free: start each phase yourself", plan: [phase("Baseline", null)] },

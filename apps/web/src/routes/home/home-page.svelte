@@ -1,108 +1,28 @@
 <script lang="ts">
 import PageHeader from "../../features/page-header/page-header.svelte";
-import ShareCard from "../../features/share/share-card.svelte";
-import { entriesByLens } from "../../lenses/lens-entries.ts";
-import { favorites } from "../../stores/account/favorites.svelte.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
-import SignalTile from "../../tiles/signal-tile.svelte";
-import EmptyState from "../../ui/empty-state.svelte";
-import Loading from "../../ui/loading.svelte";
-import NoSensors from "../lobby/no-sensors.svelte";
-import AtAGlance from "./at-a-glance.svelte";
-import ConcernList from "./concern-list.svelte";
-import FirstSteps from "./first-steps.svelte";
-import MyRooms from "./my-rooms.svelte";
-import { previewEntries } from "./preview-entries.ts";
-import UnusualList from "./unusual-list.svelte";
+import SensorConsole from "./sensor-console.svelte";
 
-const sensors = $derived(directory.sensors);
-$effect(() => void favorites.load());
-const entries = $derived(
-	previewEntries(sensors, entriesByLens(sensors, []).get("") ?? [], (id) => favorites.has(id)),
+/** The start of the id under which a browser shares its own measurements. */
+const BROWSER_PREFIX = "phone-";
+
+const ownsDevice = $derived(
+	directory.sensors.some(
+		({ owner_id, sensor_id }) => owner_id === person.me?.id && !sensor_id.startsWith(BROWSER_PREFIX),
+	),
 );
 </script>
 
-<PageHeader title="Home" sub="Live signals and current issues" time={entries.length > 0} />
-
-{#if session.refusal}
-	<EmptyState title="You don't have access">
-		{session.refusal}
-		{#snippet actions()}
-			<button type="button" class="btn btn-primary" onclick={() => session.retry()}>Try again</button>
-		{/snippet}
-	</EmptyState>
-{:else if !directory.known}
-	<Loading class="page">Loading sensors …</Loading>
-{:else if sensors.length === 0}
-	<NoSensors />
-	<div class="page alone grid gap-5.5 w-full max-w-141 mx-auto my-0">
-		<ShareCard /><MyRooms /><FirstSteps {sensors} />
-	</div>
+{#if person.me?.is_guest && !session.refusal}
+	<PageHeader title="Home" time={ownsDevice} />
+	{#await import("./guest-home.svelte") then { default: GuestHome }}
+		<GuestHome />
+	{/await}
+	{#if ownsDevice}
+		<SensorConsole isBelowGuestHome />
+	{/if}
 {:else}
-	<div class="page home">
-		<div class="main grid gap-5.5 min-w-0">
-			<AtAGlance {sensors} />
-			<section aria-labelledby="live-now">
-				<div class="hstack justify-between mb-2.5">
-					<h2 id="live-now">Live now</h2>
-					<a
-						class="all phone:inline-flex phone:items-center phone:touch-target"
-						href="/lobby"
-						data-testid="open-lobby"
-						>Open the lobby</a
-					>
-				</div>
-				<div class="card-grid-292 gap-3.5">
-					{#each entries as entry (entry.sensorId)}
-						<SignalTile sensorId={entry.sensorId} attributeId={entry.attributeId} />
-					{/each}
-				</div>
-			</section>
-		</div>
-		<div class="side grid gap-5.5 min-w-0">
-			<div class="phone:-order-1"><ConcernList {sensors} /></div>
-			<UnusualList {sensors} />
-			<ShareCard />
-			<MyRooms />
-			<FirstSteps {sensors} />
-		</div>
-	</div>
+	<SensorConsole />
 {/if}
-
-<style>
-.home {
-	display: grid;
-	grid-template-columns: minmax(0, 1fr) 320px;
-	gap: 22px;
-	align-items: start;
-}
-
-.all {
-	color: var(--accent-text);
-	padding: 4px 0;
-}
-
-.all:hover {
-	text-decoration: underline;
-}
-
-@media (max-width: 1100px) {
-	.alone {
-		width: 100%;
-		max-width: 564px;
-		margin: 0 auto;
-	}
-
-	.home {
-		grid-template-columns: minmax(0, 1fr);
-	}
-}
-
-@media (max-width: 760px) {
-	/* Single column: urgent items first, then the live signals. */
-	.side {
-		display: contents;
-	}
-}
-</style>

@@ -1,12 +1,13 @@
 <script lang="ts">
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
+import type { RoomView } from "@sensocto/protocol";
+import { roomHref } from "../../features/rooms/room-api.ts";
 import { counted } from "../../text/counted.ts";
 import Loading from "../../ui/loading.svelte";
 
 /** Maximum number of listed rooms. The Rooms page lists all of them. */
 const SHOWN = 4;
 
-const rooms = roomApi.mine();
+const { rooms }: { rooms: Promise<readonly RoomView[]> } = $props();
 </script>
 
 <section class="card-surface grid gap-1.5 px-4 py-3.5" aria-labelledby="my-rooms">

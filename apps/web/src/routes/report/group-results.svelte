@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Report } from "@sensocto/protocol/schemas";
+import { type Band, lengthOf, minuteTicks, type Point, phaseBands } from "../../charts/chart-scale.ts";
 import { counted } from "../../text/counted.ts";
-import { type Band, lengthOf, minuteTicks, type Point, phaseBands } from "./chart-scale.ts";
 import { phaseRows } from "./phase-rows.ts";
 import ReportChart from "./report-chart.svelte";
 import ResultsTable from "./results-table.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Report } from "@sensocto/protocol/schemas";
+import { lengthOf, minuteTicks, phaseBands, stepPoints } from "../../charts/chart-scale.ts";
 import { duration } from "../../text/duration.ts";
-import { lengthOf, minuteTicks, phaseBands, stepPoints } from "./chart-scale.ts";
 import { phaseRows } from "./phase-rows.ts";
 import ReportChart from "./report-chart.svelte";
 import { chartedMeasures, personColumns } from "./report-labels.ts";

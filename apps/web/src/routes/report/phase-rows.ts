@@ -1,6 +1,6 @@
 import type { Report } from "@sensocto/protocol/schemas";
+import { activeLengthOf } from "../../charts/chart-scale.ts";
 import { duration } from "../../text/duration.ts";
-import { activeLengthOf } from "./chart-scale.ts";
 
 /** Returns one table row per phase of a report. */
 export const phaseRows = <Cells>({ phases }: Report, results: readonly Cells[]) =>

@@ -1,6 +1,6 @@
 <script lang="ts">
+import { type Band, type Point, valueTicks } from "../../charts/chart-scale.ts";
 import { roundedText } from "../../text/number-text.ts";
-import { type Band, type Point, valueTicks } from "./chart-scale.ts";
 
 interface Props {
 	title: string;

@@ -1,32 +1,43 @@
 <script lang="ts">
+import ChevronDown from "@lucide/svelte/icons/chevron-down";
 import type { Report } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { reportApi } from "../../api/report-api.ts";
+import { lengthOf } from "../../charts/chart-scale.ts";
 import { timeRangeHref } from "../../charts/compare/time-range-href.ts";
+import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { sessionApi } from "../../features/sessions/session-api.ts";
 import { person as reader } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dateTimeText, timeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
+import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
-import { lengthOf } from "./chart-scale.ts";
+import { earlierResults, isLentSensor } from "./earlier-results.ts";
+import GroupOutcome from "./group-outcome.svelte";
 import GroupResults from "./group-results.svelte";
+import PersonOutcome from "./person-outcome.svelte";
 import PersonResults from "./person-results.svelte";
 import ReportGuide from "./report-guide.svelte";
+import ResonanceOutcome from "./resonance-outcome.svelte";
 import SessionComparison from "./session-comparison.svelte";
 import { summaryOf } from "./summary.ts";
 import "./report.css";
 
 const { params }: PageProps = $props();
+
+/** Number of earlier sessions in the chart at the top. */
+const EARLIER = 11;
 
 const id = $derived(params.id!);
 const chosen = $derived(router.query.get("person"));
@@ -38,30 +49,55 @@ const report = $derived(shown.value);
 // The synchrony takes longer, so the people's results do not wait for it.
 const group = $derived(new Loaded(reportApi.read(id, chosen, "synchrony")));
 const groups = $derived(group.value?.synchrony ?? []);
-const everyone = $derived(whole.value?.people ?? []);
-const only = $derived(report?.room_id && report.people.length === 1 ? report.people[0]!.id : null);
+const everyone = $derived((whole.value ?? report)?.people ?? []);
+const first = $derived(report?.people[0]);
+const single = $derived(report?.room_id && report.people.length === 1 ? first : undefined);
+const only = $derived(single?.id ?? null);
+// A report without paced breathing has no main result, so its tables are always shown.
+const hasDetails = $derived(router.query.get("details") !== null || !first?.paced);
 const isParticipant = $derived(chosen === null && only !== null && only === reader.me?.id);
 // A person's part is handed to that person.
 const isOwn = $derived(isParticipant || (only !== null && chosen !== null));
 // Someone else may have worn a lent sensor last week, so its sessions are compared only on request.
 let confirmed = $state<string>();
-const needsConfirmation = $derived(only?.startsWith("sensor:") && confirmed !== only);
-const comparison = $derived(
-	only === null || needsConfirmation ? undefined : new Loaded(reportApi.compare(id, only, detrend)),
+const needsConfirmation = $derived(single !== undefined && isLentSensor(single) && confirmed !== only);
+const isCompared = $derived(only !== null && !needsConfirmation);
+const earlier = $derived(
+	isCompared && single?.paced && !single.resonance
+		? new Loaded(earlierResults(report!, only!, EARLIER))
+		: undefined,
 );
-const isIncomplete = $derived([group, comparison].some((each) => each && !each.value && !each.error));
+// The comparison by phase is under the details, so it must not delay the result.
+const isResultShown = $derived(earlier === undefined || (earlier.value ?? earlier.error) !== undefined);
+const comparison = $derived(
+	isCompared && isResultShown ? new Loaded(reportApi.compare(id, only!, detrend)) : undefined,
+);
+const isIncomplete = $derived(
+	[group, earlier, comparison].some((each) => each && !each.value && !each.error),
+);
 
 const attempt = new Attempt();
 const messageOf = ({ error }: { error: unknown }) => (error ? ApiError.from(error).message : undefined);
 const signalsHref = (each: Report): string =>
 	timeRangeHref(each, (sensorId) => directory.get(sensorId), session.serverNow());
+
+let isDeleting = $state(false);
+
+function remove(): void {
+	if (isDeleting)
+		void attempt.run(async () => {
+			await sessionApi.remove({ id, room_id: report!.room_id! });
+			router.navigate("/", { replace: true });
+		});
+	isDeleting = true;
+}
 </script>
 
 <PageHeader title="Report" />
 
 <div class="page report">
-	<div class="tools">
-		{#if everyone.length > 1 || chosen !== null}
+	{#if everyone.length > 1 || chosen !== null}
+		<div class="tools">
 			<select
 				class="select w-55"
 				aria-label="Report for"
@@ -73,33 +109,38 @@ const signalsHref = (each: Report): string =>
 					<option value={person.id}>{person.name}</option>
 				{/each}
 			</select>
-		{/if}
-		{#if report}
-			<button type="button" class="btn btn-primary" disabled={isIncomplete} onclick={() => print()}>
-				Print
-			</button>
-			<button
-				type="button"
-				class="btn"
-				onclick={() => attempt.run(() => reportApi.saveCsv(id, chosen, detrend))}
-			>
-				Export CSV
-			</button>
-			{#if report.sensors.length > 0}
-				<a class="btn" href={signalsHref(report)}>View signals</a>
-			{/if}
-			{#if report.room_id}
-				<a class="btn" href="/rooms/{report.room_id}">Open room</a>
-			{/if}
-		{/if}
-		<Problem message={attempt.problem} />
-	</div>
+		</div>
+	{/if}
 	{#if report}
 		<div class="title">
 			<h2>{report.name}</h2>
-			<p>{dateTimeText(report.from)} · {duration(lengthOf(report))}</p>
-			{#if report.people.length > 0}
-				<p class="my-2 text-lg" data-testid="report-summary">{summaryOf(report, isOwn).join(" ")}</p>
+			<p class="text-soft">
+				{[single?.name, dateTimeText(report.from), duration(lengthOf(report))].filter(Boolean).join(" · ")}
+				{#if report.people.some(({ is_simulated }) => is_simulated)}
+					<span class="tag">{word("simulated")}</span>
+				{/if}
+			</p>
+			{#if report.is_running}
+				<p>Still recording. These are the results up to {timeText(report.to)}.</p>
+			{/if}
+		</div>
+		{#if first?.resonance}
+			<ResonanceOutcome {report} />
+		{:else if single?.paced}
+			<PersonOutcome {report} person={single} results={single.paced} earlier={earlier?.value} />
+			<Problem message={earlier && messageOf(earlier)} />
+		{:else if first?.paced}
+			<GroupOutcome {report} />
+		{:else if first === undefined}
+			<EmptyState title="No results">
+				{report.is_practice
+					? "Nothing was measured. To get results, choose what to measure before you start."
+					: "A report needs heart or breathing signals whose history you may view."}
+			</EmptyState>
+		{/if}
+		<div>
+			{#if first}
+				<p class="mb-1 text-lg" data-testid="report-summary">{summaryOf(report, isOwn).join(" ")}</p>
 			{/if}
 			<p class="remark">Not a medical device. This report is not a diagnosis.</p>
 			{#if report.detrend !== "none"}
@@ -108,39 +149,16 @@ const signalsHref = (each: Report): string =>
 			{#if report.phases.some(({ paused }) => paused)}
 				<p class="remark">Pauses are left out of the results.</p>
 			{/if}
-			{#if report.is_running}
-				<p>Still recording. These are the results up to {timeText(report.to)}.</p>
-			{/if}
 		</div>
-		{#each report.people as person (person.id)}
-			<PersonResults {report} {person} />
-		{:else}
-			<EmptyState title="No results">
-				A report needs heart or breathing signals whose history you may view.
-			</EmptyState>
-		{/each}
-		{#if comparison?.value && comparison.value.sessions.length > 1}
-			<SessionComparison comparison={comparison.value} />
-		{:else if comparison?.value}
-			<p class="tools remark">There are no earlier sessions to compare with.</p>
-		{:else if needsConfirmation}
+		{#if needsConfirmation}
 			<div class="tools">
 				<button type="button" class="btn" onclick={() => (confirmed = only!)}>Compare sessions</button>
 				<p class="remark">
 					This sensor belongs to no participant. Compare only if the same person wore it each time.
 				</p>
 			</div>
-		{:else if comparison?.error}
-			<Problem message={messageOf(comparison)} />
-		{:else if everyone.length > 1 && chosen === null && report.room_id}
-			<p class="tools remark">Select a person above to print their part, or to compare their sessions.</p>
 		{/if}
-		{#each groups as synchrony (synchrony.kind)}
-			<GroupResults {report} {synchrony} />
-		{/each}
-		{#if group.error || isIncomplete}
-			<Loading problem={messageOf(group)}>Analysing …</Loading>
-		{/if}
+		<KeepOrDelete class="card-surface p-4 print:hidden" />
 		{#if report.notes.length > 0}
 			<section class="block long" data-testid="report-notes">
 				<h2>Notes</h2>
@@ -157,15 +175,80 @@ const signalsHref = (each: Report): string =>
 				</ul>
 			</section>
 		{/if}
-		{#if report.people.length > 0}
-			<ReportGuide hasGroup={groups.length > 0} hasSwing={report.people[0]!.resonance !== undefined} />
-			{#if !isParticipant || detrend !== null}
-				<details class="print:hidden" open={untrack(() => detrend !== null)}>
-					<summary class="touch-target content-center text-link">Details</summary>
-					<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
-				</details>
+		<div class="tools">
+			{#if first?.paced}
+				<button
+					type="button"
+					class="btn"
+					aria-expanded={hasDetails}
+					data-testid="report-details"
+					onclick={() => router.setQuery({ details: hasDetails ? null : "1" })}
+				>
+					Details
+					<ChevronDown size={16} class={hasDetails ? "rotate-180" : ""} aria-hidden="true" />
+				</button>
 			{/if}
-		{/if}
+			<button type="button" class="btn" disabled={isIncomplete} onclick={() => print()}>Print</button>
+			{#if report.is_practice}
+				<a class="btn" href="/">Home</a>
+			{:else if report.room_id}
+				<a class="btn" href="/rooms/{report.room_id}">Open room</a>
+			{/if}
+			{#if report.is_practice && isParticipant}
+				<button
+					type="button"
+					class="btn"
+					class:btn-error={isDeleting}
+					onclick={remove}
+					onblur={() => (isDeleting = false)}
+				>
+					{isDeleting ? "Remove from my progress" : "Remove"}
+				</button>
+			{/if}
+			<Problem message={attempt.problem} />
+		</div>
+		<!-- A print always has the details. -->
+		<div class={["details", !hasDetails && "collapsed"]}>
+			<div class="tools">
+				<button
+					type="button"
+					class="btn"
+					onclick={() => attempt.run(() => reportApi.saveCsv(id, chosen, detrend))}
+				>
+					Export CSV
+				</button>
+				{#if report.sensors.length > 0}
+					<a class="btn" href={signalsHref(report)}>View signals</a>
+				{/if}
+			</div>
+			{#each report.people as person (person.id)}
+				<PersonResults {report} {person} />
+			{/each}
+			{#if comparison?.value && comparison.value.sessions.length > 1}
+				<SessionComparison comparison={comparison.value} />
+			{:else if comparison?.value}
+				<p class="tools remark">There are no earlier sessions to compare with.</p>
+			{:else if comparison?.error}
+				<Problem message={messageOf(comparison)} />
+			{:else if everyone.length > 1 && chosen === null && report.room_id}
+				<p class="tools remark">Select a person above to print their part, or to compare their sessions.</p>
+			{/if}
+			{#each groups as synchrony (synchrony.kind)}
+				<GroupResults {report} {synchrony} />
+			{/each}
+			{#if group.error || isIncomplete}
+				<Loading problem={messageOf(group)}>Analysing …</Loading>
+			{/if}
+			{#if first}
+				<ReportGuide hasGroup={groups.length > 0} hasSwing={first.resonance !== undefined} />
+				{#if !isParticipant || detrend !== null}
+					<details class="print:hidden" open={untrack(() => detrend !== null)}>
+						<summary class="touch-target content-center text-link">Analysis options</summary>
+						<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
+					</details>
+				{/if}
+			{/if}
+		</div>
 	{:else}
 		<Loading problem={messageOf(shown)}>Analysing …</Loading>
 	{/if}

@@ -1,10 +1,10 @@
 <script lang="ts">
 import type { Comparison, Measures } from "@sensocto/protocol/schemas";
+import { lengthOf, minuteTicks, type Point, stepPoints } from "../../charts/chart-scale.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { dateText, dateTimeText, dayText, timeText } from "../../text/date-text.ts";
 import { rangeText } from "../../text/number-text.ts";
 import { alignByPhase } from "./align-sessions.ts";
-import { lengthOf, minuteTicks, type Point, stepPoints } from "./chart-scale.ts";
 import ReportChart from "./report-chart.svelte";
 import { chartedMeasures, personColumns } from "./report-labels.ts";
 import ResultsTable, { type Row } from "./results-table.svelte";

@@ -1,8 +1,8 @@
 import type { Report } from "@sensocto/protocol/schemas";
 import { median } from "@sensocto/signals";
+import { activeLengthOf } from "../../charts/chart-scale.ts";
 import { duration } from "../../text/duration.ts";
 import { roundedText } from "../../text/number-text.ts";
-import { activeLengthOf } from "./chart-scale.ts";
 
 /** A measure before and during the main phase, rounded, and whose it is. `who` is undefined for the reader. */
 interface Change {
@@ -22,7 +22,9 @@ export function summaryOf(report: Report, isOwn: boolean): string[] {
 	if (first?.resonance)
 		return [
 			pacerText(report) ?? lengthText(report),
-			second ? "Each person's result is below." : resonanceText(first.resonance),
+			second
+				? "A ring marks the rate at which a person's heart rate rose and fell most."
+				: resonanceText(first.resonance),
 		];
 	const [breathing, heart] = [
 		changeOf(report, "breathing_rate", isOwn),

@@ -61,7 +61,11 @@ function pause(): Promise<void> {
 	</p>
 	<button type="button" class="btn btn-primary" onclick={() => share()}>Include me in the report</button>
 {/if}
-<p><ConsentText {room} /> The room keeps access for its reports until you remove the sensor in My data.</p>
+{#if room.is_practice}
+	<p><ConsentText {room} /></p>
+{:else}
+	<p><ConsentText {room} /> The room keeps access for its reports until you remove the sensor in My data.</p>
+{/if}
 <Problem message={pausing.problem || deviceSensor.problem} />
 <div class="modal-action flex-wrap">
 	<a class="btn btn-ghost" href="/sense?room={encodeURIComponent(room.id)}">More signals</a>

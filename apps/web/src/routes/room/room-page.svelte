@@ -71,6 +71,7 @@ const asksToJoin = $derived(
 
 $effect(() => {
 	if (room && live.guided && meeting.roomId === roomId && !isOnStage) meeting.open(room);
+	if (room?.is_practice && live.joins > 0 && !live.guided && isOnStage) meeting.leave();
 	// A call ends by itself, with an explanation.
 	if (live.end && meeting.roomId === roomId && !meeting.call) meeting.leave();
 });
@@ -121,6 +122,10 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 			<Stage {live} {room} {signals} />
 		{/key}
 	{/await}
+{:else if room.is_practice && room.my_role && !(asksToJoin && live.guided)}
+	{#await import("../../features/practice/practice-exit.svelte") then { default: PracticeExit }}
+		<PracticeExit {live} />
+	{/await}
 {:else if asksToJoin && room.my_role}
 	<div data-whole-page>
 		{#await import("../../features/meeting/join-form.svelte") then { default: JoinForm }}
@@ -136,7 +141,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 				</p>
 				{#snippet foot()}
 					<button type="button" class="btn btn-ghost" data-testid="not-join" onclick={decline}>
-						Open the room without joining
+						{room.is_practice ? "End session" : "Open the room without joining"}
 					</button>
 				{/snippet}
 			</JoinForm>

@@ -53,11 +53,13 @@ $effect(() => {
 			live.mayChange && !live.guided ? "phone:basis-full" : "phone:flex-col",
 		]}
 	>
-		<h1 class="max-w-full truncate">{room.name}</h1>
-		<span class="whitespace-nowrap text-muted phone:text-xs"
-			>{counted(live.people.size, "person", "people")}
-			here</span
-		>
+		<h1 class="max-w-full truncate">{room.is_practice ? "Practice" : room.name}</h1>
+		{#if !room.is_practice}
+			<span class="whitespace-nowrap text-muted phone:text-xs"
+				>{counted(live.people.size, "person", "people")}
+				here</span
+			>
+		{/if}
 	</div>
 	{#if live.mayChange}
 		{#if !live.guided}
@@ -73,7 +75,7 @@ $effect(() => {
 				<h2>More</h2>
 				<button type="button" class="btn" onclick={close}>Done</button>
 			</div>
-			<div class="cluster gap-2">
+			<div class="cluster gap-2" hidden={room.is_practice}>
 				{#if live.mayChange && call?.isJoined}
 					<button
 						type="button"
@@ -109,7 +111,9 @@ $effect(() => {
 				<h2>Pacer</h2>
 				<OutputSwitches outputs={pacerOutputs} hasVolume />
 			</section>
-			<PeoplePanel {live} />
+			{#if !room.is_practice}
+				<PeoplePanel {live} />
+			{/if}
 			{#if call}
 				<h2>Call settings</h2>
 				{#if !call.place.hasSent}
@@ -127,7 +131,9 @@ $effect(() => {
 					<p>End-to-end encrypted</p>
 				{/if}
 			{/if}
-			<AnnotationsPanel {live} mayChange={live.mayChange && live.mayWrite} {now} />
+			{#if !room.is_practice}
+				<AnnotationsPanel {live} mayChange={live.mayChange && live.mayWrite} {now} />
+			{/if}
 			<p>Not a medical device. <a class="link" href="/my-data">My data</a></p>
 		{/snippet}
 	</DialogButton>

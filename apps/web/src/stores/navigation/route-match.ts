@@ -3,7 +3,7 @@ export type PageName =
 	| ("home" | "lobby" | "sensors" | "sensor" | "simulator" | "admin" | "resources" | "settings" | "mailbox")
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
-	| ("alarms" | "conditions" | "help" | "report" | "session")
+	| ("alarms" | "conditions" | "help" | "progress" | "report" | "session")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -37,6 +37,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/recordings", page: "recordings" },
 	{ pattern: "/conditions", page: "conditions" },
 	{ pattern: "/reports/:id", page: "report" },
+	{ pattern: "/progress", page: "progress" },
 	{ pattern: "/messages", page: "messages" },
 	{ pattern: "/sensors/:id", page: "sensor" },
 	{ pattern: "/rooms", page: "rooms" },

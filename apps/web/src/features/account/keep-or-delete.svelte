@@ -1,0 +1,76 @@
+<script lang="ts">
+import { HOUR_MS } from "@sensocto/protocol";
+import { accountApi } from "../../api/account-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { pulse } from "../../stores/pulse.svelte.ts";
+import { session } from "../../stores/session.svelte.ts";
+import { timeText } from "../../text/date-text.ts";
+import Problem from "../../ui/problem.svelte";
+import { deleteDocuments } from "../rooms/document/document-store.ts";
+import RememberTerms from "./remember-terms.svelte";
+import { signInOptions } from "./sign-in-options.svelte.ts";
+
+/** Asks a guest who is not remembered what should become of their results. It renders nothing for anyone else. */
+const { class: className = "" }: { class?: string } = $props();
+
+/** The time without activity after which the server ends a guest's access, in ms. */
+const IDLE_MS = 2 * HOUR_MS;
+
+const attempt = new Attempt();
+let isKept = $state(false);
+let isDeleting = $state(false);
+const expiry = $derived(pulse.poll(() => timeText(session.serverNow() + IDLE_MS)));
+
+const keep = () =>
+	attempt.run(async () => {
+		await accountApi.rememberGuest();
+		isKept = true;
+		await person.refresh();
+	});
+
+const erase = () =>
+	attempt.run(async () => {
+		await accountApi.forgetGuest();
+		await deleteDocuments();
+		location.assign("/sign-in");
+	});
+
+function confirm(): void {
+	if (isDeleting) void erase();
+	isDeleting = true;
+}
+</script>
+
+{#if isKept}
+	<div class={className} role="status" data-testid="keep-or-delete">
+		<p>This device will remember you.</p>
+		<RememberTerms />
+	</div>
+{:else if person.me?.is_guest && !person.me.is_remembered}
+	<div class="vstack gap-2 {className}" data-testid="keep-or-delete">
+		{#if isDeleting}
+			<p class="text-sm" role="alert">
+				This deletes your signals and results, also from your host's reports, and signs you out. It cannot be
+				undone.
+			</p>
+		{:else}
+			<p class="text-sm text-soft">
+				Your guest access expires two hours after you leave: at {expiry} if you leave now. After that, you can
+				no longer see or delete your results.
+			</p>
+		{/if}
+		<div class="cluster gap-2">
+			{#if isDeleting}
+				<button type="button" class="btn phone:flex-1" onclick={() => (isDeleting = false)}>Cancel</button>
+			{:else if signInOptions.current.can_remember}
+				<button type="button" class="btn btn-primary phone:flex-1" onclick={keep}>Keep my results</button>
+			{/if}
+			<!-- One button for both steps keeps the keyboard focus. -->
+			<button type="button" class="btn phone:flex-1" class:btn-error={isDeleting} onclick={confirm}>
+				{isDeleting ? "Delete my data and sign out" : "Delete my data"}
+			</button>
+		</div>
+		<Problem message={attempt.problem} />
+	</div>
+{/if}

@@ -1,0 +1,103 @@
+<script lang="ts">
+import type { Report } from "@sensocto/protocol/schemas";
+import { valueTicks } from "../../charts/chart-scale.ts";
+import { roundedText } from "../../text/number-text.ts";
+import type { ReportPerson } from "./earlier-results.ts";
+
+/** A resonance test as one chart: the heart rate's swing at each of the pacer's rates. */
+const { report }: { report: Report } = $props();
+
+const { people, phases } = $derived(report);
+const isAlone = $derived(people.length === 1);
+/** The phases with a steady pacer, slowest first. */
+const trials = $derived(
+	phases
+		.flatMap(({ pacer_rate: rate }, index) =>
+			rate && rate.min === rate.max ? { rate: rate.min, index } : [],
+		)
+		.sort((a, b) => a.rate - b.rate),
+);
+const rates = $derived([...new Set(trials.map(({ rate }) => rate))]);
+const lines = $derived(
+	people.map((person, number) => ({
+		person,
+		color: isAlone ? "var(--accent)" : `var(--s${(number % 10) + 1})`,
+		points: trials.flatMap(({ index, rate }) => {
+			const swing = person.phases[index]!.heart_swing.value;
+			return swing === null ? [] : { rate, swing };
+		}),
+	})),
+);
+const swings = $derived(lines.flatMap(({ points }) => points.map(({ swing }) => swing)));
+const ticks = $derived(valueTicks(swings, 6));
+
+const left = (rate: number): number => (100 * (rates.indexOf(rate) + 0.5)) / rates.length;
+const top = (swing: number): number => (100 * (ticks.at(-1)! - swing)) / (ticks.at(-1)! - ticks[0]!);
+
+function resultText({ resonance }: ReportPerson): string {
+	if (resonance!.rate !== null) return `${roundedText(resonance!.rate, 1)} breaths per minute`;
+	return resonance!.problem === null ? "No rate stood out" : "Too little clear signal";
+}
+</script>
+
+<section
+	class="card-surface vstack break-inside-avoid gap-2 p-4"
+	aria-label="Result"
+	data-testid="report-outcome"
+>
+	<h3 class="font-heading">
+		{#if isAlone}
+			<span class="block text-sm font-normal text-soft">Resonance rate</span>
+			<span class="text-[24px]">{resultText(people[0]!)}</span>
+		{:else}
+			<span class="text-xl">Resonance rate</span>
+		{/if}
+	</h3>
+	{#if swings.length > 0}
+		<figure data-testid="resonance-chart">
+			<figcaption class="text-caption">Heart rate swing (bpm) at each breathing rate</figcaption>
+			<div class="pt-4 pb-6 pl-7">
+				<svg class="h-40 w-full overflow-visible fill-muted text-[11px]" aria-hidden="true">
+					{#each ticks as tick (tick)}
+						<line class="stroke-line" x2="100%" y1="{top(tick)}%" y2="{top(tick)}%" />
+						<text x="-6" y="{top(tick)}%" dy="3.5" text-anchor="end">{roundedText(tick, 1)}</text>
+					{/each}
+					{#each rates as rate (rate)}
+						<text x="{left(rate)}%" y="100%" dy="18" text-anchor="middle">{roundedText(rate, 1)}/min</text>
+					{/each}
+					{#each lines as { color, person, points } (person.id)}
+						<svg class="overflow-visible" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+							<polyline
+								class="fill-none stroke-2"
+								stroke={color}
+								vector-effect="non-scaling-stroke"
+								points={points.map(({ rate, swing }) => [left(rate), top(swing)]).join(" ")}
+							/>
+						</svg>
+						{#each points as { rate, swing }, index (index)}
+							{#if rate === person.resonance!.rate}
+								<circle cx="{left(rate)}%" cy="{top(swing)}%" r="11" fill={color} opacity="0.3" />
+							{/if}
+							<circle cx="{left(rate)}%" cy="{top(swing)}%" r="4" fill={color} />
+						{/each}
+					{/each}
+				</svg>
+			</div>
+		</figure>
+	{/if}
+	{#if !isAlone}
+		<ul class="card-grid-260 gap-x-6">
+			{#each lines as { color, person } (person.id)}
+				<li>
+					<a class="hstack touch-target gap-2" href="?person={encodeURIComponent(person.id)}">
+						<svg class="size-2.5 flex-none" viewBox="0 0 2 2" aria-hidden="true">
+							<circle cx="1" cy="1" r="1" fill={color} />
+						</svg>
+						<span class="flex-1 truncate font-semibold text-link">{person.name}</span>
+						<span class="text-sm text-soft">{resultText(person)}</span>
+					</a>
+				</li>
+			{/each}
+		</ul>
+	{/if}
+</section>

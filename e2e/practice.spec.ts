@@ -1,0 +1,156 @@
+import type { Browser, Page } from "@playwright/test";
+import {
+	backdate,
+	breathingPerson,
+	PLAN,
+	RESONANCE_RATES,
+	resonatingPerson,
+} from "../apps/server/test/harness/past-session.ts";
+import { graveFindings } from "./fixtures/axe-violations.ts";
+import { emulatePhone } from "./fixtures/emulated-phone.ts";
+import type { Platform } from "./fixtures/platform.ts";
+import { countTaps, joinAsGuest, visibleControls } from "./fixtures/room.ts";
+import { signIn } from "./fixtures/sign-in.ts";
+import { expect, test } from "./fixtures/test.ts";
+
+test.use({ settings: { AUTH_MODE: "required" } });
+
+const DAY_MS = 86_400_000;
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+/** Sends a request with the sign-in of a page. */
+async function post(page: Page, platform: Platform, path: string, data: object | string) {
+	const headers = { origin: platform.url, ...(typeof data === "string" && { "content-type": "text/csv" }) };
+	const response = await page.request.post(path, { data, headers });
+	expect(response.ok(), await response.text()).toBe(true);
+	return response.json();
+}
+
+/** Signs a host in, creates a room, and lets a guest join it on a phone. */
+async function openGroup(page: Page, browser: Browser, platform: Platform, email: string) {
+	await signIn(page, email, "/rooms");
+	const { room } = await post(page, platform, "/api/rooms", { name: "Tuesday group" });
+	const context = await browser.newContext({ baseURL: platform.url, viewport: { width: 390, height: 844 } });
+	await emulatePhone(context);
+	const phone = await context.newPage();
+	const taps = await countTaps(phone);
+	await joinAsGuest(phone, `/R/${room.join_code}`, "Bo", ["breath"]);
+	await expect(phone.getByTestId("stage")).toBeVisible();
+	return { room, phone, taps };
+}
+
+/** Stores an earlier practice of the guest. */
+async function practised(
+	phone: Page,
+	platform: Platform,
+	daysAgo: number,
+	csv: (start: number) => string,
+	phases?: object[],
+) {
+	const start = Math.floor(Date.now() / 60_000) * 60_000 - daysAgo * DAY_MS;
+	const { session } = await post(phone, platform, "/api/practice", { name: "Practice", plan: PLAN });
+	// Without a current sample, the old ones would look like a device clock that is behind.
+	for (const body of [csv(start), `time,battery\n${Date.now()},90`])
+		await post(phone, platform, "/api/sensors/phone-earlier/data", body);
+	await post(phone, platform, `/api/rooms/${session.room_id}/sensors/phone-earlier`, { history: "all" });
+	await backdate(platform.dataDir, session.id, start, ["phone-earlier"], phases);
+}
+
+test("a guest keeps their results, practises in one tap, and shares their progress with the host", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	test.slow();
+	const { phone, room, taps } = await openGroup(page, browser, platform, "una@example.org");
+	const plan = [{ name: "Paced breathing", duration_s: 3, paced: true }];
+	await post(page, platform, `/api/rooms/${room.id}/sessions`, { name: "Week 1", plan });
+	await expect(phone.getByTestId("keep-or-delete")).toContainText(/expires two hours after you leave: at \d/);
+	await button(phone, "Keep my results").click();
+	await expect(phone.getByText("This device will remember you.")).toBeVisible();
+	await phone.getByTestId("leave-meeting").click();
+
+	const phases = RESONANCE_RATES.map((rate) => ({
+		name: String(rate),
+		duration_s: 120,
+		paced: true,
+		pacer_rate: { min: rate, max: rate },
+	}));
+	await practised(phone, platform, 6, (start) => resonatingPerson(start, [50, 70, 110, 70, 50]), phases);
+	for (const days of [5, 4, 3, 2, 1])
+		await practised(phone, platform, days, (start) => breathingPerson(start, 12 + 2 * days, ["rr"]));
+
+	await phone.goto("/");
+	await expect(phone.getByTestId("practice-plan")).toHaveText(
+		/10 minutes at your resonance rate, 5\.5 breaths/,
+	);
+	await expect(phone.getByTestId("progress-coherence")).toContainText(/Alone\s*Usual range/);
+	await expect(phone.getByRole("heading", { name: "Live now" })).toHaveCount(0);
+	expect(await graveFindings(phone)).toEqual([]);
+
+	taps();
+	await phone.getByTestId("start-practice").click();
+	await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
+	expect(taps()).toBe(1);
+	expect((await visibleControls(phone)).length).toBeLessThanOrEqual(7);
+	const sessions = async () => (await (await phone.request.get("/api/sessions")).json()).sessions;
+	await expect
+		.poll(async () => (await sessions())[0])
+		.toMatchObject({ to: null, participants: [{ name: "Bo" }], phases: [{ pacer_rate: { min: 5.5 } }] });
+	await button(phone, "Pause").click();
+	await button(phone, "Resume").click();
+	await phone.getByTestId("leave-meeting").click();
+	await expect(phone.getByTestId("report-summary")).toContainText(
+		"The pacer was set to 5.5 breaths per minute.",
+	);
+	await button(phone, "Remove").click();
+	await button(phone, "Remove from my progress").click();
+
+	await phone.getByRole("link", { name: "All results" }).click();
+	await phone.getByTestId("progress-session").filter({ hasText: "Coherence" }).first().click();
+	await expect(phone.getByTestId("report-outcome")).toContainText(
+		/Coherence: High.*Last time: \d+ %.*usual range/s,
+	);
+	await expect(phone.getByTestId("report-summary")).toBeInViewport({ ratio: 1 });
+	await expect(phone.getByTestId("report-person")).toBeHidden();
+	expect(await graveFindings(phone)).toEqual([]);
+	await phone.goBack();
+	await phone.getByTestId("progress-session").last().click();
+	await expect(phone.getByTestId("report-outcome")).toContainText("5.5 breaths per minute");
+	await expect(phone.getByTestId("resonance-chart")).toBeInViewport({ ratio: 1 });
+
+	await phone.goto("/");
+	const sharing = phone.getByRole("switch", { name: "Share my practice with the hosts of Tuesday group" });
+	await Promise.all([phone.waitForResponse(/\/practice$/), sharing.check()]);
+	await page.goto(`/rooms/${room.id}`);
+	await page.getByTestId("sessions").click();
+	await page.getByRole("link", { name: "Progress of Bo" }).click();
+	const practice = page.getByTestId("progress-session").filter({ hasText: "Practice" });
+	await expect(practice).toHaveCount(6);
+	expect(await graveFindings(page)).toEqual([]);
+
+	await Promise.all([phone.waitForResponse(/\/practice$/), sharing.uncheck()]);
+	await page.reload();
+	await expect(page.getByText("Analysing")).toBeHidden();
+	await expect(page.getByRole("heading", { name: /Progress/ })).toBeVisible();
+	await expect(practice).toHaveCount(0);
+
+	await post(phone, platform, "/api/sensors/board/data", { temperature: 21 });
+	await expect(phone.getByRole("heading", { name: "Live now" })).toBeVisible();
+});
+
+test("a guest deletes their data when the session ends", async ({ browser, page, platform }) => {
+	const { phone, room } = await openGroup(page, browser, platform, "ida@example.org");
+	const path = `/api/rooms/${room.id}/sessions`;
+	const { session } = await post(page, platform, path, { name: "Week 1", plan: [{ name: "Rest" }] });
+	const participants = async () =>
+		(await (await page.request.get(`/api/sessions/${session.id}`)).json()).session.participants;
+	await expect.poll(participants).toHaveLength(1);
+	await post(page, platform, `${path}/${session.id}/next`, { current: 0 });
+	await button(phone, "Delete my data").click();
+	await expect(phone.getByRole("alert")).toContainText("It cannot be undone.");
+	await button(phone, "Delete my data and sign out").click();
+	await expect(phone).toHaveURL(/\/sign-in/);
+	expect(await participants()).toEqual([]);
+});
