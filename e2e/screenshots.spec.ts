@@ -15,7 +15,7 @@ const MAX_BYTES = 150_000;
 const ROOM_NAME = "Breathing circle";
 
 test.use({
-	settings: { ...DEMO, SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_PORT: "0" },
+	settings: { ...DEMO, DEMO_ROOM: "true", SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_PORT: "0" },
 	viewport: { width: 1360, height: 700 },
 	colorScheme: "light",
 });
@@ -97,17 +97,14 @@ test("invitation, room and privacy settings", async ({ page, platform }) => {
 	await save("room-privacy", page.getByRole("region", { name: "Privacy" }));
 });
 
-test("a session", async ({ page, platform }) => {
-	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: ROOM_NAME });
-	for (const n of [1, 2, 3]) await platform.api(`/api/rooms/${room.id}/sensors/demo-person-${n}`, "POST");
-	await page.setViewportSize({ width: 1360, height: 860 });
-	await page.goto(`/rooms/${room.id}/session`);
-	await page.getByTestId("send").click();
-	await page.getByTestId("sessions").click();
-	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
-	await page.getByRole("button", { name: "Next: Paced breathing" }).click();
-	await expect(page.getByTestId("breathing-rate")).toHaveCount(3, { timeout: 90_000 });
-	await fillPlots(page, 10);
+test("the demo room", async ({ page }) => {
+	test.slow();
+	await page.setViewportSize({ width: 1360, height: 760 });
+	await page.goto("/");
+	await page.getByRole("button", { name: "Enter the demo room" }).click();
+	await expect(page.getByTestId("breathing-rate")).toHaveCount(6, { timeout: 90_000 });
+	// Coherence covers the last 64 s, in which the people should already follow the pacer.
+	await fillPlots(page, 85);
 	await page.mouse.move(0, 0);
 	await expect(page.getByTestId("pacer-stage")).toHaveText("Breathe in");
 	await page.getByTestId("pacer-stage").getByText("Breathe out").waitFor();

@@ -93,8 +93,8 @@ export function mayRemoveMember(who: Identity, other: string, room: RoomResource
 
 /** Whether a caller gets the results of all participants in a room's sessions, as far as the caller may read their signals. */
 export function readsAllResults(who: Identity, room: RoomResource): boolean {
-	const person = personOf(who);
-	return may(who, "guide", room) || (who.kind !== "view" && person !== null && readsPractice(person, room));
+	if (room.practiceOf === undefined) return may(who, "guide", room);
+	return may(who, "see", { kind: "session", room, sensors: [] });
 }
 
 /** Whether a caller may see a person's name: if the profile is visible to the caller, or if they share a room. */

@@ -73,7 +73,9 @@ export class Sessions {
 			sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`,
 		);
 		return all.filter(({ participants }) =>
-			participants.some(({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id))),
+			participants.some(
+				({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id)),
+			),
 		);
 	}
 
