@@ -88,6 +88,7 @@ it("lists a practice room nowhere, and lets nobody change or enter it", async ()
 	for (const by of [gil, operator]) {
 		expect((await by.send("PATCH", path, { is_public: true })).status).toBe(403);
 		expect((await by.send("POST", `${path}/code`)).status).toBe(403);
+		expect((await by.send("POST", `${path}/files?name=a.mp3`, "sound")).status).toBe(403);
 		expect((await by.send("DELETE", path)).status).toBe(403);
 		expect((await by.send("GET", `${path}/ticket`)).status).toBeGreaterThanOrEqual(400);
 	}

@@ -61,6 +61,8 @@ export async function fileRoutes(
 			},
 		},
 		async ({ body, headers, identity, params, query }, reply) => {
+			// A practice room plays nothing, and must not give every guest a quota for files.
+			if (store.resource(params.id).practiceOf !== undefined) throw new SensoctoError("forbidden");
 			if (body === undefined || body === null)
 				throw new SensoctoError("bad_request", { received: "a request without a file" });
 			const added = await uploads.receive(
