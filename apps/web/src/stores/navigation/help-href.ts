@@ -12,6 +12,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	messages: "http-and-mqtt#unrecognised-messages",
 	"my-data": "privacy#my-data",
 	"new-room": "guide-group-host",
+	progress: "sessions#progress",
 	recordings: "guide-researcher",
 	report: "sessions#report",
 	resources: "accounts",
