@@ -68,6 +68,7 @@ export function roomsPart(
 	const rows = new RoomRows(database.ref, outbox);
 	const store = new RoomStore({
 		clock,
+		expiryClock: database.expiryClock,
 		log,
 		outbox,
 		rows,

@@ -32,6 +32,8 @@ const CODE_ATTEMPTS = 5;
 /** Dependencies of {@link RoomStore}. */
 export interface RoomStoreContext {
 	readonly clock: Clock;
+	/** The clock by which deleted rooms are purged. Default: `clock`. */
+	readonly expiryClock?: Pick<Clock, "now">;
 	readonly log: { warn(fields: object, message: string): void };
 	readonly rows: RoomRows;
 	/** Whether no other node is running; default: always. */
@@ -84,7 +86,7 @@ export class RoomStore implements Worker {
 
 	async start(scope: Scope): Promise<void> {
 		// The in-memory state survives a crash of this worker and is newer than the database.
-		const { clock, isAlone = () => true, outbox, rows } = this.#context;
+		const { clock, expiryClock = clock, isAlone = () => true, outbox, rows } = this.#context;
 		if (!this.#isRead) {
 			if (isAlone()) await rows.grants.endVisits(this.#now);
 			for (const room of await rows.read()) {
@@ -96,7 +98,7 @@ export class RoomStore implements Worker {
 		outbox.start(scope, (id, event) => this.follow(id, event));
 		this.purge.start(scope, async () => {
 			await outbox.purge();
-			const before = clock.now() - UNDO_MS;
+			const before = expiryClock.now() - UNDO_MS;
 			for (const room of this.#rooms.values())
 				for (const [id, { isHidden, isPaused, leftAt }] of room.sharing)
 					if (leftAt !== null && leftAt < before && !isPaused && !isHidden) room.setSharing(id, undefined);
