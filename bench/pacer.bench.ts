@@ -87,7 +87,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			await page.getByLabel("Breaths per minute").fill(String(RATE));
 			await page.getByRole("button", { name: "Start pacer" }).click();
 		}
-		await page.getByTestId("pacer").getByLabel("Sound").check();
+		await page.getByRole("region", { name: "Pacer" }).getByLabel("Sound").check();
 		pages.push(page);
 	}
 	const from = Date.now() + SETTLE_MS;
