@@ -6,8 +6,9 @@ export const sensorHardwareMigration: Migration = {
 	async up(db: Kysely<unknown>): Promise<void> {
 		await sql`
 			alter table sensors add column reported_mac_address text;
-			insert into sensor_types (id, name)
-				select gen_random_uuid(), sensor_type from sensors where provenance <> 'derived' group by sensor_type
+			insert into sensor_types (id, name, created_at, updated_at)
+				select min(id::text)::uuid, sensor_type, min(created_at), min(created_at)
+				from sensors where provenance <> 'derived' group by sensor_type
 				on conflict do nothing`.execute(db);
 	},
 };
