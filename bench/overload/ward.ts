@@ -53,6 +53,7 @@ export async function startSensors(url: string, count: number): Promise<() => Pr
 	}, RECORD_MS);
 	return async () => {
 		clearInterval(timer);
+		await Promise.all(streams.map((stream) => stream.close()));
 		await socket.close();
 	};
 }
@@ -71,7 +72,7 @@ interface Screen {
 
 /** Viewers that show all sensors and acknowledge their frames. Each focuses on the waveform of another sensor. */
 export class WardViewers {
-	readonly #sockets: SensoctoSocket[] = [];
+	readonly #connections: { socket: SensoctoSocket; session: ViewerSession<"columns"> }[] = [];
 	readonly #timers: NodeJS.Timeout[] = [];
 	readonly #screens: Screen[] = [];
 	readonly #expectedHz: Record<ShownLevel, number> = { high: 0, medium: 0 };
@@ -100,7 +101,11 @@ export class WardViewers {
 
 	close(): void {
 		for (const timer of this.#timers) clearInterval(timer);
-		for (const socket of this.#sockets) void socket.close();
+		for (const { session, socket } of this.#connections) {
+			// The reply may be queued behind many seconds of samples, so the socket does not wait for it.
+			session.close().catch(() => {});
+			void socket.close();
+		}
 	}
 
 	async #add(url: string, index: number, sensors: number): Promise<void> {
@@ -129,7 +134,7 @@ export class WardViewers {
 			if (last !== undefined) session.ack(last.seq, 0, performance.now() - last.at);
 			last = undefined;
 		};
-		this.#sockets.push(socket);
+		this.#connections.push({ socket, session });
 		this.#screens.push(screen);
 		this.#timers.push(setInterval(acknowledge, ACK_MS));
 		socket.connect();
