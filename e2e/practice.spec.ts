@@ -20,11 +20,25 @@ const DAY_MS = 86_400_000;
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 /** Sends a request with the sign-in of a page. */
-async function post(page: Page, platform: Platform, path: string, data: object | string) {
-	const headers = { origin: platform.url, ...(typeof data === "string" && { "content-type": "text/csv" }) };
-	const response = await page.request.post(path, { data, headers });
+async function post(page: Page, platform: Platform, path: string, data: object) {
+	const response = await page.request.post(path, { data, headers: { origin: platform.url } });
 	expect(response.ok(), await response.text()).toBe(true);
 	return response.json();
+}
+
+/** Sends samples as a device of the guest. A device authenticates with a token instead of the cookie. */
+async function sendData(phone: Page, platform: Platform, sensorId: string, body: string) {
+	const cookie = (await phone.context().cookies()).find(({ name }) => name === "sensocto_guest")!;
+	const headers = {
+		authorization: `Bearer guest:${cookie.value.replace(".", ":")}`,
+		"content-type": "text/csv",
+	};
+	const response = await fetch(`${platform.url}/api/sensors/${sensorId}/data`, {
+		method: "POST",
+		headers,
+		body,
+	});
+	expect(response.ok, await response.text()).toBe(true);
 }
 
 /** Signs a host in, creates a room, and lets a guest join it on a phone. */
@@ -52,7 +66,7 @@ async function practised(
 	const { session } = await post(phone, platform, "/api/practice", { name: "Practice", plan: PLAN });
 	// Without a current sample, the old ones would look like a device clock that is behind.
 	for (const body of [csv(start), `time,battery\n${Date.now()},90`])
-		await post(phone, platform, "/api/sensors/phone-earlier/data", body);
+		await sendData(phone, platform, "phone-earlier", body);
 	await post(phone, platform, `/api/rooms/${session.room_id}/sensors/phone-earlier`, { history: "all" });
 	await backdate(platform.dataDir, session.id, start, ["phone-earlier"], phases);
 }
@@ -136,7 +150,7 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await expect(page.getByRole("heading", { name: /Progress/ })).toBeVisible();
 	await expect(practice).toHaveCount(0);
 
-	await post(phone, platform, "/api/sensors/board/data", { temperature: 21 });
+	await sendData(phone, platform, "board", `time,temperature\n${Date.now()},21`);
 	await expect(phone.getByRole("heading", { name: "Live now" })).toBeVisible();
 });
 

@@ -20,10 +20,10 @@ test.use({
 	colorScheme: "light",
 });
 
-async function save(name: string, subject: Page | Locator): Promise<void> {
+async function save(name: string, subject: Page | Locator, maxBytes = MAX_BYTES): Promise<void> {
 	const image = await subject.screenshot({ animations: "disabled" });
 	writeFileSync(join(ROOT, "docs", "images", `${name}.png`), image);
-	expect.soft(image.length, `size of ${name}.png`).toBeLessThan(MAX_BYTES);
+	expect.soft(image.length, `size of ${name}.png`).toBeLessThan(maxBytes);
 }
 
 /** Returns the open dialog without its backdrop. */
@@ -108,7 +108,8 @@ test("the demo room", async ({ page }) => {
 	await page.mouse.move(0, 0);
 	await expect(page.getByTestId("pacer-stage")).toHaveText("Breathe in");
 	await page.getByTestId("pacer-stage").getByText("Breathe out").waitFor();
-	await save("session", page);
+	// The gradients of the rings compress poorly.
+	await save("session", page, 2 * MAX_BYTES);
 });
 
 test("a guest's phone", async ({ browser, platform }) => {
