@@ -62,6 +62,7 @@ export class LocalServer implements Replaceable {
 	async handOver(): Promise<void> {
 		this.#hasHandedOver = true;
 		await this.#application?.handOver();
+		this.#reportLostSamples();
 		this.#application = undefined;
 		this.#listeners = new Listeners();
 		process.on("uncaughtException", this.#logLateError);
@@ -76,6 +77,11 @@ export class LocalServer implements Replaceable {
 	async stop(): Promise<number> {
 		await this.#application?.drain();
 		await this.#application?.stop();
+		return this.#reportLostSamples();
+	}
+
+	/** Logs the samples that the stopped application could not store. Returns the resulting exit status. */
+	#reportLostSamples(): number {
 		const samples = this.#application?.lostSamples ?? 0;
 		if (samples === 0) return 0;
 		this.#log.fatal(
