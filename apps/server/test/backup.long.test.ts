@@ -113,6 +113,7 @@ describe("backup and restore", () => {
 				when relname = 'kysely_migration' then 'select name from %s order by 1'
 				when relname = 'rooms' then 'select to_jsonb(t) - ''{created_at,updated_at}''::text[] from %s t order by 1'
 				when relname = 'connector_sensor_types' then 'select connector_id, owner_id, sensor_type from %s order by 1, 2, 3'
+				when relname = 'sensor_types' then 'select name, title, allowed_attributes from %s order by 1'
 				when relname = 'housekeeping' then 'select upgraded_at is null, confirmed_at from %s'
 				else 'select t::text from only %s t order by 1' end, relname), true, true, '')::text as content
 			from pg_class where relnamespace = 'public'::regnamespace and relkind in ('r', 'S') 

@@ -16,10 +16,13 @@ import { BackupFile } from "../storage/backup/backup-file.ts";
 import { reservedBytes, UNFINISHED } from "../storage/backup/backup-folder.ts";
 import type { BackupOutcome } from "../storage/backup/backup-process.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
+import type { Installation } from "../storage/backup/installation.ts";
 import { readPassphrase } from "../storage/backup/passphrase.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 
 const SPACE_CHECK_MS = 100;
+/** Maintenance can rewrite a table during a backup, and a connection can time out on a busy machine. */
+const ATTEMPTS = 3;
 
 const config = readConfig(process.env);
 const file = process.argv[2]!;
@@ -43,6 +46,17 @@ async function connect(): Promise<ReturnType<typeof createPool>> {
 	return createPool(connection(password, port), 2, () => {});
 }
 
+async function createWithRetries(installation: Installation, passphrase?: string): Promise<number> {
+	for (let attempt = 1; ; attempt++) {
+		try {
+			return await createBackup(installation, unverified, passphrase);
+		} catch (error) {
+			if (signal.aborted || attempt === ATTEMPTS) throw error;
+			installation.warn(`Retrying the backup: ${(error as Error).message}`);
+		}
+	}
+}
+
 async function backUp(): Promise<BackupOutcome> {
 	const passphrase = await readPassphrase(config.settings.BACKUP_PASSPHRASE_FILE);
 	const installation = {
@@ -55,7 +69,7 @@ async function backUp(): Promise<BackupOutcome> {
 		signal,
 	};
 	const watch = setInterval(() => checkSpace().catch((error) => cancel.abort(error)), SPACE_CHECK_MS);
-	const lostFiles = await createBackup(installation, unverified, passphrase);
+	const lostFiles = await createWithRetries(installation, passphrase);
 	clearInterval(watch);
 	await checkSpace();
 	const backup = await BackupFile.verify(unverified, signal, passphrase);

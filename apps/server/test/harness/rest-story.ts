@@ -291,7 +291,9 @@ async function adminStory(ask: Ask): Promise<void> {
 	await ask("GET", "/api/admin/checks");
 	await ask("POST", "/api/admin/backups");
 	await waitUntil(async () => !(await ask("GET", "/api/admin/backups")).running, { timeoutMs: 60_000 });
-	await ask("GET", `/api/admin/backups/${(await ask("GET", "/api/admin/backups")).backups[0].name}`);
+	const { backups, error } = await ask("GET", "/api/admin/backups");
+	if (error !== null) throw new Error(error);
+	await ask("GET", `/api/admin/backups/${backups[0].name}`);
 	await ask("PUT", "/api/admin/modules/CircadianScheduler", { body: { mode: "on" } });
 	await ask("POST", "/api/admin/load", { body: { label: "normal" } });
 	await ask("GET", "/api/admin/resources");
