@@ -122,6 +122,8 @@ export class TwinRun {
 		const { phone, sensorId } = await this.#stepped.during(this.zoe.pairPhone(this.room.path));
 		await this.#connect(phone, sensorId, { bearer_token: phone.token });
 		this.sensorId = sensorId;
+		// The default colour follows from the sensor's id, which differs between the twins.
+		await this.request(this.zoe, "PATCH", this.sensorPath, { color: "#336699" });
 		return () => this.request(phone, "POST", "/api/auth/phone/share", { key: phone.token });
 	}
 

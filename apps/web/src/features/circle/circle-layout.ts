@@ -72,7 +72,7 @@ export function circleLayout(count: number, width: number, height: number): Circ
 		{ orbit, ring, seats, spacing }: ReturnType<typeof fit>,
 		names: CircleLayout["names"],
 	): CircleLayout => {
-		const margin = names === "below" ? NAME.height : 3 * GAP;
+		const margin = names === "outside" ? 3 * GAP : NAME.height;
 		const free = 2 * (Math.min(orbit.x, orbit.y) - margin) - ring;
 		const pacer = Math.max(0, Math.min(MAX_PACER, free));
 		const beside = width - 2 * orbit.x;

@@ -39,7 +39,7 @@ $effect(() => {
 		{#if body.wave === "heart"}
 			<span class="hstack ml-auto min-h-7 min-w-0 gap-1.5 leading-none" data-testid="coherence">
 				{#if coherence.level > 0}
-					<span>Coherence</span>
+					<span class="max-[380px]:sr-only">Coherence</span>
 					<CoherenceRing level={coherence.level} />
 					<span class="font-semibold text-strong">{coherence.text}</span>
 				{:else}

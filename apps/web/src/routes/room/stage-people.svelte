@@ -119,7 +119,7 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 {#if isCircleLarge && me?.body}
 	<div class="own" style:--colour="var({colorOf(me)})">
 		<OwnWave person={me} {pacerLevel} />
-		<div class="cluster justify-center gap-x-4 text-center">
+		<div class="cluster justify-center gap-x-4 text-center text-sm">
 			{#each otherSources as shared (shared.sensorId + shared.source)}
 				<SharedQuality {shared} />
 			{/each}

@@ -154,7 +154,7 @@ $effect(() => {
 	.compact {
 		display: grid;
 		grid-template-columns: minmax(0, 1fr) auto;
-		align-items: start;
+		align-items: center;
 	}
 
 	.compact > :global(*) {
@@ -163,7 +163,7 @@ $effect(() => {
 
 	.compact > :global(header) {
 		grid-area: 1 / 2;
-		padding: 6px 8px 0 0;
+		padding: 4px 8px 0 0;
 	}
 
 	.compact > :global(header > :first-child) {
@@ -174,7 +174,7 @@ $effect(() => {
 	.compact > :global([data-testid="session-bar"]) {
 		grid-area: 1 / 1;
 		column-gap: 8px;
-		padding: 6px 6px 0 12px;
+		padding: 4px 6px 0 12px;
 		background: none;
 		border: 0;
 	}

@@ -159,7 +159,7 @@ $effect(() => {
 }
 
 .rest {
-	max-width: calc(var(--size) * 0.66);
+	max-width: max(88px, var(--size) * 0.48);
 	color: var(--text-1);
 	font-size: clamp(12px, var(--size) * 0.06, 18px);
 	line-height: 1.25;
