@@ -50,13 +50,13 @@ const textOf = ({ from, value }: (typeof points)[number]): string =>
 			{/each}
 			<svg class="overflow-visible" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
 				{#if range}
-					<rect class="range" width="100" y={top(range[1])} height={top(range[0]) - top(range[1])} />
+					<rect class="tint" width="100" y={top(range[1])} height={top(range[0]) - top(range[1])} />
 				{/if}
 				<polyline points={points.map(({ x, y }) => [x, y]).join(" ")} />
 			</svg>
 			{#each points as point (point.id)}
 				{#if comparesLast && point.id === entries.at(-1)!.id}
-					<circle class="range" cx="{point.x}%" cy="{point.y}%" r={radius + 6} />
+					<circle class="tint" cx="{point.x}%" cy="{point.y}%" r={radius + 6} />
 				{/if}
 				<circle class="dot" class:alone={point.is_practice} cx="{point.x}%" cy="{point.y}%" r={radius}>
 					<title>{textOf(point)}</title>
@@ -97,7 +97,7 @@ polyline {
 	vector-effect: non-scaling-stroke;
 }
 
-.range {
+.tint {
 	fill: var(--s1);
 	opacity: 0.16;
 }
