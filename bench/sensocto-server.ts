@@ -1,12 +1,16 @@
+import { execFile } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { Unavailable } from "./benchmark.ts";
 import { freePort, respondsOk, SubjectProcess } from "./subject-process.ts";
 
 /** Timeout for the server to create its database and become ready, in ms. */
 const READY_MS = 90_000;
+
+type Launch = ConstructorParameters<typeof SubjectProcess>[0];
 
 /** Returns the Node flags that the server runs with. */
 export function serverFlags(root: string): string[] {
@@ -19,12 +23,14 @@ export function serverFlags(root: string): string[] {
 /** A Sensocto server for a benchmark. By default it has an empty data folder and the simulator is disabled. */
 export class SensoctoServer {
 	readonly port: number;
-	readonly #process: SubjectProcess;
+	readonly #launch: Launch;
 	readonly #data: string;
+	#process: SubjectProcess;
 
-	private constructor(port: number, subject: SubjectProcess, data: string) {
+	private constructor(port: number, launch: Launch, data: string) {
 		this.port = port;
-		this.#process = subject;
+		this.#launch = launch;
+		this.#process = new SubjectProcess(launch);
 		this.#data = data;
 	}
 
@@ -34,7 +40,7 @@ export class SensoctoServer {
 		if (!existsSync(main)) throw new Unavailable("apps/server/src/main.ts does not exist");
 		const port = await freePort();
 		const data = mkdtempSync(join(tmpdir(), "sensocto-bench-"));
-		const subject = new SubjectProcess({
+		const launch: Launch = {
 			command: process.execPath,
 			args: [...serverFlags(root), main],
 			cwd: root,
@@ -51,10 +57,10 @@ export class SensoctoServer {
 				SECRET_KEY_BASE: randomBytes(48).toString("base64"),
 				...env,
 			},
-		});
-		const server = new SensoctoServer(port, subject, data);
+		};
+		const server = new SensoctoServer(port, launch, data);
 		try {
-			await subject.until(() => respondsOk(`http://127.0.0.1:${port}/health/ready`), READY_MS);
+			await server.#ready();
 		} catch (error) {
 			await server.stop();
 			throw error;
@@ -71,8 +77,25 @@ export class SensoctoServer {
 		return this.#data;
 	}
 
+	/** Runs `sensocto reload`. */
+	async reload(): Promise<void> {
+		const { cwd, env } = this.#launch;
+		await promisify(execFile)(process.execPath, ["apps/server/src/cli/sensocto.ts", "reload"], { cwd, env });
+	}
+
+	/** Stops the server, and starts it again with the same port and data. */
+	async restart(): Promise<void> {
+		await this.#process.stop();
+		this.#process = new SubjectProcess(this.#launch);
+		await this.#ready();
+	}
+
 	async stop(): Promise<void> {
 		await this.#process.stop();
 		rmSync(this.#data, { recursive: true, force: true });
+	}
+
+	async #ready(): Promise<void> {
+		await this.#process.until(() => respondsOk(`http://127.0.0.1:${this.port}/health/ready`), READY_MS);
 	}
 }

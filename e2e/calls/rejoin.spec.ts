@@ -119,6 +119,19 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 	});
 	await page.getByRole("button", { name: "Mute", exact: true }).tap();
 	taps();
+	await test.step("a server reload, which keeps the connection between the browsers", async () => {
+		const states = () =>
+			page.evaluate(() => window.callProbe.connections.map((each) => each.connectionState));
+		const before = await states();
+		await room.platform.reload();
+		await expectRestored(0, true);
+		await page.getByRole("button", { name: "Unmute", exact: true }).tap();
+		await expect(ann.page.getByLabel("Microphone off")).toBeHidden();
+		await page.getByRole("button", { name: "Mute", exact: true }).tap();
+		await expect(ann.page.getByLabel("Microphone off")).toBeVisible();
+		taps();
+		expect(await states()).toEqual(before);
+	});
 	await test.step("a server restart", async () => {
 		await room.platform.halt("SIGKILL");
 		await expect(page.getByTestId("connection-banner")).toBeVisible();

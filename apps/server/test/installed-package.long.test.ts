@@ -88,6 +88,16 @@ describe("the package, installed into an empty folder", () => {
 		expect(readdirSync(path.join(folder, ".data"))).toContain("pg18");
 	});
 
+	it(
+		"reloads on the same port",
+		async () => {
+			const [, url] = await server.waitForOutput(/ready at (http:\S+)/, TIMEOUT_MS);
+			expect(await sensocto("reload")).toEqual({ code: 0, output: expect.stringContaining("Reloaded in") });
+			expect((await fetch(`${url}/api/docs/yaml`)).status).toBe(200);
+		},
+		TIMEOUT_MS,
+	);
+
 	it("exports the client with self-contained types", async () => {
 		const [, url] = await server.waitForOutput(/ready at (http:\S+)/, TIMEOUT_MS);
 		const options = { module: "nodenext", target: "es2024", strict: true, types: [], lib: ["es2024", "dom"] };
