@@ -77,7 +77,7 @@ export async function readSection(
 		if (t0 >= from && t0 <= to)
 			visit(decodeChunk(columns, convertCodes(columns, fromDifferences).slice(FIELDS)));
 	});
-	for await (const bytes of (await openSection(path, section)).content) rows.push(bytes);
+	await rows.read((await openSection(path, section)).content);
 }
 
 /** Copies the chunks of a section back into the database. */
@@ -120,7 +120,7 @@ async function* withCodes(stream: AsyncIterable<Buffer>, convert: CodeConverter)
 		for (const field of convertCodes(columns, convert)) pieces.push(field ? bytesField(field) : NULL_FIELD);
 	});
 	for await (const bytes of stream) {
-		rows.push(bytes);
+		await rows.push(bytes);
 		yield Buffer.concat(pieces.splice(0));
 	}
 	yield COPY_TRAILER;

@@ -121,9 +121,7 @@ async function* readChunks(
 		else read.push([seriesId, [decodeHourChunk(columns)]]);
 	});
 	for await (const bytes of stream) {
-		rows.push(bytes as Buffer);
-		// A socket delivers up to 2 MB in one turn of the event loop, which can be two million packed samples.
-		await setImmediate();
+		await rows.push(bytes as Buffer);
 		// Hold back the last series, because more of its chunks may follow.
 		yield* read.splice(0, read.length - 1);
 	}

@@ -85,7 +85,7 @@ export async function eachRollup(
 				and t0 >= '${timestamp(fromMs)}' and t0 <= '${timestamp(toMs)}' order by t0) to stdout (format binary)`),
 	);
 	const rows = new CopyRowReader((columns) => visit(decode(level, columns)));
-	for await (const bytes of stream) rows.push(bytes as Buffer);
+	await rows.read(stream);
 }
 
 function decode(level: number, columns: readonly (Buffer | null)[]): StoredRollup {

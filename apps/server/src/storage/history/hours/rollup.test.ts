@@ -143,7 +143,7 @@ describe("merging the chunks of an hour", () => {
 						for (const [index, ms] of decodeInt4(dt!).entries())
 							samples.push([decodeTime(t0!) + ms, numbers.slice(index * stride, (index + 1) * stride)]);
 					});
-					reader.push(Buffer.concat([COPY_HEADER, ...merged!.rows, COPY_TRAILER]));
+					await reader.push(Buffer.concat([COPY_HEADER, ...merged!.rows, COPY_TRAILER]));
 					expect(samples).toEqual(samplesOf(chunks, stride));
 				}),
 				{ numRuns: 100 },

@@ -60,7 +60,7 @@ export async function eachHour(
 			hi: decodeFloat8(hi!),
 		}),
 	);
-	for await (const bytes of stream) rows.push(bytes as Buffer);
+	await rows.read(stream);
 }
 
 /** Computes the same summaries for chunks that do not come from the database. */

@@ -1,4 +1,3 @@
-import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
 import { HISTORY } from "../history-limits.ts";
@@ -125,11 +124,7 @@ async function copyChunks(
 			where series_id = ${Math.trunc(seriesId)} and ${start} order by t0, seq) to stdout (format binary)`),
 	);
 	const rows = new CopyRowReader((columns) => visit(decodeChunk(columns, columns.slice(READ_FIELDS))));
-	for await (const bytes of stream) {
-		rows.push(bytes as Buffer);
-		// A socket delivers up to 2 MB in one turn of the event loop.
-		await setImmediate();
-	}
+	await rows.read(stream);
 }
 
 /** Formats a time for SQL, clamped to the valid range of sample timestamps. */

@@ -1,25 +1,38 @@
+import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
+
 const SIGNATURE_BYTES = 11;
 /** Signature, flags and the length of the header extension. */
 const HEADER_BYTES = SIGNATURE_BYTES + 8;
 const END = -1;
+/** Bytes of rows that are visited without a pause, so that a read advances even if other loops use up each slice. */
+const STEP_BYTES = 8_192;
 
 /**
  * Parses a binary COPY stream from buffers of any size.
  *
  * Each row is emitted once it is complete. The bytes of an incomplete row are buffered until the next push.
+ *
+ * Rows are visited in time slices, because one buffer of packed rows can hold millions of samples.
  */
 export class CopyRowReader {
 	readonly #visit: (columns: (Buffer | null)[]) => void;
 	#rest: Buffer = Buffer.alloc(0);
 	#joined: Buffer = Buffer.alloc(0);
 	#hasHeader = false;
+	#stepBytes = 0;
 
 	/** @param visit receives the columns of a row. They share memory with the input and are valid only during the call. */
 	constructor(visit: (columns: (Buffer | null)[]) => void) {
 		this.#visit = visit;
 	}
 
-	push(piece: Buffer): void {
+	/** Visits all rows of a stream. */
+	async read(stream: AsyncIterable<Buffer>): Promise<void> {
+		for await (const piece of stream) await this.push(piece);
+	}
+
+	/** Visits the rows that a buffer completes. Await the result before the next push. */
+	async push(piece: Buffer): Promise<void> {
 		const bytes = this.#rest.length === 0 ? piece : this.#afterRest(piece);
 		let at = 0;
 		if (!this.#hasHeader) {
@@ -34,7 +47,11 @@ export class CopyRowReader {
 			const count = bytes.readInt16BE(at);
 			if (count === END) break;
 			this.#visit(columnsOf(bytes, at + 2, count));
+			this.#stepBytes += end - at;
 			at = end;
+			if (this.#stepBytes < STEP_BYTES) continue;
+			this.#stepBytes = 0;
+			await yieldIfBusy();
 		}
 		this.#rest = bytes.subarray(at);
 	}

@@ -32,6 +32,18 @@ describe("SampleMerger", () => {
 		);
 	});
 
+	it("merges a long run of overlapping chunks in parts", () => {
+		const merged: [number, number][] = [];
+		const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t, values[at]!]));
+		const dt = Int32Array.from({ length: 1_000 }, (_, ms) => ms);
+		// Every second chunk was written later, and replaces half of each neighbour.
+		for (let n = 0; n <= 100; n++) merger.add({ t0: 500 * n, dt, seq: n % 2, values: Array(1_000).fill(n) });
+		expect(merged.length).toBeGreaterThan(40_000);
+		merger.finish();
+		const winnerAt = (t: number) => (t < 500 ? 0 : t >= 50_500 ? 100 : 2 * Math.floor((t - 500) / 1_000) + 1);
+		expect(merged).toEqual(Array.from({ length: 51_000 }, (_, t) => [t, winnerAt(t)]));
+	});
+
 	it("distinguishes vectors with the same timestamp by any component", () => {
 		const merged: number[][] = [];
 		const merger = new SampleMerger<number[]>(2, (t, values, at) =>

@@ -15,6 +15,9 @@ export interface TimedValues<V extends ArrayLike<unknown>> {
 /** Clock offsets that differ by more than this many ms indicate that the device's clock was adjusted. */
 const SAME_CLOCK_MS = 1_000;
 
+/** Number of overlapping samples that are collected before the earlier ones are merged. */
+const MERGE_SAMPLES = 8_192;
+
 interface MergedSample<V> {
 	t: number;
 	values: V;
@@ -31,6 +34,7 @@ export type SampleVisitor<V> = (t: number, values: V, at: number) => void;
  * 1. If samples have the same timestamp, the last one written wins. The exception is a device clock that was set back
  *    and repeats timestamps: samples with different values are then all kept, a fraction of a millisecond apart.
  * 2. Chunks that overlap no other chunk are passed through. Only overlapping chunks are buffered, sorted and merged.
+ * 3. A long run of overlapping chunks is merged in parts, so that no call takes time in proportion to the whole run.
  */
 export class SampleMerger<V extends ArrayLike<unknown>> {
 	readonly #stride: number;
@@ -39,6 +43,10 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 	#cluster: TimedValues<V>[] = [];
 	#clusterEnd = Number.NEGATIVE_INFINITY;
 	#ascends = true;
+	/** The cluster's samples before this time have been emitted. */
+	#mergedUntil = Number.NEGATIVE_INFINITY;
+	/** Number of samples that the cluster takes before its next part is merged. */
+	#room = MERGE_SAMPLES;
 
 	/** @param takeWhole Is offered each chunk that needs no merging. If it returns true, the samples are not visited. */
 	constructor(stride: number, visit: SampleVisitor<V>, takeWhole?: (chunk: TimedValues<V>) => boolean) {
@@ -49,8 +57,10 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 
 	add(chunk: TimedValues<V>): void {
 		if (chunk.t0 > this.#clusterEnd) this.finish();
+		else if (this.#room <= 0) this.#mergeBefore(chunk.t0);
 		this.#cluster.push(chunk);
 		const { dt } = chunk;
+		this.#room -= dt.length;
 		let last = -1;
 		for (let index = 0; index < dt.length; index += 1) {
 			const ms = dt[index]!;
@@ -65,21 +75,34 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 		const cluster = this.#cluster;
 		const [only] = cluster;
 		if (!only) return;
-		if (cluster.length > 1 || !this.#ascends) this.#merge(cluster);
+		if (cluster.length > 1 || !this.#ascends) this.#merge(Number.POSITIVE_INFINITY);
 		else if (!this.#takeWhole?.(only))
 			for (let index = 0; index < only.dt.length; index += 1)
 				this.#visit(only.t0 + only.dt[index]!, only.values, index * this.#stride);
 		this.#cluster = [];
 		this.#clusterEnd = Number.NEGATIVE_INFINITY;
 		this.#ascends = true;
+		this.#mergedUntil = Number.NEGATIVE_INFINITY;
+		this.#room = MERGE_SAMPLES;
 	}
 
-	#merge(cluster: TimedValues<V>[]): void {
-		const samples = cluster
-			.sort((a, b) => a.seq - b.seq)
-			.flatMap(({ t0, dt, offsetMs = Number.NaN, values }) =>
-				Array.from(dt, (ms, index) => ({ t: t0 + ms, values, at: index * this.#stride, offsetMs })),
-			);
+	/** Emits the samples before the start of the next chunk, which no later chunk can change. */
+	#mergeBefore(until: number): void {
+		this.#merge(until);
+		this.#mergedUntil = until;
+		this.#cluster = this.#cluster.filter(({ dt, t0 }) => dt.some((ms) => t0 + ms >= until));
+		// The remaining chunks are scanned again, so the next part must be at least as large.
+		this.#room = this.#cluster.reduce((sum, { dt }) => sum + dt.length, MERGE_SAMPLES);
+	}
+
+	#merge(until: number): void {
+		const samples: MergedSample<V>[] = [];
+		for (const { t0, dt, offsetMs = Number.NaN, values } of this.#cluster.sort((a, b) => a.seq - b.seq))
+			for (let index = 0; index < dt.length; index += 1) {
+				const t = t0 + dt[index]!;
+				if (t >= this.#mergedUntil && t < until)
+					samples.push({ t, values, at: index * this.#stride, offsetMs });
+			}
 		samples.sort((a, b) => a.t - b.t); // Stable: samples with equal timestamps stay in write order.
 		for (let from = 0, to = 1; from < samples.length; from = to++) {
 			while (samples[to]?.t === samples[from]!.t) to += 1;
@@ -96,12 +119,16 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 
 	/** Takes samples with the same timestamp, and drops each one that a later sample repeats or corrects. */
 	#distinct(samples: readonly MergedSample<V>[]): MergedSample<V>[] {
-		return samples.filter((sample, index) =>
-			samples.slice(index + 1).every((later) => {
-				const isOtherClock = Math.abs(sample.offsetMs - later.offsetMs) > SAME_CLOCK_MS;
-				return isOtherClock && this.#textOf(sample) !== this.#textOf(later);
-			}),
-		);
+		return samples.filter((sample, index) => {
+			for (let later = index + 1; later < samples.length; later += 1)
+				if (this.#replaces(samples[later]!, sample)) return false;
+			return true;
+		});
+	}
+
+	#replaces(later: MergedSample<V>, sample: MergedSample<V>): boolean {
+		const isOtherClock = Math.abs(sample.offsetMs - later.offsetMs) > SAME_CLOCK_MS;
+		return !isOtherClock || this.#textOf(sample) === this.#textOf(later);
 	}
 
 	#textOf({ at, values }: MergedSample<V>): string {

@@ -79,7 +79,7 @@ export class StoredHours {
 				file: decodeFile(file),
 			}),
 		);
-		for await (const bytes of stream) rows.push(bytes as Buffer);
+		await rows.read(stream);
 		return new StoredHours(hours);
 	}
 
