@@ -8,8 +8,8 @@ export interface Cursor {
 	readonly index: number;
 }
 
-/** Number of rows between flushes. */
-const FLUSH_ROWS = 1_000;
+/** Number of characters between flushes. A row can hold one value or hundreds. */
+const FLUSH_LENGTH = 65_536;
 
 class Position implements Cursor {
 	readonly signal: ExportedSignal;
@@ -47,7 +47,7 @@ class Position implements Cursor {
  * Merges the samples of several signals in time order.
  *
  * Calls `row` once per timestamp with the cursors at that time, in the order of the signals. Yields the returned
- * text every FLUSH_ROWS rows, before reading another page, and at the end.
+ * text every FLUSH_LENGTH characters, before reading another page, and at the end.
  */
 export async function* mergeRows(
 	signals: readonly ExportedSignal[],
@@ -58,14 +58,21 @@ export async function* mergeRows(
 		for (const position of all) await position.turn();
 		const same: Position[] = [];
 		const rows: string[] = [];
-		const flush = (): string => rows.splice(0).join("");
+		let length = 0;
+		const flush = (): string => {
+			length = 0;
+			return rows.splice(0).join("");
+		};
 		for (;;) {
 			let time = Number.POSITIVE_INFINITY;
 			for (const position of all) if (position.time < time) time = position.time;
 			if (time === Number.POSITIVE_INFINITY) break;
 			same.length = 0;
 			for (const position of all) if (position.time === time) same.push(position);
-			if (rows.push(row(time, same)) === FLUSH_ROWS) yield flush();
+			const text = row(time, same);
+			rows.push(text);
+			length += text.length;
+			if (length >= FLUSH_LENGTH) yield flush();
 			for (const position of same) {
 				position.index++;
 				if (position.index < position.page.times.length) position.time = position.page.times[position.index]!;

@@ -30,6 +30,7 @@ import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
+import { inTimeSlices } from "./sliced-signal.ts";
 
 /** Maximum number of signals per file. Each is a column, and all columns are read concurrently. */
 const MAX_SIGNALS = 500;
@@ -132,7 +133,7 @@ export class Exports {
 		const exported = { signals, notes, participants, keepsDetails, nowMs: clock.now() };
 		const chunks = ON_THREAD.has(format)
 			? writeOnThread(format, exported, clock, (job) => this.#queue(who, job))
-			: WRITERS[format].write(exported);
+			: WRITERS[format].write({ ...exported, signals: signals.map(inTimeSlices) });
 		// Generate the first chunk now, so that a rejection occurs before the response starts.
 		const first = await chunks.next();
 		if (isCheck) {
