@@ -86,6 +86,7 @@ export function inferredAttribute(attributeId: string, payload: unknown): Attrib
  */
 export function readAttributes(value: unknown): AttributeMap | undefined {
 	const attributes = emptyAttributes();
+	if (Array.isArray(value) && value.length > LIMITS.attributesPerSensor) return undefined;
 	const entries = listEntries(value);
 	if (entries.length > LIMITS.attributesPerSensor) return undefined;
 	for (const [name, metadata] of entries) {

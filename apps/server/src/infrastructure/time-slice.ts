@@ -17,7 +17,7 @@ export function yieldIfBusy(): Promise<void> | undefined {
 export type Sliced<T> = T | Promise<T>;
 
 /** Calls `next` with a result as soon as it is available. */
-export function whenReady<T, U>(result: Sliced<T>, next: (value: T) => U): Sliced<U> {
+export function whenReady<T, U>(result: Sliced<T>, next: (value: T) => Sliced<U>): Sliced<U> {
 	return result instanceof Promise ? result.then(next) : next(result);
 }
 

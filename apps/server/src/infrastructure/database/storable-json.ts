@@ -46,14 +46,26 @@ export function bodyTextError(body: Buffer, contentType = ""): SensoctoError | n
 
 /** Whether all strings and keys of a parsed JSON value are well-formed. */
 export function isWellFormed(value: unknown): boolean {
+	return countWellFormed(value) !== undefined;
+}
+
+/** Counts the members of a parsed JSON value at all depths. Returns undefined if a string or key is ill-formed. */
+export function countWellFormed(value: unknown): number | undefined {
+	let count = 0;
 	// No recursion, because the depth of the value may be unchecked.
 	for (const pending = [value]; pending.length > 0; ) {
 		const next = pending.pop();
-		if (typeof next === "string" && !next.isWellFormed()) return false;
+		if (typeof next === "string" && !next.isWellFormed()) return undefined;
 		if (typeof next !== "object" || next === null) continue;
-		if (!Array.isArray(next)) for (const key in next) pending.push(key);
-		for (const member of Array.isArray(next) ? next : Object.values(next))
-			if (typeof member !== "number") pending.push(member);
+		if (Array.isArray(next)) {
+			count += next.length;
+			for (const member of next) if (typeof member !== "number") pending.push(member);
+			continue;
+		}
+		for (const key in next) {
+			count++;
+			pending.push(key, (next as Record<string, unknown>)[key]);
+		}
 	}
-	return true;
+	return count;
 }

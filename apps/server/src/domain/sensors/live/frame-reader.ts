@@ -22,7 +22,7 @@ import {
 	type ValueReader,
 	valueReader,
 } from "@sensocto/protocol";
-import { ILL_FORMED, isWellFormed } from "../../../infrastructure/database/storable-json.ts";
+import { countWellFormed, ILL_FORMED } from "../../../infrastructure/database/storable-json.ts";
 import type { Attribute, Sample } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import { registered, registeredLive } from "./register-again.ts";
@@ -34,6 +34,8 @@ export interface ReadSample {
 	sample: Sample;
 	/** Time in ms since the previous sample of the same chunk, if the chunk specifies it. */
 	readonly stepMs?: number | undefined;
+	/** The number of further samples that it counts as in a step, because it is a large structured value. */
+	readonly extraWork?: number;
 }
 
 /** An attribute that must be created or changed before its samples are stored. */
@@ -81,6 +83,9 @@ interface ReceivedValue {
 /** Number of samples that are read or stored in one step. */
 export const STEP_SAMPLES = 1_024;
 
+/** Number of members of a structured value that take about as long as one sample. */
+const MEMBERS_PER_SAMPLE = 4;
+
 /** After this many values an attribute's type is fixed, and a value of another shape is invalid. */
 const SETTLED = 2;
 
@@ -100,6 +105,8 @@ export class FrameReader {
 	readonly #past: PastAttributes;
 	readonly #measurements: readonly Measurement[];
 	readonly #targets = new Map<string, Target>();
+	/** The sum of the samples' `extraWork`. */
+	#extraWork = 0;
 
 	constructor(store: AttributeStore, past: PastAttributes, measurements: readonly Measurement[]) {
 		this.#store = store;
@@ -112,7 +119,7 @@ export class FrameReader {
 		let yieldAt = STEP_SAMPLES;
 		for (const [index, measurement] of this.#measurements.entries()) {
 			this.#take(measurement, index);
-			for (; yieldAt <= this.samples.length; yieldAt += STEP_SAMPLES) yield;
+			for (; yieldAt <= this.samples.length + this.#extraWork; yieldAt += STEP_SAMPLES) yield;
 		}
 	}
 
@@ -186,7 +193,10 @@ export class FrameReader {
 		let sample = target.reader.sample(payload, event);
 		if (sample === undefined && this.#changeType(target, payload))
 			sample = target.reader.sample(payload, event);
-		const isIllFormed = target.type.shape === "structured" && !isWellFormed(sample);
+		const members = target.type.shape === "structured" ? countWellFormed(sample) : 0;
+		const isIllFormed = members === undefined;
+		const extraWork = Math.floor((members ?? 0) / MEMBERS_PER_SAMPLE);
+		this.#extraWork += extraWork;
 		if (sample === undefined || isIllFormed) {
 			const expected = describeExpected(target.type, target.unit);
 			const received = isIllFormed ? ILL_FORMED : describeReceived(payload);
@@ -197,7 +207,7 @@ export class FrameReader {
 			sample = target.reader.unknown();
 		} else if (!isUnknown(sample)) target.values++;
 		target.samples++;
-		this.samples.push({ attributeId: target.id, time, sample, stepMs });
+		this.samples.push({ attributeId: target.id, time, sample, stepMs, extraWork });
 	}
 
 	/** Creates the target for an attribute id that occurs for the first time in this frame. */

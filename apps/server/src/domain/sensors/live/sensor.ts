@@ -352,9 +352,9 @@ export class Sensor implements Worker {
 		for (const { metadata, reader, type } of registrations)
 			if (overQuota === null || this.#store.get(metadata.attribute_id) !== undefined)
 				this.#define(metadata, type).reader = reader;
-		let count = 0;
-		for (const { attributeId, sample, stepMs, time } of read.samples) {
-			if (++count % STEP_SAMPLES === 0) yield;
+		let work = 0;
+		for (const { attributeId, extraWork = 0, sample, stepMs, time } of read.samples) {
+			for (work += 1 + extraWork; work >= STEP_SAMPLES; work -= STEP_SAMPLES) yield;
 			const attribute = this.#store.get(attributeId);
 			// The samples of existing attributes are stored even if new ones are over the quota.
 			if (attribute === undefined) continue;
@@ -509,7 +509,7 @@ export class Sensor implements Worker {
 	}
 }
 
-/** Steps that run without a break. They cover a batch with the maximum number of single samples, which is thus atomic. */
+/** Steps that run without a break. They cover a batch with the maximum number of small samples, which is thus atomic. */
 const IMMEDIATE_STEPS = 24;
 
 const ABANDONED = { done: true, value: undefined } as const;

@@ -16,8 +16,12 @@ export interface Channel {
 	readonly circle?: string | undefined;
 	/** How long its events may wait before they are read, in ms. The default is 0. */
 	readonly maxReadDelayMs?: number;
-	/** Handles an event. Returns null to send no reply, or to reply later. */
-	receive(message: Message): ChannelReply | null;
+	/**
+	 * Handles an event. Returns null to send no reply, or to reply later.
+	 *
+	 * @param bytes the size of its frame, if it came in one.
+	 */
+	receive(message: Message, bytes?: number): ChannelReply | null;
 	/**
 	 * Ingests a numeric measurement parsed by the fast path. Returns false if {@link receive} must handle it instead.
 	 *

@@ -119,7 +119,7 @@ export class ConnectionChannels {
 		if (event === "phx_join") return this.#join(message, link);
 		if (link !== undefined && joinRef !== null && joinRef !== link.joinRef) return;
 		if (event === "phx_leave") return this.#leave(message, link);
-		if (link !== undefined) this.#deliver(link, message);
+		if (link !== undefined) this.#deliver(link, message, bytes);
 		else this.#connection.reply(null, ref, topic, this.#unmatched(topic));
 	}
 
@@ -129,11 +129,11 @@ export class ConnectionChannels {
 		return exists ? refuse(new SensoctoError("unmatched_topic", { topic })) : refuseUnknown(topic);
 	}
 
-	#deliver(link: ChannelLink, message: Message): void {
+	#deliver(link: ChannelLink, message: Message, bytes: number): void {
 		let reply: ChannelReply | null;
 		try {
 			const error = textError(link.topic, message);
-			reply = error === undefined ? link.channel!.receive(message) : refuse(error);
+			reply = error === undefined ? link.channel!.receive(message, bytes) : refuse(error);
 		} catch (error) {
 			this.#crash(link, error);
 			return;
