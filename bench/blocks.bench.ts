@@ -1,6 +1,8 @@
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
+import { accountCases } from "./blocks/account-cases.ts";
 import { channelCases } from "./blocks/channel-cases.ts";
 import { documentCases } from "./blocks/document-cases.ts";
+import { exportCases } from "./blocks/export-cases.ts";
 import { httpCases, mqttCases } from "./blocks/payload-cases.ts";
 import { restCases, uncoveredRoutes } from "./blocks/rest-cases.ts";
 import { Rig } from "./blocks/rig.ts";
@@ -8,7 +10,7 @@ import { importCases, queryCases } from "./blocks/stored-cases.ts";
 
 export const name = "blocks";
 export const description =
-	"Sends each input route its largest and slowest inputs, and measures the longest time for which the event loop is blocked, as CPU time of the main thread. It fails if a route with a body or a query has no case. BLOCKS_ONLY selects groups of cases by a regular expression";
+	"Sends each input route its largest and slowest inputs, and measures the longest time for which the event loop is blocked, as CPU time of the main thread. It fails if a route with a body or a query has no case. BLOCKS_ONLY selects groups of cases by a regular expression, and BLOCKS_CASES selects cases by name";
 export const target = "no block over 100 ms";
 
 const LIMIT_MS = 100;
@@ -25,6 +27,8 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 			restCases,
 			documentCases,
 			importCases,
+			exportCases,
+			accountCases,
 			channelCases,
 			queryCases,
 			httpCases,
@@ -32,7 +36,8 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		])
 			await cases(rig).catch((error) => rig.fail(cases.name, error));
 		if (rig.failures.length > 0) throw new Error(rig.failures.join("\n"));
-		const uncovered = process.env.BLOCKS_ONLY === undefined ? await uncoveredRoutes(rig) : [];
+		const isComplete = (process.env.BLOCKS_ONLY ?? process.env.BLOCKS_CASES) === undefined;
+		const uncovered = isComplete ? await uncoveredRoutes(rig) : [];
 		if (uncovered.length > 0) throw new Error(`Add a case in bench/blocks for ${uncovered.join(", ")}.`);
 	} finally {
 		await rig.server.stop();

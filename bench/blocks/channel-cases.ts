@@ -79,6 +79,12 @@ export async function channelCases(rig: Rig): Promise<void> {
 	);
 	const widest = `{${times(40_000, (n) => `"${n.toString(36)}_":0`)}}`;
 	await measure("batch of the widest objects", "sensor:slow", [["measurements_batch", batch(widest)]]);
+	const wide = `{${times(28_000, (n) => `"${n.toString(36)}_":0`)}}`;
+	await measure("batch of the widest valid objects", "sensor:wide", [["measurements_batch", batch(wide)]]);
+	await measure("data with the widest valid objects", "sensor:wide", [
+		["data", `{"data":{${fill(BYTES, (n) => `"a${n}":${wide}`)}}}`],
+	]);
+	await measure("objects for numeric attributes", "sensor:numbers", [["measurements_batch", batch(wide)]]);
 	for (const [name, json] of Object.entries({ ...slowJson(BYTES), "40 000 keys": widest })) {
 		await measure(`join with ${name}`, "sensor:slow", [], `{"attributes":${json}}`);
 		for (const event of ["data", "measurements_batch", "ping", "shout"])

@@ -35,6 +35,7 @@ export class Rig {
 	readonly #repeats: number;
 	readonly #log: (line: string) => void;
 	readonly #only = new RegExp(process.env.BLOCKS_ONLY ?? "");
+	readonly #onlyCases = new RegExp(process.env.BLOCKS_CASES ?? "");
 	#isMeasuring = false;
 
 	private constructor(
@@ -129,6 +130,7 @@ export class Rig {
 		send: (turn: number) => Promise<unknown>,
 		settles = false,
 	): Promise<void> {
+		if (!this.#onlyCases.test(name)) return;
 		const blocks: number[] = [];
 		let outcome: unknown;
 		for (let turn = 0; turn < this.#repeats; turn++) {

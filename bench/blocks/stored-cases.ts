@@ -1,43 +1,14 @@
 import { randomBytes } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
 import { gzipSync } from "node:zlib";
-import { EXPORT_FORMATS } from "@sensocto/formats";
 import { LIMITS } from "@sensocto/protocol";
-import { writeEdf } from "../edf-file.ts";
-import { ECG_HZ, ecgSignal } from "../load/ecg-signal.ts";
 import { fill, outcomeOf, type Rig, slowJson, times } from "./rig.ts";
+import { edfOf, importFile, iso, START } from "./stored-files.ts";
 
 const DAY_MS = 86_400_000;
-const START = Date.UTC(2020, 0, 1);
-const iso = (ms: number): string => new Date(ms).toISOString();
 const DAY = `from=${iso(START)}&to=${iso(START + DAY_MS)}`;
 
 /** Files are streamed, so a larger one takes more turns of the event loop, but not longer ones. */
 const FILE_BYTES = 8e6;
-
-const importFile = (rig: Rig, name: string, content: string | Buffer, sensor: string) =>
-	rig.send("POST", `/api/imports?wait=60&zone=UTC&sensor=${sensor}&name=${name}`, Buffer.from(content));
-
-function edfOf(labels: string[], seconds: number): Buffer {
-	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-bench-files-"));
-	const ecg = Int16Array.from(ecgSignal(60 * ECG_HZ * labels.length), (mv) => Math.round(mv * 1_000));
-	try {
-		const file = path.join(folder, "file.edf");
-		writeEdf(file, {
-			labels,
-			day: "01",
-			rateHz: ECG_HZ,
-			maxMicrovolts: 32_767,
-			seconds,
-			records: Buffer.from(ecg.buffer),
-		});
-		return readFileSync(file);
-	} finally {
-		rmSync(folder, { recursive: true });
-	}
-}
 
 export async function importCases(rig: Rig): Promise<void> {
 	const group = "imports and uploads";
@@ -89,11 +60,8 @@ export async function queryCases(rig: Rig): Promise<void> {
 	] as const;
 	for (const [sensor, name, content] of files) outcomeOf(await importFile(rig, name, content, sensor));
 	const many = times(500, (n) => `s${n}`);
-	await rig.ok(
-		"POST",
-		"/write",
-		Buffer.from(many.map((id) => `${id} ${times(20, (n) => `a${n}=1`)}`).join("\n")),
-	);
+	const values = Buffer.from(many.map((id) => `${id} ${times(20, (n) => `a${n}=1`)}`).join("\n"));
+	await rig.ok("POST", "/write", values);
 	const { room } = await rig.ok("POST", "/api/rooms", { name: "Queries", is_public: true });
 	for (const id of ["beats", ...many]) await rig.ok("POST", `/api/rooms/${room.id}/sensors/${id}`);
 	for (let n = 0; n < 1_000; n++)
@@ -107,6 +75,8 @@ export async function queryCases(rig: Rig): Promise<void> {
 		(await rig.ok("POST", "/api/recordings", { name: "R", sensors, from: iso(START), to: iso(START + ms) }))
 			.recording.id;
 	const [day, group20] = [await record(["beats", "ecg"], DAY_MS), await record(members, 3_600_000)];
+	// A session records only sensors that are online, and the steps above can take minutes.
+	await rig.ok("POST", "/write", values);
 	const { session } = await rig.ok("POST", `/api/rooms/${room.id}/sessions`, {
 		name: "S",
 		plan: [{ name: "Rest" }],
@@ -117,13 +87,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 	).attribute_id;
 
 	const requests = {
-		...Object.fromEntries(
-			EXPORT_FORMATS.map((format) => [
-				`export as ${format}`,
-				`GET /api/export?sensors=${format === "rr" ? "beats" : "ecg"}&format=${format}`,
-			]),
-		),
-		"export of 500 signals": `GET /api/export?sensors=${many}&attributes=a0`,
+		"export of 500 sensors": `GET /api/export?sensors=${many}&attributes=a0`,
 		"export of an account": "GET /api/me/export",
 		"My data": "GET /api/me/data",
 		"history of 20 000 points": `GET /api/sensors/ecg/attributes/${ecg}/history?${DAY}&max_points=${LIMITS.historyPoints}`,

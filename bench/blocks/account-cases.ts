@@ -1,0 +1,48 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Rig, times } from "./rig.ts";
+
+/** Requests that need earlier ones to get past their first check: practice, paired phones and administration. */
+export async function accountCases(rig: Rig): Promise<void> {
+	const group = "practice, phones and administration";
+	if (!rig.selects(group)) return;
+	const measure = (name: string, send: () => Promise<unknown>) =>
+		rig.measure(group, name, async () => void (await send()));
+	const asAdmin = (method: string, path: string) => rig.ok(method, `/api/admin/${path}`, undefined, "");
+	const { room } = await rig.ok("POST", "/api/rooms", { name: "Practice" });
+	const plan = times(50, (n) => ({ name: `Phase ${n}`, duration_s: 60, paced: true }));
+	await measure("30 practice sessions", async () => {
+		for (let n = 0; n < 30; n++) {
+			await rig.ok("POST", "/api/sensors/practising/data", { rr: 800 + n });
+			const { session } = await rig.ok("POST", "/api/practice", {
+				name: "Practice",
+				plan,
+			});
+			const path = `/api/rooms/${session.room_id}/sessions/${session.id}`;
+			if (n === 0) await rig.ok("POST", `/api/rooms/${session.room_id}/sensors/practising`);
+			if (n < 29) continue;
+			for (const current of plan.keys()) await rig.ok("POST", `${path}/next`, { current });
+		}
+	});
+	await measure("progress of 30 sessions", () => rig.ok("GET", "/api/progress?limit=30"));
+	await measure("resonance rate", () => rig.ok("GET", "/api/me/resonance"));
+	await measure("shared practice", async () => {
+		for (const method of ["PUT", "GET", "DELETE"]) await rig.ok(method, `/api/rooms/${room.id}/practice`);
+	});
+	await measure("paired phone", async () => {
+		const { path } = await rig.ok("POST", `/api/rooms/${room.id}/phone`);
+		await rig.ok("POST", "/api/auth/phone", { code: path.split("/").at(-1) }, "");
+		await rig.ok("DELETE", `/api/rooms/${room.id}/phone`);
+	});
+	await measure("list of imports", () => rig.ok("GET", "/api/imports"));
+	await measure("checks", () => asAdmin("GET", "checks"));
+	await measure("rows of every table", async () => {
+		for (const { name } of (await asAdmin("GET", "resources")).resources)
+			await asAdmin("GET", `resources/${name}?limit=200`);
+	});
+	await measure("backup", async () => {
+		let state = await asAdmin("POST", "backups");
+		for (; state.running; state = await asAdmin("GET", "backups")) await sleep(200);
+		if (state.error !== null) throw new Error(state.error);
+		await asAdmin("GET", `backups/${state.backups[0].name}`);
+	});
+}
