@@ -72,3 +72,17 @@ it("removes only the marked values from alarms", async () => {
 		.poll(async () => (await owner.ok("GET", "/api/me/thresholds")).thresholds)
 		.toMatchObject([{ status: { reason: "no_value" }, alarm: { value: null } }, { alarm: { value: 70 } }]);
 });
+
+it("keeps the newest value as the last one, and not that of an earlier connection", async () => {
+	await store("cistern", 1);
+	server = await server.restart();
+	owner = new Caller(server, owner.token);
+	for (const level of [-999.9, 3]) await store("cistern", level);
+	const path = "/api/sensors/cistern";
+	const lastAfterMarking = async (max: number) => {
+		await owner.ok("POST", `${path}/samples/missing`, { attribute: "level", min: max, max });
+		return (await owner.ok("GET", path)).sensor.attributes[0].last_value?.payload;
+	};
+	expect(await lastAfterMarking(-999.9)).toBe(3);
+	expect(await lastAfterMarking(3)).toBeUndefined();
+});

@@ -11,6 +11,7 @@ import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
 import type { Sources } from "../../sensor-index/sources.ts";
 import type { SensorsStateAgent } from "../listing/sensors-state-agent.ts";
+import { summarise } from "../listing/summarise.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import type { Sensors } from "../live/sensors.ts";
@@ -173,6 +174,9 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 	const live = [...(record.store?.values() ?? [])];
 	const known = record.lastSummary?.attributes ?? [];
 	const ids = [...live.map(({ id }) => id), ...known.map(({ attribute_id }) => attribute_id)];
+	// A signal without samples in memory shows its last known value, which may date from an earlier connection.
+	const current = summarise(record, { level: () => "none" }).attributes;
+	const lastValues = new Map(current.map(({ attribute_id, last_value }) => [attribute_id, last_value]));
 	for (const { id, meta, type } of live) {
 		const signal = { attribute_id: id, attribute_type: type.type, provenance: meta.provenance };
 		const range = affectedRange(removal, signal, ids);
@@ -182,10 +186,11 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 	if (lastSummary === null) return;
 	const attributes = lastSummary.attributes.map((attribute) => {
 		const range = affectedRange(removal, attribute, ids);
-		const at = attribute.last_value?.timestamp ?? Number.NaN;
-		return range !== undefined && at >= range.fromMs && at <= range.toMs
-			? { ...attribute, last_value: null }
-			: attribute;
+		if (range === undefined) return attribute;
+		const last = lastValues.get(attribute.attribute_id) ?? null;
+		const isDeleted =
+			last !== null && last.timestamp >= Math.floor(range.fromMs) && last.timestamp <= range.toMs;
+		return { ...attribute, last_value: isDeleted ? null : last };
 	});
 	record.lastSummary = { ...lastSummary, attributes };
 }
