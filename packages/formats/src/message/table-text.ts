@@ -9,9 +9,6 @@ import { isLog, LogRecords } from "../table/text-log.ts";
 import { findRecordTimes } from "../time/record-times.ts";
 import { isUnreadable } from "../unreadable.ts";
 
-/** A column name followed by its unit, such as `Temperature [°F]`. */
-const WITH_UNIT = /^(.*\S)\s*\[([^\]]+)\]$/;
-
 const NUMBER = /^-?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 
 /** Characters that occur in markup, logs and other protocols, but not in column names. */
@@ -46,7 +43,7 @@ export function readTable(
 	delimiter?: string,
 	rules: Rules = RULES[CURRENT],
 ): Table | undefined {
-	const plain = plainTable(text, delimiter);
+	const plain = plainTable(text, delimiter, rules);
 	const first = Object.values(plain?.rows[0] ?? {}).map(String);
 	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
 	if (plain !== undefined && !hasUnitRow) return plain;
@@ -77,14 +74,14 @@ function suggestedTable(text: string, delimiter: string | undefined): Table | un
 function logRecords(lines: readonly string[]): Table {
 	const log = new LogRecords();
 	const rows = [...log.read(lines), log.last].map((record) => {
-		const columns = [...record.keys()].map(splitTitle);
+		const columns = [...record.keys()].map((label) => splitTitle(label));
 		return recordOf(columns, [...record.values()]);
 	});
 	return { rows, longRow: undefined, ...(log.skipped.count > 0 && { skippedLine: log.skipped.first }) };
 }
 
 /** Returns undefined unless the text has a header, a first row that fits it, and a number, time or switch in some cell. */
-function plainTable(text: string, delimiter: string | undefined): Table | undefined {
+function plainTable(text: string, delimiter: string | undefined, rules: Rules): Table | undefined {
 	const lines = text.replace(/^#.*(\r?\n|$)/gm, "").trimStart();
 	const head = lines.slice(0, lines.search(/\r?\n|$/));
 	// A single column has no separator, so that `21,5` stays one cell.
@@ -99,10 +96,7 @@ function plainTable(text: string, delimiter: string | undefined): Table | undefi
 	if (names.some((name) => NUMBER.test(name) || NOT_A_NAME.test(name) || name.length > LIMITS.nameLength))
 		return undefined;
 	if (!rows.some((cells) => cells.some(isValue))) return undefined;
-	const columns = names.map((name) => {
-		const [, plain = name, unit] = WITH_UNIT.exec(name) ?? [];
-		return { name: plain, unit };
-	});
+	const columns = names.map((name) => splitTitle(name, rules));
 	return tableOf(columns, rows);
 }
 

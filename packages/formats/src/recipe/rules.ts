@@ -37,6 +37,8 @@ const ONLY = {
 	assumedUnits: "file",
 	/** The values and their rate can override a name in the catalogue: `hr` at 500 is a number, and `heartbeat` a rate. */
 	valuesDecide: "file",
+	/** A unit in parentheses, as in `Temp (°C)`, is not part of the name in the header of a plain table. */
+	unitsInParentheses: "file",
 	/** The last words of a name suffice for a type, because a message prefixes them with the names of its objects. */
 	lastWords: "message",
 } as const satisfies Record<string, Source>;

@@ -1,6 +1,7 @@
 import { isUnit } from "@sensocto/protocol";
 import { isCellUnit } from "../recipe/name-units.ts";
 import { TIME_NAME } from "../recipe/names.ts";
+import { FILE_RULES, type Rules } from "../recipe/rules.ts";
 import { cellsOf, SEPARATORS, textOfCell } from "./cells.ts";
 import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 
@@ -28,6 +29,14 @@ export function alignTitles(row: string[], width: number, separator: string): st
 		) ?? titles
 	);
 }
+
+/** A row that starts with a quoted integer, and ends with a number that is not quoted. */
+const NAMED_ROW = /^"\d{1,8}"[,;\t ].*(?:\d|NA|TRUE|FALSE)$/;
+
+/** Returns whether lines start with the row names of R's `write.table`, for which it writes no header. */
+export const hasRowNames = (lines: readonly string[]): boolean =>
+	lines.every((line) => NAMED_ROW.test(line)) &&
+	new Set(lines.map((line) => line.split('"', 2)[1])).size === lines.length;
 
 /** Returns the column names and units from the header row and the optional row of units below it. */
 export function titlesOf(
@@ -73,9 +82,9 @@ export function titlesOf(
 }
 
 /** Splits a header into its name and its unit. */
-export function splitTitle(title: string): { name: string; unit: string | null } {
+export function splitTitle(title: string, rules: Rules = FILE_RULES): { name: string; unit: string | null } {
 	const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
-	const unit = square ?? (round !== undefined && isUnit(round) ? round : null);
+	const unit = square ?? (rules.unitsInParentheses && round !== undefined && isUnit(round) ? round : null);
 	return { name: unit === null ? title : plain!, unit };
 }
 

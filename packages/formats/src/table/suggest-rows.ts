@@ -11,7 +11,7 @@ import {
 	SEPARATORS,
 	tidy,
 } from "./cells.ts";
-import { alignTitles, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
+import { alignTitles, hasRowNames, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
 import { isFact } from "./header-facts.ts";
 import { isDecimalColumn } from "./number-cells.ts";
 import type { KnownLayout, TableLayout, TableSample } from "./table-layout.ts";
@@ -119,7 +119,12 @@ export function suggestRows(
 	const chosen = headerLine
 		? [split(body[0]!.replace(/^[#%]\s*(?=\w)/, "")), ...rows.slice(1, first).filter(isUnitRow).slice(0, 1)]
 		: [];
-	const titleRows = headerLine === undefined ? detected : chosen;
+	const headers = headerLine === undefined ? detected : chosen;
+	const lacksFirstTitle =
+		headers.length === 1 &&
+		headers[0]!.length === dataWidth - 1 &&
+		hasRowNames(body.slice(first, first + SAMPLE_ROWS).filter(Boolean));
+	const titleRows = lacksFirstTitle ? [["", ...headers[0]!]] : headers;
 	// Rows may omit their trailing empty cells.
 	const width = Math.max(dataWidth, 1 + (titleRows.at(-1)?.findLastIndex((cell) => cell.trim() !== "") ?? 0));
 
@@ -130,6 +135,7 @@ export function suggestRows(
 			phrase`Save it with one line per sample.`,
 		);
 	const { names, units } = titlesOf(titleRows, width, dataWidth, head);
+	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))
 		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
 	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };

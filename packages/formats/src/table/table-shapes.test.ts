@@ -161,3 +161,19 @@ it("infers a thousands separator from a number with two, and reports an ambiguou
 	expect((await read(["time;x", "0;1,200", "1;1,200,300"])).values.x).toEqual([1_200, 1_200_300]);
 	expect((await read(["time;x", "0;987", "1;1.012"])).notes).toContain("decimal_assumed");
 });
+
+it.each([",", "\t"])("aligns the header of R's tables, which omits the row names (%j)", async (separator) => {
+	const rows = [
+		['"date"', '"temp"', '"co2"'],
+		['"140"', '"2024-03-01 10:00:00"', 21.5, 600],
+		['"141"', '"2024-03-01 10:01:00"', 21.6, 610],
+	];
+	const lines = rows.map((row) => row.join(separator));
+	for (const options of [{}, { recipe: { version: 1, rows: { header_line: 1 } } }])
+		expect((await read(lines, options)).values).toEqual({ temp: [21.5, 21.6], co2: [600, 610] });
+});
+
+it("keeps the header of a table whose last column has no name", async () => {
+	expect((await read(["time,x", "1,5,7", "2,6,8"])).values.x).toEqual([5, 6]);
+	expect((await read(['"time","x"', '"1","5","7"', '"2","6","8"'])).values.x).toEqual([5, 6]);
+});
