@@ -6,6 +6,7 @@ import { readHrm } from "./heart/read-hrm.ts";
 import { readRr, rrLayoutOf } from "./heart/read-rr.ts";
 import { isJson, jsonTable } from "./json/json-table.ts";
 import { isNdjson, readNdjson, signalKeyOf } from "./json/read-ndjson.ts";
+import { isLineProtocolFile, readLineProtocolFile, senmlOr } from "./message/message-files.ts";
 import type { Recipe } from "./recipe/recipe.ts";
 import type { FileSource, ReadFile } from "./recording.ts";
 import { isEmpatica, readEmpatica } from "./table/read-empatica.ts";
@@ -96,7 +97,7 @@ export async function detectFormat(
 	};
 	// A log of lists or of Python's dictionaries starts like JSON.
 	if (isJson(text) && !(/^(?:\{'|\[[^[\n,]*,[^[\n]*\])/.test(text) && isLog(lines)))
-		return ["JSON", readJson];
+		return ["JSON", senmlOr(readJson, text)];
 	if (/^\s*</.test(text)) return xmlFormat(file, text);
 	if (/^\[Params\]/im.test(text)) return ["Polar HRM", readHrm];
 	if (isEmpatica(file.name, lines)) return ["Empatica E4", readEmpatica];
@@ -106,6 +107,7 @@ export async function detectFormat(
 		yield* read(table, reading);
 	};
 	if (isLog(lines)) return ["Log", readLog];
+	if (isLineProtocolFile(lines)) return ["InfluxDB line protocol", readLineProtocolFile];
 	const column = columnOfRow(file, lines);
 	if (column === undefined) return tableFormat(file, lines, hasRate, recipe);
 	const [name, read] = await generatedFormat(column, hasRate, recipe);

@@ -1,8 +1,9 @@
-// The reader of device messages. It has its own entry point, so that browsers load only the readers of files.
+// The reader of device messages. It has its own entry point, so that browsers load it only for a file that needs it.
 
 export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
+export { addPoint, MAX_LINE, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, unreadable } from "./message/payload-limits.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {

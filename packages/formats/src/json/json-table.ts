@@ -1,4 +1,4 @@
-import { isRecord, type JsonRecord, parseSelector, phrase } from "@sensocto/protocol";
+import { isRecord, type JsonRecord, parseJson, parseSelector, phrase } from "@sensocto/protocol";
 import { isTimeName } from "../recipe/names.ts";
 import type { FileSource, Reading } from "../recording.ts";
 import { rowText } from "../table/cells.ts";
@@ -195,7 +195,7 @@ function listOf(record: JsonRecord): unknown[] | undefined {
 }
 
 /** Streams the top-level objects of a file, and the elements of its top-level lists. Yields one array per chunk. */
-async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; role: Role }[]> {
+export async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; role: Role }[]> {
 	let [pending, depth, line, firstLine] = ["", 0, 1, 1];
 	let [isList, isString, isEscaped] = [false, false, false];
 	/** Number of properties of the object that is open at each depth. */
@@ -252,13 +252,4 @@ async function* jsonValues(file: FileSource): AsyncGenerator<{ value: unknown; r
 	}
 	if (depth > 0 || pending.trim() !== "") throw invalid(firstLine);
 	yield values.map(({ role, value }) => ({ value, role: role === "line" ? "document" : role }));
-}
-
-/** Parses JSON. Python writes `NaN` and `Infinity` without quotes; they become null. */
-export function parseJson(text: string): unknown {
-	try {
-		return JSON.parse(text);
-	} catch {
-		return JSON.parse(text.replace(/(?<=^|[:,[]\s{0,80})(?:NaN|-?Infinity)(?=\s*(?:[,\]}]|$))/g, "null"));
-	}
 }

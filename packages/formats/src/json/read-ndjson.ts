@@ -3,6 +3,7 @@ import {
 	isRecord,
 	type JsonRecord,
 	type JsonValue,
+	parseJson,
 	phrase,
 	readNumberText,
 	readTimestamp,
@@ -18,12 +19,12 @@ import { originalSignal } from "../table/table-signals.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { unixMs } from "../time/read-time.ts";
 import { unreadable } from "../unreadable.ts";
-import { parseJson } from "./json-table.ts";
 
 /** A date and time without a zone. */
 const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;
 
-const MAX_SIGNALS = 4_096;
+/** Maximum number of signals of a file whose records name them. */
+export const MAX_SIGNALS = 4_096;
 
 /** Returns whether the first line is the header of an export, or a record with an absolute time. */
 export function isNdjson(lines: readonly string[]): boolean {

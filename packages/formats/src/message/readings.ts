@@ -289,6 +289,12 @@ export class SensorReadings {
 		});
 	}
 
+	/** Returns the type with which this message has declared a signal. */
+	declaredType(name: string): string | undefined {
+		const event = this.#events.findLast(({ payload }) => Object(payload).attribute_id === name);
+		return Object(event?.payload).metadata?.attribute_type;
+	}
+
 	/** Adds a measurement in the channel's own format. The channel rejects it if it is invalid. */
 	addMeasurement(measurement: unknown): void {
 		const { attribute_id, payload, timestamp } = isRecord(measurement) ? measurement : ({} as JsonRecord);

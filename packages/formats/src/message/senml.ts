@@ -3,7 +3,7 @@ import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 
 /** Times below this many seconds are relative to the present (RFC 8428, section 4.5.3). */
-const ABSOLUTE_S = 2 ** 28;
+export const ABSOLUTE_S = 2 ** 28;
 
 /** SenML units that have another symbol here. */
 const UNITS = new Map([
@@ -18,11 +18,15 @@ const UNITS = new Map([
 
 const LABELS = /^(?:b[ntuvs]|bver|[nuvst]|v[sbd]|ut)$/;
 
+/** Whether a value has only the labels of a SenML record. */
+export const isSenmlRecord = (value: unknown): value is JsonRecord =>
+	isRecord(value) && Object.keys(value).every((key) => LABELS.test(key));
+
 /** Whether a document is a SenML pack (RFC 8428). */
 export function isSenml(value: unknown): value is JsonRecord[] {
 	return (
 		Array.isArray(value) &&
-		value.every((record) => isRecord(record) && Object.keys(record).every((key) => LABELS.test(key))) &&
+		value.every(isSenmlRecord) &&
 		value.some(({ bn, n }) => typeof (bn ?? n) === "string")
 	);
 }

@@ -142,6 +142,30 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 			"rows keyed by their dates",
 			JSON.stringify(Object.fromEntries(minutes.map((ms) => [iso(ms), { co2: 600 }]))),
 		],
+		[
+			"line protocol",
+			table("# Cellar", (ms) => `climate,room=lab co2=612i,temp=21.5,level_cm=3 ${ms}000000`),
+		],
+		["line protocol in seconds", table("", (ms) => `door,id=a value=1,state="open",ok=t ${ms / 1_000}`)],
+		["line protocol with a secret", table("", (ms) => `node battery=3.7,speed=4,password="x" ${ms}`)],
+		[
+			"SenML",
+			JSON.stringify([
+				{ bn: "urn:dev:mac:0024befffe804ff1:", bt: TIMES[0]! / 1_000, bu: "A", n: "voltage", u: "V", v: 230 },
+				{ n: "current", t: -5, v: 1.2 },
+				{ n: "current", v: 1.3 },
+				{ n: "temp", u: "Cel", v: 21 },
+				{ n: "label", vs: "cellar" },
+			]),
+		],
+		[
+			"SenML of two devices",
+			JSON.stringify([
+				{ bn: "a/", bt: TIMES[0]! / 1_000, n: "humidity", u: "%RH", v: 40 },
+				{ bn: "b/", bv: 40, n: "humidity", u: "%RH", v: 2 },
+			]),
+		],
+		["row names", table('"time","co2"', (ms) => `"${TIMES.indexOf(ms) + 1}","${iso(ms)}",600`)],
 		["one record", JSON.stringify({ time: iso(NOW), co2: 600 })],
 		["one record with a month's name", JSON.stringify({ time: "15 Jan 2027 07:00:00 UTC", co2: 600 })],
 	])("has the same signals for %s", (_, text) => expectSame(text));
