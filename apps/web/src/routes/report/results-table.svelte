@@ -43,8 +43,14 @@ const shown = $derived(
 	columns.filter(({ key }) => rows.some(({ cells }) => cells[key] && cells[key].problem !== "no_data")),
 );
 const problems = $derived(
-	new Set(rows.flatMap(({ cells }) => shown.flatMap(({ key }) => cells[key]!.problem ?? []))),
+	new Set(rows.flatMap(({ cells }) => shown.flatMap(({ key }) => cells[key]?.problem ?? []))),
 );
+
+/** Some measures, such as the estimated breathing rate, exist in only some of the compared sessions. */
+function cellText(cell: Measurement | undefined, digits: number): string {
+	if (cell === undefined) return "—";
+	return cell.problem ? problemTexts()[cell.problem][0] : numberText(cell.value!, digits);
+}
 </script>
 
 {#if shown.length === 0}
@@ -78,9 +84,9 @@ const problems = $derived(
 							{/if}
 						</th>
 						{#each shown as { key, digits, title, unit } (key)}
-							{@const cell = row.cells[key]!}
-							<td class:text-caption={cell.problem} data-title={title} data-unit={unit}>
-								{cell.problem ? problemTexts()[cell.problem][0] : numberText(cell.value!, digits)}
+							{@const cell = row.cells[key]}
+							<td class:text-caption={cell?.problem} data-title={title} data-unit={unit}>
+								{cellText(cell, digits)}
 							</td>
 						{/each}
 					</tr>
