@@ -4,6 +4,7 @@ import { BREATH_SPAN_MS } from "../../lenses/people/breath-level.ts";
 import { freshness, isPlausibleInterval, pulseSignals } from "../../lenses/people/pulse-signals.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { sharedSources } from "../../stores/source-quality.ts";
 import { streams } from "../../stores/streams/live-streams.ts";
 import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
 import type { LensEntry } from "../../tiles/lens-entry.ts";
@@ -85,11 +86,15 @@ export class LiveBody {
 	readonly wave = $derived(this.breath !== undefined && this.pulse === undefined ? "breath" : "heart");
 
 	readonly #hasBeats = $derived(ageOf(this.beats, this.now) < PULSE_MS);
+	readonly #usesCamera = $derived.by(() => {
+		const sensors = this.#person().body?.sensors ?? [];
+		return sensors.flatMap(sharedSources).some(({ source }) => source === "pulse");
+	});
 
 	readonly coherence: LiveCoherence = $derived.by(() => {
 		this.#coherenceStep;
 		this.#hasBeats;
-		return liveCoherence(this.beats, session.serverNow());
+		return liveCoherence(this.beats, session.serverNow(), this.#usesCamera);
 	});
 
 	/** @param spanMs the past that is needed of the heart and the breathing curve */

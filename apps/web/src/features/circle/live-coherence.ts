@@ -25,12 +25,20 @@ function recentIntervals({ lastTime, ring }: StreamBuffer): TimedInterval[] {
 	);
 }
 
-/** Returns the coherence of a stream of beat-to-beat intervals at a server time. */
-export function liveCoherence(beats: StreamBuffer | undefined, now: number): LiveCoherence {
-	if (beats === undefined)
+/**
+ * Returns the coherence of a stream of beat-to-beat intervals at a server time.
+ *
+ * @param usesCamera whether the person measures with a fingertip, whose stream begins only with its first clear beats
+ */
+export function liveCoherence(
+	beats: StreamBuffer | undefined,
+	now: number,
+	usesCamera: boolean,
+): LiveCoherence {
+	if (beats === undefined && !usesCamera)
 		return { level: 0, text: "Needs beat-to-beat intervals, for example from a chest strap" };
 	// A fingertip can give a heart rate while its beats are too unclear for intervals.
-	if (!(now - beats.offsetMs - beats.lastTime <= STALE_MS))
+	if (beats === undefined || !(now - beats.offsetMs - beats.lastTime <= STALE_MS))
 		return { level: 0, text: "Waiting for clear heartbeats" };
 	const result = coherenceAcrossGaps(recentIntervals(beats));
 	if (result === "too_short") return { level: 0, text: "Measuring. This takes about a minute." };
