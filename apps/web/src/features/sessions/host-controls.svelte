@@ -5,7 +5,13 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { sessionApi } from "./session-api.ts";
 
-const { guided }: { guided: RunningSession } = $props();
+interface Props {
+	guided: RunningSession;
+	/** Whether leaving the stage ends the session, as in a practice, so that it needs no button for that. */
+	endsOnLeave: boolean;
+}
+
+const { guided, endsOnLeave }: Props = $props();
 
 const attempt = new Attempt();
 const next = $derived(guided.plan[guided.phases.length]);
@@ -38,15 +44,17 @@ function end(): void {
 			<span class="truncate">Next: {next.name}</span>
 		</button>
 	{/if}
-	<button
-		type="button"
-		class="btn btn-sm"
-		class:btn-primary={isEnding}
-		onclick={end}
-		onblur={() => (endingAt = undefined)}
-	>
-		{isEnding ? "End now?" : "End session"}
-	</button>
+	{#if !endsOnLeave}
+		<button
+			type="button"
+			class="btn btn-sm"
+			class:btn-primary={isEnding}
+			onclick={end}
+			onblur={() => (endingAt = undefined)}
+		>
+			{isEnding ? "End now?" : "End session"}
+		</button>
+	{/if}
 </div>
 {#if guided.pauses.length > 0}
 	<p
