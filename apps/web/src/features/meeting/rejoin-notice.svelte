@@ -22,6 +22,8 @@ function rejoin(): void {
 
 <div class="cluster gap-x-3 gap-y-1.5 border-b border-accent bg-surface-2 px-3.5 py-1.5" role="status">
 	<span class="flex-[1_1_260px] wrap-anywhere">You left {room.name} when the page reloaded.</span>
-	<button type="button" class="btn btn-primary" onclick={rejoin}>Rejoin</button>
-	<button type="button" class="btn" onclick={() => callNow.setRoom(undefined)}>Not now</button>
+	<div class="hstack gap-3">
+		<button type="button" class="btn btn-primary" onclick={rejoin}>Rejoin</button>
+		<button type="button" class="btn" onclick={() => callNow.setRoom(undefined)}>Not now</button>
+	</div>
 </div>
