@@ -15,10 +15,10 @@ import { median, ratioOf, significant } from "./statistics.ts";
 export const name = "analysis";
 export const description =
 	"Imports 24 hours of simulated ECG at 250 Hz, then requests its heart rate variability: the server reads the stored samples, detects and corrects the beats, and computes all measures. NeuroKit2 does the same with the samples in memory";
-export const target = "≤ 15 s, ≤ 300 MB, no block over 100 ms, and ≥ 3 × the speed of NeuroKit2";
+export const target = "≤ 15 s, ≤ 300 MB, no block over 100 ms, and ≥ 5 × the speed of NeuroKit2";
 
 const HOURS = 24;
-const LIMITS = { seconds: 15, megabytes: 300, blockMs: 100, ratio: 3 };
+const LIMITS = { seconds: 15, megabytes: 300, blockMs: 100, ratio: 5 };
 const POLL_MS = 50;
 
 interface Analysed {

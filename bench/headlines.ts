@@ -97,7 +97,7 @@ export const HEADLINES: readonly Headline[] = [
 		of: "analysis",
 		what: "speed of the HRV analysis of a 24-hour ECG",
 		metric: "ratio to NeuroKit2",
-		target: { atLeast: 3 },
+		target: { atLeast: 5 },
 		peer: "NeuroKit2",
 	},
 	{ of: "analysis", what: "time to analyse a 24-hour ECG", metric: "time", target: { atMost: 15 } },

@@ -78,23 +78,25 @@ export class Reports {
 			});
 
 		const step_ms = stepOf(to - from, MAX_STEPS.report);
-		const people: Report["people"] = [];
+		const people: (Report["people"][number] | undefined)[] = [];
+		const waiting = (only === "synchrony" ? [] : shown).entries();
 		const measurePeople = async (): Promise<void> => {
-			for (const member of only === "synchrony" ? [] : shown) {
+			for (const [index, member] of waiting) {
 				const { hasSignals, results } = await this.#analyse(who, member, subject, { detrend, step_ms });
 				// A participant without data stays in the report, but a weather station does not.
-				if (hasSignals || member.userId !== null) people.push(results);
+				if (hasSignals || member.userId !== null) people[index] = results;
 			}
 		};
 		const compared = only === "people" ? [] : this.#synchrony(who, group, subject);
-		const [synchrony] = await Promise.all([compared, measurePeople()]);
+		// With two people at a time, one is analysed while the other's samples are read.
+		const [synchrony] = await Promise.all([compared, measurePeople(), measurePeople()]);
 		return {
 			...outline,
 			room_id: roomId,
 			detrend,
 			step_ms,
 			sensors: shown.flatMap(({ sensors }) => sensors),
-			people,
+			people: people.filter((results) => results !== undefined),
 			synchrony,
 			notes: await access.notes(who, subject, part),
 		};
