@@ -34,12 +34,15 @@ export async function columnsWith(query: Query, marker: RegExp): Promise<string[
 	return [...found].sort();
 }
 
-/** Returns the files in a data directory, except PostgreSQL's own, whose name or content contains the marker. */
+/**
+ * Returns the files in a data directory whose name or content contains the marker, except PostgreSQL's own and the disk
+ * reserve, which is random bytes.
+ */
 export function filesWith(dataDir: string, marker: RegExp): string[] {
 	return readdirSync(dataDir, { recursive: true, withFileTypes: true })
 		.filter((entry) => entry.isFile())
 		.map(({ name, parentPath }) => path.relative(dataDir, path.join(parentPath, name)))
-		.filter((file) => !file.startsWith("pg18"))
+		.filter((file) => !file.startsWith("pg18") && !file.startsWith("disk-reserve"))
 		.filter((file) => marker.test(file) || contains(readFileSync(path.join(dataDir, file)), marker));
 }
 
