@@ -9,7 +9,7 @@ import { adminInvitation, localUrl } from "../greeting.ts";
 import type { Database } from "../infrastructure/database/database.ts";
 import { OPEN } from "../policy/identity.ts";
 import { AuditLog } from "../storage/audit/audit-log.ts";
-import { withDatabase } from "./with-database.ts";
+import { requireDatabase, warnOfNewDatabase, withDatabase } from "./with-database.ts";
 
 const USAGE = `Usage: sensocto admin EMAIL [--reset-password] [--reset-totp]
        sensocto admin --invite`;
@@ -22,12 +22,16 @@ export async function adminCommand(args: readonly string[]): Promise<number> {
 		allowPositionals: true,
 		options: { invite: flag, "reset-password": flag, "reset-totp": flag },
 	});
-	if (values.invite && args.length === 1) return withDatabase(invite);
+	if (values.invite && args.length === 1) {
+		warnOfNewDatabase();
+		return withDatabase(invite);
+	}
 	const [email, ...others] = positionals;
 	if (email === undefined || !email.includes("@") || others.length > 0 || values.invite) {
 		console.error(USAGE);
 		return 64;
 	}
+	requireDatabase();
 	return withDatabase(async (database) => {
 		if (!values["reset-password"] && !values["reset-totp"]) return promote(database, email);
 		const user = await database.kysely

@@ -1,10 +1,8 @@
-import { existsSync, statSync } from "node:fs";
-import path from "node:path";
+import { statSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { systemClock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import { type Config, readConfig } from "../config.ts";
-import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts";
 import { BackupFile } from "../storage/backup/backup-file.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
 import type { Installation } from "../storage/backup/installation.ts";
@@ -14,7 +12,7 @@ import { type RestoreOptions, readManifest, restoreBackup } from "../storage/bac
 import { unfinishedRestore } from "../storage/backup/state-files.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 import { bindStore, countUnknown, localStore, TAKEOVER } from "../storage/blobs/store-binding.ts";
-import { withDatabase } from "./with-database.ts";
+import { requireDatabase, withDatabase } from "./with-database.ts";
 
 const PASSPHRASE_OPTION = { "passphrase-file": { type: "string" } } as const;
 
@@ -29,9 +27,7 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
 	if (!file || file === "-" || others.length > 0)
 		return usage("sensocto backup FILE [--passphrase-file FILE]");
 	return run("backup", async (config, signal) => {
-		const { databaseUrl, dataDir, secretKeyBase } = config;
-		if (!databaseUrl && !existsSync(path.join(dataDir, CLUSTER)))
-			throw new Error(`${dataDir} has no database. Set DATA_DIR or DATABASE_URL as for the server.`);
+		requireDatabase();
 		const passphrase = await readPassphrase(values["passphrase-file"]);
 		return withInstallation(config, signal, async (installation) => {
 			const lost = await createBackup(installation, file, passphrase);
@@ -43,7 +39,7 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
 					? "The file contains health data and secrets, and is not encrypted. To encrypt a backup, add --passphrase-file FILE."
 					: "The file is encrypted. It cannot be restored without the passphrase.",
 			);
-			if (secretKeyBase !== undefined)
+			if (config.secretKeyBase !== undefined)
 				console.log("SECRET_KEY_BASE is not in the backup. Store it separately: a restored server needs it.");
 			if (lost === 0) return 0;
 			console.error(`Stored files that were missing or damaged: ${lost}. Everything else is in the backup.`);

@@ -88,6 +88,11 @@ export async function importCommand(args: readonly string[]): Promise<number> {
 
 async function importOf(response: Response): Promise<Import> {
 	const answer = (await response.json()) as { import: Import; message: string };
+	// The server's advice names a parameter of the socket protocol.
+	if (response.status === 401)
+		throw new Error(
+			"The server needs a valid access token. Create one under Settings, and pass it with --token.",
+		);
 	if (!response.ok) throw new Error(answer.message);
 	return answer.import;
 }

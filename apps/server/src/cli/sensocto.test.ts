@@ -1,8 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { launchProcess } from "@sensocto/testkit";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
 const cwd = mkdtempSync(path.join(tmpdir(), "sensocto-cli-"));
@@ -26,6 +29,27 @@ describe("the sensocto command", () => {
 
 	it("lists --version in the help", async () => {
 		expect((await run(["--help"])).output).toContain("sensocto --version");
+	});
+
+	it.each(["admin ann@example.org --reset-password", "token revoke 1", "backup file"])(
+		"creates no database for `%s` if DATA_DIR has none",
+		async (command) => {
+			const DATA_DIR = path.join(cwd, "renamed");
+			const { code, output } = await run(command.split(" "), { DATA_DIR, DATABASE_URL: "" });
+			expect(output).toContain(`${DATA_DIR} has no database.`);
+			expect([code, existsSync(DATA_DIR)]).toEqual([1, false]);
+		},
+	);
+
+	it("names --token if an import is not authorised", async () => {
+		const server = createServer((request, response) =>
+			request.resume().on("end", () => response.writeHead(401).end("{}")),
+		).listen(0, "127.0.0.1");
+		onTestFinished(() => void server.close());
+		await once(server, "listening");
+		const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+		const result = await run(["import", import.meta.filename, "--url", url]);
+		expect(result).toEqual({ code: 1, output: expect.stringContaining("pass it with --token") });
 	});
 
 	it("warns at start about misspelled settings in the environment and in .env, at any log level", async () => {

@@ -4,7 +4,7 @@ import { systemClock } from "@sensocto/supervision";
 import { TokenStore } from "../accounts/tokens/token-store.ts";
 import { OPEN } from "../policy/identity.ts";
 import { AuditLog } from "../storage/audit/audit-log.ts";
-import { withDatabase } from "./with-database.ts";
+import { requireDatabase, warnOfNewDatabase, withDatabase } from "./with-database.ts";
 
 const DEFAULT_DAYS = 14;
 
@@ -30,6 +30,8 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
 		);
 		return 64;
 	}
+	if (action === "revoke") requireDatabase();
+	else warnOfNewDatabase();
 	return withDatabase(async (database) => {
 		const tokens = new TokenStore({ get: () => database }, systemClock);
 		if (action === "revoke") {
