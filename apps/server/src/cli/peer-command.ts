@@ -16,6 +16,11 @@ const RESPONSE_TIMEOUT_MS = 30_000;
 const USAGE =
 	"Usage: sensocto peer TICKET [--note TEXT] [--fetch all|URL|HASH]... [--output FOLDER] [--json]";
 
+const NO_RESPONSE =
+	"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.";
+const ONLY_PEERS =
+	"The room's home server is not connected, and no other server has responded. Command-line peers store no annotations or files. Try again when a server is running.";
+
 /** `sensocto peer TICKET`: joins a room without running a server. Returns the exit code. */
 export async function peerCommand(args: readonly string[]): Promise<number> {
 	const { positionals, values } = parseArgs({
@@ -58,9 +63,7 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 	await node.start();
 	try {
 		if (!(await waitFor(() => (isFollowing ? node.isConnected : node.isCurrent)))) {
-			console.error(
-				"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.",
-			);
+			console.error(node.isConnected && !node.hasHome ? ONLY_PEERS : NO_RESPONSE);
 			return 1;
 		}
 		if (isFollowing) return await follow(outputClosed);
