@@ -143,6 +143,16 @@ describe.skipIf(problem !== undefined)(`a real node${problem ? ` (skipped: ${pro
 		expect(ended.mock.calls).toEqual([[expect.stringContaining("enough")]]);
 	});
 
+	it("outlives Ctrl+C until the server stops it", async () => {
+		const [a, b] = [await start({ launch: network.launch }), await start({ launch: network.launch }, "b")];
+		const { ticket } = await isUp(a);
+		await isUp(b);
+		process.kill(a.pid!, "SIGINT");
+		await b.connect(readPeerAddress(ticket)!, PROTOCOL, () => ({ received: () => {}, closed: () => {} }));
+		expect(a.state.kind).toBe("up");
+		expect(log.warn).not.toHaveBeenCalled();
+	});
+
 	it("keeps working when an unknown peer misbehaves", async () => {
 		const node = await start({ launch: network.launch });
 		const { ticket } = await isUp(node);

@@ -30,6 +30,9 @@ const SHUTDOWN_MS = 1_000;
 /** Maximum number of concurrent links, including those being opened. */
 const MAX_LINKS = 512;
 
+// Ctrl+C reaches the whole process group. Exiting before the server closes the pipe would look like a crash.
+process.on("SIGINT", () => {});
+
 const iroh = await import("@number0/iroh").catch((error: Error) => {
 	process.stderr.write(`${error.message}\n`);
 	process.exit(NO_IROH);
