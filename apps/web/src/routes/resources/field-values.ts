@@ -24,6 +24,9 @@ export function inputOf(field: EditableField, value: unknown): FieldInput {
 /** Converts an input for the API. */
 export function fieldValue(field: EditableField, input: FieldInput): unknown {
 	if (typeof input === "boolean") return input;
-	if (kindOf(field).type === "array") return input.split(/[\s,]+/).filter((item) => item !== "");
+	if (kindOf(field).type === "array") {
+		const items = input.split(",").map((item) => item.trim());
+		return [...new Set(items)].filter((item) => item !== "");
+	}
 	return input === "" && mayBeEmpty(field) ? null : input;
 }
