@@ -24,6 +24,18 @@ test("the manual loads only when it is opened, and its search leads to a section
 	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
 });
 
+test("a question finds the part of the manual that answers it", async ({ page }) => {
+	await page.goto("/help");
+	const best = page.getByTestId("help-matches").getByRole("link").first();
+	for (const [question, url] of [
+		["I forgot my password", /accounts#resetting-a-password/],
+		["how do I upgrade", /\/help\/upgrading/],
+	] as const) {
+		await page.getByRole("searchbox", { name: "Search the manual" }).fill(question);
+		await expect(best).toHaveAttribute("href", url);
+	}
+});
+
 test("every link into and within the manual has its target, and every picture loads", async ({ page }) => {
 	await page.goto("/help");
 	await expect(page.getByRole("link", { name: "Guide for group hosts" })).toBeVisible();

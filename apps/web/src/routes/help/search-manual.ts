@@ -24,14 +24,19 @@ const EXCERPT = { before: 60, length: 200 };
 /** The weight of the pages in each group of the contents, so that guides come before the reference. */
 const GROUP_WEIGHTS = [3, 2, 1.5];
 
+/** Words of a question that say nothing about its subject. As prefixes, they match almost every section. */
+const FILLER_WORDS = new Set("a an can do does how i is my the to what where why".split(" "));
+
 let index: MiniSearch<IndexedSection> | undefined;
 
 /** Returns the best sections for a query. The first call builds the index. */
 export function searchManual(query: string): ManualMatch[] {
 	index ??= createIndex();
-	const complete = index.search(query, { combineWith: "AND" });
+	const words = query.split(/\s+/).filter((word) => !FILLER_WORDS.has(word.toLowerCase()));
+	const subject = words.join(" ").trim() || query;
+	const complete = index.search(subject, { combineWith: "AND" });
 	// A question has words that no section contains.
-	const results = complete.length > 0 ? complete : index.search(query);
+	const results = complete.length > 0 ? complete : index.search(subject);
 	return results.slice(0, MAX_MATCHES).map(({ id, page, terms, text, title }) => ({
 		page,
 		title,
