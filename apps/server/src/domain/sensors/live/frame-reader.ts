@@ -105,7 +105,7 @@ export class FrameReader {
 	readonly #past: PastAttributes;
 	readonly #measurements: readonly Measurement[];
 	readonly #targets = new Map<string, Target>();
-	/** The sum of the samples' `extraWork`. */
+	/** The sum of the samples' `extraWork`, and the like for rejected values. */
 	#extraWork = 0;
 
 	constructor(store: AttributeStore, past: PastAttributes, measurements: readonly Measurement[]) {
@@ -201,6 +201,8 @@ export class FrameReader {
 			const expected = describeExpected(target.type, target.unit);
 			const received = isIllFormed ? ILL_FORMED : describeReceived(payload);
 			this.refused.push({ index, attribute_id: target.id, reason: "invalid_value", expected, received });
+			// A rejected object was searched for a value several times, and then serialised.
+			this.#extraWork += countWellFormed(payload) ?? STEP_SAMPLES;
 			// Within a multi-value payload, store a placeholder for the invalid value. Sample times are computed from
 			// positions, so omitting the value would shift the later ones.
 			if (isPart !== true) return;
