@@ -20,6 +20,7 @@ export async function importCases(rig: Rig): Promise<void> {
 		"long.csv": csv,
 		"long.csv.gz": gzipSync(csv),
 		"wide.csv": `time,${times(256, (n) => `c${n}`)}\n${fill(FILE_BYTES, (n) => `${START + n},${times(256, () => 1)}`, "\n")}`,
+		"widest.csv": `time,${times(4_000, (n) => `c${n}`)}\n${times(400, (n) => `${START + n},${times(4_000, () => 1)}`).join("\n")}`,
 		"one-line.csv": fill(FILE_BYTES, () => "1"),
 		"rows.ndjson": fill(FILE_BYTES, (n) => `{"time":${START + n},"a":1}`, "\n"),
 		"rows.json": `[${fill(FILE_BYTES, (n) => `{"time":${START + n},"a":1}`)}]`,
@@ -120,7 +121,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		"deletion of samples": `DELETE /api/sensors/ecg/samples?${DAY}`,
 		"deletion of data": `DELETE /api/sensors/day/data?${DAY}`,
 	};
-	const repairs = { shift: { by_ms: -1 }, missing: { attribute: "ecg", min: 0, max: 0 } };
+	const repairs = { shift: { by_ms: -1 }, missing: { attribute: ecg, min: 0, max: 0 } };
 	for (const [repair, body] of Object.entries(repairs))
 		await rig.measure(group, `repair of samples: ${repair}`, async () =>
 			outcomeOf(await rig.send("POST", `/api/sensors/ecg/samples/${repair}`, body, rig.token)),
@@ -133,6 +134,6 @@ export async function queryCases(rig: Rig): Promise<void> {
 	}
 	const nested = `a: [${fill(LIMITS.scenarioBytes - 10, () => "{a: 1}")}]`;
 	await rig.measure(group, "scenario of 256 kB, which only admins may send", async () =>
-		outcomeOf(await rig.send("POST", "/api/simulator/validate", { yaml: nested })),
+		outcomeOf(await rig.send("POST", "/api/simulator/validate", { yaml: nested }, "")),
 	);
 }

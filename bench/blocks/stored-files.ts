@@ -8,11 +8,17 @@ import type { Rig } from "./rig.ts";
 /** The time of the first stored sample. */
 export const START = Date.UTC(2020, 0, 1);
 
+const AS_BEATS = encodeURIComponent(JSON.stringify({ rr: { type: "rr" } }));
+
 export const iso = (ms: number): string => new Date(ms).toISOString();
 
-/** Imports a file, and waits for the result. */
+/** Imports a file, and waits for the result. A column `rr` holds heartbeats, even if they do not match its times. */
 export const importFile = (rig: Rig, name: string, content: string | Buffer, sensor: string) =>
-	rig.send("POST", `/api/imports?wait=60&zone=UTC&sensor=${sensor}&name=${name}`, Buffer.from(content));
+	rig.send(
+		"POST",
+		`/api/imports?wait=60&zone=UTC&sensor=${sensor}&name=${name}${name === "rr.csv" ? `&signals=${AS_BEATS}` : ""}`,
+		Buffer.from(content),
+	);
 
 /** Returns an EDF file with an ECG in each channel. */
 export function edfOf(labels: string[], seconds: number): Buffer {
