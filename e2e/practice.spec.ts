@@ -64,11 +64,14 @@ async function practised(
 ) {
 	const start = Math.floor(Date.now() / 60_000) * 60_000 - daysAgo * DAY_MS;
 	const { session } = await post(phone, platform, "/api/practice", { name: "Practice", plan: PLAN });
+	// The tests share a server, so each guest needs a sensor id of their own.
+	const sensorId = `phone-${session.room_id}`;
 	// Without a current sample, the old ones would look like a device clock that is behind.
 	for (const body of [csv(start), `time,battery\n${Date.now()},90`])
-		await sendData(phone, platform, "phone-earlier", body);
-	await post(phone, platform, `/api/rooms/${session.room_id}/sensors/phone-earlier`, { history: "all" });
-	await backdate(platform.dataDir, session.id, start, ["phone-earlier"], phases);
+		await sendData(phone, platform, sensorId, body);
+	await post(phone, platform, `/api/rooms/${session.room_id}/sensors/${sensorId}`, { history: "all" });
+	await backdate(platform.dataDir, session.id, start, [sensorId], phases);
+	return session.id;
 }
 
 test("a guest keeps their results, practises in one tap, and shares their progress with the host", async ({
@@ -114,6 +117,7 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 		.toMatchObject({ to: null, participants: [{ name: "Bo" }], phases: [{ pacer_rate: { min: 5.5 } }] });
 	await button(phone, "Pause").click();
 	await button(phone, "Resume").click();
+	await expect(button(phone, "End session")).toHaveCount(0);
 	await phone.getByTestId("leave-meeting").click();
 	await expect(phone.getByTestId("report-summary")).toContainText(
 		"The pacer was set to 5.5 breaths per minute.",
@@ -152,6 +156,21 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 
 	await sendData(phone, platform, "board", `time,temperature\n${Date.now()},21`);
 	await expect(phone.getByRole("heading", { name: "Live now" })).toBeVisible();
+});
+
+test("a report compares sessions of which only one has an estimated breathing rate", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	const { phone } = await openGroup(page, browser, platform, "eva@example.org");
+	await phone.getByTestId("leave-meeting").click();
+	await practised(phone, platform, 2, (start) => breathingPerson(start, 14, ["rr"]));
+	const id = await practised(phone, platform, 1, (start) => breathingPerson(start, 14, ["respiration"]));
+	await phone.goto(`/reports/${id}?details=1`);
+	const estimates = phone.getByTestId("report-comparison").locator('[data-title="Estimated breathing rate"]');
+	await expect(estimates.filter({ hasText: /\d/ }).first()).toBeVisible();
+	await expect(estimates.filter({ hasText: "—" })).toHaveCount(PLAN.length);
 });
 
 test("a guest deletes their data when the session ends", async ({ browser, page, platform }) => {
