@@ -30,7 +30,6 @@ let runner: Runner;
 beforeAll(async () => {
 	await loadAutomerge();
 	rig = await (process.env.ACCESS_CLUSTER ? twoNodes : oneServer)({ ...AUTH_REQUIRED, MQTT_PORT: "0" });
-	await rig.warmUp?.();
 	world = await World.create(rig);
 	runner = new Runner(world);
 });

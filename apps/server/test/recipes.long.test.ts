@@ -80,7 +80,7 @@ it("shows messages and misfits only to the owner, without secrets", async () => 
 
 	expect((await (await Caller.user(server)).send("GET", path)).status).toBe(403);
 	const operator = await Caller.operator(server);
-	expect(await operator.ok("GET", path)).toEqual({ recipe, messages: [], misfits: [] });
+	expect(await operator.ok("GET", path)).toEqual({ recipe, messages: [], misfits: [], offers: [] });
 	expect((await operator.ok("POST", `${path}/preview`, { recipe })).signals).toEqual([]);
 
 	const invalid = await ann.send("PUT", path, { recipe: { version: 1, time: { zone: "Mars" } } });
