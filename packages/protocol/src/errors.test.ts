@@ -113,6 +113,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	invitation_over: 410,
 	invalid_invitation: 410,
 	invalid_device_link: 410,
+	invalid_phone_code: 410,
 	device_link_denied: 403,
 	restricted_sign_in: 403,
 	totp_code_used: 401,

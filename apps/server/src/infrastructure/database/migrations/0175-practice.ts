@@ -14,8 +14,8 @@ export const practiceMigration: Migration = {
 					or (owner_id is not null and join_code is not null)
 					or num_nonnulls(practice_user_id, practice_guest_id) = 1
 				);
-			create index rooms_practice_user_id on rooms (practice_user_id) where practice_user_id is not null;
-			create index rooms_practice_guest_id on rooms (practice_guest_id) where practice_guest_id is not null;
+			create index rooms_practice_user_id on rooms (practice_user_id);
+			create index rooms_practice_guest_id on rooms (practice_guest_id);
 			alter table recordings alter column owner_id drop not null;
 			alter table room_memberships add column shares_practice boolean not null default false;
 			alter table room_guests add column shares_practice boolean not null default false`.execute(db);
