@@ -26,11 +26,13 @@ $effect(() => {
 		{@html html}
 		{#if depth === 1 && outline.length >= MIN_OUTLINE}
 			<nav
-				class="card-surface my-4 flex flex-wrap gap-x-5 gap-y-1.5 px-4 py-3 text-base"
+				class="card-surface my-4 flex flex-wrap gap-x-5 gap-y-1.5 px-4 py-3 text-base phone:gap-y-0 phone:py-1"
 				aria-label="On this page"
 			>
 				{#each outline as entry (entry.anchor)}
-					<a href="/help/{page.name}#{entry.anchor}">{entry.title}</a>
+					<a class="content-center phone:touch-target phone:min-w-11" href="/help/{page.name}#{entry.anchor}"
+						>{entry.title}</a
+					>
 				{/each}
 			</nav>
 		{/if}
