@@ -109,17 +109,17 @@ test("a sensor's page warns of implausible values, and offers the recipe of a si
 	page,
 	platform,
 }) => {
-	for (const id of ["attic", "cellar"])
+	for (const id of ["hygro-1", "hygro-2"])
 		await platform.api(`/api/sensors/${id}/data`, "POST", { humidity: 455 });
 	const recipe = { version: 1, columns: { humidity: { type: "humidity", factor: 0.1 } } };
-	await platform.api("/api/sensors/attic/recipe", "PUT", { recipe });
-	await platform.api("/api/sensors/cellar/recipe", "PUT", {
+	await platform.api("/api/sensors/hygro-1/recipe", "PUT", { recipe });
+	await platform.api("/api/sensors/hygro-2/recipe", "PUT", {
 		recipe: { version: 1, columns: { humidity: { type: "humidity" } } },
 	});
-	await page.goto("/sensors/cellar");
+	await page.goto("/sensors/hygro-2");
 	await expect(page.getByTestId("recipe-warnings")).toContainText("outside the plausible range");
 	await page.getByRole("button", { name: "Check the recipe" }).click();
-	await page.getByRole("button", { name: "Use the recipe of attic" }).click();
+	await page.getByRole("button", { name: "Use the recipe of hygro-1" }).click();
 	await expect(columnOf(page, "humidity")).toContainText("45.5");
 	await page.getByRole("button", { name: "Save" }).click();
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
