@@ -35,12 +35,12 @@ test("an operator defines a sensor type, sets a MAC address and links two sensor
 	device,
 }) => {
 	const attributes = { temperature: { attribute_type: "temperature", sampling_rate: 10 } };
-	for (const name of ["Cellar", "Attic"]) {
+	for (const name of ["Pantry", "Larder"]) {
 		const sensor = await device({ id: name.toLowerCase(), name, attributes });
 		sensor.play("temperature", () => 20);
 	}
 	const definitions = page.getByRole("definition");
-	await page.goto("/sensors/cellar");
+	await page.goto("/sensors/pantry");
 	await page.getByTestId("sensor-care").click();
 	await page.getByLabel("MAC address").fill("a4c1380b5eed");
 	const type = (await page.getByText("Sensor type:").textContent())!.split(": ")[1]!;
@@ -57,16 +57,16 @@ test("an operator defines a sensor type, sets a MAC address and links two sensor
 	await page.getByTestId("resource-save").click();
 	await expect(definitions.filter({ hasText: '["humidity","pressure"]' })).toBeVisible();
 	await page.getByRole("region", { name: "Related rows" }).getByText("Sensors").click();
-	await expect(page.getByRole("row", { name: "Cellar" })).toContainText("A4:C1:38:0B:5E:ED");
+	await expect(page.getByRole("row", { name: "Pantry" })).toContainText("A4:C1:38:0B:5E:ED");
 
 	await page.goto("/admin/resources/sensor_sensor_connections");
 	await page.getByTestId("resource-new").click();
-	await form.getByLabel("From sensor").selectOption({ label: "Cellar · cellar" });
-	await form.getByLabel("To sensor").selectOption({ label: "Attic · attic" });
+	await form.getByLabel("From sensor").selectOption({ label: "Pantry · pantry" });
+	await form.getByLabel("To sensor").selectOption({ label: "Larder · larder" });
 	await page.getByTestId("resource-save").click();
-	await expect(definitions.getByRole("link")).toHaveText(["Cellar", "Attic"]);
+	await expect(definitions.getByRole("link")).toHaveText(["Pantry", "Larder"]);
 
-	await page.goto("/sensors/cellar");
+	await page.goto("/sensors/pantry");
 	await page.getByTestId("sensor-care").click();
 	await expect(page.getByText("Sensor type: Climate board")).toBeVisible();
 	await expect(page.getByText("Unexpected signals for this type: temperature.")).toBeVisible();
