@@ -94,15 +94,23 @@ export function installCallProbe(camera: TestCamera): void {
 			return result;
 		};
 
+	/** The elements of cameras stay listed, because a camera that is turned off loses its tile and must be measured too. */
+	const cameras = new Map<string, { element: HTMLVideoElement; track: MediaStreamTrack | undefined }>();
+
 	async function report(): Promise<Record<string, Reception>> {
 		const all: Record<string, Reception> = {};
+		const players = new Map(cameras);
 		for (const element of document.querySelectorAll<HTMLVideoElement>("[data-source] > :last-child")) {
-			const [track] = (element.srcObject as MediaStream).getTracks();
+			const key = `${element.parentElement!.dataset.source} ${element.closest<HTMLElement>("[data-of]")!.dataset.of}`;
+			const player = { element, track: (element.srcObject as MediaStream).getTracks()[0] };
+			players.set(key, player);
+			if (key.startsWith("camera ")) cameras.set(key, player);
+		}
+		for (const [key, { element, track }] of players) {
 			const has = (connection: RTCPeerConnection) =>
 				connection.getReceivers().find((each) => each.track === track);
 			const connection = connections.find((each) => each.signalingState !== "closed" && has(each));
 			if (connection === undefined) continue;
-			const key = `${element.parentElement!.dataset.source} ${element.closest<HTMLElement>("[data-of]")!.dataset.of}`;
 			const stats = await has(connection)!.getStats();
 			const find = (type: string) => [...stats.values()].find((each) => each.type === type);
 			const rtp = find("inbound-rtp") ?? {};
@@ -113,7 +121,7 @@ export function installCallProbe(camera: TestCamera): void {
 				bytes: rtp.bytesReceived ?? 0,
 				lost: rtp.packetsLost ?? 0,
 				width: element.videoWidth ?? 0,
-				isPaused: element.paused,
+				isPaused: element.paused || !element.isConnected,
 				route: stats.get(stats.get(find("transport")?.selectedCandidatePairId)?.localCandidateId)
 					?.candidateType,
 			};
