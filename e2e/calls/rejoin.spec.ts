@@ -126,9 +126,9 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 		await room.platform.reload();
 		await expectRestored(0, true);
 		await page.getByRole("button", { name: "Unmute", exact: true }).tap();
-		await expect(ann.page.getByLabel("Microphone off")).toBeHidden();
+		await expect(ringOf(ann.page, "Ben")).toHaveAccessibleName(/Microphone on/);
 		await page.getByRole("button", { name: "Mute", exact: true }).tap();
-		await expect(ann.page.getByLabel("Microphone off")).toBeVisible();
+		await expectMuted();
 		taps();
 		expect(await states()).toEqual(before);
 	});
