@@ -65,6 +65,20 @@ export const HEADLINES: readonly Headline[] = [
 		target: { atMost: 0.02 },
 		peer: "JSON rows",
 	},
+	...Object.entries({
+		writing: { what: "CPU time to store line protocol", InfluxDB: 0.5, VictoriaMetrics: 1 },
+		size: { what: "disk space of an ECG", InfluxDB: 0.3, VictoriaMetrics: 1 },
+		overview: { what: "time to read 40 minutes of an ECG as 1 000 points", InfluxDB: 1, VictoriaMetrics: 1 },
+		export: { what: "time to export them as CSV", InfluxDB: 1, VictoriaMetrics: 1 },
+	}).flatMap(([key, { what, ...peers }]) =>
+		Object.entries(peers).map(([peer, atMost]) => ({
+			of: "history-peers",
+			what,
+			peer,
+			metric: `${key} to ${peer}`,
+			target: { atMost },
+		})),
+	),
 	{
 		of: "history-write",
 		what: "samples stored per second",
@@ -85,6 +99,25 @@ export const HEADLINES: readonly Headline[] = [
 		metric: "ratio",
 		target: { atLeast: 5 },
 		peer: "one row per sample",
+	},
+	{
+		of: "history-size",
+		what: "size of an ECG sample in the database",
+		metric: "database",
+		target: { atMost: 2 },
+	},
+	{
+		of: "history-size",
+		what: "size of an ECG sample in a day file",
+		metric: "files",
+		target: { atMost: 0.7 },
+	},
+	{
+		of: "history-size",
+		what: "time of the Grafana query",
+		metric: "query ratio",
+		target: { atMost: 2 },
+		peer: "arrays",
 	},
 	{
 		of: "history-days",
@@ -245,6 +278,24 @@ export const HEADLINES: readonly Headline[] = [
 		metric: "main thread",
 		target: { atMost: 5 },
 	},
+	...["host", "phone"].map((device) => ({
+		of: "stage",
+		what: `CPU time per frame of a stage with 24 people, ${device}`,
+		metric: `main thread per frame, ${device}`,
+		target: { atMost: 8 },
+	})),
+	{
+		of: "stage",
+		what: "traffic to a phone on that stage",
+		metric: "received by a phone",
+		target: { atMost: 20 },
+	},
+	{
+		of: "stage",
+		what: "delay of another person's breath",
+		metric: "breath latency",
+		target: { atMost: 250 },
+	},
 	{ of: "ui-load", what: "lobby time to interactive", metric: "interactive", target: { atMost: 2500 } },
 	{
 		of: "ui-frame",
@@ -261,7 +312,9 @@ const IN_README = [
 	"city-1000x50: ratio to NATS",
 	"city-1000x50: ratio to batching ws",
 	"wire-ecg: ratio to rows",
-	"history-write: size ratio",
+	...["writing", "size", "overview", "export"].flatMap((key) =>
+		["InfluxDB", "VictoriaMetrics"].map((peer) => `history-peers: ${key} to ${peer}`),
+	),
 	"attention-saves: bytes saved",
 ];
 
