@@ -25,7 +25,22 @@ const EXCERPT = { before: 60, length: 200 };
 const GROUP_WEIGHTS = [3, 2, 1.5];
 
 /** Words of a question that say nothing about its subject. As prefixes, they match almost every section. */
-const FILLER_WORDS = new Set("a an can do does how i is my the to what where why".split(" "));
+const FILLER_WORDS = new Set([
+	"a",
+	"an",
+	"can",
+	"do",
+	"does",
+	"how",
+	"i",
+	"is",
+	"my",
+	"the",
+	"to",
+	"what",
+	"where",
+	"why",
+]);
 
 let index: MiniSearch<IndexedSection> | undefined;
 
