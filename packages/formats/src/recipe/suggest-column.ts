@@ -23,7 +23,7 @@ export interface Siblings {
 	hasElectrodes: boolean;
 }
 
-/** What is known about a column or field besides its name. */
+/** The properties of a column or field besides its name. */
 export interface ColumnSample {
 	/** The unit that a header, a value or a neighbour states. */
 	readonly unit?: string | null | undefined;

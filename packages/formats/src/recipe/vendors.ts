@@ -7,7 +7,7 @@ import type { Release } from "./rules.ts";
  */
 type Names = string;
 
-/** What a device family's documentation specifies for a field. */
+/** The documented properties of a field of a device family. */
 export interface VendorColumn extends Pick<RecipeColumn, "name" | "type"> {
 	readonly unit?: string | undefined;
 	/** The first release whose sensors use it. */

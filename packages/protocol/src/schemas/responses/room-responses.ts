@@ -18,7 +18,7 @@ export const roomPrivacySchema = z.object({
 
 export type RoomPrivacy = z.infer<typeof roomPrivacySchema>;
 
-/** What a phone gets for the code that pairs it with a person in a room. */
+/** The response to a code that pairs a phone with a person in a room. */
 export const pairedPhoneSchema = z.object({
 	key: z.string().describe("The `bearer_token` of the sensor's channel. It grants nothing else."),
 	sensor_id: z.string().describe("The only sensor id that the phone can send data for."),
