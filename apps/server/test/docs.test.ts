@@ -54,7 +54,12 @@ describe("the documentation", () => {
 
 	it("has no broken relative links or anchors", () => {
 		const pages = globSync(
-			["*.md", "docs/**/*.md", "{examples,examples/dart,clients/*,packages/*}/README.md"],
+			[
+				"*.md",
+				"docs/**/*.md",
+				"{apps/*,examples,examples/dart,clients/*,packages/*}/README.md",
+				"apps/*/src/**/README.md",
+			],
 			{ cwd: ROOT },
 		);
 		const links = pages.flatMap((page) =>
