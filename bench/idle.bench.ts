@@ -6,7 +6,7 @@ import { significant, spreadOf } from "./statistics.ts";
 
 export const name = "idle";
 export const description =
-	"A server without clients, simulator and host sensor. Measures how often its threads wake up, and its CPU time";
+	"A server without clients, simulator and host sensor. Measures how often its threads wake up, and its CPU time. A second server has the host sensor, which is on by default";
 export const target = "≤ 10 wake-ups per second and ≤ 0.5 % of a core";
 
 const TARGETS = { wakeUps: 10, percent: 0.5 };
@@ -35,28 +35,42 @@ async function measure(pid: number): Promise<Sample> {
 	};
 }
 
-export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
-	const server = await SensoctoServer.start(root, { HOST_SENSOR: "false" });
+async function measureServer(
+	{ log, repeats, root }: BenchContext,
+	hasHostSensor: boolean,
+): Promise<(key: keyof Sample, unit: string) => ReturnType<typeof spreadOf>> {
+	const server = await SensoctoServer.start(root, { HOST_SENSOR: String(hasHostSensor) });
 	const samples: Sample[] = [];
 	try {
 		await sleep(SETTLE_MS);
 		for (let turn = 0; turn < repeats; turn++) {
 			const sample = await measure(server.pid);
-			log(`${significant(sample.wakeUps, 3)} wake-ups/s, ${significant(sample.percent, 2)} % of a core`);
+			const figures = `${significant(sample.wakeUps, 3)} wake-ups/s, ${significant(sample.percent, 2)} % of a core`;
+			log(hasHostSensor ? `with the host sensor: ${figures}` : figures);
 			samples.push(sample);
 		}
 	} finally {
 		await server.stop();
 	}
-	const of = (key: keyof Sample, unit: string) =>
+	return (key, unit) =>
 		spreadOf(
 			samples.map((sample) => sample[key]),
 			unit,
 		);
+}
+
+export async function run(context: BenchContext): Promise<Result> {
+	const [of, ofHost] = await Promise.all([measureServer(context, false), measureServer(context, true)]);
 	const [wakeUps, cpu] = [of("wakeUps", "/s"), of("percent", "% of a core")];
 	const share = Math.min(TARGETS.wakeUps / wakeUps.value, TARGETS.percent / cpu.value);
 	return {
-		metrics: { "wake-ups": wakeUps, "CPU time": cpu, database: of("databasePercent", "% of a core") },
+		metrics: {
+			"wake-ups": wakeUps,
+			"CPU time": cpu,
+			database: of("databasePercent", "% of a core"),
+			"wake-ups with the host sensor": ofHost("wakeUps", "/s"),
+			"CPU time with the host sensor": ofHost("percent", "% of a core"),
+		},
 		met: share >= 1,
 		acceptable: share >= ACCEPTABLE,
 	};
