@@ -1,28 +1,16 @@
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
-import { analysisRoutes } from "../../routes/history/analysis-routes.ts";
-import { correctionRoutes } from "../../routes/history/correction-routes.ts";
 import type { ExportsPart } from "../exports/part.ts";
 import { analysisQueue } from "./analysis-queue.ts";
 import { HrvAnalyser } from "./hrv-analyser.ts";
 import { SynchronyAnalyser } from "./synchrony-analyser.ts";
 
-interface Dependencies {
-	readonly database: DatabasePart;
-	readonly exports: ExportsPart;
-}
-
 /** Analysis of stored signals. */
-export function analysisPart({ clock, parts }: Base, { database, exports }: Dependencies) {
+export function analysisPart({ clock, parts }: Base, { exports }: { exports: ExportsPart }) {
 	const queue = analysisQueue(clock);
 	const hrv = new HrvAnalyser(exports.signals, queue);
 	const synchrony = new SynchronyAnalyser(exports.signals, queue);
 	return parts.make(
 		{
-			routes: async (app) => {
-				await analysisRoutes(app, hrv, synchrony);
-				await correctionRoutes(app, { clock, database: database.ref, exports: exports.signals });
-			},
 			resources: {
 				beat_corrections: {
 					title: "Beat corrections",
@@ -31,7 +19,7 @@ export function analysisPart({ clock, parts }: Base, { database, exports }: Depe
 				},
 			},
 		},
-		{ queue, synchrony },
+		{ hrv, queue, synchrony },
 	);
 }
 

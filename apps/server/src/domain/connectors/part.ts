@@ -1,16 +1,15 @@
 import { type Base, worker } from "../../part.ts";
-import { connectorRoutes } from "../../routes/devices/connector-routes.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { ConnectorNames } from "./connector-names.ts";
 import { connectorResources } from "./connector-resources.ts";
 import { Connectors } from "./connectors.ts";
 
-type Dependencies = Pick<DomainParts, "audit" | "database" | "sensorIndex" | "sensors">;
+type Dependencies = Pick<DomainParts, "database" | "sensorIndex" | "sensors">;
 
 /** The devices and apps that send sensor data, as shown to their owners. */
 export function connectorsPart(
 	{ clock, log, parts }: Base,
-	{ audit, database: { ref: database }, sensorIndex: { ownership, registry }, sensors }: Dependencies,
+	{ database: { ref: database }, sensorIndex: { ownership, registry }, sensors }: Dependencies,
 ) {
 	const { directory, onChange } = sensors;
 	const connectorNames = new ConnectorNames({
@@ -24,7 +23,6 @@ export function connectorsPart(
 	return parts.make(
 		{
 			workers: [worker("ConnectorNames", () => connectorNames)],
-			routes: (app) => connectorRoutes(app, { audit: audit.log, connectors }),
 			caches: { owned_connectors: (ids) => connectorNames.reload(ids) },
 			resources: connectorResources,
 		},

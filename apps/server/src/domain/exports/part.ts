@@ -1,5 +1,4 @@
 import type { Base } from "../../part.ts";
-import { exportRoutes } from "../../routes/history/export-routes.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
@@ -30,7 +29,7 @@ export function exportsPart(
 		settled: mirrors.flushHistory,
 		annotations: rooms.annotations,
 	});
-	return parts.make({ routes: (app) => exportRoutes(app, exports) }, { signals: exports });
+	return parts.make({}, { signals: exports });
 }
 
 export type ExportsPart = ReturnType<typeof exportsPart>;

@@ -3,7 +3,6 @@ import { workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
-import { importRoutes } from "../../routes/history/import-routes.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { QuotasPart } from "../quotas/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
@@ -54,26 +53,28 @@ export function importsPart(
 		),
 	});
 	accounts.onGone((personId) => imports.release(personId));
-	return parts.make({
-		workers: [worker("Imports", () => imports)],
-		routes: (app) => app.register((own) => importRoutes(own, imports)),
-		caches: {
-			imports: async (ids) => {
-				for (const id of ids)
-					await sensors.removals.reload(
-						(await store.find(id))?.sensors.map(({ sensor_id }) => sensor_id) ?? [],
-					);
+	return parts.make(
+		{
+			workers: [worker("Imports", () => imports)],
+			caches: {
+				imports: async (ids) => {
+					for (const id of ids)
+						await sensors.removals.reload(
+							(await store.find(id))?.sensors.map(({ sensor_id }) => sensor_id) ?? [],
+						);
+				},
 			},
-		},
-		resources: {
-			imports: { title: "Imports", about: "Files imported into the history", label: "id" },
-			imported_recordings: {
-				title: "Imported recordings",
-				about: "Fingerprints used to detect duplicate imports",
-				label: "fingerprint",
+			resources: {
+				imports: { title: "Imports", about: "Files imported into the history", label: "id" },
+				imported_recordings: {
+					title: "Imported recordings",
+					about: "Fingerprints used to detect duplicate imports",
+					label: "fingerprint",
+				},
 			},
+			metrics: (telemetry) =>
+				telemetry.gauge("sensocto_imports_running", "Imports in progress", () => imports.running),
 		},
-		metrics: (telemetry) =>
-			telemetry.gauge("sensocto_imports_running", "Imports in progress", () => imports.running),
-	});
+		{ imports, store },
+	);
 }

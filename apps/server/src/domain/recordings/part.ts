@@ -1,12 +1,10 @@
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { recordingRoutes } from "../../routes/history/recording-routes.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { Recordings } from "./recordings.ts";
 
 interface Dependencies extends Pick<DomainParts, "attention" | "database" | "rooms" | "sensorIndex"> {
 	readonly accounts: {
-		readonly me: { account(who: Identity): Promise<string> };
 		readonly roles: { identityOf(id: string): Identity };
 		readonly onGone: (listener: (personId: string) => void) => void;
 	};
@@ -16,7 +14,7 @@ interface Dependencies extends Pick<DomainParts, "attention" | "database" | "roo
 export function recordingsPart(
 	{ clock, log, parts }: Base,
 	{
-		accounts: { me, onGone, roles },
+		accounts: { onGone, roles },
 		attention,
 		database,
 		sensorIndex: { ownership, registry },
@@ -40,7 +38,6 @@ export function recordingsPart(
 	return parts.make(
 		{
 			workers: [worker("Recordings", () => recordings)],
-			routes: (app) => recordingRoutes(app, { recordings, ownership, account: (who) => me.account(who) }),
 			caches: { recordings: () => recordings.load() },
 			resources: {
 				recordings: {

@@ -1,5 +1,4 @@
-import type { Base, Part } from "../../part.ts";
-import { repairRoutes } from "../../routes/sensors/repair-routes.ts";
+import type { Base } from "../../part.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { SampleRepairs } from "./sample-repairs.ts";
 
@@ -13,7 +12,7 @@ export function repairsPart(
 		sensorIndex,
 		sensors,
 	}: Pick<DomainParts, "database" | "history" | "rooms" | "sensorIndex" | "sensors">,
-): Part {
+) {
 	const repairs = new SampleRepairs({
 		clock,
 		gate: database.gate,
@@ -23,5 +22,5 @@ export function repairsPart(
 		sensors: sensors.removals,
 		sources: sensorIndex.sources,
 	});
-	return parts.make({ routes: (app) => repairRoutes(app, repairs) });
+	return parts.make({}, { repairs });
 }

@@ -1,11 +1,7 @@
-import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { type ProgressRoutesContext, progressRoutes } from "../../routes/history/progress-routes.ts";
-import { reportRoutes } from "../../routes/history/report-routes.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
-import { ImportStore } from "../imports/import-store.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
@@ -15,11 +11,10 @@ import { Reports } from "./reports.ts";
 
 interface Dependencies {
 	readonly accounts: {
-		readonly me: ProgressRoutesContext["me"] & { accountOf(who: Identity): Promise<string | null> };
+		readonly me: { accountOf(who: Identity): Promise<string | null> };
 		readonly roles: { identityOf(id: string): Identity };
 	};
 	readonly analysis: AnalysisPart;
-	readonly database: DatabasePart;
 	readonly exports: ExportsPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
@@ -30,7 +25,7 @@ interface Dependencies {
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
 	{ clock, parts }: Base,
-	{ accounts, analysis, database, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
+	{ accounts, analysis, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
@@ -46,11 +41,5 @@ export function reportsPart(
 	const { queue, synchrony } = analysis;
 	const context = { queue, synchrony, annotations: rooms.annotations, exports: exports.signals };
 	const reports = new Reports({ ...context, access });
-	const imports = new ImportStore(database.ref);
-	return parts.make({
-		routes: async (app) => {
-			await reportRoutes(app, reports, { ...context, imports });
-			progressRoutes(app, { me: accounts.me, reports });
-		},
-	});
+	return parts.make({}, { context, reports });
 }

@@ -1,8 +1,6 @@
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../policy/may.ts";
-import { practiceRoutes } from "../../routes/rooms/practice-routes.ts";
-import { type SessionRoutesContext, sessionRoutes } from "../../routes/rooms/session-routes.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import type { Room } from "../rooms/room.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
@@ -13,7 +11,6 @@ import { Sessions } from "./sessions.ts";
 interface Dependencies
 	extends Pick<DomainParts, "cluster" | "database" | "recordings" | "rooms" | "sensorIndex" | "sensors"> {
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
-		readonly me: SessionRoutesContext["me"];
 		readonly roles: { identityOf(id: string): Identity };
 	};
 }
@@ -21,9 +18,9 @@ interface Dependencies
 /** Guided sessions: recordings in a room, with named phases. */
 export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependencies) {
 	const { accounts, cluster, database, sensorIndex, rooms, sensors } = dependencies;
-	const { guests, me, roles, users } = accounts;
+	const { guests, roles, users } = accounts;
 	const { ownership, registry } = sensorIndex;
-	const { annotations, live, practice, store } = rooms;
+	const { annotations, live, store } = rooms;
 	const { recordings } = dependencies.recordings;
 	const identityOf = (id: string): Identity => roles.identityOf(id);
 	// The sensors of absent members stay in a room, but are offline.
@@ -41,12 +38,8 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 	return parts.make(
 		{
 			workers: [worker("RunningSessions", () => running)],
-			routes: async (app) => {
-				await sessionRoutes(app, { me, recordings, sessions, store });
-				practiceRoutes(app, { me, participants, practice, sessions, store });
-			},
 		},
-		{ running, sessions },
+		{ participants, running, sessions },
 	);
 }
 

@@ -5,13 +5,12 @@ import { messageFiles } from "../../infrastructure/outbound/message-files.ts";
 import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { thresholdRoutes } from "../../routes/sensors/threshold-routes.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender, type Recipient } from "./alarm-sender.ts";
 import { DeletedSensors } from "./deleted-sensors.ts";
-import { storedUnit, unitOfLimits } from "./signal-level.ts";
+import { storedUnit } from "./signal-level.ts";
 import { policyAccess, visiblePart } from "./threshold-access.ts";
 import { feedAlarms } from "./threshold-feed.ts";
 import { thresholdView } from "./threshold-view.ts";
@@ -19,13 +18,11 @@ import { ThresholdWatch } from "./threshold-watch.ts";
 import { type Threshold, Thresholds } from "./thresholds.ts";
 
 const QUEUE_FOLDER = "alarm-queue";
-const TESTS_PER_MINUTE = 10;
 
 interface Dependencies
 	extends Pick<DomainParts, "attention" | "cluster" | "database" | "mail" | "mirrors" | "sensorIndex"> {
 	readonly accounts: {
 		readonly me: {
-			account(who: Identity): Promise<string>;
 			accountOf(who: Identity): Promise<string | null>;
 		};
 		readonly users: {
@@ -116,63 +113,55 @@ export function thresholdsPart(
 		watch.forgetSamples(samples, clock.now());
 		notices.forgetSamples(samples);
 	});
-	const tests = cluster.attemptCounter("alarm tests", TESTS_PER_MINUTE, 60_000);
-	return parts.make({
-		statistics: {
-			title: "Alarms",
-			read: () => [
-				{ name: "Waiting", value: notices.waiting.length },
-				{ name: "Failed", value: notices.failed, ...(notices.failed > 0 && { warning: "see the log" }) },
+	return parts.make(
+		{
+			statistics: {
+				title: "Alarms",
+				read: () => [
+					{ name: "Waiting", value: notices.waiting.length },
+					{ name: "Failed", value: notices.failed, ...(notices.failed > 0 && { warning: "see the log" }) },
+				],
+			},
+			metrics: (telemetry) => {
+				const name = "sensocto_alarm_notifications";
+				telemetry.gauge(`${name}_waiting`, "Undelivered alarm notifications", () => notices.waiting.length);
+				telemetry.gauge(`${name}_oldest_seconds`, "Age of the oldest undelivered alarm notification", () =>
+					notices.waiting.reduce((age, since) => Math.max(age, (clock.now() - since) / 1_000), 0),
+				);
+				telemetry.counter(`${name}_failed_total`, "Alarm notifications that failed", () => notices.failed);
+			},
+			workers: [
+				worker("ThresholdBook", () => ({
+					start: async (scope: Scope) => {
+						await adoptWorkerFolders(config.dataDir, QUEUE_FOLDER, config.worker);
+						await thresholds.load();
+						scope.every(1_000, () => thresholds.retry());
+						await findDeleted();
+						// The database layer logs an outage.
+						scope.every(2_000, () => findDeleted().catch(() => {}));
+					},
+				})),
+				// Starts before ThresholdWatch, so that no alarm is raised while the notification queue is still opening.
+				worker("AlarmNotices", () => notices),
+				worker("ThresholdWatch", () => watch),
 			],
-		},
-		metrics: (telemetry) => {
-			const name = "sensocto_alarm_notifications";
-			telemetry.gauge(`${name}_waiting`, "Undelivered alarm notifications", () => notices.waiting.length);
-			telemetry.gauge(`${name}_oldest_seconds`, "Age of the oldest undelivered alarm notification", () =>
-				notices.waiting.reduce((age, since) => Math.max(age, (clock.now() - since) / 1_000), 0),
-			);
-			telemetry.counter(`${name}_failed_total`, "Alarm notifications that failed", () => notices.failed);
-		},
-		workers: [
-			worker("ThresholdBook", () => ({
-				start: async (scope: Scope) => {
-					await adoptWorkerFolders(config.dataDir, QUEUE_FOLDER, config.worker);
-					await thresholds.load();
-					scope.every(1_000, () => thresholds.retry());
-					await findDeleted();
-					// The database layer logs an outage.
-					scope.every(2_000, () => findDeleted().catch(() => {}));
+			// Alarms are meant for users, so clients that subscribe only to streams do not receive them.
+			viewerFeed: (viewer, { directory }) =>
+				directory === false
+					? undefined
+					: feedAlarms({ thresholds, view, accountOf: (who) => me.accountOf(who) }, viewer),
+			caches: { thresholds: (ids) => thresholds.reload(ids) },
+			resources: {
+				thresholds: {
+					title: "Thresholds",
+					about: "User-defined limits for signals",
+					label: "attribute_id",
+					secret: ["webhook"],
+					canRemove: true,
+					remove: ({ id, owner_id }) => thresholds.remove(owner_id, id),
 				},
-			})),
-			// Starts before ThresholdWatch, so that no alarm is raised while the notification queue is still opening.
-			worker("AlarmNotices", () => notices),
-			worker("ThresholdWatch", () => watch),
-		],
-		routes: (app) =>
-			thresholdRoutes(app, {
-				...shared,
-				attributeOf,
-				notices,
-				tests,
-				watch,
-				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
-				account: (who) => me.account(who),
-			}),
-		// Alarms are meant for users, so clients that subscribe only to streams do not receive them.
-		viewerFeed: (viewer, { directory }) =>
-			directory === false
-				? undefined
-				: feedAlarms({ thresholds, view, accountOf: (who) => me.accountOf(who) }, viewer),
-		caches: { thresholds: (ids) => thresholds.reload(ids) },
-		resources: {
-			thresholds: {
-				title: "Thresholds",
-				about: "User-defined limits for signals",
-				label: "attribute_id",
-				secret: ["webhook"],
-				canRemove: true,
-				remove: ({ id, owner_id }) => thresholds.remove(owner_id, id),
 			},
 		},
-	});
+		{ ...shared, attributeOf, notices, watch },
+	);
 }

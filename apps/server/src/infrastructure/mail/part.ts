@@ -2,7 +2,6 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { MailDelivery } from "@sensocto/protocol/schemas";
 import { Ref } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
-import { mailboxRoutes } from "../../routes/admin/mailbox-routes.ts";
 import { PermanentFailure } from "../outbound/permanent-failure.ts";
 import { type Mail, Mailbox } from "./mailbox.ts";
 import { Mailer, type Transport } from "./mailer.ts";
@@ -23,7 +22,6 @@ export function mailPart({ clock, config, log, parts }: Base) {
 	return parts.make(
 		{
 			workers: [worker("Mailer", () => new Mailer({ clock, log, mailbox, transport }), ref)],
-			openRoutes: (app) => delivery === "mailbox" && mailboxRoutes(app, { mailbox }),
 			statistics: {
 				title: "Email",
 				read: () => {

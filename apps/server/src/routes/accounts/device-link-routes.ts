@@ -5,10 +5,10 @@ import { type Authenticator, guestTokenOf, tokenOf } from "../../accounts/authen
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
+import type { Claims, DeviceLinks } from "../../accounts/pairing/device-links.ts";
 import { setTokenCookie } from "../../accounts/users/session.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { Claims, DeviceLinks } from "../../web/people/device-links.ts";
 import { roomParams } from "../rooms/room-routes.ts";
 
 interface DeviceLinkRoutesContext {

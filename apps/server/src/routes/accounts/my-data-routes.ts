@@ -1,9 +1,9 @@
 import { myDataSchema } from "@sensocto/protocol/schemas";
 import type { Me } from "../../accounts/me.ts";
+import type { OwnSensors } from "../../domain/privacy/own-sensors.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { OwnSensors } from "../../web/privacy/own-sensors.ts";
 
 const MAX_READS = 200;
 

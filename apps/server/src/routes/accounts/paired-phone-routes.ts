@@ -1,12 +1,12 @@
 import { pairedPhoneSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
+import type { PairedPhones } from "../../accounts/pairing/paired-phones.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { PairedPhones } from "../../web/people/paired-phones.ts";
 import { roomParams } from "../rooms/room-routes.ts";
 
 interface PairedPhoneRoutesContext {

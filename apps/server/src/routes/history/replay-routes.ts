@@ -10,9 +10,9 @@ import { z } from "zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import type { Replay } from "../../replays/replay.ts";
+import type { Replays } from "../../replays/replays.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { Replay } from "../../web/replays/replay.ts";
-import type { Replays } from "../../web/replays/replays.ts";
 
 interface ReplayRoutesContext {
 	readonly clock: Clock;

@@ -1,15 +1,13 @@
 import type { Scope } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
-import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import { type Base, worker } from "../../part.ts";
-import { backupRoutes } from "../../routes/admin/backup-routes.ts";
 import { backupDirectory, hasDailyBackups } from "./backup-settings.ts";
 import { Backups } from "./backups.ts";
 
 /** In a cluster, the owner of this claim takes the daily backups. */
 export const BACKUP_CLAIM = "backups";
 
-/** Automatic backups, and their routes for admins. */
+/** Automatic backups. */
 export function backupPart(base: Base, { cluster }: { cluster: ClusterPart }) {
 	const { config, log, parts } = base;
 	const backups = new Backups(base);
@@ -29,7 +27,6 @@ export function backupPart(base: Base, { cluster }: { cluster: ClusterPart }) {
 				worker("Backups", () => backups),
 				...(isDaily ? cluster.singleton(BACKUP_CLAIM, [worker("BackupSchedule", () => ({ start }))]) : []),
 			],
-			routes: (all) => routesOnOwner(all, BACKUP_CLAIM, async (app) => backupRoutes(app, backups)),
 			jobs: isDaily ? [backups.job] : [],
 			metrics: (telemetry) =>
 				telemetry.gauge(

@@ -4,8 +4,6 @@ import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
-import { blobRoutes } from "../../routes/blobs/blob-routes.ts";
-import { downloadRoutes } from "../../routes/blobs/download-routes.ts";
 import type { IrohPart } from "../iroh/part.ts";
 import { type Blob, BlobFiles } from "./blob-files.ts";
 import { BlobStorageWorker } from "./blob-storage-worker.ts";
@@ -69,19 +67,6 @@ export function blobsPart(
 	return parts.make(
 		{
 			workers: [worker("BlobStorageWorker", () => storage)],
-			openRoutes: (app) => downloadRoutes(app, downloads),
-			routes: (app) =>
-				app.register((own) =>
-					blobRoutes(own, {
-						files,
-						store,
-						worker: storage,
-						publicUrl: config.settings.PUBLIC_URL,
-						endpoint: () => (connection.state.kind === "up" ? connection.state.ticket : null),
-						room: (id) => parts.resource("room", id),
-					}),
-				),
-
 			jobs: storage.jobs,
 			statistics: {
 				title: "Stored files",
@@ -113,6 +98,8 @@ export function blobsPart(
 			files,
 			/** One-time HTTP downloads for other servers. */
 			downloads,
+			/** The worker that finds missing files and deletes unreferenced ones. */
+			storage,
 			/** File metadata and references. */
 			blobs: store,
 			/** Stores a file by its content. It must be referenced within 24 h. */

@@ -1,9 +1,7 @@
 import path from "node:path";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
-import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import type { Telemetry } from "../../infrastructure/telemetry/telemetry.ts";
 import { type Base, worker } from "../../part.ts";
-import { type GossipContext, gossipRoutes } from "../../routes/admin/gossip-routes.ts";
 import { bindAddresses } from "./bind-addresses.ts";
 import { IrohConnectionManager } from "./iroh-connection-manager.ts";
 import { irohStats } from "./iroh-stats.ts";
@@ -12,7 +10,7 @@ import { readPeerAddress } from "./peer-address.ts";
 import { PROTOCOLS } from "./protocols.ts";
 
 /** Dependencies that become available only after the room documents do. */
-export interface IrohDependencies extends Pick<GossipContext, "documents"> {
+export interface IrohDependencies {
 	readonly cluster: ClusterPart;
 	readonly admits: MeshOptions["admits"];
 	readonly proofFor: Required<MeshOptions>["proof"];
@@ -24,7 +22,7 @@ export const IROH_CLAIM = "iroh";
 /** Direct connections to other servers and API clients, and the topics shared with them. */
 export function irohPart(
 	{ clock, config, log, parts, random }: Base,
-	{ admits, cluster, documents, proofFor }: IrohDependencies,
+	{ admits, cluster, proofFor }: IrohDependencies,
 ) {
 	const { IROH, IROH_PEERS: peers, IROH_PORT, IROH_RELAY_TOKEN, IROH_RELAYS: relays } = config.settings;
 	const isOn = IROH === undefined ? peers.length + relays.length > 0 : IROH === "on";
@@ -52,8 +50,6 @@ export function irohPart(
 				...(isOn ? cluster.singleton(IROH_CLAIM, [node]) : [node]),
 				worker("TopicMesh", () => mesh),
 			],
-			routes: (app) =>
-				routesOnOwner(app, IROH_CLAIM, (own) => gossipRoutes(own, { connection, documents, mesh, relays })),
 			metrics: (telemetry) => irohMetrics(telemetry, connection, mesh),
 			statistics: {
 				title: "Direct connections",

@@ -1,7 +1,5 @@
 import type { Release, Scope } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
-import { mappingRoutes } from "../../routes/devices/mapping-routes.ts";
-import { recipeRoutes } from "../../routes/devices/recipe-routes.ts";
 import type { WebParts } from "../web-parts.ts";
 import { Announcements } from "./announcements.ts";
 import { knownAttributes } from "./known-attributes.ts";
@@ -12,16 +10,13 @@ import { Recipes } from "./recipes.ts";
 import { senderRecipes } from "./sender-recipes.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 
-type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex" | "sensors">;
+type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex">;
 
 const EXPIRE_MS = 600_000;
 const SAVE_MS = 1_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
-export function payloadsPart(
-	{ clock, log, parts }: Base,
-	{ accounts, database, sensorIndex, sensors }: Dependencies,
-) {
+export function payloadsPart({ clock, log, parts }: Base, { accounts, database, sensorIndex }: Dependencies) {
 	const mappings = new Mappings(database.ref, clock);
 	const unrecognised = new UnrecognisedMessages();
 	const announcements = new Announcements((owner, topic) => unrecognised.remove(owner, topic));
@@ -83,10 +78,6 @@ export function payloadsPart(
 	return parts.make(
 		{
 			workers: [worker("MessageMappings", () => ({ start, stop }))],
-			routes: async (app) => {
-				await mappingRoutes(app, { clock, gate, mappings, unrecognised });
-				await recipeRoutes(app, { ...shared, reader, directory: sensors.directory });
-			},
 			caches: {
 				message_mappings: (ids) => mappings.load(ids),
 				announcements: load,
@@ -102,7 +93,7 @@ export function payloadsPart(
 				},
 			},
 		},
-		{ reader },
+		{ mappings, reader, recent, recipes, unrecognised },
 	);
 }
 

@@ -2,65 +2,30 @@ import { isRecord, SensoctoError } from "@sensocto/protocol";
 import { RecentNames } from "../../accounts/recent-names.ts";
 import { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import { revokesTickets } from "../../domain/rooms/room.ts";
-import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import { UUID, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may, seesEverything } from "../../policy/may.ts";
-import { annotationRoutes } from "../../routes/rooms/annotation-routes.ts";
-import { fileRoutes } from "../../routes/rooms/file-routes.ts";
-import { memberRoutes } from "../../routes/rooms/member-routes.ts";
-import { invitationRoutes, roomRoutes } from "../../routes/rooms/room-routes.ts";
-import { sharingRoutes } from "../../routes/rooms/sharing-routes.ts";
-import { openTicketRoutes, ticketRoutes } from "../../routes/rooms/ticket-routes.ts";
 import type { DocumentWriter } from "../../storage/documents/document-guard.ts";
-import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { ChannelSocket, JoinOutcome } from "../socket/channels/channel.ts";
 import type { WebParts } from "../web-parts.ts";
-import type { CodeGuard } from "./code-guard.ts";
 import { DocumentChannel } from "./document-channel.ts";
 import { LobbyChannel } from "./lobby-channel.ts";
 import { RoomChannel } from "./room-channel.ts";
 import { RoomViews } from "./room-views.ts";
 
-interface Dependencies
-	extends Pick<
-		WebParts,
-		| "accounts"
-		| "audit"
-		| "blobs"
-		| "cluster"
-		| "documents"
-		| "iroh"
-		| "quotas"
-		| "rooms"
-		| "sensorIndex"
-		| "sensors"
-		| "sessions"
-	> {
-	readonly codeGuard: CodeGuard;
-}
+type Dependencies = Pick<
+	WebParts,
+	"accounts" | "cluster" | "documents" | "iroh" | "rooms" | "sensorIndex" | "sensors" | "sessions"
+>;
 
-/** The REST routes and channels of rooms. */
+/** The channels of rooms, and the views of rooms that clients receive. */
 export function roomEndpointsPart(
 	{ clock, config, log, parts }: Base,
-	{
-		accounts,
-		audit,
-		blobs,
-		cluster,
-		codeGuard: guard,
-		documents,
-		iroh,
-		sensorIndex,
-		quotas,
-		rooms,
-		sensors,
-		sessions,
-	}: Dependencies,
+	{ accounts, cluster, documents, iroh, sensorIndex, rooms, sensors, sessions }: Dependencies,
 ) {
-	const { guests, me } = accounts;
-	const { annotations, files, live, rows, sharing, store, waiting } = rooms;
+	const { me } = accounts;
+	const { annotations, live, store, waiting } = rooms;
 	const { ownership, registry } = sensorIndex;
 	const views = new RoomViews({
 		directory: sensors.directory,
@@ -80,18 +45,6 @@ export function roomEndpointsPart(
 		rows: tickets,
 		store,
 	});
-	const ticketContext = {
-		audit: audit.log,
-		guard,
-		me,
-		others,
-		rights,
-		store,
-		views,
-		waiting,
-		now: () => clock.now(),
-		publicUrl: config.publicOrigin,
-	};
 	const inRoom = new Map<string, Set<RoomChannel>>();
 	const inLobby = new Set<LobbyChannel>();
 
@@ -210,26 +163,15 @@ export function roomEndpointsPart(
 		};
 	}
 
-	return parts.make({
-		workers: [
-			worker("TicketIssuers", () => documents.issuers),
-			worker("DocumentRights", () => rights),
-			worker("RemoteRooms", () => others),
-		],
-		openRoutes: async (app) => {
-			await invitationRoutes(app, { guard, store });
-			await routesOnOwner(app, IROH_CLAIM, (own) => openTicketRoutes(own, ticketContext));
+	return parts.make(
+		{
+			workers: [
+				worker("TicketIssuers", () => documents.issuers),
+				worker("DocumentRights", () => rights),
+				worker("RemoteRooms", () => others),
+			],
+			channels: { room: joinRoom, lobby: joinLobby, doc: joinDocument },
 		},
-		routes: async (app) => {
-			await roomRoutes(app, { audit: audit.log, guard, me, rows, sharing, store, views, waiting });
-			await annotationRoutes(app, { annotations, me, store, views });
-			await app.register((own) =>
-				fileRoutes(own, { files, store, stored: blobs.files, uploads: quotas.uploads }),
-			);
-			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
-			await memberRoutes(app, { guests, me, rows, sharing, store, waiting });
-			sharingRoutes(app, { me, ownership, sharing, store });
-		},
-		channels: { room: joinRoom, lobby: joinLobby, doc: joinDocument },
-	});
+		{ remoteRooms: others, views },
+	);
 }

@@ -2,7 +2,6 @@ import { Ref } from "@sensocto/supervision";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import { isLoopback } from "../../infrastructure/network-addresses.ts";
 import { type Base, worker } from "../../part.ts";
-import { rootRoutes, shareRoutes } from "../../routes/devices/share-routes.ts";
 import type { HttpPart } from "../http/part.ts";
 import { ShareServer } from "./share-server.ts";
 import { hostsOf, type ShareUrls, shareUrlsOf } from "./share-urls.ts";
@@ -42,18 +41,11 @@ export function sharePart(
 		return publicOrigin === null ? null : { address: publicOrigin, names: [], others: [] };
 	};
 	const root = (): Buffer | null => ref.peek()?.root ?? null;
-	const mqtt = {
-		port: settings.MQTT_PORT ?? null,
-		tls_port: settings.MQTT_TLS_PORT ?? null,
-		is_local: isLoopback(config.host),
-	};
 	return parts.make(
 		{
 			workers: settings.SHARE_ENABLED ? [worker("ShareServer", create, ref)] : [],
-			routes: (app) => shareRoutes(app, { mqtt, places, root }),
-			openRoutes: (app) => rootRoutes(app, { root }),
 		},
-		{ places, servers: () => (settings.SHARE_ENABLED ? [ref.get().server] : []) },
+		{ places, root, servers: () => (settings.SHARE_ENABLED ? [ref.get().server] : []) },
 	);
 }
 

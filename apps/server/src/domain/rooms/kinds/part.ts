@@ -1,6 +1,5 @@
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import type { Base } from "../../../part.ts";
-import { kindRoutes } from "../../../routes/rooms/kind-routes.ts";
 import type { RoomsPart } from "../part.ts";
 import { RoomKinds } from "./room-kinds.ts";
 
@@ -10,16 +9,18 @@ export function roomKindsPart(
 	{ database, rooms: { rows, store } }: { database: DatabasePart; rooms: RoomsPart },
 ) {
 	const kinds = new RoomKinds({ database: database.ref, rows, store });
-	return parts.make({
-		routes: (app) => kindRoutes(app, { kinds, store }),
-		resources: {
-			room_sensor_types: {
-				title: "Sensor types in rooms",
-				about: "A room's display settings for a sensor type",
-				label: "sensor_type",
-				canRemove: true,
-				remove: ({ room_id, sensor_type }) => kinds.forget(store.get(room_id), sensor_type),
+	return parts.make(
+		{
+			resources: {
+				room_sensor_types: {
+					title: "Sensor types in rooms",
+					about: "A room's display settings for a sensor type",
+					label: "sensor_type",
+					canRemove: true,
+					remove: ({ room_id, sensor_type }) => kinds.forget(store.get(room_id), sensor_type),
+				},
 			},
 		},
-	});
+		{ kinds },
+	);
 }

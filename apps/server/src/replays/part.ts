@@ -1,29 +1,19 @@
 import { Ref } from "@sensocto/supervision";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
-import { type Base, worker } from "../../part.ts";
-import { replayRoutes } from "../../routes/history/replay-routes.ts";
-import type { WebParts } from "../web-parts.ts";
+import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
+import { type Base, worker } from "../part.ts";
+import type { WebParts } from "../web/web-parts.ts";
 import { Originals } from "./originals.ts";
 import { Replays } from "./replays.ts";
 
 type Dependencies = Pick<
 	WebParts,
-	"audit" | "cluster" | "devices" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
+	"cluster" | "devices" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
 >;
 
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(
 	{ clock, log, parts }: Base,
-	{
-		cluster,
-		mirrors,
-		audit,
-		devices,
-		history,
-		sensorIndex: { ownership, registry },
-		rooms,
-		sensors,
-	}: Dependencies,
+	{ cluster, mirrors, devices, history, sensorIndex: { ownership, registry }, rooms, sensors }: Dependencies,
 ) {
 	const { removals } = sensors;
 	const replays = new Ref<Replays>("the replay service");
@@ -44,8 +34,10 @@ export function replaysPart(
 		// for it cleans it up.
 		isAbandoned: cluster.node && ((id: string) => mirrors.isResponsible(id)),
 	};
-	return parts.make({
-		workers: [worker("Replays", () => new Replays(context), replays)],
-		routes: (app) => replayRoutes(app, { audit: audit.log, clock, replays }),
-	});
+	return parts.make(
+		{
+			workers: [worker("Replays", () => new Replays(context), replays)],
+		},
+		{ ref: replays },
+	);
 }

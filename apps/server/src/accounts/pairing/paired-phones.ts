@@ -1,14 +1,6 @@
 import { hash } from "node:crypto";
 import { HOUR_MS, MINUTE_MS, SensoctoError } from "@sensocto/protocol";
 import { sql } from "kysely";
-import { credentialOf } from "../../accounts/credentials.ts";
-import {
-	identifyPhone,
-	PHONE_KEY_PREFIX,
-	type PhoneClaims,
-	phoneIdentity,
-} from "../../accounts/tokens/phone-keys.ts";
-import type { TokenStore } from "../../accounts/tokens/token-store.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
@@ -16,6 +8,9 @@ import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { credentialOf } from "../credentials.ts";
+import { identifyPhone, PHONE_KEY_PREFIX, type PhoneClaims, phoneIdentity } from "../tokens/phone-keys.ts";
+import type { TokenStore } from "../tokens/token-store.ts";
 
 /** Lifetimes of a QR code and of a phone's key, in ms. A session lasts at most as long as the key. */
 const CODE_MS = 10 * MINUTE_MS;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { StoredPage } from "../../storage/history/read/stored-signals.ts";
+import type { StoredPage } from "../storage/history/read/stored-signals.ts";
 import { roundsOf, SampleTape } from "./sample-tape.ts";
 
 const page = (...times: number[]): StoredPage => ({

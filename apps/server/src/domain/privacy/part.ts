@@ -1,23 +1,16 @@
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { Base } from "../../part.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { effectiveTerms } from "../../policy/sharing.ts";
-import { myDataRoutes } from "../../routes/accounts/my-data-routes.ts";
-import type { WebParts } from "../web-parts.ts";
+import type { DomainParts } from "../domain-parts.ts";
+import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { OwnSensors } from "./own-sensors.ts";
 
-type Dependencies = Pick<
-	WebParts,
-	"accounts" | "audit" | "quotas" | "recordings" | "rooms" | "sensorIndex" | "sensors"
->;
+type Dependencies = Pick<DomainParts, "recordings" | "rooms" | "sensorIndex" | "sensors">;
 
 /** Shows people who can see and record their sensors, and applies the rooms' retention setting for guests. */
 export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 	const {
-		accounts,
-		audit,
 		sensorIndex,
-		quotas,
 		recordings: { recordings },
 		rooms: { rows, store },
 		sensors,
@@ -46,9 +39,10 @@ export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 	ownership.onAnyChange(changed);
 	recordings.listeners.add(changed);
 
-	return parts.make({
-		routes: (app) =>
-			myDataRoutes(app, { audit: audit.log, me: accounts.me, ownSensors, quotas: quotas.quotas }),
-		viewerFeed: (viewer, { directory }) => (directory === false ? undefined : ownSensors.feed(viewer)),
-	});
+	return parts.make(
+		{
+			viewerFeed: (viewer, { directory }) => (directory === false ? undefined : ownSensors.feed(viewer)),
+		},
+		{ ownSensors },
+	);
 }

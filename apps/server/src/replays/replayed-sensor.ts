@@ -7,8 +7,8 @@ import {
 	SensoctoError,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import type { StoredSignal } from "../../storage/history/read/stored-signals.ts";
-import type { AdapterListener, SensorAdapter } from "../devices/sensor-adapter.ts";
+import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
+import type { AdapterListener, SensorAdapter } from "../web/devices/sensor-adapter.ts";
 import type { PlaybackClock } from "./playback-clock.ts";
 import type { SampleTape, TapePage } from "./sample-tape.ts";
 

@@ -1,17 +1,17 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import type { Ownership } from "../../domain/sensor-index/ownership.ts";
-import { hasDerivation } from "../../domain/sensors/derived/derive.ts";
-import { LIVE_ECG_HZ } from "../../domain/sensors/derived/derived-heart.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
-import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
-import { clipRanges, type ReadableRange } from "../../policy/grants.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { readableRanges } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { Ownership } from "../domain/sensor-index/ownership.ts";
+import { hasDerivation } from "../domain/sensors/derived/derive.ts";
+import { LIVE_ECG_HZ } from "../domain/sensors/derived/derived-heart.ts";
+import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
+import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
+import { clipRanges, type ReadableRange } from "../policy/grants.ts";
+import type { Identity } from "../policy/identity.ts";
+import { readableRanges } from "../policy/may.ts";
+import type { Registry } from "../registry/registry.ts";
+import type { HistoryReader } from "../storage/history/read/history-reader.ts";
+import type { TimeRange } from "../storage/history/read/stored-hours.ts";
 import {
 	ALL_TIME,
 	findSignals,
@@ -19,7 +19,7 @@ import {
 	readSignal,
 	type StoredPage,
 	type StoredSignal,
-} from "../../storage/history/read/stored-signals.ts";
+} from "../storage/history/read/stored-signals.ts";
 
 /** Approximate number of samples per read: more than a minute of ECG. */
 const PAGE_SAMPLES = 20_000;

@@ -1,5 +1,5 @@
 import type { Scope } from "@sensocto/supervision";
-import type { StoredPage } from "../../storage/history/read/stored-signals.ts";
+import type { StoredPage } from "../storage/history/read/stored-signals.ts";
 
 /** A page of samples with its loop round, counted from 0. */
 export interface TapePage extends StoredPage {

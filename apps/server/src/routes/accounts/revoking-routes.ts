@@ -1,4 +1,4 @@
-import type { TypedApp } from "../infrastructure/typed-app.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /** The routes whose writes can invalidate a session or an access token. None of them succeeds without the database. */
 const REVOKING_ROUTES = [

@@ -1,8 +1,4 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
-import { credentialOf } from "../../accounts/credentials.ts";
-import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
-import type { Guests } from "../../accounts/guests/guests.ts";
-import type { TokenStore } from "../../accounts/tokens/token-store.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -13,6 +9,10 @@ import type { SensorResource } from "../../policy/resources.ts";
 import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";
+import { credentialOf } from "../credentials.ts";
+import type { GuestUserStore } from "../guests/guest-user-store.ts";
+import type { Guests } from "../guests/guests.ts";
+import type { TokenStore } from "../tokens/token-store.ts";
 
 /** Lifetime of a link, in ms. */
 const LIFETIME_MS = 600_000;

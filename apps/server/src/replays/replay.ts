@@ -1,5 +1,5 @@
-import type { Room } from "../../domain/rooms/room.ts";
-import type { Identity } from "../../policy/identity.ts";
+import type { Room } from "../domain/rooms/room.ts";
+import type { Identity } from "../policy/identity.ts";
 import { type Playback, PlaybackClock } from "./playback-clock.ts";
 import type { ReplayedSensor } from "./replayed-sensor.ts";
 

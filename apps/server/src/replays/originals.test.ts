@@ -1,8 +1,8 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import { PUBLIC } from "../../policy/resources.ts";
-import type { StoredSignal } from "../../storage/history/read/stored-signals.ts";
+import { PUBLIC } from "../policy/resources.ts";
+import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
 import { Originals, type OriginalsContext } from "./originals.ts";
 
 const SIGNAL = { attribute_id: "ecg", sensor_id: "belt", series_id: 1 } as StoredSignal;

@@ -1,0 +1,80 @@
+import type { Scope } from "@sensocto/supervision";
+import type { DomainParts } from "../../domain/domain-parts.ts";
+import { Job } from "../../infrastructure/job.ts";
+import { type Base, type Part, worker } from "../../part.ts";
+import type { AccountsPart } from "../part.ts";
+import { Erasure } from "./erasure.ts";
+import { FileErasure } from "./file-erasure.ts";
+
+interface Dependencies
+	extends Pick<
+		DomainParts,
+		| "audit"
+		| "blobs"
+		| "cluster"
+		| "database"
+		| "documents"
+		| "history"
+		| "mail"
+		| "mirrors"
+		| "recordings"
+		| "rooms"
+		| "sensorIndex"
+		| "sensors"
+	> {
+	readonly accounts: AccountsPart;
+}
+
+const ERASE_EVERY_MS = 30_000;
+
+/** Erases the personal data of deleted users and guests. */
+export function erasurePart({ clock, log, parts }: Base, dependencies: Dependencies): Part {
+	const { accounts, audit, blobs, cluster, database, documents, history } = dependencies;
+	const { mail, mirrors, sensorIndex, recordings, rooms, sensors } = dependencies;
+	const { ownership } = sensorIndex;
+	const files = new FileErasure({
+		blobs: blobs.blobs,
+		database: database.ref,
+		documents: documents.registry,
+	});
+	const erasure = new Erasure({
+		files,
+		documents: documents.registry,
+		ownership,
+		annotations: rooms.annotations,
+		clock,
+		log,
+		database: database.ref,
+		flushHistory: mirrors.flushHistory,
+		mailbox: mail.mailbox,
+		removals: sensors.removals,
+		reload: async (sensorIds) => {
+			await sensorIndex.given.load(sensorIds);
+			await sensors.removals.reload(sensorIds);
+			await recordings.recordings.load();
+		},
+	});
+	const job = new Job({ name: "Erase deleted users and guests", everyMs: ERASE_EVERY_MS, clock, log });
+	const eraseQueued = async (): Promise<void> => (cluster.isLeader() ? erasure.run() : undefined);
+	/** After a failure, the job repeats the erasure. */
+	const eraseSoon = (): void => {
+		accounts.guestStore
+			.save()
+			.then(() => job.run(eraseQueued))
+			.catch(() => {});
+	};
+	const start = (scope: Scope): void => {
+		job.start(scope, eraseQueued);
+		scope.defer(ownership.onPurged(eraseSoon));
+		eraseSoon();
+	};
+	accounts.beforeDeletion((personId) => erasure.erasePerson(personId));
+	accounts.onGone(eraseSoon);
+	history.removals.beforePurge = (sensorId) => erasure.beforePurge(sensorId);
+	ownership.onPurged(() => audit.log.clearCache());
+	return parts.make({
+		workers: [worker("Erasure", () => ({ start }))],
+		jobs: [job],
+		resources: files.resources,
+	});
+}

@@ -1,0 +1,100 @@
+import { DeviceLinks } from "../../accounts/pairing/device-links.ts";
+import { PairedPhones } from "../../accounts/pairing/paired-phones.ts";
+import { SignInLimits } from "../../accounts/users/sign-in-limits.ts";
+import type { Base, Part } from "../../part.ts";
+import type { ServerParts } from "../server-parts.ts";
+import { authRoutes } from "./auth-routes.ts";
+import { createDeviceLinkRoute, openDeviceLinkRoutes } from "./device-link-routes.ts";
+import { exchangeRoutes } from "./exchange-routes.ts";
+import { firstAdminRoutes } from "./first-admin-routes.ts";
+import { guestMergeRoute } from "./guest-merge-routes.ts";
+import { guestRoutes } from "./guest-routes.ts";
+import { acceptInvitationRoute, invitationRoutes } from "./invitation-routes.ts";
+import { meRoutes } from "./me-routes.ts";
+import { myDataRoutes } from "./my-data-routes.ts";
+import { openIdRoutes } from "./openid-routes.ts";
+import { openPairedPhoneRoutes, pairPhoneRoutes } from "./paired-phone-routes.ts";
+import { peopleRoutes } from "./people-routes.ts";
+import { profileRoutes } from "./profile-routes.ts";
+import { rememberRoutes } from "./remember-routes.ts";
+import { afterRevocations } from "./revoking-routes.ts";
+import { tokenRoutes } from "./token-routes.ts";
+import { viewerRoutes } from "./viewer-token-routes.ts";
+
+/** Mounts the routes for signing in, profiles, guests, tokens and invitations. */
+export function accountRoutesPart({ config, parts }: Base, server: ServerParts): Part {
+	const { accounts, cluster, codeGuard, database, history, mail, privacy, rooms } = server;
+	const { auth, authenticator, canRemember, endRevoked, erase, guests, guestStore, me, publicUrl } = accounts;
+	const { ownership, registry } = server.sensorIndex;
+	const { quotas } = server.quotas;
+	const { settings } = config;
+	const audit = server.audit.log;
+	const tokens = accounts.tokenStore;
+	const limits = new SignInLimits(cluster.attemptCounter);
+	const inviting = { audit, auth, publicUrl, invitations: accounts.invitations };
+	const moving = { database: database.ref, endRevoked, guests, guestStore, ownership, store: rooms.store };
+	const links = new DeviceLinks({
+		...moving,
+		audit,
+		tokens,
+		identityOf: (id) => accounts.roles.identityOf(id),
+		reader: history.reader,
+	});
+	const linking = { authenticator, guests, guestStore, links, me };
+	const phones = new PairedPhones({ ...moving, tokens, sharing: rooms.sharing });
+	const pairing = { audit, me, phones, gate: database.gate, store: rooms.store };
+	return parts.make({
+		openRoutes: async (app) => {
+			afterRevocations(app, accounts.recheckCredentials);
+			await meRoutes(app, { authenticator, me });
+			await authRoutes(app, {
+				...accounts,
+				audit,
+				limits,
+				mail: mail.delivery,
+				signup: settings.SIGNUP,
+				guestMode: settings.GUESTS,
+				retentionDays: retentionDays(settings),
+				roles: { reload: accounts.reloadRoles },
+			});
+			await guestRoutes(app, {
+				...accounts,
+				mode: settings.GUESTS,
+				checkRoomCode: (code, ip) => codeGuard.open(rooms.store, code, ip),
+			});
+			await exchangeRoutes(app, {
+				...accounts,
+				store: tokens,
+				publicUrl: settings.PUBLIC_URL,
+				isDevelopment: config.environment !== "production",
+			});
+			await firstAdminRoutes(app, { audit, auth, authenticator, firstAdmin: accounts.firstAdmin });
+			acceptInvitationRoute(app, inviting);
+			openDeviceLinkRoutes(app, linking);
+			openPairedPhoneRoutes(app, pairing);
+		},
+		routes: async (app) => {
+			await viewerRoutes(app, { ownership, viewerTokens: accounts.viewerTokens });
+			await profileRoutes(app, { ...accounts, ownership });
+			rememberRoutes(app, { canRemember, endRevoked, erase, guests, guestStore });
+			await tokenRoutes(app, { me, store: tokens });
+			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });
+			invitationRoutes(app, inviting);
+			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
+			createDeviceLinkRoute(app, linking);
+			pairPhoneRoutes(app, pairing);
+			guestMergeRoute(app, { ...moving, quotas, practice: rooms.practice });
+			await myDataRoutes(app, { audit, me, quotas, ownSensors: privacy.ownSensors });
+		},
+	});
+}
+
+/** Returns the longest retention period in days, or null if some samples or their summaries are kept forever. */
+function retentionDays(settings: Base["config"]["settings"]): number | null {
+	const days = [
+		settings.RETENTION_WAVEFORM_DAYS,
+		settings.RETENTION_SCALAR_DAYS,
+		settings.RETENTION_ROLLUP_DAYS,
+	];
+	return days.includes(0) ? null : Math.max(...days);
+}

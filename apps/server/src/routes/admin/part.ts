@@ -1,0 +1,85 @@
+import type { FastifyRequest } from "fastify";
+import { proximityOf } from "../../infrastructure/at-this-machine.ts";
+import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
+import { MIN_FREE_BYTES } from "../../infrastructure/database/embedded/disk-space.ts";
+import { dataDiskUsage } from "../../infrastructure/disk-usage.ts";
+import type { Base, Part } from "../../part.ts";
+import { ANONYMOUS } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+import { BACKUP_CLAIM } from "../../storage/backup/part.ts";
+import { IROH_CLAIM } from "../../storage/iroh/part.ts";
+import { ResourceStore } from "../../web/admin/resources/resource-store.ts";
+import type { ServerParts } from "../server-parts.ts";
+import { backupRoutes } from "./backup-routes.ts";
+import { checkRoutes } from "./check-routes.ts";
+import { dashboardRoutes } from "./dashboard-routes.ts";
+import { gossipRoutes } from "./gossip-routes.ts";
+import { healthRoutes } from "./health-routes.ts";
+import { loadRoutes } from "./load-routes.ts";
+import { mailboxRoutes } from "./mailbox-routes.ts";
+import { nodeRoutes } from "./node-routes.ts";
+import { resourceRoutes } from "./resource-routes.ts";
+
+/** Mounts the routes for operators: health checks, metrics, the dashboard, backups and resources. */
+export function adminRoutesPart({ breakers, clock, config, parts }: Base, server: ServerParts): Part {
+	const { accounts, admin, audit, backup, bio, cluster, database, documents, iroh, mail, mirrors, sockets } =
+		server;
+	const { load } = server.load;
+	const trustsLoopback = config.settings.METRICS_LOCAL ?? config.environment !== "production";
+	const mayMeasure = async (request: FastifyRequest): Promise<boolean> => {
+		const proximity = proximityOf(request);
+		if (trustsLoopback && proximity === "machine") return true;
+		// Without METRICS_LOCAL, this machine has no more access than the rest of the network.
+		const who = await accounts.authenticator.request(
+			request.headers,
+			proximity === "machine" ? "network" : proximity,
+		);
+		return may(who ?? ANONYMOUS, "see", { kind: "operations" });
+	};
+	return parts.make({
+		openRoutes: async (app) => {
+			if (mail.delivery === "mailbox") await mailboxRoutes(app, { mailbox: mail.mailbox });
+			await healthRoutes(app, {
+				breakers,
+				cluster,
+				load,
+				mayMeasure,
+				storage: async () => ({
+					state: admin.storageState(),
+					disk_full: (await dataDiskUsage(config.dataDir)).free < MIN_FREE_BYTES,
+				}),
+				isDraining: server.isDraining,
+				tree: server.tree,
+				database: database.ref,
+				telemetry: server.telemetry.ref,
+				now: () => clock.now(),
+			});
+		},
+		routes: async (app) => {
+			await dashboardRoutes(app, { dashboard: admin.dashboard, modes: bio.modes });
+			await loadRoutes(app, { load });
+			await routesOnOwner(app, BACKUP_CLAIM, async (own) => {
+				await backupRoutes(own, backup.backups);
+				await checkRoutes(own, admin.checks);
+			});
+			await routesOnOwner(app, IROH_CLAIM, (own) =>
+				gossipRoutes(own, {
+					connection: iroh.connection,
+					mesh: iroh.mesh,
+					relays: config.settings.IROH_RELAYS,
+					documents: () => documents.list.read(),
+				}),
+			);
+			nodeRoutes(app, {
+				cluster,
+				usage: () => ({
+					...mirrors.counts(),
+					connections: sockets.connections(),
+					load: load.label,
+					pressure: load.pressure,
+				}),
+			});
+			await resourceRoutes(app, { audit: audit.log, store: new ResourceStore(database, parts.resources) });
+		},
+	});
+}

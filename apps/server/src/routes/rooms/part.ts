@@ -1,0 +1,69 @@
+import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
+import type { Base, Part } from "../../part.ts";
+import { SIMULATOR_CLAIM } from "../../simulator/part.ts";
+import { IROH_CLAIM } from "../../storage/iroh/part.ts";
+import { simulatorOf } from "../devices/simulator-routes.ts";
+import type { ServerParts } from "../server-parts.ts";
+import { annotationRoutes } from "./annotation-routes.ts";
+import { fileRoutes } from "./file-routes.ts";
+import { kindRoutes } from "./kind-routes.ts";
+import { memberRoutes } from "./member-routes.ts";
+import { practiceRoutes } from "./practice-routes.ts";
+import { invitationRoutes, roomRoutes } from "./room-routes.ts";
+import { sessionRoutes } from "./session-routes.ts";
+import { sharingRoutes } from "./sharing-routes.ts";
+import { roomSimulations } from "./simulation-routes.ts";
+import { openTicketRoutes, ticketRoutes } from "./ticket-routes.ts";
+
+/** Mounts the routes for rooms, their members, files, tickets and sessions. */
+export function roomRoutesPart({ clock, config, log, parts }: Base, server: ServerParts): Part {
+	const { blobs, cluster, codeGuard: guard, database, documents, quotas, roomKinds, simulator } = server;
+	const { guests, me } = server.accounts;
+	const { annotations, files, practice, rows, sharing, store, waiting } = server.rooms;
+	const { remoteRooms, views } = server.roomEndpoints;
+	const { participants, sessions } = server.sessions;
+	const { recordings } = server.recordings;
+	const { ownership } = server.sensorIndex;
+	const audit = server.audit.log;
+	const ticketContext = {
+		audit,
+		guard,
+		me,
+		store,
+		views,
+		waiting,
+		others: remoteRooms,
+		rights: documents.rights,
+		now: () => clock.now(),
+		publicUrl: config.publicOrigin,
+	};
+	return parts.make({
+		openRoutes: async (app) => {
+			await invitationRoutes(app, { guard, store });
+			await routesOnOwner(app, IROH_CLAIM, (own) => openTicketRoutes(own, ticketContext));
+		},
+		routes: async (app) => {
+			await roomRoutes(app, { audit, guard, me, rows, sharing, store, views, waiting });
+			await annotationRoutes(app, { annotations, me, store, views });
+			await app.register((own) =>
+				fileRoutes(own, { files, store, stored: blobs.files, uploads: quotas.uploads }),
+			);
+			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
+			await memberRoutes(app, { guests, me, rows, sharing, store, waiting });
+			sharingRoutes(app, { me, ownership, sharing, store });
+			await kindRoutes(app, { store, kinds: roomKinds.kinds });
+			await sessionRoutes(app, { me, recordings, sessions, store });
+			practiceRoutes(app, { me, participants, practice, sessions, store });
+			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
+				roomSimulations(own, {
+					log,
+					sharing,
+					store,
+					database: database.ref,
+					simulator: () => simulatorOf({ simulator: simulator.manager }),
+					runsHere: () => cluster.ownerNode(SIMULATOR_CLAIM) === undefined,
+				}),
+			);
+		},
+	});
+}

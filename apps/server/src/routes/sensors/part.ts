@@ -1,0 +1,78 @@
+import { Offers } from "../../accounts/offers/offers.ts";
+import { clockOffsets } from "../../domain/sensors/recall/default-range.ts";
+import { HistoryRecall } from "../../domain/sensors/recall/history-recall.ts";
+import { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
+import { unitOfLimits } from "../../domain/thresholds/signal-level.ts";
+import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
+import type { Base, Part } from "../../part.ts";
+import type { ServerParts } from "../server-parts.ts";
+import { alertRoutes } from "./alert-routes.ts";
+import { displayRoutes } from "./display-routes.ts";
+import { linkRoutes } from "./link-routes.ts";
+import { offerRoutes } from "./offer-routes.ts";
+import { removalRoutes } from "./removal-routes.ts";
+import { repairRoutes } from "./repair-routes.ts";
+import { searchRoutes } from "./search-routes.ts";
+import { sensorRoutes } from "./sensor-routes.ts";
+import { streamRoutes } from "./stream-routes.ts";
+import { thresholdRoutes } from "./threshold-routes.ts";
+
+const ALARM_TESTS_PER_MINUTE = 10;
+
+/** Mounts the routes for sensors, their live values, alarms and repairs, and for search. */
+export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
+	const { accounts, alerts, audit, cluster, database, history, liveValues, load, mail, quotas } = server;
+	const { repairs, search, sensorIndex, sensorLinks, sockets, thresholds } = server;
+	const { me, publicUrl, whileValid } = accounts;
+	const { given, hardware, logRead, ownership, registry, stored } = sensorIndex;
+	const { directory, removals: sensorRemovals } = server.sensors;
+	const offers = new Offers(database.ref, clock, ownership);
+	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
+	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
+	return parts.make({
+		routes: async (app) => {
+			await displayRoutes(app, { directory, hardware, ownership, registry, givenNames: given });
+			await removalRoutes(app, { directory, ownership, sensorRemovals, removals: history.removals });
+			await sensorRoutes(app, {
+				directory,
+				ownership,
+				load: load.load,
+				audit: audit.log,
+				clockOffset: (id) => registry.lookup(id)?.clockOffsetMs ?? 0,
+				now: () => clock.now(),
+				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
+				older: new OlderSensors({ ownership, registry, stored }),
+				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
+				historyReader: new HistoryRecall(history.reader, registry),
+			});
+			await alertRoutes(app, { logRead, ownership, alerts: alerts.alerts });
+			await linkRoutes(app, { sensorIndex, linked: sensorLinks.linked });
+			await thresholdRoutes(app, {
+				...thresholds,
+				tests,
+				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
+				account: (who) => me.account(who),
+			});
+			await repairRoutes(app, repairs.repairs);
+			await searchRoutes(app, search.index);
+			await offerRoutes(app, {
+				mail,
+				me,
+				offers,
+				publicUrl,
+				sensorIndex,
+				receiveSensors: (userId, ids, transfer) => quotas.quotas.receive(userId, ids, transfer),
+			});
+			await streamRoutes(app, {
+				clock,
+				maxConnections,
+				ownership,
+				whileValid,
+				liveValues: liveValues.open,
+				streams: liveValues.streams,
+				quota: quotas.connectionQuota,
+				sockets: sockets.connections,
+			});
+		},
+	});
+}
