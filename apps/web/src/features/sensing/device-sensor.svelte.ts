@@ -1,4 +1,3 @@
-import { systemClock } from "@sensocto/client";
 import { untrack } from "svelte";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
@@ -10,13 +9,13 @@ import { type RoomShare, sharingNow } from "../../stores/sharing-now.svelte.ts";
 import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 import { roomApi } from "../rooms/room-api.ts";
+import { browserSensing } from "./browser-sensing.ts";
 import { deviceKind, sensorName } from "./device-name.ts";
 import { ownSensorId, remember, remembered } from "./remembered.ts";
-import { Sensing, type SourceId, type SourceView } from "./sensing.ts";
+import type { Sensing, SourceId, SourceView } from "./sensing.ts";
 import { SensorShare } from "./sharing/sensor-share.ts";
 import { MotionAccess } from "./sources/motion-access.ts";
-import { SampleClock } from "./sources/sample-clock.ts";
-import { type SensingNavigator, sourcesOf } from "./this-device.ts";
+import type { SensingNavigator } from "./this-device.ts";
 
 /** Interval for refreshing the statistics, in ms. */
 const STATS_INTERVAL_MS = 500;
@@ -64,25 +63,20 @@ class DeviceSensor {
 				if (text === "") this.#sendConsent();
 			},
 		);
-		const time = new SampleClock(
-			() => performance.now(),
-			() => session.serverNow(),
-		);
 		const access = new MotionAccess(window, () => {
 			this.#isFreeToMove = true;
 		});
-		const browser = { window, access, navigator: navigator as unknown as SensingNavigator };
-		const sources = sourcesOf(browser, systemClock, time);
-		this.#sensing = new Sensing(
-			sources,
-			this.#share,
-			() => this.#changed(),
-			systemClock,
-			() => time.now(),
-		);
-		watchDevice(browser.navigator, ({ batteryCharging: charging, batteryLevel: level }) => {
-			if (level !== undefined && charging !== undefined) this.#share.setCharge({ level, charging });
+		this.#sensing = browserSensing(this.#share, {
+			access,
+			now: () => session.serverNow(),
+			onChange: () => this.#changed(),
 		});
+		watchDevice(
+			navigator as unknown as SensingNavigator,
+			({ batteryCharging: charging, batteryLevel: level }) => {
+				if (level !== undefined && charging !== undefined) this.#share.setCharge({ level, charging });
+			},
+		);
 		// Stop measuring on sign-out, because the sign-in page has no button to stop the camera and microphone.
 		$effect.root(() => {
 			$effect(() => {

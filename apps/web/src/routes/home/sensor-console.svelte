@@ -9,9 +9,9 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import SignalTile from "../../tiles/signal-tile.svelte";
-import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
+import NoAccess from "../lobby/no-access.svelte";
 import NoSensors from "../lobby/no-sensors.svelte";
 import AtAGlance from "./at-a-glance.svelte";
 import ConcernList from "./concern-list.svelte";
@@ -60,12 +60,7 @@ const entries = $derived(
 {/if}
 
 {#if session.refusal}
-	<EmptyState title="You don't have access">
-		{session.refusal}
-		{#snippet actions()}
-			<button type="button" class="btn btn-primary" onclick={() => session.retry()}>Try again</button>
-		{/snippet}
-	</EmptyState>
+	<NoAccess />
 {:else if !directory.known}
 	<Loading class="page">Loading sensors …</Loading>
 {:else if sensors.length === 0}

@@ -23,6 +23,7 @@ import EmptyState from "../../ui/empty-state.svelte";
 import { canEnterFullScreen, enterFullScreen } from "../../ui/full-screen.ts";
 import type { PageProps } from "../pages.ts";
 import AttentionStrip from "./attention-strip.svelte";
+import NoAccess from "./no-access.svelte";
 import NoSensors from "./no-sensors.svelte";
 
 const { params }: PageProps = $props();
@@ -128,12 +129,7 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 		{/snippet}
 	</EmptyState>
 {:else if session.refusal}
-	<EmptyState title="You don't have access">
-		{session.refusal}
-		{#snippet actions()}
-			<button type="button" class="btn btn-primary" onclick={() => session.retry()}>Try again</button>
-		{/snippet}
-	</EmptyState>
+	<NoAccess />
 {:else if !directory.known}
 	<div class="page waiting card-grid-292 gap-3.5" role="status">
 		<span class="hint">Loading sensors …</span>

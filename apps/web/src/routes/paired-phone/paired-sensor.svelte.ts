@@ -1,14 +1,13 @@
-import { SensoctoSocket, systemClock } from "@sensocto/client";
+import { SensoctoSocket } from "@sensocto/client";
 import { SensoctoError } from "@sensocto/protocol";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
 import { type PhonePairing, phoneApi } from "../../api/phone-api.ts";
+import { browserSensing } from "../../features/sensing/browser-sensing.ts";
 import { sensorName } from "../../features/sensing/device-name.ts";
-import { Sensing, type SourceId, type SourceView } from "../../features/sensing/sensing.ts";
+import type { Sensing, SourceId, SourceView } from "../../features/sensing/sensing.ts";
 import { SensorShare } from "../../features/sensing/sharing/sensor-share.ts";
 import { MotionAccess } from "../../features/sensing/sources/motion-access.ts";
-import { SampleClock } from "../../features/sensing/sources/sample-clock.ts";
-import { type SensingNavigator, sourcesOf } from "../../features/sensing/this-device.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
@@ -39,24 +38,12 @@ export class PairedSensor {
 			() => identity,
 			(problem, cause) => this.#joined(problem, cause),
 		);
-		// The server measures the offset of this device's clock.
-		const time = new SampleClock(
-			() => performance.now(),
-			() => Date.now(),
-		);
-		const browser = {
-			window,
+		this.#sensing = browserSensing(this.#share, {
 			access: new MotionAccess(window, () => {}),
-			navigator: navigator as unknown as SensingNavigator,
-		};
-		const sources = sourcesOf(browser, systemClock, time);
-		this.#sensing = new Sensing(
-			sources,
-			this.#share,
-			() => this.#changed(),
-			systemClock,
-			() => time.now(),
-		);
+			// The server measures the offset of this device's clock.
+			now: () => Date.now(),
+			onChange: () => this.#changed(),
+		});
 	}
 
 	view(id: SourceId): SourceView {
