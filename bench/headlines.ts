@@ -174,6 +174,13 @@ export const HEADLINES: readonly Headline[] = [
 		peer: "all samples to all viewers",
 	},
 	{
+		of: "overload",
+		what: "age of focused values on a full uplink",
+		metric: "focused age, on / off",
+		target: { atMost: 0.25 },
+		peer: "all modules off",
+	},
+	{
 		of: "predictor",
 		what: "mean squared error of the attention forecast",
 		metric: "MSE ours",
@@ -257,6 +264,12 @@ export const HEADLINES: readonly Headline[] = [
 	},
 	{ of: "idle", what: "wake-ups of an idle server", metric: "wake-ups", target: { atMost: 10 } },
 	{ of: "idle", what: "CPU time of an idle server", metric: "CPU time", target: { atMost: 0.5 } },
+	{
+		of: "reload",
+		what: "pause of live values in a reload",
+		metric: "pause in a reload",
+		target: { atMost: 3 },
+	},
 	{ of: "start", what: "server start time", metric: "start", target: { atMost: 5 } },
 	{ of: "call", what: "joining a call of three", metric: "join", target: { atMost: 2000 } },
 	{
