@@ -73,6 +73,12 @@ it("removes only the marked values from alarms", async () => {
 		.toMatchObject([{ status: { reason: "no_value" }, alarm: { value: null } }, { alarm: { value: 70 } }]);
 });
 
+it("keeps the last value of a sensor's first connection", async () => {
+	for (const level of [-999.9, 3]) await store("barrel", level);
+	await owner.ok("POST", "/api/sensors/barrel/samples/missing", { attribute: "level", max: -999 });
+	expect((await owner.ok("GET", "/api/sensors/barrel")).sensor.attributes[0].last_value?.payload).toBe(3);
+});
+
 it("keeps the newest value as the last one, and not that of an earlier connection", async () => {
 	await store("cistern", 1);
 	server = await server.restart();

@@ -175,16 +175,18 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 	const known = record.lastSummary?.attributes ?? [];
 	const ids = [...live.map(({ id }) => id), ...known.map(({ attribute_id }) => attribute_id)];
 	// A signal without samples in memory shows its last known value, which may date from an earlier connection.
-	const current = summarise(record, { level: () => "none" }).attributes;
+	const summary = summarise(record, { level: () => "none" });
+	const current = summary.attributes;
 	const lastValues = new Map(current.map(({ attribute_id, last_value }) => [attribute_id, last_value]));
 	for (const { id, meta, type } of live) {
 		const signal = { attribute_id: id, attribute_type: type.type, provenance: meta.provenance };
 		const range = affectedRange(removal, signal, ids);
 		if (range !== undefined) record.sensor?.forgetSamples(id, range.fromMs, range.toMs);
 	}
-	const { lastSummary } = record;
-	if (lastSummary === null) return;
-	const attributes = lastSummary.attributes.map((attribute) => {
+	// A signal of the first connection has had its last value only in memory.
+	const knownIds = new Set(known.map(({ attribute_id }) => attribute_id));
+	const added = current.filter(({ attribute_id }) => !knownIds.has(attribute_id));
+	const attributes = [...known, ...added].map((attribute) => {
 		const range = affectedRange(removal, attribute, ids);
 		if (range === undefined) return attribute;
 		const last = lastValues.get(attribute.attribute_id) ?? null;
@@ -192,5 +194,5 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 			last !== null && last.timestamp >= Math.floor(range.fromMs) && last.timestamp <= range.toMs;
 		return { ...attribute, last_value: isDeleted ? null : last };
 	});
-	record.lastSummary = { ...lastSummary, attributes };
+	record.lastSummary = { ...(record.lastSummary ?? summary), attributes };
 }
