@@ -27,6 +27,7 @@ import AttributePanel from "./attribute-panel.svelte";
 import DeviceNotes from "./device-notes.svelte";
 import RecipeWarnings from "./edit/recipe-warnings.svelte";
 import { sampleEdits } from "./edit/sample-edits.svelte.ts";
+import { requestPermissions } from "./edit/sensor-permissions.ts";
 import SensorSettings from "./edit/sensor-settings.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
 import MissingSensor from "./missing-sensor.svelte";
@@ -41,6 +42,7 @@ const listed = $derived(directory.get(id));
 const past = new PastSensor();
 const sensor = $derived(listed ?? past.of(id) ?? undefined);
 const known = $derived(sensor !== undefined);
+const permissions = $derived(known ? requestPermissions(id) : undefined);
 const axis = new TrendAxis();
 /** The freshness state that each panel reports. The header uses these states, so that it agrees with the panels. */
 const states = new SvelteMap<string, FreshnessState>();
@@ -75,24 +77,24 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 	title={sensor?.sensor_name ?? "Sensor"}
 	sub={sensor ? `${sensor.sensor_type} · ${sensor.sensor_id}` : ""}
 >
-	{#if sensor}
+	{#if sensor && permissions}
 		<StarToggle sensorId={id} name={sensor.sensor_name} />
 		<RecordButton sensors={[id]} name={sensor.sensor_name} />
 		{#if sensor.provenance === "replayed" && sensor.status !== "online"}
 			<PlayLive name={sensor.sensor_name} sensors={[id]} shown={() => axis.span()} />
 		{/if}
-		<SensorSettings {sensor} />
+		<SensorSettings {sensor} {permissions} />
 		<ExportSignals sensors={[sensor]} shown={() => axis.span()} />
 		<PinToggle sensorId={id} name={sensor.sensor_name} />
 	{/if}
 	<a class="btn btn-ghost back min-h-9" href="/sensors">All sensors</a>
 </PageHeader>
 
-{#if sensor}
+{#if sensor && permissions}
 	{#key id}
 		<div class="page">
 			<SensorFacts {sensor} states={[...states.values()]} />
-			<SensorLinks {sensor} />
+			<SensorLinks {sensor} {permissions} />
 			{#if sensor.provenance === "replayed"}
 				<div class="mt-2.5">
 					<PlayingNow sensorId={id} />
@@ -105,9 +107,9 @@ $effect(() => (isMissing ? past.ask(id) : undefined));
 				</p>
 			</div>
 			<OfflineNote {sensor} {axis} />
-			<SharedHistoryNote sensorId={id} />
+			<SharedHistoryNote {permissions} />
 			<DeviceNotes {sensor} />
-			<RecipeWarnings {id} />
+			<RecipeWarnings {id} {permissions} />
 			{#if attributes.length === 0}
 				<EmptyState title="No signals yet">
 					{#if sensor.refusal}

@@ -1,12 +1,11 @@
 <script lang="ts">
-import { sensorApi } from "../../api/sensor-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { reader } from "../../text/reader.ts";
+import type { SensorPermissions } from "./edit/sensor-permissions.ts";
 
-const { sensorId }: { sensorId: string } = $props();
+const { permissions }: { permissions: SensorPermissions } = $props();
 
-// Ignore errors: the plots already report a lost connection.
-const access = $derived(person.isOperator ? undefined : sensorApi.access(sensorId).catch(() => undefined));
+const access = $derived(person.isOperator ? undefined : permissions.access);
 const timeText = (ms: number): string =>
 	new Date(ms).toLocaleString(reader().locale, { dateStyle: "medium", timeStyle: "short" });
 </script>

@@ -2,14 +2,13 @@
 import ListChecks from "@lucide/svelte/icons/list-checks";
 import { phraseText } from "@sensocto/protocol";
 import { onMount } from "svelte";
-import { recipeApi } from "../../../api/recipe-api.ts";
-import { sensorApi } from "../../../api/sensor-api.ts";
 import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import { LiveRecipe } from "./live-recipe.svelte.ts";
 import RecipeForm from "./recipe-form.svelte";
+import type { SensorPermissions } from "./sensor-permissions.ts";
 
-const { id }: { id: string } = $props();
+const { id, permissions }: { id: string; permissions: SensorPermissions } = $props();
 
 const REFRESH_MS = 30_000;
 /** The editor shows the others. */
@@ -25,11 +24,7 @@ const warnings = $derived(
 );
 
 onMount(async () => {
-	try {
-		hasRecipe = (await sensorApi.access(id)).may_change && (await recipeApi.show(id)).recipe !== null;
-	} catch {
-		// The page reports a sensor that cannot be loaded.
-	}
+	hasRecipe = await permissions.mayEditRecipe;
 });
 
 $effect(() => {

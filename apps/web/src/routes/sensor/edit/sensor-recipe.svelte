@@ -2,12 +2,12 @@
 import ListChecks from "@lucide/svelte/icons/list-checks";
 import RefreshCw from "@lucide/svelte/icons/refresh-cw";
 import { importApi } from "../../../api/import-api.ts";
-import { recipeApi } from "../../../api/recipe-api.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import ImportDialog from "../../sensors/import/import-dialog.svelte";
 import RecipeForm from "./recipe-form.svelte";
+import type { SensorPermissions } from "./sensor-permissions.ts";
 
-const props: { id: string; isImported: boolean } = $props();
+const props: { id: string; isImported: boolean; permissions: SensorPermissions } = $props();
 
 // The requests must not be repeated at each update of the sensor.
 const id = $derived(props.id);
@@ -27,8 +27,8 @@ const isImported = $derived(props.isImported);
 		{/if}
 	{/await}
 {:else}
-	{#await recipeApi.show(id).catch(() => undefined) then stored}
-		{#if stored?.recipe}
+	{#await props.permissions.mayEditRecipe then mayEdit}
+		{#if mayEdit}
 			<DialogButton label="Recipe" icon={ListChecks} text="Recipe" testid="recipe">
 				{#snippet children(
 					close,

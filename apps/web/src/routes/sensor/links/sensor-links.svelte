@@ -6,10 +6,11 @@ import { type LinkedSensor, sensorApi } from "../../../api/sensor-api.ts";
 import { sensorHref } from "../../../stores/navigation/route-match.ts";
 import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
+import type { SensorPermissions } from "../edit/sensor-permissions.ts";
 import LinkForm from "./link-form.svelte";
 import { RELATION_LABELS } from "./relation-labels.ts";
 
-const { sensor }: { sensor: SensorSummary } = $props();
+const { permissions, sensor }: { permissions: SensorPermissions; sensor: SensorSummary } = $props();
 
 const id = $derived(sensor.sensor_id);
 const attempt = new Attempt();
@@ -20,10 +21,9 @@ const read = () =>
 		links = await sensorApi.links(id);
 	});
 $effect(() => void read());
-const access = $derived(sensorApi.access(id).catch(() => undefined));
 </script>
 
-{#await access then known}
+{#await permissions.access then known}
 	{#if links.length > 0 || known?.may_change}
 		<div class="cluster gap-2 min-w-0 mt-2">
 			{#if links.length > 0}
