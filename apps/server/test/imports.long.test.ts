@@ -60,6 +60,23 @@ describe("recipes", () => {
 		expect((await server.history(idOf(back), "hr"))!.v).toEqual([60, 61, 62]);
 	});
 
+	it("keeps the names of a replaced sensor and its signals, but not their units", async () => {
+		const files = { "named.csv": table(3, 1.64e9) };
+		const old = (await send(files)).import;
+		const change = (path: string, body: object) =>
+			server.request(`/api/sensors/${idOf(old)}${path}`, {
+				method: "PATCH",
+				headers: { "content-type": "application/json" },
+				body: JSON.stringify(body),
+			});
+		await change("", { sensor_name: "Anna's watch" });
+		await change("/attributes/hr", { display_name: "Pulse", unit: "Hz" });
+		const done = (await send(files, { ...doubled, replace: old.id })).import;
+		const sensor = await server.sensor(idOf(done));
+		expect(sensor).toMatchObject({ sensor_name: "Anna's watch" });
+		expect(sensor!.attributes[0]).toMatchObject({ display_name: "Pulse", unit: "bpm" });
+	});
+
 	it("does not replace a sensor that also contains another import", async () => {
 		const files = { "first.csv": table(3, 1.62e9) };
 		const { id } = (await send(files, { sensor: "nights" })).import;

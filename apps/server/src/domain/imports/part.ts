@@ -40,7 +40,7 @@ export function importsPart(
 		admission: quotas.uploads,
 		store,
 		gate: database.gate,
-		replaced: new ReplacedImports({ ownership: sensorIndex.ownership, removals: sensors.removals, store }),
+		replaced: new ReplacedImports({ ...sensorIndex, removals: sensors.removals, store }),
 		targets: new ImportTargets({
 			...sensorIndex,
 			newId,

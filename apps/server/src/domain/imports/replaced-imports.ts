@@ -1,14 +1,17 @@
 import { type Phrase, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";
 import type { ImportStore, StoredImport } from "./import-store.ts";
 
 /** Dependencies of {@link ReplacedImports}. */
 export interface ReplacedImportsContext {
+	readonly given: Pick<DisplaySettingsStore, "update">;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly removals: Pick<SensorRemovals, "find" | "removeSensor" | "stored">;
+	readonly removals: Pick<SensorRemovals, "find" | "reload" | "removeSensor" | "stored">;
 	readonly store: Pick<ImportStore, "list">;
 }
 
@@ -53,11 +56,29 @@ export class ReplacedImports {
 		return ids;
 	}
 
-	/** Deletes the sensors, except those that belong to the new import. */
+	/** Deletes the sensors, except those that belong to the new import. Their successors get their names and colours. */
 	async remove(who: Identity, sensorIds: readonly string[], { sensors }: StoredImport): Promise<void> {
 		const { removals } = this.#context;
 		const kept = new Set(sensors.map(({ sensor_id }) => sensor_id));
-		for (const { sensorId } of await removals.stored(sensorIds.filter((id) => !kept.has(id))))
-			await removals.removeSensor(await removals.find(sensorId), who.kind === "user" ? who.id : null);
+		const replaced = await removals.stored(sensorIds.filter((id) => !kept.has(id)));
+		for (const { name, sensorId } of replaced) {
+			const record = await removals.find(sensorId);
+			const namesakes = sensors.filter(({ sensor_name }) => sensor_name === name);
+			const isUnique = namesakes.length === 1 && replaced.filter((each) => each.name === name).length === 1;
+			if (isUnique) await this.#copyLabels(record, namesakes[0]!);
+			await removals.removeSensor(record, who.kind === "user" ? who.id : null);
+		}
+	}
+
+	/** Units, types and ranges are not copied, because they describe the old values. */
+	async #copyLabels({ given: old }: SensorRecord, successor: StoredImport["sensors"][number]): Promise<void> {
+		const { given, removals } = this.#context;
+		const id = successor.sensor_id;
+		// A sensor that existed before this import keeps its own settings.
+		if (old === null || (await removals.find(id)).given !== null) return;
+		await given.update(id, "", { name: old.name, color: old.color, isHidden: old.isHidden });
+		for (const [attribute, { color, name }] of old.attributes)
+			if (successor.attributes.includes(attribute)) await given.update(id, attribute, { name, color });
+		await removals.reload([id]);
 	}
 }

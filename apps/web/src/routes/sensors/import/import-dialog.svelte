@@ -86,9 +86,9 @@ function chosen({ currentTarget }: Event): void {
 				<p>The preview shows only the beginning. The rest is imported too.</p>
 			{/if}
 			{#if run.replaced}
-				<p>
-					New sensors replace those of the earlier import. Their rooms, settings and corrections are not
-					copied.
+				<p data-testid="replace-warning">
+					New sensors replace those of the earlier import, and keep their names and colours. Rooms, alarms,
+					links, annotations and corrections are not copied, so you must share the new sensors again.
 				</p>
 			{/if}
 			{#if run.remembered}
