@@ -27,7 +27,8 @@ export { type CheckedSignal, check, type Finding } from "./recipe/check.ts";
 export { isKnownUnit, QUANTITIES, unitOfName } from "./recipe/name-units.ts";
 export type { Recipe, RecipeColumn } from "./recipe/recipe.ts";
 export { splitFields } from "./recipe/row-fields.ts";
-export { rowPaths, suggest } from "./recipe/suggest.ts";
+export { rowPaths } from "./recipe/select-rows.ts";
+export { suggest } from "./recipe/suggest.ts";
 export { suggestColumn } from "./recipe/suggest-column.ts";
 export * from "./recording.ts";
 export {

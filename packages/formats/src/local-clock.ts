@@ -27,6 +27,16 @@ function formatFor(zone: string): Intl.DateTimeFormat {
 	return format;
 }
 
+/** Returns whether a text is the name or the offset of a time zone. */
+export function isZone(text: string): boolean {
+	try {
+		formatFor(text);
+		return true;
+	} catch {
+		return false;
+	}
+}
+
 /**
  * Converts local wall-clock time to UTC.
  *

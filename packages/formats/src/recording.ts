@@ -12,7 +12,7 @@ import {
 import { optionsOfRecipe, recipeOfOptions } from "./import-options.ts";
 import { columnOf } from "./recipe/apply-column.ts";
 import type { Recipe, RecipeColumn } from "./recipe/recipe.ts";
-import { splitFields } from "./recipe/row-fields.ts";
+import { nameInMessage, splitFields } from "./recipe/row-fields.ts";
 
 /** A file to be read: on disk, in a browser or in memory. */
 export interface FileSource {
@@ -144,6 +144,8 @@ export interface SourceTable {
 	readonly fields?: readonly string[];
 	/** The fields of the columns without a header, by the name of their signal. */
 	readonly untitled?: ReadonlyMap<string, string>;
+	/** The values of split texts that have become columns. */
+	readonly splitLabels?: readonly string[];
 	/** Whether there is one numeric signal, which the file name therefore describes. */
 	readonly isSingle?: boolean;
 	/** Number of the first line with data. */
@@ -196,10 +198,16 @@ export class Reading {
 
 	/** Returns the name by which a recipe refers to a signal of the current recording. */
 	fieldOf(name: string): string {
-		const numbered = this.table.untitled?.get(name) ?? name;
-		const listed = [name, numbered].find((field) => columnOf(this.recipe, field) !== undefined);
+		const listed = this.#listedName(name, (field) => columnOf(this.recipe, field) !== undefined);
 		// A number does not distinguish the columns of several files.
-		return listed ?? (this.isShared ? name : numbered);
+		return listed ?? (this.isShared ? name : (this.table.untitled?.get(name) ?? name));
+	}
+
+	/** Returns the name under which a part of the recipe lists a signal. Its name in a message counts unless a column has it. */
+	#listedName(name: string, isListed: (field: string) => boolean): string | undefined {
+		const own = [name, this.table.untitled?.get(name) ?? name].find(isListed);
+		const inMessage = nameInMessage(name, this.recipe.rows);
+		return own ?? (isListed(inMessage) && !this.table.fields?.includes(inMessage) ? inMessage : undefined);
 	}
 
 	/** Returns the recipe's column for the signals with this name. */
@@ -209,7 +217,8 @@ export class Reading {
 
 	/** Returns whether the recipe splits the signals with this name. */
 	isSplit(name: string): boolean {
-		return splitFields(this.recipe.rows).includes(this.fieldOf(name));
+		const fields = splitFields(this.recipe.rows);
+		return this.#listedName(name, (field) => fields.includes(field)) !== undefined;
 	}
 
 	/** Returns the user's corrections to the signals with this name. An empty unit means none. */

@@ -1,20 +1,21 @@
-import { type JsonValue, phrase } from "@sensocto/protocol";
-import { applyColumn } from "../recipe/apply-column.ts";
+import { isMissing, type JsonValue, phrase, readNumberText } from "@sensocto/protocol";
+import { applyColumn, hasTextCodes } from "../recipe/apply-column.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
+import { FILE_RULES } from "../recipe/rules.ts";
+import { splitText } from "../recipe/split-text.ts";
 import type { Reading, SampleBlock, Signal } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
-
-/** A number with its optional label, as in `a=1` or `"Temp": 21.5`. */
-const LABELLED =
-	/(?<![\p{L}\w.])(?:(\p{L}[\p{L}\w.]{0,63})["']? ?[:=] ?["']?)?([-+]?\d+(?:\.\d+)?(?:e[-+]?\d+)?)/giu;
-
-/** A text with exactly one number, such as `about 72 beats`. */
-const ONE_NUMBER = /^\D*?(-?(?:\d+(?:[.,]\d+)?|(?<!\p{L})\.\d+))\D*$/u;
 
 /** Maximum number of signals that a column is split into. */
 const MAX_PARTS = 256;
 
 type Convert = (block: SampleBlock) => SampleBlock;
+
+/** A signal that was split from a column. */
+interface Part {
+	readonly signal: Signal;
+	readonly isText: boolean;
+}
 
 /** Applies a recipe's split, codes, states, factors and offsets to the blocks of any format. */
 export async function* applyColumns(
@@ -23,7 +24,7 @@ export async function* applyColumns(
 	reading: Reading,
 ): AsyncGenerator<SampleBlock> {
 	const converters = new Map<Signal, Convert>();
-	const parts = new Map<Signal, Map<string, Signal>>();
+	const parts = new Map<Signal, Map<string, Part>>();
 	for await (const whole of blocks) {
 		const { signal, times } = whole;
 		if (times.length === 0) {
@@ -44,19 +45,13 @@ export async function* applyColumns(
 }
 
 function compile(column: RecipeColumn, first: SampleBlock, file: string, reading: Reading): Convert {
-	const reader = applyColumn(column);
+	const reader = applyColumn(column, FILE_RULES);
 	if (first.values instanceof Float64Array) {
 		if (reader.isIdentity) return (block) => block;
 		return (block) => ({ ...block, values: (block.values as Float64Array).map(reader.number) });
 	}
 	if (reader.isIdentity && column.type === undefined) return (block) => block;
-	const wantsNumbers =
-		column.type !== "structured" && (column.type ?? column.factor ?? column.offset) !== undefined;
-	const convert = (raw: JsonValue): JsonValue => {
-		const value = reader.value(raw) as JsonValue;
-		const digits = wantsNumbers && typeof value === "string" ? ONE_NUMBER.exec(value)?.[1] : undefined;
-		return digits === undefined ? value : reader.number(Number(digits.replace(",", ".")));
-	};
+	const convert = (raw: JsonValue) => reader.value(raw) as JsonValue;
 	const converted = first.values.map(convert);
 	const isNumeric =
 		converted.some((value) => typeof value === "number") || converted.every((value) => value === null);
@@ -80,40 +75,53 @@ function noteText(value: JsonValue, { name }: Signal, file: string, reading: Rea
 	);
 }
 
-/** Returns one block per label. A number without a label is named by its position. */
+/** Returns the number with which a split value starts, or NaN. */
+const numberOf = (text: string): number => Number.parseFloat(text);
+
+/** Returns one block per label. */
 function split(
 	{ signal, times, values }: SampleBlock,
-	signals: Map<string, Signal>,
+	parts: Map<string, Part>,
 	file: string,
 	reading: Reading,
 ): SampleBlock[] {
-	const parts = new Map<string, { times: number[]; values: number[] }>();
+	const columns = new Map<string, { times: number[]; texts: string[] }>();
 	let unread: JsonValue | undefined;
 	for (const [at, value] of values.entries()) {
-		const seen = new Set<string>();
-		const text = typeof value === "string" ? value : JSON.stringify(value);
-		for (const [, label, digits] of text.matchAll(LABELLED)) {
-			const name =
-				label === undefined || seen.has(label) ? `${label ?? signal.name} ${seen.size + 1}` : label;
-			seen.add(name);
-			if (!signals.has(name))
-				signals.set(name, {
-					name,
-					unit: null,
-					rateHz: null,
-					...(signal.device && { device: signal.device }),
-				});
-			if (signals.size > MAX_PARTS) throw unreadable(file, phrase`more than ${MAX_PARTS} signals`);
-			if (!parts.has(name)) parts.set(name, { times: [], values: [] });
-			parts.get(name)!.times.push(times[at]!);
-			parts.get(name)!.values.push(Number(digits));
+		const row = splitText(typeof value === "string" ? value : JSON.stringify(value), signal.name, FILE_RULES);
+		if (row.size === 0) unread ??= value;
+		for (const [name, text] of row) {
+			if (isMissing(text) || reading.table.splitLabels?.includes(name)) continue;
+			if (!columns.has(name)) columns.set(name, { times: [], texts: [] });
+			if (columns.size > MAX_PARTS) throw unreadable(file, phrase`more than ${MAX_PARTS} signals`);
+			columns.get(name)!.times.push(times[at]!);
+			columns.get(name)!.texts.push(text);
 		}
-		if (seen.size === 0) unread ??= value;
 	}
 	if (unread !== undefined) noteText(unread, signal, file, reading);
-	return Array.from(parts, ([name, part]) => ({
-		signal: signals.get(name)!,
-		times: Float64Array.from(part.times),
-		values: Float64Array.from(part.values),
-	}));
+	return Array.from(columns, ([name, column]) => {
+		const { texts } = column;
+		if (!parts.has(name)) parts.set(name, partOf(name, texts, signal, reading));
+		if (parts.size > MAX_PARTS) throw unreadable(file, phrase`more than ${MAX_PARTS} signals`);
+		const part = parts.get(name)!;
+		const block = { signal: part.signal, times: Float64Array.from(column.times) };
+		if (part.isText)
+			return {
+				...block,
+				values: texts.map((text) => (Number.isNaN(numberOf(text)) ? text : numberOf(text))),
+			};
+		const word = texts.find((text) => Number.isNaN(numberOf(text)));
+		if (word !== undefined) noteText(word, part.signal, file, reading);
+		return { ...block, values: Float64Array.from(texts, numberOf) };
+	});
+}
+
+function partOf(name: string, texts: readonly string[], { device }: Signal, reading: Reading): Part {
+	const first = texts.find((text) => !Number.isNaN(numberOf(text)));
+	const read = readNumberText(first ?? "");
+	const unit = typeof read === "object" ? (read.unit ?? null) : null;
+	return {
+		signal: { name, unit, rateHz: null, ...(device && { device }) },
+		isText: first === undefined || hasTextCodes(reading.columnOf(name)),
+	};
 }

@@ -1,11 +1,19 @@
-import { isRecord, type JsonRecord, parseJson, parseSelector, phrase } from "@sensocto/protocol";
+import {
+	isRecord,
+	type JsonRecord,
+	parseJson,
+	parseSelector,
+	phrase,
+	type Selector,
+} from "@sensocto/protocol";
 import { isTimeName } from "../recipe/names.ts";
+import { rowPaths } from "../recipe/select-rows.ts";
 import type { FileSource, Reading } from "../recording.ts";
 import { rowText } from "../table/cells.ts";
 import { statedRate, statedStart } from "../table/header-facts.ts";
 import { CHUNK_ROWS, textFile, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
-import { listPaths, selectedRecords } from "./selected-rows.ts";
+import { selectedRecords } from "./selected-rows.ts";
 
 /** Maximum length of a top-level object, or of one element of a top-level list, in characters. */
 const MAX_VALUE = 32_000_000;
@@ -84,11 +92,8 @@ async function* rowsOf(file: FileSource, reading: Reading, onMetadata: OnMetadat
 			yield* isElement
 				? elementRows(value, "", onMetadata)
 				: objectRows(value as JsonRecord, onMetadata, role);
-		// A top-level list is streamed, so each element is selected as a list of one.
-		else if (!isElement || (selector[0] ?? index) === index)
-			for (const record of isElement
-				? selectedRecords([value], [null, ...selector.slice(1)])
-				: selectedRecords(value, selector))
+		else
+			for (const record of selectedIn(value, isElement ? index : undefined, selector))
 				yield flatRow(record, "");
 	}
 	const rows: Row[] = [];
@@ -96,10 +101,23 @@ async function* rowsOf(file: FileSource, reading: Reading, onMetadata: OnMetadat
 	for await (const values of jsonValues(file))
 		for (const { role, value } of values) {
 			if (count === 0 && reading.options.isPreview)
-				reading.table = { ...reading.table, paths: listPaths(role === "element" ? [value] : value, "$") };
+				reading.table = { ...reading.table, paths: rowPaths(role === "element" ? [value] : value) };
 			for (const row of rowsIn(value, role, count++)) if (rows.push(row) === CHUNK_ROWS) yield rows.splice(0);
 		}
 	yield rows;
+}
+
+/** Selects the records of a top-level object, or of the element of a top-level list at `index`. */
+function selectedIn(value: unknown, index: number | undefined, selector: Selector): Iterable<JsonRecord> {
+	const [step, ...rest] = selector;
+	if (index === undefined) {
+		// The path `$` also selects the members of an object that has no time of its own.
+		const hasRows = step === undefined && !Object.keys(value as JsonRecord).some(isTimeName);
+		return selectedRecords(value, hasRows ? [null] : selector);
+	}
+	// The list is streamed, so each element is selected as a list of one.
+	if (typeof step === "number") return step === index ? selectedRecords([value], [null, ...rest]) : [];
+	return selectedRecords([value], selector);
 }
 
 function* elementRows(element: unknown, prefix: string, onMetadata: OnMetadata): Generator<Row> {

@@ -56,6 +56,11 @@ export class FieldColumn {
 		return isRecord(value) ? { unit, ...value } : value;
 	}
 
+	/** Returns whether the column has a code or a state for a text. */
+	explains(text: string): boolean {
+		return this.#reader.value(text) !== text;
+	}
+
 	#converted(raw: unknown): unknown {
 		return mapMeasured(raw, this.#reader.value, this.#replacesUnit);
 	}

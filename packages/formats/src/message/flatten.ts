@@ -199,8 +199,9 @@ export class Flattener {
 		// A recipe may have taken everything out of it.
 		if (scope.sensor.isDivided && !hasField(value, (_, leaf) => !isObject(leaf))) return;
 		// An object without any number, such as device information, is one structured value.
-		if (isPlain && !hasField(value, (key, leaf) => isNumber(leaf) || isSecret(key, leaf)))
-			return this.#store(scope, value);
+		const isPart = (key: string, leaf: unknown): boolean =>
+			isNumber(leaf) || isSecret(key, leaf) || scope.sensor.readsText(`${scope.position.name}_${key}`);
+		if (isPlain && !hasField(value, isPart)) return this.#store(scope, value);
 		if (!isRecord(value)) this.#list(value as unknown[], scope);
 		else this.record(value, scope, { place: "nested", labels: this.#ownLabels(value, scope) });
 	}
@@ -330,11 +331,12 @@ export class Flattener {
 		return hasGroups && type.shape !== "structured" && type.type !== "imu" ? undefined : type;
 	}
 
-	/** Nested text is mostly a description, so it is stored only if it is a number, a switch or a known signal. */
+	/** Nested text is mostly a description, so it is stored only if it is a number, a switch, a known signal or a recipe's state. */
 	#isReading(value: unknown, scope: Scope, acceptsText: boolean): boolean {
 		if (acceptsText && (value !== null || scope.vendor === undefined)) return true;
 		if (scope.position.signal !== undefined || this.#known(scope, scope.position)) return true;
-		return isNumber(value) || readState([false, true], value) !== undefined;
+		if (isNumber(value) || readState([false, true], value) !== undefined) return true;
+		return scope.sensor.readsText(scope.position.name);
 	}
 
 	#known({ sensor }: Scope, { name }: Position): AttributeType | undefined {

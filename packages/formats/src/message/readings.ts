@@ -9,14 +9,16 @@ import {
 	OTHER_NUMBER,
 	type Phrase,
 	type PhraseData,
+	phrase,
 	phraseText,
 	readNumberText,
 	type SensoctoError,
 	STRUCTURED,
 } from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
+import { columnOf, hasTextCodes } from "../recipe/apply-column.ts";
 import { doubtAbout } from "../recipe/default-units.ts";
 import { isUnitText } from "../recipe/name-units.ts";
+import { typeNamed } from "../recipe/names.ts";
 import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { isBatteryVoltage } from "./battery-volts.ts";
@@ -57,6 +59,9 @@ export type SetupOf = (sensorId: string) => SensorSetup;
 export const NEW_SENSOR: SensorSetup = { recipe: { version: 1, rules: CURRENT }, isNew: true };
 
 const PLAIN: RecipeColumn = {};
+
+/** The words for a missing value that indicate a fault, unlike `null` or `unavailable`. */
+const FAULT = /^ ?(?:err(?:or)?|invalid|ovf) ?$/i;
 
 /** Whether a name can be part of a stored recipe. */
 const isStorable = (name: string): boolean =>
@@ -186,8 +191,17 @@ export class SensorReadings {
 			column = this.#addColumn(name);
 			if (!column.isSkipped) this.#describe(signal, column, value);
 		}
-		if (!column.isSkipped)
-			this.readings.push({ name, time: this.#message.timeOr(time), value: column.read(signal, value) });
+		if (column.isSkipped) return;
+		if (typeof value !== "number") this.#reportFault(signal, column, isRecord(value) ? value.value : value);
+		this.readings.push({ name, time: this.#message.timeOr(time), value: column.read(signal, value) });
+	}
+
+	/** Reports a device's word for a fault in a numeric signal. The channel stores it as a gap, without an error. */
+	#reportFault({ name, type }: Signal, column: FieldColumn, text: unknown): void {
+		if (typeof text !== "string" || !FAULT.test(text) || column.explains(text)) return;
+		const { shape } = this.#known(name)?.type ?? typeNamed(type ?? name) ?? STRUCTURED;
+		if (shape !== "structured")
+			this.misfit(name, phrase`"${name}" was "${text}" instead of a number, so a gap was stored.`);
 	}
 
 	/** Reports a part of the message that does not fit the recipe, to the sender and to the owner. */
@@ -209,6 +223,11 @@ export class SensorReadings {
 		if (decoded !== text)
 			this.#message.note(`${name.toWellFormed()} was not valid UTF-8, so it was read as Latin-1.`);
 		return decoded;
+	}
+
+	/** Returns whether the recipe gives a meaning to the texts of a field. */
+	readsText(name: string): boolean {
+		return hasTextCodes(this.#storedColumn(name));
 	}
 
 	/** A device uses the settings of its parent where it has none. */

@@ -1,5 +1,6 @@
 import { type JsonRecord, LIMITS, readNumberText, readState, readTimestamp } from "@sensocto/protocol";
 import { isTimeName } from "../recipe/names.ts";
+import type { Recipe } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { Reading } from "../recording.ts";
 import { isComment, tidy } from "../table/cells.ts";
@@ -40,14 +41,14 @@ interface Column {
  */
 export function readTable(
 	text: string,
-	delimiter?: string,
+	rows: Recipe["rows"] = {},
 	rules: Rules = RULES[CURRENT],
 ): Table | undefined {
-	const plain = plainTable(text, delimiter, rules);
+	const plain = plainTable(text, rows, rules);
 	const first = Object.values(plain?.rows[0] ?? {}).map(String);
 	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
 	if (plain !== undefined && !hasUnitRow) return plain;
-	const table = rules.fileNames ? suggestedTable(text, delimiter) : undefined;
+	const table = rules.fileNames ? suggestedTable(text, rows.delimiter) : undefined;
 	return table !== undefined && findRecordTimes(table.rows) !== undefined ? table : plain;
 }
 
@@ -80,8 +81,12 @@ function logRecords(lines: readonly string[]): Table {
 	return { rows, longRow: undefined, ...(log.skipped.count > 0 && { skippedLine: log.skipped.first }) };
 }
 
-/** Returns undefined unless the text has a header, a first row that fits it, and a number, time or switch in some cell. */
-function plainTable(text: string, delimiter: string | undefined, rules: Rules): Table | undefined {
+/** Returns undefined unless the text has a header, a first row that fits it, and a number, time, switch or field to split. */
+function plainTable(
+	text: string,
+	{ delimiter, split }: NonNullable<Recipe["rows"]>,
+	rules: Rules,
+): Table | undefined {
 	const lines = text.replace(/^#.*(\r?\n|$)/gm, "").trimStart();
 	const head = lines.slice(0, lines.search(/\r?\n|$/));
 	// A single column has no separator, so that `21,5` stays one cell.
@@ -95,7 +100,7 @@ function plainTable(text: string, delimiter: string | undefined, rules: Rules): 
 		return undefined;
 	if (names.some((name) => NUMBER.test(name) || NOT_A_NAME.test(name) || name.length > LIMITS.nameLength))
 		return undefined;
-	if (!rows.some((cells) => cells.some(isValue))) return undefined;
+	if (!split && !rows.some((cells) => cells.some(isValue))) return undefined;
 	const columns = names.map((name) => splitTitle(name, rules));
 	return tableOf(columns, rows);
 }

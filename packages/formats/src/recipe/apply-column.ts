@@ -1,5 +1,9 @@
 import { readNumberText } from "@sensocto/protocol";
 import type { Recipe, RecipeColumn } from "./recipe.ts";
+import type { Rules } from "./rules.ts";
+
+/** A text with exactly one number, such as `about 72 beats`. */
+const ONE_NUMBER = /^\D*?(-?(?:\d+(?:[.,]\d+)?|(?<!\p{L})\.\d+))\D*$/u;
 
 /** A compiled column of a recipe. */
 export interface ColumnReader {
@@ -16,31 +20,35 @@ export function columnOf({ columns }: Pick<Recipe, "columns">, field: string): R
 	return columns !== undefined && Object.hasOwn(columns, field) ? columns[field] : undefined;
 }
 
+/** Returns whether a recipe gives a meaning to texts among a column's numbers. */
+export const hasTextCodes = ({ missing = [], states }: RecipeColumn = {}): boolean =>
+	states !== undefined || missing.some((code) => typeof code === "string");
+
 /** Compiles a column. Codes for "missing" apply first, then states, and the factor and offset to any other number. */
-export function applyColumn({
-	factor = 1,
-	missing = [],
-	offset = 0,
-	states = {},
-}: RecipeColumn): ColumnReader {
+export function applyColumn(column: RecipeColumn, rules?: Rules): ColumnReader {
+	const { factor = 1, missing = [], offset = 0, states = {}, type } = column;
+	const findsNumbers =
+		rules?.numbersInText === true &&
+		type !== "structured" &&
+		(type ?? column.factor ?? column.offset) !== undefined;
 	const codes = new Map<number | string, unknown>();
 	for (const [code, state] of Object.entries(states)) codes.set(keyOf(code), state);
 	for (const code of missing) codes.set(keyOf(code), null);
 	const isScaled = factor !== 1 || offset !== 0;
 	// Further digits are rounding noise, as in 235 × 0.1.
 	const scale = (raw: number): number => (isScaled ? Number((raw * factor + offset).toPrecision(15)) : raw);
+	const number = (raw: number): number =>
+		codes.has(raw) ? Number(codes.get(raw) ?? Number.NaN) : scale(raw);
 	const value = (raw: unknown): unknown => {
 		if (Array.isArray(raw)) return raw.map(value);
 		if (typeof raw === "object") return raw;
 		const key = keyOf(raw);
 		if (codes.has(key)) return codes.get(key);
-		return isScaled && typeof key === "number" ? scale(key) : raw;
+		if (typeof key === "number" && isScaled) return scale(key);
+		const digits = findsNumbers && typeof raw === "string" ? ONE_NUMBER.exec(raw)?.[1] : undefined;
+		return digits === undefined ? raw : number(Number(digits.replace(",", ".")));
 	};
-	return {
-		value,
-		isIdentity: !isScaled && codes.size === 0,
-		number: (raw) => (codes.has(raw) ? Number(codes.get(raw) ?? Number.NaN) : scale(raw)),
-	};
+	return { number, value, isIdentity: !isScaled && codes.size === 0 };
 }
 
 /** Returns the form in which values are compared, so that `"-99.0"` equals -99 and `Open` equals `open`. */

@@ -1,90 +1,73 @@
-import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
-import { LocalClock } from "../local-clock.ts";
-import { statedZone, unixDigits } from "../time/date-spellings.ts";
-import { timeReader } from "../time/read-stamps.ts";
-import { unixMs } from "../time/read-time.ts";
+import { YEAR_FIRST, YEAR_LAST } from "../time/date-cells.ts";
+import { stampReader } from "../time/read-stamps.ts";
+import { chosenTimeCells } from "../time/time-cells.ts";
+import type { TimeField, TimeNotation } from "../time/timing.ts";
 import type { Recipe } from "./recipe.ts";
 
 /** Number of different zones in one message. Each needs a formatter, which is slow to create. */
 const MAX_ZONES = 16;
 
-/** The inputs for the time of one row. */
-export interface TimedRow {
-	/** Returns the text of a field, or undefined if the row lacks it. */
-	readonly text: (field: string) => string | undefined;
-	readonly index: number;
-	readonly count: number;
+/** Number of rows from which the spelling of a format is detected. */
+const SAMPLE_ROWS = 20;
+
+/** The positions of a row's texts among the cells that the reader of tables gets. */
+const CELLS = { time: 0, start: 1, zone: 2 };
+
+/** Returns the text of a row's field, or undefined if the row lacks it. */
+export type RowTexts = (field: string) => string | undefined;
+
+const number = (text: string): number => (text.trim() === "" ? Number.NaN : Number(text));
+
+/** Returns whether a text has the usual spelling of a format. Detecting another one is slow. */
+function isStandard(text: string, format: TimeNotation["format"]): boolean {
+	if (format === "dmy" || format === "mdy") return YEAR_LAST.test(text);
+	return format === "ymd" ? /^\d{4}-/.test(text) && YEAR_FIRST.test(text) : !Number.isNaN(number(text));
 }
 
 /**
- * Compiles the time of a message's rows. The function returns ms since 1970, or an uptime in ms if elapsed times have no
- * start. It returns NaN if a row does not fit, null for the arrival time, and undefined if the recipe leaves the time open.
+ * Returns the times of a message's rows in ms since 1970, or uptimes in ms if elapsed times have no start. A time is NaN if
+ * its row does not fit, null for the arrival time, and undefined if the recipe leaves it open.
+ *
+ * @param sensorField The field whose values each count their own rows at the rate.
  */
 export function applyTime(
 	time: NonNullable<Recipe["time"]>,
+	rows: readonly RowTexts[],
 	arrived: number,
-): (row: TimedRow) => number | null | undefined {
-	const { fields, format, rate_hz, start, start_field, zone = "UTC", zone_field } = time;
-	const readers = new Map<string, { time: ReadTime; start: ReadTime }>();
-	const readersFor = (row: TimedRow) => {
-		const own = (zone_field && row.text(zone_field)) || zone;
-		if (!readers.has(own) && readers.size < MAX_ZONES)
-			readers.set(own, { time: readerOf(time, own, arrived), start: readerOf({}, own, arrived) });
-		return readers.get(own) ?? { time: INVALID, start: INVALID };
+	sensorField?: string | null,
+): (number | null | undefined)[] {
+	const { fields, format, rate_hz, start, start_field, unit, zone = "UTC", zone_field } = time;
+	if (!fields?.length && rate_hz === undefined) return rows.map(() => fields && null);
+	const table = rows.map((text) => [
+		fields?.map(text).join(" ") ?? "",
+		(start_field && text(start_field)) ?? "",
+		(zone_field && text(zone_field)) ?? "",
+	]);
+	const read = (column: number, notation: TimeField["notation"], startColumn?: number): number[] => {
+		const parts = [{ kind: "cell", columns: [column] } as const];
+		const field = { parts, notation, startColumn, zone, zoneColumn: CELLS.zone, isPerPacket: false };
+		return table.map(stampReader({ kind: "field", field }, number, MAX_ZONES));
 	};
-	const startOf = (row: TimedRow): number | undefined =>
-		start_field ? readersFor(row).start(row.text(start_field) ?? "") : start;
-	if (fields?.length)
-		return (row) =>
-			readersFor(row).time(fields.map(row.text).join(" ")) + (format === "elapsed" ? (startOf(row) ?? 0) : 0);
-	if (rate_hz === undefined) return () => (fields === undefined ? undefined : null);
-	const stepMs = 1_000 / rate_hz;
-	return (row) => (startOf(row) ?? arrived - (row.count - 1) * stepMs) + row.index * stepMs;
-}
-
-type ReadTime = (text: string) => number;
-
-const INVALID: ReadTime = () => Number.NaN;
-
-const toNumber = (text: string): number => (text.trim() === "" ? Number.NaN : Number(text));
-
-const readUnix: ReadTime = (text) => unixMs(toNumber(text)) ?? Number.NaN;
-
-function readerOf(
-	{ format, unit }: NonNullable<Recipe["time"]>,
-	zoneText: string,
-	arrived: number,
-): ReadTime {
-	const zone = statedZone(zoneText) ?? zoneText;
-	let clock: LocalClock;
-	try {
-		clock = new LocalClock(zone);
-	} catch {
-		return INVALID;
+	if (!fields?.length) {
+		const stepMs = 1_000 / rate_hz!;
+		const starts = start_field ? read(CELLS.start, {}) : [];
+		const times: number[] = [];
+		for (const own of Map.groupBy(rows.keys(), (at) => sensorField && rows[at]!(sensorField)).values())
+			for (const [count, at] of own.entries())
+				times[at] = (starts[at] ?? start ?? arrived - (own.length - 1) * stepMs) + count * stepMs;
+		return times;
 	}
-	const unix = unit === undefined ? readUnix : timeReader({ format: "unix", unit }, zone, toNumber);
-	const read = timeReader(
-		{ format: format ?? "ymd", unit: format === "spreadsheet" ? "d" : unit },
-		zone,
-		toNumber,
-	);
-	switch (format) {
-		case undefined:
-			return (text) => (Number.isNaN(toNumber(text)) ? read(text) : unix(text));
-		case "unix":
-			return (text) => unix(unixDigits(text));
-		case "clock": {
-			// A time of day is its latest occurrence, allowing for a clock that is slightly ahead.
-			const latest = clock.toWall(arrived) + HOUR_MS;
-			return (text) => clock.toUtc(latest - ((latest - read(text)) % DAY_MS));
-		}
-		case "ymd":
-		case "dmy":
-		case "mdy": {
-			const digits = timeReader({ format, rewrite: "digits" }, zone, toNumber);
-			return (text) => read(text) || digits(text);
-		}
-		default:
-			return read;
-	}
+	const texts = table.slice(0, SAMPLE_ROWS).map((cells) => cells[CELLS.time]!);
+	const options = { dateOrder: format === "mdy" ? "month" : "day" } as const;
+	const context = { name: "time", unit: null, options, number };
+	const spelled =
+		format && !texts.every((text) => isStandard(text, format))
+			? chosenTimeCells(format, texts, context)
+			: undefined;
+	// A unit that was guessed from one message could differ in the next.
+	const day = format === "clock" ? { endsMs: arrived } : undefined;
+	const notation = { format: spelled?.format ?? format, rewrite: spelled?.rewrite, unit, day };
+	if (format !== "elapsed") return read(CELLS.time, notation);
+	if (start_field) return read(CELLS.time, notation, CELLS.start);
+	return read(CELLS.time, notation).map((elapsed) => elapsed + (start ?? 0));
 }

@@ -6,9 +6,6 @@ import {
 	type Phrase,
 	parseSelector,
 	phrase,
-	type Selected,
-	selectAll,
-	valueAt,
 } from "@sensocto/protocol";
 import { applyTime } from "./apply-time.ts";
 import type { Recipe } from "./recipe.ts";
@@ -17,10 +14,14 @@ import {
 	fieldsOf,
 	type IsSecret,
 	KEY_FIELD,
+	passes,
 	type RowField,
+	roleFields,
 	splitFields,
-	splitText,
 } from "./row-fields.ts";
+import { CURRENT, RULES } from "./rules.ts";
+import { type Location, nameOfRows, type SelectedRow, selectRows } from "./select-rows.ts";
+import { splitText } from "./split-text.ts";
 
 /** The circumstances of a message. */
 export interface MessageContext {
@@ -75,39 +76,45 @@ type Scopes = readonly Map<string, RowField>[];
 export function apply(recipe: Recipe, document: unknown, context: MessageContext): AppliedMessage {
 	const { filter, path } = recipe.rows ?? {};
 	const selector = parseSelector(path ?? "$")!;
-	const name = selector.findLast((step) => typeof step === "string") ?? "value";
-	if (selector.at(-1) !== null && Array.isArray(selectAll(document, selector)[0]?.value)) selector.push(null);
-	const selected = selectAll(document, selector).filter(
-		({ keys, value }) => !keys.some((key) => context.isSecret(String(key), value)),
-	);
+	const name = nameOfRows(selector);
+	const selected = [...selectRows(document, selector)].filter((row) => !isInSecret(row, context.isSecret));
 	context.checkRows(selected.length);
 	if (selected.length === 0)
 		context.misfit(path ?? null, phrase`The path of the rows selects nothing in this message.`);
 	const isWhole = selector.every((step) => step === null);
-	if (!isWhole) detach(document, selected);
+	if (!isWhole) detach(selected.map(({ location }) => location!));
 
-	const around = outerFields(isWhole ? undefined : document, context.isSecret);
-	const all = selected.flatMap(({ keys, value }) => {
-		const key = fieldsOf(keys.length === 0 ? {} : { [KEY_FIELD]: keys.at(-1) }, context.isSecret);
+	const around = outerFields(context.isSecret);
+	const all = selected.flatMap(({ location, value }) => {
+		const key = fieldsOf(location === undefined ? {} : { [KEY_FIELD]: location.key }, context.isSecret);
 		return expand(asRecord(value, name), recipe, context).map((record) => ({
 			record,
-			scopes: [fieldsOf(record, context.isSecret), key, ...around(keys)],
+			scopes: [fieldsOf(record, context.isSecret), key, ...(isWhole ? [] : around(location))],
 		}));
 	});
 	context.checkRows(all.length);
-	const fields = [...new Set(all[0]?.scopes.flatMap((scope) => [...scope.keys()]))];
-	const kept = all.filter(
+	const fields = new Set<string>();
+	for (const scope of all[0]?.scopes ?? []) for (const field of scope.keys()) fields.add(field);
+	// A message in which no row has the filter's field does not fit, and its values are stored.
+	const isFiltered =
+		filter !== undefined && all.some(({ scopes }) => find(scopes, filter.field) !== undefined);
+	if (filter !== undefined && !isFiltered && all.length > 0)
+		context.misfit(filter.field, lacks(filter.field));
+	const kept = isFiltered ? all.filter(({ scopes }) => passes(filter, textOf(scopes, filter.field))) : all;
+	const texts = kept.map(
 		({ scopes }) =>
-			filter === undefined || (required(scopes, filter.field, context) ?? filter.equals) === filter.equals,
+			(field: string) =>
+				textOf(scopes, field),
 	);
-	const timeOf = applyTime(recipe.time ?? {}, context.arrived);
+	const counted = recipe.rows?.name_field ? undefined : recipe.sensor?.field;
+	const times = applyTime(recipe.time ?? {}, texts, context.arrived, counted);
 	const timeFields = [
 		...(recipe.time?.fields ?? []),
 		recipe.time?.start_field,
 		recipe.time?.zone_field,
 	].filter((field) => typeof field === "string");
 	const rows = kept.map(({ record, scopes }, index): AppliedRow => {
-		let time = timeOf({ index, count: kept.length, text: (field) => textOf(scopes, field) });
+		let time = times[index];
 		if (typeof time === "number" && !isTimestamp(time)) {
 			const text = timeFields.map((field) => textOf(scopes, field)).join(" ");
 			context.misfit(
@@ -124,59 +131,57 @@ export function apply(recipe: Recipe, document: unknown, context: MessageContext
 	});
 	return {
 		rows,
-		fields,
+		fields: [...fields],
 		rest:
 			(isWhole && selected.length > 0) || Object.keys(Object(document)).length === 0 ? undefined : document,
 	};
 }
 
-/** Removes the rows from a document, and the containers that this empties. */
-function detach(document: unknown, rows: readonly Selected[]): void {
-	const holders = new Map<object, Selected["keys"]>();
-	for (const { keys } of rows) {
-		const holder = valueAt(document, keys.slice(0, -1)) as object;
-		Reflect.deleteProperty(holder, keys.at(-1)!);
-		holders.set(holder, keys.slice(0, -1));
+/** Returns whether a row is, or is inside, a credential. */
+function isInSecret({ location, value }: SelectedRow, isSecret: IsSecret): boolean {
+	for (let at = location; at !== undefined; at = at.outer) if (isSecret(String(at.key), value)) return true;
+	return false;
+}
+
+/** Removes values from their document, and the containers that this empties. */
+function detach(locations: readonly Location[]): void {
+	const holders = new Map<object, Location>();
+	for (const { holder, key, outer } of locations) {
+		Reflect.deleteProperty(holder, key);
+		if (outer !== undefined) holders.set(holder, outer);
 	}
-	const emptied = [...holders].filter(
-		([holder, keys]) => keys.length > 0 && Object.keys(holder).length === 0,
-	);
-	if (emptied.length > 0)
-		detach(
-			document,
-			emptied.map(([value, keys]) => ({ keys, value })),
-		);
+	const emptied = [...holders].filter(([holder]) => Object.keys(holder).length === 0);
+	if (emptied.length > 0) detach(emptied.map(([, outer]) => outer));
 }
 
 /** Returns a function that lists the fields of the objects around a row, innermost first. Each object is searched once. */
-function outerFields(document: unknown, isSecret: IsSecret): (keys: Selected["keys"]) => Scopes {
+function outerFields(isSecret: IsSecret): (location: Location | undefined) => Scopes {
 	const cache = new Map<JsonRecord, Map<string, RowField>>();
-	return (keys) => {
+	return (location) => {
 		const scopes: Map<string, RowField>[] = [];
-		let value = document;
-		for (const key of keys) {
-			if (isRecord(value)) {
-				if (!cache.has(value)) cache.set(value, fieldsOf(value, isSecret));
-				scopes.unshift(cache.get(value)!);
-			}
-			value = valueAt(value, [key]);
+		for (let at = location; at !== undefined; at = at.outer) {
+			const { holder } = at;
+			if (!isRecord(holder)) continue;
+			if (!cache.has(holder)) cache.set(holder, fieldsOf(holder, isSecret));
+			scopes.push(cache.get(holder)!);
 		}
 		return scopes;
 	};
 }
 
 /** Splits a row's text fields. If a rate or a list of times applies, returns one row per element of its lists. */
-function expand(row: JsonRecord, { rows, sensor, time }: Recipe, context: MessageContext): JsonRecord[] {
+function expand(row: JsonRecord, recipe: Recipe, context: MessageContext): JsonRecord[] {
+	const { rows, rules = CURRENT, time } = recipe;
 	const fields = fieldsOf(row, context.isSecret);
 	const parts = new Map<string, unknown>();
 	for (const field of splitFields(rows)) {
 		const text = fields.get(field)?.value;
-		if (typeof text !== "string") {
+		if (typeof text !== "string" && typeof text !== "number") {
 			context.misfit(field, lacks(field));
 			continue;
 		}
 		consume([fields], field);
-		for (const [label, value] of Object.entries(splitText(text, field, rows?.delimiter)))
+		for (const [label, value] of splitText(String(text), field, RULES[rules], rows?.delimiter))
 			parts.set(parts.has(label) ? `${field}_${label}` : label, value);
 	}
 	if (parts.size > 0) return [{ ...row, ...Object.fromEntries(parts) }];
@@ -185,14 +190,7 @@ function expand(row: JsonRecord, { rows, sensor, time }: Recipe, context: Messag
 		: time?.rate_hz !== undefined;
 	if (!hasAxis) return [row];
 	const entries: [string, unknown][][] = [[]];
-	const shared = [
-		time?.start_field,
-		time?.zone_field,
-		rows?.filter?.field,
-		rows?.name_field,
-		rows?.unit_field,
-		sensor?.field,
-	];
+	const shared = Object.values({ ...roleFields(recipe), value: null });
 	for (const [name, { value }] of fields) {
 		if (!Array.isArray(value)) continue;
 		context.checkRows(value.length);

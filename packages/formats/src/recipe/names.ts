@@ -77,8 +77,11 @@ export const TIME_COMPONENTS: readonly (readonly [title: RegExp, min: number, ma
 	[/^(?:ms(?:ec)?|milli(?:s|seconds?)?)$/i, 0, 999],
 ];
 
-/** Names of elapsed times, and of the date from which they count. */
-export const ELAPSED_NAMES = { times: /offset|elapsed/i, start: /start/i } as const;
+/** Names of times that count from a start. */
+export const OFFSET_NAME = /offset|elapsed/i;
+
+/** Names of the date from which elapsed times count. */
+export const START_NAME = /start|begin|^(?:from|t0|base[-_ ]?time)$/i;
 
 /** Keys of the time in a file of JSON Lines, best first. */
 export const LINE_TIME_NAMES: readonly string[] = words("timestamp time ts datetime date");
@@ -127,8 +130,8 @@ export const DEVICE_IDS: readonly string[] = words(
 	"deviceid sensorid nodeid stationid deveui deviceeui imei serialno serialnumber",
 );
 
-/** Fields that identify a device at any depth. A nested serial number may be that of a part. */
-export const NESTED_DEVICE = /^(?:dev|device|sensor|node|station)[-_]?(?:id|mac|eui)$/i;
+/** Names that identify a device at any depth, also as two keys, as in `device.id`. A nested serial number may be that of a part. */
+export const DEVICE_FIELD = /^(?:dev|device|sensor|node|station)[-_]?(?:id|mac|eui)$/i;
 
 /** Fields that identify the sender of a message if their value is a hardware address. */
 export const ADDRESS_NAMES: readonly string[] = words("macaddress address addr id");

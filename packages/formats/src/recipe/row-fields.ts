@@ -1,5 +1,6 @@
-import { isRecord, type JsonRecord, LIMITS } from "@sensocto/protocol";
+import { isRecord, type JsonRecord, LIMITS, parseSelector } from "@sensocto/protocol";
 import type { Recipe } from "./recipe.ts";
+import { nameOfRows } from "./select-rows.ts";
 
 /** The field that contains the key or index under which a row was found. */
 export const KEY_FIELD = "#key";
@@ -37,19 +38,35 @@ export function asRecord(value: unknown, name: string): JsonRecord {
 }
 
 /** Returns the fields that a recipe splits. */
-export const splitFields = (rows: Recipe["rows"]): string[] => [rows?.split ?? []].flat();
+export const splitFields = (rows: Recipe["rows"]): string[] =>
+	typeof rows?.split === "string" ? [rows.split] : (rows?.split ?? []);
 
-/** Splits `a=1,b=2`, `a: 1; b: 2` or `1,2` into fields. Values without a name are numbered. */
-export function splitText(text: string, name: string, delimiter: string | undefined): JsonRecord {
-	const separator =
-		delimiter ?? [";", "&", "|", "\n", ",", "\t"].find((each) => text.includes(each)) ?? / +(?<![=:] )/;
-	const entries = text
-		.trim()
-		.split(separator)
-		.flatMap((part, at) => {
-			const [, key = `${name}_${at + 1}`, value = part] =
-				/^(\p{L}[^=:]{0,63})[=:](.*)$/su.exec(part.trim()) ?? [];
-			return value.trim() === "" ? [] : [[key.trim(), value.trim()]];
-		});
-	return Object.fromEntries(entries);
+/** A meaning that a recipe can give to a field, besides the time and the values to split. */
+export type FieldRole = "filter" | "zone" | "start" | "sensor" | "name" | "value" | "unit";
+
+/** Returns the field of each role. Null means none, and undefined leaves the choice open. */
+export const roleFields = ({ rows, sensor, time }: Recipe): Record<FieldRole, string | null | undefined> => ({
+	filter: rows?.filter?.field,
+	zone: time?.zone_field,
+	start: time?.start_field,
+	sensor: sensor?.field,
+	name: rows?.name_field,
+	value: rows?.value_field,
+	unit: rows?.unit_field,
+});
+
+/** Returns the fields of the time and of all roles. */
+export const namedFields = (recipe: Recipe): string[] =>
+	[...(recipe.time?.fields ?? []), ...Object.values(roleFields(recipe))].flatMap((field) => field ?? []);
+
+/** Returns whether the text of a row's filter field passes the filter. */
+export const passes = ({ equals }: { readonly equals: string }, text: string | undefined): boolean =>
+	text === equals || text?.trim() === equals;
+
+/** Returns the name that the column of a file has as a field of a message. A recipe for a file can use either name. */
+export function nameInMessage(column: string, rows: Recipe["rows"]): string {
+	const selector = parseSelector(rows?.path ?? "");
+	if (selector !== undefined && column === "key") return KEY_FIELD;
+	const named = selector ? column.replace(/^(?:value$|column(?= \d+$))/, () => nameOfRows(selector)) : column;
+	return named.replaceAll(" ", "_");
 }

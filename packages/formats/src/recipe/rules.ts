@@ -39,8 +39,12 @@ const ONLY = {
 	valuesDecide: "file",
 	/** A unit in parentheses, as in `Temp (°C)`, is not part of the name in the header of a plain table. */
 	unitsInParentheses: "file",
-	/** The last words of a name suffice for a type, because a message prefixes them with the names of its objects. */
-	lastWords: "message",
+	/** The values of a split text are numbered as in `data 1`, and not as in `data_1`. */
+	spacesInNames: "file",
+	/** With a type, a factor or an offset, a text with one number is that number. From a device, `error 5` is no reading. */
+	numbersInText: "file",
+	/** In a split text, a word without a label is a value, and a label can have several words. */
+	wordsInSplit: "message",
 } as const satisfies Record<string, Source>;
 
 type Source = "file" | "message";

@@ -44,7 +44,7 @@ export function suggestColumn(
 		stated === undefined ? splitName(name) : { bare: name, unit: unitMeant(stated, name) };
 	const type = typeOfName(name, bare, { ...sample, unit }, rules);
 	if (type === undefined) {
-		const listed = listedWithUnit(name, rules);
+		const listed = listedWithUnit(name);
 		if (listed !== undefined && (unit ?? listed.unit) === listed.unit) return listed;
 		return { type: isTemperature(name, unit) ? "temperature" : undefined, unit };
 	}
@@ -70,12 +70,12 @@ function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rul
 
 const listedType = (name: string) => typeNamed(BEAT_NAME.test(name) ? "rr" : name);
 
-/** Reads a name that consists of a catalogue name, in the singular or plural, and that type's own unit. */
-function listedWithUnit(name: string, { lastWords }: Rules): RecipeColumn | undefined {
+/** Reads a name that ends with a catalogue name, in the singular or plural, and that type's own unit. */
+function listedWithUnit(name: string): RecipeColumn | undefined {
 	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z]|ms$)/);
 	const last = words.pop()!.toLowerCase();
 	if (words.length === 0 || !isUnit(last)) return undefined;
-	for (let from = 0; from < (lastWords ? words.length : 1); from++) {
+	for (let from = 0; from < words.length; from++) {
 		const rest = words.slice(from).join("_");
 		const listed = listedType(rest) ?? listedType(rest.replace(/s$/, ""));
 		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))

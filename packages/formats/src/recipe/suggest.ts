@@ -1,11 +1,22 @@
-import { DAY_MS, formatSelector, isRecord, type JsonRecord } from "@sensocto/protocol";
+import { DAY_MS, isRecord, type JsonRecord } from "@sensocto/protocol";
 import { MIN_KEYED_ROWS } from "../json/json-table.ts";
-import { isId } from "../message/record-labels.ts";
+import { isId, labelKeys } from "../message/record-labels.ts";
 import { findRecordTimes } from "../time/record-times.ts";
+import { unitInTitle } from "../time/time-cells.ts";
 import { applyTime } from "./apply-time.ts";
-import { ELAPSED_NAMES, NESTED_DEVICE, PERSON_TITLE, plainName, TIME_NAMES } from "./names.ts";
+import {
+	DEVICE_FIELD,
+	isTimeName,
+	OFFSET_NAME,
+	PERSON_TITLE,
+	plainName,
+	START_NAME,
+	TIME_NAMES,
+} from "./names.ts";
 import type { Recipe } from "./recipe.ts";
 import { fieldsOf, KEY_FIELD } from "./row-fields.ts";
+import { CURRENT, RULES } from "./rules.ts";
+import { containersOf } from "./select-rows.ts";
 
 /** The first message of a sensor. */
 export interface MessageSample {
@@ -18,45 +29,16 @@ export interface MessageSample {
 
 type Suggestion = Pick<Recipe, "rows" | "sensor" | "time">;
 
-/** Number of rows, fields and containers that are examined. */
+/** Number of rows and fields that are examined. */
 const SAMPLE_SIZE = 100;
 
 /** Suggests the rows, time and sensor of a message in which conventional field names do not reveal them. */
 export function suggest({ arrived, document, hasTime }: MessageSample): Suggestion {
 	const records = [document].flat().slice(0, SAMPLE_SIZE).filter(isRecord);
-	const sensor = isRecord(document) ? nestedDevice(document) : participants(records);
+	const sensor = sensorOfRows(records, arrived);
 	const time = hasTime ? undefined : timeOfRows(records, arrived);
 	if (time !== undefined) return { time, ...sensor };
 	return keyedRows(document, arrived) ?? sensor;
-}
-
-/** Returns the paths that may select the rows of a message. */
-export const rowPaths = (document: unknown): string[] => [
-	"$",
-	...containersOf(document).map(({ path }) => `${path}[*]`),
-];
-
-interface Container {
-	readonly path: string;
-	readonly value: object;
-	readonly parent: unknown;
-}
-
-/** Lists a document's objects and lists, outermost first. Only the first element of a list is searched. */
-function containersOf(document: unknown): Container[] {
-	const found: Container[] = [];
-	const add = (path: string, value: unknown, parent: unknown): void => {
-		const fits = found.length < SAMPLE_SIZE && path.length < 400;
-		if (fits && typeof value === "object" && value !== null) found.push({ path, value, parent });
-	};
-	add("$", document, undefined);
-	for (const { path, value } of found) {
-		if (Array.isArray(value)) add(`${path}[*]`, value[0], value);
-		else
-			for (const [key, member] of Object.entries(value).slice(0, SAMPLE_SIZE))
-				add(path + formatSelector([key]).slice(1), member, value);
-	}
-	return found;
 }
 
 /** Returns whether a time lies within the last 20 years. */
@@ -65,8 +47,8 @@ const isRecent = (ms: number, arrived: number): boolean =>
 
 function isDate(value: unknown, arrived: number): boolean {
 	if (typeof value === "object") return false;
-	const read = applyTime({ fields: [""] }, arrived);
-	return isRecent(read({ index: 0, count: 1, text: () => String(value) })!, arrived);
+	const [time] = applyTime({ fields: [""] }, [() => String(value)], arrived);
+	return isRecent(time!, arrived);
 }
 
 /** Returns the time that a file with these rows would have, unless the arrival is more likely right. */
@@ -78,39 +60,49 @@ function timeOfRows(records: readonly JsonRecord[], arrived: number): Recipe["ti
 	return new Set(dates).size > 1 || (isExact && isNamed) ? time : undefined;
 }
 
-/** Finds an object whose keys are the times of rows, as in a file: dates, or seconds since a start next to it. */
+/** Finds an object whose keys are the times of rows, as in a file: dates, or the time since a start next to it. */
 function keyedRows(document: unknown, arrived: number): Suggestion | undefined {
 	for (const { parent, path, value } of containersOf(document)) {
 		const keys = isRecord(value) ? Object.keys(value).slice(0, SAMPLE_SIZE) : [];
 		if (keys.length < MIN_KEYED_ROWS) continue;
 		const rows = { path: `${path}[*]` };
 		if (keys.every((key) => isDate(key, arrived))) return { rows, time: { fields: [KEY_FIELD] } };
-		const isElapsed = ELAPSED_NAMES.times.test(path) && keys.every((key) => /^\d+$/.test(key));
-		if (!isElapsed || !isRecord(parent)) continue;
+		const name = path.slice(path.lastIndexOf(".") + 1);
+		// Other objects with numeric keys are histograms, spectra or channels.
+		const isElapsed = OFFSET_NAME.test(path) || isTimeName(name);
+		if (!isElapsed || !isRecord(parent) || !keys.every((key) => /^\d+(?:\.\d+)?$/.test(key))) continue;
 		const start_field = Object.keys(parent)
 			.slice(0, SAMPLE_SIZE)
-			.find((key) => ELAPSED_NAMES.start.test(key) && isDate(parent[key], arrived));
+			.find((key) => START_NAME.test(key) && isDate(parent[key], arrived));
+		const unit = unitInTitle(name) ?? "s";
 		if (start_field !== undefined)
-			return { rows, time: { fields: [KEY_FIELD], format: "elapsed", unit: "s", start_field } };
+			return { rows, time: { fields: [KEY_FIELD], format: "elapsed", unit, start_field } };
 	}
 	return undefined;
 }
 
-/** Finds the column that separates the rows of several participants, as in a file. */
-function participants(records: readonly JsonRecord[]): Suggestion {
-	const field = Object.keys(records[0] ?? {}).find((key) => PERSON_TITLE.test(key));
-	if (field === undefined) return {};
-	const ids = new Set(records.map((record) => record[field]));
-	return ids.size > 1 && [...ids].every(isId) ? { sensor: { field } } : {};
-}
-
-/** Finds the only nested field that identifies a device. The first device stays in the addressed sensor. */
-function nestedDevice(document: JsonRecord): Suggestion {
-	const ids = [...fieldsOf(document, () => false)].filter(
-		([, { holder, key, value }]) =>
-			holder !== document && NESTED_DEVICE.test(key) && typeof value !== "object",
+/**
+ * Finds the field that separates participants or devices, at any depth. The reader of records already finds a device's
+ * top-level field.
+ */
+function sensorOfRows(records: readonly JsonRecord[], arrived: number): Suggestion {
+	const rows = records.map((record) => fieldsOf(record, () => false));
+	const fields = [...(rows[0] ?? [])].filter(([, { value }]) => typeof value !== "object");
+	const idsIn = (field: string): unknown[] => [...new Set(rows.map((row) => row.get(field)?.value))];
+	const [person] = fields.find(([field, { key }]) => field === key && PERSON_TITLE.test(key)) ?? [];
+	if (person !== undefined && idsIn(person).length > 1 && idsIn(person).every(isId))
+		return { sensor: { field: person } };
+	const nested = fields.filter(([field, { key }]) => field !== key);
+	const byKey = nested.filter(([, { key }]) => DEVICE_FIELD.test(key));
+	const byLastKeys = nested.filter(
+		([field, { key }]) => !key.includes("_") && DEVICE_FIELD.test(field.split("_").slice(-2).join("_")),
 	);
-	if (ids.length !== 1) return {};
-	const [field, { value }] = ids[0]!;
-	return { sensor: { field, own: String(value) } };
+	const devices = byKey.length > 0 ? byKey : byLastKeys;
+	if (devices.length !== 1) return {};
+	const [field] = devices[0]!;
+	const ids = idsIn(field);
+	// The first device that sends alone stays in the addressed sensor.
+	if (ids.length === 1) return { sensor: { field, own: String(ids[0]) } };
+	const hasLabels = labelKeys(records, arrived, true, RULES[CURRENT])(records[0]!).length > 0;
+	return ids.every(isId) && !hasLabels ? { sensor: { field } } : {};
 }

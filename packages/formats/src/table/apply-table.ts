@@ -1,7 +1,9 @@
 import { phrase } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
+import { hasTextCodes } from "../recipe/apply-column.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
+import { passes } from "../recipe/row-fields.ts";
 import type { Device, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { clockFactory, withRestarts } from "../time/row-clock.ts";
@@ -10,15 +12,9 @@ import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, hasSummaryLabel, isComment, isTotal, textOfCell, tidy } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
+import { withSplitCells } from "./split-columns.ts";
 import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
-import {
-	hasTextCodes,
-	numberOrText,
-	originalSignal,
-	type RowConsumer,
-	signalsOf,
-	valueOfCell,
-} from "./table-signals.ts";
+import { numberOrText, originalSignal, type RowConsumer, signalsOf, valueOfCell } from "./table-signals.ts";
 
 /** Maximum number of lines in one quoted cell. */
 const MAX_CELL_LINES = 10_000;
@@ -70,10 +66,11 @@ export class TableRun {
 
 	/** Adds a column for each label of a log that has none yet. */
 	extend(labels: readonly string[]): void {
-		const { columns, fields, long } = this.#layout;
-		if (labels.length <= fields.length || long !== null) return;
+		const { columns, fields, long, splits } = this.#layout;
+		const known = fields.length - splits.length;
+		if (labels.length <= known || long !== null) return;
 		const added = labels
-			.slice(fields.length)
+			.slice(known)
 			.map(
 				(label, at): ValueColumn => ({ ...splitTitle(label), index: fields.length + at, kind: "unknown" }),
 			);
@@ -120,11 +117,12 @@ export class TableRun {
 	}
 
 	#take(line: Line): void {
-		const { fields, filter, long, separator } = this.#layout;
+		const { fields, filter, long, separator, splits } = this.#layout;
 		const width = fields.length;
 		const cells = typeof line === "string" ? this.#cellsOf(line) : line;
 		if (cells === undefined) return;
-		if (filter !== null && cells[filter.column]?.trim() !== filter.equals) return;
+		if (splits.length > 0) withSplitCells(cells, splits);
+		if (filter !== null && !passes(filter, cells[filter.column])) return;
 		if (cells.length > width && !this.#hasExtraCells) this.#checkExtraCells(cells.slice(width));
 		// Nearly all rows start with a digit, and then need no further test.
 		if (!(cells[0]! >= "0" && cells[0]! < ":") && this.#isSummary(cells)) {
@@ -242,9 +240,9 @@ export class TableRun {
 			sensor === null
 				? ""
 				: textOfCell(cells[sensor] ?? "").replace(/^<<\w+: 0x\w+>, (?:name:)?(.*)>$/, "$1");
-		const hasStates = hasTextCodes(this.#reading.columnOf(name));
 		const key = `${from}\0${name}`;
 		let builder = this.#long.get(key);
+		const hasStates = builder?.isJson !== false && hasTextCodes(this.#reading.columnOf(name));
 		if (builder === undefined) {
 			this.#checkSignalLimit(this.#long.size + 1);
 			const origin = origins.find(

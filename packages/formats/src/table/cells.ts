@@ -49,6 +49,9 @@ export function endsInQuotes(line: string, separators: string, wasOpen: boolean)
 	return isOpen;
 }
 
+/** Removes the quoted cells from a line. */
+export const withoutQuoted = (line: string): string => line.replace(/"[^"]*"/g, "");
+
 /** Returns whether a line is a comment. Spreadsheet errors such as `#DIV/0!` and `#N/A` start with the same sign. */
 export const isComment = (line: string): boolean =>
 	line.charCodeAt(0) === 35 && !/^#(?:[A-Z][A-Z/0]*[!?]|N\/A|NV\b|#+[,;\t])/.test(line);

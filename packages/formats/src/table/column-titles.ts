@@ -2,7 +2,7 @@ import { isUnit } from "@sensocto/protocol";
 import { isCellUnit } from "../recipe/name-units.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import { FILE_RULES, type Rules } from "../recipe/rules.ts";
-import { cellsOf, SEPARATORS, textOfCell } from "./cells.ts";
+import { cellsOf, SEPARATORS, textOfCell, withoutQuoted } from "./cells.ts";
 import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 
 /** Placeholder in a row of units for a column without a unit. */
@@ -20,7 +20,8 @@ export function alignTitles(row: string[], width: number, separator: string): st
 	// A commented header can start with a label, as in `;Headers, time, x`.
 	if (row.length === width + 1 && /^[;#%/]/.test(row[0]!)) return row.slice(1);
 	// The signs in `Sample #` and `Time (s)` are not columns.
-	const titles = separator === " " && row.length !== width ? row.join(" ").split(/ (?![#([])/) : row;
+	const isUnquoted = separator === " " && !row.some((cell) => cell.includes(" "));
+	const titles = isUnquoted && row.length !== width ? row.join(" ").split(/ (?![#([])/) : row;
 	const splits =
 		titles.length === 1 && width > 1 ? SEPARATORS.slice(0, -1).map((each) => cellsOf(titles[0]!, each)) : [];
 	return (
@@ -30,12 +31,12 @@ export function alignTitles(row: string[], width: number, separator: string): st
 	);
 }
 
-/** A row that starts with a quoted integer, and ends with a number that is not quoted. */
-const NAMED_ROW = /^"\d{1,8}"[,;\t ].*(?:\d|NA|TRUE|FALSE)$/;
+/** A row that starts with a quoted integer or, between spaces, with a quoted word. */
+const NAMED_ROW = /^"(?:\d{1,8}"[,;\t ]|\p{L}[^":]*" )/u;
 
 /** Returns whether lines start with the row names of R's `write.table`, for which it writes no header. */
 export const hasRowNames = (lines: readonly string[]): boolean =>
-	lines.every((line) => NAMED_ROW.test(line)) &&
+	lines.every((line) => NAMED_ROW.test(line) && /\d|NA|TRUE|FALSE/.test(withoutQuoted(line))) &&
 	new Set(lines.map((line) => line.split('"', 2)[1])).size === lines.length;
 
 /** Returns the column names and units from the header row and the optional row of units below it. */

@@ -1,5 +1,7 @@
 import { phrase, readNumberText } from "@sensocto/protocol";
 import { TIME_NAME } from "../recipe/names.ts";
+import type { Recipe } from "../recipe/recipe.ts";
+import { namedFields, splitFields } from "../recipe/row-fields.ts";
 import type { Reading } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
 import {
@@ -10,6 +12,7 @@ import {
 	isComment,
 	SEPARATORS,
 	tidy,
+	withoutQuoted,
 } from "./cells.ts";
 import { alignTitles, hasRowNames, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
 import { isFact } from "./header-facts.ts";
@@ -27,7 +30,7 @@ const MAX_COLUMNS = 16_384;
 const MAX_FACT_ROWS = 100;
 
 /** The position of a table in its file, its headers and its first rows. */
-interface TableRows
+export interface TableRows
 	extends Pick<TableLayout, "separator" | "headLines" | "lastLine" | "valued">,
 		Pick<TableSample, "head" | "names" | "units"> {
 	readonly data: string[][];
@@ -66,13 +69,20 @@ export function suggestRows(
 	const findFirst = (): number => {
 		if (firstLine !== undefined) return starts.findIndex((start) => above.length + start + 1 >= firstLine);
 		if (!isDescribed && headerLine === undefined) return firstDataRow(rows, facts);
-		const firstWith = (test: (cell: string) => boolean): number =>
-			rows.findIndex((row, index) => (index > 0 || !headerLine) && row.some(test));
-		const found = firstWith(isValue);
+		const firstWith = (test: (row: string[]) => boolean): number =>
+			rows.findIndex((row, index) => (index > 0 || !headerLine) && test(row));
+		const hasDigit = (row: string[]): boolean => row.some((cell) => /\d/.test(cell));
+		const isSplit = Boolean(reading.recipe.rows?.split);
+		const found = firstWith((row) => row.some(isValue) || (isSplit && hasDigit(row) && !isUnitRow(row)));
 		// The user can extract numbers from text only after its columns are listed.
-		return found === -1 && headerLine !== undefined ? firstWith((cell) => /\d/.test(cell)) : found;
+		return found === -1 && headerLine !== undefined ? firstWith(hasDigit) : found;
 	};
 	const first = findFirst();
+	// If the rows have few plain numbers, only the fields in the recipe reveal the header.
+	const named = isDescribed || headerLine !== undefined ? undefined : namedHeader(rows, reading.recipe);
+	const withNamedHeader = (row: number): TableRows =>
+		suggestRows(sample, file, reading, known, above.length + starts[row]! + 1);
+	if (first === -1 && named !== undefined) return withNamedHeader(named.row);
 	if (first === -1)
 		throw unreadable(
 			file,
@@ -135,10 +145,21 @@ export function suggestRows(
 			phrase`Save it with one line per sample.`,
 		);
 	const { names, units } = titlesOf(titleRows, width, dataWidth, head);
+	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))
 		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
 	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };
+}
+
+/** Finds the first row that contains a field of the recipe. */
+function namedHeader(rows: readonly string[][], recipe: Recipe): { row: number; field: string } | undefined {
+	const fields = [...namedFields(recipe), ...splitFields(recipe.rows)];
+	for (const [row, cells] of rows.slice(0, fields.length > 0 ? MAX_FACT_ROWS : 0).entries()) {
+		const field = fields.find((each) => cells.includes(each));
+		if (field !== undefined) return { row, field };
+	}
+	return undefined;
 }
 
 /** Finds a later table that has most of the rows. Returns the indices of its header and of the next table's. */
@@ -191,7 +212,7 @@ function separatorOf(lines: readonly string[]): string {
 		// If the rows contain a comma but the header does not, it is a decimal comma.
 		const isDecimal =
 			separator === "," && commonest === 2 && counts[0] === 1 && /^[^,;\t]*[a-z]/i.test(sampled[0]!);
-		const words = separator === " " && sampled.slice(-10).some((line) => /[a-z]{3}/i.test(line));
+		const words = separator === " " && sampled.slice(-10).some(hasLooseWords);
 		const share = (test: (count: number) => boolean): number => counts.filter(test).length / counts.length;
 		// Rows that omit their trailing cells have different lengths.
 		const score = Math.max(
@@ -204,6 +225,12 @@ function separatorOf(lines: readonly string[]): string {
 	}
 	return best.separator;
 }
+
+/** Returns whether a line has words that are not cells. R quotes its texts, except for its logical values. */
+const hasLooseWords = (line: string): boolean =>
+	/[a-z]{3}/i.test(
+		line.startsWith('"') ? withoutQuoted(line).replace(/ (?:TRUE|FALSE|NaN|-?Inf)\b/g, "") : line,
+	);
 
 function mode(counts: readonly number[]): number {
 	const times = Map.groupBy(counts, (count) => count);

@@ -4,6 +4,7 @@ import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
 import { isCellUnit, isUnitText, splitName } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
+import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import type { Reading } from "../recording.ts";
 import { stampReader } from "../time/read-stamps.ts";
@@ -17,6 +18,7 @@ import { withoutUnit } from "./column-titles.ts";
 import { longOf } from "./long-table.ts";
 import { decimalSign, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
+import { withSplitColumns } from "./split-columns.ts";
 import { suggestRows } from "./suggest-rows.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 import { chosenColumns, fieldName, recipeOfLayout } from "./table-recipe.ts";
@@ -34,7 +36,8 @@ export function suggestTable(
 ): TableLayout {
 	const isDescribed = known.headLines !== undefined;
 	reading.table = { ...reading.table, lines: sample };
-	const { data: unfiltered, head, names, units, ...rows } = suggestRows(sample, file, reading, known);
+	const table = withSplitColumns(suggestRows(sample, file, reading, known), reading);
+	const { data: unfiltered, head, names, units, ...rows } = table;
 	const fields = names.map(fieldName);
 	reading.table = { ...reading.table, fields };
 	const chosen = chosenColumns(fields, file, reading);
@@ -42,9 +45,7 @@ export function suggestTable(
 		typeof chosen.filter === "number"
 			? { column: chosen.filter, equals: reading.recipe.rows!.filter!.equals }
 			: null;
-	const matching = unfiltered.filter(
-		(row) => filter !== null && row[filter.column]?.trim() === filter.equals,
-	);
+	const matching = unfiltered.filter((row) => filter !== null && passes(filter, row[filter.column]));
 	const data = matching.length > 0 ? matching : unfiltered;
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
@@ -62,6 +63,7 @@ export function suggestTable(
 		(index) =>
 			!time?.columns.includes(index) &&
 			index !== chosen.zone &&
+			index !== chosen.start &&
 			head.names?.[index] !== null &&
 			!isDuplicateTime(context, index, time !== null),
 	);

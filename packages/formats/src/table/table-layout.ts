@@ -1,3 +1,4 @@
+import type { FieldRole } from "../recipe/row-fields.ts";
 import type { Device, Reading, ReadOptions } from "../recording.ts";
 import type { TimeNotation, Timing } from "../time/timing.ts";
 import type { ReadNumber } from "./number-cells.ts";
@@ -69,10 +70,7 @@ export type Line = string | string[];
 export type RowClock = (cells: readonly string[]) => number;
 
 /** Indices of the columns that the user's recipe names. Null means none, and undefined leaves the choice open. */
-export interface ChosenColumns
-	extends Readonly<
-		Partial<Record<"filter" | "zone" | "sensor" | "name" | "value" | "unit", number | null | undefined>>
-	> {
+export interface ChosenColumns extends Readonly<Partial<Record<FieldRole, number | null | undefined>>> {
 	readonly time?: readonly number[] | undefined;
 	readonly format?: TimeNotation["format"] | undefined;
 }
@@ -89,6 +87,15 @@ export interface TableSample {
 	readonly column: (index: number) => string[];
 	readonly number: ReadNumber;
 	readonly reading: Reading;
+}
+
+/** An additional column with one value of the text that a recipe splits. */
+export interface SplitColumn {
+	readonly index: number;
+	readonly label: string;
+	/** The index and the name of the column with the text. */
+	readonly source: number;
+	readonly field: string;
 }
 
 /** A complete recipe for one table, with column indices instead of names. */
@@ -108,6 +115,7 @@ export interface TableLayout {
 	/** The name of each column in a recipe. */
 	readonly fields: readonly string[];
 	readonly columns: readonly ValueColumn[];
+	readonly splits: readonly SplitColumn[];
 	readonly device: Device | null;
 	/** Index of the column that identifies the participant, in study data. */
 	readonly person: number | null;

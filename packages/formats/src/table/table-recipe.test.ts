@@ -39,6 +39,14 @@ describe("the time", () => {
 		["time,x\n06:30:00,1", { start: Date.UTC(2023, 5, 14, 6, 30) }],
 		["time,x\n08:30:00,1", { start: Date.UTC(2023, 5, 13, 22) }],
 		["Time (UTC+5:30),x\n2023-06-14 12:00,1", {}],
+		["Time (Europe/Berlin),x\n2023-06-14 08:30,1", {}],
+		["Time [CEST],x\n2023-06-14 08:30,1", {}],
+		["time_utc-4,x\n2023-06-14 02:30,1", {}],
+		["Time (Europe/Nowhere),x\n2023-06-14 06:30,1", {}],
+		["time,tz,x\n2023-06-14 01:30,Etc/GMT+5,1", { zone_field: "tz" }],
+		["time,tz,x\n2023-06-13 23:30,PDT,1", { zone_field: "tz" }],
+		["time,tz,x\n2023-06-14 05:30,Mars,1\n2023-06-14 06:30,UTC,1", { zone_field: "tz" }],
+		["t,from,x\n1800,2023-06-14T06:00Z,1", { fields: ["t"], format: "elapsed", start_field: "from" }],
 		["time,x\n23-06-14 06:30,1\n23-06-14 18:30,1\n23-06-15 06:30,1", {}],
 		['{"time":"2023-06-14T08:30:00","x":1}', { zone: "Europe/Berlin" }],
 	])("of %j with %j", async (text, time) => {
@@ -58,6 +66,8 @@ describe("the rows and columns", () => {
 		[column("k;v", ["a;1", "b;2"]), { rows: { name_field: "k" } }, { a: [1], b: [2] }],
 		[column("k;v", ["a;1", "b;2"]), { rows: { filter: { field: "k", equals: "b" } } }, { k: ["b"], v: [2] }],
 		[column("d", ["a=1 b=-2", "a=3 b=4"]), { rows: { split: "d" } }, { a: [1, 3], b: [-2, 4] }],
+		[column("d", ["a=1,s=on", "a=n/a,s=off"]), { rows: { split: "d" } }, { a: [1], s: ["on", "off"] }],
+		[column("d", ["got 72 beats, 98 %"]), { rows: { split: "d" } }, { "d 1": [72], "d 2": [98] }],
 		[column("d;e", ["a=1;b=2", "c=3;b=4"]), { rows: { split: ["d", "e"] } }, { a: [1], b: [2, 4], c: [3] }],
 		[
 			"up a=1\nup a=2",
@@ -96,6 +106,11 @@ describe("the rows and columns", () => {
 		};
 		expect(await notesWith({})).toContain(note);
 		expect(await notesWith(correction)).not.toContain(note);
+	});
+
+	it("does not assume a zone if the header states UTC", async () => {
+		const { notes } = await surveyFiles([fileOf("t.csv", "Time (UTC),x\n2023-06-14 06:30,1")], {}, NOW);
+		expect(notes.map(({ reason }) => reason)).not.toContain("zone_assumed");
 	});
 
 	it("separates and joins sensors", async () => {

@@ -1,6 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import { DECIMAL_SIGNS } from "../import-options.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { nameInMessage, roleFields } from "../recipe/row-fields.ts";
 import type { Reading } from "../recording.ts";
 import type { Stamps } from "../time/timing.ts";
 import { unreadable } from "../unreadable.ts";
@@ -15,18 +16,8 @@ export const isDelimited = ({ rows = {} }: Recipe): boolean =>
 
 /** Returns whether a recipe has choices that only the reader of tables applies. */
 export function needsTable(recipe: Recipe): boolean {
-	const { rows = {}, sensor = {}, time = {} } = recipe;
-	const choices = [
-		rows.path,
-		rows.filter,
-		rows.name_field,
-		rows.value_field,
-		rows.unit_field,
-		time.fields,
-		time.format,
-		time.zone_field,
-		sensor.field,
-	];
+	const { rows, time } = recipe;
+	const choices = [rows?.path, time?.fields, time?.format, ...Object.values(roleFields(recipe))];
 	return isDelimited(recipe) || choices.some((choice) => choice !== undefined);
 }
 
@@ -36,24 +27,22 @@ export function needsTable(recipe: Recipe): boolean {
  * @throws SensoctoError `unreadable_file` if one is missing, unless the recipe may be meant for another file
  */
 export function chosenColumns(fields: readonly string[], file: string, reading: Reading): ChosenColumns {
-	const { rows, sensor, time } = reading.recipe;
+	const { rows, time } = reading.recipe;
 	const find = (field: string | null | undefined): number | null | undefined => {
 		if (typeof field !== "string") return field;
 		if (fields.includes(field)) return fields.indexOf(field);
+		const index = fields.findIndex((column) => nameInMessage(column, rows) === field);
+		if (index !== -1) return index;
 		if (!reading.isShared)
 			throw unreadable(file, phrase`no column "${field}"`, phrase`Choose another column in the recipe.`);
 		reading.note("option_unused", phrase`${file} lacks the recipe's column "${field}".`);
 		return undefined;
 	};
 	const times = time?.fields?.flatMap((field) => find(field) ?? []);
+	const roles = Object.entries(roleFields(reading.recipe)).map(([role, field]) => [role, find(field)]);
 	return {
 		...(times?.length === time?.fields?.length && { time: times, format: time?.format }),
-		filter: find(rows?.filter?.field),
-		zone: find(time?.zone_field),
-		sensor: find(sensor?.field),
-		name: find(rows?.name_field),
-		value: find(rows?.value_field),
-		unit: find(rows?.unit_field),
+		...Object.fromEntries(roles),
 	};
 }
 

@@ -162,15 +162,32 @@ it("infers a thousands separator from a number with two, and reports an ambiguou
 	expect((await read(["time;x", "0;987", "1;1.012"])).notes).toContain("decimal_assumed");
 });
 
-it.each([",", "\t"])("aligns the header of R's tables, which omits the row names (%j)", async (separator) => {
-	const rows = [
-		['"date"', '"temp"', '"co2"'],
-		['"140"', '"2024-03-01 10:00:00"', 21.5, 600],
-		['"141"', '"2024-03-01 10:01:00"', 21.6, 610],
-	];
-	const lines = rows.map((row) => row.join(separator));
-	for (const options of [{}, { recipe: { version: 1, rows: { header_line: 1 } } }])
-		expect((await read(lines, options)).values).toEqual({ temp: [21.5, 21.6], co2: [600, 610] });
+it.each([",", "\t", " "])(
+	"aligns the header of R's tables, which omits the row names (%j)",
+	async (separator) => {
+		const rows = [
+			['"date"', '"temp"', '"co2"'],
+			['"140"', '"2024-03-01 10:00:00"', 21.5, 600],
+			['"141"', '"2024-03-01 10:01:00"', 21.6, 610],
+		];
+		const lines = rows.map((row) => row.join(separator));
+		for (const options of [{}, { recipe: { version: 1, rows: { header_line: 1 } } }])
+			expect((await read(lines, options)).values).toEqual({ temp: [21.5, 21.6], co2: [600, 610] });
+	},
+);
+
+it("reads R's default table with named rows, texts and logical values", async () => {
+	const { values } = await read([
+		'"time" "heart rate" "valid" "phase"',
+		'"first row" 1700000000 60 TRUE "at rest"',
+		'"second" 1700000001 NA FALSE "walking"',
+		'"third" 1700000002 62 TRUE "walking"',
+	]);
+	expect(values).toEqual({
+		"heart rate": [60, 62],
+		valid: ["TRUE", "FALSE", "TRUE"],
+		phase: ["at rest", "walking", "walking"],
+	});
 });
 
 it("keeps the header of a table whose last column has no name", async () => {

@@ -1,8 +1,8 @@
 import type { JsonValue } from "@sensocto/protocol";
 import { BlockBuilder } from "../block-builder.ts";
 import { intervalWriter, RR } from "../heart/beat-signals.ts";
+import { hasTextCodes } from "../recipe/apply-column.ts";
 import { POSITION_COLUMNS } from "../recipe/names.ts";
-import type { RecipeColumn } from "../recipe/recipe.ts";
 import type { Device, Reading, Signal } from "../recording.ts";
 import { textOfCell } from "./cells.ts";
 import type { ReadNumber } from "./number-cells.ts";
@@ -142,10 +142,6 @@ function lateTaker(column: ValueColumn, signal: Signal, number: ReadNumber): Row
 	};
 	return taker;
 }
-
-/** Returns whether a recipe gives a meaning to texts among a column's numbers. */
-export const hasTextCodes = ({ missing = [], states }: RecipeColumn = {}): boolean =>
-	states !== undefined || missing.some((code) => typeof code === "string");
 
 /** Returns the number in a cell, or else its text, which may be one of the column's states. */
 export function numberOrText(cell: string, number: ReadNumber): number | string {

@@ -1,15 +1,6 @@
-const MONTHS = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+import { ZONE_OFFSETS } from "./stated-zone.ts";
 
-/** Offsets of common time zone abbreviations. Those with several meanings, such as CST and IST, count as local time. */
-const ZONES: readonly (readonly [names: RegExp, offset: string])[] = [
-	[/^(?:UTC|GMT)$/, "Z"],
-	[/^CET$/, "+01"],
-	[/^(?:CEST|EET)$/, "+02"],
-	[/^EDT$/, "-04"],
-	[/^(?:EST|CDT)$/, "-05"],
-	[/^PDT$/, "-07"],
-	[/^PST$/, "-08"],
-];
+const MONTHS = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /** A longer text is not a time. */
 const MAX_LENGTH = 100;
@@ -55,19 +46,9 @@ export function standardTime(cell: string): string {
 			.replace(/(?<=(?:^|[ T])\d+:(?:\d+:)?)\d(?!\d)(?<!^\d+:\d$)/g, "0$&")
 			.replace(/(?<=:\d\d:\d\d)[-_: ](?=\d{3}$|\d{6}$)/, ".")
 			.replace(/(?:GMT|UTC)(?=[+-]\d)|(?<=[+-]\d{4}) [A-Z]+$/, "")
-			.replace(
-				/(?<=:\d.* )(?:[A-Z]{2,3}T|UTC)$/,
-				(name) => ZONES.find(([names]) => names.test(name))?.[1] ?? "",
-			)
+			.replace(/(?<=:\d.* )(?:[A-Z]{2,3}T|UTC)$/, (name) => ZONE_OFFSETS[name] ?? "")
 			.trim()
 	);
-}
-
-/** Returns the UTC offset that a text states, such as `-05:00` for `Time, GMT-5`. */
-export function statedZone(text: string): string | undefined {
-	const [, sign, hours, minutes = "00"] =
-		/(?:^|\b(?:GMT|UTC) ?)([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?(?![\d.:])/.exec(text) ?? [];
-	return hours && `${sign}${hours.padStart(2, "0")}:${minutes}`;
 }
 
 /** Rewrites a date in a known order as `2024/5/13 10:00:00.0`, whichever signs separate its numbers. */

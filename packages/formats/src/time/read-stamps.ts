@@ -1,11 +1,13 @@
-import { BoundedMap, DAY_MS } from "@sensocto/protocol";
-import { DAY_ZERO_MS, LocalClock } from "../local-clock.ts";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import { DAY_ZERO_MS, isZone, LocalClock } from "../local-clock.ts";
 import type { TimeUnit } from "../recording.ts";
 import type { ReadNumber } from "../table/number-cells.ts";
 import type { RowClock } from "../table/table-layout.ts";
 import { clockReader, type ReadTime, yearFirstReader, yearLastReader } from "./date-cells.ts";
-import { dateOfDigits, fullYear, standardTime, statedZone, unixDigits } from "./date-spellings.ts";
-import type { Stamps, TimeField, TimeNotation, TimePart } from "./timing.ts";
+import { dateOfDigits, fullYear, standardTime, unixDigits } from "./date-spellings.ts";
+import { unixMs } from "./read-time.ts";
+import { statedZone } from "./stated-zone.ts";
+import type { OpenNotation, Stamps, TimeField, TimeNotation, TimePart } from "./timing.ts";
 
 /** Length of each time unit in ns. */
 export const UNIT_NS: Readonly<Record<TimeUnit, number>> = {
@@ -27,16 +29,16 @@ const EPOCH_2000_MS = Date.UTC(2000, 0, 1);
 /** A device's clock that differs from the calendar column by more than this many ms is realigned with it. */
 const MAX_CLOCK_GAP_MS = 90_000;
 
-/** Number of zones whose parsers are cached. */
+/** Maximum number of different zones in a table. */
 const MAX_ZONES = 1_000;
 
 type RowText = (row: readonly string[]) => string;
 
-/** Compiles the timestamps of a table. The result is stateful, and is valid for one pass over the rows. */
-export function stampReader(stamps: Stamps, number: ReadNumber): RowClock {
+/** Compiles the timestamps of a table or a message. The result is stateful, and is valid for one pass over the rows. */
+export function stampReader(stamps: Stamps, number: ReadNumber, maxZones = MAX_ZONES): RowClock {
 	switch (stamps.kind) {
 		case "field":
-			return fieldReader(stamps.field, number);
+			return fieldReader(stamps.field, number, maxZones);
 		case "aligned":
 			return aligned(fieldReader(stamps.device, number), fieldReader(stamps.calendar, number));
 		case "sample numbers":
@@ -62,20 +64,27 @@ function aligned(device: RowClock, calendar: RowClock): RowClock {
 	};
 }
 
-function fieldReader(
-	{ isPerPacket, notation, parts, zone, zoneColumn }: TimeField,
-	number: ReadNumber,
-): RowClock {
+function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES): RowClock {
+	const { isPerPacket, notation, parts, startColumn, zone, zoneColumn } = field;
+	if (startColumn !== undefined) {
+		const elapsed = { ...field, startColumn: undefined };
+		const start = { ...elapsed, notation: {}, parts: [{ kind: "cell", columns: [startColumn] } as const] };
+		const [startOf, elapsedOf] = [start, elapsed].map((each) => fieldReader(each, number, maxZones));
+		return (cells) => startOf!(cells) + elapsedOf!(cells);
+	}
 	const text = textReader(parts);
 	const read = timeReader(notation, zone, number);
-	const zoned = new BoundedMap<string, ReadTime>(MAX_ZONES);
+	const zoned = new Map<string, ReadTime | undefined>();
 	let last = "";
 	return (cells) => {
 		last = text(cells) || (isPerPacket ? last : "");
 		const own = zoneColumn === null ? undefined : cells[zoneColumn]?.trim();
 		if (!own) return read(last);
-		if (!zoned.has(own)) zoned.set(own, timeReader(notation, statedZone(own) ?? own, number));
-		return zoned.get(own)!(last);
+		if (!zoned.has(own) && zoned.size < maxZones) {
+			const stated = statedZone(own) ?? own;
+			zoned.set(own, isZone(stated) ? timeReader(notation, stated, number) : undefined);
+		}
+		return zoned.get(own)?.(last) ?? Number.NaN;
 	};
 }
 
@@ -109,25 +118,33 @@ function partReader({ columns, kind }: TimePart): RowText {
  * @throws SensoctoError `invalid_zone`
  */
 export function timeReader(
-	{ format, rewrite, unit }: TimeNotation,
+	{ day, format, rewrite, unit }: OpenNotation,
 	zone: string,
 	number: ReadNumber,
 ): ReadTime {
 	const clock = new LocalClock(zone);
-	const inMs = toMs(unit ?? "s");
+	const inMs = toMs(format === "spreadsheet" ? "d" : (unit ?? "s"));
 	const count: ReadTime = (cell) => inMs(number(cell) ?? Number.NaN);
 	switch (format) {
+		case undefined: {
+			const unix = timeReader({ format: "unix", unit }, zone, number);
+			const date = timeReader({ format: "ymd" }, zone, number);
+			return (cell) => unix(cell) || (Number.isNaN(Number(cell)) ? date(cell) : Number.NaN);
+		}
 		case "elapsed":
 			return count;
-		case "unix":
-			return epochReader(rewrite === "digits" ? (cell) => count(unixDigits(cell)) : count, 0);
+		case "unix": {
+			const byMagnitude: ReadTime = (cell) => unixMs(number(cell) ?? Number.NaN) ?? Number.NaN;
+			const read = unit === undefined ? byMagnitude : epochReader(count, 0);
+			return rewrite === "digits" ? (cell) => read(unixDigits(cell)) : read;
+		}
 		case "unix2000":
 			return epochReader(count, EPOCH_2000_MS);
 		case "spreadsheet":
 			// Spreadsheets round to about a microsecond.
 			return (cell) => clock.toUtc(Math.round((DAY_ZERO_MS + count(cell)) * 100) / 100);
 		case "clock":
-			return withSpellings(clockReader(unit === "s"), rewrite);
+			return onDay(withSpellings(clockReader(unit === "s"), rewrite), day, clock);
 		default: {
 			const yearFirst = yearFirstReader(clock);
 			if (rewrite === "digits") return (cell) => yearFirst(dateOfDigits(cell, format));
@@ -135,6 +152,15 @@ export function timeReader(
 			return withSpellings(yearLastReader(clock, format === "dmy" ? "day" : "month"), rewrite);
 		}
 	}
+}
+
+/** Converts times of day to instants, if their day is known. */
+function onDay(read: ReadTime, day: TimeNotation["day"], clock: LocalClock): ReadTime {
+	if (day === undefined) return read;
+	if ("midnightMs" in day) return (cell) => clock.toUtc(day.midnightMs + read(cell));
+	// The device's clock may be slightly ahead.
+	const latest = clock.toWall(day.endsMs) + HOUR_MS;
+	return (cell) => clock.toUtc(latest - ((latest - read(cell)) % DAY_MS));
 }
 
 /** Rejects implausible times: an unset clock gives a date near 1970, and two merged rows one far in the future. */

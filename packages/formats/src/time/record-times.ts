@@ -43,8 +43,8 @@ export function findRecordTimes(records: readonly JsonRecord[]): RecordTimes | u
 	if (reasons.has("time_unit_assumed") || reasons.has("date_order_assumed")) return undefined;
 	const { zone } = found.stamps.field;
 	const time = { ...recipeOfStamps(found.stamps, names), ...(zone !== "UTC" && { zone }) };
-	const read = applyTime(time, 0);
-	const dates = rows.map((row) => read({ index: 0, count: 1, text: (name) => row[names.indexOf(name)] })!);
+	const texts = rows.map((row) => (name: string) => row[names.indexOf(name)]);
+	const dates = applyTime(time, texts, 0) as number[];
 	return Number.isNaN(dates[0]) ? undefined : { time, dates, isExact: !reasons.has("zone_assumed") };
 }
 

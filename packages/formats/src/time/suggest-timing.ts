@@ -8,7 +8,7 @@ import { needsOption, unreadable } from "../unreadable.ts";
 import { clockReader } from "./date-cells.ts";
 import { JITTER_MS } from "./row-clock.ts";
 import { dateOf, type TimeColumn } from "./time-column.ts";
-import type { Timing } from "./timing.ts";
+import type { Stamps, Timing } from "./timing.ts";
 
 /**
  * Decides where the time of each row comes from. In order of precedence: the rate in the options, the rate in the header
@@ -24,9 +24,11 @@ export function suggestTiming(
 	stamps: Float64Array,
 	isSampled: boolean,
 ): Timing {
-	const { file, head, reading } = sample;
+	const { chosen, column, file, head, reading } = sample;
+	const startText = typeof chosen.start === "number" ? column(chosen.start)[0] : undefined;
 	const startMs = (): number =>
-		(reading.givenStart() ?? dateOf(head.start, sample) ?? reading.startOf(file)) + head.offsetMs;
+		(reading.givenStart() ?? dateOf(startText ?? head.start, sample) ?? reading.startOf(file)) +
+		head.offsetMs;
 	if (time === null) {
 		const rateHz = reading.givenRate(file, head.rateHz) ?? head.rateHz;
 		if (rateHz === null) return beatTiming(sample, startMs);
@@ -34,7 +36,8 @@ export function suggestTiming(
 	}
 	const stated = time.isRelative ? startMs() : 0;
 	const start = time.isRelative && time.isClock ? originOfClock(sample, stated, stamps[0]!) : stated;
-	const stamped = { kind: "stamps", stamps: time.stamps, startMs: start } as const;
+	const placed = chosen.format === "clock" ? onDayOf(stated, time.stamps) : undefined;
+	const stamped = { kind: "stamps", stamps: placed ?? time.stamps, startMs: placed ? 0 : start } as const;
 	const steps = stamps.slice(1).map((stamp, index) => stamp - stamps[index]!);
 	if (
 		time.isCounter &&
@@ -67,11 +70,19 @@ export function suggestTiming(
 	return { ...stamped, rateHz, grid: { stepMs: (spanMs < 0 ? -1_000 : 1_000) / rateHz, pauseMs } };
 }
 
+/** Places times of day on the date of the start. */
+function onDayOf(startMs: number, stamps: Stamps): Stamps | undefined {
+	if (stamps.kind !== "field" || stamps.field.notation.format !== "clock") return undefined;
+	const { notation, zone } = stamps.field;
+	const day = { midnightMs: Math.floor(new LocalClock(zone).toWall(startMs) / DAY_MS) * DAY_MS };
+	return { kind: "field", field: { ...stamps.field, notation: { ...notation, day } } };
+}
+
 /** Returns the instant from which times such as `14:30:00` count: midnight for times of day, or else the start. */
 function originOfClock(sample: TableSample, startMs: number, firstMs: number): number {
 	const { chosen, file, head, reading } = sample;
-	if (chosen.format === "elapsed") return startMs;
-	if (chosen.format !== "clock" && reading.options.startMs === undefined) {
+	if (chosen.format === "elapsed" || chosen.format === "clock") return startMs;
+	if (reading.options.startMs === undefined) {
 		const stated = /\d\d?:\d\d[\d:.]*(?: ?[AP]M)?/i.exec(head.start ?? "")?.[0] ?? "";
 		const statedMs = clockReader(false)(stated);
 		return areTimesOfDay(firstMs, statedMs) ? startMs - statedMs : startMs;
@@ -79,7 +90,6 @@ function originOfClock(sample: TableSample, startMs: number, firstMs: number): n
 	const clock = new LocalClock(reading.options.zone ?? "UTC");
 	const dayMs = Math.floor(clock.toWall(startMs) / DAY_MS) * DAY_MS;
 	const midnightMs = clock.toUtc(dayMs + (firstMs || 0)) - (firstMs || 0);
-	if (chosen.format === "clock") return midnightMs;
 	const isTimeOfDay =
 		firstMs >= MINUTE_MS && midnightMs !== startMs && areTimesOfDay(firstMs, startMs - midnightMs);
 	if (isTimeOfDay) reading.note("layout_assumed", phrase`${file}: the times were read as times of day.`);

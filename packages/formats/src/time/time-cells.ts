@@ -124,11 +124,16 @@ function textTimes(cells: readonly string[], { options }: TimeContext): TimeCell
 
 /** Returns the unit from the options, or else the unit in the header (`time [ms]`, `time_ms`, `timeMs`). */
 function unitOf({ name, options, unit }: TimeContext): TimeUnit | undefined {
-	const words = unit === null ? name.split(/\P{L}+|(?<=\p{Ll})(?=\p{Lu})/u) : [unit];
 	// BIDS defines the onset of an event in seconds.
 	if (name === "onset" && unit === null) return options.timeUnit ?? "s";
+	return options.timeUnit ?? unitInTitle(name, unit);
+}
+
+/** Returns the time unit that a header states, as its unit or else as one of its words. */
+export function unitInTitle(name: string, unit: string | null = null): TimeUnit | undefined {
+	const words = unit === null ? name.split(/\P{L}+|(?<=\p{Ll})(?=\p{Lu})/u) : [unit];
 	const isNamed = (each: TimeUnit): boolean => words.some((word) => UNITS[each].test(word));
-	return options.timeUnit ?? (Object.keys(UNITS) as TimeUnit[]).find(isNamed);
+	return (Object.keys(UNITS) as TimeUnit[]).find(isNamed);
 }
 
 function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells | undefined {

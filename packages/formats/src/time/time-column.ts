@@ -7,9 +7,9 @@ import { filterIfMajority } from "../table/cells.ts";
 import type { TableSample } from "../table/table-layout.ts";
 import { needsOption } from "../unreadable.ts";
 import { CLOCK } from "./date-cells.ts";
-import { statedZone } from "./date-spellings.ts";
 import { timeReader } from "./read-stamps.ts";
 import { joinedSource, sourceOf, splitTimes, type TimeSource } from "./split-times.ts";
+import { statedZone } from "./stated-zone.ts";
 import { chosenTimeCells, stepsOf, type TimeCells, type TimeProblem, timeCellsOf } from "./time-cells.ts";
 import type { Stamps, TimeField } from "./timing.ts";
 
@@ -60,13 +60,13 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	const hasClock = ({ cells, texts }: Candidate): boolean =>
 		cells.kind !== "relative" && texts[0]!.includes(":");
 	const timeOf = (stamps: Stamps, ...used: Candidate[]): TimeColumn => {
-		const [{ cells, texts }] = used as [Candidate];
+		const [{ cells, field, texts }] = used as [Candidate];
 		const ones = texts.filter((text, index) => Number(text) - Number(texts[index - 1]) === 1);
 		return {
 			stamps,
 			columns: used.flatMap(({ columns }) => columns),
 			others: all.filter((each) => !used.includes(each)).flatMap(({ columns }) => columns),
-			isRelative: cells.kind === "relative",
+			isRelative: cells.kind === "relative" && field.startColumn === undefined,
 			isClock: texts[0]!.includes(":"),
 			isCounter:
 				cells.kind === "relative" &&
@@ -244,6 +244,7 @@ function candidatesOf(
 			isPerPacket,
 			zone,
 			zoneColumn: chosen.zone ?? null,
+			startColumn: format === "elapsed" ? (chosen.start ?? undefined) : undefined,
 		};
 		found.push({ ...source, cells, texts, field, rank: hasHours ? rank - 0.5 : rank });
 	}

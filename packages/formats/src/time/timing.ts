@@ -7,7 +7,12 @@ export interface TimeNotation {
 	readonly unit?: TimeUnit | undefined;
 	/** Set if each cell must be rewritten first: from a known spelling, or from its groups of digits. */
 	readonly rewrite?: "spelling" | "digits";
+	/** Places times of day: from a local midnight on, or in the last day before an instant. Both are in ms since 1970. */
+	readonly day?: { readonly midnightMs: number } | { readonly endsMs: number };
 }
+
+/** A notation with optional parts. Without a format, a number is a Unix time, and a text is a date that starts with the year. */
+export type OpenNotation = { readonly [Key in keyof TimeNotation]?: TimeNotation[Key] | undefined };
 
 /** A part of a time's text: one cell, the components of a date or a time of day, or seconds and nanoseconds. */
 export interface TimePart {
@@ -19,12 +24,14 @@ export interface TimePart {
 export interface TimeField {
 	/** The parts are joined by spaces. */
 	readonly parts: readonly TimePart[];
-	readonly notation: TimeNotation;
+	readonly notation: OpenNotation;
 	/** Whether only the first row of each packet has a time. */
 	readonly isPerPacket: boolean;
 	readonly zone: string;
 	/** Index of the column whose cells override the zone. */
 	readonly zoneColumn: number | null;
+	/** Index of the column with the date from which an elapsed time counts. */
+	readonly startColumn?: number | undefined;
 }
 
 /** The timestamps of a table. */

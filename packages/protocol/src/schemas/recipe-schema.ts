@@ -76,7 +76,7 @@ const timeSchema = z.strictObject({
 	zone_field: optionalField,
 	rate_hz: z.number().min(1e-6).max(1e6).optional(),
 	start: z.number().min(0).max(1e14).optional().describe("In ms since 1970."),
-	start_field: optionalField.describe("In a message, the field with the date at which elapsed times start."),
+	start_field: optionalField.describe("The field with the date at which elapsed times start."),
 });
 
 const sensorSchema = z.strictObject({

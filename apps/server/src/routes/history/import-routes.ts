@@ -35,7 +35,6 @@ const ONLY_MESSAGES = "applies only to messages";
 
 const fileRecipe = recipeSchema
 	.refine(({ sensor }) => !sensor?.topic_level, { path: ["sensor", "topic_level"], error: ONLY_MESSAGES })
-	.refine(({ time }) => !time?.start_field, { path: ["time", "start_field"], error: ONLY_MESSAGES })
 	.refine(({ time }) => (time?.rate_hz ?? 0) <= LIMITS.samplingRateHz, {
 		path: ["time", "rate_hz"],
 		error: `expected at most ${LIMITS.samplingRateHz}`,

@@ -58,7 +58,7 @@ export function parseText(text: string, { rows = {}, rules = CURRENT }: Partial<
 		return { format: "json", value: readForm(content, RULES[rules]) };
 	checkLines(content);
 	if (isLineProtocol(content)) return { format: "lines" };
-	const table = readTable(content, rows.delimiter, RULES[rules]);
+	const table = readTable(content, rows, RULES[rules]);
 	if (table !== undefined) return { format: "table", table };
 	throw unreadable(OTHER_TEXT.find(([pattern]) => pattern.test(start))?.[1] ?? "plain text");
 }

@@ -100,6 +100,9 @@ describe.each(["/s", "sensocto/s"])("a recipe on %s", (topic) => {
 		[{ rows: { split: "text" } }, { text: "a=1,b=2" }, ["s a=1 @0", "s b=2 @0"]],
 		[{ rows: { split: ["x", "y"] } }, { x: "a=1", y: "a=2,b=3" }, ["s a=1 @0", "s b=3 @0", "s y_a=2 @0"]],
 		[{ time: { fields: ["w"], format: "unix" } }, { w: `Date(${NOW - 5_000}-0400)`, a: 1 }, ["s a=1 @-5"]],
+		[{ rows: { split: "t" } }, { t: "120/80" }, ["s t_1=120 @0", "s t_2=80 @0"]],
+		[{ rows: { split: "t" } }, { t: "on,1,air co2=5" }, ["s air_co2=5 @0", "s t_1=on @0", "s t_2=1 @0"]],
+		[{ columns: { temp: { missing: ["err"] } } }, { temp: "err" }, ["s temp=null°C @0"]],
 		[{ rows: { split: "value" } }, "7;8", ["s value_1=7 @0", "s value_2=8 @0"]],
 		[{ rows: { delimiter: "|" } }, "a|b\n1|2", ["s a=1 @0", "s b=2 @0"]],
 		[{ sensor: { id: "other" } }, { a: 1 }, ["other a=1 @0"]],
@@ -120,6 +123,14 @@ it.each<[Omit<Recipe, "version">, string]>([
 	const device = new TestDevice({ recipe: { version: 1, ...recipe } });
 	await device.send("/s", { a: 1 });
 	expect([list(device), device.misfits]).toEqual([["s a=1 @0"], [expect.stringContaining(text)]]);
+});
+
+it("reports a word for a fault in a numeric signal, and stores a gap", async () => {
+	const device = new TestDevice();
+	await device.send("/s", { temp: 21, level: 3, state: "ok" });
+	await device.send("/s", { temp: "err", level: "unavailable", state: "error" });
+	expect(device.misfits).toEqual(['"temp" was "err" instead of a number, so a gap was stored.']);
+	expect(list(device)).toContain("s temp=21,null°C @0,0");
 });
 
 it("applies the recipe of a device behind a gateway", async () => {
@@ -144,6 +155,21 @@ it.each<[string, (string | object)[], string[]]>([
 		"a nested device",
 		["A", "B", "A"].map((deviceMac, a) => ({ c: { deviceMac, a } })),
 		["s c_a=0,2 @0,0", "s/B c_a=1 @0"],
+	],
+	[
+		"a device with an object of its own",
+		["A", "B"].map((id, a) => ({ device: { id }, a })),
+		["s a=0 @0", "s device=[object Object] @0", "s/B a=1 @0", "s/B device=[object Object] @0"],
+	],
+	[
+		"a list with nested devices",
+		[["A", "B"].map((sensor_id, a) => ({ c: { sensor_id, a } }))],
+		["s/A c_a=0 @0", "s/B c_a=1 @0"],
+	],
+	[
+		"samples keyed by milliseconds",
+		[{ begin: NOW, timeMsSteps: Object.fromEntries(OFFSETS.map((at) => [at * 1_000, at])) }],
+		[`s timeMsSteps=${OFFSETS} @${OFFSETS}`],
 	],
 	["a time column", ["Zeit der Probe;a\n15.01.2027 07:58;1\n15.01.2027 07:59;2"], ["s a=1,2 @-120,-60"]],
 	[

@@ -58,7 +58,7 @@ async function expectSame(text: string) {
 const NAMES = `temp=21 Temperature=21 temp_c=21 TempC=21 t_c=21 dew_point=10 hum=40 humidity=40 rh=40 RH_%=40
 	pressure=1013 pressure=101300 pressure_hPa=1013 pressure_kPa=101 hr=70 heart_rate=70 HeartRate=70 pulse=70 bpm=70
 	hr_bpm=70 Pulse_Rate=70 pulse_avg=900 spo2=97 SpO2_%=97 sao2=97 RespRate=14 breathing_rate=14 br=14 gsr_uS=5 ecg_mV=1
-	ecg_uV=100 ppg=500 ir=500 rr=800 ibi=800 rr_ms=800 rrsMs=800 rri_ms=800 RR_interval=800 rmssd=40 co2=600 co2_ppm=600 pm25=10
+	ecg_uV=100 ppg=500 ir=500 rr=800 strap_rr_ms=800 ibi=800 rr_ms=800 rrsMs=800 rri_ms=800 RR_interval=800 rmssd=40 co2=600 co2_ppm=600 pm25=10
 	voc=100 lux=300 illuminance=300 distance_cm=12 distance_m=12 speed_kmh=5 altitude=300 altitude_ft=300 batt=80
 	battery_mV=3700 voltage=230 voltage_mV=1200 BatV=3.1 current=2 current_A=2 power=100 power_W=100 energy_kWh=5 weight=70
 	weight_lb=150 steps=100 rssi=-60 cadence=80 glucose=100 wind_mph=5 rain_mm=2 moisture=40 heading=90 value=5 level=4
@@ -186,7 +186,6 @@ describe("content that releases read differently", () => {
 		[column("hr", 500), "hr other_number null 500", "hr heartrate bpm 500"],
 		[column("heartbeat", 70), "heartbeat heartrate bpm 70", "heartbeat ecg mV 70"],
 		[column("rr", 0.8), "rr rr ms 800", "rr rr ms 0.8"],
-		[column("strap_rr_ms", 800), "strap_rr_ms numeric null 800", "strap_rr_ms rr ms 800"],
 		[column("battery", 80), "battery other_number null 80", "battery battery % 80"],
 		[column("battery", 3.7), "battery other_number null 3.7", "battery_volts numeric V 3.7"],
 		[column("co2,password", "6,x"), "co2 numeric null 6, password structured null x", "co2 numeric null 6"],

@@ -153,15 +153,14 @@ function localText(ms: number | undefined): string {
 				onText={setStart}
 			/>
 		</div>
-	{:else}
-		<OptionChoice
-			label="Start time field"
-			choices={fields}
-			empty={word("None")}
-			value={time.start_field ?? undefined}
-			choose={(start_field) => setTime({ start_field })}
-		/>
 	{/if}
+	<OptionChoice
+		label="Start time field"
+		choices={fields}
+		empty={word("None")}
+		value={time.start_field ?? undefined}
+		choose={(start_field) => setTime({ start_field })}
+	/>
 </fieldset>
 
 <fieldset>
