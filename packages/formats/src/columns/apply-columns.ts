@@ -1,5 +1,6 @@
 import { isMissing, type JsonValue, phrase, readNumberText } from "@sensocto/protocol";
 import { applyColumn, hasTextCodes } from "../recipe/apply-column.ts";
+import { isSecret, PERSONAL_LABEL } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { FILE_RULES } from "../recipe/rules.ts";
 import { splitText } from "../recipe/split-text.ts";
@@ -78,6 +79,10 @@ function noteText(value: JsonValue, { name }: Signal, file: string, reading: Rea
 /** Returns the number with which a split value starts, or NaN. */
 const numberOf = (text: string): number => Number.parseFloat(text);
 
+/** Returns whether a split value is a word that is personal data or a credential. */
+const isPrivate = (label: string, text: string): boolean =>
+	Number.isNaN(numberOf(text)) && (PERSONAL_LABEL.test(label) || isSecret(label, text));
+
 /** Returns one block per label. */
 function split(
 	{ signal, times, values }: SampleBlock,
@@ -91,7 +96,7 @@ function split(
 		const row = splitText(typeof value === "string" ? value : JSON.stringify(value), signal.name, FILE_RULES);
 		if (row.size === 0) unread ??= value;
 		for (const [name, text] of row) {
-			if (isMissing(text) || reading.table.splitLabels?.includes(name)) continue;
+			if (isMissing(text) || reading.table.splitLabels?.includes(name) || isPrivate(name, text)) continue;
 			if (!columns.has(name)) columns.set(name, { times: [], texts: [] });
 			if (columns.size > MAX_PARTS) throw unreadable(file, phrase`more than ${MAX_PARTS} signals`);
 			columns.get(name)!.times.push(times[at]!);

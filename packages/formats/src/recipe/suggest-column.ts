@@ -68,6 +68,8 @@ function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rul
 	return rules.valuesDecide && type !== listed && isRate ? type : undefined;
 }
 
+const STATISTIC = /^(?:mean|avg|average|median|min|max|sd|std|stdev|var|range|delta|diff)$/i;
+
 const listedType = (name: string) => typeNamed(BEAT_NAME.test(name) ? "rr" : name);
 
 /** Reads a name that ends with a catalogue name, in the singular or plural, and that type's own unit. */
@@ -78,6 +80,8 @@ function listedWithUnit(name: string): RecipeColumn | undefined {
 	for (let from = 0; from < words.length; from++) {
 		const rest = words.slice(from).join("_");
 		const listed = listedType(rest) ?? listedType(rest.replace(/s$/, ""));
+		// A statistic of beat intervals, such as `mean_rr_ms`, is not a beat.
+		if (listed?.type === "rr" && words.some((word) => STATISTIC.test(word))) return undefined;
 		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))
 			return { type: listed.type, unit: listed.unit };
 	}

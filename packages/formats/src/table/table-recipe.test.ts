@@ -67,6 +67,12 @@ describe("the rows and columns", () => {
 		[column("k;v", ["a;1", "b;2"]), { rows: { filter: { field: "k", equals: "b" } } }, { k: ["b"], v: [2] }],
 		[column("d", ["a=1 b=-2", "a=3 b=4"]), { rows: { split: "d" } }, { a: [1, 3], b: [-2, 4] }],
 		[column("d", ["a=1,s=on", "a=n/a,s=off"]), { rows: { split: "d" } }, { a: [1], s: ["on", "off"] }],
+		[column("d", ["a=1,surname=Lee,token=abc"]), { rows: { split: "d" } }, { a: [1] }],
+		[
+			"d,k\nt=1700000000 a=1,x",
+			{ rows: { delimiter: ",", split: "d" }, time: { fields: ["t"] } },
+			{ a: [1], k: ["x"] },
+		],
 		[column("d", ["got 72 beats, 98 %"]), { rows: { split: "d" } }, { "d 1": [72], "d 2": [98] }],
 		[column("d;e", ["a=1;b=2", "c=3;b=4"]), { rows: { split: ["d", "e"] } }, { a: [1], b: [2, 4], c: [3] }],
 		[

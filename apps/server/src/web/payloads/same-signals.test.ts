@@ -111,6 +111,11 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 		},
 	);
 
+	it("does not read a statistic of beat intervals as beats", async () => {
+		for (const read of [asFile, asMessage])
+			expect(await read(column("mean_rr_ms", 800))).toMatchObject([{ type: "numeric" }]);
+	});
+
 	const stamp = (ms: number) => `${day(ms)} ${clock(ms)}`;
 	const minutes = Array.from({ length: 12 }, (_, at) => TIMES[0]! + at * 60_000);
 
