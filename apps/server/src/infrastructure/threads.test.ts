@@ -24,3 +24,14 @@ it("replaces a thread that has crashed", async () => {
 	await expect(summingThreads.run(-1, calls)).rejects.toThrow("Invalid array length");
 	expect((await summingThreads.run(3, calls)).sum).toBe(3);
 });
+
+it("stops a job that is aborted, and throws the reason", async () => {
+	const abort = new AbortController();
+	const reason = new SensoctoError("import_cancelled");
+	const term = async (n: number) => {
+		if (n === 2) abort.abort(reason);
+		return n;
+	};
+	await expect(summingThreads.run(1_000, { term }, abort.signal)).rejects.toBe(reason);
+	expect((await summingThreads.run(3, calls)).sum).toBe(3);
+});

@@ -55,15 +55,19 @@ export class Threads<Input, C extends Calls, Result> {
 		parentPort!.on("message", async (input) => parentPort!.postMessage(await wrap(() => job(input, calls))));
 	}
 
-	/** Runs one job. @throws the error of the job or of one of its calls */
-	async run(input: Input, calls: C): Promise<Result> {
+	/**
+	 * Runs one job.
+	 * @param signal stops the job's thread
+	 * @throws the error of the job or of one of its calls, or the abort reason
+	 */
+	async run(input: Input, calls: C, signal?: AbortSignal): Promise<Result> {
 		const thread = this.#idle.pop() ?? this.#start();
 		const { isAnswered, worker } = thread;
 		clearTimeout(thread.timer);
 		let outcome: Outcome | undefined;
 		try {
 			worker.postMessage(input);
-			for await (const [message] of on(worker, "message") as AsyncIterable<[FromThread]>) {
+			for await (const [message] of on(worker, "message", { signal }) as AsyncIterable<[FromThread]>) {
 				if (!("call" in message)) {
 					outcome = message;
 					break;
@@ -72,6 +76,8 @@ export class Threads<Input, C extends Calls, Result> {
 				Atomics.store(isAnswered, 0, 1);
 				Atomics.notify(isAnswered, 0);
 			}
+		} catch (error) {
+			throw signal?.aborted ? signal.reason : error;
 		} finally {
 			if (outcome === undefined) void worker.terminate();
 			else this.#park(thread);

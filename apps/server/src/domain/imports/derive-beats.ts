@@ -78,7 +78,7 @@ function derivedWriter(
 		if (handle === undefined) {
 			if (Number.isNaN(value)) return;
 			const series = staged.series(described);
-			sensor.attributes.set(metadata.attribute_id, { ...series, described, meter: null });
+			sensor.attributes.set(metadata.attribute_id, { key: series.key, described, meter: null });
 			handle = series.handle;
 		}
 		handle.append(timeMs, value);

@@ -12,11 +12,9 @@ import {
 	type SignalCorrection,
 } from "@sensocto/formats";
 import { LIMITS, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
-import type { Clock } from "@sensocto/supervision";
-import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { HISTORY } from "../../storage/history/history-limits.ts";
-import type { StagedSamples, StagedSeries } from "../../storage/history/staging/staged-samples.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
+import type { BatchedSeries } from "./sample-batches.ts";
 
 /** Maximum number of signals per import. */
 const MAX_SIGNALS = 10_000;
@@ -37,10 +35,12 @@ export interface ImportOptions extends ReadOptions {
 }
 
 /** A staged series with its metadata. */
-export interface StagedAttribute extends StagedSeries {
+export interface StagedAttribute {
+	/** Identifies the series in the staging area. */
+	readonly key: string;
 	readonly described: ImportedSignal["described"];
 	/** Null if the file specifies the rate, or if the signal has none. */
-	readonly meter: RateMeter | null;
+	readonly meter: Pick<RateMeter, "rateHz"> | null;
 }
 
 /** The data staged so far for one device. */
@@ -53,10 +53,11 @@ export interface StagedSensor {
 	toMs: number;
 }
 
-interface Writer extends Pick<StagedAttribute, "meter"> {
+interface Writer {
+	readonly meter: RateMeter | null;
 	readonly imported: ImportedSignal;
 	readonly sensor: StagedSensor;
-	readonly series: StagedSeries;
+	readonly series: BatchedSeries;
 	/**
 	 * Time of the previous sample in ms, and whether time went forwards (positive) or backwards (negative) to reach it.
 	 */
@@ -67,42 +68,40 @@ interface Writer extends Pick<StagedAttribute, "meter"> {
 	readonly findings: Set<string>;
 }
 
-/** Reads recordings into staged samples, yielding to the event loop between time slices. */
+/** Creates a series in the staging area. */
+type NewSeries = (described: ImportedSignal["described"]) => BatchedSeries;
+
+/** Reads recordings into staged series. It does not yield to the event loop, so it runs on a worker thread. */
 export class ImportRun {
 	readonly sensors = new Map<string, StagedSensor>();
 	/** Collects notes on how the files were parsed. */
 	readonly reading: Reading;
-	readonly #staged: StagedSamples;
+	readonly #newSeries: NewSeries;
 	readonly #options: ImportOptions;
 	readonly #writers = new Map<Signal, Writer | null>();
 	/** The fields of all signals so far. */
 	readonly #fields = new Set<string>();
-	readonly #clock: Clock;
+	readonly #nowMs: number;
 	samples = 0;
 
-	constructor(clock: Clock, staged: StagedSamples, options: ImportOptions) {
-		this.#clock = clock;
-		this.#staged = staged;
+	constructor(nowMs: number, newSeries: NewSeries, options: ImportOptions) {
+		this.#nowMs = nowMs;
+		this.#newSeries = newSeries;
 		this.#options = options;
-		this.reading = new Reading(clock.now(), options);
+		this.reading = new Reading(nowMs, options);
 		if (options.ignored) this.reading.notes.push(options.ignored);
 	}
 
-	/** @throws SensoctoError `unreadable_file`, or the abort reason of `signal` */
-	async read(recording: Recording, signal: AbortSignal): Promise<void> {
+	/** @throws SensoctoError `unreadable_file` */
+	async read(recording: Recording): Promise<void> {
 		for await (const block of recording.read(this.reading)) {
-			signal.throwIfAborted();
 			const writer = block.times.length > 0 ? this.#writerOf(block, recording) : null;
-			if (writer !== null) {
-				writer.meter?.add(block.times);
-				checkDepth(block, recording.name);
-				this.#checkBlock(writer, block);
-				const timed = this.#checkTimes(writer, block.times, recording.name);
-				const count = Math.min(timed, writer.imported.append(writer.series.handle, block));
-				this.samples += count;
-				await this.#staged.waitForCapacity(count);
-			}
-			await yieldIfBusy();
+			if (writer === null) continue;
+			writer.meter?.add(block.times);
+			checkDepth(block, recording.name);
+			this.#checkBlock(writer, block);
+			const timed = this.#checkTimes(writer, block.times, recording.name);
+			this.samples += Math.min(timed, writer.imported.append(writer.series, block));
 		}
 	}
 
@@ -124,7 +123,7 @@ export class ImportRun {
 			times: times.subarray(0, CHECKED_SAMPLES).filter(isStorable),
 			values: signal.fields ? [] : values.slice(0, CHECKED_SAMPLES),
 		};
-		for (const finding of check([checked], this.#clock.now())) {
+		for (const finding of check([checked], this.#nowMs)) {
 			if (!writer.findings.has(finding.code)) this.reading.note("suspicious", finding.phrase);
 			writer.findings.add(finding.code);
 		}
@@ -184,7 +183,7 @@ export class ImportRun {
 	#newWriter(block: SampleBlock, recording: Recording, correction: SignalCorrection | undefined): Writer {
 		const imported = importedSignal(block.signal, block, correction);
 		const sensor = this.#sensorOf(block.signal.device, recording);
-		const series = this.#staged.series(imported.described);
+		const series = this.#newSeries(imported.described);
 		let { attributeId } = imported;
 		for (let count = 2; sensor.attributes.has(attributeId); count++)
 			attributeId = `${imported.attributeId}_${count}`;
@@ -192,7 +191,7 @@ export class ImportRun {
 		noteAssumedUnit(block.signal, unit, this.reading);
 		const meter =
 			block.signal.rateHz === null && samplingRateHz !== null ? new RateMeter(samplingRateHz) : null;
-		sensor.attributes.set(attributeId, { ...series, described: imported.described, meter });
+		sensor.attributes.set(attributeId, { key: series.key, described: imported.described, meter });
 		return {
 			imported,
 			sensor,

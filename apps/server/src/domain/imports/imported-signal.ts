@@ -19,7 +19,7 @@ export interface ImportedSignal {
 	readonly attributeId: string;
 	readonly described: Omit<SeriesDescriptor, "attributeId">;
 	/** Appends the samples of a block and returns how many were accepted. */
-	readonly append: (series: SeriesHandle, block: SampleBlock) => number;
+	readonly append: (series: Pick<SeriesHandle, "append">, block: SampleBlock) => number;
 }
 
 /** Maps a signal to an attribute. If the file declares no rate, it is estimated from the `first` block. */

@@ -1,11 +1,9 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Readable } from "node:stream";
-import { CountedFile, type FileSource, openRecordings, type Recording } from "@sensocto/formats";
 import { phrase, phraseText, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
-import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Removals } from "../../storage/history/removal/removals.ts";
 import type { StagedSamples } from "../../storage/history/staging/staged-samples.ts";
@@ -13,9 +11,10 @@ import type { Quotas } from "../quotas/quotas.ts";
 import type { Uploads } from "../quotas/uploads.ts";
 import { deriveBeats } from "./derive-beats.ts";
 import { fingerprintOf, slugOf } from "./import-ids.ts";
-import { type ImportOptions, ImportRun } from "./import-run.ts";
+import type { ImportOptions } from "./import-run.ts";
 import type { ImportFilter, ImportStore, StoredImport } from "./import-store.ts";
 import type { ImportTargets } from "./import-target.ts";
+import { type FoundRecording, type Parsed, type Progress, parseOnThread } from "./import-thread.ts";
 import type { ReplacedImports } from "./replaced-imports.ts";
 import type { Upload, UploadedFile, UploadedFiles } from "./uploaded-files.ts";
 
@@ -67,17 +66,16 @@ interface ActiveImport {
 	readonly abort: AbortController;
 	readonly createdAt: Date;
 	state: ImportState;
-	files: readonly CountedFile[];
+	readonly files: readonly UploadedFile[];
 	formats: ReadonlyMap<string, string>;
-	run: ImportRun | null;
+	progress: Progress | null;
 	result: StoredImport | null;
 	failure: SensoctoError | null;
 	finished: Promise<void>;
 }
 
-/** A recording with its fingerprint and any earlier import. */
+/** The fingerprint of a recording, and any earlier import of it. */
 interface FingerprintedRecording {
-	readonly recording: Recording;
 	readonly fingerprint: string;
 	readonly before: StoredImport | undefined;
 }
@@ -88,7 +86,7 @@ interface FingerprintedRecording {
  * Invariants:
  * 1. An import is atomic. If it fails, is cancelled or crashes, nothing is stored.
  * 2. A user's recording is imported only once with the same options, for as long as its sensor exists.
- * 3. One import runs at a time, in time slices, so that live data has priority.
+ * 3. One import runs at a time. It is parsed on a worker thread and staged in time slices, so that live data has priority.
  */
 export class Imports implements Worker {
 	readonly #context: ImportsContext;
@@ -165,9 +163,9 @@ export class Imports implements Worker {
 			abort: new AbortController(),
 			createdAt: new Date(clock.now()),
 			state: "waiting",
-			files: upload.files.map((file) => new CountedFile(file, yieldIfBusy)),
+			files: upload.files,
 			formats: new Map(),
-			run: null,
+			progress: null,
 			result: null,
 			failure: null,
 			finished: Promise.resolve(),
@@ -242,10 +240,10 @@ export class Imports implements Worker {
 		try {
 			active.abort.signal.throwIfAborted();
 			active.state = "running";
-			active.result = await this.#importAndReplace(active, upload.files, options);
+			active.result = await this.#importAndReplace(active, options);
 			active.state = "done";
 			// The import stays in memory for status requests, which now need only its result.
-			active.run = null;
+			active.progress = null;
 		} catch (error) {
 			const isKnown = error instanceof SensoctoError;
 			if (!isKnown) this.#context.log.error({ err: error, import: active.id }, "import failed");
@@ -257,17 +255,13 @@ export class Imports implements Worker {
 	}
 
 	/** Deletes a replaced import only after the new one is stored, so that a failure loses nothing. */
-	async #importAndReplace(
-		active: ActiveImport,
-		files: readonly UploadedFile[],
-		options: ImportOptions,
-	): Promise<StoredImport> {
-		if (options.replace === undefined) return this.#import(active, files, options);
+	async #importAndReplace(active: ActiveImport, options: ImportOptions): Promise<StoredImport> {
+		if (options.replace === undefined) return this.#import(active, options);
 		const { log, replaced, targets } = this.#context;
-		const { who } = active;
+		const { files, who } = active;
 		const target = options.sensor && (await targets.find(who, options.sensor));
 		const old = await replaced.sensorsOf(who, await this.view(who, options.replace), files, target);
-		const done = await this.#import(active, files, options);
+		const done = await this.#import(active, options);
 		try {
 			await replaced.remove(who, old, done);
 			return done;
@@ -281,35 +275,33 @@ export class Imports implements Worker {
 		}
 	}
 
-	async #import(
-		active: ActiveImport,
-		files: readonly UploadedFile[],
-		options: ImportOptions,
-	): Promise<StoredImport> {
-		const { clock, log, stage } = this.#context;
-		const recordings = await this.#recognise(active, files, options);
-		const fresh = recordings.filter(({ before }) => before === undefined);
-		const { before } = recordings[0]!;
-		// The earlier import may not have had the same unknown options.
-		const problems = before?.problems.filter(({ message }) => message !== options.ignored?.message) ?? [];
-		if (fresh.length === 0) return { ...before!, problems: problems.concat(options.ignored ?? []) };
-		const staged = stage(active.id);
-		const run = new ImportRun(clock, staged, options);
-		active.run = run;
+	async #import(active: ActiveImport, options: ImportOptions): Promise<StoredImport> {
+		const { clock, log, stage, uploads } = this.#context;
+		const { signal } = active.abort;
+		let recordings: readonly FingerprintedRecording[] = [];
+		let staged: StagedSamples | undefined;
 		try {
-			for (const { recording } of fresh) await run.read(recording, active.abort.signal);
-			run.reportUnusedCorrections();
-			if (run.samples === 0)
-				throw new SensoctoError("unreadable_file", {
-					file: fresh[0]!.recording.name,
-					received: phrase`no samples`,
-				});
-			for (const sensor of run.sensors.values()) await deriveBeats(staged, sensor, active.abort.signal);
-			return await this.#store(active, staged, run, recordings, options);
+			const parsed = await parseOnThread(
+				{ files: active.files, options, maxUnpackedBytes: uploads.limitBytes, nowMs: clock.now() },
+				{
+					findImported: async (found) => {
+						recordings = await this.#recognise(active, found, options);
+						return recordings.map(({ before }) => before !== undefined);
+					},
+					staged: () => (staged ??= stage(active.id)),
+					progress: (progress) => {
+						active.progress = progress;
+					},
+				},
+				signal,
+			);
+			if (parsed === null) return repeated(recordings[0]!.before!, options);
+			for (const sensor of parsed.sensors) await deriveBeats(staged!, sensor, signal);
+			return await this.#store(active, staged!, parsed, recordings, options);
 		} catch (error) {
 			// If discarding fails, the background cleanup deletes the staged samples later.
 			await staged
-				.discard()
+				?.discard()
 				.catch((err: unknown) => log.warn({ err, import: active.id }, "failed to discard staged samples"));
 			throw error;
 		}
@@ -317,25 +309,19 @@ export class Imports implements Worker {
 
 	async #recognise(
 		active: ActiveImport,
-		files: readonly UploadedFile[],
+		recordings: readonly FoundRecording[],
 		options: ImportOptions,
 	): Promise<FingerprintedRecording[]> {
-		const recordings = await openRecordings(active.files, options, this.#context.uploads.limitBytes);
 		active.formats = new Map(
 			recordings.flatMap(({ files: own, format }) => own.map(({ name }) => [name, format] as const)),
 		);
-		const hashes = new Map<FileSource, string>(active.files.map((file, index) => [file, files[index]!.hash]));
 		const found = await Promise.all(
 			recordings.map(async (recording) => {
 				const fingerprint = fingerprintOf(
-					recording.files.map((file) => hashes.get(file)!),
+					recording.files.map(({ hash }) => hash),
 					options,
 				);
-				return {
-					recording,
-					fingerprint,
-					before: await this.#context.store.findRecording(active.owner, fingerprint),
-				};
+				return { fingerprint, before: await this.#context.store.findRecording(active.owner, fingerprint) };
 			}),
 		);
 		// If any recording has changed, the replaced import is deleted, so its other recordings must be read again too.
@@ -348,24 +334,18 @@ export class Imports implements Worker {
 	async #store(
 		active: ActiveImport,
 		staged: StagedSamples,
-		run: ImportRun,
+		parsed: Parsed,
 		recordings: readonly FingerprintedRecording[],
 		options: ImportOptions,
 	): Promise<StoredImport> {
 		const { store, targets } = this.#context;
 		const fresh = recordings.filter(({ before }) => before === undefined);
-		for (const { before, recording } of recordings)
-			if (before !== undefined)
-				run.reading.note(
-					"already_imported",
-					phrase`${recording.name} was skipped because it has already been imported.`,
-				);
 		const suffix = fingerprintOf(
 			fresh.map(({ fingerprint }) => fingerprint),
 			{},
 		).slice(0, 8);
 		const sensors = await Promise.all(
-			[...run.sensors.values()]
+			parsed.sensors
 				.filter(({ fromMs, toMs }) => fromMs <= toMs)
 				.map(async (sensor, index) => {
 					const own = `${slugOf(sensor.name)}-${suffix}${index === 0 ? "" : `-${index + 1}`}`;
@@ -389,11 +369,10 @@ export class Imports implements Worker {
 				from: new Date(sensor.fromMs).toISOString(),
 				to: new Date(sensor.toMs).toISOString(),
 			})),
-			samples: run.samples,
-			problems: run.reading.notes,
+			samples: parsed.samples,
+			problems: parsed.notes,
 			// Version 1.1 would not erase the recipe with its sensor.
-			recipe:
-				this.#context.gate.isOpen && Object.keys(run.reading.recipe).length > 1 ? run.reading.recipe : null,
+			recipe: this.#context.gate.isOpen && Object.keys(parsed.recipe).length > 1 ? parsed.recipe : null,
 			createdAt: active.createdAt,
 		};
 		active.abort.signal.throwIfAborted();
@@ -408,18 +387,23 @@ export class Imports implements Worker {
 	}
 }
 
+/** Returns an earlier import as the result of a new one. It may not have had the same unknown options. */
+function repeated(before: StoredImport, { ignored }: ImportOptions): StoredImport {
+	const problems = before.problems.filter(({ message }) => message !== ignored?.message);
+	return { ...before, problems: problems.concat(ignored ?? []) };
+}
+
 function viewOf(active: ActiveImport): ImportView {
-	const { createdAt, failure, files, id, run, state } = active;
-	const total = files.reduce((sum, { size }) => sum + (size ?? 0), 0);
-	const read = files.reduce((sum, file) => sum + file.maxRead, 0);
+	const { createdAt, failure, files, id, progress, state } = active;
+	const total = files.reduce((sum, { size }) => sum + size, 0);
 	return {
 		id,
 		state,
 		files: filesOf(active),
 		sensors: [],
 		recipe: null,
-		samples: failure === null ? (run?.samples ?? 0) : 0,
-		progress: total === 0 ? 0 : read / total,
+		samples: failure === null ? (progress?.samples ?? 0) : 0,
+		progress: total === 0 ? 0 : (progress?.readBytes ?? 0) / total,
 		problems: [
 			...(failure === null
 				? []
@@ -430,7 +414,7 @@ function viewOf(active: ActiveImport): ImportView {
 							...(failure.details && { details: failure.details }),
 						},
 					]),
-			...(run?.reading.notes ?? []),
+			...(progress?.notes ?? []),
 		],
 		createdAt,
 	};

@@ -1,22 +1,25 @@
 import { createHash } from "node:crypto";
-import { createReadStream, createWriteStream } from "node:fs";
+import { createWriteStream } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import type { IncomingHttpHeaders } from "node:http";
 import path from "node:path";
 import { finished, PassThrough, type Readable, Transform, type Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { Busboy } from "@fastify/busboy";
-import type { FileSource } from "@sensocto/formats";
 import { SensoctoError } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
 
 /** Maximum number of files per import. */
 const MAX_FILES = 1_000;
 
-const READ_BYTES = 1_048_576;
+/** Allowance for the boundaries and fields of a form, in bytes. */
+const FORM_BYTES = 1_048_576;
 
 /** An uploaded file, stored on disk until it has been imported. */
-export interface UploadedFile extends FileSource {
+export interface UploadedFile {
+	/** The name that the client gave it, without a directory. */
+	readonly name: string;
+	readonly path: string;
 	readonly size: number;
 	/** SHA-256 of its content. */
 	readonly hash: string;
@@ -50,7 +53,7 @@ export class UploadedFiles {
 
 	/** Rejects a request whose declared length is over the limit. @throws SensoctoError `file_too_large` */
 	checkSize(headers: IncomingHttpHeaders): void {
-		if (Number(headers["content-length"] ?? 0) > this.limitBytes + READ_BYTES) throw this.#tooLarge();
+		if (Number(headers["content-length"] ?? 0) > this.limitBytes + FORM_BYTES) throw this.#tooLarge();
 	}
 
 	/**
@@ -123,16 +126,7 @@ class ReceivedParts {
 			},
 		});
 		await pipeline(content, counter, createWriteStream(filePath));
-		return {
-			name: path.basename(name),
-			size,
-			hash: hash.digest("hex"),
-			open: (range) =>
-				createReadStream(filePath, {
-					highWaterMark: READ_BYTES,
-					...(range && { start: range.from, end: range.to - 1 }),
-				}),
-		};
+		return { name: path.basename(name), path: filePath, size, hash: hash.digest("hex") };
 	}
 }
 

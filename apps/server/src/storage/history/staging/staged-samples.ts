@@ -104,7 +104,7 @@ export class StagedSamples {
 	}
 
 	/** Reads back the samples of a series, sorted and without duplicates. */
-	async *read({ key }: StagedSeries): AsyncGenerator<StoredPage> {
+	async *read({ key }: Pick<StagedSeries, "key">): AsyncGenerator<StoredPage> {
 		const { reader, written } = this.#context;
 		await this.#waiting;
 		await this.#stored();
