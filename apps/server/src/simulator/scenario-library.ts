@@ -5,6 +5,7 @@ import {
 	readyMadeScenarioNames,
 	type Scenario,
 } from "@sensocto/simulator";
+import { parseScenario } from "./parse-scenario.ts";
 import type { SimulatorStateStore, StoredScenario } from "./simulator-state-store.ts";
 
 /** A named scenario, as YAML and in parsed form. */
@@ -52,7 +53,7 @@ export class ScenarioLibrary {
 			throw new SensoctoError("validation_failed", { received });
 		}
 		await this.#requireCustom(name);
-		const entry = customEntry(name, yaml);
+		const entry = await customEntry(name, yaml);
 		await this.#store.saveScenario({
 			name,
 			source: "custom",
@@ -72,7 +73,7 @@ export class ScenarioLibrary {
 
 	async #custom(): Promise<LibraryEntry[]> {
 		const stored = await this.#store.loadScenarios();
-		return stored.filter(isCustom).map(({ name, yaml }) => customEntry(name, yaml));
+		return Promise.all(stored.filter(isCustom).map(({ name, yaml }) => customEntry(name, yaml)));
 	}
 
 	/** Returns the built-in scenarios, which are read once and cached. */
@@ -100,6 +101,6 @@ function isCustom(scenario: StoredScenario): scenario is StoredScenario & { yaml
 	return scenario.source === "custom" && scenario.yaml !== null;
 }
 
-function customEntry(name: string, yaml: string): LibraryEntry {
-	return { name, source: "custom", yaml, scenario: loadScenario(yaml) };
+async function customEntry(name: string, yaml: string): Promise<LibraryEntry> {
+	return { name, source: "custom", yaml, scenario: await parseScenario(yaml) };
 }

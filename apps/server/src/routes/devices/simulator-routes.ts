@@ -1,9 +1,10 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { scenarioSchema, scenarioSummarySchema, simulatorSchema } from "@sensocto/protocol/schemas";
-import { loadScenario, ScenarioError, SPEED_LIMITS, summarise } from "@sensocto/simulator";
+import { type Scenario, ScenarioError, SPEED_LIMITS, summarise } from "@sensocto/simulator";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+import { parseScenario } from "../../simulator/parse-scenario.ts";
 import {
 	CONNECTOR_ACTIONS,
 	type ScenarioStatus,
@@ -57,10 +58,7 @@ export async function simulatorRoutes(app: TypedApp, context: SimulatorRoutesCon
 			config: CHANGE,
 			schema: { summary: "Validate a scenario", tags, body: text, response: { 200: validationResponse } },
 		},
-		({ body }) => {
-			assertValidScenario(body.yaml);
-			return { ok: true, summary: summarise(loadScenario(body.yaml)) };
-		},
+		async ({ body }) => ({ ok: true, summary: summarise(await validScenario(body.yaml)) }),
 	);
 
 	await textRoutes(app, context);
@@ -88,7 +86,7 @@ async function textRoutes(app: TypedApp, context: SimulatorRoutesContext): Promi
 			schema: { summary: "Save a scenario", tags, params, body: text, response: scenarioResponse },
 		},
 		async (request) => {
-			assertValidScenario(request.body.yaml);
+			await validScenario(request.body.yaml);
 			return { scenario: await simulatorOf(context).save(request.params.name, request.body.yaml) };
 		},
 	);
@@ -170,9 +168,9 @@ export function simulatorOf({ simulator }: SimulatorRoutesContext): SimulatorCon
 }
 
 /** @throws SensoctoError `invalid_scenario`, listing every problem with its line and column. */
-function assertValidScenario(yaml: string): void {
+async function validScenario(yaml: string): Promise<Scenario> {
 	try {
-		loadScenario(yaml);
+		return await parseScenario(yaml);
 	} catch (error) {
 		if (!(error instanceof ScenarioError)) throw error;
 		throw new SensoctoError("invalid_scenario", { count: error.problems.length, problems: error.problems });

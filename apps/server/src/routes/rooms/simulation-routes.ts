@@ -1,12 +1,12 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import { loadScenario } from "@sensocto/simulator";
 import type { Logger } from "pino";
 import { z } from "zod";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { parseScenario } from "../../simulator/parse-scenario.ts";
 import type { SimulatorControl } from "../../simulator/simulator-control.ts";
 
 /** Maximum number of sensors in a scenario added to a room. Only operators can start larger scenarios. */
@@ -55,7 +55,7 @@ export async function roomSimulations(
 	app.addHook("onClose", async () => unsubscribe());
 
 	const sensorsOf = async (scenario: string): Promise<string[]> => {
-		const { connectors } = loadScenario((await simulator().get(scenario)).yaml);
+		const { connectors } = await parseScenario((await simulator().get(scenario)).yaml);
 		return connectors.flatMap(({ sensors }) => sensors.map(({ id }) => id));
 	};
 
