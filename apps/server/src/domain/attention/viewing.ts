@@ -108,7 +108,7 @@ export class Viewing {
 		seedMs: number,
 		admitted?: (streams: number) => void,
 	): boolean {
-		const wanted = subscriptions.map((subscription) => ({
+		const wanted = distinct(subscriptions).map((subscription) => ({
 			subscription,
 			topics: this.#expand(subscription),
 		}));
@@ -141,11 +141,10 @@ export class Viewing {
 			if (attribute_id === ALL_ATTRIBUTES) this.#wildcards.delete(sensor_id);
 			this.#interest.subscribe(sensor_id, attribute_id, false);
 		}
-		const ended = subscriptions.flatMap(({ sensor_id, attribute_id }) =>
-			this.#watched(sensor_id).filter(
-				(topic) => !this.#covers(topic) && (attribute_id === undefined || topic.attributeId === attribute_id),
-			),
-		);
+		const named = new Set(subscriptions.map(({ attribute_id, sensor_id }) => keyOf(sensor_id, attribute_id)));
+		const isNamed = ({ attributeId, sensorId }: StreamTopic): boolean =>
+			named.has(keyOf(sensorId, attributeId)) || named.has(keyOf(sensorId));
+		const ended = [...this.#viewer.watches.keys()].filter((topic) => isNamed(topic) && !this.#covers(topic));
 		this.#context.router.get().unwatch(this.#viewer, ended);
 		return this.streams;
 	}
@@ -306,4 +305,17 @@ export class Viewing {
 			this.#wildcards.has(topic.sensorId) || this.#interest.subscribed(topic.sensorId, topic.attributeId)
 		);
 	}
+}
+
+const keyOf = (sensorId: string, attributeId = ""): string => `${attributeId}/${sensorId}`;
+
+/** Keeps the last of equal subscriptions, because each one without an attribute expands to hundreds of topics. */
+function distinct(subscriptions: readonly Subscription[]): Subscription[] {
+	const byKey = new Map<string, Subscription>();
+	for (const subscription of subscriptions) {
+		const key = keyOf(subscription.sensor_id, subscription.attribute_id);
+		byKey.delete(key);
+		byKey.set(key, subscription);
+	}
+	return [...byKey.values()];
 }

@@ -147,7 +147,8 @@ export class DeliveryControl {
 		const interval_ms = LANES_MS[slowest]!;
 		const common = { interval_ms, chosen: viewer.chosen, ...(this.#load && { load: this.#load }) };
 		if (viewer.paused) return { ...common, label: "paused", reason: "tab hidden" };
-		if (viewer.service !== "live") return { ...common, label: "paused", reason: "your connection" };
+		if (viewer.service !== "live" && viewer.service !== "seeding")
+			return { ...common, label: "paused", reason: "your connection" };
 		if (isLimited) return { ...common, label: deliveryLabel(interval_ms), reason: "server busy: uplink" };
 		const reason = slowest === 0 ? null : this.#reason(viewer, slowest);
 		return { ...common, label: deliveryLabel(interval_ms), reason };

@@ -12,7 +12,7 @@ import type { TopicTable } from "./topics/topic-table.ts";
 import { UplinkScheduler } from "./uplink/uplink-scheduler.ts";
 import { LaneSender } from "./viewers/lane-sender.ts";
 import { type OutcomeContext, OutcomeMeter } from "./viewers/outcome-meter.ts";
-import { type SeedContext, sendSeed } from "./viewers/seed-sender.ts";
+import { isLargeSeed, type SeedContext, sendSeed } from "./viewers/seed-sender.ts";
 import { StalledViewers, type StallHost } from "./viewers/stalled-viewers.ts";
 import type { Viewer, Watch } from "./viewers/viewer.ts";
 import { PACE_STEP_MS } from "./viewers/viewer-pace.ts";
@@ -305,6 +305,8 @@ export class LensRouter implements Worker {
 
 	#seed(viewer: Viewer, watches: Watch[]): void {
 		if (watches.length === 0) return;
+		if (viewer.isServed && !viewer.needsWholeSeeds && isLargeSeed(watches))
+			return this.#stalled.seedInSlices(viewer, watches);
 		if (!viewer.isServed) {
 			for (const watch of watches) watch.owesSeed = true;
 			if (viewer.isRationed) this.#uplink.seed(viewer, watches);

@@ -47,6 +47,8 @@ export class PeerFeed {
 			},
 			"binary",
 		);
+		// `mirrors.seeded` must follow the last sample of a seed.
+		this.#viewer.needsWholeSeeds = true;
 		this.#unlisten = context.topics.onAttribute((id, attributeId) => this.#attributeChanged(id, attributeId));
 	}
 

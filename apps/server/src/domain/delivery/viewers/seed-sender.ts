@@ -50,6 +50,28 @@ export function sendUnsent(
 	return lengths;
 }
 
+/** Memory of the samples that are encoded in one slice of a large seed, in bytes: about 100 000 numbers. */
+const SLICE_BYTES = 1_000_000;
+
+/** Returns whether encoding the unsent samples of these watches at once would block the event loop for too long. */
+export function isLargeSeed(watches: readonly Watch[]): boolean {
+	return watches.reduce((bytes, watch) => bytes + unsentBytes(watch), 0) > 2 * SLICE_BYTES;
+}
+
+/** Returns the leading watches whose unsent samples fill one slice. */
+export function firstSlice(watches: readonly Watch[]): Watch[] {
+	let count = 0;
+	for (let bytes = 0; bytes < SLICE_BYTES && count < watches.length; count++)
+		bytes += unsentBytes(watches[count]!);
+	return watches.slice(0, count);
+}
+
+function unsentBytes({ position, topic }: Watch): number {
+	const ring = topic.source?.ring;
+	if (ring === undefined || ring.length === 0) return 0;
+	return (ring.byteLength * (ring.head - Math.max(position, ring.tail))) / ring.length;
+}
+
 /** What the frames of one group of watches have in common, and where their encoded lengths are recorded. */
 interface Group {
 	readonly gap: GapReason | null;

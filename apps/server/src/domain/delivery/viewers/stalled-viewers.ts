@@ -1,10 +1,10 @@
 import type { Lane } from "../topics/delivery-class.ts";
 import type { StreamTopic } from "../topics/stream-topic.ts";
-import type { SeedContext } from "./seed-sender.ts";
+import { firstSlice, isLargeSeed, type SeedContext, sendUnsent } from "./seed-sender.ts";
 import { sendSnapshot } from "./snapshot-sender.ts";
-import type { Service, Viewer } from "./viewer.ts";
+import type { Service, Viewer, Watch } from "./viewer.ts";
 import { SILENCE_MS } from "./viewer-pace.ts";
-import { rewind, type ViewerPlacement } from "./viewer-placement.ts";
+import { lanesOf, rewind, type ViewerPlacement } from "./viewer-placement.ts";
 
 /** Interval between snapshots for a viewer that is behind, in ms. */
 const BEHIND_EVERY_MS = 500;
@@ -26,6 +26,8 @@ export interface StallHost {
  *    viewer gets a snapshot every 3 s while its socket drains, so that it has a frame to acknowledge when it wakes up.
  * 3. A viewer becomes `live` again when its socket has drained or it resumes acknowledging. Its streams then jump to
  *    their newest sample, marked as a gap, but all events are delivered.
+ * 4. On each tick, one `seeding` viewer whose socket has room gets a slice of its seed, and the new samples of its other
+ *    streams. It becomes `live` after the last slice, without a gap.
  */
 export class StalledViewers {
 	readonly #stalled: Set<Viewer>;
@@ -55,14 +57,25 @@ export class StalledViewers {
 		if (this.#stop(viewer, "silent")) viewer.snapshotAt = at;
 	}
 
+	/** Takes a served viewer out of its groups, and sends the seeds of these watches over the next ticks. */
+	seedInSlices(viewer: Viewer, watches: readonly Watch[]): void {
+		for (const watch of watches) watch.owesSeed = true;
+		// A watch that has just changed its lane has no cursor there yet.
+		this.#placement.settle(viewer, lanesOf(viewer.watches.values()));
+		this.#stop(viewer, "seeding");
+	}
+
 	/** Probes, updates or recovers each stalled viewer. Called on every tick. @param at monotonic time in ms. */
 	tick(at: number): void {
+		let seeding: Viewer | undefined;
 		for (const viewer of this.#stalled) {
-			if (viewer.service === "silent") this.#probe(viewer, at);
+			if (viewer.service === "seeding") seeding ??= viewer.overloaded ? undefined : viewer;
+			else if (viewer.service === "silent") this.#probe(viewer, at);
 			else if (viewer.drained) this.recover(viewer, at);
 			else if (viewer.overloaded) viewer.service = "full";
 			else if (viewer.service === "behind") this.#snapshot(viewer, at, BEHIND_EVERY_MS);
 		}
+		if (seeding !== undefined) this.#continueSeed(seeding, at);
 	}
 
 	/** Resumes live delivery to a viewer. Missed samples are reported as a gap. */
@@ -70,17 +83,7 @@ export class StalledViewers {
 		this.#stalled.delete(viewer);
 		viewer.service = "live";
 		viewer.pace.restart(at);
-		for (const watch of viewer.watches.values()) {
-			const { source } = watch.topic;
-			if (source === null) continue;
-			// Events are never skipped: all that are still in memory are delivered.
-			const { head, tail } = source.ring;
-			const next = source.type.delivery === "event" ? tail : head - 1;
-			if (watch.position >= next) continue;
-			watch.position = next;
-			watch.late = null;
-			watch.gap = "your connection";
-		}
+		for (const watch of viewer.watches.values()) skipMissed(watch);
 		if (!viewer.paused) this.#host.readmit(viewer);
 	}
 
@@ -97,6 +100,31 @@ export class StalledViewers {
 		return true;
 	}
 
+	#continueSeed(viewer: Viewer, at: number): void {
+		// A viewer that needs further slices is added again, so the viewers take turns.
+		this.#stalled.delete(viewer);
+		const isComplete = viewer.paused || viewer.isRationed || this.#sendSlice(viewer, at);
+		if (!isComplete) {
+			this.#stalled.add(viewer);
+			return;
+		}
+		viewer.service = "live";
+		if (viewer.isServed) this.#host.readmit(viewer);
+	}
+
+	/** Returns whether it was the last slice. */
+	#sendSlice(viewer: Viewer, at: number): boolean {
+		const watches = [...viewer.watches.values()];
+		const owing = watches.filter(({ owesSeed }) => owesSeed);
+		const running = watches.filter(({ owesSeed }) => !owesSeed);
+		// Samples accumulate while the socket is full.
+		if (isLargeSeed(running) || running.some(hasEvicted)) for (const watch of running) skipMissed(watch);
+		const slice = firstSlice(owing);
+		sendUnsent(viewer, [...running, ...slice], this.#host.seedContext(viewer));
+		viewer.sent(at);
+		return slice.length === owing.length;
+	}
+
 	#probe(viewer: Viewer, at: number): void {
 		if (viewer.drained) this.#snapshot(viewer, at, SILENCE_MS);
 	}
@@ -107,4 +135,18 @@ export class StalledViewers {
 		sendSnapshot(viewer, this.#host.seedContext(viewer));
 		viewer.sent(at);
 	}
+}
+
+const hasEvicted = ({ position, topic }: Watch): boolean => position < (topic.source?.ring.tail ?? 0);
+
+/** Moves a watch to its newest sample, and marks the gap. All events that are still in memory are delivered. */
+function skipMissed(watch: Watch): void {
+	const { source } = watch.topic;
+	if (source === null) return;
+	const { head, tail } = source.ring;
+	const next = source.type.delivery === "event" ? tail : head - 1;
+	if (watch.position >= next) return;
+	watch.position = next;
+	watch.late = null;
+	watch.gap = "your connection";
 }

@@ -69,13 +69,14 @@ export class ViewerPlacement {
 		}
 	}
 
-	/** Removes a viewer from all groups. Each watch records the position at which it stopped. */
+	/** Removes a viewer from all groups. Each watch records where it stopped, unless its seed starts earlier. */
 	withdraw(viewer: Viewer): void {
 		for (const watch of viewer.watches.values()) {
+			watch.topic.suspended.add(watch);
+			if (watch.owesSeed) continue;
 			const { cursor, late } = watch.topic.lanes[watch.lane]!;
 			watch.position = cursor;
 			watch.late = late?.slice() ?? null;
-			watch.topic.suspended.add(watch);
 		}
 		for (let lane: Lane = 0; lane < LANES_MS.length; lane++) {
 			viewer.sets[lane]!.clear();

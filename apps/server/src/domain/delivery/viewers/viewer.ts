@@ -71,11 +71,12 @@ export interface Watch {
  * A viewer's delivery state, independent of whether its tab is hidden.
  *
  * - `live`: it receives all samples.
+ * - `seeding`: it receives all samples outside the groups, while a large seed is sent in slices.
  * - `behind`: it has a backlog of unsent data, and receives only newest values and extremes.
  * - `full`: its backlog is so large that it receives nothing.
  * - `silent`: it has stopped acknowledging, and receives an occasional snapshot.
  */
-export type Service = "live" | "behind" | "full" | "silent";
+export type Service = "live" | "seeding" | "behind" | "full" | "silent";
 
 /**
  * The lens router's state for one viewer of live streams.
@@ -101,6 +102,8 @@ export class Viewer {
 	readonly hashes: number[] = LANES_MS.map(() => 0);
 	readonly groups: (SubscriberGroup | null)[] = LANES_MS.map(() => null);
 	readonly pace = new ViewerPace();
+	/** Whether every seed must be sent at once, because the caller relies on that. */
+	needsWholeSeeds = false;
 	/** Whether the viewer has ever acknowledged a frame. */
 	acknowledges = false;
 	/** Number of watches at each level. */
