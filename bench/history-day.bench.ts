@@ -1,19 +1,16 @@
-import path from "node:path";
 import { Supervisor, systemClock } from "@sensocto/supervision";
 import {
 	silentLogger,
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../apps/server/src/infrastructure/database/temporary-database.ts";
-import { BlobFiles } from "../apps/server/src/storage/blobs/blob-files.ts";
-import { BlobStore } from "../apps/server/src/storage/blobs/blob-store.ts";
-import { DayMover } from "../apps/server/src/storage/history/files/day-mover.ts";
 import type { FetchFile } from "../apps/server/src/storage/history/files/restore-day.ts";
 import { HISTORY } from "../apps/server/src/storage/history/history-limits.ts";
 import { HistoryMaintenance } from "../apps/server/src/storage/history/hours/maintenance.ts";
 import { HistoryReader } from "../apps/server/src/storage/history/read/history-reader.ts";
 import { RepoReplicatorPool } from "../apps/server/src/storage/history/write/repo-replicator-pool.ts";
 import type { BenchContext, Result } from "./benchmark.ts";
+import { moveToFiles } from "./day-files.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "history-day";
@@ -61,7 +58,8 @@ export async function run({ log }: BenchContext): Promise<Result> {
 			await timed(temporary, from, "accelerometer"),
 		];
 		const hour = await timed(temporary, from, "ecg", HOUR_MS);
-		const { files, moveMs, obtain } = await moveDay(temporary);
+		const { bytes, moved, moveMs, obtain } = await moveToFiles(temporary);
+		if (moved !== SERIES.length) throw new Error(`Moved ${moved} series-days, expected ${SERIES.length}.`);
 		const left = await size();
 		const [fileWaveform, fileVector, fileHour] = [
 			await timed(temporary, from, "ecg", DAY_MS, obtain),
@@ -80,7 +78,7 @@ export async function run({ log }: BenchContext): Promise<Result> {
 				"24 h of the waveform, from files": metric(fileWaveform, "ms"),
 				"24 h of the vector, from files": metric(fileVector, "ms"),
 				"1 h of the waveform, every sample read, from files": metric(fileHour, "ms"),
-				"bytes per sample in files": metric(files.bytes / samples, "B"),
+				"bytes per sample in files": metric(bytes / samples, "B"),
 				"bytes per sample left in the database": metric(left / samples, "B"),
 				"moving a sample to files, elapsed time": metric((moveMs * 1_000) / samples, "µs"),
 				"maintenance per sample, elapsed time": metric((compactionMs * 1_000) / samples, "µs"),
@@ -151,24 +149,6 @@ async function chunkBytes({ database }: TemporaryDatabase): Promise<number> {
 		"select sum(pg_total_relation_size(relid))::float8 as size from pg_partition_tree('sensor_attribute_chunks')",
 	);
 	return rows[0]?.size ?? Number.NaN;
-}
-
-async function moveDay(
-	temporary: TemporaryDatabase,
-): Promise<{ files: BlobFiles; moveMs: number; obtain: FetchFile }> {
-	const files = new BlobFiles(path.join(temporary.dataDir, "blobs"));
-	await files.open(0);
-	const base = { clock: systemClock, database: temporary };
-	const blobs = new BlobStore({ ...base, files, log: { debug: () => {} } });
-	const store = (body: AsyncIterable<Uint8Array>) => blobs.store(body);
-	const startedAt = performance.now();
-	const moved = await new DayMover({ ...base, log: silentLogger, afterDays: 1, store }).run();
-	if (moved !== SERIES.length) throw new Error(`Moved ${moved} series-days, expected ${SERIES.length}.`);
-	return {
-		files,
-		moveMs: performance.now() - startedAt,
-		obtain: async ({ hash }) => path.join(files.folder, files.relativePath(hash)),
-	};
 }
 
 /**

@@ -1,13 +1,10 @@
-import path from "node:path";
 import { DAY_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { silentLogger } from "../apps/server/src/infrastructure/database/temporary-database.ts";
-import { BlobFiles } from "../apps/server/src/storage/blobs/blob-files.ts";
-import { BlobStore } from "../apps/server/src/storage/blobs/blob-store.ts";
-import { DayMover } from "../apps/server/src/storage/history/files/day-mover.ts";
 import { HistoryMaintenance } from "../apps/server/src/storage/history/hours/maintenance.ts";
 import { RunningHistory } from "../apps/server/src/storage/history/testing/running-history.ts";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
+import { moveToFiles } from "./day-files.ts";
 import { LEAD_INTERVAL_MS, readLeads } from "./mit-bih.ts";
 import { median, significant } from "./statistics.ts";
 
@@ -62,7 +59,7 @@ export async function run({ repeats, root }: BenchContext): Promise<Result> {
 async function measure(leads: readonly Float64Array[], isOpen: boolean, repeats: number): Promise<Measured> {
 	const gate = { isOpen };
 	const history = await RunningHistory.start({ gate });
-	const context = { database: history.temporary, clock: systemClock, log: silentLogger, gate };
+	const context = { database: history.temporary, clock: systemClock, gate };
 	const compact = async (): Promise<void> => {
 		const retention = { waveform: 0, scalar: 0, rollup: 0 };
 		await new HistoryMaintenance({ ...context, logger: silentLogger, waiting: () => 0, retention }).runOnce();
@@ -75,10 +72,7 @@ async function measure(leads: readonly Float64Array[], isOpen: boolean, repeats:
 		await compact();
 		const databaseBytes = (await historyBytes(history)) / samples;
 
-		const files = new BlobFiles(path.join(history.temporary.dataDir, "blobs"));
-		await files.open(0);
-		const blobs = new BlobStore({ ...context, files, log: { debug: () => {} } });
-		await new DayMover({ ...context, afterDays: 1, store: (body) => blobs.store(body) }).run();
+		const files = await moveToFiles(history.temporary);
 
 		const rates = Float64Array.from({ length: HEART_RATES }, (_, k) => Math.round(70 + 9 * Math.sin(k / 9)));
 		await write(history, "heartrate", from, 1_000, rates);
