@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
@@ -11,6 +11,8 @@ import {
 } from "../src/infrastructure/database/temporary-database.ts";
 import { BrowserSession, register } from "./harness/browser-session.ts";
 import { DocumentPage } from "./harness/document-page.ts";
+import { packHistory } from "./harness/pack-history.ts";
+import { embeddedConnection } from "./harness/query-database.ts";
 import { recordedResponse } from "./harness/released-responses.ts";
 import { missingFrom, type Surface, surfaceOf } from "./harness/released-surface.ts";
 import { answersOf } from "./harness/stable-responses.ts";
@@ -35,12 +37,15 @@ beforeAll(async () => {
 });
 afterAll(() => temporary?.stop());
 
+function dumpUrlOf(release: string): string {
+	const { password, port, user } = temporary.database.pool.options;
+	return `postgres://${user}:${password}@127.0.0.1:${port}/released_${release}`;
+}
+
 /** Starts a server on the SQL dump of a release and on a copy of its `data` directory, if it has one. */
 async function launchOnDump(release: string, settings: Settings): Promise<TestServer> {
-	const { pool } = temporary.database;
-	await pool.query(`create database released_${release}`);
-	const { password, port, user } = pool.options;
-	const databaseUrl = `postgres://${user}:${password}@127.0.0.1:${port}/released_${release}`;
+	await temporary.database.pool.query(`create database released_${release}`);
+	const databaseUrl = dumpUrlOf(release);
 	const client = new pg.Client(databaseUrl);
 	await client.connect();
 	await client.query(read(FIXTURES, release, "database.sql"));
@@ -66,12 +71,35 @@ function launchOnArchive(release: string, settings: Settings): Promise<TestServe
 }
 
 /** Restores the backup file of a release into an empty directory, and starts a server on it. */
-async function launchOnBackup(release: string, settings: Settings): Promise<TestServer> {
+async function launchOnBackup(
+	release: string,
+	settings: Settings,
+	name = "backup",
+	flags: readonly string[] = [],
+): Promise<TestServer> {
 	const env = { DATA_DIR: temporaryDirectory() };
-	const file = path.join(FIXTURES, release, "backup");
-	const restore = await launchProcess(process.execPath, [CLI_PROGRAM, "restore", file], { env });
+	const file = path.join(FIXTURES, release, name);
+	const restore = await launchProcess(process.execPath, [CLI_PROGRAM, "restore", file, ...flags], { env });
 	expect((await restore.exited).code, restore.output).toBe(0);
 	return TestServer.launch({ ...env, SIMULATOR_ENABLED: "true", ...settings });
+}
+
+function launchOnEncryptedBackup(release: string, settings: Settings): Promise<TestServer> {
+	const file = path.join(temporary.dataDir, "passphrase");
+	writeFileSync(file, JSON.parse(read(FIXTURES, release, "keys.json")).passphrase);
+	return launchOnBackup(release, settings, "backup.age", ["--passphrase-file", file]);
+}
+
+/** The stages at which the data is checked, in this order. */
+const STAGES = ["as upgraded", "after its history has been packed"] as const;
+
+/** Brings the history of a release to a stage. */
+async function advance(server: TestServer, release: string, stage: (typeof STAGES)[number]): Promise<void> {
+	if (stage === "as upgraded") return;
+	const isEmbedded = existsSync(path.join(server.dataDir, "pg18"));
+	await packHistory(
+		isEmbedded ? embeddedConnection(server.dataDir) : { connectionString: dumpUrlOf(release) },
+	);
 }
 
 async function missingSurface(server: TestServer, release: string): Promise<string[]> {
@@ -86,7 +114,8 @@ describe("release 9d9743a", () => {
 	});
 	afterAll(() => server?.stop());
 
-	it("returns the stored data as that release did", async () => {
+	it.each(STAGES)("returns the stored data as that release did, %s", async (stage) => {
+		await advance(server, "9d9743a", stage);
 		const { answers, baseMs } = JSON.parse(read(FIXTURES, "9d9743a", "answers.json"));
 		expect(await answersOf(server, baseMs)).toEqual(answers);
 	});
@@ -104,10 +133,11 @@ const WITH_ACCOUNTS = [
 	{ release: "bf823ff5", source: "a backup", launch: launchOnBackup },
 	{ release: "6d3b48de", source: "a data directory", launch: launchOnArchive },
 	{ release: "6d3b48de", source: "a backup", launch: launchOnBackup },
+	{ release: "6d3b48de", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release }) => {
-	/** The password, the token and the TOTP key are valid for this sample data only. */
+	/** The password, the passphrase, the token and the TOTP key are valid for this sample data only. */
 	const keys = JSON.parse(read(FIXTURES, release, "keys.json"));
 	const answers = JSON.parse(read(FIXTURES, release, "answers.json"));
 	const room = `/api/rooms/${keys.room}`;
@@ -129,9 +159,13 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 	});
 	afterAll(() => server?.stop());
 
-	it.each(["owner", "member"])("returns the accounts, samples, room and files of the %s", async (name) => {
-		for (const [route, expected] of Object.entries<object>(answers[name]))
-			expect(await recordedResponse(server, route, callers[name]!), route).toMatchObject(expected);
+	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
+		await advance(server, release, stage);
+		for (const name of ["owner", "member"])
+			for (const [route, expected] of Object.entries<object>(answers[name]))
+				expect(await recordedResponse(server, route, callers[name]!), `${name}: ${route}`).toMatchObject(
+					expected,
+				);
 	});
 
 	it("accepts the stored access token", async () => {
@@ -207,13 +241,16 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 });
 
 describe.skipIf(archiveOf("9d9743a") === undefined)("release 9d9743a from a data directory", () => {
-	it("opens with all of its data", async () => {
+	it("opens with all of its data, also after its history has been packed", async () => {
 		const server = await launchOnArchive("9d9743a", {});
 		const baseMs = Number(read(DIRECTORIES!, "9d9743a", "base-time"));
 		const expected = JSON.parse(read(DIRECTORIES!, "9d9743a", "expected.json"));
 		try {
-			// The server loads names from the database after it has started to accept requests.
-			expect(await waitUntil(() => answersOf(server, baseMs))).toEqual(expected);
+			for (const stage of STAGES) {
+				await advance(server, "9d9743a", stage);
+				// The server loads names from the database after it has started to accept requests.
+				expect(await waitUntil(() => answersOf(server, baseMs)), stage).toEqual(expected);
+			}
 		} finally {
 			await server.stop();
 		}
