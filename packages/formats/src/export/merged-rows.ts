@@ -56,23 +56,19 @@ export async function* mergeRows(
 	const all = signals.map((signal) => new Position(signal));
 	try {
 		for (const position of all) await position.turn();
-		const same: Position[] = [];
-		const rows: string[] = [];
-		let length = 0;
+		let text = "";
 		const flush = (): string => {
-			length = 0;
-			return rows.splice(0).join("");
+			const rows = text;
+			text = "";
+			return rows;
 		};
 		for (;;) {
 			let time = Number.POSITIVE_INFINITY;
 			for (const position of all) if (position.time < time) time = position.time;
 			if (time === Number.POSITIVE_INFINITY) break;
-			same.length = 0;
-			for (const position of all) if (position.time === time) same.push(position);
-			const text = row(time, same);
-			rows.push(text);
-			length += text.length;
-			if (length >= FLUSH_LENGTH) yield flush();
+			const same = all.length === 1 ? all : all.filter((position) => position.time === time);
+			text += row(time, same);
+			if (text.length >= FLUSH_LENGTH) yield flush();
 			for (const position of same) {
 				position.index++;
 				if (position.index < position.page.times.length) position.time = position.page.times[position.index]!;

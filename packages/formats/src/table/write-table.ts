@@ -1,7 +1,7 @@
 import { type JsonValue, present, typeOfAttribute } from "@sensocto/protocol";
 import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
 import { type Cursor, mergeRows } from "../export/merged-rows.ts";
-import { shortNumber, utcText } from "../export/number-text.ts";
+import { shortNumber, timeCells, utcText } from "../export/number-text.ts";
 import { cellOf, commentOf, jsonCommentOf } from "./cells.ts";
 import type { ColumnOrigin } from "./table-layout.ts";
 
@@ -25,13 +25,12 @@ export async function* writeTable(exported: Exported): AsyncGenerator<string> {
 	const firstColumns = new Map(
 		exported.signals.map((signal) => [signal, columns.findIndex((column) => column.signal === signal)]),
 	);
-	const cells: string[] = [];
+	const cells = columns.map(() => "");
+	const timeText = timeCells();
 	yield* mergeRows(exported.signals, (time, cursors) => {
-		cells.length = 0;
-		cells.length = columns.length;
-		cells.fill("");
+		for (let at = 0; at < cells.length; at++) cells[at] = "";
 		for (const cursor of cursors) fill(cells, firstColumns.get(cursor.signal)!, cursor);
-		return `${utcText(time)},${time},${cells.join(",")}${LINE_END}`;
+		return `${timeText(time)},${cells.length === 1 ? cells[0] : cells.join(",")}${LINE_END}`;
 	});
 }
 
@@ -48,11 +47,12 @@ export async function* writeLongTable(exported: Exported): AsyncGenerator<string
 			{ ids: `${cellOf(signal.sensorId)},${cellOf(signal.attributeId)}`, unit: cellOf(signal.unit ?? "") },
 		]),
 	);
+	const timeText = timeCells();
 	yield* mergeRows(exported.signals, (time, cursors) => {
 		let text = "";
 		for (const cursor of cursors) {
 			const { ids, unit } = ends.get(cursor.signal)!;
-			text += `${utcText(time)},${time},${ids},${cellOfValue(valueAt(cursor))},${unit}${LINE_END}`;
+			text += `${timeText(time)},${ids},${cellOfValue(valueAt(cursor))},${unit}${LINE_END}`;
 		}
 		return text;
 	});
