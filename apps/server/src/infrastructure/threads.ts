@@ -37,8 +37,15 @@ export class Threads<Input, C extends Calls, Result> {
 	readonly #url: string;
 	readonly #idle: Thread[] = [];
 
-	/** @param url The `import.meta.url` of the module. */
-	constructor(url: string, job: (input: Input, calls: Blocking<C>) => Result | Promise<Result>) {
+	/**
+	 * @param url The `import.meta.url` of the module.
+	 * @param buffersOf Returns the buffers of a result that are moved to the main thread, which then need not copy them.
+	 */
+	constructor(
+		url: string,
+		job: (input: Input, calls: Blocking<C>) => Result | Promise<Result>,
+		buffersOf: (result: Result) => ArrayBuffer[] = () => [],
+	) {
 		this.#url = url;
 		if (workerData?.url !== url) return;
 		const calls = new Proxy({} as Blocking<C>, {
@@ -52,7 +59,10 @@ export class Threads<Input, C extends Calls, Result> {
 					return unwrap(receiveMessageOnPort(parentPort!)!.message);
 				},
 		});
-		parentPort!.on("message", async (input) => parentPort!.postMessage(await wrap(() => job(input, calls))));
+		parentPort!.on("message", async (input) => {
+			const outcome = await wrap(() => job(input, calls));
+			parentPort!.postMessage(outcome, "value" in outcome ? buffersOf(outcome.value as Result) : []);
+		});
 	}
 
 	/**

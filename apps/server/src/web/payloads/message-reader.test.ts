@@ -92,6 +92,17 @@ it.each<[string, Message[], string]>([
 	expect(await readAll(messages, (text) => gzipSync(text + PADDING))).toEqual(inline);
 });
 
+it("splits large values with one time into one event each, so that they are stored in separate turns", async () => {
+	const [a, b] = ["a", "b"].map((letter) => letter.repeat(100_000));
+	const timestamp = "2024-01-01T00:00:00Z";
+	const { results } = await readAll([["t", JSON.stringify({ timestamp, a, b }), ANY]], Buffer.from);
+	const events = [{ a }, { b }].map((data) => ({
+		event: "data",
+		payload: { data, timestamp: expect.anything() },
+	}));
+	expect(results).toMatchObject([{ sensors: [{ count: 2, events }] }]);
+});
+
 it("can pass every attribute type to a thread by its name", () => {
 	const types = [...new Set([...CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED])];
 	expect(new Set(types.map(({ type }) => type)).size).toBe(types.length);

@@ -45,6 +45,9 @@ const MAX_INLINE_LINES_BYTES = 524_288;
 /** Maximum size of a message's events. Long names, and mappings of one field, multiply the size of the payload. */
 const MAX_EVENT_BYTES = 256e6;
 
+/** Serialised size above which the values of a `data` event are stored one at a time, in bytes. */
+const MAX_SNAPSHOT_BYTES = 131_072;
+
 /** How to interpret a payload. */
 export type Format =
 	| { readonly kind: "any"; readonly sensorId: string }
@@ -156,7 +159,7 @@ const TYPES = new Map([...CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED].map((typ
 function readInThread(
 	{ at, format, mappings, payload, topic }: Job,
 	calls: Blocking<JobCalls>,
-): ReadMessage<Uint8Array[]> {
+): ReadMessage<Uint8Array<ArrayBuffer>[]> {
 	const cache = new Map<string, Map<string, KnownAttribute | undefined>>();
 	const known: KnownAttributes = (sensorId, name) => {
 		const attributes = cache.get(sensorId) ?? cache.set(sensorId, new Map()).get(sensorId)!;
@@ -174,12 +177,15 @@ function readInThread(
 		attributesOf: () => known,
 	};
 	let bytes = 0;
-	const pack = (event: SensorEvent): Uint8Array => {
+	const pack = (event: SensorEvent): Uint8Array<ArrayBuffer>[] => {
 		const packed = serialize(event);
+		const parts = packed.length > MAX_SNAPSHOT_BYTES ? singleValues(event) : [];
+		if (parts.length > 1) return parts.flatMap(pack);
 		bytes += packed.length;
 		if (bytes > MAX_EVENT_BYTES)
 			throw unreadable(`a message whose values take more than ${MAX_EVENT_BYTES} bytes`);
-		return packed;
+		// The serialiser's own buffer cannot be moved to another thread.
+		return [new Uint8Array(packed)];
 	};
 	try {
 		const incoming = {
@@ -191,18 +197,30 @@ function readInThread(
 		const message = read(context, incoming, format, calls, calls.offsetOf);
 		return {
 			...message,
-			sensors: message.sensors.map((sensor) => ({ ...sensor, events: sensor.events.map(pack) })),
+			sensors: message.sensors.map((sensor) => ({ ...sensor, events: sensor.events.flatMap(pack) })),
 		};
 	} finally {
 		for (const sample of unrecognised.of(null, at)) calls.unrecognised(sample);
 	}
 }
 
+/** Splits a `data` event into one event per value. */
+function singleValues({ event, payload }: SensorEvent): SensorEvent[] {
+	if (event !== "data") return [];
+	const { data, ...rest } = payload as { data: object };
+	return Object.entries(data).map(([name, value]) => ({
+		event,
+		payload: { ...rest, data: { [name]: value } },
+	}));
+}
+
 function* restored(events: readonly Uint8Array[]): Generator<SensorEvent> {
 	for (const event of events) yield deserialize(event);
 }
 
-const threads = new Threads(import.meta.url, readInThread);
+const threads = new Threads(import.meta.url, readInThread, ({ sensors }) =>
+	sensors.flatMap(({ events }) => events.map(({ buffer }) => buffer)),
+);
 
 /** The state that reading a message uses and changes. */
 interface Effects {

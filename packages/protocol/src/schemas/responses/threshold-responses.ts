@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { UNCHECKED_REASONS } from "../../alarm-status.ts";
+import { LIMITS } from "../../limits.ts";
 
 const bound = z.number().nullable();
 
@@ -161,7 +162,7 @@ const settable = z
 /** Request to create a threshold. */
 export const newThresholdSchema = settable
 	.extend({
-		sensor_id: z.string().min(1),
+		sensor_id: z.string().min(1).max(LIMITS.idBytes),
 		attribute_id: z.string().default("").describe("Omit it for a threshold that only has `offline: true`."),
 	})
 	.refine(
