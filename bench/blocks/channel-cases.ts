@@ -1,10 +1,14 @@
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { LIMITS } from "@sensocto/protocol";
 import { WebSocket } from "ws";
 import { fill, type Rig, slowJson, times } from "./rig.ts";
 
 const BYTES = LIMITS.frameBytes - 1_000;
 const START = Date.UTC(2024, 0);
+
+/** Time without a frame after which a seed counts as complete, in ms. */
+const SEEDED_MS = 1_000;
 
 /** Sends frames on a new connection after joining a topic, and resolves when the server has handled them. */
 async function sendFrames(
@@ -20,7 +24,12 @@ async function sendFrames(
 	const outcomes = new Set<string>();
 	const replies = new Map<string, () => void>();
 	const closed = once(socket, "close").then(([code]) => outcomes.add(`closed with ${code}`));
-	socket.on("message", (data) => {
+	let seededAt = Number.NEGATIVE_INFINITY;
+	socket.on("message", (data: Buffer, isBinary) => {
+		if (isBinary || data.subarray(0, 100).includes('"sensor_batch"')) {
+			seededAt = performance.now();
+			return;
+		}
 		const [, ref, , event, payload] = JSON.parse(String(data));
 		if (event !== "phx_reply") return;
 		outcomes.add(payload.response?.reason ?? payload.status);
@@ -33,9 +42,26 @@ async function sendFrames(
 	for (const [event, json] of frames) socket.send(`["1","event","${topic}","${event}",${json}]`);
 	socket.send('[null,"end","phoenix","heartbeat",{}]');
 	await replied("end");
+	if (frames.some(([event]) => event === "subscribe")) seededAt = performance.now();
+	while (performance.now() < seededAt + SEEDED_MS) await sleep(100);
 	socket.close();
 	await closed;
 	return [...outcomes].slice(0, -1).join(", ") || [...outcomes].join();
+}
+
+/** Fills the memory of 40 waveforms with their last minute at 1 kHz. */
+async function sendWaveforms(rig: Rig, sensorId: string): Promise<void> {
+	const ids = times(40, (n) => `w${n}`);
+	const metadata = { attribute_type: "eeg", sampling_rate: 1_000 };
+	const column = { dt: 1, v: times(250, (n) => Number(Math.sin(n).toFixed(3))) };
+	const columns = Object.fromEntries(ids.map((id) => [id, column]));
+	const from = Date.now() - 60_000;
+	await sendFrames(
+		rig,
+		`sensor:${sensorId}`,
+		times(240, (n) => ["measurements_columns", JSON.stringify({ t0: from + 250 * n, columns })]),
+		JSON.stringify({ attributes: Object.fromEntries(ids.map((id) => [id, metadata])) }),
+	);
 }
 
 export async function channelCases(rig: Rig): Promise<void> {
@@ -100,8 +126,30 @@ export async function channelCases(rig: Rig): Promise<void> {
 		times(256, (n) => ({ sensor_id, attribute_id: `a${n}` })),
 	);
 	const add = subscriptions.map((each) => ({ ...each, kind: "focus" }));
-	await measure("4 096 subscriptions with the longest seed", "viewer:v", [
-		["subscribe", JSON.stringify({ subscriptions, seed_ms: LIMITS.seedMs })],
+	await sendWaveforms(rig, "waveforms");
+	const seeds = { "4 096 subscriptions": subscriptions, "40 waveforms": [{ sensor_id: "waveforms" }] };
+	for (const [name, seeded] of Object.entries(seeds))
+		for (const encoding of ["rows", "columns", "binary"])
+			await measure(
+				`${name} with the longest seed, as ${encoding}`,
+				"viewer:v",
+				[["subscribe", JSON.stringify({ subscriptions: seeded, seed_ms: LIMITS.seedMs })]],
+				JSON.stringify({ encoding }),
+			);
+	await measure("4 096 subscriptions that are ended", "viewer:v", [
+		["subscribe", JSON.stringify({ subscriptions })],
+		["unsubscribe", JSON.stringify({ subscriptions })],
+	]);
+	await measure("4 096 subscriptions to whole sensors", "viewer:v", [
+		["subscribe", JSON.stringify({ subscriptions: subscriptions.map(({ sensor_id }) => ({ sensor_id })) })],
+	]);
+	await measure("4 096 subscriptions to one sensor", "viewer:v", [
+		[
+			"subscribe",
+			JSON.stringify({
+				subscriptions: times(4_096, (n) => ({ sensor_id: sensors[0], attribute_id: `a${n}` })),
+			}),
+		],
 	]);
 	await measure("4 096 attention changes", "viewer:v", [
 		["attention", JSON.stringify({ epoch: 1, add, remove: [] })],

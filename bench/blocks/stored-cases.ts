@@ -36,7 +36,10 @@ export async function importCases(rig: Rig): Promise<void> {
 		await rig.measure(
 			group,
 			name,
-			async () => outcomeOf(await importFile(rig, name, content, `file-${serial++}`)),
+			async () => {
+				const reply = await importFile(rig, name, content, `file-${serial++}`);
+				return `${outcomeOf(reply)} ${reply.body.import?.state ?? ""}`.trim();
+			},
 			true,
 		);
 	const { room } = await rig.ok("POST", "/api/rooms", { name: "Files" });

@@ -9,6 +9,9 @@ export const DECLARED: Kinds = KIND.view | KIND.hover | KIND.focus | KIND.pin;
 /** The bit for a subscription, distinct from the bits of the declared kinds. */
 export const SUBSCRIBED = 256;
 
+/** Number of leases on one sensor above which they are also indexed by attribute id. */
+const MAX_UNINDEXED = 8;
+
 /** A viewer's leases on one attribute, or on `*`. */
 export interface HeldLease {
 	readonly sensorId: string;
@@ -27,6 +30,7 @@ interface HeldSensor {
 	 * and there is one per viewer and sensor.
 	 */
 	readonly leases: HeldLease[];
+	index: Map<string, HeldLease> | null;
 	/** Number of leases that are counted in the attention table. */
 	counting: number;
 }
@@ -58,7 +62,9 @@ export class HeldLeases {
 	}
 
 	find(sensorId: string, attributeId: string): HeldLease | undefined {
-		return this.#sensors.get(sensorId)?.leases.find((lease) => lease.attributeId === attributeId);
+		const sensor = this.#sensors.get(sensorId);
+		if (sensor?.index) return sensor.index.get(attributeId);
+		return sensor?.leases.find((lease) => lease.attributeId === attributeId);
 	}
 
 	/** Returns the lease on an attribute, creating an empty one if needed. */
@@ -67,8 +73,10 @@ export class HeldLeases {
 		if (known !== undefined) return known;
 		const lease: HeldLease = { sensorId, attributeId, bits: 0, counted: 0, tails: null };
 		const sensor = this.#sensors.get(sensorId);
-		if (sensor === undefined) this.#sensors.set(sensorId, { leases: [lease], counting: 0 });
-		else sensor.leases.push(lease);
+		if (sensor === undefined) this.#sensors.set(sensorId, { leases: [lease], index: null, counting: 0 });
+		else if (sensor.leases.push(lease) > MAX_UNINDEXED)
+			sensor.index ??= new Map(sensor.leases.map((each) => [each.attributeId, each]));
+		sensor?.index?.set(attributeId, lease);
 		return lease;
 	}
 
@@ -111,7 +119,10 @@ export class HeldLeases {
 		lease.counted = kinds;
 		if (lease.bits === 0 && kinds === 0 && (lease.tails?.size ?? 0) === 0) {
 			const at = sensor.leases.indexOf(lease);
-			if (at >= 0) sensor.leases.splice(at, 1);
+			if (at >= 0) {
+				sensor.leases.splice(at, 1);
+				sensor.index?.delete(lease.attributeId);
+			}
 			if (sensor.leases.length === 0) this.#sensors.delete(lease.sensorId);
 		}
 		if (before === 0) return sensor.counting > 0 ? 1 : 0;

@@ -41,6 +41,19 @@ describe("ViewerInterest", () => {
 		]);
 	});
 
+	it("keeps track of many subscriptions to one sensor", () => {
+		const { level, viewer } = setUp();
+		const one = viewer();
+		const ids = Array.from({ length: 20 }, (_, i) => `a${i}`);
+		for (const id of ids) one.subscribe(S, id, true);
+		for (const id of ids.slice(2)) one.subscribe(S, id, false);
+		one.subscribe(S, "a19", true);
+		expect(ids.filter((id) => one.subscribed(S, id))).toEqual(["a0", "a1", "a19"]);
+		expect(one.subscribedOf(S)).toEqual(["a0", "a1", "a19"]);
+		one.clear();
+		expect(level()).toBe("none");
+	});
+
 	it("counts a repeated lease once, and ignores the removal of one it does not hold", () => {
 		const { attention, level, viewer } = setUp();
 		const [one, other] = [viewer(), viewer()];

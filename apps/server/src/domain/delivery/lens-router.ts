@@ -305,7 +305,7 @@ export class LensRouter implements Worker {
 
 	#seed(viewer: Viewer, watches: Watch[]): void {
 		if (watches.length === 0) return;
-		if (viewer.isServed && !viewer.needsWholeSeeds && isLargeSeed(watches))
+		if (viewer.isServed && !viewer.needsWholeSeeds && isLargeSeed(viewer, watches))
 			return this.#stalled.seedInSlices(viewer, watches);
 		if (!viewer.isServed) {
 			for (const watch of watches) watch.owesSeed = true;

@@ -17,14 +17,14 @@ export function rowsFragment(
 	late: readonly LateSample[] | null,
 ): string {
 	const every = attribute.type.delivery !== "latest";
-	const row = (timestamp: number, payload: JsonValue) =>
-		JSON.stringify({
-			sensor_id: sensorId,
-			attribute_id: attribute.id,
-			...asSent(payload),
-			// Clients of this format accept only integer milliseconds.
-			timestamp: Math.floor(timestamp),
-		});
+	const ids = `"sensor_id":${JSON.stringify(sensorId)},"attribute_id":${JSON.stringify(attribute.id)}`;
+	const row = (timestamp: number, payload: JsonValue): string => {
+		const fields = Number.isFinite(payload)
+			? `"payload":${payload}`
+			: JSON.stringify(asSent(payload)).slice(1, -1);
+		// Clients of this format accept only integer milliseconds.
+		return `{${ids},${fields},"timestamp":${Math.floor(timestamp)}}`;
+	};
 	if (!every) return to > 0 ? row(attribute.ring.timeAt(to - 1), payloadAt(attribute, to - 1)) : "null";
 	const rows: string[] = [];
 	for (const sample of late ?? []) rows.push(row(sample.time, presentParts(attribute, sample.values)));
@@ -54,6 +54,8 @@ function presentParts(attribute: StreamSource, parts: readonly unknown[]): JsonV
 	const { type } = attribute;
 	if (type.shape === "structured") return parts[0] as JsonValue;
 	const short = storageKind(type) === 32;
+	if (type.shape === "scalar")
+		return present(type, short ? shortFloat(parts[0] as number) : (parts[0] as number));
 	const numbers = Float64Array.from(parts as number[], (value) => (short ? shortFloat(value) : value));
 	// A sample with no known component is sent as null (unknown), not as an empty object.
 	if (numbers.every((number) => !Number.isFinite(number))) return null;

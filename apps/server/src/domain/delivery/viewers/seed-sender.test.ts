@@ -10,7 +10,9 @@ const FRAME_CHARS = 320_000;
 function seed(bench: DeliveryBench, encoding: Encoding): { head: string; body: string }[] {
 	const frames: { head: string; body: string }[] = [];
 	const sendBatch = (head: string, body: Buffer) => frames.push({ head, body: String(body) });
-	bench.router.watch(new Viewer({ sendBatch, bufferedBytes: 0 }, encoding), [bench.topic(0)], 1, 3_600_000);
+	const viewer = new Viewer({ sendBatch, bufferedBytes: 0 }, encoding);
+	viewer.needsWholeSeeds = true;
+	bench.router.watch(viewer, [bench.topic(0)], 1, 3_600_000);
 	return frames;
 }
 

@@ -50,26 +50,32 @@ export function sendUnsent(
 	return lengths;
 }
 
-/** Memory of the samples that are encoded in one slice of a large seed, in bytes: about 100 000 numbers. */
-const SLICE_BYTES = 1_000_000;
+/** Memory of the samples that each encoding handles in about 10 ms, in bytes. A number takes about six. */
+const SLICE_BYTES = { rows: 150_000, columns: 500_000, binary: 1_000_000 } as const;
 
 /** Returns whether encoding the unsent samples of these watches at once would block the event loop for too long. */
-export function isLargeSeed(watches: readonly Watch[]): boolean {
-	return watches.reduce((bytes, watch) => bytes + unsentBytes(watch), 0) > 2 * SLICE_BYTES;
+export function isLargeSeed({ encoding }: Viewer, watches: readonly Watch[]): boolean {
+	return (
+		watches.reduce((bytes, watch) => bytes + unsentBytes(watch, encoding), 0) > 2 * SLICE_BYTES[encoding]
+	);
 }
 
-/** Returns the leading watches whose unsent samples fill one slice. */
-export function firstSlice(watches: readonly Watch[]): Watch[] {
-	let count = 0;
-	for (let bytes = 0; bytes < SLICE_BYTES && count < watches.length; count++)
-		bytes += unsentBytes(watches[count]!);
-	return watches.slice(0, count);
+/** Returns the leading watches whose unsent samples fit into one slice, and at least one. */
+export function firstSlice({ encoding }: Viewer, watches: readonly Watch[]): readonly Watch[] {
+	let bytes = 0;
+	for (const [index, watch] of watches.entries()) {
+		bytes += unsentBytes(watch, encoding);
+		if (bytes > SLICE_BYTES[encoding] && index > 0) return watches.slice(0, index);
+	}
+	return watches;
 }
 
-function unsentBytes({ position, topic }: Watch): number {
-	const ring = topic.source?.ring;
-	if (ring === undefined || ring.length === 0) return 0;
-	return (ring.byteLength * (ring.head - Math.max(position, ring.tail))) / ring.length;
+function unsentBytes({ position, topic: { source } }: Watch, encoding: Encoding): number {
+	if (source === null || source.ring.length === 0) return 0;
+	const { byteLength, head, length, tail } = source.ring;
+	const unsent = head - Math.max(position, tail);
+	const isNewestOnly = encoding === "rows" && source.type.delivery === "latest";
+	return (byteLength / length) * (isNewestOnly ? Math.min(1, unsent) : unsent);
 }
 
 /** What the frames of one group of watches have in common, and where their encoded lengths are recorded. */

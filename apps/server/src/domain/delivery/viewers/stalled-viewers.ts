@@ -118,8 +118,9 @@ export class StalledViewers {
 		const owing = watches.filter(({ owesSeed }) => owesSeed);
 		const running = watches.filter(({ owesSeed }) => !owesSeed);
 		// Samples accumulate while the socket is full.
-		if (isLargeSeed(running) || running.some(hasEvicted)) for (const watch of running) skipMissed(watch);
-		const slice = firstSlice(owing);
+		if (isLargeSeed(viewer, running) || running.some(hasEvicted))
+			for (const watch of running) skipMissed(watch);
+		const slice = firstSlice(viewer, owing);
 		sendUnsent(viewer, [...running, ...slice], this.#host.seedContext(viewer));
 		viewer.sent(at);
 		return slice.length === owing.length;
