@@ -136,7 +136,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		);
 	}
 	const nested = `a: [${fill(LIMITS.scenarioBytes - 10, () => "{a: 1}")}]`;
-	await rig.measure(group, "scenario of 256 kB, which only admins may send", async () =>
+	await rig.measure(group, "scenario of 256 kB", async () =>
 		outcomeOf(await rig.send("POST", "/api/simulator/validate", { yaml: nested }, "")),
 	);
 }
