@@ -5,8 +5,10 @@ import type { DatabaseAccess } from "../../src/infrastructure/database/database.
 import { HistoryMaintenance } from "../../src/storage/history/hours/maintenance.ts";
 import { HistoryPacker } from "../../src/storage/history/packing/history-packer.ts";
 
-const SAMPLES = `select concat_ws(' ', series_id, ts, value, payload) as sample from sensor_attribute_data
-	group by series_id, ts, value, payload order by 1`;
+/** Counts and hashes the samples, except those around the time $1, which a restored scenario is still sending. */
+const DIGEST = `select count(*), sum(hashtextextended(sample, 0)) from (
+	select distinct concat_ws(' ', series_id, ts, value, payload) as sample from sensor_attribute_data
+	where ts not between $1::timestamptz - interval '1 hour' and $1::timestamptz + interval '1 hour') as samples`;
 
 /**
  * Converts the history of a running server now, as its background jobs would within minutes. Expects that rows are packed
@@ -14,7 +16,8 @@ const SAMPLES = `select concat_ws(' ', series_id, ts, value, payload) as sample 
  */
 export async function packHistory(connection: pg.ClientConfig): Promise<void> {
 	const pool = new pg.Pool(connection);
-	const rows = async (text: string) => (await pool.query(text)).rows;
+	const now = new Date();
+	const digest = async () => (await pool.query(DIGEST, [now])).rows;
 	const warnings: object[] = [];
 	const warn = (fields: object): void => void warnings.push(fields);
 	const log = { info: () => {}, warn, error: warn };
@@ -25,12 +28,16 @@ export async function packHistory(connection: pg.ClientConfig): Promise<void> {
 	};
 	const retention = { waveform: 0, scalar: 0, rollup: 0 };
 	try {
-		const before = await rows(SAMPLES);
+		const before = await digest();
 		await new HistoryMaintenance({ ...context, logger: log, waiting: () => 0, retention }).runOnce();
 		await new HistoryPacker({ ...context, log }).run();
 		expect(warnings).toEqual([]);
-		expect(await rows("select from sensor_attribute_chunks where samples is not null")).not.toEqual([]);
-		expect(await rows(SAMPLES)).toEqual(before);
+		const packed = await pool.query(
+			"select from sensor_attribute_chunks where samples is not null and t0 < $1::timestamptz - interval '1 hour'",
+			[now],
+		);
+		expect(packed.rowCount).toBeGreaterThan(0);
+		expect(await digest()).toEqual(before);
 	} finally {
 		await pool.end();
 	}
