@@ -223,6 +223,26 @@ print(frame[["heartrate", "accelerometer.z", "note"]].to_json(orient="values"))`
 		]);
 	});
 
+	it("takes times as ISO strings, and names the cause of an invalid one", async () => {
+		const output = await python(`
+import datetime
+now = datetime.datetime.now(datetime.timezone(datetime.timedelta(hours=2))).replace(microsecond=0)
+with client.sensor("py-iso") as sensor:
+    sensor.record("level", 1, now.isoformat())
+assert list(client.history("py-iso", start="2020-01-01").index) == [now]
+assert client.history("py-iso", start="2020-01-01", end="2020-01-02T00:00:00Z").empty
+for start in ("yesterday", "2020-01-01 12:00", now.date()):
+    try:
+        client.history("py-iso", start=start)
+    except (TypeError, ValueError) as error:
+        print(error)`);
+		expect(output.trim().split("\n")).toEqual([
+			expect.stringMatching(/^expected ms since 1970.*got 'yesterday'$/),
+			expect.stringContaining("'2020-01-01 12:00' has no time zone"),
+			expect.stringMatching(/^expected ms since 1970.*got datetime.date/),
+		]);
+	});
+
 	it("raises an exception for an interrupted download", async () => {
 		const { url } = await openProxy({ plan: () => ({ toClient: { cutAfterBytes: 50_000 } }) });
 		const code = `try:\n    client.history("py-file")\nexcept Exception as error:\n    print(type(error).__name__)`;
@@ -236,6 +256,22 @@ describe("with required authentication", { timeout: 120_000 }, () => {
 		await rig.killServer();
 		({ token } = await Caller.operator(await rig.start(AUTH_REQUIRED)));
 	}, 120_000);
+
+	it.skipIf(!PYTHON)("the Python client names its own argument when a token is missing", async () => {
+		const code = `from sensocto_client import *
+client = Client("${rig.url}", "")
+def send():
+    with client.sensor("py-none") as sensor:
+        sensor.record("level", 1)
+for call in (send, lambda: client.history("py-none"), lambda: next(client.watch("py-none"))):
+    try:
+        call()
+    except SensoctoError as error:
+        print("raised:", error)`;
+		const output = await outputOf(PYTHON!, "-c", code);
+		expect(output.match(/raised: .*Client\(url, token\).*\(unauthorized\)/g), output).toHaveLength(3);
+		expect(output).not.toContain("bearer_token");
+	});
 
 	for (const [language, program, script] of CLIENTS) {
 		it.skipIf(!program)(

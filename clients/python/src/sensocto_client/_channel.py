@@ -6,7 +6,7 @@ import json
 import math
 from typing import Any
 
-from ._common import SensoctoError, log
+from ._common import SensoctoError, log, server_error
 from ._outbox import BATCH_SAMPLES, Outbox
 
 MAX_IN_FLIGHT = 8
@@ -116,4 +116,4 @@ class Channel:
 
 
 def _error_of(response: dict[str, Any]) -> SensoctoError:
-    return SensoctoError(response.get("code", response["reason"]), response.get("message", ""))
+    return server_error(response.get("code", response["reason"]), response.get("message", ""))

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import contextlib
 import logging
 import random
-from datetime import datetime
+import re
+from datetime import datetime, timezone
 from typing import Union
 
 log = logging.getLogger("sensocto_client")
 
-Time = Union[float, datetime]
-"""Milliseconds since 1970, or a datetime with a time zone."""
+Time = Union[float, datetime, str]
+"""Milliseconds since 1970, a datetime with a time zone, or an ISO 8601 date or time with a time zone."""
+
+TIME_FORMS = 'ms since 1970, a datetime, or an ISO 8601 string such as "2020-01-01" or "2020-01-01T12:00:00Z"'
 
 RETRY_S = (0.1, 0.2, 0.5, 1, 2, 5, 10)
 
@@ -46,9 +50,40 @@ def retry_delay(attempt: int) -> float:
     return RETRY_S[min(attempt, len(RETRY_S) - 1)] * random.uniform(0.5, 1)
 
 
+def server_error(code: str, message: str, status: int | None = None) -> SensoctoError:
+    """Converts an error of the server. Its advice on tokens is about the wire protocol, so it is replaced."""
+    if code == "unauthorized":
+        message = (
+            "The access token is missing, invalid or not permitted to do this. "
+            "Pass one as Client(url, token), or set SENSOCTO_TOKEN."
+        )
+    return SensoctoError(code, message, status)
+
+
 def unix_ms(time: Time) -> float:
+    if isinstance(time, str):
+        return _parse_time(time)
     if not isinstance(time, datetime):
-        return float(time)
+        try:
+            return float(time)
+        except TypeError:
+            raise TypeError(f"expected {TIME_FORMS}, got {time!r}") from None
     if time.tzinfo is None:
         raise ValueError(f"the time {time} has no time zone; add one, such as datetime.timezone.utc")
     return round(time.timestamp() * 1000, 3)
+
+
+def _parse_time(text: str) -> float:
+    """Returns ms since 1970. A date means midnight in UTC, the zone of the history's index."""
+    with contextlib.suppress(ValueError):
+        return float(text)
+    try:
+        # Before Python 3.11, fromisoformat rejects "Z".
+        time = datetime.fromisoformat(re.sub("Z$", "+00:00", text))
+    except ValueError:
+        raise ValueError(f"expected {TIME_FORMS}, got {text!r}") from None
+    if re.fullmatch(r"\d{4}-\d\d-\d\d", text):
+        time = time.replace(tzinfo=timezone.utc)
+    if time.tzinfo is None:
+        raise ValueError(f'the time {text!r} has no time zone; append one, such as "Z" or "+01:00"')
+    return unix_ms(time)

@@ -10,7 +10,7 @@ from collections.abc import Generator, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ._common import SensoctoError
+from ._common import SensoctoError, server_error
 
 TIMEOUT_S = 60
 """A live stream sends at least an empty line every 15 s."""
@@ -50,6 +50,6 @@ def _error_of(error: urllib.error.HTTPError) -> SensoctoError:
     try:
         with error:
             body = json.load(error)
-        return SensoctoError(body["error"], body["message"], error.code)
+        return server_error(body["error"], body["message"], error.code)
     except (ValueError, KeyError, TypeError):  # A proxy has responded instead of the server.
         return SensoctoError("http_error", f"The server responded with {error.code} {error.reason}.", error.code)

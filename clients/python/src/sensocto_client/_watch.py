@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from http.client import HTTPException
 from typing import Any
 
-from ._common import SensoctoError, log, retry_delay
+from ._common import SensoctoError, log, retry_delay, server_error
 from ._http import Server
 
 MAX_REQUEST_S = 86_400
@@ -47,7 +47,7 @@ def watch(
         try:
             for record in server.records("/api/stream", query):
                 if "error" in record:
-                    raise SensoctoError(record["error"], record["message"])
+                    raise server_error(record["error"], record["message"])
                 attempt = 0
                 key = record["sensor_id"], record["attribute_id"]
                 timestamp = record["timestamp"]
