@@ -74,6 +74,8 @@ export async function checkRooms(world: World, name: string, listener: Listener)
 			.poll(() => doc.isCurrent && texts(Object.values(doc.state.annotations)), WITHIN)
 			.toEqual(expect.arrayContaining(shared.map(([text]) => text)));
 	}
+	// A group has no offline members, and the earlier checks can take minutes on a busy machine.
+	await world.feedRespiration();
 	const members = () => world.sensorsOf(idsOf(listener.payloads("synchrony").at(-1)?.members ?? []));
 	await expect
 		.poll(members, { ...WITHIN, message: "synchrony" })

@@ -141,6 +141,11 @@ export class World {
 		}));
 	}
 
+	/** Brings back the sensors that have gone offline, which a sensor does 3 minutes after its last request. */
+	feedRespiration(): Promise<void> {
+		return this.#send(() => ({ respiration: 1 }));
+	}
+
 	feedStaleSignal(): Promise<void> {
 		return this.#send((sensor) => ({ [STALE_SIGNAL]: this.markers.sample(sensor, STALE_SIGNAL) }));
 	}
