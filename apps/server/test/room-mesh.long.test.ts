@@ -1,4 +1,4 @@
-import { globSync, mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { SensoctoSocket } from "@sensocto/client";
 import { CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
@@ -122,7 +122,7 @@ describe.skipIf(problem !== undefined)(
 			const noting = await peer([link, "--note", "by a program"]);
 			expect([(await noting.exited).code, noting.output]).toEqual([
 				0,
-				expect.stringContaining("Another server"),
+				expect.stringContaining("Another peer"),
 			]);
 			await has(cy, "by a program");
 			const { code, read } = await fetchFiles(link, "all");
@@ -146,24 +146,5 @@ describe.skipIf(problem !== undefined)(
 				what: "the end of the mesh",
 			});
 		});
-
-		it("tells a command-line peer that only a server can store its annotation", async () => {
-			network.heal();
-			const ticket = await home.link();
-			const lists = () => globSync("sensocto/peers/*/*/peer-list", { cwd: home.rig.dataDir }).length;
-			const before = lists();
-			const [, leaving] = [await peer([ticket]), await peer([ticket])];
-			await waitUntil(() => lists() === before + 2, {
-				what: "the admission of both peers",
-				timeoutMs: 60_000,
-			});
-			await leaving.stop();
-			for (const { rig } of [home, bob, cy]) await rig.killServer();
-			const noting = await peer([ticket, "--note", "without a server"]);
-			expect([(await noting.exited).code, noting.output]).toEqual([
-				1,
-				expect.stringContaining("Command-line peers store no annotations"),
-			]);
-		}, 180_000);
 	},
 );

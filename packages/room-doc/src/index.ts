@@ -16,4 +16,5 @@ export type { Access, IsAuthorisedRoot, MayShow, Refusal, SyncProblem } from "./
 export { splitFrame } from "./sync/doc-link.ts";
 export { type FrameChannel, syncOverChannel } from "./sync/sync-over-channel.ts";
 export type { DocOptions, Link, Origin } from "./synced-doc.ts";
+export { differences } from "./values/differences.ts";
 export type { Json, JsonMap, Path } from "./values/json.ts";

@@ -1,15 +1,18 @@
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { userInfo } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { type Json, loadAutomerge, type Path, RoomDoc } from "@sensocto/room-doc";
+import { differences, type Json, type JsonMap, loadAutomerge, type Path, RoomDoc } from "@sensocto/room-doc";
+import { roomSettings } from "../domain/rooms/room-settings.ts";
 import { readTicket } from "../storage/documents/tickets/room-ticket.ts";
 import { ALL_FILES, listedFiles, readFileAddress, saveFile } from "./peer-files.ts";
-import { openPeerFolder } from "./peer-folder.ts";
-import { PeerNode } from "./peer-node.ts";
+import { openPeerFolders } from "./peer-folder.ts";
+import { PeerNode, type PeerStatus } from "./peer-node.ts";
 
 /** Polling interval, in ms. */
 const POLL_MS = 50;
+/** Interval at which a follower checks its connections, in ms. It reports a status that two checks in a row find. */
+const STATUS_MS = 1_000;
 /** Timeout for a response from the room's server, in ms. */
 const RESPONSE_TIMEOUT_MS = 30_000;
 
@@ -18,8 +21,19 @@ const USAGE =
 
 const NO_RESPONSE =
 	"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.";
-const ONLY_PEERS =
-	"The room's home server is not connected, and no other server has responded. Command-line peers store no annotations or files. Try again when a server is running.";
+const NOT_LISTED =
+	"Other peers accept this one only after the home server has admitted it, and each process that runs at the same time needs its own admission.";
+const NO_WRITER =
+	"The room's home server is not connected, and no other peer with write access has responded. Try again when one of them is running.";
+
+const STATUS_TEXTS: Readonly<Record<PeerStatus, string>> = {
+	home: "The room's home server is connected.",
+	refused:
+		"The room's home server does not accept the ticket. Unless the server is still starting, the ticket has expired or been revoked.",
+	peers: "The room's home server is not connected. Synchronising with the other peers.",
+	alone:
+		"The room's home server is not connected, and neither is a peer with write access. Waiting for them …",
+};
 
 /** `sensocto peer TICKET`: joins a room without running a server. Returns the exit code. */
 export async function peerCommand(args: readonly string[]): Promise<number> {
@@ -51,29 +65,48 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 		console.error("This ticket is read-only. Ask for a ticket with write access.");
 		return 1;
 	}
+	const maxFileMb = roomSettings.ROOM_FILES_MB.safeParse(process.env.ROOM_FILES_MB || undefined);
+	if (!maxFileMb.success) {
+		console.error(`ROOM_FILES_MB: ${maxFileMb.error.issues[0]!.message}`);
+		return 64;
+	}
 	console.error(`Connecting to the server of “${ticket.room_name}” …`);
 	/** Resolves when the reader of standard output has closed the pipe, as `head` does. */
 	const outputClosed = new Promise<void>((resolve) => void process.stdout.on("error", () => resolve()));
 	await loadAutomerge();
-	const doc = new RoomDoc({ session: randomBytes(16).toString("hex"), now: Date.now });
-	if (values.fetch.length === 0) printChanges(doc, values.json);
 	const isFollowing = values.note === undefined && values.fetch.length === 0;
-	const folder = await openPeerFolder(ticket);
-	const node = new PeerNode(doc, ticket, folder.path);
+	const folders = await openPeerFolders(ticket);
+	const node = new PeerNode(ticket, folders, maxFileMb.data * 1e6);
 	await node.start();
 	try {
-		if (!(await waitFor(() => (isFollowing ? node.isConnected : node.isCurrent)))) {
-			console.error(node.isConnected && !node.hasHome ? ONLY_PEERS : NO_RESPONSE);
+		const isReady = await waitFor(() => (isFollowing ? node.isConnected : node.isCurrent));
+		// A listed peer can use its stored copy alone, but only another node can confirm an annotation.
+		const problem = isReady ? undefined : startProblem(node, values.note !== undefined);
+		if (problem !== undefined) {
+			console.error(problem);
 			return 1;
 		}
-		if (isFollowing) return await follow(outputClosed);
-		const isNoted = values.note === undefined || (await addNote(doc, node, values.note));
-		const areFetched = await fetchFiles(doc, node, values);
+		if (values.fetch.length === 0) node.withDocument((doc) => printContent(doc, values.json));
+		if (isFollowing) {
+			// Other peers request no files from a read-only peer.
+			if (ticket.rights === "write") node.copyFiles();
+			return await follow(node, outputClosed);
+		}
+		if (!isReady) console.error("No other node has responded. Using the stored copy, which may be outdated.");
+		const isNoted = values.note === undefined || (await addNote(node, values.note));
+		const areFetched = await fetchFiles(node, values);
 		return isNoted && areFetched ? 0 : 1;
 	} finally {
 		await node.stop();
-		await folder.release();
+		await folders.release();
 	}
+}
+
+/** Returns the reason why a peer that no node has responded to cannot continue, or undefined if it can. */
+function startProblem(node: PeerNode, isWriting: boolean): string | undefined {
+	if (node.status === "home" || node.status === "refused") return NO_RESPONSE;
+	if (!node.isListed) return `${NO_RESPONSE}\n${NOT_LISTED}`;
+	return isWriting ? NO_WRITER : undefined;
 }
 
 /** The options that select and place downloads. */
@@ -90,31 +123,48 @@ function fetchProblem({ fetch, output }: FetchOptions): string | undefined {
 	return `--fetch expects "all", the URL of an upload (/api/media/…) or a BLAKE3 hash, got ${JSON.stringify(invalid)}.`;
 }
 
-function printChanges(doc: RoomDoc, isJson: boolean): void {
-	doc.subscribe((place, value) => {
+/** Prints a document's content, and then its changes. */
+function printContent(doc: RoomDoc, isJson: boolean): void {
+	const print = (place: Path, value: Json | undefined): void => {
 		// Presence and pointer positions change constantly and are not part of the document.
 		if (place[0] === "participants" || place[0] === "ticks") return;
 		const change = { path: place, value: value ?? null };
 		console.log(isJson ? JSON.stringify(change) : lineOf(doc, place, value));
-	});
+	};
+	const empty = new RoomDoc({ session: "0".repeat(32), now: Date.now });
+	for (const change of differences(empty.state as object as JsonMap, doc.state as object as JsonMap))
+		print(...change);
+	doc.subscribe(print);
 }
 
-/** Runs until a signal arrives or the output closes. */
-async function follow(outputClosed: Promise<void>): Promise<number> {
+/** Reports changes of the connections until a signal arrives or the output closes. */
+async function follow(node: PeerNode, outputClosed: Promise<void>): Promise<number> {
+	let reported: PeerStatus = "home";
+	let previous = node.status;
+	const timer = setInterval(() => {
+		const { status } = node;
+		if (status === previous && status !== reported) {
+			console.error(STATUS_TEXTS[status]);
+			reported = status;
+		}
+		previous = status;
+	}, STATUS_MS);
 	await new Promise((resolve) => {
 		process.once("SIGINT", resolve);
 		process.once("SIGTERM", resolve);
 		void outputClosed.then(resolve);
 	});
+	clearInterval(timer);
 	return 0;
 }
 
-/** Adds an annotation. Returns whether a server has stored it. */
-async function addNote(doc: RoomDoc, node: PeerNode, text: string): Promise<boolean> {
+/** Adds an annotation. Returns whether the home server, or another peer in its absence, has stored it. */
+async function addNote(node: PeerNode, text: string): Promise<boolean> {
+	const id = randomUUID();
 	const now = Date.now();
 	const { username } = userInfo();
-	doc.putAnnotation({
-		id: randomUUID(),
+	node.doc.putAnnotation({
+		id,
 		type: "note",
 		at: now,
 		data: { text },
@@ -123,19 +173,21 @@ async function addNote(doc: RoomDoc, node: PeerNode, text: string): Promise<bool
 		created_at: new Date(now).toISOString(),
 	});
 	const isSaved = await waitFor(() => node.isSaved);
-	if (!isSaved) console.error("The room's server has not stored the annotation.");
-	else if (doc.unsaved > 0)
-		console.error("The room's home server is not connected. Another server has stored the annotation.");
+	if (!(id in node.doc.state.annotations)) {
+		console.error("The room has rejected or deleted the annotation. It may have too many annotations.");
+		return false;
+	}
+	if (!isSaved) {
+		console.error("No other node has confirmed the annotation.");
+		if (await node.stored()) console.error("This peer has stored it, and sends it on its next run.");
+	} else if (node.doc.unsaved > 0)
+		console.error("The room's home server is not connected. Another peer has stored the annotation.");
 	return isSaved;
 }
 
 /** Downloads the requested files and prints their names. Returns whether all have arrived. */
-async function fetchFiles(
-	doc: RoomDoc,
-	node: PeerNode,
-	{ fetch, json, output = "." }: FetchOptions,
-): Promise<boolean> {
-	const addresses = new Set(fetch.flatMap((text) => readFileAddress(text) ?? listedFiles(doc)));
+async function fetchFiles(node: PeerNode, { fetch, json, output = "." }: FetchOptions): Promise<boolean> {
+	const addresses = new Set(fetch.flatMap((text) => readFileAddress(text) ?? listedFiles(node.doc)));
 	if (fetch.length > 0 && addresses.size === 0)
 		console.error("The room's playlists contain no uploaded files.");
 	let areFetched = true;

@@ -39,7 +39,7 @@ export async function saveFile(
 	await mkdir(folder, { recursive: true });
 	const file = path.join(folder, path.posix.basename(address));
 	const unfinished = `${file}.part`;
-	const blob = await node.download(address, async (content, hash) => {
+	const blob = await node.read(address, async (content, hash) => {
 		try {
 			await pipeline(verified(content, HASH.test(address) ? address : hash), createWriteStream(unfinished));
 			await rename(unfinished, file);

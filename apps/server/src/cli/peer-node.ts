@@ -1,19 +1,36 @@
-import { existsSync, readFileSync } from "node:fs";
-import { rename, writeFile } from "node:fs/promises";
+import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { ListenerSet } from "@sensocto/protocol";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import { type Scope, Supervisor, systemClock } from "@sensocto/supervision";
 import { type DownloadTarget, FileDownloader, sourcesOf } from "../domain/rooms/files/file-downloader.ts";
+import { FileExchange } from "../domain/rooms/files/file-exchange.ts";
+import { coalesce } from "../infrastructure/coalesce.ts";
 import type { Blob } from "../storage/blobs/blob-files.ts";
+import { LISTS } from "../storage/documents/list-changes.ts";
 import { DocumentPeers } from "../storage/documents/peers/document-peers.ts";
 import { HeldTickets } from "../storage/documents/tickets/held-tickets.ts";
-import { leaderOf, type RoomTicket } from "../storage/documents/tickets/room-ticket.ts";
+import { encodeTicket, leaderOf, type RoomTicket } from "../storage/documents/tickets/room-ticket.ts";
+import { spillFiles } from "../storage/history/spill/spill-files.ts";
 import { bindAddresses } from "../storage/iroh/bind-addresses.ts";
 import { IrohConnectionManager } from "../storage/iroh/iroh-connection-manager.ts";
 import { TopicMesh } from "../storage/iroh/mesh/topic-mesh.ts";
 import { PROTOCOLS } from "../storage/iroh/protocols.ts";
+import { PeerDocument } from "./peer-document.ts";
+import { PeerFileCopies } from "./peer-file-copies.ts";
+import { listedFiles } from "./peer-files.ts";
+import type { PeerFolders } from "./peer-folder.ts";
 
 const BEAT_MS = 10_000;
+
+/** Time for which only the home server counts after the start, in ms. A nearby peer often connects before it. */
+const HOME_FIRST_MS = 2_000;
+
+/** A connected home server that sends no frame for this long has ended the synchronisation, in ms. */
+const HOME_SILENT_MS = 2.5 * BEAT_MS;
+
+/** Number of consecutive heartbeats with only frames that do not match the local copy, after which it is discarded. */
+const MISMATCHED_BEATS = 2;
 
 const log = {
 	debug: () => {},
@@ -22,32 +39,54 @@ const log = {
 	error: (_fields: object, message: string) => console.error(message),
 };
 
-/** The Iroh node of `sensocto peer`. It synchronises a document with a room's home server and its other peers. */
+/**
+ * The nodes with which a peer synchronises.
+ *
+ * - `home`: the home server, and any other peers.
+ * - `refused`: the home server is reachable, but does not accept the ticket.
+ * - `peers`: only other peers, of which at least one has write access.
+ * - `alone`: no node that could send changes.
+ */
+export type PeerStatus = "home" | "refused" | "peers" | "alone";
+
+/** The Iroh node of `sensocto peer`. It exchanges a room's document and files with the home server and the other peers. */
 export class PeerNode {
-	readonly #doc: RoomDoc;
 	readonly #ticket: RoomTicket;
 	readonly #listFile: string;
+	readonly #copy: PeerDocument;
+	readonly #files: PeerFileCopies;
 	readonly #held = new HeldTickets();
+	readonly #replacements = new ListenerSet();
 	readonly #connection: IrohConnectionManager;
 	readonly #mesh: TopicMesh;
 	readonly #supervisor: Supervisor;
+	readonly #stopping = new AbortController();
 	#peers: DocumentPeers | undefined;
-	#storing: Promise<void> = Promise.resolve();
+	#storingList: Promise<void> = Promise.resolve();
+	#copyingFiles: Promise<unknown> = Promise.resolve();
+	/** Monotonic times, in ms. */
+	#upAt = Number.POSITIVE_INFINITY;
+	#homeFrameAt = Number.NEGATIVE_INFINITY;
+	#mismatchedBeats = 0;
 
-	/** @param folder Contains the node's key and the peer list. */
-	constructor(doc: RoomDoc, ticket: RoomTicket, folder: string) {
-		this.#doc = doc;
+	/** @param maxFileBytes Maximum total size of the files that {@link copyFiles} stores. */
+	constructor(ticket: RoomTicket, folders: PeerFolders, maxFileBytes: number) {
 		this.#ticket = ticket;
-		this.#listFile = path.join(folder, "peer-list");
+		this.#listFile = path.join(folders.node, "peer-list");
+		this.#copy = new PeerDocument(folders);
+		this.#files = new PeerFileCopies(folders.copy, maxFileBytes);
 		this.#connection = new IrohConnectionManager({
 			clock: systemClock,
 			log,
-			folder,
+			folder: folders.node,
 			isOn: true,
 			bind: bindAddresses("0.0.0.0", 0),
 			protocols: Object.values(PROTOCOLS),
 			relays: ticket.relay_url === undefined ? [] : [ticket.relay_url],
 			relayToken: process.env.IROH_RELAY_TOKEN || undefined,
+		});
+		this.#connection.onUp(() => {
+			this.#upAt = systemClock.monotonic();
 		});
 		this.#mesh = new TopicMesh({
 			clock: systemClock,
@@ -61,93 +100,198 @@ export class PeerNode {
 			{ id: "IrohConnectionManager", create: () => this.#connection },
 			{ id: "TopicMesh", create: () => this.#mesh },
 			{ id: "Document", create: () => ({ start: (scope: Scope) => this.#synchronise(scope) }) },
+			{ id: "FileExchange", create: () => ({ start: (scope: Scope) => this.#serveFiles(scope) }) },
 		]);
 	}
 
-	/** Whether the home server is connected. */
-	get hasHome(): boolean {
-		return this.#mesh.isIn(this.#ticket.gossip_topic, leaderOf(this.#ticket));
+	/** The room's document. It is replaced if it cannot be merged with that of the home server. */
+	get doc(): RoomDoc {
+		return this.#copy.doc;
+	}
+
+	get status(): PeerStatus {
+		if (this.#mesh.isRefused(this.#ticket.gossip_topic, leaderOf(this.#ticket))) return "refused";
+		if (this.#hasHome)
+			return systemClock.monotonic() - this.#homeFrameAt < HOME_SILENT_MS ? "home" : "refused";
+		return (this.#peers?.writers.length ?? 0) > 0 ? "peers" : "alone";
+	}
+
+	/** Whether a valid peer list names this node, so that it can work without the home server. */
+	get isListed(): boolean {
+		return this.#peers?.isListed === true;
 	}
 
 	/** Whether the document is being synchronised with the home server or with another peer. */
 	get isConnected(): boolean {
-		return this.#doc.isCurrent || this.#standIns.length > 0;
+		return this.doc.isCurrent || this.#standIns.length > 0;
 	}
 
-	/** Whether the document has everything that the home server, or another server in its absence, has stored. */
+	/** Whether the document has everything that the home server, or another peer in its absence, has stored. */
 	get isCurrent(): boolean {
-		return this.#doc.isCurrent || this.#standIns.some((link) => link.isCurrent);
+		return this.doc.isCurrent || this.#standIns.some((link) => link.isCurrent);
 	}
 
-	/** Whether the home server, or another server in its absence, has stored every change. */
+	/** Whether the home server, or another peer in its absence, has stored every change. */
 	get isSaved(): boolean {
-		return this.#doc.unsaved === 0 || this.#standIns.some((link) => link.isSaved);
+		return this.doc.unsaved === 0 || this.#standIns.some((link) => link.isSaved);
 	}
 
 	async start(): Promise<void> {
+		await this.#files.open();
 		await this.#supervisor.start();
 	}
 
 	async stop(): Promise<void> {
+		this.#stopping.abort();
 		await this.#supervisor.stop();
-		await this.#storing;
+		await Promise.all([this.#storingList, this.#copyingFiles, this.#copy.stored()]);
+	}
+
+	/** Resolves to whether this node has stored all changes so far. */
+	stored(): Promise<boolean> {
+		return this.#copy.stored();
+	}
+
+	/** Calls `open` with the document, and with each document that replaces it. */
+	withDocument(open: (doc: RoomDoc) => void): void {
+		open(this.doc);
+		this.#replacements.add(() => open(this.doc));
+	}
+
+	/** Stores the uploads of the room's playlists from now on, so that the other peers can fetch them here. */
+	copyFiles(): void {
+		const { signal } = this.#stopping;
+		const update = coalesce(async () => {
+			if (signal.aborted) return;
+			const listed = listedFiles(this.doc);
+			// An incomplete document lacks playlist items.
+			if (this.isCurrent) await this.#files.removeExcept(listed);
+			await this.#files.copyMissing(listed, (address, target) => this.#download(address, target), signal);
+		});
+		const schedule = (): void => {
+			this.#copyingFiles = update().catch((error: Error) =>
+				console.error(`Failed to update the room's files: ${error.message}`),
+			);
+		};
+		this.withDocument((doc) =>
+			doc.subscribe(
+				([part, field]) => LISTS.some((list) => list === part) && field === "items" && schedule(),
+			),
+		);
+		const timer = setInterval(schedule, BEAT_MS);
+		signal.addEventListener("abort", () => clearInterval(timer));
+		schedule();
 	}
 
 	/**
-	 * Downloads a room's file from the first node that has it.
+	 * Reads a room's file from this node's copies, or else from the first node that has it.
 	 *
 	 * @param address The file's URL path or content hash.
 	 * @throws Error with each node's reason if none has sent the file
 	 */
-	async download(address: string, store: DownloadTarget["store"]): Promise<Blob> {
-		const network = this.#connection;
-		const hostOf = (peer: string) => network.hostOf(peer);
-		const downloader = new FileDownloader({ clock: systemClock, hostOf, log, network });
-		const reasons = new Set<string>();
-		for (const source of sourcesOf(this.#ticket, this.#peers, this.#mesh.neighbours, address)) {
-			try {
-				return await downloader.download(source, { maxBytes: Number.POSITIVE_INFINITY, store });
-			} catch (error) {
-				reasons.add((error as Error).message);
-			}
+	async read(address: string, store: DownloadTarget["store"]): Promise<Blob> {
+		const own = this.#files.find(address);
+		try {
+			if (own !== undefined)
+				return await store(createReadStream(this.#files.files.pathOf(own.hash)), own.hash);
+		} catch {
+			// The copy may be damaged. If the destination is at fault, the download reports that.
 		}
-		throw new Error([...reasons].join("; "));
+		return await this.#download(address, { maxBytes: Number.POSITIVE_INFINITY, store });
+	}
+
+	get #hasHome(): boolean {
+		return this.#mesh.isIn(this.#ticket.gossip_topic, leaderOf(this.#ticket));
 	}
 
 	/** The links to the peers with write access, while the home server is not connected. */
 	get #standIns(): Link[] {
-		return this.hasHome ? [] : (this.#peers?.writers ?? []);
+		const awaitsHome = this.#hasHome || systemClock.monotonic() - this.#upAt < HOME_FIRST_MS;
+		return awaitsHome ? [] : (this.#peers?.writers ?? []);
+	}
+
+	get #transferOptions() {
+		const network = this.#connection;
+		return { clock: systemClock, hostOf: (peer: string) => network.hostOf(peer), log, network };
+	}
+
+	async #download(address: string, target: DownloadTarget): Promise<Blob> {
+		const downloader = new FileDownloader(this.#transferOptions);
+		const { neighbours } = this.#mesh;
+		const reasons = new Set<string>();
+		for (const source of sourcesOf(this.#ticket, this.#peers, neighbours, address)) {
+			if (!neighbours.has(source.peer.id)) continue;
+			try {
+				return await downloader.download(source, target);
+			} catch (error) {
+				reasons.add((error as Error).message);
+			}
+		}
+		throw new Error([...reasons].join("; ") || "no node with write access is connected");
+	}
+
+	/** Responds to file requests like a server that has joined one room, leads none and has no HTTP port. */
+	#serveFiles(scope: Scope): void {
+		const visit = { roomId: this.#ticket.room_id, ticket: encodeTicket(this.#ticket), peerList: null };
+		const exchange = new FileExchange({
+			...this.#transferOptions,
+			downloads: { offer: () => undefined },
+			files: this.#files.files,
+			held: this.#held,
+			neighbours: () => this.#mesh.neighbours,
+			rights: { opens: () => undefined, writers: () => [] },
+			rows: { shared: async () => [], visiting: async () => [visit] },
+		});
+		exchange.start(scope, async (_room, address) => this.#files.find(address));
 	}
 
 	#synchronise(scope: Scope): void {
+		this.#connect();
+		scope.defer(() => this.#peers?.close());
+		scope.every(BEAT_MS, () => this.#beat());
+	}
+
+	#connect(): void {
 		const services = { clock: systemClock, held: this.#held, mesh: this.#mesh, node: this.#connection };
-		const peers = new DocumentPeers(this.#ticket, services, {
-			doc: this.#doc,
+		this.#peers?.close();
+		this.#mismatchedBeats = 0;
+		// The document accepts the home server's heads only if both copies have the same epoch.
+		this.doc.onSaved(() => {
+			this.#mismatchedBeats = -1;
+		});
+		this.#peers = new DocumentPeers(this.#ticket, services, {
+			doc: this.doc,
 			storedList: existsSync(this.#listFile) ? readFileSync(this.#listFile, "utf8") : undefined,
 			storeList: (text) => {
-				this.#storing = this.#storeList(text).catch((error: Error) =>
-					console.error(`The room's peer list was not stored: ${error.message}`),
-				);
-				return this.#storing;
+				this.#storingList = spillFiles
+					.replace(this.#listFile, [Buffer.from(text)])
+					.catch((error: Error) => console.error(`The room's peer list was not stored: ${error.message}`));
+				return this.#storingList;
 			},
 			named: () => {},
+			onFrame: (direction, peer) => {
+				if (direction === "receive" && peer === leaderOf(this.#ticket))
+					this.#homeFrameAt = systemClock.monotonic();
+			},
 			send: (deliver, rights) => {
-				// This node stores nothing itself. The sync protocol recovers a dropped frame.
-				if (rights === "write" || this.isSaved) deliver();
+				if (rights === "write") return deliver();
+				// The sync protocol recovers a dropped frame.
+				void this.#copy.stored().then((isStored) => (isStored || this.isSaved) && deliver());
 			},
 			receive: async (link, frame) => link.receive(frame) === undefined,
 		});
-		this.#peers = peers;
-		scope.defer(() => peers.close());
-		scope.every(BEAT_MS, () => {
-			this.#doc.beat();
-			peers.beat();
-		});
 	}
 
-	async #storeList(text: string): Promise<void> {
-		const unfinished = `${this.#listFile}.part`;
-		await writeFile(unfinished, text);
-		await rename(unfinished, this.#listFile);
+	#beat(): void {
+		const hasHomeFrame = systemClock.monotonic() - this.#homeFrameAt < BEAT_MS;
+		this.#mismatchedBeats = hasHomeFrame ? this.#mismatchedBeats + 1 : 0;
+		if (this.#mismatchedBeats >= MISMATCHED_BEATS) {
+			this.#copy.discard("cannot be merged, because it is too old or the home server was restored");
+			this.#connect();
+			this.#replacements.emit();
+		}
+		this.#copy.retry();
+		this.doc.beat();
+		this.#peers?.beat();
 	}
 }

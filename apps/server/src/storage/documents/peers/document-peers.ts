@@ -96,6 +96,11 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		return this.#list !== undefined && !this.#isExpired(this.#list) ? this.#list : undefined;
 	}
 
+	/** Whether the newest list names this node. */
+	get isListed(): boolean {
+		return this.#entryOf(this.#ownId) !== undefined;
+	}
+
 	/** The links to the connected peers with write access. */
 	get writers(): Link[] {
 		return [...this.#links].flatMap(([peer, { link }]) => (this.rightsOf(peer) === "write" ? link : []));
@@ -106,7 +111,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 	}
 
 	rightsOf(peer: string): ListedPeer["rights"] | undefined {
-		if (peer === this.#ownId || this.#entryOf(this.#ownId) === undefined) return undefined;
+		if (peer === this.#ownId || !this.isListed) return undefined;
 		return this.#entryOf(peer)?.rights;
 	}
 
@@ -126,8 +131,8 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		const { mesh } = this.#services;
 		this.#leader.beat();
 		this.#evaluate();
-		const isListed = this.#entryOf(this.#ownId) !== undefined;
-		if (isListed && mesh.isRefused(this.ticket.gossip_topic, leaderOf(this.ticket))) this.#askForRevocation();
+		if (this.isListed && mesh.isRefused(this.ticket.gossip_topic, leaderOf(this.ticket)))
+			this.#askForRevocation();
 	}
 
 	joined(peer: string): void {
