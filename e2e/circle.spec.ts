@@ -136,6 +136,23 @@ test("a hosts-only room shows a participant only their own ring, whose wave need
 	await expect(phone.getByTestId("wave")).toHaveAttribute("d", /Q/);
 });
 
+test("a host on a phone reads the whole names in the rows", async ({ page, platform }) => {
+	const room = await pacedRoom(platform);
+	await using guest = await Breather.join(platform.url, room, "Annemarie Oberhauser", 0);
+	await guest.share(room.id, 10_000);
+	await page.setViewportSize(PHONE.viewport);
+	await page.goto(`/rooms/${room.id}/session`);
+	await page.getByTestId("send").click();
+	const name = page.getByTestId("row-name");
+	await expect(name).toHaveText("Annemarie Oberhauser");
+	const hidden = await name.evaluate((node) => [
+		node.scrollWidth - node.clientWidth,
+		node.scrollHeight - node.clientHeight,
+	]);
+	// Descenders can exceed the line by a pixel or two.
+	expect(Math.max(...hidden)).toBeLessThanOrEqual(2);
+});
+
 test("a laptop and its paired phone are one person", async ({ browser, page, platform }) => {
 	const room = await pacedRoom(platform);
 	await page.goto(`/rooms/${room.id}/session`);
@@ -161,7 +178,14 @@ test("a laptop and its paired phone are one person", async ({ browser, page, pla
 	await expect(page.getByTestId("ring")).toHaveCount(2);
 	await expect(page.getByTestId("person-row")).toHaveCount(1);
 
+	// The laptop can pause the phone without a recording, and can still disconnect it afterwards.
+	await page.getByRole("button", { name: "End session" }).click();
+	await page.getByRole("button", { name: "End now?" }).click();
+	await expect(laptop.getByText("Your breathing is being recorded.")).toBeHidden();
 	await laptop.getByTestId("my-signals").click();
+	await laptop.getByRole("button", { name: "Pause sharing" }).click();
+	await expect(rowOf(page, "Ada")).toContainText("Not sharing");
+	await expect(laptop.getByText("Your phone keeps measuring")).toBeVisible();
 	await laptop.getByRole("button", { name: "Disconnect" }).click();
 	await expect(phone.getByRole("alert")).toContainText("This phone was disconnected.");
 	await expect(phone.getByTestId("share-breath")).toHaveAttribute("aria-pressed", "false");

@@ -23,4 +23,26 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 	await page.getByRole("button", { name: "Enter the demo room" }).click();
 	await expect(page.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 	await expect(page.getByTestId("stage")).toContainText(/Simulated 1.*Simulated 6/s);
+	await expect(page.getByText("1 person here, plus 6 simulated")).toBeVisible();
+});
+
+test.describe("in German", () => {
+	test.use({ locale: "de-DE", viewport: { width: 390, height: 664 } });
+
+	test("the demo's sessions and phases have German names", async ({ page, platform }) => {
+		const path = `/api/rooms/${DEMO_ROOM_ID}/sessions`;
+		const sessions = async () => (await platform.api<{ sessions: { id: string }[] }>(path)).sessions;
+		await expect(async () => expect(await sessions()).toHaveLength(6)).toPass();
+		await page.goto(`/reports/${(await sessions())[0]!.id}`);
+		await expect(page.getByRole("heading", { name: "Woche 6 (simuliert)" })).toBeVisible();
+		await page.getByText("Details", { exact: true }).click();
+		await expect(page.getByRole("main")).toContainText("1. Ausgangsmessung");
+		await expect(page.getByRole("main")).not.toContainText(/Baseline|Paced breathing/);
+
+		const plan = [{ name: "Paced breathing", duration_s: 300, paced: true }];
+		await platform.api(path, "POST", { name: "Demo session (simulated)", plan });
+		await page.goto(`/rooms/${DEMO_ROOM_ID}/session`);
+		await page.getByTestId("send").click();
+		await expect(page.getByTestId("phase")).toHaveText("Geführte Atmung");
+	});
 });

@@ -1,4 +1,5 @@
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
+import { withDemoNames } from "./demo-names.ts";
 import { saveDownload } from "./export-api.ts";
 import { rest } from "./rest-client.ts";
 
@@ -16,10 +17,21 @@ export const reportApi = {
 		person: string | null,
 		only: "people" | "synchrony",
 		detrend: string | null = null,
-	): Promise<Report> =>
-		(await rest.request<{ report: Report }>(at(id, "", { person, only, detrend }))).report,
-	compare: async (id: string, person: string, detrend: string | null): Promise<Comparison> =>
-		(await rest.request<{ comparison: Comparison }>(at(id, "/comparison", { person, detrend }))).comparison,
+	): Promise<Report> => {
+		const { report } = await rest.request<{ report: Report }>(at(id, "", { person, only, detrend }));
+		return withDemoNames(report, report.room_id);
+	},
+	compare: async (
+		id: string,
+		roomId: string | null,
+		person: string,
+		detrend: string | null,
+	): Promise<Comparison> => {
+		const { comparison } = await rest.request<{ comparison: Comparison }>(
+			at(id, "/comparison", { person, detrend }),
+		);
+		return { ...comparison, sessions: comparison.sessions.map((each) => withDemoNames(each, roomId)) };
+	},
 	saveCsv: (id: string, person: string | null, detrend: string | null) =>
 		saveDownload(at(id, "/csv", { person, detrend })),
 };

@@ -41,11 +41,11 @@ const pacer = $derived(pacerPath(pacerLevel, now));
 		<table>
 			<thead>
 				<tr>
-					<th scope="col" class="w-[25%]"><span class="sr-only">Name</span></th>
+					<th scope="col" class="w-[25%] max-[900px]:w-[33%]"><span class="sr-only">Name</span></th>
 					<th scope="col" class="truncate">Last minute</th>
-					<th scope="col" class="w-12 text-right!">Pulse</th>
-					<th scope="col" class="w-17 text-right!">Breaths</th>
-					<th scope="col" class="w-25 pl-3.5! max-[420px]:w-20">Coherence</th>
+					<th scope="col" class="w-12 text-right! max-[420px]:w-9">Pulse</th>
+					<th scope="col" class="w-17 text-right! max-[420px]:w-14">Breaths</th>
+					<th scope="col" class="w-25 pl-3.5! max-[420px]:w-18 max-[420px]:pl-2!">Coherence</th>
 				</tr>
 			</thead>
 			<tbody>
@@ -102,5 +102,12 @@ thead th {
 	font-size: 12px;
 	font-weight: 500;
 	text-align: left;
+}
+
+@media (max-width: 420px) {
+	thead th {
+		padding: 0 3px;
+		font-size: 11px;
+	}
 }
 </style>

@@ -53,7 +53,11 @@ function muteAndKeepFocus(): void {
 		<div class="hstack gap-2">
 			<span class="size-2.5 flex-none rounded-full bg-(--colour)"></span>
 			<span class="min-w-0 flex-1">
-				<span class="block truncate">{person.name}{person.isMe ? word(" (you)") : ""}</span>
+				<span
+					class={["wrap-anywhere max-[420px]:text-[13px]", origin ? "line-clamp-1" : "line-clamp-2"]}
+					data-testid="row-name"
+					>{person.name}{person.isMe ? word(" (you)") : ""}</span
+				>
 				{#if origin}
 					<small class="block text-[11px] text-muted">{word(origin)}</small>
 				{/if}
@@ -123,6 +127,13 @@ td {
 	position: relative;
 	padding: 0 6px;
 	line-height: 1.15;
+}
+
+@media (max-width: 420px) {
+	th,
+	td {
+		padding: 0 3px;
+	}
 }
 
 th {

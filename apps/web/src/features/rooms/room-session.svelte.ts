@@ -13,6 +13,7 @@ import {
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { SvelteMap, SvelteSet } from "svelte/reactivity";
+import { withDemoNames } from "../../api/demo-names.ts";
 import { colorsKey, personColors, sensorColors } from "../../lenses/people/sensor-colors.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { lastKnown } from "../../stores/last-known.ts";
@@ -227,7 +228,7 @@ export class RoomSession {
 	}
 
 	#takeGuided(guided: RunningSession | null): void {
-		this.#guided = guided;
+		this.#guided = guided && withDemoNames(guided, guided.room_id);
 		if (guided !== null) this.#lastGuidedId = guided.id;
 	}
 

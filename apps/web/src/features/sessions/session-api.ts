@@ -1,4 +1,5 @@
 import type { GuidedSession, PlannedPhase, SessionProgress } from "@sensocto/protocol/schemas";
+import { withDemoNames } from "../../api/demo-names.ts";
 import { rest } from "../../api/rest-client.ts";
 
 type SessionKey = Pick<SessionProgress, "id" | "room_id">;
@@ -6,7 +7,9 @@ type SessionKey = Pick<SessionProgress, "id" | "room_id">;
 const inRoom = (roomId: string): string => `/api/rooms/${encodeURIComponent(roomId)}/sessions`;
 const pathOf = ({ id, room_id }: SessionKey, suffix = ""): string => `${inRoom(room_id)}/${id}${suffix}`;
 const list = async (path: string): Promise<readonly GuidedSession[]> =>
-	(await rest.request<{ sessions: GuidedSession[] }>(path)).sessions;
+	(await rest.request<{ sessions: GuidedSession[] }>(path)).sessions.map((each) =>
+		withDemoNames(each, each.room_id),
+	);
 
 /** REST calls for guided sessions. Lists start with the newest session. */
 export const sessionApi = {

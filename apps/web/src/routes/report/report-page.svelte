@@ -46,6 +46,7 @@ const whole = $derived(new Loaded(reportApi.read(id, null, "people", detrend)));
 // The server assembles a person's part, so that it has only the notes and group results that this person may see.
 const shown = $derived(chosen === null ? whole : new Loaded(reportApi.read(id, chosen, "people", detrend)));
 const report = $derived(shown.value);
+const roomId = $derived(report?.room_id ?? null);
 // The synchrony takes longer, so the people's results do not wait for it.
 const group = $derived(new Loaded(reportApi.read(id, chosen, "synchrony")));
 const groups = $derived(group.value?.synchrony ?? []);
@@ -70,7 +71,7 @@ const earlier = $derived(
 // The comparison by phase is under the details, so it must not delay the result.
 const isResultShown = $derived(earlier === undefined || (earlier.value ?? earlier.error) !== undefined);
 const comparison = $derived(
-	isCompared && isResultShown ? new Loaded(reportApi.compare(id, only!, detrend)) : undefined,
+	isCompared && isResultShown ? new Loaded(reportApi.compare(id, roomId, only!, detrend)) : undefined,
 );
 const isIncomplete = $derived(
 	[group, earlier, comparison].some((each) => each && !each.value && !each.error),

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { sensorApi } from "../../api/sensor-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
@@ -12,6 +13,7 @@ import SourceButton from "../../features/sensing/source-button.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import Problem from "../../ui/problem.svelte";
+import { pairedPhone } from "./paired-phone.ts";
 import UseMyPhone from "./use-my-phone.svelte";
 
 /** Chooses the signals that this device shares with the room. */
@@ -19,6 +21,7 @@ const { live, room, close }: { live: RoomSession; room: RoomView; close: () => v
 
 const pausing = new Attempt();
 const isHere = $derived(deviceSensor.roomId === room.id && deviceSensor.isSharing);
+const phone = $derived(pairedPhone(live, room.id));
 meeting.sensor = deviceSensor;
 
 const share = (...sources: SourceId[]): void =>
@@ -32,7 +35,13 @@ function toggle(id: SourceId, isOn: boolean): void {
 
 function pause(): Promise<void> {
 	meeting.sources = [];
-	return pausing.run(() => Promise.all([privacy.pauseRecorded(), isHere && deviceSensor.pause()]));
+	return pausing.run(() =>
+		Promise.all([
+			privacy.pauseRecorded(),
+			isHere && deviceSensor.pause(),
+			phone && sensorApi.pauseEverywhere(phone.sensorId),
+		]),
+	);
 }
 </script>
 
@@ -47,7 +56,7 @@ function pause(): Promise<void> {
 		{/if}
 	{/each}
 	{#if !person.me?.restricted_to}
-		<UseMyPhone {live} roomId={room.id} />
+		<UseMyPhone {phone} roomId={room.id} />
 	{/if}
 </div>
 {#if meeting.isCameraBlocked}
@@ -69,7 +78,7 @@ function pause(): Promise<void> {
 <Problem message={pausing.problem || deviceSensor.problem} />
 <div class="modal-action flex-wrap">
 	<a class="btn btn-ghost" href="/sense?room={encodeURIComponent(room.id)}">More signals</a>
-	{#if isHere || privacy.recorded.length > 0}
+	{#if isHere || phone?.isPaused === false || privacy.recorded.length > 0}
 		<button type="button" class="btn" onclick={pause}>Pause sharing</button>
 	{/if}
 	<button type="button" class="btn btn-primary" onclick={close}>Done</button>

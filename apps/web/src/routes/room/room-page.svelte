@@ -21,7 +21,6 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.svelte.ts";
 import { shareLimits } from "../../tiles/view-limits.ts";
@@ -33,6 +32,7 @@ import AddSensors from "./add-sensors.svelte";
 import HomeServerNotice from "./home-server-notice.svelte";
 import Invite from "./invite.svelte";
 import JoinButton from "./join-button.svelte";
+import { peopleHere } from "./people-here.ts";
 import SessionsButton from "./sessions-button.svelte";
 
 const { params }: PageProps = $props();
@@ -150,7 +150,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 {:else}
 	<PageHeader
 		title={room.name}
-		sub={session.announced ? "not connected" : `${counted(live.people.size, "person", "people")} here`}
+		sub={session.announced ? "not connected" : peopleHere(live)}
 		time={sensors.length > 0}
 		back={{ href: "/rooms", label: word("Rooms") }}
 	>

@@ -12,11 +12,11 @@ import { pacerOutputs } from "../../features/rooms/outputs.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import PeoplePanel from "../../features/rooms/workspace/people-panel.svelte";
 import NewPhase from "../../features/sessions/new-phase.svelte";
-import { counted } from "../../text/counted.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
 import AddSensors from "./add-sensors.svelte";
 import Invite from "./invite.svelte";
+import { peopleHere } from "./people-here.ts";
 import SessionsButton from "./sessions-button.svelte";
 import ShowButton from "./show-button.svelte";
 
@@ -55,10 +55,7 @@ $effect(() => {
 	>
 		<h1 class="max-w-full truncate">{room.is_practice ? "Practice" : room.name}</h1>
 		{#if !room.is_practice}
-			<span class="whitespace-nowrap text-muted phone:text-xs"
-				>{counted(live.people.size, "person", "people")}
-				here</span
-			>
+			<span class="max-w-full flex-none truncate text-muted phone:text-xs">{peopleHere(live)}</span>
 		{/if}
 	</div>
 	{#if live.mayChange}

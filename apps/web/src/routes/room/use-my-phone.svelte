@@ -3,26 +3,19 @@ import Smartphone from "@lucide/svelte/icons/smartphone";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { phoneApi } from "../../api/phone-api.ts";
 import { fetchShareAddresses, isLoopback, linkForOthers } from "../../api/share-api.ts";
-import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
-import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import QrCode from "../../ui/qr-code.svelte";
+import type { PairedPhone } from "./paired-phone.ts";
 
 /** Pairs a phone as a silent sensor of the user, or disconnects it. */
-const { live, roomId }: { live: RoomSession; roomId: string } = $props();
+const { phone, roomId }: { phone: PairedPhone | undefined; roomId: string } = $props();
 
 const attempt = new Attempt();
 let link = $state("");
-const isPaired = $derived(
-	live.sensors.some(
-		({ owner_id, sensor_id, status }) =>
-			owner_id === person.me?.id && sensor_id.startsWith("paired-") && status !== "offline",
-	),
-);
 
 // The code has been used.
 $effect(() => {
-	if (isPaired) link = "";
+	if (phone) link = "";
 });
 
 async function createLink(): Promise<void> {
@@ -31,12 +24,15 @@ async function createLink(): Promise<void> {
 }
 </script>
 
-{#if isPaired}
+{#if phone}
 	<div class="cluster justify-between gap-2" role="status">
 		<span class="hstack gap-2"><Smartphone size={18} aria-hidden="true" /> Your phone is connected.</span>
 		<button type="button" class="btn" onclick={() => attempt.run(() => phoneApi.disconnect(roomId))}>
 			Disconnect
 		</button>
+		{#if phone.isPaused}
+			<p class="basis-full">Sharing is paused. Your phone keeps measuring until you disconnect it.</p>
+		{/if}
 	</div>
 {:else if link}
 	<div
