@@ -124,10 +124,13 @@ export async function queryCases(rig: Rig): Promise<void> {
 		"deletion of samples": `DELETE /api/sensors/ecg/samples?${DAY}`,
 		"deletion of data": `DELETE /api/sensors/day/data?${DAY}`,
 	};
-	const repairs = { shift: { by_ms: -1 }, missing: { attribute: ecg, min: 0, max: 0 } };
-	for (const [repair, body] of Object.entries(repairs))
+	const repairs = [
+		["shift", "ecg", { by_ms: -1 }],
+		["missing", "day", { attribute: "rr", min: 800, max: 800 }],
+	] as const;
+	for (const [repair, sensor, body] of repairs)
 		await rig.measure(group, `repair of samples: ${repair}`, async () =>
-			outcomeOf(await rig.send("POST", `/api/sensors/ecg/samples/${repair}`, body, rig.token)),
+			outcomeOf(await rig.send("POST", `/api/sensors/${sensor}/samples/${repair}`, body, rig.token)),
 		);
 	for (const [name, request] of Object.entries(requests)) {
 		const [method, route] = request.split(" ") as [string, string];
