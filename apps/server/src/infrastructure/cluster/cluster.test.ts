@@ -132,6 +132,32 @@ describe.skipIf(findProgram("nats-server") === undefined && !process.env.CI)(
 			expect(await rows.renew("b")).toEqual([]);
 		});
 
+		it("removes a node that froze in a transaction, and ends no transaction that only reads", async () => {
+			const rows = new NodeRows(database);
+			const { pool } = database.get();
+			await rows.register({ id: "frozen", address: "frozen", version: "1", fingerprint: "" });
+			await rows.claim("room:2", "frozen");
+			const [writer, reader] = [await pool.connect(), await pool.connect()];
+			try {
+				await reader.query("begin; select from claims");
+				await writer.query("begin; select from claims where node = 'frozen' for key share");
+				await pool.query("update nodes set alive_until = now() - interval '1 s' where id = 'frozen'");
+				const isStalled = async () =>
+					(
+						await pool.query(
+							`select from pg_stat_activity where datname = current_database()
+								and query like 'begin;%for key share' and state_change < now() - interval '3 s'`,
+						)
+					).rowCount;
+				await expect.poll(isStalled, { timeout: 20_000 }).toBe(1);
+				expect(await rows.removeExpired(["frozen"])).toEqual(["frozen"]);
+				await expect(writer.query("commit")).rejects.toThrow();
+				await reader.query("commit");
+			} finally {
+				for (const client of [writer, reader]) client.release(true);
+			}
+		});
+
 		it("reports a lost connection to NATS, then reconnects with its remaining subscriptions", async () => {
 			const proxy = await FaultProxy.listen({ port: Number(new URL(nats.url).port) });
 			const problems: string[] = [];

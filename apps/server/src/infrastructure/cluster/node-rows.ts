@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type pg from "pg";
 import { batched } from "../batched.ts";
+import { APPLICATION } from "../database/create-pool.ts";
 import type { DatabaseRef } from "../database/database.ts";
 
 /** A node's claims are valid for this long after its last renewal, in s. */
@@ -9,6 +10,8 @@ export const LEASE_S = 5;
  * Query timeout in ms, so that an unresponsive connection cannot delay the next renewal until the lease has expired.
  */
 const QUERY_MS = 3_000;
+/** A transaction of a dead node has been idle for longer than this when the node's lease expires, in s. */
+const ABANDONED_S = 3;
 
 /** A node as the database lists it. */
 export interface NodeRow {
@@ -67,11 +70,30 @@ export class NodeRows {
 
 	/** Deletes the given nodes and their claims if their lease has expired. Returns the ids of the deleted nodes. */
 	async removeExpired(ids: readonly string[]): Promise<string[]> {
+		// A hosted database may not allow the role to end its own sessions.
+		await this.#endAbandonedTransactions(ids).catch(() => {});
 		const rows = await this.#query<{ id: string }>(
 			"delete from nodes where id = any($1) and alive_until < now() returning id",
 			[ids],
 		);
 		return rows.map(({ id }) => id);
+	}
+
+	/**
+	 * A node that freezes or loses its network leaves its transactions open, and their locks would block its removal.
+	 * Connections do not identify their node, so this ends every stalled transaction that has locked rows or tables.
+	 */
+	async #endAbandonedTransactions(ids: readonly string[]): Promise<void> {
+		await this.#query(
+			`select pg_terminate_backend(pid) from pg_stat_activity
+			where datname = current_database() and usename = session_user and starts_with(application_name, $2)
+				and state = 'idle in transaction' and state_change < now() - ${ABANDONED_S} * interval '1 s'
+				and exists (select from nodes where id = any($1) and alive_until < now())
+				and pid in (
+					select pid from pg_locks join pg_class on pg_class.oid = relation
+					where mode <> 'AccessShareLock' and relnamespace = (select relnamespace from pg_class where oid = 'nodes'::regclass))`,
+			[ids, APPLICATION],
+		);
 	}
 
 	async unregister(id: string): Promise<void> {
