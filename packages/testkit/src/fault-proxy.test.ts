@@ -175,4 +175,14 @@ describe("FaultProxy", () => {
 		await waitUntil(() => endings.length === 3);
 		expect(endings.toSorted()).toEqual(["ECONNRESET", "ECONNRESET", "end"]);
 	});
+
+	it("closes while a connection is sending its FIN", async () => {
+		const socket = await client();
+		socket.write(TEXT);
+		await arrived(TEXT.length);
+		proxy.connections[0]!.cut();
+		await new Promise((resolve) => process.nextTick(resolve));
+		await proxy.close();
+		await waitUntil(() => proxy.connections.length === 0);
+	});
 });

@@ -24,7 +24,7 @@ export class ProxiedConnection {
 		const gone = (socket: Socket, other: Socket) =>
 			new Promise<void>((resolve) => {
 				// An error on one socket resets the other. A `close` event follows.
-				socket.on("error", () => other.resetAndDestroy());
+				socket.on("error", () => resetSocket(other));
 				socket.on("close", () => resolve());
 			});
 		this.closed = Promise.all([gone(client, server), gone(server, client)]).then(() => this.#stop());
@@ -44,8 +44,8 @@ export class ProxiedConnection {
 	/** Resets both sides immediately. */
 	reset(): void {
 		this.#stop();
-		this.#client.resetAndDestroy();
-		this.#server.resetAndDestroy();
+		resetSocket(this.#client);
+		resetSocket(this.#server);
 	}
 
 	/** Closes both sides gracefully and discards any buffered data. */
@@ -59,4 +59,10 @@ export class ProxiedConnection {
 		this.toServer.stop();
 		this.toClient.stop();
 	}
+}
+
+/** While a socket sends its FIN, `resetAndDestroy` fails with EINVAL, and the socket never emits `close`. */
+function resetSocket(socket: Socket): void {
+	if (socket.writableEnded && !socket.writableFinished) socket.destroy();
+	else socket.resetAndDestroy();
 }
