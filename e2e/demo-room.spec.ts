@@ -31,7 +31,11 @@ test.describe("in German", () => {
 
 	test("the demo's sessions and phases have German names", async ({ page, platform }) => {
 		const path = `/api/rooms/${DEMO_ROOM_ID}/sessions`;
-		const sessions = async () => (await platform.api<{ sessions: { id: string }[] }>(path)).sessions;
+		const sessions = async () =>
+			(await platform.api<{ sessions: { id: string; name: string }[] }>(path)).sessions;
+		// The first test may have started a session on this server.
+		for (const { id, name } of await sessions())
+			if (name.startsWith("Demo session")) await platform.api(`${path}/${id}`, "DELETE");
 		await expect(async () => expect(await sessions()).toHaveLength(6)).toPass();
 		await page.goto(`/reports/${(await sessions())[0]!.id}`);
 		await expect(page.getByRole("heading", { name: "Woche 6 (simuliert)" })).toBeVisible();

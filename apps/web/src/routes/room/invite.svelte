@@ -50,7 +50,8 @@ async function copy(button: HTMLElement): Promise<void> {
 			{#if isLoopback(link)}
 				<p>
 					Other devices cannot reach this address yet. Start the server with
-					<code>npm run share</code> or <code>npx sensocto start --share</code>.
+					<code>npm run share</code>
+					or <code>npx sensocto start --share</code>.
 				</p>
 			{/if}
 			{#if settings}

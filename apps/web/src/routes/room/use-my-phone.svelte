@@ -44,7 +44,8 @@ async function createLink(): Promise<void> {
 		{#if isLoopback(link)}
 			<p>
 				Other devices cannot reach this address yet. Start the server with
-				<code>npm run share</code> or <code>npx sensocto start --share</code>.
+				<code>npm run share</code>
+				or <code>npx sensocto start --share</code>.
 			</p>
 		{/if}
 		<p class="link text-xs! wrap-anywhere select-all" data-testid="phone-link">{link}</p>
