@@ -62,6 +62,7 @@ export class AlarmCluster {
 		sampleFilter: () => this.isSeen,
 	};
 	#delayedAt = 0;
+	#writes = 0;
 	readonly #rng: SeededRng;
 	readonly #row: Record<string, unknown>;
 	readonly #device = new TestDevice();
@@ -110,6 +111,7 @@ export class AlarmCluster {
 		const live = await liveSensors(undefined, undefined, { clock, graceMs: GRACE_MS });
 		const life = { isDead: false };
 		const thresholds = new Thresholds({ get: () => this.#database(life) }, clock, log, peers);
+		const writesBefore = this.#writes;
 		await this.#cluster.finish(thresholds.load());
 		let shown = thresholds.find(ID)!.deliveries.webhook;
 		thresholds.listeners.add(({ alarm, deliveries: { webhook } }, is) => {
@@ -168,6 +170,8 @@ export class AlarmCluster {
 		await supervisor.start();
 		const node = { disk, life, live, member, notices, supervisor, thresholds, watch };
 		(this.nodes as (typeof node)[]).push(node);
+		// Like `RowChanges`, whose cursor is set before any cache loads.
+		if (this.#writes > writesBefore) void this.#reload(node);
 		return node;
 	}
 
@@ -261,7 +265,10 @@ export class AlarmCluster {
 		const run = () => {
 			for (const [name, value] of Object.entries(columns ?? {}))
 				this.#row[name] = JSON_COLUMNS.includes(name) ? JSON.parse(String(value)) : value;
-			if (columns !== undefined) for (const node of this.nodes) void this.#reload(node);
+			if (columns !== undefined) {
+				this.#writes++;
+				for (const node of this.nodes) void this.#reload(node);
+			}
 			return [{ ...this.#row }];
 		};
 		const same = (): object => query;
