@@ -102,6 +102,17 @@ describe("PulseWave", () => {
 		for (const length of lengths) expect(Math.abs(length - 857)).toBeLessThan(85);
 	});
 
+	it.each([1, 2, 3])("bridges a stall of 0.1 s per second without moving the beats (seed %i)", (seed) => {
+		const { frames } = new Finger(seed, 60, 70);
+		const whole = play(frames, (light) => [light]).lengths;
+		const stalled = frames.filter((_, index) => index % 30 >= 3);
+		const { lengths } = play(stalled, (light) => [light]);
+		const rmssd = (all: number[]): number =>
+			Math.hypot(...all.slice(1).map((length, index) => length - all[index]!)) / Math.sqrt(all.length - 1);
+		expect(lengths.length).toBeGreaterThan(0.93 * whole.length);
+		expect(Math.abs(rmssd(lengths) / rmssd(whole) - 1)).toBeLessThan(0.08);
+	});
+
 	it("rejects light that sways at the rate of a heart", () => {
 		const { rates } = play(new Finger(4, 30, 70).frames, (_, timeMs) => [200 + 3 * Math.sin(timeMs / 140)]);
 		expect(Math.max(...rates)).toBe(0);
