@@ -42,7 +42,6 @@ export async function run({ log }: BenchContext): Promise<Result> {
 			database: temporary,
 			clock: systemClock,
 			logger: silentLogger,
-			gate: { isOpen: true },
 			waiting: () => 0,
 			retention: { waveform: 0, scalar: 0, rollup: 0 },
 		});
@@ -98,7 +97,6 @@ async function write({ database }: TemporaryDatabase, from: number): Promise<num
 		database: { get: () => database },
 		clock: systemClock,
 		logger: silentLogger,
-		gate: { isOpen: true },
 	});
 	const supervisor = new Supervisor("bench", { strategy: "one_for_one" }, [replicators.spec()]);
 	await supervisor.start();

@@ -33,7 +33,6 @@ export async function run({ log }: BenchContext): Promise<Result> {
 			database: temporary,
 			clock: systemClock,
 			logger: silentLogger,
-			gate: { isOpen: true },
 			waiting: () => 0,
 			retention: { waveform: 0, scalar: 0, rollup: 0 },
 		});

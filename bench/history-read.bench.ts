@@ -72,7 +72,6 @@ async function writeHour({ database }: TemporaryDatabase, from: number): Promise
 		database: { get: () => database },
 		clock: systemClock,
 		logger: silentLogger,
-		gate: { isOpen: true },
 	});
 	const supervisor = new Supervisor("bench", { strategy: "one_for_one" }, [replicators.spec()]);
 	await supervisor.start();
@@ -116,7 +115,6 @@ async function summarise(temporary: TemporaryDatabase): Promise<void> {
 		database: temporary,
 		clock: hourLater,
 		logger: silentLogger,
-		gate: { isOpen: true },
 		waiting: () => 0,
 		retention: { waveform: 0, scalar: 0, rollup: 0 },
 	}).runOnce();

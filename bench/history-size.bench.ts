@@ -3,6 +3,7 @@ import { systemClock } from "@sensocto/supervision";
 import { silentLogger } from "../apps/server/src/infrastructure/database/temporary-database.ts";
 import { HistoryMaintenance } from "../apps/server/src/storage/history/hours/maintenance.ts";
 import { RunningHistory } from "../apps/server/src/storage/history/testing/running-history.ts";
+import { unpackHistory } from "../apps/server/src/storage/history/testing/unpack-history.ts";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { moveToFiles } from "./day-files.ts";
 import { LEAD_INTERVAL_MS, readLeads } from "./mit-bih.ts";
@@ -56,13 +57,17 @@ export async function run({ repeats, root }: BenchContext): Promise<Result> {
 	};
 }
 
-async function measure(leads: readonly Float64Array[], isOpen: boolean, repeats: number): Promise<Measured> {
-	const gate = { isOpen };
-	const history = await RunningHistory.start({ gate });
-	const context = { database: history.temporary, clock: systemClock, gate };
+async function measure(
+	leads: readonly Float64Array[],
+	isPacked: boolean,
+	repeats: number,
+): Promise<Measured> {
+	const history = await RunningHistory.start();
+	const context = { database: history.temporary, clock: systemClock };
 	const compact = async (): Promise<void> => {
 		const retention = { waveform: 0, scalar: 0, rollup: 0 };
 		await new HistoryMaintenance({ ...context, logger: silentLogger, waiting: () => 0, retention }).runOnce();
+		if (!isPacked) await unpackHistory(history.temporary.database.pool);
 		await history.rows("vacuum full analyze");
 	};
 	try {
@@ -80,7 +85,7 @@ async function measure(leads: readonly Float64Array[], isOpen: boolean, repeats:
 		await history.rows(ARRAY_VIEW);
 		const times: number[] = [];
 		for (let turn = 0; turn < repeats; turn++)
-			times.push(await timeQuery(history, isOpen ? "sensor_attribute_data" : "array_data", from));
+			times.push(await timeQuery(history, isPacked ? "sensor_attribute_data" : "array_data", from));
 		return { databaseBytes, fileBytes: files.bytes / samples, queryMs: median(times) };
 	} finally {
 		await history.stop();

@@ -50,7 +50,6 @@ export async function run({ repeats, log }: BenchContext): Promise<Result> {
 		database: temporary,
 		clock: systemClock,
 		logger: silentLogger,
-		gate: { isOpen: true },
 	});
 	const supervisor = new Supervisor("bench", { strategy: "one_for_one" }, [replicators.spec()]);
 	await supervisor.start();

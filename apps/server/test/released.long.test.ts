@@ -4,12 +4,14 @@ import path from "node:path";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../src/infrastructure/database/temporary-database.ts";
+import { Caller } from "./harness/access-fixture.ts";
 import { BrowserSession, register } from "./harness/browser-session.ts";
+import { connect } from "./harness/cluster-clients.ts";
 import { DocumentPage } from "./harness/document-page.ts";
 import { packHistory } from "./harness/pack-history.ts";
 import { embeddedConnection } from "./harness/query-database.ts";
@@ -125,6 +127,10 @@ describe("release 9d9743a", () => {
 	});
 });
 
+const WITHIN = { timeout: 20_000 };
+/** The reasons for "Cannot check" that do not depend on the age of the stored values. */
+const STORED_REASONS = ["unknown_value", "no_value", "not_shared"];
+
 const WITH_ACCOUNTS = [
 	{ release: "3c44080", source: "an SQL dump", launch: launchOnDump },
 	{ release: "3c44080", source: "a data directory", launch: launchOnArchive },
@@ -134,6 +140,9 @@ const WITH_ACCOUNTS = [
 	{ release: "6d3b48de", source: "a data directory", launch: launchOnArchive },
 	{ release: "6d3b48de", source: "a backup", launch: launchOnBackup },
 	{ release: "6d3b48de", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "9881cf1c", source: "a data directory", launch: launchOnArchive },
+	{ release: "9881cf1c", source: "a backup", launch: launchOnBackup },
+	{ release: "9881cf1c", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release }) => {
@@ -145,11 +154,12 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		anonymous: {},
 		token: { authorization: `Bearer ${keys.access_token}` },
 	};
+	const people = ["owner", "member", "maker", "learner"].filter((name) => name in answers);
 	let server: TestServer;
 
 	beforeAll(async () => {
 		server = await launch(release, { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
-		for (const name of ["owner", "member"]) {
+		for (const name of people) {
 			const browser = new BrowserSession(server);
 			const credentials = { email: `${name}@example.org`, password: keys.password };
 			expect((await browser.post("/api/auth/sign-in/email", credentials)).status).toBe(200);
@@ -161,7 +171,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
 		await advance(server, release, stage);
-		for (const name of ["owner", "member"])
+		for (const name of people)
 			for (const [route, expected] of Object.entries<object>(answers[name]))
 				expect(await recordedResponse(server, route, callers[name]!), `${name}: ${route}`).toMatchObject(
 					expected,
@@ -233,6 +243,60 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			}
 			expect.soft(readers.sort(), route).toEqual(allowed);
 		}
+	});
+
+	describe.runIf("workshop" in keys)("the workshop", () => {
+		const maker = () => new Caller(server, keys.workshop_token);
+
+		it("returns the stored recipes", async () => {
+			for (const [sensor, recipe] of Object.entries<object>(answers.recipes))
+				expect((await maker().ok("GET", `/api/sensors/${sensor}/recipe`)).recipe).toMatchObject(recipe);
+		});
+
+		it("returns the stored alarm states", async () => {
+			const { thresholds } = await maker().ok("GET", "/api/me/thresholds");
+			const states: Record<string, object> = {};
+			for (const { attribute_id, id, status } of thresholds) {
+				// The stored values are old by now, so an alarm that was OK may be reported as one that cannot be checked.
+				const isStale = status.state === "cannot_check" && !STORED_REASONS.includes(status.reason);
+				states[`${id} ${attribute_id}`] = isStale ? { cause: null, reason: null, state: "ok" } : status;
+			}
+			expect(states).toMatchObject(answers["alarm states"]);
+		});
+
+		it("opens with the stored playback and camera", async () => {
+			const socket = connect(`${server.url}?token=${keys.workshop_token}`);
+			onTestFinished(() => socket.close());
+			const channel = socket.channel(`room:${keys.workshop}`, { live: true });
+			const players: Record<string, unknown> = {};
+			for (const event of Object.keys(answers.players))
+				channel.on(event, (state) => {
+					players[event] ??= state;
+				});
+			await channel.join();
+			await expect.poll(() => players, WITHIN).toMatchObject(answers.players);
+		});
+
+		it("reads a new message with the stored recipe", async () => {
+			const start = Math.floor(Date.now() / 1_000) * 1_000;
+			const started = new Date(start - 1_000).toISOString();
+			await maker().feed("tank", { started, samples: [{ offset: 1, raw: 1234 }] });
+			const newest = async () =>
+				(await maker().ok("GET", "/api/sensors/tank")).sensor.attributes[0].last_value;
+			await expect
+				.poll(newest, WITHIN)
+				.toMatchObject({ payload: answers["a new message"].value, timestamp: start });
+		});
+
+		it("undoes a shift with the object that the release returned", async () => {
+			const { samples } = await maker().ok("POST", "/api/sensors/drifted/samples/shift", keys.undo);
+			const exported = await recordedResponse(
+				server,
+				"/api/export?sensors=drifted&format=ndjson",
+				callers.maker!,
+			);
+			expect({ samples, export: exported }).toEqual(answers.undo);
+		});
 	});
 
 	it.runIf(launch !== launchOnArchive)("still has its exports, routes, settings and commands", async () => {

@@ -2,11 +2,13 @@ import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import path from "node:path";
 import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { setDefaultCACertificates } from "node:tls";
 import { findProgram, freePort } from "@sensocto/testkit";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { GATE } from "../src/infrastructure/database/upgrade-gate.ts";
 import { Caller } from "./harness/access-fixture.ts";
 import { connect, RoomClient, SampleWatcher } from "./harness/cluster-clients.ts";
 import { ClusterRig, LACKS_NATS, metric } from "./harness/cluster-rig.ts";
@@ -17,7 +19,7 @@ import { BATCH_SAMPLES } from "./harness/sample-plan.ts";
 import { differences } from "./harness/stored-samples.ts";
 import { spawnServer, type TestServer, temporaryDirectory } from "./launch-server.ts";
 
-const PREVIOUS = "6d3b48de";
+const PREVIOUS = "9881cf1c";
 const WITHIN = { timeout: 60_000, interval: 100 };
 
 const canRun = hasCommit(PREVIOUS) && !LACKS_NATS && findProgram("haproxy") !== undefined;
@@ -162,6 +164,9 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS}`, { timeout: 400_000 }, ()
 		const held = (await rig.add({ UPGRADE_GATE: "hold" })).server;
 		const current = (await rig.add()).server;
 		const old = (await rig.add({}, previous)).server;
+		// A starting node of the previous release writes its own holder into the lease, which must not stop the others.
+		await rig.linked();
+		await delay(2_000);
 		expect(await Promise.all([held, current].map(gateOf))).toEqual([0, 0]);
 
 		old.process.kill("SIGSTOP");
@@ -169,9 +174,26 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS}`, { timeout: 400_000 }, ()
 		await expect.poll(() => gateOf(current), WITHIN).toBe(1);
 		const late = await spawnServer({ ...rig.settings, DATA_DIR: held.dataDir }, previous);
 		expect((await late.exited).code).toBe(65);
-		expect(late.output).toContain("needs Sensocto 1.2.0");
+		expect(late.output).toContain("needs Sensocto 1.3.0");
 		old.process.kill("SIGCONT");
 		expect((await old.process.exited).code).toBe(70);
 		expect((await fetch(`${current.url}/health/serving`)).status).toBe(200);
+	});
+
+	it("waits for a node that holds the gate of the previous release, and then opens that gate", async () => {
+		const old = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
+		const early = await spawnServer({
+			...rig.settings,
+			DATA_DIR: path.join(directory, "early"),
+			DATABASE_WAIT_S: "1",
+		});
+		await early.exited;
+		expect(early.output).toContain(`cannot run after the migrations ${GATE.previous}`);
+		expect(await gateOf(old)).toBe(0);
+
+		await old.process.stop(60_000);
+		await rig.add({ UPGRADE_GATE: "hold" });
+		const rolledBack = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
+		expect(await gateOf(rolledBack)).toBe(1);
 	});
 });

@@ -21,11 +21,7 @@ export async function packHistory(connection: pg.ClientConfig): Promise<void> {
 	const warnings: object[] = [];
 	const warn = (fields: object): void => void warnings.push(fields);
 	const log = { info: () => {}, warn, error: warn };
-	const context = {
-		database: { get: () => ({ pool }) as DatabaseAccess },
-		clock: systemClock,
-		gate: { isOpen: true },
-	};
+	const context = { database: { get: () => ({ pool }) as DatabaseAccess }, clock: systemClock };
 	const retention = { waveform: 0, scalar: 0, rollup: 0 };
 	try {
 		const before = await digest();

@@ -40,7 +40,6 @@ export interface ImportsContext {
 	readonly newId: () => string;
 	readonly stage: (id: string) => StagedSamples;
 	readonly removals: Pick<Removals, "purgeReplaced">;
-	readonly gate: { readonly isOpen: boolean };
 	readonly replaced: ReplacedImports;
 	readonly store: ImportStore;
 	readonly targets: ImportTargets;
@@ -371,8 +370,7 @@ export class Imports implements Worker {
 			})),
 			samples: parsed.samples,
 			problems: parsed.notes,
-			// Version 1.1 would not erase the recipe with its sensor.
-			recipe: this.#context.gate.isOpen && Object.keys(parsed.recipe).length > 1 ? parsed.recipe : null,
+			recipe: Object.keys(parsed.recipe).length > 1 ? parsed.recipe : null,
 			createdAt: active.createdAt,
 		};
 		active.abort.signal.throwIfAborted();

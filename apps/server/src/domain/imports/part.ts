@@ -39,7 +39,6 @@ export function importsPart(
 		quotas: quotas.quotas,
 		admission: quotas.uploads,
 		store,
-		gate: database.gate,
 		replaced: new ReplacedImports({ ...sensorIndex, removals: sensors.removals, store }),
 		targets: new ImportTargets({
 			...sensorIndex,

@@ -19,7 +19,7 @@ const MAX_PENDING = 8;
 /** Dependencies of {@link SampleRepairs}. */
 export interface SampleRepairsContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "require">;
+	readonly gate: Pick<UpgradeGate, "isOpen" | "require">;
 	readonly grants: Pick<GrantStore, "rewrite">;
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly removals: Pick<Removals, "removeValues" | "shift">;
@@ -100,7 +100,6 @@ export class SampleRepairs {
 	}
 
 	async #enqueue<T>(repair: () => Promise<T>): Promise<T> {
-		this.#context.gate.require("repairs of stored samples");
 		if (this.#pending >= MAX_PENDING) throw new SensoctoError("storage_busy");
 		this.#pending++;
 		const result = this.#last.then(repair).finally(() => this.#pending--);

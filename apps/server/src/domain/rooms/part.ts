@@ -84,12 +84,11 @@ export function roomsPart(
 		log,
 		rows: rows.grants,
 		store,
-		gate: database.gate,
 		firstStored: (sensorId, range) => firstTimeOfSensor(history.reader, sensorId, range),
 	});
 	sensors.clockListeners.add((record) => void grants.clockSet(record));
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const practice = new PracticeRooms({ gate: database.gate, ownership: sensorIndex.ownership, rows, store });
+	const practice = new PracticeRooms({ ownership: sensorIndex.ownership, rows, store });
 	const sharing = new RoomSharing({ ...sensorIndex, grants, practice, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
 	const exchange = new FileExchange({

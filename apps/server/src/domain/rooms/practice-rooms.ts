@@ -21,7 +21,6 @@ const DETAILS: RoomDetails = {
 
 /** Dependencies of {@link PracticeRooms}. */
 export interface PracticeRoomsContext {
-	readonly gate: { require(feature: string): void };
 	readonly ownership: Pick<Ownership, "roomChanged">;
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "all" | "find" | "follow" | "get" | "of" | "onChange" | "practiceRoomsOf">;
@@ -48,12 +47,11 @@ export class PracticeRooms {
 		});
 	}
 
-	/** Returns a person's practice room, and creates it on first use. @throws SensoctoError `upgrade_pending` */
+	/** Returns a person's practice room, and creates it on first use. */
 	async open(personId: string): Promise<Room> {
-		const { gate, rows, store } = this.#context;
+		const { rows, store } = this.#context;
 		const id = roomIdOf(personId);
 		if (store.find(id) === undefined) {
-			gate.require("practice");
 			const event: RoomEvent = { kind: "made" };
 			await rows
 				.with(id, event)
@@ -66,10 +64,9 @@ export class PracticeRooms {
 		return store.get(id);
 	}
 
-	/** Starts or stops sharing a member's practice with a room's hosts. @throws SensoctoError `not_in_room`, `upgrade_pending` */
+	/** Starts or stops sharing a member's practice with a room's hosts. @throws SensoctoError `not_in_room` */
 	async share(room: Room, personId: string, isShared: boolean): Promise<void> {
-		const { gate, rows, store } = this.#context;
-		if (isShared) gate.require("practice");
+		const { rows, store } = this.#context;
 		const event: RoomEvent = { kind: "practice sharing changed" };
 		const statement = rows.with(room.id, event);
 		const change = { shares_practice: isShared };

@@ -91,7 +91,6 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		registry: { lookup: () => undefined },
 	};
 	const grants = new GrantStore({
-		gate: { isOpen: true },
 		firstStored: async () => Number.POSITIVE_INFINITY,
 		...sensors,
 		clock,

@@ -103,7 +103,6 @@ export function thresholdsPart(
 		thresholds,
 		registry,
 		access,
-		gate: database.gate,
 		attention: attention.table,
 		watchers: sensorIndex.watchers,
 		graceMs: config.settings.SENSOR_GRACE_MS,

@@ -172,17 +172,6 @@ it("reports an alarm at the end of the quiet hours, and its end after a mute", a
 	expect(events(cluster)).toEqual(["raised value", "ended value"]);
 });
 
-it("notifies that it cannot check only after the upgrade gate has opened", async () => {
-	const { clock, cluster, send } = await watching({});
-	cluster.gate.isOpen = false;
-	await send(null);
-	await clock.advance(GRACE_MS + 1_000);
-	expect([cluster.status(), events(cluster)]).toEqual(["cannot_check unknown_value", []]);
-	cluster.gate.isOpen = true;
-	await clock.advance(1_000);
-	expect(events(cluster)).toEqual(["raised no_data"]);
-});
-
 it("continues an alarm that version 1.1 has stored, and reports only its end", async () => {
 	const row = { raised_at: new Date(1_000), raised_cause: "value", raised_value: 120, acknowledged_at: null };
 	const { clock, cluster, send } = await watching({ ...row, state_version: 1_000 }, 130);

@@ -21,7 +21,6 @@ export interface ThresholdWatchContext {
 	readonly attention: AttentionTable;
 	readonly watchers: Map<string, readonly SensorWatcher[]>;
 	readonly access: ThresholdAccess;
-	readonly gate: { readonly isOpen: boolean };
 	/** Time that a device gets to reconnect, to any node, in ms. */
 	readonly graceMs: number;
 	/** Whether this node evaluates a sensor's thresholds. */
@@ -71,7 +70,7 @@ export class ThresholdWatch implements Worker {
 
 	/** Brings a threshold's state up to date, if this node is responsible for it. */
 	evaluate(id: string, now: number): void {
-		const { access, gate, isResponsible, registry, thresholds } = this.#context;
+		const { access, isResponsible, registry, thresholds } = this.#context;
 		const watch = this.#watch(id, now);
 		if (!watch) return;
 		const { signal } = watch;
@@ -107,9 +106,7 @@ export class ThresholdWatch implements Worker {
 
 		const crossing = signal.read(threshold, samples, now);
 		if (crossing) raiseCrossing(thresholds, id, crossing, now);
-		let status = alarmStatus(threshold, this.#facts(id, watch, isOffline, now), now);
-		// Version 1.1 would end such an alarm with a false all-clear.
-		if (status.state === "cannot_check" && !gate.isOpen) status = { ...status, isDue: false };
+		const status = alarmStatus(threshold, this.#facts(id, watch, isOffline, now), now);
 		recordStatus(thresholds, id, status, signal, now);
 
 		const recorded = thresholds.find(id)!;

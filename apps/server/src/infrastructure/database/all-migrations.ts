@@ -81,6 +81,7 @@ import { pairedPhonesMigration } from "./migrations/0170-paired-phones.ts";
 import { practiceMigration } from "./migrations/0175-practice.ts";
 import { demoRoomMigration } from "./migrations/0176-demo-room.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
+import { upgradeGateOf13Migration } from "./migrations/0200-upgrade-gate.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -164,7 +165,7 @@ export const MIGRATIONS: Migrations = {
 	"0107-waiting-rooms": waitingRoomsMigration,
 	"0108-device-formats": deviceFormatsMigration,
 	"0110-recording-clocks": recordingClocksMigration,
-	"0111-upgrade-gate": { ...upgradeGateMigration, isCompatible: true },
+	"0111-upgrade-gate": upgradeGateMigration,
 	"0125-alarm-states": { ...alarmStatesMigration, isCompatible: true },
 	"0130-sources": { ...sourcesMigration, isCompatible: true },
 	"0140-revoked-sessions": { ...revokedSessionsMigration, isCompatible: true },
@@ -177,4 +178,5 @@ export const MIGRATIONS: Migrations = {
 	"0175-practice": { ...practiceMigration, isCompatible: true },
 	"0176-demo-room": { ...demoRoomMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
+	"0200-upgrade-gate": { ...upgradeGateOf13Migration, isCompatible: true },
 };

@@ -81,6 +81,16 @@ describe("migrate", () => {
 			expect(await migrate(kysely, { ...LEASED, ...NEW })).toEqual(["2-titles"]);
 		});
 
+		it("opens the held gate of an earlier release only after it has stopped", async () => {
+			await migrate(kysely, { ...LEASED, "2-gate": step("select", true) });
+			const next = { ...LEASED, "2-gate": step("select") };
+			await expect(migrate(kysely, next)).rejects.toThrow(/is using this database.* migrations 2-gate\./);
+			await pool.query("delete from server_lease");
+			expect(await migrate(kysely, LEASED)).toEqual([]);
+			expect(await migrate(kysely, next)).toEqual([]);
+			await expect(migrate(kysely, LEASED)).rejects.toThrow("which applied 2-gate");
+		});
+
 		it("waits until it has stopped", async () => {
 			const migrating = migrate(kysely, BREAKING, { logger, waitMs: 60_000 });
 			await waitUntil(() => warnings.length > 0);

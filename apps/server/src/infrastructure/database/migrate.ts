@@ -131,7 +131,11 @@ export async function applyMigrations(
 	const missing = Object.keys(migrations)
 		.filter((name) => !applied.some((row) => row.name === name))
 		.sort();
-	const breaking = missing.filter((name) => !migrations[name]!.isCompatible);
+	// The operator may have held the upgrade gate of an earlier release. This version writes what that gate guards.
+	const heldGates = applied
+		.filter(({ is_compatible, name }) => is_compatible && migrations[name] && !migrations[name].isCompatible)
+		.map(({ name }) => name);
+	const breaking = [...heldGates, ...missing.filter((name) => !migrations[name]!.isCompatible)];
 	const requireNoServer = async (): Promise<void> => {
 		const address = schema && breaking.length > 0 ? await runningServer(transaction, schema) : undefined;
 		if (address !== undefined)
@@ -141,6 +145,10 @@ export async function applyMigrations(
 	};
 	await requireNoServer();
 	await sql`select set_config('lock_timeout', ${String(LOCK_TIMEOUT_MS)}, true)`.execute(transaction);
+	if (heldGates.length > 0)
+		await sql`update kysely_migration set is_compatible = false where name = any(${heldGates})`.execute(
+			transaction,
+		);
 	for (const name of missing) {
 		const migration = migrations[name]!;
 		try {

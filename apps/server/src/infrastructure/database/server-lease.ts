@@ -21,9 +21,9 @@ const INCOMPATIBLE = Object.keys(MIGRATIONS).filter((name) => !MIGRATIONS[name]!
  * Nodes share the lease only if they have the same incompatible migrations. An older node that was frozen or cut off
  * during an upgrade therefore finds the lease taken, and exits. The second holder applies once the upgrade gate is open.
  */
-const CLUSTER_HOLDERS = [INCOMPATIBLE, [...INCOMPATIBLE, GATE.migration]].map((names) =>
-	createHash("sha256").update(names.sort().join()).digest("hex").slice(0, 32),
-);
+const CLUSTER_HOLDERS = [INCOMPATIBLE, [...INCOMPATIBLE, GATE.migration]].map(holderOf);
+/** A starting node of the previous release uses this holder until it has seen that its own gate is open. */
+const PREVIOUS_HOLDER = holderOf(INCOMPATIBLE.filter((name) => name !== GATE.previous));
 /** The tables in which running servers hold leases, and their expiry columns. */
 const LEASES = { nodes: "alive_until", server_lease: "expires_at" } as const;
 
@@ -123,8 +123,9 @@ export class ServerLease implements Worker {
 
 	/** Acquires or renews the lease. If another server holds it, returns that server. */
 	async #take(deadHolder: string | null): Promise<Holder | undefined> {
-		const { address, database, gate } = this.#options;
+		const { address, database, gate, isCluster } = this.#options;
 		const id = this.#ids.at(gate.isOpen ? -1 : 0);
+		const replaceable = [...this.#ids, isCluster ? PREVIOUS_HOLDER : null, deadHolder];
 		const { kysely } = database.get();
 		for (;;) {
 			const taken = await sql`
@@ -133,7 +134,7 @@ export class ServerLease implements Worker {
 				on conflict (id) do update
 					set (holder, address, machine, pid, expires_at) =
 						(excluded.holder, excluded.address, excluded.machine, excluded.pid, excluded.expires_at)
-					where server_lease.holder = any(${[...this.#ids, deadHolder]}::uuid[]) or server_lease.expires_at < clock_timestamp()
+					where server_lease.holder = any(${replaceable}::uuid[]) or server_lease.expires_at < clock_timestamp()
 						or server_lease.expires_at > clock_timestamp() + ${MAX_AHEAD}
 				returning id`.execute(kysely);
 			if (taken.rows.length > 0) return undefined;
@@ -169,6 +170,10 @@ export async function runningServer(kysely: Kysely<Schema>, schema: string): Pro
 		if (rows[0] !== undefined) return rows[0].address;
 	}
 	return undefined;
+}
+
+function holderOf(migrations: readonly string[]): string {
+	return createHash("sha256").update(migrations.toSorted().join()).digest("hex").slice(0, 32);
 }
 
 /** Identifies the scope in which process ids are comparable. Containers can share a host name, but not a PID namespace. */

@@ -3,8 +3,15 @@ import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "./database.ts";
 
-/** The migration whose row stores the state of this release's gate, and the minimum version once the gate is open. */
-export const GATE = { migration: "0111-upgrade-gate", version: "1.2.0" } as const;
+/**
+ * The migration whose row stores the state of this release's gate, the minimum version once the gate is open, and the
+ * migration of the previous release's gate.
+ */
+export const GATE = {
+	migration: "0200-upgrade-gate",
+	version: "1.3.0",
+	previous: "0111-upgrade-gate",
+} as const;
 
 const CHECK_MS = 1_000;
 

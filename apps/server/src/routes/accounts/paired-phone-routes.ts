@@ -3,7 +3,6 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { PairedPhones } from "../../accounts/pairing/paired-phones.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -11,7 +10,6 @@ import { roomParams } from "../rooms/room-routes.ts";
 
 interface PairedPhoneRoutesContext {
 	readonly audit: Pick<AuditLog, "record">;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly me: Me;
 	readonly phones: PairedPhones;
 	readonly store: Pick<RoomStore, "get">;
@@ -22,7 +20,7 @@ const secret = z.string().min(1).max(200);
 const done = { 200: z.object({ ok: z.boolean() }) };
 
 /** Registers the routes with which a room's member pairs and disconnects their phone. */
-export function pairPhoneRoutes(app: TypedApp, { gate, me, phones, store }: PairedPhoneRoutesContext): void {
+export function pairPhoneRoutes(app: TypedApp, { me, phones, store }: PairedPhoneRoutesContext): void {
 	const link = z.object({
 		path: z.string().describe("Path of the page that the phone opens. It works once."),
 		expires_at: z.iso.datetime(),
@@ -39,7 +37,6 @@ export function pairPhoneRoutes(app: TypedApp, { gate, me, phones, store }: Pair
 			},
 		},
 		async ({ identity, params }) => {
-			gate.require("paired phones");
 			const { display_name: name, id } = await me.view(identity);
 			const { expiresAtMs, secret } = await phones.createCode(identity, { id, name }, store.get(params.id));
 			return { path: `/phone/${secret}`, expires_at: new Date(expiresAtMs).toISOString() };

@@ -42,7 +42,7 @@ export function accountRoutesPart({ config, parts }: Base, server: ServerParts):
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
 	const phones = new PairedPhones({ ...moving, tokens, sharing: rooms.sharing });
-	const pairing = { audit, me, phones, gate: database.gate, store: rooms.store };
+	const pairing = { audit, me, phones, store: rooms.store };
 	return parts.make({
 		openRoutes: async (app) => {
 			afterRevocations(app, accounts.recheckCredentials);

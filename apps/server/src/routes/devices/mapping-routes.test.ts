@@ -29,7 +29,7 @@ beforeAll(async () => {
 	app.addHook("onRequest", async (request) => {
 		request.identity = caller;
 	});
-	await mappingRoutes(app, { clock, gate: { require: () => {} }, mappings, unrecognised });
+	await mappingRoutes(app, { clock, mappings, unrecognised });
 	await app.ready();
 });
 beforeEach(async () => {

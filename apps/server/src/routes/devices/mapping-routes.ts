@@ -16,7 +16,6 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { type Action, may } from "../../policy/may.ts";
@@ -26,7 +25,6 @@ import type { UnrecognisedMessages } from "../../web/payloads/unrecognised.ts";
 
 interface MappingRoutesContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly mappings: Mappings;
 	readonly unrecognised: UnrecognisedMessages;
 }
@@ -47,7 +45,7 @@ const view = ({ owner_id, ...mapping }: Mapping): MessageMapping => ({
 /** Registers the routes for unrecognised messages and their mappings. */
 export async function mappingRoutes(
 	app: TypedApp,
-	{ clock, gate, mappings, unrecognised }: MappingRoutesContext,
+	{ clock, mappings, unrecognised }: MappingRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/unrecognised-messages",
@@ -117,7 +115,6 @@ export async function mappingRoutes(
 			const isInvalid = ([, source]: string[]) => source![0] === "$" && parsePath(source!) === undefined;
 			if (keys === undefined || [...sensor_id.matchAll(PLACEHOLDER)].some(isInvalid))
 				throw new SensoctoError("bad_request", { received: "a path that is not of the form $.name[0]" });
-			if (keys.includes(null)) gate.require("A mapping with [*]");
 			const name = readAttributeName(attribute_id);
 			if (name === undefined) throw new SensoctoError("invalid_attribute_id");
 			if (!isEntityId(sensor_id))

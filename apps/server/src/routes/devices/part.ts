@@ -13,7 +13,6 @@ import { simulatorRoutes } from "./simulator-routes.ts";
 /** Mounts the routes that receive the data of devices, and those that configure real and simulated devices. */
 export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
 	const { accounts, audit, connectors, http, httpData, payloads, sensors, share, simulator } = server;
-	const { gate } = server.database;
 	const { given, ownership, registry } = server.sensorIndex;
 	const { mappings, reader, recent, recipes, unrecognised } = payloads;
 	const { settings } = config;
@@ -36,9 +35,8 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 		},
 		routes: async (app) => {
 			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors });
-			await mappingRoutes(app, { clock, gate, mappings, unrecognised });
+			await mappingRoutes(app, { clock, mappings, unrecognised });
 			await recipeRoutes(app, {
-				gate,
 				given,
 				ownership,
 				reader,

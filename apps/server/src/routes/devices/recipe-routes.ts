@@ -11,7 +11,6 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -28,7 +27,6 @@ import { ownersFor } from "./mapping-routes.ts";
 
 interface RecipeRoutesContext extends Pick<SensorIndexPart, "given" | "ownership" | "registry"> {
 	readonly directory: Ref<SensorsStateAgent>;
-	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -46,7 +44,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, gate, given, ownership, reader, recent, recipes, registry } = context;
+	const { directory, given, ownership, reader, recent, recipes, registry } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -132,7 +130,6 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			},
 		},
 		async ({ body, identity, params }) => {
-			gate.require("Changing a recipe");
 			const { labels, recipe, record } = change(params.id, body.recipe);
 			for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
 			await recipes.replace(record.id, recipe);

@@ -29,15 +29,14 @@ export const RECIPE_OF_1_1: Recipe = { version: 1, rules: "1.1" };
 
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ gate, ownership, recent, recipes, registry }: SenderRecipesContext,
+	{ ownership, recent, recipes, registry }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
 	const resolve = (sensorId: string) => ownership.resource(ownership.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
-			if (sensor.isNew || !may(sender, "feed", sensor))
-				return gate.isOpen ? NEW_SENSOR : { recipe: RECIPE_OF_1_1 };
+			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
 			return {
 				recipe: recipes.get(sensor.id) ?? RECIPE_OF_1_1,
 				given: registry.lookup(sensor.id)?.given?.attributes,

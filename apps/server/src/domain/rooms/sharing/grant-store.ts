@@ -20,8 +20,6 @@ export type SharingChange = (sharing: Sharing | undefined, now: Moment) => Shari
 
 /** Dependencies of {@link GrantStore}. */
 export interface GrantStoreContext extends MomentContext {
-	/** A node of version 1.1 would change a sensor's visibility without its public grants. */
-	readonly gate: { readonly isOpen: boolean };
 	readonly log: { warn(fields: object, message: string): void };
 	readonly ownership: Pick<Ownership, "change" | "resource">;
 	readonly rows: GrantRows;
@@ -119,7 +117,7 @@ export class GrantStore {
 		write: (db: Kysely<Schema>) => Promise<void>,
 	): ReturnType<ChangeWithGrants> {
 		const { isSamePerson, keepsRoomsHidden, owner, visibility } = change;
-		const { gate, ownership, rows } = this.#context;
+		const { ownership, rows } = this.#context;
 		const now = await momentOf(this.#context, sensorId);
 		const events = new Map<string, RoomEvent>();
 		const publicSharing = await rows.lock(sensorId, async (transaction) => {
@@ -136,7 +134,6 @@ export class GrantStore {
 				events.set(roomId, event);
 			}
 			await write(transaction.db);
-			if (!gate.isOpen) return transaction.publicSharing;
 			const own = isNewOwner && !isSamePerson ? undefined : transaction.publicSharing;
 			const after = changePublic(
 				own,

@@ -55,7 +55,6 @@ export class AlarmCluster {
 	skewMs = 0;
 	isSeen: (deviceMs: number) => boolean = () => true;
 	barrier: Barrier | null = null;
-	readonly gate = { isOpen: true };
 	readonly #access: ThresholdAccess = {
 		barrier: () => this.barrier,
 		knowsSensor: () => false,
@@ -159,7 +158,6 @@ export class AlarmCluster {
 			watchers: live.watchers,
 			graceMs: GRACE_MS,
 			access: this.#access,
-			gate: this.gate,
 			isResponsible: () => (this.#owner ?? this.nodes[0])?.live === live,
 		});
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [

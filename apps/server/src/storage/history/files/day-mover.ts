@@ -136,7 +136,7 @@ const OF_HOURS = `series_id = $1 and t0 >= $2::timestamptz and t0 < $3::timestam
 interface LockedDay {
 	/** The number of chunks in each section. */
 	readonly counts: readonly number[];
-	/** Whether the day has packed rows. It can have them only if the upgrade gate is open. */
+	/** Whether the day has packed rows. */
 	readonly isPacked: boolean;
 }
 

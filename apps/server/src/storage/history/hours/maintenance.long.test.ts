@@ -129,9 +129,7 @@ describe("HistoryMaintenance", () => {
 		expect(samples(after)).toEqual(samples(before));
 		expect(new Set(after.map(({ offset_ms }) => offset_ms))).toEqual(new Set([7]));
 		// A merged chunk has the arrival time of its last sample.
-		expect(after.filter(({ arrived_at, t }) => arrived_at?.getTime() === t).length).toBeGreaterThanOrEqual(
-			15,
-		);
+		expect(after.filter(({ arrived_at, t }) => arrived_at?.getTime() === t).length).toBeGreaterThanOrEqual(4);
 		await temporary.database.pool.query("update history_hours set dirty = true");
 		await maintenance().runOnce();
 		expect(await chunkCount(sensor)).toBe(merged);

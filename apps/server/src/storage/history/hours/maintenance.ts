@@ -32,8 +32,6 @@ export interface MaintenanceOptions {
 	mayExpire?: () => boolean;
 	/** Fetches the files of moved days. See `DayMover`. */
 	obtain?: FetchFile;
-	/** The upgrade gate. Merged rows are packed once it is open. Default: closed. */
-	gate?: { readonly isOpen: boolean };
 }
 
 /** Maximum number of series skipped because of an unreadable hour. When it is exceeded, all are retried. */
@@ -156,8 +154,7 @@ export class HistoryMaintenance implements Worker {
 		const startedAt = clock.monotonic();
 		let failure: Error | undefined;
 		try {
-			const mayPack = this.#options.gate?.isOpen ?? false;
-			const done = await processHours(client, { ...batch, mayPack }, this.#options.obtain);
+			const done = await processHours(client, batch, this.#options.obtain);
 			this.processed += done;
 			this.backlog = Math.max(0, this.backlog - done);
 			this.#resize(batch.seriesIds.length, clock.monotonic() - startedAt);

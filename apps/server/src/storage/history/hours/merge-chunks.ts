@@ -3,7 +3,6 @@ import { encodePackedRow } from "../packing/packed-row.ts";
 import { SampleMerger } from "../read/sample-merger.ts";
 import {
 	encodeJsonRow,
-	encodeNumericRow,
 	isPackedRow,
 	type SampleOffsets,
 	toJsonbText,
@@ -32,20 +31,15 @@ const PACKING_GAIN = 6;
  * Each row is small enough to be stored inline in its page (`HISTORY.mergedBytes`), where it is fastest to read. It
  * gets the highest write sequence number of its sources, so later writes still take precedence. Its arrival time and
  * clock offset come from the source of its last sample.
- * @param mayPack whether the upgrade gate is open
  * @returns `undefined` if merging saves too little and there are no overlaps to resolve, or if the value kinds differ
  */
-export async function mergeChunks(
-	chunks: readonly HourChunk[],
-	mayPack = false,
-): Promise<MergedChunks | undefined> {
+export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedChunks | undefined> {
 	const [first] = chunks;
 	if (!first) return undefined;
 	const stride = strideOf(first);
 	if (chunks.some((chunk) => chunk.kind !== first.kind || strideOf(chunk) !== stride)) return undefined;
 	const hasFractions = chunks.some(({ dt }) => dt instanceof Float64Array);
-	const merged =
-		first.kind === "json" ? new JsonRows() : new NumericRows(first.kind, stride, hasFractions, mayPack);
+	const merged = first.kind === "json" ? new JsonRows() : new NumericRows(first.kind, stride, hasFractions);
 	const sourceOf = new Map<unknown, HourChunk>();
 	const merger = new SampleMerger<ArrayLike<unknown>>(stride, (t, values, at) =>
 		merged.add(t, values, at, sourceOf.get(values)!),
@@ -137,20 +131,18 @@ class NumericRows extends MergedRows {
 	readonly #bits: 32 | 64;
 	readonly #stride: number;
 	readonly #values: Float64Array;
-	readonly #mayPack: boolean;
 	/** Number of samples that fit into a row of arrays. */
 	readonly #arraySamples: number;
 
-	constructor(bits: 32 | 64, stride: number, hasFractions: boolean, mayPack: boolean) {
+	constructor(bits: 32 | 64, stride: number, hasFractions: boolean) {
 		const timeBytes = hasFractions ? 6 : 4;
 		const sampleBytes = timeBytes + (stride * bits) / 8;
 		const arraySamples = Math.max(1, Math.floor((HISTORY.mergedBytes - ROW_BYTES) / sampleBytes));
 		const packedSamples = Math.min(HISTORY.chunkSamples, Math.floor(HISTORY.chunkValues / stride));
-		const maxSamples = Math.max(arraySamples, mayPack ? packedSamples : 0);
+		const maxSamples = Math.max(arraySamples, packedSamples);
 		super(maxSamples, hasFractions);
 		this.#bits = bits;
 		this.#stride = stride;
-		this.#mayPack = mayPack;
 		this.#arraySamples = arraySamples;
 		this.#values = new Float64Array(maxSamples * stride);
 	}
@@ -165,8 +157,7 @@ class NumericRows extends MergedRows {
 		const startMs = Math.floor(this.dt[from]!);
 		const dt = from === 0 ? this.dt : this.dt.slice(from, to).map((ms) => ms - startMs);
 		const values = this.#values.subarray(from * this.#stride);
-		const encode = this.#mayPack ? encodePackedRow : encodeNumericRow;
-		const row = encode(
+		const row = encodePackedRow(
 			this.t0 + startMs,
 			dt,
 			to - from,

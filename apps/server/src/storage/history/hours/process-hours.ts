@@ -18,8 +18,6 @@ export interface HourBatch {
 	/** Start of the hour, in ms. */
 	hour: number;
 	seriesIds: readonly number[];
-	/** Whether the upgrade gate is open. */
-	mayPack?: boolean;
 }
 
 interface HourRow extends Omit<StoredSeries, "value_kind"> {
@@ -66,7 +64,7 @@ export async function processHours(
 
 async function inTransaction(
 	client: pg.ClientBase,
-	{ hour, mayPack = false, seriesIds }: HourBatch,
+	{ hour, seriesIds }: HourBatch,
 	obtain: FetchFile,
 ): Promise<number> {
 	const hourRows = await lockHours(client, hour, seriesIds);
@@ -78,7 +76,7 @@ async function inTransaction(
 		await splitChunks(client, seriesId, hour, spanMs);
 	const expired = hourRows.filter((hourRow) => hourRow.expired).map(idOf);
 	const unexpired = hourRows.filter((hourRow) => !hourRow.expired);
-	const outcomes = unexpired.length > 0 ? await processAll(client, hour, unexpired, mayPack) : [];
+	const outcomes = unexpired.length > 0 ? await processAll(client, hour, unexpired) : [];
 	const replaced = outcomes.filter(({ rows }) => rows !== undefined);
 	await deleteChunks(client, hour, [...expired, ...replaced.map(({ seriesId }) => seriesId)]);
 	await storeChunks(
@@ -114,7 +112,7 @@ export async function packHour(client: pg.ClientBase, seriesId: number, hour: nu
 		key,
 	);
 	if (locked.rowCount === 0) return false;
-	const merged = await mergeChunks(await readWithin(client, seriesId, hour, hour + HOUR_MS), true);
+	const merged = await mergeChunks(await readWithin(client, seriesId, hour, hour + HOUR_MS));
 	if (merged === undefined) return false;
 	for (const row of merged.rows) setSeriesId(row, 0, seriesId);
 	await deleteChunks(client, hour, [seriesId]);
@@ -162,7 +160,6 @@ async function processAll(
 	client: pg.ClientBase,
 	hour: number,
 	hourRows: readonly HourRow[],
-	mayPack: boolean,
 ): Promise<Outcome[]> {
 	const empty = new Map(hourRows.map((hourRow) => [hourRow.series_id, hourRow]));
 	const outcomes: Outcome[] = [];
@@ -171,7 +168,7 @@ async function processAll(
 		const hourRow = empty.get(seriesId)!;
 		empty.delete(seriesId);
 		if (bytes > HISTORY.maintenanceBytes) continue;
-		const outcome = await processSeries(hourRow, hour, chunks, mayPack);
+		const outcome = await processSeries(hourRow, hour, chunks);
 		for (const row of outcome.rows ?? []) bytes += row.length;
 		outcomes.push(outcome);
 	}
@@ -179,14 +176,9 @@ async function processAll(
 	return outcomes;
 }
 
-async function processSeries(
-	hourRow: HourRow,
-	hour: number,
-	chunks: readonly HourChunk[],
-	mayPack: boolean,
-): Promise<Outcome> {
+async function processSeries(hourRow: HourRow, hour: number, chunks: readonly HourChunk[]): Promise<Outcome> {
 	const { series_id: seriesId, value_kind } = hourRow;
-	const merged = await mergeChunks(chunks, mayPack);
+	const merged = await mergeChunks(chunks);
 	for (const row of merged?.rows ?? []) setSeriesId(row, 0, seriesId);
 	const isNumeric = value_kind !== null && value_kind !== "jsonb";
 	const rollups = isNumeric ? await summariseHour({ ...hourRow, value_kind }, hour, chunks) : [];

@@ -1,7 +1,8 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeFloat8, decodeInt4, decodeTime } from "../read/binary-arrays.ts";
+import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";
+import { decodeTime } from "../read/binary-arrays.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import type { StoredSeries } from "../read/stored-series.ts";
 import { COPY_HEADER, COPY_TRAILER } from "../write/copy-encoder.ts";
@@ -137,10 +138,12 @@ describe("merging the chunks of an hour", () => {
 					const merged = await mergeChunks(chunks);
 					fc.pre(merged !== undefined);
 					const samples: [number, number[]][] = [];
-					const reader = new CopyRowReader(([, , , t0, dt, v, w, , , , seq]) => {
+					const reader = new CopyRowReader(([, , , t0, dt, v, w, , , , ...optional]) => {
+						const seq = optional.pop();
+						const [fraction, , ...packed] = optional;
 						expect([v, Number(seq!.readBigInt64BE())]).toEqual([null, chunks.length]);
-						const numbers = Array.from(decodeFloat8(w!));
-						for (const [index, ms] of decodeInt4(dt!).entries())
+						const numbers = Array.from(decodeNumbers(v, w, packed)!);
+						for (const [index, ms] of decodeOffsets(dt!, fraction, packed).entries())
 							samples.push([decodeTime(t0!) + ms, numbers.slice(index * stride, (index + 1) * stride)]);
 					});
 					await reader.push(Buffer.concat([COPY_HEADER, ...merged!.rows, COPY_TRAILER]));
@@ -160,7 +163,8 @@ describe("merging the chunks of an hour", () => {
 			arrivedMs: 0,
 			offsetMs: 0,
 			dt: Int32Array.from({ length: 200 }, (_, n) => n),
-			numbers: new Float64Array(200),
+			numbers: Float64Array.from({ length: 200 }, (_, n) => Math.fround(Math.sin(n))),
+			isPacked: true,
 		});
 		expect(await mergeChunks([])).toBeUndefined();
 		expect(await mergeChunks([chunk(0), chunk(1_000)])).toBeUndefined();

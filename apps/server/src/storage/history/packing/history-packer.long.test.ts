@@ -16,6 +16,7 @@ import { restoreDay } from "../files/restore-day.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { RunningHistory } from "../testing/running-history.ts";
+import { unpackHistory } from "../testing/unpack-history.ts";
 import { HistoryPacker } from "./history-packer.ts";
 
 const TODAY = Math.floor(Date.now() / DAY_MS) * DAY_MS;
@@ -41,7 +42,6 @@ const SIGNALS = {
 	text: { stepMs: 60_000, samples: 40, precision: "json", stride: 1, value: (k) => ({ k }) },
 };
 
-const gate = { isOpen: false };
 let history: RunningHistory;
 let folder: string;
 let files: BlobFiles;
@@ -50,7 +50,7 @@ let expected: unknown;
 let arrayBytes: number;
 
 const obtain = async ({ hash }) => path.join(folder, files.relativePath(hash));
-const context = () => ({ database: history.temporary, clock: systemClock, log: silentLogger, gate });
+const context = () => ({ database: history.temporary, clock: systemClock, log: silentLogger });
 const one = async (text) => Object.values((await history.rows(text))[0])[0];
 const packedRows = () => one("select count(samples)::int from sensor_attribute_chunks");
 const bytes = () =>
@@ -74,7 +74,7 @@ async function responses() {
 }
 
 beforeAll(async () => {
-	history = await RunningHistory.start({ gate });
+	history = await RunningHistory.start();
 	folder = mkdtempSync(path.join(tmpdir(), "sensocto-packing-"));
 	files = new BlobFiles(folder);
 	await files.open(0);
@@ -90,6 +90,8 @@ beforeAll(async () => {
 	}
 	const retention = { waveform: 0, scalar: 0, rollup: 0 };
 	await new HistoryMaintenance({ ...context(), logger: silentLogger, waiting: () => 0, retention }).runOnce();
+	await unpackHistory(history.temporary.database.pool);
+	expect(await packedRows()).toBe(0);
 	await history.rows("vacuum full sensor_attribute_chunks");
 	arrayBytes = await bytes();
 	expected = { view: await inView(), responses: await responses() };
@@ -99,11 +101,6 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true });
 });
 
-it("packs nothing while the upgrade gate is closed", async () => {
-	expect(await new HistoryPacker(context()).run()).toBe(0);
-	expect(await packedRows()).toBe(0);
-});
-
 it("loses no sample when it is killed, continues afterwards, and returns the space", async () => {
 	const { host, port, user, password, database, connectionString } = history.temporary.database.pool.options;
 	const script = `
@@ -111,7 +108,7 @@ it("loses no sample when it is killed, continues afterwards, and returns the spa
 		import { systemClock } from "@sensocto/supervision";
 		import { HistoryPacker } from "./history-packer.ts";
 		const pool = new pg.Pool(JSON.parse(process.env.POOL));
-		const options = { database: { get: () => ({ pool }) }, clock: systemClock, log: console, gate: { isOpen: true } };
+		const options = { database: { get: () => ({ pool }) }, clock: systemClock, log: console };
 		await new HistoryPacker(options).run(async () => console.log("hour"));
 		await pool.end();`;
 	await withSeed(async (rng) => {
@@ -133,7 +130,6 @@ it("loses no sample when it is killed, continues afterwards, and returns the spa
 		}
 	});
 	expect(await packedRows()).toBeGreaterThan(0);
-	gate.isOpen = true;
 	await new HistoryPacker(context()).run();
 	expect(
 		await one("select count(*)::int from sensor_attribute_chunks where j is null and samples is null"),

@@ -2,7 +2,6 @@ import { DAY_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
-import type { UpgradeGate } from "../../../infrastructure/database/upgrade-gate.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { HISTORY } from "../history-limits.ts";
 import { isDataError } from "../hours/maintenance.ts";
@@ -15,7 +14,6 @@ export interface HistoryPackerOptions {
 	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: DatabaseLogger;
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 }
 
 /**
@@ -47,8 +45,8 @@ export class HistoryPacker implements Worker {
 	 * @returns the number of (series, hour) pairs rewritten
 	 */
 	async run(sleep: (ms: number) => Promise<void> = async () => {}): Promise<number> {
-		const { clock, database, gate, log } = this.#options;
-		if (this.#isComplete || !gate.isOpen) return 0;
+		const { clock, database, log } = this.#options;
+		if (this.#isComplete) return 0;
 		let packed = 0;
 		for (let day = await this.#nextDay(); day !== undefined; day = await this.#nextDay()) {
 			packed += await this.#packDay(day, sleep);

@@ -30,8 +30,7 @@ const FIELD = {
 };
 
 /**
- * Like {@link encodeNumericRow}, but packs the times, and the values if that saves space. Release 1.1 misreads such a
- * row, so the upgrade gate must be open.
+ * Like {@link encodeNumericRow}, but packs the times, and the values if that saves space.
  *
  * In a packed row, `dt` and `dt_fraction` contain only the first and the last time. If the values are packed, `v` or `w`
  * contains only their exceptions.

@@ -17,12 +17,7 @@ export class RunningHistory {
 
 	private constructor(temporary: TemporaryDatabase, options: Partial<RepoReplicatorPoolOptions>) {
 		this.temporary = temporary;
-		const defaults = {
-			database: temporary,
-			clock: systemClock,
-			logger: silentLogger,
-			gate: { isOpen: true },
-		};
+		const defaults = { database: temporary, clock: systemClock, logger: silentLogger };
 		this.pool = new RepoReplicatorPool({ ...defaults, ...options });
 		this.#supervisor = new Supervisor("test", { strategy: "one_for_one" }, [this.pool.spec()]);
 	}

@@ -4,7 +4,6 @@ import { encodePackedRow } from "../packing/packed-row.ts";
 import {
 	type ArrivalStamp,
 	encodeJsonRow,
-	encodeNumericRow,
 	FRACTIONS,
 	type SampleOffsets,
 	toJsonbText,
@@ -93,10 +92,17 @@ export class NumericChunk extends OpenChunk {
 	}
 
 	/** Encodes the samples as a row and empties the chunk. `clock` is the device's clock state. */
-	take(clock: Omit<ArrivalStamp, "arrivedMs">, mayPack: boolean): Buffer {
+	take(clock: Omit<ArrivalStamp, "arrivedMs">): Buffer {
 		const stamp = { ...clock, arrivedMs: this.arrivedMs };
-		const encode = mayPack ? encodePackedRow : encodeNumericRow;
-		const row = encode(this.t0, this.dt, this.samples, this.#values, this.#stride, this.#bits, stamp);
+		const row = encodePackedRow(
+			this.t0,
+			this.dt,
+			this.samples,
+			this.#values,
+			this.#stride,
+			this.#bits,
+			stamp,
+		);
 		this.samples = 0;
 		return row;
 	}

@@ -32,8 +32,6 @@ export interface RepoReplicatorPoolOptions {
 	written?: Pick<WrittenPositions, "changed"> | undefined;
 	clock: Clock;
 	logger: DatabaseLogger;
-	/** The upgrade gate. Rows are packed once it is open. Default: closed. */
-	gate?: { readonly isOpen: boolean };
 	shards?: number;
 	/** Maximum size of the rows that each shard holds in memory, in bytes. */
 	shardBytes?: number;
@@ -105,7 +103,6 @@ export class RepoReplicatorPool {
 		const limit = options.shardBytes ?? HISTORY.shardBytes;
 		const hardLimit = options.spill ? limit * HISTORY.shardOverrun + HISTORY.flushBytes : limit;
 		this.#queues = Array.from({ length: shards }, () => new ShardQueue(report, limit, hardLimit));
-		for (const queue of this.#queues) queue.gate = options.gate ?? queue.gate;
 		const files = options.spill?.files ?? spillFiles;
 		this.#directory =
 			options.spill && new SpillDirectory(options.spill.directory, this.#writerId, files, options.logger);

@@ -128,7 +128,7 @@ export class SeriesHandle {
 			series: this,
 			t0,
 			samples,
-			bytes: chunk.take(this.sensor.clock, this.#queue.gate.isOpen),
+			bytes: chunk.take(this.sensor.clock),
 			waveform: this.isWaveform,
 			ordinal: 0,
 		});

@@ -28,10 +28,11 @@ function sensorOn(queue: ShardQueue, sensorId = "s1"): SensorHandle {
 	);
 }
 
-/** Appends `chunks` full chunks of waveform samples. */
+/** Appends `chunks` full chunks of waveform samples, with values that cannot be packed. */
 function fill(sensor: SensorHandle, chunks: number): void {
 	const series = sensor.series(waveform);
-	for (let index = 0; index <= chunks * HISTORY.chunkSamples; index += 1) series.append(index, index);
+	for (let index = 0; index <= chunks * HISTORY.chunkSamples; index += 1)
+		series.append(index, Math.sin(index));
 }
 
 /** Rethrows callback errors, which are unexpected unless a test passes its own handler. */
@@ -110,7 +111,7 @@ describe("ShardQueue", () => {
 		const queue = new ShardQueue(report, Number.POSITIVE_INFINITY);
 		const sensor = sensorOn(queue);
 		const done = vi.fn();
-		fill(sensor, Math.ceil((2 * HISTORY.flushBytes) / (HISTORY.chunkSamples * 16)));
+		fill(sensor, Math.ceil((2 * HISTORY.flushBytes) / (HISTORY.chunkSamples * 8)));
 		queue.addBarrier({ sensor, session: "a", seq: 1, done });
 		const first = queue.take()!;
 		expect(first.barriers).toHaveLength(0);

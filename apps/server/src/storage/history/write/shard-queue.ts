@@ -20,8 +20,6 @@ import type { SeriesHandle } from "./series-handle.ts";
 export class ShardQueue {
 	/** Called when there is something to write. `urgent` means that it should not wait for the flush interval. */
 	wake: (urgent: boolean) => void = () => {};
-	/** Rows are packed once the upgrade gate is open. */
-	gate: { readonly isOpen: boolean } = { isOpen: false };
 	inFlight: Flush | undefined;
 	written = 0;
 	dropped = 0;
