@@ -158,6 +158,11 @@ describe.each([
 	});
 });
 
+it.each([50.02, 59.97])("finds the beats of a pulse wave under hum of %d Hz", (hz) => {
+	const values = pulse(125).map((value, index) => value + 0.5 * Math.sin((2 * Math.PI * hz * index) / 125));
+	expectTruth(analyse("ppg", values, 125));
+});
+
 it("leaves out beats of another shape that are on time", () => {
 	const analysis = analyse(
 		"ecg",
