@@ -113,6 +113,18 @@ describe("PulseWave", () => {
 		expect(Math.abs(rmssd(lengths) / rmssd(whole) - 1)).toBeLessThan(0.08);
 	});
 
+	it("reports the long intervals of an irregular rhythm", () => {
+		const beats = [0];
+		for (let beat = 1; beat < 70; beat++) beats.push(beats.at(-1)! + (beat % 10 === 0 ? 1_300 : 800));
+		const frames = Array.from({ length: 1_750 }, (_, frame) => {
+			const timeMs = frame * 33;
+			const since = timeMs - beats.findLast((at) => at <= timeMs)!;
+			return { timeMs, brightness: 200 - 3 * Math.exp(-(((since - 150) / 70) ** 2)) };
+		});
+		const { lengths } = play(frames, (light) => [light]);
+		expect(lengths.filter((length) => Math.abs(length - 1_300) < 20)).toHaveLength(6);
+	});
+
 	it("rejects light that sways at the rate of a heart", () => {
 		const { rates } = play(new Finger(4, 30, 70).frames, (_, timeMs) => [200 + 3 * Math.sin(timeMs / 140)]);
 		expect(Math.max(...rates)).toBe(0);
