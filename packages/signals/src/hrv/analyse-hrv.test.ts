@@ -78,6 +78,21 @@ describe("analyseHrv", () => {
 		expect(analyseHrv([breathing(400, hz, amplitude)])).toMatchObject({ problem: null, corrected_share: 0 });
 	});
 
+	it.each([
+		["inhalation", [910, 1_000, 1_030, 1_010, 960, 740, 690, 660, 670, 720]],
+		["exhalation", [620, 610, 600, 610, 630, 1_080, 980, 850, 720, 650, 630]],
+	])("accepts a deep %s that changes the interval within one beat", (_name, breath) => {
+		const intervals = Array.from({ length: 110 }, (_, j) => breath[j % breath.length]! + 8 * Math.sin(j * j));
+		expect(analyseHrv([intervals])).toMatchObject({ problem: null, corrected_share: 0 });
+	});
+
+	it.each([
+		["a run of early beats", [640, 630, 640, 630], 4],
+		["two missed beats in a row", [1_790, 1_810], 2],
+	])("does not take %s for a breath", (_name, faulty, count) => {
+		expect(classifyBeats(breathing(200).toSpliced(100, 0, ...faulty)).abnormal).toBe(count);
+	});
+
 	it.each([2, 3, 6, 12, 20])("counts every early beat if one in %d is early", (every) => {
 		const intervals = breathing(360).map((interval, j) => interval * ([0.65, 1.35][(j + 1) % every] ?? 1));
 		const { abnormal_share, hrv } = analyseHrv([intervals]);
