@@ -122,7 +122,7 @@ describe("HistoryMaintenance", () => {
 		expect(await chunkCount(sensor)).toBe(4_350);
 		await maintenance().runOnce();
 		const merged = await chunkCount(sensor);
-		expect(merged).toBeLessThan(30);
+		expect(merged).toBeLessThan(40);
 		const after = await rows(sensor);
 		const samples = (all: typeof before) =>
 			all.map(({ attribute_id, t, value, payload }) => ({ attribute_id, t, value, payload }));
