@@ -88,6 +88,7 @@ describe("analyseHrv", () => {
 
 	it.each([
 		["a run of early beats", [640, 630, 640, 630], 4],
+		["two long intervals of a steady heart", [1_440, 1_400], 2],
 		["two missed beats in a row", [1_790, 1_810], 2],
 	])("does not take %s for a breath", (_name, faulty, count) => {
 		expect(classifyBeats(breathing(200).toSpliced(100, 0, ...faulty)).abnormal).toBe(count);
