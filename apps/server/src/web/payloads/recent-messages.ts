@@ -68,6 +68,8 @@ const sizeOf = ({ messages, misfits }: RecentInput): number =>
 export class RecentMessages {
 	/** Ordered from the least to the most recently active sensor. */
 	readonly #bySensor = new Map<string, RecentInput>();
+	/** The sensors that each message has fed, including those that no longer list it. */
+	readonly #fed = new WeakMap<RawMessage, Set<string>>();
 	#bytes = 0;
 
 	get(sensorId: string): RecentInput | undefined {
@@ -90,6 +92,7 @@ export class RecentMessages {
 		this.remove(sensorId);
 		for (const misfit of misfits) input.misfits.add(misfit, at);
 		if (bytes !== undefined) messages.push(message);
+		this.#fed.set(message, (this.#fed.get(message) ?? new Set<string>()).add(sensorId));
 		while (
 			messages.length > RECENT_LIMITS.messages ||
 			(messages.length > 1 && sizeOf(input) > RECENT_LIMITS.sensorBytes)
@@ -106,10 +109,16 @@ export class RecentMessages {
 		this.#bySensor.delete(sensorId);
 	}
 
-	/** Deletes a sensor's messages, also where they have fed other sensors. */
+	/** Deletes a sensor's messages, also where they have fed other sensors. Those keep their other messages and their misfits. */
 	erase(sensorId: string): void {
-		const owner = this.get(sensorId)?.owner;
-		for (const [id, input] of this.#bySensor) if (input.owner === owner) this.remove(id);
+		this.remove(sensorId);
+		for (const input of this.#bySensor.values()) {
+			const kept = input.messages.filter((message) => !this.#fed.get(message)?.has(sensorId));
+			if (kept.length === input.messages.length) continue;
+			this.#bytes -= sizeOf(input);
+			input.messages.splice(0, input.messages.length, ...kept);
+			this.#bytes += sizeOf(input);
+		}
 	}
 
 	clearMisfits(sensorId: string): void {
