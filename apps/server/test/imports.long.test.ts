@@ -34,6 +34,92 @@ const sensors = async () =>
 		({ sensor_id }) => sensor_id,
 	);
 
+describe("an import into a sensor that has the signal", () => {
+	let days = 0;
+	/** Imports one column into a sensor, on a new day. */
+	const add = (sensor: string, header: string, cells: readonly unknown[], column?: object) => {
+		const from = 1.5e9 + 86_400 * days++;
+		const text = `time,${header}\n${cells.map((cell, k) => `${from + k},${cell}\n`).join("")}`;
+		const recipe = JSON.stringify({ version: 1, columns: column && { [header]: column } });
+		return send({ "day.csv": text }, { sensor, recipe });
+	};
+	const stored = async (sensor: string) => {
+		const text = await (await fetch(`${server.url}/api/export?format=ndjson&sensors=${sensor}`)).text();
+		const [head, ...rows] = text
+			.trim()
+			.split("\n")
+			.map((line) => JSON.parse(line));
+		const signals = head.signals.map((each: Record<string, unknown>) => [each.attribute_type, each.unit]);
+		return [...signals.flat(), rows.map(({ payload }) => payload)];
+	};
+	const plain = { type: "numeric", unit: null };
+
+	it.each([
+		["power_kw", plain, [1.5, 2.5], "other_number", null],
+		["FridgeTemp", plain, [4.1, 4.2], "other_number", null],
+		["ECG_chest", plain, [0.1, 0.2], "other_number", null],
+		["RR", plain, [0.8, 0.9], "other_number", null],
+		["level_cm", { unit: "mm" }, [15, 25], "numeric", "mm"],
+		["speed", { unit: "km/h" }, [30, 31], "speed", "km/h"],
+		["ch1", { type: "temperature", unit: "°F" }, [70, 71], "temperature", "°F"],
+	])("prefers the stored type and unit of %s to a guess", async (name, first, values, type, unit) => {
+		await add(name, name, values, first);
+		expect((await add(name, name, values)).status).toBe(200);
+		expect(await stored(name)).toEqual([type, unit, [...values, ...values]]);
+	});
+
+	it("prefers the stored kind of value to a guess", async () => {
+		await add("codes", "state", ["ok", "low"]);
+		await add("codes", "state", [3, 4]);
+		expect(await stored("codes")).toEqual(["structured", null, ["ok", "low", 3, 4]]);
+		await add("faulty", "strain", [1, 2]);
+		const { problems } = (await add("faulty", "strain", ["jam", "jam", 3])).import;
+		expect(problems.map(({ message }) => message).join()).toContain('such as "jam"');
+		expect(await stored("faulty")).toEqual(["numeric", null, [1, 2, null, null, 3]]);
+		expect((await add("faulty", "strain", ["jam", "jam"])).status).toBe(409);
+	});
+
+	it("converts a stated unit, and rejects one of another quantity", async () => {
+		await add("cellar", "t1 [°C]", [10, 11]);
+		const { problems } = (await add("cellar", "t1 [°F]", [50, 59])).import;
+		expect(problems.map(({ message }) => message).join()).toContain("converted from °F to °C");
+		expect((await add("cellar", "t1 [hPa]", [990, 991])).status).toBe(409);
+		expect((await stored("cellar")).slice(1)).toEqual(["°C", [10, 11, 10, 15]]);
+	});
+
+	it("reports a stated unit that the stored signal lacks", async () => {
+		await add("tank", "fill", [1, 2]);
+		expect((await add("tank", "fill [L]", [3, 4])).import.problems).toMatchObject([
+			{ reason: "unit_assumed" },
+		]);
+		expect(await stored("tank")).toEqual(["numeric", null, [1, 2, 3, 4]]);
+	});
+
+	it("still converts beat intervals in seconds", async () => {
+		await add("strap", "RR", [0.9, 1]);
+		await add("strap", "RR", [1, 1.1]);
+		expect(await stored("strap")).toEqual(["rr", "ms", [900, 1_000, 1_000, 1_100]]);
+	});
+});
+
+it("keeps the times of two recordings of one session, however recently they ended", async () => {
+	const from = Date.now() - 60_000;
+	for (const [sensor, seconds] of [
+		["early-end", 40],
+		["late-end", 57],
+	] as const) {
+		const times = Array.from({ length: seconds }, (_, k) => from + k * 1_000);
+		await send({ [`${sensor}.csv`]: `time,hr\n${times.map((ms) => `${ms},70\n`).join("")}` }, { sensor });
+		const text = await (await fetch(`${server.url}/api/export?format=ndjson&sensors=${sensor}`)).text();
+		const [head, ...rows] = text
+			.trim()
+			.split("\n")
+			.map((line) => JSON.parse(line));
+		expect(rows.map(({ timestamp }) => timestamp)).toEqual(times);
+		expect(head.signals[0].clock_offset_ms ?? 0).toBe(0);
+	}
+});
+
 describe("recipes", () => {
 	const recipe = { version: 1, columns: { hr: { factor: 2 } } };
 	const doubled = { recipe: JSON.stringify(recipe) };

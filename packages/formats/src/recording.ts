@@ -8,6 +8,7 @@ import {
 	type PhraseData,
 	phrase,
 	phraseText,
+	readAttributeName,
 } from "@sensocto/protocol";
 import { optionsOfRecipe, recipeOfOptions } from "./import-options.ts";
 import { columnOf } from "./recipe/apply-column.ts";
@@ -84,6 +85,12 @@ export interface SignalCorrection {
 	/** An attribute type from the Sensocto catalogue whose samples are single numbers. */
 	readonly type?: string | undefined;
 	readonly skip?: boolean | undefined;
+}
+
+/** The type and unit of a signal that is already stored. */
+export interface StoredColumn {
+	readonly type: string;
+	readonly unit: string | null;
 }
 
 /** Options with which the user supplies or corrects information about a file. */
@@ -170,6 +177,8 @@ export class Reading {
 	isShared = false;
 	/** The user's choices. The readers suggest the absent parts. */
 	readonly recipe: Recipe;
+	/** The signals of the sensor that receives the samples, by attribute ID. They take precedence over any guess. */
+	stored: ReadonlyMap<string, StoredColumn> = new Map();
 	/** The table of the current recording; empty for other formats. */
 	table: SourceTable = {};
 	readonly #nowMs: number;
@@ -232,6 +241,12 @@ export class Reading {
 			type: type === NUMERIC.type ? OTHER_NUMBER.type : type,
 			unit: column.unit === null ? "" : column.unit,
 		};
+	}
+
+	/** Returns the stored signal that a signal of the current recording continues. */
+	storedOf({ attributeId, name }: Signal): StoredColumn | undefined {
+		if (this.stored.size === 0) return undefined;
+		return this.stored.get(readAttributeName(this.columnOf(name)?.name ?? attributeId ?? name)?.id ?? "");
 	}
 
 	/** Returns the start time from the options and marks the option as applied, so the caller must use it. */

@@ -1,4 +1,4 @@
-import { isMissing, type JsonValue, phrase, readNumberText } from "@sensocto/protocol";
+import { attributeType, isMissing, type JsonValue, phrase, readNumberText } from "@sensocto/protocol";
 import { applyColumn, hasTextCodes } from "../recipe/apply-column.ts";
 import { isSecret, PERSONAL_LABEL } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
@@ -51,7 +51,7 @@ function compile(column: RecipeColumn, first: SampleBlock, file: string, reading
 		if (reader.isIdentity) return (block) => block;
 		return (block) => ({ ...block, values: (block.values as Float64Array).map(reader.number) });
 	}
-	if (reader.isIdentity && column.type === undefined) return (block) => block;
+	if (reader.isIdentity && column.type === undefined) return asStored(first, file, reading);
 	const convert = (raw: JsonValue) => reader.value(raw) as JsonValue;
 	const converted = first.values.map(convert);
 	const isNumeric =
@@ -66,6 +66,28 @@ function compile(column: RecipeColumn, first: SampleBlock, file: string, reading
 		return Number.NaN;
 	};
 	return (block) => ({ ...block, values: Float64Array.from(block.values, toNumber) });
+}
+
+/** Reads the numbers of a column that is mostly text, if it continues a numeric signal. */
+function asStored({ signal, values }: SampleBlock, file: string, reading: Reading): Convert {
+	const type = reading.storedOf(signal)?.type;
+	if (type === undefined || attributeType(type).shape !== "scalar") return (block) => block;
+	if (!values.some((raw) => plainNumber(raw) !== undefined)) return (block) => block;
+	let hasReported = false;
+	const toNumber = (raw: JsonValue): number => {
+		const value = plainNumber(raw);
+		if (value !== undefined) return value;
+		if (!hasReported) noteText(raw, signal, file, reading);
+		hasReported = true;
+		return Number.NaN;
+	};
+	return (block) => ({ ...block, values: Float64Array.from(block.values, toNumber) });
+}
+
+function plainNumber(raw: JsonValue): number | undefined {
+	if (typeof raw === "number") return raw;
+	const read = typeof raw === "string" ? readNumberText(raw) : undefined;
+	return typeof read === "object" && read.unit === undefined ? read.value : undefined;
 }
 
 function noteText(value: JsonValue, { name }: Signal, file: string, reading: Reading): void {

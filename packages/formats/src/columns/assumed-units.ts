@@ -8,7 +8,7 @@ const UNCERTAIN_UNIT = /^(?:m|m\/s|km\/h|°C|hPa|kg)$/;
 
 /** Adds a note if a file's signal is stored in an uncertain unit that neither the file nor the recipe states. */
 export function noteAssumedUnit(signal: Signal, unit: string | null, reading: Reading): void {
-	const stated = reading.correctionOf(signal.name)?.unit ?? signal.unit;
+	const stated = reading.correctionOf(signal.name)?.unit ?? signal.unit ?? reading.storedOf(signal)?.unit;
 	if (unit && UNCERTAIN_UNIT.test(unit) && !(stated ?? signal.fields))
 		reading.note("unit_assumed", phrase`"${signal.name}" has no unit, so ${unit} was assumed.`);
 }

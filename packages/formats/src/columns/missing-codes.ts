@@ -34,7 +34,11 @@ export function withoutCodes(
 			"type_assumed",
 			phrase`${file}: "${signal.name}" contains ${kept}, which devices write if they have no value.`,
 		);
-	const range = rangeIn(type, "plausible", column?.unit ?? signal.unit);
+	const range = rangeIn(
+		type,
+		"plausible",
+		column?.unit ?? signal.unit ?? reading.storedOf(signal)?.unit ?? null,
+	);
 	if (range === undefined || signal.fields || signal.attributeId) return block;
 	const outside = new Set<number>();
 	for (const value of values) {

@@ -107,9 +107,10 @@ export class SignalSuggestions {
 		this.#reading = reading;
 	}
 
-	/** Returns the signal of a first block with its type: the user's, else the file's, else a guess. */
+	/** Returns the signal of a first block with its type: the user's, else the file's, else the stored one, else a guess. */
 	suggest({ signal: read, times, values }: SampleBlock): Signal {
-		const signal = values instanceof Float64Array ? withUnit(read) : read;
+		const stored = this.#reading.storedOf(read);
+		const signal = values instanceof Float64Array && stored === undefined ? withUnit(read) : read;
 		const chosen = this.#reading.correctionOf(signal.name)?.type;
 		const siblings = this.#addSibling(signal.name);
 		if (!(values instanceof Float64Array) || signal.fields !== undefined) {
@@ -122,6 +123,9 @@ export class SignalSuggestions {
 		}
 		if (chosen) return { ...signal, type: chosen };
 		if (signal.type !== undefined) return signal;
+		// Beat intervals get their type later, together with their order and scale.
+		if (stored?.type === "rr" && BEAT_NAME.test(signal.name)) return signal;
+		if (stored !== undefined) return { ...signal, type: stored.type };
 		const rateHz = signal.rateHz ?? measuredRateHz(times);
 		const type = this.#guess({ ...signal, rateHz }, read.unit, values, siblings);
 		if (type === OTHER_NUMBER.type || (type === undefined && isUnlisted(signal))) {

@@ -10,11 +10,13 @@ import {
 	type SampleBlock,
 	type Signal,
 	type SignalCorrection,
+	storedForm,
 } from "@sensocto/formats";
 import { LIMITS, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
 import { HISTORY } from "../../storage/history/history-limits.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
 import type { BatchedSeries } from "./sample-batches.ts";
+import { continuationOf, type TargetSignal } from "./stored-signal.ts";
 
 /** Maximum number of signals per import. */
 const MAX_SIGNALS = 10_000;
@@ -82,13 +84,22 @@ export class ImportRun {
 	/** The fields of all signals so far. */
 	readonly #fields = new Set<string>();
 	readonly #nowMs: number;
+	readonly #target: ReadonlyMap<string, TargetSignal>;
 	samples = 0;
 
-	constructor(nowMs: number, newSeries: NewSeries, options: ImportOptions) {
+	/** @param target the signals that the sensor in `options.sensor` already has, by attribute id */
+	constructor(
+		nowMs: number,
+		newSeries: NewSeries,
+		options: ImportOptions,
+		target: ReadonlyMap<string, TargetSignal> = new Map(),
+	) {
+		this.#target = target;
 		this.#nowMs = nowMs;
 		this.#newSeries = newSeries;
 		this.#options = options;
 		this.reading = new Reading(nowMs, options);
+		this.reading.stored = target;
 		if (options.ignored) this.reading.notes.push(options.ignored);
 	}
 
@@ -181,12 +192,15 @@ export class ImportRun {
 	}
 
 	#newWriter(block: SampleBlock, recording: Recording, correction: SignalCorrection | undefined): Writer {
-		const imported = importedSignal(block.signal, block, correction);
 		const sensor = this.#sensorOf(block.signal.device, recording);
+		const { id } = storedForm(block, correction);
+		let attributeId = id;
+		for (let count = 2; sensor.attributes.has(attributeId); count++) attributeId = `${id}_${count}`;
+		const target = this.#target.get(attributeId);
+		const continuation =
+			target && continuationOf(block, correction, { ...target, id: attributeId }, this.reading);
+		const imported = importedSignal(block.signal, block, correction, continuation);
 		const series = this.#newSeries(imported.described);
-		let { attributeId } = imported;
-		for (let count = 2; sensor.attributes.has(attributeId); count++)
-			attributeId = `${imported.attributeId}_${count}`;
 		const { samplingRateHz, unit } = imported.described;
 		noteAssumedUnit(block.signal, unit, this.reading);
 		const meter =

@@ -11,6 +11,7 @@ import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Sensors } from "../sensors/live/sensors.ts";
 import { registerStored } from "../sensors/recall/known-sensors.ts";
 import type { StagedSensor } from "./import-run.ts";
+import type { TargetSignal } from "./stored-signal.ts";
 
 /** Dependencies of {@link ImportTargets}. */
 export interface ImportTargetsContext {
@@ -49,6 +50,21 @@ export class ImportTargets {
 		if (connectorId !== undefined && connectorId !== IMPORTER.connectorId)
 			throw new SensoctoError("sensor_not_imported", { sensor_id: requestedId });
 		return sensorId;
+	}
+
+	/** Returns the signals that a sensor already has, by attribute id. @throws SensoctoError as {@link find} does */
+	async signalsOf(who: Identity, requestedId: string | undefined): Promise<Map<string, TargetSignal>> {
+		if (requestedId === undefined) return new Map();
+		const { registry, stored } = this.#context;
+		const sensorId = await this.find(who, requestedId);
+		const [sensor] = await stored.find([sensorId]);
+		const given = registry.lookup(sensorId)?.given?.attributes;
+		return new Map(
+			sensor?.attributes.map(({ attributeId, attributeType, unit }) => [
+				attributeId,
+				{ type: attributeType, unit, givenUnit: given?.get(attributeId)?.unit ?? null },
+			]),
+		);
 	}
 
 	/** Returns the values to store for the sensor that receives one device's samples. */

@@ -8,6 +8,7 @@ import type { SeriesHandle } from "../../storage/history/write/series-handle.ts"
 import { type ImportOptions, ImportRun, type StagedSensor } from "./import-run.ts";
 import type { ImportedSignal } from "./imported-signal.ts";
 import { appendBatch, type SampleBatch, SampleBatcher } from "./sample-batches.ts";
+import type { TargetSignal } from "./stored-signal.ts";
 import type { UploadedFile } from "./uploaded-files.ts";
 
 const READ_BYTES = 1_048_576;
@@ -19,6 +20,8 @@ const PROGRESS_MS = 100;
 interface Job {
 	readonly files: readonly UploadedFile[];
 	readonly options: ImportOptions;
+	/** The signals of the sensor that receives the samples, by attribute id. */
+	readonly target: ReadonlyMap<string, TargetSignal>;
 	readonly maxUnpackedBytes: number;
 	readonly nowMs: number;
 }
@@ -77,6 +80,7 @@ async function parse(job: Job, calls: Blocking<Calls>): Promise<Parsed | null> {
 			return { key, append: (timeMs, sample) => batcher.append(index, timeMs, sample) };
 		},
 		job.options,
+		job.target,
 	);
 	let reportedAt = performance.now();
 	const reportIfDue = (): void => {

@@ -10,6 +10,7 @@ import { type AttributeType, type JsonValue, LIMITS, normalise } from "@sensocto
 import type { SeriesDescriptor } from "../../storage/history/write/descriptors.ts";
 import type { HistorySample, SeriesHandle } from "../../storage/history/write/series-handle.ts";
 import { storageKind, strideOf } from "../samples/attribute.ts";
+import type { Continuation } from "./stored-signal.ts";
 
 /** The history stores times with a resolution of 1/1024 ms. */
 const FRACTIONS = 1_024;
@@ -27,9 +28,12 @@ export function importedSignal(
 	signal: Signal,
 	first: SampleBlock,
 	correction: SignalCorrection = {},
+	continuation?: Continuation,
 ): ImportedSignal {
 	const isJson = !(first.values instanceof Float64Array);
-	const { id, type, unit } = storedForm(first, correction);
+	const { id, type, unit } = { ...storedForm(first, correction), ...continuation };
+	const append = appender(signal, type, isJson);
+	const convert = continuation?.convert;
 	const shown = correction.name ?? signal.name;
 	return {
 		attributeId: id,
@@ -43,7 +47,9 @@ export function importedSignal(
 			stride: strideOf(type),
 			delivery: type.delivery,
 		},
-		append: appender(signal, type, isJson),
+		append: convert
+			? (series, block) => append(series, { ...block, values: (block.values as Float64Array).map(convert) })
+			: append,
 	};
 }
 

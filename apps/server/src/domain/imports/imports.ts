@@ -275,13 +275,14 @@ export class Imports implements Worker {
 	}
 
 	async #import(active: ActiveImport, options: ImportOptions): Promise<StoredImport> {
-		const { clock, log, stage, uploads } = this.#context;
+		const { clock, log, stage, targets, uploads } = this.#context;
 		const { signal } = active.abort;
 		let recordings: readonly FingerprintedRecording[] = [];
 		let staged: StagedSamples | undefined;
 		try {
+			const target = await targets.signalsOf(active.who, options.sensor);
 			const parsed = await parseOnThread(
-				{ files: active.files, options, maxUnpackedBytes: uploads.limitBytes, nowMs: clock.now() },
+				{ files: active.files, options, target, maxUnpackedBytes: uploads.limitBytes, nowMs: clock.now() },
 				{
 					findImported: async (found) => {
 						recordings = await this.#recognise(active, found, options);
