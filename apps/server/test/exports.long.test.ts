@@ -50,6 +50,20 @@ async function samples(sensorId: string, attributeId: string) {
 	return { attribute_type, count, times: dt.map((ms) => t0 + ms), v };
 }
 
+it.each([
+	["fast", 500, 4, 250],
+	["slow", 20, 60_000, 1 / 60],
+	["single", 1, 0, null],
+])("states the measured rate of a %s signal that declares none", async (sensor, count, stepMs, rateHz) => {
+	const rows = Array.from({ length: count }, (_, k) => `${T0 + k * stepMs},${k}\n`);
+	await server.request(`/api/sensors/${sensor}/data`, {
+		method: "POST",
+		body: `time_ms,strain\n${rows.join("")}`,
+	});
+	const [head] = (await get(`sensors=${sensor}&format=ndjson`)).content.toString().split("\n");
+	expect(JSON.parse(head!).signals[0].sampling_rate_hz).toEqual(rateHz && expect.closeTo(rateHz, 6));
+});
+
 it.each(["csv", "csv-long", "ndjson"])(
 	"round-trips a sensor through a %s export and import",
 	async (format) => {
@@ -163,7 +177,7 @@ it("frees the thread of an export that is not read", async () => {
 
 it("round-trips GPX and EDF", async () => {
 	const track = await importAgain("walk.gpx", (await get("sensors=walk&format=gpx")).content);
-	expect((await samples(track, "Position")).v).toEqual((await samples("walk", "geolocation")).v);
+	expect((await samples(track, "geolocation")).v).toEqual((await samples("walk", "geolocation")).v);
 	const curve = await importAgain(
 		"attic.edf",
 		(await get("sensors=attic&attributes=temp&format=edf")).content,

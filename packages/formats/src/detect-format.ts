@@ -1,6 +1,8 @@
 import { type Phrase, phrase } from "@sensocto/protocol";
 import { isAcq, readAcq } from "./biopac/read-acq.ts";
 import { readEdf } from "./edf/read-edf.ts";
+import { EVENTS_HEADER } from "./export/events.ts";
+import { readEvents } from "./export/read-events.ts";
 import { readFit } from "./fit/read-fit.ts";
 import { readHrm } from "./heart/read-hrm.ts";
 import { readRr, rrLayoutOf } from "./heart/read-rr.ts";
@@ -88,6 +90,7 @@ export async function detectFormat(
 	if (isBinary(bytes)) throw unknownBinary(file.name);
 	const lines = await firstLines(file);
 	const text = lines.join("\n");
+	if (lines[0] === EVENTS_HEADER && !needsTable(recipe)) return ["Table", readEvents];
 	if (isDelimited(recipe) && !/^\s*<\?xml/.test(text)) return tableFormat(file, lines, hasRate, recipe);
 	if (isNdjson(lines) && !needsTable(recipe))
 		return ["JSON Lines", (source, reading) => readNdjson(source, reading, signalKeyOf(lines))];

@@ -1,8 +1,11 @@
+import { originIn, timesPathOf } from "./bids/bids-origin.ts";
+import { BidsSidecars, readBids } from "./bids/read-bids.ts";
+import { readBidsExport } from "./bids/read-bids-export.ts";
 import { brainVisionFiles, isBrainVision, readBrainVision } from "./brainvision/read-brainvision.ts";
 import { byteText } from "./detect-format.ts";
 import type { ReadRecording } from "./read-recording.ts";
 import type { FileSource } from "./recording.ts";
-import { BidsSidecars, readBids } from "./table/read-bids.ts";
+import { needsTable } from "./table/table-recipe.ts";
 import { isBinary, wholeText } from "./text-stream.ts";
 import { readWfdb } from "./wfdb/read-wfdb.ts";
 
@@ -74,9 +77,18 @@ export async function groupOf(file: FileSource, index: FileIndex): Promise<FileG
 	if (!/\.tsv$/i.test(file.name)) return undefined;
 	const sidecars = await index.sidecars.of(file);
 	if (sidecars === undefined) return undefined;
+	const origin = originIn(sidecars.fields);
+	const timesPath = timesPathOf(file.name).toLowerCase();
+	// Files that are selected one by one have no folders.
+	const times = byName.get(folder === "" ? timesPath.replace(/^.*\//, "") : timesPath);
+	const exactTimes = origin !== undefined && times !== file ? times : undefined;
 	return {
 		format: "BIDS",
-		files: [file, ...sidecars.files],
-		read: (reading) => readBids(file, sidecars.fields, reading),
+		files: [file, ...sidecars.files].concat(exactTimes ?? []),
+		read: (reading) => {
+			const isOverridden = needsTable(reading.recipe) || reading.options.rateHz !== undefined;
+			if (origin === undefined || isOverridden) return readBids(file, sidecars.fields, reading);
+			return readBidsExport({ file, origin, sidecar: sidecars.fields, times: exactTimes }, reading);
+		},
 	};
 }

@@ -2,7 +2,8 @@ import { MAX_EVENTS, type TextEvent, textsOf } from "../export/events.ts";
 import type { Exported } from "../export/exported-signals.ts";
 import { WAVEFORM_HZ } from "../export/sample-grid.ts";
 import type { RecordPlan } from "./record-plan.ts";
-import type { Labels } from "./signal-labels.ts";
+import { type Labels, unitText } from "./signal-labels.ts";
+import { legendOf, SIGNAL_LEGEND, signalInHeader } from "./signal-legend.ts";
 
 /** Maximum length of an annotation, in characters. */
 const MAX_TEXT = 1_000;
@@ -16,7 +17,8 @@ const LEGEND = "Sensor in this file";
 
 /** Returns whether an annotation describes the export itself, so that an import of the file ignores it. */
 export const isExportNote = (text: string): boolean =>
-	text.startsWith(PADDING) || [SLOW_PADDING, OMITTED, LEGEND].some((start) => text.startsWith(`${start}: `));
+	text.startsWith(PADDING) ||
+	[SLOW_PADDING, OMITTED, LEGEND, SIGNAL_LEGEND].some((start) => text.startsWith(`${start}: `));
 
 /** Returns the annotations of rooms, the text signals, and a list of the data that the format cannot store. */
 export async function contentAnnotations(
@@ -51,6 +53,16 @@ export async function contentAnnotations(
 		if (/^S\d+$/.test(tag))
 			describe(`${LEGEND}: ${tag} is ${signals.find(({ sensorId }) => sensorId === id)!.sensorName}, ${id}`);
 	return events;
+}
+
+/** Returns one annotation for each signal whose name, type or unit the header does not preserve. */
+export function legendAnnotations({ signals, startMs }: RecordPlan, { bySignal, tags }: Labels): TextEvent[] {
+	return signals.flatMap(({ signal }, index) => {
+		const label = bySignal.get(signal)!;
+		const name = tags.size === 0 ? label : label.slice(0, label.lastIndexOf(" "));
+		const text = legendOf(signal, index + 1, signalInHeader(name, unitText(signal.unit) || null));
+		return text === undefined ? [] : { atMs: startMs, durationMs: null, text };
+	});
 }
 
 /** Returns one annotation for each padded period, with the labels of its signals unless it concerns all. */

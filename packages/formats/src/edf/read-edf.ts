@@ -8,6 +8,7 @@ import { unreadable } from "../unreadable.ts";
 import { readAnnotations } from "./edf-annotations.ts";
 import { type EdfHeader, type EdfSignal, readEdfHeader } from "./edf-header.ts";
 import { isExportNote } from "./export-annotations.ts";
+import { type Restored, readLegend, signalInHeader } from "./signal-legend.ts";
 
 /** Approximate size of one batch of records, in bytes. */
 const BATCH_BYTES = 262_144;
@@ -36,7 +37,8 @@ export async function* readEdf(file: FileSource, reading: Reading): AsyncGenerat
 					"unit_assumed",
 					phrase`${file.name} has no valid range for "${signal.label}", so its raw values were imported.`,
 				);
-		yield* readRecords(bytes, header, startMs, file.name, reading);
+		const legend = isOwn ? await readLegend(file) : new Map();
+		yield* readRecords(bytes, header, legend, startMs, file.name, reading);
 	} finally {
 		await bytes.close();
 	}
@@ -47,6 +49,7 @@ const isUnused = ({ isUncalibrated, label }: EdfSignal): boolean => isUncalibrat
 async function* readRecords(
 	bytes: ByteStream,
 	header: EdfHeader,
+	legend: ReadonlyMap<number, Restored>,
 	startMs: number,
 	file: string,
 	reading: Reading,
@@ -58,7 +61,7 @@ async function* readRecords(
 		header.durationMs;
 	const stretch = ownHz > 0 && Number.isFinite(ownHz) ? ownHz / (reading.givenRate(file, ownHz) ?? ownHz) : 1;
 	const durationMs = header.durationMs * stretch;
-	const parts = layoutsOf({ ...header, durationMs });
+	const parts = layoutsOf({ ...header, durationMs }, legend);
 	const isOwn = signals.some(({ device }) => device !== null);
 	const notes = annotationBuilder("Annotations", parts[0]?.values?.device);
 	const numbers: Float64Array[] = [];
@@ -117,11 +120,14 @@ interface SignalLayout {
 	readonly values: Signal | null;
 }
 
-function layoutsOf({ durationMs, signals, width }: EdfHeader): SignalLayout[] {
+function layoutsOf(
+	{ durationMs, signals, width }: EdfHeader,
+	legend: ReadonlyMap<number, Restored>,
+): SignalLayout[] {
 	let at = 0;
 	const names = new Map<string, number>();
 	const isGroup = new Set(signals.flatMap(({ device }) => device?.key ?? [])).size > 1;
-	return signals.map((signal) => {
+	return signals.map((signal, index) => {
 		const position = at;
 		at += signal.samples * width;
 		if (signal.isAnnotations || signal.samples === 0 || isUnused(signal))
@@ -137,6 +143,7 @@ function layoutsOf({ durationMs, signals, width }: EdfHeader): SignalLayout[] {
 			unit: signal.unit,
 			rateHz,
 			...(device && { device }),
+			...(signal.device && (legend.get(index) ?? signalInHeader(name, signal.unit))),
 		};
 		return { at: position, signal, values };
 	});

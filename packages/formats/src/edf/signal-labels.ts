@@ -17,6 +17,12 @@ export const headerText = (text: string): string =>
 		.replace(/\p{M}+/gu, "")
 		.replace(/[^ -~]/g, "?");
 
+/** Returns a unit as the header spells it. */
+export const unitText = (unit: string | null): string =>
+	headerText((unit ?? "").replace("µ", "u").replace(/°(?=[CF])/, "deg"))
+		.slice(0, 8)
+		.trim();
+
 /**
  * Returns unique labels such as `ECG Anna`. The signal comes first, because readers take its type from the first word.
  * Sensors are numbered if neither their names nor the first words of their names are unique and short enough.

@@ -2,9 +2,9 @@ import { clockText, type Exported } from "../export/exported-signals.ts";
 import { slotsOf } from "../export/sample-grid.ts";
 import { annotationText } from "./edf-annotations.ts";
 import { GAP_MARK, MONTHS } from "./edf-header.ts";
-import { contentAnnotations, gapAnnotations } from "./export-annotations.ts";
+import { contentAnnotations, gapAnnotations, legendAnnotations } from "./export-annotations.ts";
 import { fitRecords, type PlannedSignal, planRecords, type RecordPlan } from "./record-plan.ts";
-import { headerText, type Labels, labelsOf } from "./signal-labels.ts";
+import { headerText, type Labels, labelsOf, unitText } from "./signal-labels.ts";
 
 /** Minimum annotation space per record, in bytes: enough for the record's start time and one annotation. */
 const MIN_NOTE_BYTES = 64;
@@ -25,22 +25,22 @@ export async function* writeEdf(exported: Exported): AsyncGenerator<Uint8Array> 
 		new Set(exported.signals.map(({ sensorId }) => sensorId)).size > 1,
 	);
 	const content = await contentAnnotations(exported, scanned, labels);
+	const legend = legendAnnotations(scanned, labels);
 	const plan = fitRecords(
 		scanned,
-		content.reduce((max, { text }) => Math.max(max, text.length), 0),
+		[...legend, ...content].reduce((max, { text }) => Math.max(max, text.length), 0),
 	);
 	const startSecondMs = Math.floor(plan.startMs / 1_000) * 1_000;
 	// EDFlib requires exactly equal steps between the records' onsets, which rounding each of them would break.
 	const firstOnsetMs = Math.round((plan.startMs - startSecondMs) * 10_000) / 10_000;
-	const texts = [...content, ...gapAnnotations(plan, labels)]
-		.sort((a, b) => a.atMs - b.atMs)
-		.map(({ atMs, durationMs, text }) =>
-			annotationText({
-				onset: (atMs - startSecondMs) / 1_000,
-				duration: durationMs && durationMs / 1_000,
-				text,
-			}),
-		);
+	const events = [...content, ...gapAnnotations(plan, labels)].sort((a, b) => a.atMs - b.atMs);
+	const texts = [...legend, ...events].map(({ atMs, durationMs, text }) =>
+		annotationText({
+			onset: (atMs - startSecondMs) / 1_000,
+			duration: durationMs && durationMs / 1_000,
+			text,
+		}),
+	);
 	const noteBytes = noteSpace(texts, plan.records.length);
 	yield headerOf(plan, labels, noteBytes);
 	const writers = plan.signals.map((signal) => recordsOf(signal, plan));
@@ -131,7 +131,7 @@ function headerOf(
 			field(String(count), 4),
 			column(16, ({ signal }) => bySignal.get(signal)!, "EDF Annotations"),
 			column(80, ({ signal }) => signal.sensorName, ""),
-			column(8, ({ signal }) => (signal.unit ?? "").replace("µ", "u").replace("°C", "degC"), ""),
+			column(8, ({ signal }) => unitText(signal.unit), ""),
 			column(8, ({ scale }) => scale.physicalMin, "-1"),
 			column(8, ({ scale }) => scale.physicalMax, "1"),
 			column(8, ({ scale }) => String(scale.digitalMin), "-32768"),

@@ -24,14 +24,25 @@ export async function* textsOf(signal: ExportedSignal): AsyncGenerator<TextEvent
 		}
 }
 
-/** An event on the clock of one sensor. Its source is `annotation` or the id of a text signal. */
-type SensorEvent = TextEvent & Readonly<Record<"sensorId" | "source" | "author", string>>;
+/** The source of a room's annotation. */
+export const NOTE_SOURCE = "annotation";
+
+/** The first line of a table of events. */
+export const EVENTS_HEADER = "time_utc,time_ms,duration_s,sensor_id,source,text,author";
+
+/** An event on the clock of one sensor. Its source is {@link NOTE_SOURCE} or the id of a text signal. */
+export interface SensorEvent extends TextEvent, Readonly<Record<"sensorId" | "source" | "author", string>> {
+	readonly isNote?: true;
+}
 
 /** Returns the annotations and markers in time order. @throws SensoctoError `nothing_to_export` if there are too many */
 export async function eventsOf({ notes, signals }: Exported): Promise<SensorEvent[]> {
 	const events = notes.flatMap(({ atMs, author, sensorTimes = [], text, untilMs }) => {
-		const note = { durationMs: untilMs && untilMs - atMs, text, source: "annotation", author };
-		return Array.from(sensorTimes, ([sensorId, ms]): SensorEvent => ({ ...note, sensorId, atMs: ms }));
+		const note = { durationMs: untilMs && untilMs - atMs, text, source: NOTE_SOURCE, author };
+		return Array.from(
+			sensorTimes,
+			([sensorId, ms]): SensorEvent => ({ ...note, sensorId, atMs: ms, isNote: true }),
+		);
 	});
 	for (const signal of signals.filter(({ precision }) => precision === "json")) {
 		const origin = { sensorId: signal.sensorId, source: signal.attributeId, author: "" };
@@ -44,7 +55,7 @@ export async function eventsOf({ notes, signals }: Exported): Promise<SensorEven
 /** Writes a CSV table with one row per event and sensor, whose times match those of the sensor's samples. */
 export async function* writeEvents(exported: Exported): AsyncGenerator<string> {
 	const events = await eventsOf(exported);
-	yield "time_utc,time_ms,duration_s,sensor_id,source,text,author\r\n";
+	yield `${EVENTS_HEADER}\r\n`;
 	for (const { atMs, author, durationMs, sensorId, source, text } of events) {
 		const texts = [sensorId, source, text, author].map(cellOf);
 		yield `${[utcText(atMs), atMs, Math.round(durationMs ?? 0) / 1_000, ...texts].join(",")}\r\n`;

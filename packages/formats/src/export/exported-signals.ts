@@ -61,6 +61,8 @@ export interface Exported {
 	readonly participants?: ReadonlyMap<string, string | undefined>;
 	/** Whether a BIDS dataset keeps free texts, signal names, positions and JSON values. Default: false. */
 	readonly keepsDetails?: boolean;
+	/** The names of the people concerned, which a BIDS dataset removes from the names of signals. */
+	readonly people?: readonly string[];
 	/** The current time, in ms since 1970. */
 	readonly nowMs: number;
 }

@@ -1,5 +1,6 @@
 import { isRecord, isUnit, type JsonValue, typeOfAttribute } from "@sensocto/protocol";
 import type { Exported, ExportedNote, ExportedSignal } from "./exported-signals.ts";
+import { identifyingTest } from "./identifying-names.ts";
 import { labelCoder, neutralPart } from "./neutral-labels.ts";
 
 /** The types of JSON signals that may be markers. Others, such as a serial number, describe the device or its user. */
@@ -10,20 +11,34 @@ const COORDINATE = /(?:^|[^a-z])(?:lat|lon|long|lng)(?:$|[^a-z])|latitude|longit
 
 type Coder = (label: string) => string;
 
+/** The content of a dataset for sharing. The lists have the names under which signals may be shown. */
+export interface SharedContent extends Exported {
+	readonly omitted: readonly string[];
+	readonly renamed: readonly string[];
+	readonly unitless: readonly string[];
+}
+
 /**
  * Returns the content of a dataset for sharing. Each field is copied by name, so a new field stays out until it is
  * allowed here. Sensor ids remain as keys, and must not be written.
  */
-export async function forSharing({
-	keepsDetails = false,
-	notes,
-	nowMs,
-	signals,
-}: Exported): Promise<Exported> {
+export async function forSharing(exported: Exported): Promise<SharedContent> {
+	const { keepsDetails = false, notes, nowMs } = exported;
 	const code: Coder = keepsDetails ? (label) => label : labelCoder();
-	const shared: ExportedSignal[] = [];
-	for (const signal of signals) {
-		if (keepsDetails || (await isShareable(signal))) shared.push(sharedSignal(signal, keepsDetails, code));
+	const identifies = keepsDetails ? () => false : identifyingTest(exported);
+	const signals: ExportedSignal[] = [];
+	const omitted: string[] = [];
+	const renamed: string[] = [];
+	const unitless: string[] = [];
+	for (const signal of exported.signals) {
+		const shared = sharedSignal(signal, keepsDetails, code, identifies);
+		if (!keepsDetails && !(await isShareable(signal))) {
+			omitted.push(shared.attributeId);
+			continue;
+		}
+		signals.push(shared);
+		if (shared.attributeId !== signal.attributeId) renamed.push(shared.attributeId);
+		if (shared.unit !== signal.unit) unitless.push(shared.attributeId);
 	}
 	const sharedNote = ({ atMs, sensorTimes = new Map(), text, untilMs }: ExportedNote): ExportedNote => ({
 		atMs,
@@ -32,7 +47,8 @@ export async function forSharing({
 		text: code(text),
 		author: "",
 	});
-	return { signals: shared, notes: notes.filter(({ isPrivate }) => !isPrivate).map(sharedNote), nowMs };
+	const sharedNotes = notes.filter(({ isPrivate }) => !isPrivate).map(sharedNote);
+	return { signals, notes: sharedNotes, nowMs, keepsDetails, omitted, renamed, unitless };
 }
 
 const typeOf = ({ attributeId, attributeType }: ExportedSignal): ReturnType<typeof typeOfAttribute> =>
@@ -48,17 +64,28 @@ async function isShareable(signal: ExportedSignal): Promise<boolean> {
 	return false;
 }
 
-function sharedSignal(signal: ExportedSignal, keepsDetails: boolean, code: Coder): ExportedSignal {
+/** Returns the technical words of a name. Its other words may belong to the same person. */
+function reducedName(name: string, identifies: (text: string) => boolean): string {
+	const words = neutralPart(name).split("_");
+	return words.filter((word) => !identifies(word)).join("_");
+}
+
+function sharedSignal(
+	signal: ExportedSignal,
+	keepsDetails: boolean,
+	code: Coder,
+	identifies: (text: string) => boolean,
+): ExportedSignal {
 	const { attributeId, precision, unit } = signal;
 	const type = typeOf(signal);
 	const isKnownUnit = unit !== null && (unit === type.unit || isUnit(unit));
 	return {
 		sensorId: signal.sensorId,
 		sensorName: "",
-		attributeId: keepsDetails ? attributeId : neutralPart(attributeId) || type.type,
+		attributeId: identifies(attributeId) ? reducedName(attributeId, identifies) || type.type : attributeId,
 		attributeType: type.type,
 		displayName: null,
-		unit: keepsDetails || isKnownUnit ? unit : null,
+		unit: isKnownUnit || !identifies(unit ?? "") ? unit : null,
 		rateHz: signal.rateHz,
 		provenance: signal.provenance,
 		source: null,

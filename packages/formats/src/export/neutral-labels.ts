@@ -10,6 +10,8 @@ const WORDS = new Set(
 	step stim stimulus stop stress supine target task test training trial trigger up value wake walk walking warm
 	accel alpha analog aux beta cadence delta digital exg gamma gyro horizontal index mag nasal power range resistance
 	sample theta vertical
+	air ankle arm belt body chest data device energy finger flow foot force grip hand head heart hip knee leg level load
+	log muscle plate recording room sensor signal skin strap study time torque watch water wrist
 	at in settle mit ankommen ausgangsmessung geführte
 	atmen atmung aufgabe belastung ende entspannung erholung reiz ruhe übung`.split(/\s+/),
 );
@@ -22,7 +24,8 @@ const MAX_DIGITS = 3;
 
 const SEPARATORS = /[\s_.,:/()-]+/;
 
-const isKnown = (word: string): boolean =>
+/** Returns whether a word is a technical term. */
+export const isKnown = (word: string): boolean =>
 	WORDS.has(word.toLowerCase()) || findAttributeType(word) !== undefined;
 
 /** Returns whether a label consists only of known technical words and small numbers, such as `Trial 3` or `EEG Fp1`. */

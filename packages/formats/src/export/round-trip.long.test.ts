@@ -432,7 +432,8 @@ describe("marks what is missing", () => {
 			{ ...note, text: "Zoe arrives" },
 			{ ...note, text: "secret", isPrivate: true },
 		];
-		const chunks = await Array.fromAsync(WRITERS.bids.write({ signals, notes, keepsDetails, nowMs: NOW }));
+		const content = { signals, notes, keepsDetails, people: ["Zoe"], nowMs: NOW };
+		const chunks = await Array.fromAsync(WRITERS.bids.write(content));
 		const files = await unpacked(Buffer.concat(chunks as Uint8Array[]));
 		const text = JSON.stringify(files);
 		expect(text).not.toContain("secret");
@@ -443,6 +444,37 @@ describe("marks what is missing", () => {
 			"trial_type,coded1,Trial 3,coded2,coded2,coded3,coded4",
 		);
 		expect(files.README).toContain("structured values: 4");
+	});
+
+	it("bids restores annotations once, next to the markers of the same sensor", async () => {
+		const notes = [
+			{
+				atMs: START + 500,
+				untilMs: null,
+				text: "Rest",
+				author: "",
+				sensorTimes: new Map([["s:1", START + 500]]),
+			},
+		];
+		const read = await again("bids", [signalOf("structured", ["Trial 1"], { attributeId: "cue" })], notes);
+		expect(read.map(({ signal, values }) => [signal.name, values])).toEqual([
+			["cue", ["Trial 1"]],
+			["Annotations", ["Rest"]],
+		]);
+		expect(read[1]!.signal.device!.key).toBe(read[0]!.signal.device!.key);
+	});
+
+	it("bids applies the units in the sidecar of an earlier release's table", async () => {
+		const sidecar = { pressure: { Units: "hPa" }, count: { Units: "n/a" }, time: { Units: "s" } };
+		const rows = ramp(60).map((k) => `${2 * k}\t1000.5\t3\n`);
+		const { signals } = await readAll([
+			fileOf("sub-01_beh.tsv", `time\tpressure\tcount\n${rows.join("")}`),
+			fileOf("sub-01_beh.json", JSON.stringify(sidecar)),
+		]);
+		expect(signals.map(({ signal, times }) => [signal.unit, times.at(-1)! - times[0]!])).toEqual([
+			["hPa", 118_000],
+			[null, 118_000],
+		]);
 	});
 
 	it("bids fails instead of ending early if a signal cannot be read", async () => {

@@ -1,3 +1,4 @@
+import { writeBids } from "../bids/write-bids.ts";
 import { writeEdf } from "../edf/write-edf.ts";
 import { writeRr } from "../heart/write-rr.ts";
 import { writeNdjson } from "../json/write-ndjson.ts";
@@ -5,7 +6,6 @@ import { writeLongTable, writeTable } from "../table/write-table.ts";
 import { writeGpx } from "../xml/write-gpx.ts";
 import { writeEvents } from "./events.ts";
 import type { WriteFile } from "./exported-signals.ts";
-import { writeBids } from "./write-bids.ts";
 
 /** The supported export formats. */
 export const EXPORT_FORMATS = ["csv", "csv-long", "ndjson", "edf", "rr", "gpx", "events", "bids"] as const;

@@ -144,7 +144,8 @@ export function suggestRows(
 			phrase`more than ${MAX_COLUMNS} columns`,
 			phrase`Save it with one line per sample.`,
 		);
-	const { names, units } = titlesOf(titleRows, width, dataWidth, head);
+	const { names, units: stated } = titlesOf(titleRows, width, dataWidth, head);
+	const units = stated.map((unit, index) => unit ?? known.unitOf?.(names[index]!) ?? null);
 	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))

@@ -56,6 +56,8 @@ export interface KnownLayout extends Partial<TablePreamble> {
 	/** Number of lines before the first data row. If it is set, the table has neither a header row nor timestamps. */
 	readonly headLines?: number;
 	readonly units?: readonly (string | null)[];
+	/** Returns the unit of the column with this header, if the header states none. */
+	readonly unitOf?: (name: string) => string | null;
 	/** The headers of a log. The list grows when a later line has a new label. */
 	readonly labels?: readonly string[];
 	/** Streams the lines as cells, if the table is generated. Its text is then not parsed again. */

@@ -107,7 +107,7 @@ function fill(cells: string[], firstColumn: number, { index, page, signal }: Cur
 }
 
 /** Text that would be parsed as another value, or that contains a line break. */
-const LIKE_JSON = /^(?:[[{"]|-?\d|(?:true|false|null|NaN)$|$)|[\r\n]/;
+export const LIKE_JSON = /^(?:[[{"]|-?\d|(?:true|false|null|NaN)$|$)|[\r\n]/;
 
 /** Encodes a value as a cell. Strings are written as plain text if they round-trip, and as JSON otherwise. */
 function cellOfValue(value: JsonValue): string {

@@ -44,6 +44,13 @@ async function* readPoints(
 	const scanner = new XmlScanner(file.name, {
 		open: (name, tag) => {
 			if (name === "gpx") isOwn = attributeOf(tag, "creator") === "Sensocto";
+			const attributeId = name === "origin" && isOwn ? attributeOf(tag, "signal") : undefined;
+			if (attributeId) {
+				const key = `${file.name} ${attributeOf(tag, "sensor")}`;
+				const device = { key, name: trackName.slice(0, -attributeId.length).trim() };
+				blocks.push(...signals.end());
+				signals = new TrackSignals(file.name, reading, { name: attributeId, attributeId, device });
+			}
 			if (name !== element) {
 				if (POINTS.includes(name)) skipped.add(name);
 				return;
@@ -54,10 +61,12 @@ async function* readPoints(
 		},
 		close: (name, text) => {
 			if (name === "name") trackName = text;
-			// Numbered tracks written by Sensocto belong to different sensors. In other files, all tracks form one path.
+			// Earlier releases only numbered the tracks, which belong to different sensors. In other files, all tracks form one path.
 			if (name === "number" && isOwn) {
 				blocks.push(...signals.end());
-				signals = new TrackSignals(file.name, reading, { key: `${file.name} ${text}`, name: trackName });
+				signals = new TrackSignals(file.name, reading, {
+					device: { key: `${file.name} ${text}`, name: trackName },
+				});
 			}
 			if (point === undefined) return;
 			if (name === element) {

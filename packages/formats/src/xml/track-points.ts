@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import type { Device, Reading, SampleBlock, Signal } from "../recording.ts";
+import type { Reading, SampleBlock, Signal } from "../recording.ts";
 
 /** Signals that track points can carry in addition to the position. */
 const SIGNALS = {
@@ -61,9 +61,9 @@ export class TrackSignals {
 	/** Number of points processed so far. */
 	count = 0;
 
-	/** @param device the device that recorded the positions, for files with several devices */
-	constructor(file: string, reading: Reading, device?: Device) {
-		this.#position = new BlockBuilder({ ...POSITION, ...(device && { device }) });
+	/** @param origin what an export states about the signal of the positions */
+	constructor(file: string, reading: Reading, origin: Partial<Signal> = {}) {
+		this.#position = new BlockBuilder({ ...POSITION, ...origin });
 		this.#file = file;
 		this.#reading = reading;
 	}

@@ -29,11 +29,13 @@ export async function* writeGpx({ nowMs, signals }: Exported): AsyncGenerator<st
 <gpx version="1.1" creator="Sensocto" xmlns="http://www.topografix.com/GPX/1/1" xmlns:s="urn:sensocto:track">
 <metadata><time>${new Date(nowMs).toISOString()}</time></metadata>
 `;
+	const sensors = [...new Set(tracks.map(({ sensorId }) => sensorId))];
 	for (const [at, track] of tracks.entries()) {
-		// The number lets an import restore each track as a separate sensor.
 		const number = tracks.length > 1 ? `<number>${at + 1}</number>` : "";
-		const { attributeId, provenance, sensorName, source } = track;
-		yield `<trk><name>${escaped(`${sensorName} ${attributeId}`)}</name><desc>${clockText(track)}</desc><src>${escaped([provenance, source ?? ""].filter(Boolean).join(": "))}</src>${number}<trkseg>
+		const { attributeId, provenance, sensorName, sensorId, source } = track;
+		// An import restores each track's sensor and signal from these.
+		const origin = `<extensions><s:origin sensor="${sensors.indexOf(sensorId) + 1}" signal="${attributeId}"/></extensions>`;
+		yield `<trk><name>${escaped(`${sensorName} ${attributeId}`)}</name><desc>${clockText(track)}</desc><src>${escaped([provenance, source ?? ""].filter(Boolean).join(": "))}</src>${number}${origin}<trkseg>
 `;
 		let before = Number.NaN;
 		for await (const page of track.read()) {

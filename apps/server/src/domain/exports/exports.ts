@@ -9,9 +9,10 @@ import {
 } from "@sensocto/formats";
 import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { knowsSignal } from "../../policy/computed-values.ts";
 import { clipRanges, type ReadableRange } from "../../policy/grants.ts";
-import type { Identity } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readableRanges } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -30,7 +31,9 @@ import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
+import { peopleNames } from "./people-names.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
+import { RATE_SAMPLES, statedRateHz } from "./stated-rate.ts";
 
 /** Maximum number of signals per file. Each is a column, and all columns are read concurrently. */
 const MAX_SIGNALS = 500;
@@ -79,6 +82,7 @@ interface Readable {
 export interface ExportsContext {
 	readonly clock: Clock;
 	readonly audit: Pick<AuditLog, "recordCopy" | "recordRead">;
+	readonly database: DatabaseRef;
 	readonly reader: HistoryReader;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly ownership: Pick<Ownership, "resolveForReading" | "resource">;
@@ -126,11 +130,16 @@ export class Exports {
 				received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${found.length} were selected`,
 			});
 		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
-		const stored = found.map((readable) => this.#exported(readable, range, pageSamples));
+		const stored: ExportedSignal[] = [];
+		for (const readable of found) {
+			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES));
+			stored.push({ ...this.#exported(readable, range, pageSamples), rateHz });
+		}
 		const signals = isCorrected ? stored.map(withCorrectedBeats) : stored;
 		const notes = await this.#notesOf(who, offsets, range);
 		const participants = new Map([...labels].map(([id, to]) => [ownership.resolveForReading(who, id), to]));
-		const exported = { signals, notes, participants, keepsDetails, nowMs: clock.now() };
+		const people = format === "bids" ? await this.#peopleOf(who, [...offsets.keys()]) : [];
+		const exported = { signals, notes, participants, people, keepsDetails, nowMs: clock.now() };
 		const chunks = ON_THREAD.has(format)
 			? writeOnThread(format, exported, clock, (job) => this.#queue(who, job))
 			: WRITERS[format].write({ ...exported, signals: signals.map(inTimeSlices) });
@@ -168,6 +177,16 @@ export class Exports {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
 			return this.#exported(readable, { from: range.from - shiftMs, to: range.to - shiftMs }, pageSamples);
 		});
+	}
+
+	/** Returns the names of the caller and of the sensors' owners. */
+	#peopleOf(who: Identity, sensorIds: readonly string[]): Promise<string[]> {
+		const { database, ownership } = this.#context;
+		const ids = [personOf(who)?.id, ...sensorIds.map((id) => ownership.resource(id).owner)];
+		return peopleNames(
+			database,
+			ids.flatMap((id) => id ?? []),
+		);
 	}
 
 	/** Returns the requested signals that the caller may read, and the clock offsets of their sensors. */

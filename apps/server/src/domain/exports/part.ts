@@ -1,3 +1,4 @@
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
@@ -9,6 +10,7 @@ import { Exports } from "./exports.ts";
 interface Dependencies {
 	readonly mirrors: MirrorsPart;
 	readonly audit: AuditPart;
+	readonly database: DatabasePart;
 	readonly history: HistoryPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly rooms: RoomsPart;
@@ -17,11 +19,12 @@ interface Dependencies {
 /** Export of stored signals as files. */
 export function exportsPart(
 	{ clock, parts }: Base,
-	{ mirrors, audit, history, sensorIndex, rooms }: Dependencies,
+	{ mirrors, audit, database, history, sensorIndex, rooms }: Dependencies,
 ) {
 	const exports = new Exports({
 		clock,
 		audit: audit.log,
+		database: database.ref,
 		reader: history.reader,
 		registry: sensorIndex.registry,
 		ownership: sensorIndex.ownership,

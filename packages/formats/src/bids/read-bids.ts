@@ -1,7 +1,8 @@
 import { isRecord, type JsonRecord, phrase } from "@sensocto/protocol";
 import type { FileSource, Reading, SampleBlock } from "../recording.ts";
+import { readTable } from "../table/read-table.ts";
 import { wholeText } from "../text-stream.ts";
-import { readTable } from "./read-table.ts";
+import { MISSING } from "./bids-origin.ts";
 
 /** Maximum size of a sidecar, in bytes. */
 const MAX_SIDECAR_BYTES = 1_000_000;
@@ -26,8 +27,11 @@ export class BidsSidecars {
 	/** The JSON files, keyed by folder and BIDS suffix (such as `physio`). */
 	readonly #files: ReadonlyMap<string, readonly FileSource[]>;
 
+	readonly #byName: ReadonlyMap<string, FileSource>;
+
 	constructor(files: readonly FileSource[]) {
 		const json = files.filter(({ name, size }) => /\.json$/i.test(name) && (size ?? 0) <= MAX_SIDECAR_BYTES);
+		this.#byName = new Map(json.map((file) => [file.name, file]));
 		this.#files = Map.groupBy(json, ({ name }) => `${partsOf(name).folder}${partsOf(name).entities.at(-1)}`);
 	}
 
@@ -40,12 +44,14 @@ export class BidsSidecars {
 		const ends = [0, ...Array.from(folder.matchAll(/\//g), ({ index }) => index + 1)].slice(
 			-MAX_SIDECARS.table,
 		);
-		const files = ends
+		const inherited = ends
 			.flatMap(
 				(end) =>
 					this.#files.get(`${folder.slice(0, end)}${entities.at(-1)}`)?.slice(0, MAX_SIDECARS.folder) ?? [],
 			)
-			.filter(({ name }) => partsOf(name).entities.every((each) => entities.includes(each)))
+			.filter(({ name }) => partsOf(name).entities.every((each) => entities.includes(each)));
+		const own = this.#byName.get(table.name.replace(/\.tsv$/i, ".json")) ?? [];
+		const files = [...new Set(inherited.concat(own))]
 			.sort((a, b) => a.name.length - b.name.length)
 			.slice(-MAX_SIDECARS.table);
 		let fields: JsonRecord = {};
@@ -58,16 +64,28 @@ export class BidsSidecars {
 			}
 		}
 		const { Columns: names, SamplingFrequency: rate } = fields;
-		return Array.isArray(names) && Number(rate) > 0 ? { files, fields } : undefined;
+		const isDescribed = hasHeader(table) ? files.length > 0 : Array.isArray(names) && Number(rate) > 0;
+		return isDescribed ? { files, fields } : undefined;
 	}
 }
 
-/** Reads a continuous BIDS recording (`_physio.tsv.gz`, `_stim.tsv.gz`), whose table has no header. */
+/** Returns whether a table has a header and a time column, unlike a continuous recording. */
+const hasHeader = ({ name }: FileSource): boolean => /_(?:beh|events)\.tsv$/i.test(name);
+
+/** Returns the unit that a sidecar states for a column. */
+function unitOf(column: unknown): string | null {
+	const unit = isRecord(column) ? column.Units : undefined;
+	return typeof unit === "string" && unit !== MISSING ? unit : null;
+}
+
+/** Reads a BIDS table with the names, units and timing in its sidecars. */
 export function readBids(
 	file: FileSource,
 	fields: JsonRecord,
 	reading: Reading,
 ): AsyncGenerator<SampleBlock> {
+	if (hasHeader(file))
+		return readTable(file, reading, { separator: "\t", unitOf: (name) => unitOf(fields[name]) });
 	const names = (fields.Columns as unknown[]).map(String);
 	const offsetS = Number(fields.StartTime) || 0;
 	if (offsetS !== 0)
@@ -81,8 +99,6 @@ export function readBids(
 		rateHz: Number(fields.SamplingFrequency),
 		offsetMs: offsetS * 1_000,
 		names,
-		units: names
-			.map((name) => fields[name])
-			.map((column) => (isRecord(column) && typeof column.Units === "string" ? column.Units : null)),
+		units: names.map((name) => unitOf(fields[name])),
 	});
 }

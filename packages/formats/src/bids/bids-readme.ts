@@ -1,0 +1,28 @@
+import type { SharedContent } from "../export/for-sharing.ts";
+
+const LAYOUT = `Physiological recordings, exported from Sensocto.
+Evenly sampled signals are in *_physio.tsv.gz, other signals in *_beh.tsv, and annotations in *_events.tsv.
+Times are in seconds since the first sample of the dataset, corrected for the clock offset of each device.
+If the timestamps of an evenly sampled signal have jitter, sourcedata/ contains the exact time of each row.
+
+Left out of this dataset:
+- Dates, names and IDs of sensors, display names of signals, file names, attributions and authors.
+- Private annotations, which only their author or the hosts can read.
+`;
+
+/** Returns the README of a dataset, which lists what was left out without repeating it. */
+export function readmeOf({ keepsDetails, omitted, renamed, unitless }: SharedContent): string {
+	if (keepsDetails) return LAYOUT;
+	const listed = (text: string, names: readonly string[]): string =>
+		names.length === 0 ? "" : `- ${text}: ${names.length} (${[...new Set(names)].join(", ")})\n`;
+	return [
+		LAYOUT,
+		'- Free texts. They are replaced by codes such as "coded1", and equal texts have the same code.\n',
+		listed("Signals omitted because they contain positions or structured values", omitted),
+		listed(
+			"Signal names reduced because they contain a date or the name of a person, sensor or file",
+			renamed,
+		),
+		listed("Signals whose unit is n/a because it contains a date or such a name", unitless),
+	].join("");
+}
