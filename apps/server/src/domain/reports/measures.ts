@@ -29,12 +29,21 @@ export const found = (value: number, digits = 1): Measurement => ({
 /** Returns a result without a value. */
 export const withheld = (problem: ReportProblem): Measurement => ({ value: null, problem });
 
+/** The result of {@link measure}. */
+export interface Measured {
+	readonly measures: Measures;
+	readonly hrv: Hrv | null;
+	readonly beats: readonly Span[];
+	/** The breaths per minute. Empty if the breathing rate is withheld. */
+	readonly breaths: readonly Span[];
+	/** The time from which the heart rate comes, in ms. */
+	readonly heartRateMs: number;
+	readonly sources: string[];
+	readonly isPulse: boolean;
+}
+
 /** Computes one person's measures for a time range, and names the sensors that they come from. */
-export function measure(
-	tracks: readonly Track[],
-	range: TimeRange,
-	options: HrvOptions = {},
-): { measures: Measures; hrv: Hrv | null; beats: readonly Span[]; sources: string[]; isPulse: boolean } {
+export function measure(tracks: readonly Track[], range: TimeRange, options: HrvOptions = {}): Measured {
 	const usesWave = tracks.every(({ attributeType, kind }) => kind !== "beats" || attributeType === "ppg");
 	const beats = excerpt(
 		tracks.filter(({ attributeType }) => usesWave || attributeType !== "ppg"),
@@ -66,16 +75,19 @@ export function measure(
 			heart_rate: hrv
 				? found(hrv.mean_hr)
 				: pulseProblem === null
-					? found(mean(pulse.spans))
+					? found(meanOverTime(pulse.spans))
 					: withheld(beatsProblem),
 			rmssd: hrv ? found(hrv.rmssd) : withheld(beatsProblem),
 			sdnn: hrv ? found(hrv.sdnn) : withheld(beatsProblem),
-			breathing_rate: breathsProblem === null ? found(median(breaths.spans)) : withheld(breathsProblem),
+			breathing_rate:
+				breathsProblem === null ? found(medianOverTime(breaths.spans)) : withheld(breathsProblem),
 			heart_quality: beats.track ? quality(beats, 1 - (analysis.corrected_share ?? 0)) : quality(pulse),
 			breathing_quality: quality(breaths),
 		},
 		hrv,
 		beats: beats.spans,
+		breaths: breathsProblem === null ? breaths.spans : [],
+		heartRateMs: hrv ? beats.usableMs : pulse.usableMs,
 		isPulse: beats.track?.isPulse === true,
 		sources: [beats, ...(hrv ? [] : [pulse]), breaths].flatMap(({ track }) => track?.sensorName ?? []),
 	};
@@ -98,7 +110,7 @@ function excerpt(tracks: readonly Track[], kind: Track["kind"], range: TimeRange
 }
 
 /** Returns the parts of `ranges` within a range. They are ordered by their end. */
-function clip<Range extends TimeRange>(ranges: readonly Range[], { from, to }: TimeRange): Range[] {
+export function clip<Range extends TimeRange>(ranges: readonly Range[], { from, to }: TimeRange): Range[] {
 	let [first, end] = [0, ranges.length];
 	while (first < end) {
 		const middle = (first + end) >> 1;
@@ -132,11 +144,11 @@ function contactProblem({ recordedMs }: Excerpt, { usableMs }: Excerpt): ReportP
 }
 
 /** Returns the mean over time. */
-const mean = (spans: readonly Span[]): number =>
+export const meanOverTime = (spans: readonly Span[]): number =>
 	spans.reduce((sum, { from, to, value }) => sum + value * (to - from), 0) / lengthOf(spans);
 
 /** Returns the median over time, which a sigh or a missed breath does not move. */
-function median(spans: readonly Span[]): number {
+export function medianOverTime(spans: readonly Span[]): number {
 	let left = lengthOf(spans) / 2;
 	const sorted = spans.toSorted((a, b) => a.value - b.value);
 	return sorted.find(({ from, to }) => {

@@ -5,7 +5,7 @@ import { rangeOf, type Subject } from "./subjects.ts";
 type Phase = Subject["outline"]["phases"][number];
 
 /** Returns the length of a phase without its pauses, in ms. */
-function activeMsOf(phase: Phase): number {
+export function activeMsOf(phase: Phase): number {
 	const [whole, ...pauses] = [phase, ...(phase.paused ?? [])].map(rangeOf).map(({ from, to }) => to - from);
 	return pauses.reduce((rest, pause) => rest - pause, whole!);
 }

@@ -4,10 +4,13 @@ import type { Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
+import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import { phaseCoherence } from "./coherence-results.ts";
+import { courseOf } from "./course.ts";
 import { estimatedBreathing } from "./estimated-breathing.ts";
 import { MIN_USABLE_MS, measure } from "./measures.ts";
 import { pacedResults } from "./paced-results.ts";
+import { type MeasuredPhase, pacingOf } from "./pacing.ts";
 import { pausesOf, withoutPauses } from "./pauses.ts";
 import { resonanceOf } from "./resonance.ts";
 import { type Member, rangeOf, type Subject } from "./subjects.ts";
@@ -53,7 +56,7 @@ export function analysePerson(
 }
 
 /** Measures a person in each phase and each step. */
-function personResults(
+export function personResults(
 	{ detrend, infos, member, outline, step_ms: stepMs }: Job,
 	tracks: readonly Track[],
 ): Results {
@@ -83,6 +86,14 @@ function personResults(
 		...(estimates && { estimated_breathing_rate: estimates[index]! }),
 	}));
 	const paced = pacedResults(outline.phases, byPhase);
+	const measured = (paced ? waves : []).map(
+		(wave, index): MeasuredPhase => ({
+			...phases[index]!,
+			...wave,
+			phase: outline.phases[index]!,
+			heartRhythm: rhythmOfHeart(wave),
+		}),
+	);
 	return {
 		...member,
 		...(infos.some(({ provenance }) => provenance === "simulated") && { is_simulated: true }),
@@ -90,7 +101,7 @@ function personResults(
 		beat_source: phases.some(({ isPulse }) => isPulse) ? "ppg" : beatSourceOf(tracks),
 		clock_shift_ms,
 		phases: byPhase,
-		...(paced && { paced }),
+		...(paced && { paced, pacing: pacingOf(measured, paced), course: courseOf(session, measured) }),
 		...(resonance && { resonance }),
 		timeline,
 	};

@@ -142,7 +142,8 @@ export class Reports {
 			if (!isEarlier || is_running || !phases.some(({ paced }) => paced)) continue;
 			if (sessions.length === limit) return { sessions, has_more: true };
 			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
-			sessions.push({ id, name, from, is_practice, person_name: member.name, results: results.paced! });
+			const summary = { results: results.paced!, pacing: results.pacing! };
+			sessions.push({ id, name, from, is_practice, person_name: member.name, ...summary });
 		}
 		return { sessions, has_more: false };
 	}

@@ -54,6 +54,48 @@ const pacedSchema = z.object({
 /** One person's results over all paced phases of a session. */
 export type PacedResults = z.infer<typeof pacedSchema>;
 
+const followingSchema = z.object({
+	verdict: z.enum(["followed", "partly", "not_followed", "unclear"]),
+	basis: z.enum(["breathing", "heart"]).describe("The measured breaths, or the rhythm of the heartbeat."),
+	percent: z.number().describe("Percentage of the measured time at the pacer's rate."),
+	rate: z
+		.number()
+		.nullable()
+		.describe("Median breaths per minute while following, or for `not_followed`, while not following."),
+});
+
+/** Whether a person followed the pacer. */
+export type Following = z.infer<typeof followingSchema>;
+
+const pacingSchema = z.object({
+	pacer_rate: z
+		.object({ min: z.number(), max: z.number() })
+		.nullable()
+		.describe("Null if it was not stored."),
+	duration_s: z.number().describe("Length of the paced phases, without pauses."),
+	source: z
+		.enum(["heart", "pulse", "breathing"])
+		.nullable()
+		.describe("`pulse` is a pulse wave, `heart` any other heart sensor, and `breathing` no heart sensor."),
+	measured_percent: z
+		.number()
+		.describe("Share of the paced time with coherence, or else a breathing rate, or else a heart rate."),
+	following: followingSchema.nullable().describe("Null without breaths, coherence or the pacer's rate."),
+});
+
+/** The conditions of a person's paced phases, and how much of them was measured. */
+export type Pacing = z.infer<typeof pacingSchema>;
+
+const courseSchema = z.object({
+	step_ms: z.number(),
+	coherence: z.array(z.number().nullable()).describe("In percent, one value per `step_ms` from the start."),
+	breathing_rate: z.array(z.number().nullable()).describe("In breaths per minute, likewise."),
+	is_estimated: z.boolean().describe("If true, the breathing rate comes from the rhythm of the heartbeat."),
+});
+
+/** One person's coherence and breathing rate over the time of a session. */
+export type Course = z.infer<typeof courseSchema>;
+
 const outlineSchema = z.object({
 	id: z.string(),
 	name: z.string(),
@@ -84,6 +126,8 @@ const personSchema = z.object({
 		)
 		.describe("One entry per phase."),
 	paced: pacedSchema.optional().describe("The means of the paced phases, weighted by their lengths."),
+	pacing: pacingSchema.optional().describe("Present with `paced`. See [the manual](/help/sessions)."),
+	course: courseSchema.optional().describe("Present with `paced`."),
 	resonance: z
 		.object({
 			rate: z.number().nullable(),
@@ -141,7 +185,7 @@ export const progressSchema = z.object({
 	sessions: z.array(
 		outlineSchema
 			.pick({ id: true, name: true, from: true, is_practice: true })
-			.extend({ person_name: z.string(), results: pacedSchema }),
+			.extend({ person_name: z.string(), results: pacedSchema, pacing: pacingSchema }),
 	),
 	has_more: z.boolean().describe("If true, pass the last session's `from` as `before` to continue."),
 });

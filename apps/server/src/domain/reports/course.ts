@@ -1,0 +1,55 @@
+import { roundTo } from "@sensocto/protocol";
+import type { Course } from "@sensocto/protocol/schemas";
+import type { TimeRange } from "@sensocto/signals";
+import { lengthOf } from "../analysis/read-beats.ts";
+import { clip, meanOverTime, medianOverTime } from "./measures.ts";
+import { type MeasuredPhase, usesBreaths } from "./pacing.ts";
+import { rangeOf } from "./subjects.ts";
+import type { Span } from "./tracks.ts";
+
+/** Steps are a multiple of this, in ms. */
+const STEP_UNIT_MS = 10_000;
+const MAX_STEPS = 90;
+/** Share of a step that must have values. */
+const MIN_SHARE = 0.5;
+
+/** Returns a person's coherence and breathing rate over a session, from the same windows and breaths as its results. */
+export function courseOf(session: TimeRange, phases: readonly MeasuredPhase[]): Course {
+	const stepMs =
+		STEP_UNIT_MS * Math.max(1, Math.ceil((session.to - session.from) / MAX_STEPS / STEP_UNIT_MS));
+	const steps: TimeRange[] = [];
+	for (let from = session.from; from < session.to; from += stepMs)
+		steps.push({ from, to: Math.min(session.to, from + stepMs) });
+	const series = (spansOf: (phase: MeasuredPhase) => readonly Span[], combine: typeof meanOverTime) => {
+		const known = phases.map((phase) => spansOf(phase).filter(({ value }) => !Number.isNaN(value)));
+		return steps.map((step) => {
+			const spans = phases.flatMap(({ phase }, index) => clip(known[index]!, withinPhase(step, phase)));
+			const parts = spans.filter(({ from, to }) => to > from);
+			return lengthOf(parts) < MIN_SHARE * (step.to - step.from) ? null : roundTo(combine(parts), 1);
+		});
+	};
+	const isMeasured = usesBreaths(phases);
+	return {
+		step_ms: stepMs,
+		coherence: series(coherenceSpans, meanOverTime),
+		breathing_rate: series(
+			({ breaths, heartRhythm }) => (isMeasured ? breaths : heartRhythm),
+			medianOverTime,
+		),
+		is_estimated: !isMeasured,
+	};
+}
+
+const coherenceSpans = ({ windows = [] }: MeasuredPhase): Span[] =>
+	windows.map(({ from, share, to }) => ({ from, to, value: 100 * share }));
+
+/** Converts a range to a phase's own time, from which its pauses are cut out. */
+function withinPhase(range: TimeRange, phase: MeasuredPhase["phase"]): TimeRange {
+	const whole = rangeOf(phase);
+	const pauses = (phase.paused ?? []).map(rangeOf);
+	const convert = (time: number): number => {
+		const within = Math.min(whole.to, Math.max(whole.from, time));
+		return within - lengthOf(clip(pauses, { from: whole.from, to: within }));
+	};
+	return { from: convert(range.from), to: convert(range.to) };
+}

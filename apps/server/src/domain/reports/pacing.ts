@@ -1,0 +1,112 @@
+import { roundTo } from "@sensocto/protocol";
+import type { Following, Measures, PacedResults, Pacing } from "@sensocto/protocol/schemas";
+import { lengthOf } from "../analysis/read-beats.ts";
+import type { PhaseCoherence } from "./coherence-results.ts";
+import { medianOverTime } from "./measures.ts";
+import { activeMsOf } from "./paced-results.ts";
+import type { Subject } from "./subjects.ts";
+import type { Span } from "./tracks.ts";
+
+/** A rate follows the pacer if it is this near: in breaths per minute, or as a fraction of the pacer's rate. */
+const TOLERANCE = { perMinute: 1, fraction: 0.15 } as const;
+/** If the pacer's rates in a phase differ by more, a rate between them does not show that a person followed it. */
+const MAX_PACER_SPREAD = 2;
+/** Below this rate, the heart can make several waves per breath. */
+const ONE_WAVE_FROM = 4.5;
+/** The shares of the measured time at which the verdicts start. */
+const SHARE = { followed: 0.7, partly: 0.3, notFollowed: 0.5 } as const;
+
+type Phase = Subject["outline"]["phases"][number];
+
+/** One person's signals in one phase. Its pauses are cut out of the times. */
+export interface MeasuredPhase extends PhaseCoherence {
+	readonly phase: Phase;
+	readonly measures: Measures;
+	readonly isPulse: boolean;
+	/** The time from which the heart rate comes, in ms. */
+	readonly heartRateMs: number;
+	/** The measured breaths per minute. Empty if the phase's breathing rate is withheld. */
+	readonly breaths: readonly Span[];
+	/** The breaths per minute that the heart rhythm shows, or NaN. Empty if coherence is withheld. */
+	readonly heartRhythm: readonly Span[];
+}
+
+/** Describes what was measured in the paced phases, and whether the person followed the pacer. */
+export function pacingOf(all: readonly MeasuredPhase[], results: PacedResults): Pacing {
+	const paced = all.filter(({ phase }) => phase.paced);
+	const pacedMs = sum(paced.map(({ phase }) => activeMsOf(phase)));
+	const rates = paced.flatMap(({ phase }) => phase.pacer_rate ?? []);
+	const min = Math.min(...rates.map((rate) => rate.min));
+	const max = Math.max(...rates.map((rate) => rate.max));
+	const measuredMs = sum(paced.map((each) => measuredMsOf(each, results)));
+	return {
+		pacer_rate: rates.length === 0 ? null : { min, max },
+		duration_s: Math.round(pacedMs / 1_000),
+		source: sourceOf(paced, results),
+		measured_percent: Math.min(100, Math.round((100 * measuredMs) / Math.max(1, pacedMs))),
+		following: followingOf(paced),
+	};
+}
+
+/** Whether the measured breaths describe these phases. The heart rhythm does if it covers twice their time. */
+export function usesBreaths(phases: readonly MeasuredPhase[]): boolean {
+	const breathsMs = lengthOf(phases.flatMap(({ breaths }) => breaths));
+	return 2 * breathsMs >= lengthOf(phases.flatMap(({ heartRhythm }) => heartRhythm));
+}
+
+/** Returns the time on which the main result rests: coherence, or else the breathing rate, or else the heart rate. */
+function measuredMsOf(each: MeasuredPhase, results: PacedResults): number {
+	const { measures, phase } = each;
+	const msOf = (percent: number | null): number => (activeMsOf(phase) * (percent ?? 0)) / 100;
+	if (results.coherence.value !== null) return each.coveredMs ?? 0;
+	if (results.breathing_rate.value !== null)
+		return measures.breathing_rate.value === null ? 0 : msOf(measures.breathing_quality.value);
+	return measures.heart_rate.value === null ? 0 : each.heartRateMs;
+}
+
+function sourceOf(paced: readonly MeasuredPhase[], results: PacedResults): Pacing["source"] {
+	if (results.heart_rate.value === null) return results.breathing_rate.value === null ? null : "breathing";
+	const measured = paced.filter(({ measures }) => measures.heart_rate.value !== null);
+	return measured.some(({ isPulse }) => isPulse) ? "pulse" : "heart";
+}
+
+function followingOf(paced: readonly MeasuredPhase[]): Following | null {
+	const known = paced.filter(({ phase }) => phase.pacer_rate !== undefined);
+	const basis = usesBreaths(known) ? "breathing" : "heart";
+	const spans = known.flatMap(({ breaths, heartRhythm, phase }) =>
+		(basis === "breathing" ? breaths : heartRhythm).map((span) => ({
+			...span,
+			pace: paceOf(span.value, phase.pacer_rate!, basis),
+		})),
+	);
+	const measuredMs = lengthOf(spans);
+	if (measuredMs === 0) return null;
+	const same = spans.filter(({ pace }) => pace === "same");
+	const other = spans.filter(({ pace }) => pace === "other");
+	const share = lengthOf(same) / measuredMs;
+	const verdict = verdictOf(share, lengthOf(other) / measuredMs);
+	const typical = { followed: same, partly: same, not_followed: other, unclear: [] }[verdict];
+	const rate = typical.length === 0 ? null : roundTo(medianOverTime(typical), 1);
+	return { verdict, basis, percent: Math.round(100 * share), rate };
+}
+
+function paceOf(
+	rate: number,
+	{ max, min }: NonNullable<Phase["pacer_rate"]>,
+	basis: Following["basis"],
+): "same" | "other" | "unknown" {
+	if (Number.isNaN(rate)) return "unknown";
+	const toleranceAt = (pacer: number): number => Math.max(TOLERANCE.perMinute, TOLERANCE.fraction * pacer);
+	if (rate >= min - toleranceAt(min) && rate <= max + toleranceAt(max))
+		return max - min > MAX_PACER_SPREAD ? "unknown" : "same";
+	const mayBeHarmonic = basis === "heart" && min < ONE_WAVE_FROM && rate > max && rate < 2.5 * max;
+	return mayBeHarmonic ? "unknown" : "other";
+}
+
+function verdictOf(same: number, other: number): Following["verdict"] {
+	if (same >= SHARE.followed) return "followed";
+	if (same >= SHARE.partly) return "partly";
+	return other >= SHARE.notFollowed ? "not_followed" : "unclear";
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
