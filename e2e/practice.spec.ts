@@ -94,8 +94,8 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 		paced: true,
 		pacer_rate: { min: rate, max: rate },
 	}));
-	await practised(phone, platform, 6, (start) => resonatingPerson(start, [50, 70, 110, 70, 50]), phases);
-	for (const days of [5, 4, 3, 2, 1])
+	await practised(phone, platform, 7, (start) => resonatingPerson(start, [50, 70, 110, 70, 50]), phases);
+	for (const days of [6, 5, 4, 3, 2, 1])
 		await practised(phone, platform, days, (start) => breathingPerson(start, 12 + 2 * days, ["rr"]));
 
 	await phone.goto("/");
@@ -145,7 +145,7 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await page.getByTestId("sessions").click();
 	await page.getByRole("link", { name: "Progress of Bo" }).click();
 	const practice = page.getByTestId("progress-session").filter({ hasText: "Practice" });
-	await expect(practice).toHaveCount(6);
+	await expect(practice).toHaveCount(7);
 	expect(await graveFindings(page)).toEqual([]);
 
 	await Promise.all([phone.waitForResponse(/\/practice$/), sharing.uncheck()]);

@@ -39,6 +39,25 @@ export function breathingPerson(startMs: number, restingRate: number, shared: re
 	return lines.join("\n");
 }
 
+/** Returns a CSV file of a person who breathes at `restingRate`, and at `rate` in the paced phase of {@link PLAN}. */
+export function steadyPerson(
+	startMs: number,
+	{ rate, restingRate = 13, untilS = 610 }: { rate: number; restingRate?: number; untilS?: number },
+	shared: "rr" | "respiration",
+): string {
+	const lines = [`time,${shared}`];
+	for (let [ms, turns] = [-60_000, 0]; ms < 1_000 * untilS; ) {
+		const isPaced = ms >= 120_000 && ms < 480_000;
+		const chest = Math.sin(2 * Math.PI * turns);
+		const drift = 25 * Math.sin(ms / 6_000) + 15 * Math.sin(ms / 1_100);
+		const stepMs = shared === "rr" ? Math.round(900 - (isPaced ? 70 : 20) * chest + drift) : 100;
+		turns += ((isPaced ? rate : restingRate) * stepMs) / 60_000;
+		ms += stepMs;
+		lines.push(`${startMs + ms},${shared === "rr" ? stepMs : (50 + 30 * chest).toFixed(1)}`);
+	}
+	return lines.join("\n");
+}
+
 /** The pacer rates of a resonance test, for 2 minutes each. */
 export const RESONANCE_RATES = [6.5, 6, 5.5, 5, 4.5];
 

@@ -4,6 +4,7 @@ import { dayText } from "../../text/date-text.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import { reportHref } from "../sessions/session-api.ts";
+import { conditionsText, kindsOf, likeSessions } from "./like-sessions.ts";
 import { practiceApi, progressHref } from "./practice-api.ts";
 import ProgressChart from "./progress-chart.svelte";
 import { measuredIn } from "./progress-measures.ts";
@@ -13,7 +14,8 @@ const SHOWN = 12;
 
 const progress = new Loaded(practiceApi.progress({ limit: SHOWN }));
 const entries = $derived(progress.value?.sessions.toReversed() ?? []);
-const [measure] = $derived(measuredIn(entries));
+const reference = $derived(kindsOf(entries)[0]?.pacing);
+const [measure] = $derived(measuredIn(reference ? likeSessions(entries, reference) : entries));
 const last = $derived(entries.at(-1));
 </script>
 
@@ -30,7 +32,10 @@ const last = $derived(entries.at(-1));
 		>
 	{:else if measure && last}
 		<p class="text-sm text-soft">{measure.title} in paced breathing ({measure.unit})</p>
-		<ProgressChart {entries} {measure} />
+		{#if reference}
+			<p class="text-caption">{conditionsText(reference)}</p>
+		{/if}
+		<ProgressChart {entries} {measure} {reference} />
 	{:else}
 		<p class="text-soft">
 			Measure your pulse or breathing during paced breathing, alone or in a group, and your results appear

@@ -1,26 +1,34 @@
 <script lang="ts">
+import type { Pacing } from "@sensocto/protocol/schemas";
 import { valueTicks } from "../../charts/chart-scale.ts";
 import { dayText } from "../../text/date-text.ts";
 import { numberText, rangeText, roundedText } from "../../text/number-text.ts";
-import { type ProgressEntry, type ProgressMeasure, usualRange, valuesOf } from "./progress-measures.ts";
+import { changeLabels, differences, isComparable, likeSessions } from "./like-sessions.ts";
+import { type ProgressEntry, type ProgressMeasure, valuesOf } from "./progress-measures.ts";
+import { usualRange } from "./usual-range.ts";
 
 interface Props {
 	/** Oldest first. */
 	entries: readonly ProgressEntry[];
 	measure: ProgressMeasure;
+	/** Only the sessions with these conditions are joined, and give the usual range. */
+	reference: Pacing | undefined;
 	/** Whether the last entry is compared with the others, and therefore is no part of their usual range. */
 	comparesLast?: boolean;
 }
 
 /** One measure over a person's sessions, which are evenly spaced. */
-const { entries, measure, comparesLast = false }: Props = $props();
+const { entries, measure, reference, comparesLast = false }: Props = $props();
 
 /** With more sessions, the dots are smaller. */
 const MAX_LARGE_DOTS = 24;
 
 const { digits, key, scale, title, unit } = $derived(measure);
-const ticks = $derived(typeof scale === "number" ? valueTicks(valuesOf(entries, key), scale) : scale);
-const range = $derived(usualRange(valuesOf(comparesLast ? entries.slice(0, -1) : entries, key)));
+const alike = $derived(reference ? likeSessions(entries, reference) : []);
+const range = $derived(usualRange(valuesOf(comparesLast ? alike.slice(0, -1) : alike, key), key));
+const ticks = $derived(
+	typeof scale === "number" ? valueTicks([...valuesOf(entries, key), ...(range ?? [])], scale) : scale,
+);
 
 // Positions are percentages, so that the chart fits any width, also in print.
 const top = (value: number): number => (100 * (ticks.at(-1)! - value)) / (ticks.at(-1)! - ticks[0]!);
@@ -29,12 +37,28 @@ const left = (index: number): number => (entries.length === 1 ? 50 : 4 + (92 * i
 const points = $derived(
 	entries.flatMap((entry, index) => {
 		const { value } = entry.results[key];
-		return value === null ? [] : { ...entry, value, x: left(index), y: top(value) };
+		return value === null
+			? []
+			: { ...entry, value, isAlike: alike.includes(entry), x: left(index), y: top(value) };
 	}),
 );
+/** The places between two comparable sessions at which a condition changed. */
+const changes = $derived.by(() => {
+	const comparable = points.filter(({ pacing }) => isComparable(pacing));
+	return comparable.slice(1).flatMap(({ pacing, x }, index) => {
+		const changed = differences(comparable[index]!.pacing, pacing);
+		return changed.length === 0 ? [] : { changed, x: x - 46 / (entries.length - 1) };
+	});
+});
+const changesText = $derived.by(() => {
+	const [first, second] = new Set(changes.flatMap(({ changed }) => changed));
+	return second ? "Pace, source or length changed" : first && changeLabels()[first];
+});
 const radius = $derived(entries.length > MAX_LARGE_DOTS ? 2.5 : 4.5);
-const textOf = ({ from, value }: (typeof points)[number]): string =>
-	[dayText(from), [numberText(value, digits), unit].join(" ")].join(": ");
+function textOf({ from, isAlike, value }: (typeof points)[number]): string {
+	const text = [dayText(from), [numberText(value, digits), unit].join(" ")].join(": ");
+	return isAlike ? text : [text, "Not compared"].join(", ");
+}
 </script>
 
 <figure class="min-w-0 break-inside-avoid" data-testid="progress-{key}">
@@ -52,13 +76,28 @@ const textOf = ({ from, value }: (typeof points)[number]): string =>
 				{#if range}
 					<rect class="tint" width="100" y={top(range[1])} height={top(range[0]) - top(range[1])} />
 				{/if}
-				<polyline points={points.map(({ x, y }) => [x, y]).join(" ")} />
+				<polyline
+					points={points
+						.filter(({ isAlike }) => isAlike)
+						.map(({ x, y }) => [x, y])
+						.join(" ")}
+				/>
 			</svg>
+			{#each changes as { x } (x)}
+				<line class="change" x1="{x}%" x2="{x}%" y2="100%" />
+			{/each}
 			{#each points as point (point.id)}
 				{#if comparesLast && point.id === entries.at(-1)!.id}
 					<circle class="tint" cx="{point.x}%" cy="{point.y}%" r={radius + 6} />
 				{/if}
-				<circle class="dot" class:alone={point.is_practice} cx="{point.x}%" cy="{point.y}%" r={radius}>
+				<circle
+					class="dot"
+					class:alone={point.is_practice}
+					class:other={!point.isAlike}
+					cx="{point.x}%"
+					cy="{point.y}%"
+					r={radius}
+				>
 					<title>{textOf(point)}</title>
 				</circle>
 			{/each}
@@ -85,6 +124,12 @@ const textOf = ({ from, value }: (typeof points)[number]): string =>
 		{#if range}
 			<span><i class="key band"></i>Usual range: {rangeText(range[0], range[1], digits)} {unit}</span>
 		{/if}
+		{#if points.some(({ isAlike }) => !isAlike)}
+			<span><i class="key other"></i>Not compared</span>
+		{/if}
+		{#if changesText}
+			<span><i class="key rule"></i>{changesText}</span>
+		{/if}
 	</figcaption>
 </figure>
 
@@ -100,6 +145,16 @@ polyline {
 .tint {
 	fill: var(--s1);
 	opacity: 0.16;
+}
+
+.change {
+	stroke: var(--text-2);
+	stroke-dasharray: 3 3;
+}
+
+.other {
+	--s1: var(--text-2);
+	opacity: 0.5;
 }
 
 .dot {
@@ -126,6 +181,14 @@ polyline {
 
 .key.alone {
 	background: none;
+}
+
+.key.rule {
+	width: 0;
+	background: none;
+	border: 0;
+	border-left: 2px dotted var(--text-2);
+	border-radius: 0;
 }
 
 .key.band {

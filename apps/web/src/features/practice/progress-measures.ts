@@ -14,9 +14,6 @@ export interface ProgressMeasure {
 	readonly scale: number | readonly number[];
 }
 
-/** Number of sessions with a value from which their scatter is shown. */
-export const MIN_FOR_RANGE = 5;
-
 /** Returns the measures in the user's language, with coherence first. */
 export const progressMeasures = (): ProgressMeasure[] => [
 	{ key: "coherence", title: "Coherence", unit: "%", digits: 0, scale: [0, 50, 100] },
@@ -33,18 +30,6 @@ export const valuesOf = (entries: readonly ProgressEntry[], key: keyof PacedResu
 /** Returns the measures of which at least one session has a value. */
 export const measuredIn = (entries: readonly ProgressEntry[]): ProgressMeasure[] =>
 	progressMeasures().filter(({ key }) => valuesOf(entries, key).length > 0);
-
-/**
- * Returns the usual range of a person's values: one standard deviation around their mean, within the values that have
- * occurred. Undefined if there are too few.
- */
-export function usualRange(values: readonly number[]): readonly [low: number, high: number] | undefined {
-	if (values.length < MIN_FOR_RANGE) return undefined;
-	const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-	const squares = values.reduce((sum, value) => sum + (value - mean) ** 2, 0);
-	const deviation = Math.sqrt(squares / (values.length - 1));
-	return [Math.max(Math.min(...values), mean - deviation), Math.min(Math.max(...values), mean + deviation)];
-}
 
 /** Names the level of a coherence in percent, as the live ring does. */
 export function coherenceLevel(percent: number): string {

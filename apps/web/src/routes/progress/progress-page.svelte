@@ -1,15 +1,20 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import {
+	changeLabels,
+	conditionsText,
+	differences,
+	isComparable,
+	kindsOf,
+	likeSessions,
+	MIN_MEASURED,
+} from "../../features/practice/like-sessions.ts";
 import { practiceApi } from "../../features/practice/practice-api.ts";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
-import {
-	MIN_FOR_RANGE,
-	measuredIn,
-	type ProgressEntry,
-	valuesOf,
-} from "../../features/practice/progress-measures.ts";
+import { measuredIn, type ProgressEntry, valuesOf } from "../../features/practice/progress-measures.ts";
+import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
 import { roomApi } from "../../features/rooms/room-api.ts";
 import { reportHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -20,6 +25,7 @@ import { numberText } from "../../text/number-text.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
+import "../report/report.css";
 
 /** Number of sessions per request. */
 const PAGE = 30;
@@ -33,7 +39,10 @@ let sessions = $state.raw<readonly ProgressEntry[]>([]);
 let isComplete = $state(false);
 
 const entries = $derived(sessions.toReversed());
-const measures = $derived(measuredIn(entries));
+const kinds = $derived(kindsOf(entries));
+const kind = $derived(kinds.find(({ id }) => id === router.query.get("like")) ?? kinds[0]);
+const compared = $derived(kind ? likeSessions(entries, kind.pacing) : entries);
+const measures = $derived(measuredIn(compared));
 const otherRooms = $derived(
 	person.me?.restricted_to ? [] : (rooms.value ?? []).filter(({ my_role }) => my_role !== "owner"),
 );
@@ -60,6 +69,16 @@ $effect(() => {
 	return () => stop.abort();
 });
 
+/** Returns why a session is not compared, or else what changed since the previous comparable one. */
+function tagsOf(index: number): string[] {
+	const { pacing } = sessions[index]!;
+	if (pacing.source === null) return [];
+	if (pacing.following?.verdict === "not_followed") return ["Pacer not followed"];
+	if (pacing.measured_percent < MIN_MEASURED) return [`${pacing.measured_percent} % measured`];
+	const previous = sessions.find((each, at) => at > index && isComparable(each.pacing));
+	return previous ? differences(previous.pacing, pacing).map((change) => changeLabels()[change]) : [];
+}
+
 const hrefOf = (id: string): string =>
 	isOwn ? reportHref(id) : `${reportHref(id)}?person=${encodeURIComponent(personId!)}`;
 </script>
@@ -69,7 +88,15 @@ const hrefOf = (id: string): string =>
 	sub={isComplete && sessions.length > 0 ? counted(sessions.length, "session") : ""}
 />
 
-<div class="page vstack max-w-240 gap-3.5">
+<div class="page report">
+	{#if sessions[0]}
+		<div class="title not-print:hidden">
+			<h2>Progress of {sessions[0].person_name}</h2>
+			{#if kind}
+				<p class="text-soft">{conditionsText(kind.pacing)}</p>
+			{/if}
+		</div>
+	{/if}
 	{#if !isComplete}
 		<Loading problem={attempt.problem}>Analysing …</Loading>
 	{:else if sessions.length === 0}
@@ -80,11 +107,27 @@ const hrefOf = (id: string): string =>
 			{/snippet}
 		</EmptyState>
 	{/if}
+	{#if kinds.length > 1}
+		<label class="tools">
+			<span class="text-soft">Compare sessions with</span>
+			<select
+				class="select w-auto max-w-full"
+				value={kind!.id}
+				onchange={({ currentTarget }) => router.setQuery({ like: currentTarget.value })}
+			>
+				{#each kinds as { id, pacing } (id)}
+					<option value={id}>{conditionsText(pacing)}</option>
+				{/each}
+			</select>
+		</label>
+	{/if}
 	{#if measures.length > 0}
-		<div class="grid grid-cols-2 gap-3.5 phone:grid-cols-1">
+		<div class="grid grid-cols-2 gap-3.5 not-print:phone:grid-cols-1">
 			{#each measures as measure (measure.key)}
-				{@const latest = valuesOf(sessions, measure.key)[0]!}
-				<section class="card-surface px-4 py-3 first:col-span-full first:[--chart-height:150px]">
+				{@const latest = valuesOf(compared, measure.key).at(-1)!}
+				<section
+					class="card-surface break-inside-avoid px-4 py-3 first:col-span-full first:[--chart-height:150px]"
+				>
 					<div class="flex items-baseline justify-between gap-3">
 						<h2>{measure.title}</h2>
 						<p class="text-sm text-soft">
@@ -92,21 +135,21 @@ const hrefOf = (id: string): string =>
 							{measure.unit}
 						</p>
 					</div>
-					<ProgressChart {entries} {measure} />
+					<ProgressChart {entries} {measure} reference={kind?.pacing} />
 				</section>
 			{/each}
 		</div>
 		<p class="text-sm text-soft">
 			Each dot is the paced breathing of one session.
-			{sessions.length < MIN_FOR_RANGE
-				? `The usual range appears after ${MIN_FOR_RANGE} sessions.`
-				: "About two in three sessions lie within the usual range."}
+			{compared.length < MIN_FOR_RANGE
+				? `The usual range appears after ${MIN_FOR_RANGE} sessions with the same pace, source and length.`
+				: "If nothing changes, 19 of 20 sessions with the same pace, source and length lie within the usual range."}
 			Values change with sleep, posture, time of day and the sensor. They describe the signal, and are no
 			measure of health.
 		</p>
 	{/if}
 	{#if isOwn && otherRooms.length > 0}
-		<section class="card-surface px-4 pt-3 pb-1.5">
+		<section class="card-surface px-4 pt-3 pb-1.5 print:hidden">
 			<h2>Who sees your practice</h2>
 			<p class="text-sm text-soft">
 				If you share it, a room's hosts see the results and signals of your past and future practice, but
@@ -121,15 +164,26 @@ const hrefOf = (id: string): string =>
 		<section class="card-surface px-4 pt-3 pb-1">
 			<h2>Reports</h2>
 			<ul class="divide-y divide-line">
-				{#each sessions as { from, id, name, results } (id)}
+				{#each sessions as { from, id, name, pacing, results }, index (id)}
 					<li>
 						<a class="hstack min-h-13 gap-3 py-1.5" href={hrefOf(id)} data-testid="progress-session">
 							<span class="min-w-0 flex-1 wrap-anywhere">
 								<b class="font-semibold text-link">{name}</b>
 								<small class="block text-muted">{dateTimeText(from)}</small>
+								<small class="cluster gap-x-2 gap-y-0.5 text-muted">
+									{conditionsText(pacing)}
+									{#each tagsOf(index) as tag (tag)}
+										<span class="tag">{tag}</span>
+									{/each}
+								</small>
 							</span>
 							{#if results.coherence.value !== null}
 								<span class="text-sm text-soft">Coherence {numberText(results.coherence.value, 0)} %</span>
+							{:else if results.breathing_rate.value !== null}
+								<span class="text-sm text-soft"
+									>{numberText(results.breathing_rate.value, 1)}
+									breaths per minute</span
+								>
 							{/if}
 						</a>
 					</li>

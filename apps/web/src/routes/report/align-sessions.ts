@@ -1,9 +1,14 @@
 import type { Comparison, Measures } from "@sensocto/protocol/schemas";
 
+type Phase = Comparison["sessions"][number]["phases"][number];
+
 /** A phase, with its results in each session; undefined for a session without it. */
 interface AlignedPhase {
 	readonly name: string;
-	readonly results: ({ readonly measures: Measures; readonly paced: boolean } | undefined)[];
+	readonly results: (
+		| { readonly measures: Measures; readonly paced: boolean; readonly pacerRate: Phase["pacer_rate"] }
+		| undefined
+	)[];
 }
 
 /**
@@ -14,7 +19,7 @@ export function alignByPhase(sessions: Comparison["sessions"]): AlignedPhase[] {
 	const aligned = new Map<string, AlignedPhase>();
 	for (const [number, { phases, results }] of [...sessions.entries()].reverse()) {
 		const uses = new Map<string, number>();
-		for (const [index, { name, paced }] of phases.entries()) {
+		for (const [index, { name, paced, pacer_rate }] of phases.entries()) {
 			const plain = name.toLowerCase();
 			const use = (uses.get(plain) ?? 0) + 1;
 			uses.set(plain, use);
@@ -23,7 +28,7 @@ export function alignByPhase(sessions: Comparison["sessions"]): AlignedPhase[] {
 				name: use === 1 ? name : `${name} (${use})`,
 				results: sessions.map(() => undefined),
 			};
-			phase.results[number] = { measures: results.phases[index]!, paced };
+			phase.results[number] = { measures: results.phases[index]!, paced, pacerRate: pacer_rate };
 			aligned.set(key, phase);
 		}
 	}

@@ -1,4 +1,5 @@
 import type { Report } from "@sensocto/protocol/schemas";
+import { likeSessions } from "../../features/practice/like-sessions.ts";
 import { practiceApi } from "../../features/practice/practice-api.ts";
 import type { ProgressEntry } from "../../features/practice/progress-measures.ts";
 
@@ -9,11 +10,19 @@ export type ReportPerson = Report["people"][number];
 export const isLentSensor = ({ id, is_simulated }: ReportPerson): boolean =>
 	id.startsWith("sensor:") && !is_simulated;
 
-/** Returns a person's results in the paced sessions before a report's, oldest first. */
+/**
+ * Returns a person's results in the paced sessions before a report's, oldest first. It reads `wanted.sessions` of them,
+ * and then up to `wanted.max` if fewer than `wanted.alike` are like this one.
+ */
 export async function earlierResults(
 	report: Report,
-	person: string,
-	limit: number,
+	{ id: person, pacing }: ReportPerson,
+	wanted: { readonly sessions: number; readonly alike: number; readonly max: number },
 ): Promise<ProgressEntry[]> {
-	return (await practiceApi.progress({ person, before: report.from, limit })).sessions.toReversed();
+	const first = await practiceApi.progress({ person, before: report.from, limit: wanted.sessions });
+	if (!first.has_more || likeSessions(first.sessions, pacing!).length >= wanted.alike)
+		return first.sessions.toReversed();
+	const before = first.sessions.at(-1)!.from;
+	const rest = await practiceApi.progress({ person, before, limit: wanted.max - wanted.sessions });
+	return [...first.sessions, ...rest.sessions].toReversed();
 }

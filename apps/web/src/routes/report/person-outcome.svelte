@@ -1,54 +1,75 @@
 <script lang="ts">
-import type { PacedResults, Report } from "@sensocto/protocol/schemas";
+import CircleCheck from "@lucide/svelte/icons/circle-check";
+import Info from "@lucide/svelte/icons/info";
+import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
+import type { PacedResults, Pacing, Report } from "@sensocto/protocol/schemas";
+import { isComparable, likeSessions } from "../../features/practice/like-sessions.ts";
 import { progressHref } from "../../features/practice/practice-api.ts";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
-import {
-	coherenceLevel,
-	type ProgressEntry,
-	progressMeasures,
-	usualRange,
-	valuesOf,
-} from "../../features/practice/progress-measures.ts";
+import { type ProgressEntry, valuesOf } from "../../features/practice/progress-measures.ts";
+import { placeIn, usualRange } from "../../features/practice/usual-range.ts";
 import { numberText } from "../../text/number-text.ts";
 import type { ReportPerson } from "./earlier-results.ts";
+import { type Headline, headlineOf } from "./headline.ts";
 import { problemTexts } from "./report-labels.ts";
 
 interface Props {
 	report: Report;
 	person: ReportPerson;
 	results: PacedResults;
+	pacing: Pacing;
 	/** Oldest first. Undefined while they are unknown. */
 	earlier: readonly ProgressEntry[] | undefined;
 }
 
-/** One person's main result in the paced phases, and how it compares with their earlier sessions. */
-const { report, person, results, earlier }: Props = $props();
+/** One person's main result in the paced phases, and how it compares with their earlier sessions of the same kind. */
+const { report, person, results, pacing, earlier }: Props = $props();
+
+const TONES = {
+	good: { Icon: CircleCheck, style: "text-ok" },
+	neutral: { Icon: Info, style: "text-muted" },
+	warning: { Icon: TriangleAlert, style: "text-warn" },
+};
 
 const { coherence } = $derived(results);
-// A phone on the belly measures no heartbeat, so breathing can be the main result.
-const measure = $derived(progressMeasures().find(({ key }) => results[key].value !== null));
-const value = $derived(measure && results[measure.key].value!);
-const before = $derived(measure && earlier ? valuesOf(earlier, measure.key) : []);
-const entries = $derived([...(earlier ?? []), { ...report, person_name: person.name, results }]);
+const headline = $derived(headlineOf(results, pacing));
+const isCompared = $derived(isComparable(pacing));
+const hasEarlier = $derived(headline && valuesOf(earlier ?? [], headline.measure.key).length > 0);
+const entries = $derived([...(earlier ?? []), { ...report, person_name: person.name, results, pacing }]);
 
-function rangeVerdict(): string {
-	const range = usualRange(before);
-	if (range === undefined) return "";
-	if (value! > range[1]) return "This is above the usual range.";
-	return value! < range[0] ? "This is below the usual range." : "This is within the usual range.";
+function comparisonText({ measure, value }: Headline, sessions: readonly ProgressEntry[]): string {
+	const before = valuesOf(likeSessions(sessions, pacing), measure.key);
+	if (before.length === 0)
+		return hasEarlier
+			? "This is the first result with this pace, source and length, so it is not compared."
+			: "This is the first result. Later sessions will be compared with it.";
+	const last = `Last time: ${numberText(before.at(-1)!, measure.digits)} ${measure.unit}.`;
+	const range = usualRange(before, measure.key);
+	if (range === undefined) return last;
+	const verdicts = {
+		above: "This is above the usual range.",
+		within: "This is within the usual range.",
+		below: "This is below the usual range.",
+	};
+	return [last, verdicts[placeIn(range, value, measure.digits)]].join(" ");
 }
 
-function missingText(): string {
+function coherenceText(): string {
 	if (coherence.problem === "no_data")
 		return "Coherence needs the heartbeat. To get it, measure Pulse or Heart.";
 	if (coherence.problem === "too_short") return "Coherence needs more than a minute of clear heartbeats.";
-	return `There is no coherence for this session. ${problemTexts()[coherence.problem!][1]}`;
+	if (coherence.problem !== null)
+		return `There is no coherence for this session. ${problemTexts()[coherence.problem][1]}`;
+	if (headline?.measure.key === "coherence")
+		return "Coherence shows how closely the heart rhythm followed one wave.";
+	return `The coherence of ${numberText(coherence.value!, 0)} % is not rated or compared, because it comes from another pace.`;
 }
 </script>
 
 <section class="card-surface outcome" aria-label="Result" data-testid="report-outcome">
 	<div class="vstack content-center gap-2">
-		{#if measure && value !== undefined}
+		{#if headline}
+			{@const { following, measure, measured, title, value } = headline}
 			<div class="hstack gap-4">
 				<div class="relative grid size-22 flex-none place-content-center text-center leading-none">
 					<svg
@@ -57,44 +78,35 @@ function missingText(): string {
 						aria-hidden="true"
 					>
 						<circle class="stroke-surface-3" cx="20" cy="20" r="18" />
-						{#if coherence.value !== null}
-							<circle
-								class="share"
-								cx="20"
-								cy="20"
-								r="18"
-								pathLength="100"
-								stroke-dasharray="{coherence.value} 100"
-							/>
+						{#if measure.key === "coherence" && isCompared}
+							<circle class="share" cx="20" cy="20" r="18" pathLength="100" stroke-dasharray="{value} 100" />
 						{/if}
 					</svg>
 					<b class="text-[28px] font-heading">{numberText(value, measure.digits)}</b>
 					<span class="text-caption">{measure.unit}</span>
 				</div>
 				<div class="min-w-0">
-					<h3 class="text-xl font-heading">
-						{measure.title}{coherence.value === null ? "" : [":", coherenceLevel(coherence.value)].join(" ")}
-					</h3>
-					<p class="text-soft">
-						{#if before.length > 0}
-							Last time: {numberText(before.at(-1)!, measure.digits)} {measure.unit}.
-							{rangeVerdict()}
-						{:else if earlier}
-							This is the first result. Later sessions will be compared with it.
-						{/if}
-					</p>
+					<h3 class="text-xl font-heading">{title}</h3>
+					{#if earlier && isCompared}
+						<p class="text-soft">{comparisonText(headline, earlier)}</p>
+					{/if}
 				</div>
 			</div>
+			<ul class="vstack gap-1 text-sm">
+				{#each following ? [following, measured] : [measured] as { text, tone } (text)}
+					{@const { Icon, style } = TONES[tone]}
+					<li class="flex gap-2">
+						<Icon size={16} class="mt-0.5 flex-none {style}" aria-hidden="true" />
+						{text}
+					</li>
+				{/each}
+			</ul>
 		{/if}
-		<p class="text-sm text-soft">
-			{coherence.value === null
-				? missingText()
-				: "Coherence shows how closely the heart rhythm followed one slow wave during paced breathing."}
-		</p>
+		<p class="text-sm text-soft">{coherenceText()}</p>
 	</div>
-	{#if measure && before.length > 0}
+	{#if headline && hasEarlier && isCompared}
 		<div>
-			<ProgressChart {entries} {measure} comparesLast />
+			<ProgressChart {entries} measure={headline.measure} reference={pacing} comparesLast />
 			<a
 				class="-mb-2.5 grid touch-target w-fit items-center text-link print:hidden"
 				href={progressHref(person.id)}

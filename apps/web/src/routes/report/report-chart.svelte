@@ -11,9 +11,11 @@ interface Props {
 	phases?: readonly (Band & { name: string; paced: boolean })[];
 	/** Parts that get a bar along the horizontal axis. */
 	marked?: readonly Band[];
+	/** Values that the lines should have, drawn as dashes. */
+	targets?: readonly (Band & { min: number; max: number })[];
 }
 
-const { title, lines, xTicks, scale, phases = [], marked = [] }: Props = $props();
+const { title, lines, xTicks, scale, phases = [], marked = [], targets = [] }: Props = $props();
 
 // Positions are percentages, because the printed width is unknown until the page is laid out for printing.
 const percent = (share: number): string => `${100 * share}%`;
@@ -21,7 +23,12 @@ const percent = (share: number): string => `${100 * share}%`;
 const MAX_DOTS = 20;
 
 const values = $derived(lines.flatMap(({ points }) => points.flatMap(([, y]) => y ?? [])));
-const ticks = $derived(typeof scale === "number" ? valueTicks(values, scale) : scale);
+const levels = $derived(
+	targets.flatMap(({ from, max, min, to }) => [...new Set([min, max])].map((y) => ({ from, to, y }))),
+);
+const ticks = $derived(
+	typeof scale === "number" ? valueTicks([...values, ...levels.map(({ y }) => y)], scale) : scale,
+);
 const top = (y: number): number => Math.min(1, (ticks.at(-1)! - y) / (ticks.at(-1)! - ticks[0]!));
 const isKnown = (point: Point | undefined): boolean => typeof point?.[1] === "number";
 
@@ -75,6 +82,16 @@ const dotsOf = (points: readonly Point[]): Point[] =>
 			{/each}
 			{#each marked as { from, to }, index (index)}
 				<line class="stroke-6 stroke-ok!" x1={percent(from)} x2={percent(to)} y1="100%" y2="100%" />
+			{/each}
+			{#each levels as { from, to, y }, index (index)}
+				<line
+					class="stroke-2 stroke-(--accent)!"
+					stroke-dasharray="5 4"
+					x1={percent(from)}
+					x2={percent(to)}
+					y1={percent(top(y))}
+					y2={percent(top(y))}
+				/>
 			{/each}
 			{#each lines as { points, color, dash }, index (index)}
 				<svg

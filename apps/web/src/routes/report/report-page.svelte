@@ -10,6 +10,7 @@ import { timeRangeHref } from "../../charts/compare/time-range-href.ts";
 import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
 import { sessionApi } from "../../features/sessions/session-api.ts";
 import { person as reader } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
@@ -23,6 +24,7 @@ import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
+import CourseCharts from "./course-charts.svelte";
 import { earlierResults, isLentSensor } from "./earlier-results.ts";
 import GroupOutcome from "./group-outcome.svelte";
 import GroupResults from "./group-results.svelte";
@@ -36,8 +38,8 @@ import "./report.css";
 
 const { params }: PageProps = $props();
 
-/** Number of earlier sessions in the chart at the top. */
-const EARLIER = 11;
+/** Numbers of earlier sessions in the chart at the top. */
+const EARLIER = { sessions: 11, alike: MIN_FOR_RANGE, max: 30 };
 
 const id = $derived(params.id!);
 const chosen = $derived(router.query.get("person"));
@@ -64,8 +66,8 @@ let confirmed = $state<string>();
 const needsConfirmation = $derived(single !== undefined && isLentSensor(single) && confirmed !== only);
 const isCompared = $derived(only !== null && !needsConfirmation);
 const earlier = $derived(
-	isCompared && single?.paced && !single.resonance
-		? new Loaded(earlierResults(report!, only!, EARLIER))
+	isCompared && single?.pacing && !single.resonance
+		? new Loaded(earlierResults(report!, single, EARLIER))
 		: undefined,
 );
 // The comparison by phase is under the details, so it must not delay the result.
@@ -127,10 +129,16 @@ function remove(): void {
 		</div>
 		{#if first?.resonance}
 			<ResonanceOutcome {report} />
-		{:else if single?.paced}
-			<PersonOutcome {report} person={single} results={single.paced} earlier={earlier?.value} />
+		{:else if single?.paced && single.pacing}
+			<PersonOutcome
+				{report}
+				person={single}
+				results={single.paced}
+				pacing={single.pacing}
+				earlier={earlier?.value}
+			/>
 			<Problem message={earlier && messageOf(earlier)} />
-		{:else if first?.paced}
+		{:else if first?.pacing}
 			<GroupOutcome {report} />
 		{:else if first === undefined}
 			<EmptyState title="No results">
@@ -160,6 +168,7 @@ function remove(): void {
 			</div>
 		{/if}
 		<KeepOrDelete class="card-surface p-4 print:hidden" />
+		<CourseCharts {report} />
 		{#if report.notes.length > 0}
 			<section class="block long" data-testid="report-notes">
 				<h2>Notes</h2>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Comparison, Measures } from "@sensocto/protocol/schemas";
 import { lengthOf, minuteTicks, type Point, stepPoints } from "../../charts/chart-scale.ts";
+import { paceText } from "../../features/practice/like-sessions.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { dateText, dateTimeText, dayText, timeText } from "../../text/date-text.ts";
 import { rangeText } from "../../text/number-text.ts";
@@ -53,9 +54,12 @@ function pointsOf(key: keyof Measures): Point[][] {
 const rows = $derived.by((): Row[] => {
 	if (!isByStart)
 		return phases.flatMap(({ name, results }) =>
-			results.flatMap((result, number) =>
-				result ? { group: name, label: names[number]!, paced: result.paced, cells: result.measures } : [],
-			),
+			results.flatMap((result, number) => {
+				if (result === undefined) return [];
+				const { measures, paced, pacerRate } = result;
+				const pace = pacerRate && { detail: paceText(pacerRate) };
+				return { group: name, label: names[number]!, ...pace, paced, cells: measures };
+			}),
 		);
 	const minutes = step_ms / 60_000;
 	return Array.from({ length: Math.ceil(lengthMs / step_ms) }).flatMap((_, step) =>
