@@ -16,6 +16,8 @@ export interface SignalOrigin {
 
 /** The sidecar field `Sensocto` of a table of events. */
 export interface EventsOrigin {
+	/** The `SensorID` of the participant's first sensor. BIDS allows only objects at the top of this sidecar. */
+	readonly sensor: string;
 	/** The rows with annotations, from 0. The others repeat markers that have a table of their own. */
 	readonly annotation_rows: readonly number[];
 }

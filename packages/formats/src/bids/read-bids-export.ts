@@ -29,7 +29,7 @@ interface TimedRow {
 /** Restores a signal from a table of an export, without any guess. */
 export async function* readBidsExport(table: ExportedTable, reading: Reading): AsyncGenerator<SampleBlock> {
 	const { file, origin, sidecar } = table;
-	const sensor = String(sidecar.SensorID);
+	const sensor = String("annotation_rows" in origin ? origin.sensor : sidecar.SensorID);
 	const device = { key: `BIDS sensor ${sensor}`, name: `sensor ${sensor}` };
 	const skipped = new SkippedValues(file.name, reading);
 	const { builder, take } =

@@ -126,9 +126,10 @@ function addEvents(
 	);
 	if (rows.size === 0) return;
 	const origin: EventsOrigin = {
+		sensor: sensorLabel(signals[0]!),
 		annotation_rows: [...rows.values()].flatMap((same, at) => (same.some(({ isNote }) => isNote) ? at : [])),
 	};
-	describe(files, `${stem}_events`, { SensorID: sensorLabel(signals[0]!), Sensocto: origin });
+	describe(files, `${stem}_events`, { Sensocto: origin });
 	files.set(`${stem}_events.tsv`, ["onset\tduration\ttrial_type\n", ...rows.keys()]);
 }
 
