@@ -34,7 +34,7 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 	const { recipe } = await ann.ok("GET", `${path}/recipe`);
 	expect(recipe).toEqual({
 		version: 1,
-		rules: "1.2",
+		rules: "1.3",
 		columns: { temp: {}, raw: {}, door: {}, gap_mm: { unit: "mm" } },
 	});
 	await expect.poll(() => stored("fridge"), WAIT).toContain("gap_mm");

@@ -118,8 +118,13 @@ export async function detectFormat(
 }
 
 /** Detects the format of a tab-separated table that was generated from a sheet or from JSON. */
-export async function generatedFormat(file: FileSource, hasRate: boolean, recipe: Recipe): Promise<Format> {
-	return tableFormat(file, await firstLines(file), hasRate, recipe, { separator: "\t" });
+export async function generatedFormat(
+	file: FileSource,
+	hasRate: boolean,
+	recipe: Recipe,
+	isSheet = false,
+): Promise<Format> {
+	return tableFormat(file, await firstLines(file), hasRate, recipe, { separator: "\t", isSheet });
 }
 
 function tableFormat(

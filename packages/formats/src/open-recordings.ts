@@ -138,7 +138,7 @@ async function openZip(packed: FileSource, { budget, isPacked, recipe }: Opening
 	for (const sheet of sheets) {
 		const { format, read } = single(
 			sheet,
-			await generatedFormat(sheet, recipe.time?.rate_hz !== undefined && sheets.length === 1, recipe),
+			await generatedFormat(sheet, recipe.time?.rate_hz !== undefined && sheets.length === 1, recipe, true),
 		);
 		members.push({ name: sheet.name, format, read: (reading) => readRecording(sheet.name, read, reading) });
 	}

@@ -101,7 +101,10 @@ export async function surveyFiles(
 			current = recording.files[0];
 			const signals = new Map<Signal, SurveyedSignal>();
 			let fromMs = Number.POSITIVE_INFINITY;
+			let read: SourceTable | undefined;
 			for await (const block of recording.read(reading)) {
+				// A later sheet or member, even one that is skipped, replaces the reading's table.
+				if (block.times.length > 0 && reading.table.fields !== undefined) read ??= reading.table;
 				const { signal, times, values } = block;
 				if (previews.has(signal) && samples > PREVIEW_SAMPLES) isPartial = true;
 				else if (times.length > 0) {
@@ -116,7 +119,7 @@ export async function surveyFiles(
 					break;
 				}
 			}
-			if (table.fields === undefined) table = await withText(reading.table, current);
+			if (table.fields === undefined) table = await withText(read ?? reading.table, current);
 			recordings.push({
 				name: recording.name,
 				format: recording.format,

@@ -47,11 +47,14 @@ export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[{[\]]|"?-?[
  */
 export async function jsonTable(file: FileSource, reading: Reading): Promise<FileSource> {
 	const names = new Set<string>();
-	const facts: string[] = [];
+	const facts = new Map<string, string>();
 	const ignored = new Set<string>();
 	const onMetadata: OnMetadata = (name, value) => {
 		const line = factLines(name, value).find((each) => statedRate(each) ?? statedStart(each));
-		if (line !== undefined && facts.length < 10) facts.push(`${line}\n`);
+		// Only the first start or rate applies, so a different one in a later record is lost.
+		const isKnown = facts.get(name) === `${line}\n`;
+		if (line !== undefined && !facts.has(name) && facts.size < 10) facts.set(name, `${line}\n`);
+		else if (isKnown) return;
 		else if (ignored.size < 20) ignored.add(name.slice(0, 40));
 	};
 	let count = 0;
@@ -69,7 +72,7 @@ export async function jsonTable(file: FileSource, reading: Reading): Promise<Fil
 	const columns = [...names];
 	const isNamed = columns.some((name) => !/^\d*$/.test(name));
 	return textFile(file.name, async function* () {
-		yield facts.join("") + (isNamed ? rowText(columns) : "");
+		yield [...facts.values()].join("") + (isNamed ? rowText(columns) : "");
 		for await (const rows of rowsOf(file, reading, () => {}))
 			yield rows.map((row) => rowText(columns.map((name) => cellText(row.get(name))))).join("");
 	});

@@ -23,6 +23,9 @@ import { unreadable } from "../unreadable.ts";
 /** A date and time without a zone. */
 const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;
 
+/** The fields of a measurement that are read besides its time. */
+const MEASUREMENT: ReadonlySet<string> = new Set(["sensor_id", "attribute_id", "payload"]);
+
 /** Maximum number of signals of a file whose records name them. */
 export const MAX_SIGNALS = 4_096;
 
@@ -58,6 +61,7 @@ export async function* readNdjson(
 	const builders = new Map<string, BlockBuilder>();
 	let origins: readonly ColumnOrigin[] = [];
 	const skipped = new SkippedValues(file.name, reading);
+	const unused = new Set<string>();
 	let at = 0;
 	let clock: LocalClock | undefined;
 	const zonedTime = (value: unknown): number | undefined => {
@@ -126,6 +130,9 @@ export async function* readNdjson(
 								name === "value" && signalKey ? String(row[signalKey] ?? name) : name,
 								value,
 							]);
+			if (typeof row.attribute_id === "string" && origins.length === 0)
+				for (const key in row)
+					if (key !== timeName && !MEASUREMENT.has(key) && unused.size < 20) unused.add(key.slice(0, 40));
 			if (row.attribute_id === undefined)
 				for (const entry of values.flatMap(nestedNumbers)) values.push(entry);
 			for (const [name, value] of values) {
@@ -146,6 +153,7 @@ export async function* readNdjson(
 			}
 		}
 	skipped.end();
+	reading.noteSkipped(file.name, unused);
 	yield* lastBlocks(builders.values());
 }
 

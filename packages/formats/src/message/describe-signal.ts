@@ -10,7 +10,7 @@ import {
 import { columnOf } from "../recipe/apply-column.ts";
 import { vendorColumn } from "../recipe/apply-vendor.ts";
 import { cached } from "../recipe/cached.ts";
-import { unitInName } from "../recipe/name-units.ts";
+import { endsWithDivisor, unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import { CURRENT, RULES } from "../recipe/rules.ts";
 import { unitAmong } from "../recipe/stated-units.ts";
@@ -24,6 +24,11 @@ import { idOf } from "./signal-names.ts";
 const hasImpliedUnits = ({ vendor, sensor }: Scope): boolean =>
 	sensor.rules.impliedUnits || vendor?.units === "names";
 
+/** Returns the unit that a field's name states. The name of a nested field has lost the slash of its key. */
+function nameUnit({ position, sensor }: Scope): string | undefined {
+	return sensor.rules.quotients && endsWithDivisor(position.key) ? undefined : unitInName(position.name);
+}
+
 /** Returns the unit that a field's name or its neighbours state. */
 export function impliedUnit(scope: Scope): string | undefined {
 	const {
@@ -31,7 +36,7 @@ export function impliedUnit(scope: Scope): string | undefined {
 		units,
 	} = scope;
 	if (!hasImpliedUnits(scope)) return undefined;
-	return unitInName(name) ?? (units?.length ? unitAmong(units, key, name) : undefined);
+	return nameUnit(scope) ?? (units?.length ? unitAmong(units, key, name) : undefined);
 }
 
 /** A device family's documentation takes precedence over the names that files use. */
@@ -57,7 +62,7 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 	const name = hint.name ?? position.claimName();
 	// As a number, an identifier of this length would be rounded.
 	if (isDigits(value) && Number(value) > Number.MAX_SAFE_INTEGER) return { name, type: STRUCTURED.type };
-	const unit = hint.unit ?? (hasImpliedUnits(scope) ? unitInName(position.name) : undefined);
+	const unit = hint.unit ?? (hasImpliedUnits(scope) ? nameUnit(scope) : undefined);
 	const mayImplyType = name !== position.key && (typeof value !== "number" || typeNamed(position.key));
 	const byKey = mayImplyType ? inferredAttribute(position.key, value).attribute_type : undefined;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
@@ -82,7 +87,7 @@ function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
 	if (stored !== undefined) return stored.type === undefined ? signal : { ...signal, keepsUnit: true };
 	const samples = isRecord(value) ? value.values : value;
 	const first = numberIn(Array.isArray(samples) ? samples[0] : value);
-	if (first === undefined) return signal;
+	if (first === undefined || (rules.quotients && endsWithDivisor(scope.position.key))) return signal;
 	const beside = scope.unit ?? (signal.unit === undefined ? impliedUnit(scope) : undefined);
 	const stated = beside ?? unitByValue(value);
 	const { name } = scope.position;

@@ -5,6 +5,8 @@ import {
 	isRecord,
 	type JsonPath,
 	type JsonRecord,
+	phrase,
+	phraseText,
 	readNumberText,
 	readState,
 	STRUCTURED,
@@ -18,6 +20,7 @@ import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
 import type { Rules } from "../recipe/rules.ts";
 import { isMeasuredIn, type StatedUnit, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
+import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
 import { hasField, isNumeric } from "./field-values.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
@@ -107,7 +110,10 @@ export class Flattener {
 		for (const key of all("envelope")) {
 			hasEnvelope ??= !position.isTop || [...rest].some((field) => this.#isNested(...field, scope));
 			if (!hasEnvelope || this.#known(scope, position.child(key))) continue;
-			this.#message.skip("ignored", { parent: scope.path, key });
+			const path = { parent: scope.path, key };
+			this.#message.skip("ignored", path);
+			if (!position.isTop && typeof record[key] === "string")
+				reportDropped({ ...scope, path, position: position.child(key) }, record[key]);
 			rest.delete(key);
 		}
 		if (!position.isTop && place !== "body") {
@@ -159,7 +165,7 @@ export class Flattener {
 		if (isObject(value)) this.#object(value, scope, outer.position.isTop);
 		else if (this.#isReading(value, scope, outer.position.isTop || role === "value"))
 			this.#store(scope, value);
-		else this.#message.skip(value === null ? "ignored" : "unread", path, value);
+		else this.#drop(scope, value);
 	}
 
 	/** Reads a field that is a reading by definition, whatever its name and type. Returns its signal, if it has one. */
@@ -242,7 +248,7 @@ export class Flattener {
 				else this.#list(item.slice(1), dated, true);
 			} else if (Array.isArray(item)) this.#list(item, inner);
 			else if (this.#isReading(item, inner, false)) this.#store(inner, item);
-			else this.#message.skip(item === null ? "ignored" : "unread", inner.path, item);
+			else this.#drop(inner, item);
 		}
 	}
 
@@ -270,10 +276,14 @@ export class Flattener {
 			rowTime === undefined ? place : "nested",
 			outer.sensor.rules,
 		);
+		if (keys.length > 1 && typeof time === "number" && rowTime === undefined)
+			reportOtherTimes(record, keys, time, outer, arrived);
 		if (invalid === undefined) return { keys, time: time ?? outer.time };
 		if (outer.isStrict) return { keys, time: record[invalid] };
 		const received = describeReceived(record[invalid]);
-		this.#message.note(`${invalid} was ${received}, which is not a point in time, so it was not used.`);
+		const problem = phrase`${invalid} was ${received}, which is not a point in time, so it was not used.`;
+		this.#message.note(phraseText(problem));
+		outer.sensor.dropped(invalid, invalid, problem);
 		// An MQTT client receives no notes, so its owner needs the list of unrecognised messages.
 		this.#message.skip("unread", { parent: outer.path, key: invalid }, record[invalid]);
 		return { keys, time: outer.time };
@@ -341,6 +351,11 @@ export class Flattener {
 
 	#known({ sensor }: Scope, { name }: Position): AttributeType | undefined {
 		return this.#message.known(sensor.id, name)?.type;
+	}
+
+	#drop(scope: Scope, value: unknown): void {
+		this.#message.skip(value === null ? "ignored" : "unread", scope.path, value);
+		reportDropped(scope, value);
 	}
 
 	#storeWhole(scope: Scope, value: object): void {

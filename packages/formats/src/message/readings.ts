@@ -98,6 +98,8 @@ export interface Reading {
 export interface Misfit {
 	readonly field: string | null;
 	readonly problem: PhraseData | SensoctoError;
+	/** Set if the field was not stored. Skipping it in the recipe ends the report. */
+	readonly isDropped?: true;
 }
 
 /** A field that was not stored. */
@@ -138,6 +140,7 @@ export class SensorReadings {
 	readonly #given: SensorSetup["given"];
 	readonly #columns = new Map<string, FieldColumn>();
 	readonly #newColumns = new Map<string, RecipeColumn>();
+	readonly #droppedKeys = new Set<string>();
 	#storedCount: number | undefined;
 	#events: SensorEvent[] = [];
 	#columnValues = 0;
@@ -209,6 +212,14 @@ export class SensorReadings {
 		if (this.misfits.length >= MAX_NOTES || this.misfits.some((each) => each.field === field)) return;
 		this.misfits.push({ field, problem: { ...problem } });
 		this.#message.note(phraseText(problem));
+	}
+
+	/** Reports a field that is not stored to the owner, unless the recipe skips it. Of the fields with one key, only the first counts. */
+	dropped(key: string, field: string, problem: Phrase): void {
+		if (this.#droppedKeys.has(key)) return;
+		this.#droppedKeys.add(key);
+		if (this.misfits.length >= MAX_NOTES || !isStorable(field) || this.#storedColumn(field)?.skip) return;
+		this.misfits.push({ field, problem: { ...problem }, isDropped: true });
 	}
 
 	#isBatteryVoltage(signal: Signal, value: unknown): boolean {

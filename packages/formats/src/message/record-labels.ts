@@ -11,6 +11,7 @@ import {
 	SIGNAL_NAMES,
 } from "../recipe/names.ts";
 import type { Rules } from "../recipe/rules.ts";
+import { isStatusName, isTimeText, isZoneText } from "../recipe/text-kinds.ts";
 import { findTime } from "./record-time.ts";
 
 /** Such an id identifies one record, not its source. */
@@ -45,6 +46,20 @@ const under = (rules: Rules, names: readonly string[]): readonly string[] =>
 
 const hasValue = (record: JsonRecord): boolean =>
 	Object.keys(record).some((key) => roleOf(key, record[key]) === "value");
+
+const hasPlainValue = (record: JsonRecord): boolean =>
+	Object.entries(record).some(([key, value]) => roleOf(key, value) === "value" && typeof value !== "object");
+
+const isName = (value: unknown): boolean =>
+	isText(value) && !UUID.test(value) && !isTimeText(value) && !isZoneText(value);
+
+/** Returns whether a field may name the signal or the device of its record. */
+export function mayName(record: JsonRecord, key: string, isInList: boolean): boolean {
+	const role = roleOf(key, record[key]);
+	if (!isName(record[key]) || (role !== undefined && role !== "envelope")) return false;
+	if (role === "envelope") return isInList && hasPlainValue(record);
+	return isInList || hasPlainValue(record) || ALL_NAMES.has(plainName(key));
+}
 
 /** Returns the field that names a record's signal, if the record has a single value. */
 export function signalKey(record: JsonRecord, rules: Rules): string | undefined {
@@ -115,7 +130,7 @@ export function labelKeys(
 	});
 	const distinct =
 		rules.moreLabels && !isTopLevel && shared === undefined && first === second
-			? distinctKey(records)
+			? distinctKey(records, rules)
 			: undefined;
 	return (record) => {
 		// Telegraf's JSON format.
@@ -132,10 +147,13 @@ export function labelKeys(
 }
 
 /** Returns the only field that has a different text for each of several single values, whatever it is called. */
-function distinctKey(records: readonly JsonRecord[]): string | undefined {
-	if (records.length < 2 || !records.every(hasValue)) return undefined;
+function distinctKey(records: readonly JsonRecord[], rules: Rules): string | undefined {
+	const isSingle = records.length === 1;
+	if (records.length === 0 || !records.every(hasValue)) return undefined;
+	if (isSingle && !(rules.singleRecords && hasPlainValue(records[0]!))) return undefined;
 	const keys = Object.keys(records[0]!).filter((key) => {
 		if (roleOf(key, "") !== undefined || /stat|time|date|qual/i.test(key)) return false;
+		if (isSingle) return isName(records[0]![key]) && !isStatusName(key);
 		// Stopping at the first record without the field keeps the work proportional to the size of the message.
 		if (!records.every((record) => isText(record[key]))) return false;
 		return new Set(records.map((record) => record[key])).size === records.length;

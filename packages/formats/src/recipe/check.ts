@@ -8,8 +8,10 @@ import {
 	rangeIn,
 } from "@sensocto/protocol";
 import { unixDigits } from "../time/date-spellings.ts";
+import { roleOf } from "./names.ts";
 import type { RecipeColumn } from "./recipe.ts";
 import { suggestColumn } from "./suggest-column.ts";
+import { hasDate, isStatusName, isTimeText, isZoneLabel, isZoneText } from "./text-kinds.ts";
 
 /** A signal as a recipe has read it. */
 export interface CheckedSignal {
@@ -27,6 +29,9 @@ export interface Finding {
 		| "implausible"
 		| "repeated_outlier"
 		| "timestamps"
+		| "zone"
+		| "dated_name"
+		| "mixed"
 		| "numbers_in_text"
 		| "future"
 		| "collapsed"
@@ -48,12 +53,16 @@ const FAR_OFF = 3;
 /** Number of nearly empty signals whose names differ only in digits, from which the digits are probably data. */
 const FLOOD = 17;
 
+/** A longer text with a date is a sentence. */
+const MAX_DATE_LENGTH = 40;
+
 /** Reports the signs of a misreading in a result. It knows no vendor and changes nothing. */
 export function check(signals: readonly CheckedSignal[], nowMs: number): Finding[] {
 	const ofValues = signals.flatMap((signal) => {
 		const numbers = sortedNumbers(signal.values);
 		const finding =
 			timestamps(signal, numbers, nowMs) ??
+			zone(signal) ??
 			repeatedOutlier(signal, numbers) ??
 			implausible(signal, numbers) ??
 			numbersInText(signal);
@@ -63,7 +72,12 @@ export function check(signals: readonly CheckedSignal[], nowMs: number): Finding
 	const ofTimes = new Map(
 		signals.flatMap((signal) => checkTimes(signal, nowMs)).map((each) => [each.code, each]),
 	);
-	return [...ofTimes.values(), ...flood(signals), ...ofValues];
+	return [
+		...ofTimes.values(),
+		...(flood(signals) ?? datedName(signals) ?? []),
+		...mixed(signals),
+		...ofValues,
+	];
 }
 
 function sortedNumbers(values: ArrayLike<unknown>): Float64Array {
@@ -80,13 +94,41 @@ function timestamps(
 	const isUnix = [1e3, 1, 1e-3, 1e-6].some(
 		(ms) => isRecent(counts[0]! * ms) && isRecent(counts.at(-1)! * ms),
 	);
-	const isDate =
-		typeof values[0] === "string" && /^\d{1,4}[-./]\d\d?[-./]\d{1,4}[T ,]+\d\d?:\d\d/.test(values[0]);
+	const isDate = typeof values[0] === "string" && values[0].length <= MAX_DATE_LENGTH && hasDate(values[0]);
 	if (!isDate && !(isUnix && (!unit || /^[mµun]?s$/.test(unit)))) return undefined;
 	return {
 		code: "timestamps",
 		phrase: phrase`"${name}" seems to contain times. Use it as the time, or skip it.`,
 	};
+}
+
+function zone({ name, values }: CheckedSignal): Finding | undefined {
+	if (!isZoneLabel(name) && !(typeof values[0] === "string" && isZoneText(values[0]))) return undefined;
+	return {
+		code: "zone",
+		phrase: phrase`"${name}" seems to contain a time zone. Use it as the time zone field, or skip it.`,
+	};
+}
+
+function datedName(signals: readonly CheckedSignal[]): Finding[] | undefined {
+	const dated = signals.find(({ name }) => hasDate(name) || /(?<!\d)1\d{9}(?:\d{3})?(?!\d)/.test(name));
+	if (dated === undefined) return undefined;
+	const text = phrase`The name "${dated.name}" contains a date. If it is the time of a row, set the path of the rows.`;
+	return [{ code: "dated_name", phrase: text }];
+}
+
+/** Finds a signal named `value` beside a changing text, which probably says what each value is. */
+function mixed(signals: readonly CheckedSignal[]): Finding[] {
+	const value = signals.find(({ name }) => roleOf(name, 0) === "value");
+	if (value === undefined) return [];
+	const label = signals.find(({ name, values }) => {
+		if (name === value.name || values.length !== value.values.length || isStatusName(name)) return false;
+		const texts = [...new Set(Array.from(values))];
+		return texts.length > 1 && texts.every((text) => typeof text === "string" && !isTimeText(text));
+	});
+	if (label === undefined) return [];
+	const text = phrase`"${value.name}" may mix several quantities. If "${label.name}" names them, choose it as the signal name field.`;
+	return [{ code: "mixed", phrase: text, signal: value.name }];
 }
 
 function repeatedOutlier({ name }: CheckedSignal, sorted: Float64Array): Finding | undefined {
@@ -173,7 +215,7 @@ function checkTimes({ times }: CheckedSignal, nowMs: number): Finding[] {
 	return findings;
 }
 
-function flood(signals: readonly CheckedSignal[]): Finding[] {
+function flood(signals: readonly CheckedSignal[]): Finding[] | undefined {
 	const counts = new Map<string, number>();
 	for (const { name, values } of signals) {
 		if (values.length > 2) continue;
@@ -188,5 +230,5 @@ function flood(signals: readonly CheckedSignal[]): Finding[] {
 				},
 			];
 	}
-	return [];
+	return undefined;
 }

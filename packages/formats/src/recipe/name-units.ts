@@ -68,6 +68,24 @@ export function unitOfName(name: string): string | undefined {
 	return tails.flatMap((tail) => possible.filter(({ spellings }) => spellings.includes(tail)))[0]?.unit;
 }
 
+/** Units by which other quantities are often divided, with the words for the quantity that they measure themselves. */
+const DIVISORS: readonly (readonly [units: RegExp, quantity: RegExp])[] = [
+	[/^(?:k?g|lb)$/, new RegExp(`${QUANTITIES.kg.source}|${QUANTITIES.g.source}`, "i")],
+	[/^(?:k?m|ft)$/, new RegExp(`${QUANTITIES.m.source}|length|position`, "i")],
+	[/^(?:L|m³)$/, /vol/i],
+	[/^(?:s|min)$/, /time|duration|interval|latency/i],
+	[/^k?Wh$/, /energ|consum|yield/i],
+];
+
+/** Returns whether a name ends with a divisor, as `VO2/kg` does. In `Weight/kg`, the slash precedes the unit. */
+export const endsWithDivisor = cached((name) => {
+	const slash = name.lastIndexOf("/");
+	if (slash === -1 || !/^\/ ?[\p{L}\d³]+[)\]]?$/u.test(name.slice(slash))) return false;
+	if (bracketedUnit(name) !== undefined) return false;
+	const unit = unitOfName(name) ?? "";
+	return DIVISORS.some(([units, quantity]) => units.test(unit) && !quantity.test(name.slice(0, slash)));
+});
+
 /** Returns whether a text is a unit that can be converted, or that a name may end in. */
 export const isKnownUnit = (text: string): boolean =>
 	isUnit(text) || SUFFIXES.some(({ unit }) => unit === text);
@@ -114,7 +132,7 @@ export function splitName(full: string): { bare: string; unit: string | undefine
 		suffix?.[2] ??
 		INNER_UNIT.exec(name)?.[0] ??
 		bracketedUnit(name);
-	const listed = NO_OWN_UNIT.test(name) ? undefined : unitOfName(name);
+	const listed = NO_OWN_UNIT.test(name) || endsWithDivisor(name) ? undefined : unitOfName(name);
 	// A name such as `bpm` denotes a type, which has a unit of its own.
 	if (listed === name.toLowerCase() && typeNamed(name)) return { bare: name, unit: undefined };
 	return { bare: name.slice(0, suffix?.index), unit: unit ? unitSymbol(unit) : listed };

@@ -26,6 +26,10 @@ const SINCE = {
 	unquotedKeys: "1.1",
 	/** Names imply the same types and units as in files, and tables have the same layouts. */
 	fileNames: "1.2",
+	/** The divisor in a name such as `VO2/kg` is not its unit. */
+	quotients: "1.3",
+	/** A record that is alone in its list is named as it would be among others. */
+	singleRecords: "1.3",
 } as const satisfies Record<string, Release>;
 
 /**
@@ -64,10 +68,11 @@ export const RULES: Readonly<Record<Release, Rules>> = {
 	"1.0": rulesOf("1.0"),
 	"1.1": rulesOf("1.1"),
 	"1.2": rulesOf("1.2"),
+	"1.3": rulesOf("1.3"),
 };
 
 /** The release whose rules a new sensor gets. */
-export const CURRENT: Release = "1.2";
+export const CURRENT: Release = "1.3";
 
 /** The rules for files. */
 export const FILE_RULES: Rules = rulesOf(CURRENT, "file");

@@ -16,6 +16,7 @@ import {
 } from "./cells.ts";
 import { alignTitles, hasRowNames, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
 import { isFact } from "./header-facts.ts";
+import { reportMissingHeader } from "./missing-header.ts";
 import { isDecimalColumn } from "./number-cells.ts";
 import type { KnownLayout, TableLayout, TableSample } from "./table-layout.ts";
 import { isPreambleLine, readPreamble } from "./table-preamble.ts";
@@ -148,6 +149,11 @@ export function suggestRows(
 	const units = stated.map((unit, index) => unit ?? known.unitOf?.(names[index]!) ?? null);
 	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
+	const lineOf = (row: number): number => above.length + starts[first + row]! + 1;
+	// The columns of a table that was generated from a log or from JSON have no header that the user could choose.
+	const isGenerated = known.separator !== undefined && known.isSheet !== true;
+	if (headerLine === undefined && !isDescribed && !isGenerated && names.every((name) => name === ""))
+		reportMissingHeader(rows.slice(first, first + SAMPLE_ROWS), lineOf, file, reading);
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))
 		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
 	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };

@@ -1,13 +1,22 @@
-import { convertUnit, findAttributeType, type JsonRecord, phrase, readNumberText } from "@sensocto/protocol";
+import {
+	convertUnit,
+	findAttributeType,
+	HOUR_MS,
+	type JsonRecord,
+	phrase,
+	readNumberText,
+} from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
+import { isLocal } from "../message/record-time.ts";
 import { isCellUnit, isUnitText, splitName } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import type { Reading } from "../recording.ts";
 import { stampReader } from "../time/read-stamps.ts";
+import { readTime } from "../time/read-time.ts";
 import { suggestTiming } from "../time/suggest-timing.ts";
 import { stepsOf } from "../time/time-cells.ts";
 import { findTimeColumn, findUntitledTime, type TimeColumn } from "../time/time-column.ts";
@@ -22,6 +31,7 @@ import { withSplitColumns } from "./split-columns.ts";
 import { suggestRows } from "./suggest-rows.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 import { chosenColumns, fieldName, recipeOfLayout } from "./table-recipe.ts";
+import { noteUnusedLines } from "./unused-lines.ts";
 
 /**
  * Completes the user's recipe from the first lines of a table. The result is plain data.
@@ -59,14 +69,15 @@ export function suggestTable(
 	const number = numberReader(decimal, file, reading);
 	const context: TableSample = { chosen, column, file, head, names, number, reading, rows: data, units };
 	const time = isDescribed && chosen.time === undefined ? null : findTime(context);
-	const indices = [...names.keys()].filter(
+	const others = [...names.keys()].filter(
 		(index) =>
 			!time?.columns.includes(index) &&
 			index !== chosen.zone &&
 			index !== chosen.start &&
-			head.names?.[index] !== null &&
-			!isDuplicateTime(context, index, time !== null),
+			head.names?.[index] !== null,
 	);
+	const duplicates = others.filter((index) => isDuplicateTime(context, index, time !== null));
+	const indices = others.filter((index) => !duplicates.includes(index));
 	const isOmitted = (index: number): boolean =>
 		!isOwn &&
 		(PERSONAL_LABEL.test(names[index]!) ||
@@ -89,7 +100,11 @@ export function suggestTable(
 	const columns = all.filter(({ index }) => !isOmitted(index));
 	const used = long && [long.signal, long.value, long.sensor ?? person, long.unit];
 	const omitted = all.filter(({ index }) => (used === null ? isOmitted(index) : !used.includes(index)));
-	const listed = omitted.slice(0, 20).map(({ name }) => name);
+	const otherTimes = duplicates.filter((index) => !isOwn && !hasSameTimes(context, index, times!));
+	const listed = [...omitted.map(({ name }) => name), ...otherTimes.map((index) => names[index]!)].slice(
+		0,
+		20,
+	);
 	if (listed.length > 0)
 		reading.note("left_out", phrase`${file}: these columns were not imported: ${listed.join(", ")}.`);
 	const stamps = times?.filter(
@@ -124,6 +139,14 @@ export function suggestTable(
 		long: long && { ...long, sensor: long.sensor ?? person },
 		origins: head.origins,
 	};
+	if (!isOwn && !isDescribed) {
+		const isUndated =
+			(time?.isRelative ?? true) && (head.start ?? reading.options.startMs ?? chosen.start ?? null) === null;
+		const isHeader = (line: string): boolean =>
+			names.some(Boolean) && names.every((name) => line.includes(name));
+		const above = sample.slice(0, layout.headLines).map((line) => (isHeader(line) ? "" : line));
+		noteUnusedLines(above, isUndated, file, reading);
+	}
 	reading.table = {
 		...reading.table,
 		isSingle,
@@ -188,6 +211,16 @@ function isDuplicateTime({ column, names }: TableSample, index: number, hasTime:
 		TIME_NAME.test(names[index]!) &&
 		cells.every((cell) => /^\s*\d{4}-\d\d-\d\d[T ]\d/.test(cell))
 	);
+}
+
+/** Returns whether a column has the rows' times. A date without a zone may show them in any zone. */
+function hasSameTimes({ rows }: TableSample, index: number, times: Float64Array): boolean {
+	return rows.every((row, at) => {
+		const cell = (row[index] ?? "").trim();
+		const distanceMs = Math.abs((readTime(cell) ?? Number.NaN) - times[at]!);
+		if (cell === "" || distanceMs < 1_000) return true;
+		return isLocal(cell) && distanceMs <= 14 * HOUR_MS && (distanceMs + 1_000) % (HOUR_MS / 2) < 2_000;
+	});
 }
 
 /** A column `unit` may also name a ward. Beat intervals are scaled by their magnitude, which a time unit would prevent. */

@@ -58,6 +58,8 @@ export interface KnownLayout extends Partial<TablePreamble> {
 	readonly units?: readonly (string | null)[];
 	/** Returns the unit of the column with this header, if the header states none. */
 	readonly unitOf?: (name: string) => string | null;
+	/** Whether the table is a sheet of a workbook. */
+	readonly isSheet?: boolean;
 	/** The headers of a log. The list grows when a later line has a new label. */
 	readonly labels?: readonly string[];
 	/** Streams the lines as cells, if the table is generated. Its text is then not parsed again. */

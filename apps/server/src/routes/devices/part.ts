@@ -44,6 +44,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				recipes,
 				registry,
 				directory: sensors.directory,
+				gate: server.database.gate,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

@@ -11,6 +11,7 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -27,6 +28,7 @@ import { ownersFor } from "./mapping-routes.ts";
 
 interface RecipeRoutesContext extends Pick<SensorIndexPart, "given" | "ownership" | "registry"> {
 	readonly directory: Ref<SensorsStateAgent>;
+	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -44,7 +46,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, given, ownership, reader, recent, recipes, registry } = context;
+	const { directory, gate, given, ownership, reader, recent, recipes, registry } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -131,6 +133,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		},
 		async ({ body, identity, params }) => {
 			const { labels, recipe, record } = change(params.id, body.recipe);
+			if (recipe.rules === "1.3") gate.require("A recipe with the rules of 1.3");
 			for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
 			await recipes.replace(record.id, recipe);
 			given.apply(record);

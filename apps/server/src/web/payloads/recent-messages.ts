@@ -39,13 +39,20 @@ export class MisfitList extends BoundedMap<string, SensorRecipe["misfits"][numbe
 		super(RECENT_LIMITS.misfits);
 	}
 
-	add({ field, problem }: Misfit, at: number): void {
+	add({ field, isDropped, problem }: Misfit, at: number): void {
 		const isError = problem instanceof SensoctoError;
 		const key = `${field} ${isError ? problem.code : problem.pattern}`;
 		const text = isError ? { message: problem.message } : { message: phraseText(problem), phrase: problem };
 		const count = (this.get(key)?.count ?? 0) + 1;
+		const entry = {
+			...text,
+			field,
+			count,
+			last_at: new Date(at).toISOString(),
+			...(isDropped && { is_dropped: true }),
+		};
 		// The copy does not retain the message from which its texts were cut.
-		this.set(key, structuredClone({ ...text, field, count, last_at: new Date(at).toISOString() }));
+		this.set(key, structuredClone(entry));
 	}
 }
 

@@ -27,16 +27,19 @@ export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" 
 /** Version 1.1 stores no recipes. The sensors of 1.0 have got theirs from a migration. */
 export const RECIPE_OF_1_1: Recipe = { version: 1, rules: "1.1" };
 
+/** Version 1.2 cannot read a recipe with later rules. */
+const NEW_SENSOR_OF_1_2: SensorSetup = { ...NEW_SENSOR, recipe: { version: 1, rules: "1.2" } };
+
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ ownership, recent, recipes, registry }: SenderRecipesContext,
+	{ gate, ownership, recent, recipes, registry }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
 	const resolve = (sensorId: string) => ownership.resource(ownership.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
-			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
+			if (sensor.isNew || !may(sender, "feed", sensor)) return gate.isOpen ? NEW_SENSOR : NEW_SENSOR_OF_1_2;
 			return {
 				recipe: recipes.get(sensor.id) ?? RECIPE_OF_1_1,
 				given: registry.lookup(sensor.id)?.given?.attributes,

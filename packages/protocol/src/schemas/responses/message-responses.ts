@@ -62,6 +62,10 @@ const misfitSchema = z.object({
 	field: z.string().nullable().describe("Null if the problem concerns a whole message."),
 	message: z.string(),
 	phrase: z.object({ pattern: z.string(), values: z.array(z.string()).readonly() }).optional(),
+	is_dropped: z
+		.boolean()
+		.optional()
+		.describe("Whether the field is not stored. Skipping it in the recipe ends the report."),
 	count: z.int().describe("Number of messages with this problem."),
 	last_at: z.iso.datetime(),
 });
