@@ -124,3 +124,64 @@ test("a sensor's page warns of implausible values, and offers the recipe of a si
 	await page.getByRole("button", { name: "Save" }).click();
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });
+
+test("the header line of a file is chosen with the keyboard", async ({ page }) => {
+	const samples = Array.from({ length: 30 }, (_, at) => `${at / 100},0.${at + 10},7.5,2\n`).join("");
+	const text = `Plates,,,\n100,,,\nStep,1,Left,Right\n${samples}`;
+	await page.goto("/sensors");
+	await page.getByTestId("import").click();
+	await page
+		.getByTestId("import-files")
+		.setInputFiles({ name: "gait.csv", mimeType: "text/csv", buffer: Buffer.from(text) });
+	await expect(page.getByRole("dialog")).toContainText("above a possible header in line 3");
+	await page.getByRole("region", { name: "Source" }).focus();
+	for (const key of ["Tab", "ArrowDown", "ArrowDown", "Tab", "Enter"]) await page.keyboard.press(key);
+	await expect(page.getByLabel("Header line (0 for none)")).toHaveValue("3");
+	await expect(page.getByRole("button", { name: "Header line" })).toBeFocused();
+	await enter(page.getByRole("dialog"), "Sample rate (Hz)", "100");
+	await expect(columnOf(page, "Left")).toContainText("30 samples");
+	expect(await graveFindings(page)).toEqual([]);
+});
+
+test("a device is repaired by selecting fields of its message, which leaves no empty cards", async ({
+	page,
+	platform,
+}) => {
+	for (const [at, tank] of ["bow", "stern"].entries()) {
+		const values = [0, 1].map((step) => ({
+			ts: Date.now() - 9_000 + 1_000 * (2 * at + step),
+			tank,
+			value: 40 + 20 * at + step,
+		}));
+		await platform.api("/api/sensors/boat/data", "POST", { updates: [{ zone: "Europe/Oslo", values }] });
+	}
+	await page.goto("/sensors/boat");
+	await expect(page.getByTestId("recipe-warnings")).toContainText('The name in "updates_1_tank" is not used');
+	await page.getByRole("button", { name: "Check the recipe" }).click();
+	await expect(page.getByTestId("dropped")).toHaveCount(2);
+	await expect(page.getByRole("region", { name: "Last messages" })).toContainText('"stern","value":61}]}]}');
+	await page.getByRole("button", { name: "Ignore updates_1_zone" }).click();
+	await expect(page.getByTestId("dropped")).toHaveCount(1);
+	for (const [field, use] of [
+		["tank", "Signal name field"],
+		["ts", "Time field"],
+		["value", "Value field"],
+	] as const) {
+		await page
+			.getByRole("region", { name: "Last messages" })
+			.getByRole("button", { name: `"${field}"` })
+			.first()
+			.click();
+		await page.getByRole("button", { name: use }).click();
+	}
+	await expect(page.getByLabel("JSON path of the rows")).toHaveValue("$.updates[*].values[*]");
+	await expect(columnOf(page, "stern")).toContainText("60 – 61");
+	await expect(page.getByTestId("dropped")).toHaveCount(0);
+	await expect(page.getByText("No values in the preview.")).toHaveCount(0);
+	expect(await graveFindings(page)).toEqual([]);
+	await page.getByRole("button", { name: "Show the fields without values (1)" }).click();
+	await expect(page.getByText("No values in the preview.")).toHaveCount(1);
+	await page.getByRole("button", { name: "Save" }).click();
+	await expect(page.getByRole("dialog")).toHaveCount(0);
+	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
+});

@@ -7,6 +7,8 @@ export interface Preview {
 	readonly findings: readonly Finding[];
 	/** Guesses and skipped values, in the user's language. */
 	readonly notes: readonly string[];
+	/** The dates, time zones and names that are not stored. Skipping a field dismisses its warning. */
+	readonly dropped?: readonly { readonly field: string; readonly text: string }[];
 }
 
 /** Size of a small plot, in the units of its path. */

@@ -1,15 +1,15 @@
 <script lang="ts">
-import type { Recipe } from "@sensocto/formats";
+import type { Recipe, RecipeColumn } from "@sensocto/formats";
 import { phraseText } from "@sensocto/protocol";
 import type { Snippet } from "svelte";
 import { counted } from "../../text/counted.ts";
 import { perLocale } from "../../text/per-locale.ts";
 import { word } from "../../text/word.ts";
-import ScrollRegion from "../../ui/scroll-region.svelte";
 import ColumnCard from "./column-card.svelte";
 import { extentOf, type Preview } from "./preview.ts";
 import { withColumn } from "./recipe-edits.ts";
 import RecipeSettings from "./recipe-settings.svelte";
+import SourceView from "./source-view.svelte";
 
 interface Props {
 	readonly recipe: Recipe;
@@ -29,8 +29,6 @@ const { actions, change, isFile, mapping, preview, recipe, submit }: Props = $pr
 /** Number of columns that are listed at a time. */
 const PAGE = 20;
 
-const SOURCE = { lines: 1_000, length: 2_000 };
-
 const localTime = perLocale(
 	(locale) => new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "long" }),
 );
@@ -40,20 +38,35 @@ const timeText = (ms: number): string =>
 	Number.isNaN(new Date(ms).getTime()) ? "?" : localTime().format(ms);
 
 let shown = $state(PAGE);
+let showsIdle = $state(false);
+/** The last column that the user has changed. It stays in view, even if the change leaves it without values. */
+let edited = $state<string>();
 
 /** The position of each field so far, so that a column stays in its place when it is edited or skipped. */
 const positions = new Map<string, number>();
 
-const { findings, notes, signals, table } = $derived(preview);
+const { dropped = [], findings, notes, signals, table } = $derived(preview);
 const chosen = $derived(new Map(Object.entries(recipe.columns ?? {})));
 const span = $derived(extentOf(signals.flatMap(({ times }) => extentOf(times) ?? [])));
 const sensors = $derived(new Set(signals.map(({ sensor }) => sensor)).size);
-const columns = $derived.by(() => {
+const all = $derived.by(() => {
 	const byField = Map.groupBy(signals, ({ field }) => field);
 	for (const field of chosen.keys()) if (!byField.has(field)) byField.set(field, []);
 	for (const field of byField.keys()) if (!positions.has(field)) positions.set(field, positions.size);
 	return [...byField].sort(([a], [b]) => positions.get(a)! - positions.get(b)!);
 });
+
+/** The recipe also lists fields that the source no longer has, or that are now read in another way. */
+const isIdle = ([field, own]: (typeof all)[number]): boolean =>
+	own.length === 0 && field !== edited && !chosen.get(field)?.skip;
+const idle = $derived(all.filter(isIdle));
+const columns = $derived([...all.filter((column) => !isIdle(column)), ...(showsIdle ? idle : [])]);
+
+function changeColumn(field: string, changes: RecipeColumn): void {
+	// A column among the idle ones is already in view, and must not move.
+	if (!idle.some(([each]) => each === field)) edited = field;
+	change(withColumn(recipe, field, changes));
+}
 
 function onsubmit(event: SubmitEvent): void {
 	event.preventDefault();
@@ -68,16 +81,14 @@ function onsubmit(event: SubmitEvent): void {
 		<div class="grid min-w-0 gap-1">
 			<h3>{isFile ? "Source" : "Last messages"}</h3>
 			{#if table.lines?.length}
-				<ScrollRegion label={isFile ? "Source" : "Last messages"} maxHeight={190}>
-					<ol
-						class="list-decimal py-2 pr-2 pl-14 font-mono text-xs marker:text-muted"
-						class:whitespace-pre={isFile}
-					>
-						{#each table.lines.slice(0, SOURCE.lines) as line, index (index)}
-							<li>{line.slice(0, SOURCE.length)}</li>
-						{/each}
-					</ol>
-				</ScrollRegion>
+				<SourceView
+					label={isFile ? "Source" : "Last messages"}
+					{recipe}
+					{table}
+					{isFile}
+					isSelectable={mapping === undefined}
+					{change}
+				/>
 			{:else}
 				<p>{isFile ? "This file has no text to show." : "Waiting for the next message …"}</p>
 			{/if}
@@ -86,6 +97,19 @@ function onsubmit(event: SubmitEvent): void {
 			<h3>Result</h3>
 			{#each findings.filter(({ signal }) => signal === undefined) as { code, phrase } (code)}
 				<p class="text-warn!" data-testid="finding">{phraseText(phrase, word)}</p>
+			{/each}
+			{#each dropped as { field, text } (text)}
+				<div class="flex items-center justify-between gap-2" data-testid="dropped">
+					<p class="text-warn!">{text}</p>
+					<button
+						type="button"
+						class="btn shrink-0"
+						aria-label="Ignore {field}"
+						onclick={() => changeColumn(field, { skip: true })}
+					>
+						Ignore
+					</button>
+				</div>
 			{/each}
 			{#each new Set(notes) as note (note)}
 				<p>{note}</p>
@@ -100,12 +124,16 @@ function onsubmit(event: SubmitEvent): void {
 						findings={found}
 						showsSensor={sensors > 1}
 						isMapping={mapping !== undefined}
-						change={(changes) => change(withColumn(recipe, field, changes))}
+						change={(changes) => changeColumn(field, changes)}
 					/>
 				{/if}
 			{/each}
 			{#if columns.length > shown}
 				<button type="button" class="btn" onclick={() => (shown += PAGE)}>Show more signals</button>
+			{:else if idle.length > 0 && !showsIdle}
+				<button type="button" class="btn h-auto" onclick={() => (showsIdle = true)}>
+					Show the fields without values ({idle.length})
+				</button>
 			{/if}
 		</div>
 		<div class="grid min-w-0 gap-4">

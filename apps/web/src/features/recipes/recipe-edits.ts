@@ -18,6 +18,12 @@ export function withPart<Part extends "rows" | "time" | "sensor">(
 	return changed(recipe, { [part]: changed<object>(recipe[part], changes) })!;
 }
 
+/** Returns a recipe with another source of the sensor's ID. The sources exclude each other. */
+export function withSensor(recipe: Recipe, source: Recipe["sensor"]): Recipe {
+	const none = { id: undefined, field: undefined, own: undefined, topic_level: undefined };
+	return withPart(recipe, "sensor", { ...none, ...source });
+}
+
 /** Returns a recipe with changes to one of its columns. */
 export function withColumn(recipe: Recipe, field: string, changes: RecipeColumn): Recipe {
 	const column = changed(recipe.columns?.[field], changes);

@@ -4,7 +4,7 @@ import { LIMITS, MINUTE_MS, parseSelector } from "@sensocto/protocol";
 import { word } from "../../text/word.ts";
 import OptionChoice from "./option-choice.svelte";
 import OptionInput from "./option-input.svelte";
-import { localZone, withPart } from "./recipe-edits.ts";
+import { localZone, withPart, withSensor } from "./recipe-edits.ts";
 
 interface Props {
 	readonly recipe: Recipe;
@@ -42,18 +42,7 @@ const splitFields = $derived([rows.split ?? []].flat());
 
 const setRows = (changes: Recipe["rows"]): void => change(withPart(recipe, "rows", changes));
 const setTime = (changes: Recipe["time"]): void => change(withPart(recipe, "time", changes));
-
-/** The sources of a sensor's ID exclude each other. */
-const setSensor = (source: Recipe["sensor"]): void =>
-	change(
-		withPart(recipe, "sensor", {
-			id: undefined,
-			field: undefined,
-			own: undefined,
-			topic_level: undefined,
-			...source,
-		}),
-	);
+const setSensor = (source: Recipe["sensor"]): void => change(withSensor(recipe, source));
 
 function setFirstTimeField(field: string | null | undefined): void {
 	if (field === null) setTime({ fields: [] });

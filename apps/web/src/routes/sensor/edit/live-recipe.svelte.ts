@@ -7,6 +7,9 @@ import { isSameRecipe } from "../../../features/recipes/recipe-edits.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { word } from "../../../text/word.ts";
 
+const textOf = ({ message, phrase }: SensorRecipe["misfits"][number]): string =>
+	phrase ? phraseText(phrase, word) : message;
+
 /** The edited recipe of a sensor that is fed by HTTP or MQTT, with a preview of its last messages. */
 export class LiveRecipe {
 	readonly #id: string;
@@ -41,9 +44,9 @@ export class LiveRecipe {
 			const { assumedUnits, check } = await import("@sensocto/formats");
 			if (turn !== this.#latest) return;
 			const earlier = isSameRecipe(this.recipe, this.#base) ? misfits : [];
-			const problems = [...read.misfits, ...earlier].map(({ message, phrase }) =>
-				phrase ? phraseText(phrase, word) : message,
-			);
+			const all = [...read.misfits, ...earlier];
+			const problems = all.map(textOf);
+			const dropped = new Map(all.flatMap((each) => (each.is_dropped ? [[each.field!, textOf(each)]] : [])));
 			const guesses = assumedUnits(read.signals, this.recipe).map((each) => phraseText(each, word));
 			this.problem = "";
 			this.misfits = problems;
@@ -56,7 +59,8 @@ export class LiveRecipe {
 				},
 				signals: read.signals.map((signal) => ({ ...signal, sensor: signal.sensor_id })),
 				findings: check(read.signals, session.serverNow()),
-				notes: [...problems, ...guesses],
+				notes: [...all.filter(({ is_dropped }) => !is_dropped).map(textOf), ...guesses],
+				dropped: Array.from(dropped, ([field, text]) => ({ field, text })),
 			};
 		} catch (error) {
 			if (turn === this.#latest) this.problem = ApiError.from(error).message;
