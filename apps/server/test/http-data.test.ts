@@ -30,6 +30,17 @@ describe("POST /api/sensors/:id/data", () => {
 		await observer.close();
 	});
 
+	it("counts duplicates and rejected values separately", async () => {
+		const start = Date.now() - 60_000;
+		const rows = (...levels: unknown[]) =>
+			JSON.stringify(levels.map((level, n) => ({ time: start + n, level })));
+		expect((await post("counted", rows(1, 2, 3))).body).not.toHaveProperty("duplicates");
+		expect((await post("counted", rows(1, 2, 3, 4))).body).toMatchObject({ accepted: 4, duplicates: 3 });
+		expect((await post("counted", rows(1, 2, 3, 4, "warm", 6))).body).toMatchObject({
+			details: { failed_count: 1, duplicates: 4 },
+		});
+	});
+
 	it("accepts values in the query, but no GET that a web page may have caused", async () => {
 		const url = "/api/sensors/tracker/data?sensor_name=Bike&lat=47.05&lon=8.31&speed=12";
 		const message = "The unit of speed is unknown, so none was stored.";

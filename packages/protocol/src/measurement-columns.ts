@@ -74,16 +74,16 @@ export function columnMeasurements(t0: number, attributeId: string, column: Samp
  * Expands well-formed columns to individual measurements without validating them; `readEach` does that.
  *
  * An invalid time is passed through unchanged.
+ *
+ * @param timeOf Pass {@link sampleTime} to keep fractions of a millisecond.
  */
-export function columnValues(value: unknown): unknown[] {
+export function columnValues(value: unknown, timeOf: typeof columnTime = columnTime): unknown[] {
 	const { columns, t0 } = value as MeasurementColumns;
 	return Object.entries(columns).flatMap(([attribute_id, column]) => {
 		const { dt, v } = column;
 		return v.map((payload: unknown, index) => {
 			const offset = typeof dt === "number" ? dt : dt[index];
-			const timestamp = isOffset(offset)
-				? columnTime(t0, column, index)
-				: `t0 and ${JSON.stringify(offset)} ms`;
+			const timestamp = isOffset(offset) ? timeOf(t0, column, index) : `t0 and ${JSON.stringify(offset)} ms`;
 			return { attribute_id, payload, timestamp };
 		});
 	});

@@ -7,5 +7,8 @@ export type SensorSummary = z.infer<typeof sensorSummarySchema>;
 /** Data from a device that the server rejected. */
 export type SensorRefusal = NonNullable<SensorSummary["refusal"]>;
 
+/** A difference between the timestamps that a device sends and the times of its stored samples. */
+export type TimeCorrection = NonNullable<SensorSummary["time_corrections"]>[number];
+
 /** Summary of an attribute for lists and tiles. */
 export type AttributeSummary = z.infer<typeof attributeSummarySchema>;

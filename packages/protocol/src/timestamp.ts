@@ -26,24 +26,33 @@ export function isTimestamp(value: unknown): value is number {
 }
 
 /**
- * Parses a device time to integer milliseconds since 1970. Returns undefined if it is invalid.
+ * Parses a device time to milliseconds since 1970, with microsecond precision. Returns undefined if it is invalid.
  *
  * Milliseconds, microseconds, nanoseconds and fractional seconds, as numbers or strings, are distinguished by
  * magnitude. Dates must be ISO 8601 and default to UTC. An integer number of seconds cannot be distinguished from a few
  * weeks of uptime in milliseconds, so it is returned unchanged. A caller that knows the current time can resolve the
  * ambiguity.
  */
-export function readTimestamp(value: unknown): number | undefined {
-	if (typeof value === "string") return NUMBER.test(value) ? readTimestamp(Number(value)) : readDate(value);
-	if (isTimestamp(value)) {
-		const isSeconds = value >= SECONDS.min && value < SECONDS.max && !Number.isInteger(value);
-		return isSeconds ? Math.round(value * 1_000) : Math.trunc(value);
-	}
+export function readExactTimestamp(value: unknown): number | undefined {
+	if (typeof value === "string")
+		return NUMBER.test(value) ? readExactTimestamp(Number(value)) : readDate(value);
+	if (isTimestamp(value)) return isFractionalSeconds(value) ? toMicroseconds(value * 1_000) : value;
 	if (typeof value !== "number") return undefined;
 	const unit = FINER.find(({ min }) => value >= min);
 	// A double stores these nanosecond values in steps of 256, so round to the nearest microsecond.
-	const time = unit === undefined ? Number.NaN : Math.floor(Math.round(value / unit.perMicrosecond) / 1_000);
+	const time = unit === undefined ? Number.NaN : Math.round(value / unit.perMicrosecond) / 1_000;
 	return isTimestamp(time) ? time : undefined;
+}
+
+/** Like {@link readExactTimestamp}, in integer milliseconds. Fractional seconds are rounded, and other forms truncated. */
+export function readTimestamp(value: unknown): number | undefined {
+	const time = readExactTimestamp(value);
+	if (time === undefined || Number.isInteger(time)) return time;
+	return isFractionalSeconds(Number(value)) ? Math.round(Number(value) * 1_000) : Math.trunc(time);
+}
+
+function isFractionalSeconds(value: number): boolean {
+	return value >= SECONDS.min && value < SECONDS.max && !Number.isInteger(value);
 }
 
 /** Rounds a time in ms to microsecond precision, as sent in JSON. Integer values are unchanged. */
@@ -57,6 +66,7 @@ function readDate(text: string): number | undefined {
 	const [, day, clock, fraction = "0", , hours, minutes] = parts;
 	const zone = hours === undefined ? "Z" : `${hours}:${minutes}`;
 	const seconds = clock!.length === 5 ? ":00" : "";
-	const time = Date.parse(`${day}T${clock}${seconds}.${fraction.slice(0, 3).padEnd(3, "0")}${zone}`);
+	const microseconds = Number(fraction.slice(0, 6).padEnd(6, "0"));
+	const time = Date.parse(`${day}T${clock}${seconds}${zone}`) + microseconds / 1_000;
 	return isTimestamp(time) ? time : undefined;
 }

@@ -132,6 +132,8 @@ export class SensorReadings {
 	gateway: string | undefined;
 	/** Whether old dates are real. Otherwise the server takes a date that is days off for a wrong clock. */
 	keepsTimes = false;
+	/** Whether a timestamp identifies a value, as in line protocol, so that a repetition is no new sample. */
+	hasPoints = false;
 	/** Whether the device sends each reading when it is measured, and never a backlog. */
 	isLive = false;
 	/** Whether the device has sent a message without values, which keeps its sensor online. */

@@ -1,4 +1,4 @@
-import { DAY_MS, isRecord, type JsonRecord, valueAt } from "@sensocto/protocol";
+import { DAY_MS, isRecord, type JsonRecord, toMicroseconds, valueAt } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
@@ -157,6 +157,6 @@ export function findTimeAxis(record: JsonRecord, arrived: number): TimeAxis | un
 		return undefined;
 	const step = (offsets.at(-1)! - offsets[0]!) / (offsets.length - 1);
 	const isMs = /ms$|millis/i.test(key) || (offsets.every(Number.isInteger) && step >= MIN_STEP_MS);
-	const times = offsets.map((offset) => Math.round(isMs ? offset : offset * 1_000));
+	const times = offsets.map((offset) => toMicroseconds(isMs ? offset : offset * 1_000));
 	return { key, times, guessedUnit: isMs ? "milliseconds" : "seconds" };
 }

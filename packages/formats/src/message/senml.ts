@@ -1,4 +1,4 @@
-import { inferAttributeType, isRecord, type JsonRecord, LIMITS } from "@sensocto/protocol";
+import { inferAttributeType, isRecord, type JsonRecord, LIMITS, toMicroseconds } from "@sensocto/protocol";
 import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 
@@ -54,9 +54,9 @@ export function readSenml(pack: readonly JsonRecord[], sensor: SensorReadings, m
 		}
 		const implied = inferAttributeType(name.split(/[:/]/).at(-1)!);
 		const type = name !== own && implied !== "numeric" ? implied : undefined;
-		if (value !== undefined) sensor.add({ name, unit, type }, value, Math.round(time));
+		if (value !== undefined) sensor.add({ name, unit, type }, value, toMicroseconds(time));
 		if (typeof record.s === "number")
-			sensor.add({ name: `${name}_sum` }, sum(base.bs, record.s), Math.round(time));
+			sensor.add({ name: `${name}_sum` }, sum(base.bs, record.s), toMicroseconds(time));
 	}
 }
 

@@ -15,23 +15,39 @@ const NEAR_MS = 120_000;
 /** How long a clock must stay in an earlier zone, in ms. A backlog passes through that zone's time faster. */
 const CONFIRM_MS = 60_000;
 
+/** At the end of summer time, a clock shows the present time of the next zone within this many ms. */
+const EXACT_MS = 5_000;
+
 /** Returns a device's offset from UTC in ms, given how far its newest time is ahead. Null stands for a recording. */
 export type OffsetOf = (device: string, aheadMs: number | null, isNow: boolean) => number;
 
+/** What is known about the zone of a device. Offsets and times are in ms. */
+interface DeviceZone {
+	offset: number;
+	/** The offset to return to if the present one puts a sample into the future. */
+	fallback?: number | undefined;
+	/** The zone in which the last message showed the present time, and since when messages have done so. */
+	next?: number | undefined;
+	since?: number;
+}
+
 /** Returns a function that learns the zones of devices from their local times. An unknown zone is UTC. */
 export function timeZones(now: () => number): OffsetOf {
-	const devices = new BoundedMap<string, { offset: number; next?: number | undefined; since?: number }>(
-		MAX_DEVICES,
-	);
+	const devices = new BoundedMap<string, DeviceZone>(MAX_DEVICES);
 	return (device, aheadMs, isNow) => {
 		if (aheadMs === null) return devices.get(device)?.offset ?? 0;
 		const zone = ZONES.find((each) => Math.abs(aheadMs - each) < NEAR_MS);
 		const state = devices.get(device) ?? { offset: zone ?? 0 };
+		const wasLocal = state.next === state.offset && state.offset !== 0;
+		const isAutumn = wasLocal && Math.abs(aheadMs - state.offset + HOUR_MS) < EXACT_MS;
 		if (zone !== state.next) [state.next, state.since] = [zone, now()];
 		const isConfirmed = isNow || now() - state.since! >= CONFIRM_MS;
-		if (zone !== undefined && (isConfirmed || zone > state.offset)) state.offset = zone;
-		// An offset that puts a sample into the future was learned from a backlog.
-		else if (state.offset < 0 && aheadMs - state.offset > 5 * NEAR_MS) state.offset = 0;
+		if (zone !== undefined && (isConfirmed || isAutumn || zone > state.offset)) {
+			state.fallback = isAutumn ? state.offset : undefined;
+			state.offset = zone;
+		} else if (aheadMs - state.offset > (state.fallback === undefined ? 5 * NEAR_MS : EXACT_MS))
+			// An offset that puts a sample into the future was learned from a backlog.
+			state.offset = state.fallback ?? Math.max(state.offset, 0);
 		devices.set(device, state);
 		return state.offset;
 	};

@@ -1,9 +1,9 @@
-import { readTimestamp } from "@sensocto/protocol";
+import { readExactTimestamp, readTimestamp } from "@sensocto/protocol";
 
 /** Reads a value that needs no notation: a timestamp as the protocol defines it, also with slashes or the word UTC. */
 export function readTime(value: unknown): number | undefined {
-	if (typeof value !== "string") return readTimestamp(value);
-	return readTimestamp(value.replace(/^(\d{4})\/(\d\d)\//, "$1-$2-").replace(/ (?:UTC|GMT)$/, "Z"));
+	if (typeof value !== "string") return readExactTimestamp(value);
+	return readExactTimestamp(value.replace(/^(\d{4})\/(\d\d)\//, "$1-$2-").replace(/ (?:UTC|GMT)$/, "Z"));
 }
 
 /** Converts a Unix time whose unit follows from its magnitude to ms, with fractions. Returns undefined for a smaller number. */

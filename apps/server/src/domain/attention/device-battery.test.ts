@@ -59,7 +59,7 @@ describe("a device's own battery", () => {
 		const record = await join("s", device);
 		record.sensor!.ingest([at("battery", 9, 1)], 0);
 		expect(device.configs.map(({ reason }) => reason)).toEqual([["not being viewed"]]);
-		record.sensor!.unregister("battery");
+		record.sensor!.signals.unregister("battery");
 		attention.add("s", "ecg", "focus");
 		expect(device.configs.at(-1)).toMatchObject({ attention_level: "high" });
 	});

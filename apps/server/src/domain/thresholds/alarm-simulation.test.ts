@@ -234,6 +234,15 @@ class Scenario {
 		await this.#calm(3);
 	}
 
+	/** One sample proves this change only for a clock that is known to show local time. `#setClock` covers the others. */
+	#changeZone(): void {
+		const { cluster } = this;
+		const hours = this.#rng.int(-12, 12);
+		const isLocal = Math.abs(cluster.skewMs) > HOUR_MS / 4 && cluster.isClockKnown;
+		if (isLocal && Math.abs(cluster.skewMs + hours * HOUR_MS) < 20 * HOUR_MS)
+			cluster.skewMs += hours * HOUR_MS;
+	}
+
 	async #fault(): Promise<void> {
 		const { cluster } = this;
 		const rng = this.#rng;
@@ -251,7 +260,7 @@ class Scenario {
 		if (fault === "database") cluster.isDatabaseDown = !cluster.isDatabaseDown;
 		else if (fault === "receiver")
 			cluster.receiver = rng.pick(["fast", "slow", "hanging", "unavailable", "rejecting"] as const);
-		else if (fault === "zone") cluster.skewMs += rng.int(-12, 12) * HOUR_MS;
+		else if (fault === "zone") this.#changeZone();
 		else if (fault === "move")
 			await cluster.connect(cluster.nodes.find((node) => node !== cluster.owner)!, rng.int(0, 3_000));
 		else {

@@ -12,7 +12,7 @@ import {
 } from "@sensocto/protocol";
 import type { Sample } from "../samples/attribute.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
-import { SetBackDetector } from "../samples/times/set-back-detector.ts";
+import { isInFuture, ON_TIME_MS } from "../samples/times/sample-clock.ts";
 import { activeAlarm, type Crossing, limitOf, type Reading } from "./alarm-state.ts";
 import type { Threshold } from "./thresholds.ts";
 
@@ -21,9 +21,6 @@ export const LATE_MS = 60_000;
 
 /** Maximum time for which the next frame of a backlog is awaited, in ms. */
 const BACKLOG_GAP_MS = 5_000;
-
-/** A frame that is delayed by more than this many ms is a backlog, or its clock has been set back. */
-const DELAYED_MS = 2_000;
 
 /** A run of samples beyond one limit: crossed since `start`, and for long enough if `holds`. */
 type Run = { start: (Crossing & { readonly limit: AlarmLimit }) | null; holds: boolean };
@@ -63,7 +60,6 @@ export class SignalWatch implements SensorWatcher {
 	readonly #attributeId: string;
 	/** Schedules an evaluation. */
 	readonly #wake: () => void;
-	readonly #setBack = new SetBackDetector();
 	/** The samples since the last evaluation. */
 	readonly #new: Samples = { times: [], levels: [] };
 	/** Whether a value was rejected after the newest sample. */
@@ -76,8 +72,9 @@ export class SignalWatch implements SensorWatcher {
 		this.#wake = wake;
 	}
 
-	sample(attributeId: string, time: number, type?: AttributeType, sample?: Sample): void {
+	sample(attributeId: string, time: number, type?: AttributeType, sample?: Sample, offsetMs?: number): void {
 		if (attributeId !== this.#attributeId) return;
+		this.offsetMs = offsetMs ?? this.offsetMs;
 		this.#isRejected = false;
 		this.#new.levels.push(type && alarmLevel(type, sample));
 		if (this.#new.times.push(time) === 1) this.#wake();
@@ -244,17 +241,13 @@ export class SignalWatch implements SensorWatcher {
 			this.obstacle = reason && { reason, since: this.obstacle?.since ?? now };
 	}
 
-	/** Updates the clock offset from a frame's times. Returns whether the frame has late samples. */
+	/** Follows a clock that was set back. Returns whether the frame has late samples. */
 	#followClock(times: readonly number[], now: number): boolean {
 		const delayMs = now - times.reduce((a, b) => Math.max(a, b));
-		const isDelayed = delayMs - this.offsetMs > DELAYED_MS;
-		const isSetBack = isDelayed && this.#setBack.isSetBack(delayMs - this.offsetMs, now);
-		if (isSetBack) this.newestTime = Number.NEGATIVE_INFINITY;
-		if (isSetBack || delayMs < this.offsetMs) this.offsetMs = delayMs;
-		if (isSetBack || !isDelayed) this.#setBack.reset();
+		const isDelayed = delayMs - this.offsetMs > ON_TIME_MS;
+		if (isInFuture(this.newestTime, this.offsetMs, now)) this.newestTime = Number.NEGATIVE_INFINITY;
 		const hasBacklog = times.some((time) => now - time - this.offsetMs > LATE_MS);
-		if (hasBacklog || now >= this.settlesAt)
-			this.settlesAt = now + (isDelayed && !isSetBack ? BACKLOG_GAP_MS : 0);
+		if (hasBacklog || now >= this.settlesAt) this.settlesAt = now + (isDelayed ? BACKLOG_GAP_MS : 0);
 		return hasBacklog;
 	}
 }

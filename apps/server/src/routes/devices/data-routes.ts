@@ -212,9 +212,11 @@ const bodyOf = ({ body }: FastifyRequest): Buffer | string => (Buffer.isBuffer(b
 function receiptOf({ notes, sensors, skipped }: ReadMessage, receipts: readonly DataReceipt[]) {
 	const text = [...receipts.flatMap(({ message }) => message ?? []), ...notes].join(" ");
 	const isOwn = sensors.length <= 1 && sensors[0]?.gateway === undefined;
+	const duplicates = receipts.reduce((sum, receipt) => sum + (receipt.duplicates ?? 0), 0);
 	return {
 		...receipts[0],
 		accepted: receipts.reduce((sum, { accepted }) => sum + accepted, 0),
+		...(duplicates > 0 && { duplicates }),
 		...(text !== "" && { message: text }),
 		...(skipped.length > 0 && { skipped }),
 		...(!isOwn && { sensors: sensors.map(({ id }) => id) }),

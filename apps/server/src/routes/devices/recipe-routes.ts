@@ -171,6 +171,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 						? each
 						: { ...each, attribute_type: stored.type.type, unit: stored.unit };
 				}),
+				clockOffsetMs: record.uncorrectedOffsetMs,
 				read: (message) => reader.reread(message, sender, input.sentId, setup),
 			});
 		},

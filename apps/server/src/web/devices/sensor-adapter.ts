@@ -7,6 +7,7 @@ import {
 	sensorTopic,
 } from "@sensocto/protocol";
 import type { Release } from "@sensocto/supervision";
+import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { Channel, ChannelSocket, ConnectionInfo, JoinHandler } from "../socket/channels/channel.ts";
@@ -18,8 +19,6 @@ export interface AdapterDevice {
 	readonly identity: Identity;
 	/** Join parameters, as in the channel protocol. */
 	readonly params: Readonly<Record<string, unknown>>;
-	/** See {@link ChannelSocket.sendsRecordings}. */
-	readonly sendsRecordings?: boolean;
 }
 
 /** Callbacks from a {@link SensorAdapter} to its ingress adapter. */
@@ -38,18 +37,14 @@ export interface AdapterListener {
 export class SensorAdapter implements ChannelSocket {
 	readonly topic: ChannelSocket["topic"];
 	readonly connection: ConnectionInfo;
-	readonly sendsRecordings: boolean;
+	timeSource: TimeSource = "stream";
 	readonly #listener: AdapterListener;
 	#channel: Channel | null = null;
 	#closed = false;
 	#release: Release | undefined;
 
-	private constructor(
-		{ identity, sendsRecordings = false, sensorId }: AdapterDevice,
-		listener: AdapterListener,
-	) {
+	private constructor({ identity, sensorId }: AdapterDevice, listener: AdapterListener) {
 		this.topic = parseTopic(sensorTopic(sensorId));
-		this.sendsRecordings = sendsRecordings;
 		this.#listener = listener;
 		this.connection = {
 			identity,
@@ -99,12 +94,17 @@ export class SensorAdapter implements ChannelSocket {
 
 	/**
 	 * Passes on several events, and lets other work run between them. A rejected event does not affect the others.
-	 * @returns the merged replies
-	 * @throws SensoctoError the first rejection, after all events were tried
+	 * @returns the merged replies, with the number of `duplicates` if there are any
+	 * @throws SensoctoError the first rejection, with the number of all rejected values, after all events were tried
 	 */
-	async takeAll(events: Iterable<Pick<Message, "event" | "payload">>): Promise<object> {
+	async takeAll(
+		events: Iterable<Pick<Message, "event" | "payload">>,
+		timeSource: TimeSource,
+	): Promise<object> {
 		const refusals: unknown[] = [];
 		const replies: object[] = [];
+		const before = this.#channel!.duplicates ?? 0;
+		this.timeSource = timeSource;
 		for (const event of events) {
 			await yieldIfBusy();
 			try {
@@ -113,8 +113,10 @@ export class SensorAdapter implements ChannelSocket {
 				refusals.push(error);
 			}
 		}
-		if (refusals.length > 0) throw refusals[0];
-		return Object.assign({}, ...replies);
+		const duplicates = (this.#channel!.duplicates ?? 0) - before;
+		const counts = duplicates > 0 ? { duplicates } : {};
+		if (refusals.length > 0) throw firstRefusal(refusals, counts);
+		return Object.assign({}, ...replies, counts);
 	}
 
 	/** See {@link Channel.repeat}. */
@@ -149,4 +151,14 @@ export class SensorAdapter implements ChannelSocket {
 	reply(): void {}
 
 	broadcast(): void {}
+}
+
+/** Returns the first rejection. If it counts rejected values, it gets the total of all rejections, and further counts. */
+function firstRefusal(refusals: readonly unknown[], counts: object): unknown {
+	const countOf = (error: unknown): number =>
+		error instanceof SensoctoError ? Number(error.details?.failed_count ?? 0) : 0;
+	const [first] = refusals;
+	if (!(first instanceof SensoctoError) || countOf(first) === 0) return first;
+	const total = refusals.reduce((sum: number, error) => sum + countOf(error), 0);
+	return new SensoctoError(first.code, { ...first.details, ...counts, failed_count: total });
 }

@@ -29,7 +29,7 @@ async function launch({ rateLimit = 0 } = {}) {
 		name: undefined,
 		gateway: undefined,
 		count: 2,
-		isRecording: false,
+		timeSource: "stream",
 		isRepeated: false,
 		events,
 	};

@@ -26,6 +26,8 @@ export interface SendingDevice extends AdapterDevice {
 export interface DataReceipt {
 	/** Number of accepted values. */
 	readonly accepted: number;
+	/** Number of accepted samples that were not stored again. */
+	readonly duplicates?: number;
 	readonly message?: string;
 	readonly backpressure_config: BackpressureConfig | undefined;
 }
@@ -42,7 +44,6 @@ interface Sender {
 	readonly line: SensorAdapter;
 	/** The device's join parameters, as JSON. */
 	readonly introduction: string;
-	readonly isRecord: boolean;
 	readonly bucket: TokenBucket;
 	/** Monotonic time of its last request in ms. */
 	lastPostAt: number;
@@ -97,13 +98,13 @@ export class DataSenders implements Worker {
 
 	async #receive(device: SendingDevice, readings: SensorPart, deliver: Deliver): Promise<DataReceipt> {
 		const { clock, configOf } = this.#context;
-		const sender = await this.#sender(device, readings.isRecording);
+		const sender = await this.#sender(device);
 		if (!sender.bucket.take(clock.monotonic()))
 			throw new SensoctoError("rate_limited", {
 				limit: `${this.#context.rateLimit} requests per second`,
 				retry_after: 1,
 			});
-		const outcome = await deliver(readings, () => sender.line.takeAll(readings.events));
+		const outcome = await deliver(readings, () => sender.line.takeAll(readings.events, readings.timeSource));
 		return {
 			...outcome,
 			accepted: readings.count,
@@ -111,14 +112,13 @@ export class DataSenders implements Worker {
 		};
 	}
 
-	async #sender(device: SendingDevice, isRecord: boolean): Promise<Sender> {
+	async #sender(device: SendingDevice): Promise<Sender> {
 		const { feeds: sensorId } = device;
 		const now = this.#context.clock.monotonic();
 		const { bearer_token: _, ...introduction } = device.params;
 		const known = this.#senders.get(sensorId);
 		const says = JSON.stringify(introduction);
-		const isSame =
-			known !== undefined && (known.isRecord || !isRecord) && (says === "{}" || says === known.introduction);
+		const isSame = known !== undefined && (says === "{}" || says === known.introduction);
 		if (isSame && !known.line.isClosed) {
 			known.intervalMs = now - known.lastPostAt;
 			known.lastPostAt = now;
@@ -126,18 +126,18 @@ export class DataSenders implements Worker {
 			return known;
 		}
 		known?.line.close();
-		return this.#open(device, says, isRecord);
+		return this.#open(device, says);
 	}
 
-	async #open(device: SendingDevice, introduction: string, isRecord: boolean): Promise<Sender> {
+	async #open(device: SendingDevice, introduction: string): Promise<Sender> {
 		const { clock, join, rateLimit } = this.#context;
 		const params = { connector_name: "HTTP", ...device.params };
-		const line = await SensorAdapter.open(join, { ...device, params, sendsRecordings: isRecord });
+		const line = await SensorAdapter.open(join, { ...device, params });
 		const now = clock.monotonic();
 		const before = this.#senders.get(device.feeds);
 		const intervalMs = before === undefined ? 0 : now - before.lastPostAt;
 		const bucket = new TokenBucket(rateLimit, now);
-		const sender = { line, introduction, isRecord, bucket, lastPostAt: now, intervalMs };
+		const sender = { line, introduction, bucket, lastPostAt: now, intervalMs };
 		this.#touch(device.feeds, sender);
 		return sender;
 	}

@@ -96,7 +96,7 @@ export class MqttSensors {
 			problem === undefined ? [] : [new SensoctoError(problem.code, problem.details)];
 		for (const readings of message.sensors) {
 			if (isCopy && this.#sensors.get(readings.id)?.hasOriginals) continue;
-			const { confirmed, events, gateway, id, isRepeated } = readings;
+			const { confirmed, events, gateway, id, isRepeated, timeSource } = readings;
 			// A retained value can be older than the last will that arrived before it.
 			const staysOffline = mayRepeat && (this.#offline.has(id) || this.#offline.has(gateway ?? id));
 			if (isRepeated && staysOffline) continue;
@@ -104,7 +104,9 @@ export class MqttSensors {
 				const sensor = await this.#sensor(readings);
 				sensor.hasOriginals ||= !isCopy;
 				if (!isRepeated)
-					await message.deliver(readings, () => sensor.line.takeAll(withoutRepetitions(sensor, events)));
+					await message.deliver(readings, () =>
+						sensor.line.takeAll(withoutRepetitions(sensor, events), timeSource),
+					);
 				else if (!this.#context.isBroker) for (const name of confirmed) sensor.line.repeat(name);
 				if (staysOffline) this.#setOnline(id, false);
 			} catch (error) {
@@ -151,9 +153,9 @@ export class MqttSensors {
 	}
 
 	async #sensor(readings: SensorPart): Promise<FedSensor> {
-		const { gateway, id: sensorId, isRecording: sendsRecordings, name } = readings;
+		const { gateway, id: sensorId, name } = readings;
 		const known = this.#sensors.get(sensorId);
-		if (known?.line.isClosed === false && (known.line.sendsRecordings || !sendsRecordings)) return known;
+		if (known?.line.isClosed === false) return known;
 		this.#leave(sensorId);
 		this.#offline.delete(sensorId);
 		this.#checkLimit(sensorId, this.#sensors);
@@ -168,7 +170,7 @@ export class MqttSensors {
 			sensor.config = present;
 			notify(topicOf(sensorId, OWN_TOPICS.config), present);
 		};
-		const line = await SensorAdapter.open(join, { sensorId, identity, params, sendsRecordings }, { config });
+		const line = await SensorAdapter.open(join, { sensorId, identity, params }, { config });
 		const sensor: FedSensor = { line, gateway, registered: new Map(), config: null, hasOriginals: false };
 		this.#sensors.set(sensorId, sensor);
 		return sensor;

@@ -1,5 +1,4 @@
 import type { SensorEvent } from "@sensocto/formats/messages";
-import { readDate } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	columnValues,
@@ -7,48 +6,53 @@ import {
 	type JsonRecord,
 	present,
 	readAttributeUpdate,
-	readEach,
 	readMeasurementColumns,
 	SensoctoError,
+	sampleTime,
 } from "@sensocto/protocol";
 import { AttributeStore } from "../../domain/samples/attribute-store.ts";
-import { FrameReader } from "../../domain/sensors/live/frame-reader.ts";
-import { refusalOf } from "../../domain/sensors/live/read-samples.ts";
+import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
+import { PendingFrame } from "../../domain/sensors/live/pending-frame.ts";
 import { registerAgain } from "../../domain/sensors/live/register-again.ts";
+import type { PreviewTimes } from "./preview-times.ts";
 
-/** Computes what a sensor's channel would store, without storing it. A time that is no date counts as the arrival. */
+/** Computes what a sensor's channel would store, without storing it. */
 export class DryRun {
 	readonly attributes: Map<string, AttributeSummary>;
 	/** The samples by attribute id. */
 	readonly samples = new Map<string, { times: number[]; values: unknown[] }>();
+	readonly #times: Pick<PreviewTimes, "assign">;
 
-	constructor(attributes: readonly AttributeSummary[]) {
+	constructor(attributes: readonly AttributeSummary[], times: Pick<PreviewTimes, "assign">) {
+		this.#times = times;
 		this.attributes = new Map(attributes.map((each) => [each.attribute_id, each]));
 	}
 
 	/** Reads an event. Returns the rejection of its invalid values, if it has any. */
-	take(event: SensorEvent, arrived: number): SensoctoError | undefined {
+	take(event: SensorEvent, arrived: number, source: TimeSource): SensoctoError | undefined {
 		const update = readAttributeUpdate(event.payload);
 		if ("metadata" in update) {
 			this.#update(registerAgain(update.metadata, this.attributes.get(update.attributeId)).metadata);
 			return undefined;
 		}
-		const { measurements, refused } = readEach(measurementsOf(event, arrived));
-		const frame = new FrameReader(new AttributeStore(), [...this.attributes.values()], measurements);
-		Array.from(frame.read());
+		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1 });
+		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));
+		const isUntimed = event.event === "data" && !("timestamp" in (event.payload as JsonRecord));
+		this.#times.assign(frame, arrived, isUntimed ? null : source);
 		const byId = Map.groupBy(frame.samples, ({ attributeId }) => attributeId);
 		for (const { metadata, type } of frame.registrations) {
 			const { attribute_id } = metadata;
 			const { times, values } = this.samples.get(attribute_id) ?? { times: [], values: [] };
 			for (const { sample, time } of byId.get(attribute_id)!) {
-				times.push(readDate(time, arrived) ?? arrived);
+				if (Number.isNaN(time)) continue;
+				times.push(time);
 				values.push(present(type, sample));
 			}
 			this.samples.set(attribute_id, { times, values });
 			const last_value = { payload: values.at(-1), timestamp: times.at(-1) };
 			this.#update({ ...metadata, attribute_type: type.type, unit: metadata.unit ?? type.unit, last_value });
 		}
-		const refusal = refusalOf([...refused, ...frame.refused], 1);
+		const { refusal } = frame;
 		return refusal === null ? undefined : new SensoctoError(refusal.code, refusal.details);
 	}
 
@@ -64,7 +68,7 @@ export class DryRun {
 
 function measurementsOf({ event, payload }: SensorEvent, arrived: number): unknown[] {
 	if (event === "measurements_columns")
-		return isColumnsProblem(readMeasurementColumns(payload)) ? [] : columnValues(payload);
+		return isColumnsProblem(readMeasurementColumns(payload)) ? [] : columnValues(payload, sampleTime);
 	if (Array.isArray(payload)) return payload;
 	const { data = {}, timestamp = arrived } = payload as JsonRecord;
 	return Object.entries(data as JsonRecord).map(([attribute_id, value]) => ({

@@ -64,7 +64,11 @@ const discovery = (count: number): string =>
 	});
 
 it.each<[string, Message[], string]>([
-	["a table", [["t", "time,a\n2026-01-01T00:00:00Z,1\n2026-01-02T00:00:00Z,2", ANY]], '"isRecording":true'],
+	[
+		"a table",
+		[["t", "time,a\n2026-01-01T00:00:00Z,1\n2026-01-02T00:00:00Z,2", ANY]],
+		'"timeSource":"recording"',
+	],
 	["a known attribute", [["t", '{"stored":{"a":1},"other":{"a":1,"b":"text"}}', ANY]], '"stored":{"a":1}'],
 	["a partly invalid message", [["t", "m a=1\nnonsense", { kind: "lines", precision: "s" }]], "in line 2"],
 	[

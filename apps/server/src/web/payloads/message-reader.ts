@@ -21,6 +21,7 @@ import {
 	STRUCTURED,
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
 import { type Blocking, type CopiedError, Threads } from "../../infrastructure/threads.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { FairQueue } from "../../storage/history/read/fair-queue.ts";
@@ -62,7 +63,8 @@ export type Format =
 
 /** One sensor's part of a message. */
 export interface SensorPart<Events = Iterable<SensorEvent>>
-	extends Pick<SensorReadings, "addition" | "misfits" | "count" | "gateway" | "id" | "isRecording" | "name"> {
+	extends Pick<SensorReadings, "addition" | "misfits" | "count" | "gateway" | "id" | "name"> {
+	readonly timeSource: TimeSource;
 	readonly isRepeated: boolean;
 	/** The signals that a repetition confirms. A value with a time says nothing about the present. */
 	readonly confirmed: readonly string[];
@@ -106,7 +108,7 @@ function read(
 		sensor.keepsTimes ||= format.kind === "mqtt" && format.retain;
 		if (!sensor.isDivided && sensor.count > 0 && choosesRows(sensor.recipe))
 			sensor.misfit(null, phrase`Only the recipe's columns and zone apply to messages in this format.`);
-		const { addition, misfits, count, gateway, id, isRecording, name } = sensor;
+		const { addition, misfits, count, gateway, id, name } = sensor;
 		const isRepeated = format.kind === "mqtt" && format.mayRepeat && isRepetition(sensor, message);
 		const confirmed = isRepeated ? sensor.readings.flatMap((each) => (each.time ? [] : each.name)) : [];
 		return {
@@ -116,9 +118,9 @@ function read(
 			count,
 			gateway,
 			id,
-			isRecording,
 			isRepeated,
 			name,
+			timeSource: timeSourceOf(sensor),
 			events: sensor.events(),
 		};
 	});
@@ -132,6 +134,11 @@ function read(
 		notes: [...notes],
 		problem: problem && { code: problem.code, details: problem.details },
 	};
+}
+
+function timeSourceOf({ hasPoints, isRecording }: SensorReadings): TimeSource {
+	if (!isRecording) return "stream";
+	return hasPoints ? "points" : "recording";
 }
 
 interface Job {

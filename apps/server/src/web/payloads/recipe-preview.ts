@@ -14,6 +14,7 @@ import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DryRun } from "./dry-run.ts";
 import type { ReadMessage } from "./message-reader.ts";
 import { parseText } from "./parse-text.ts";
+import { PreviewTimes } from "./preview-times.ts";
 import { MisfitList, payloadOf, type RawMessage, type RecentInput } from "./recent-messages.ts";
 import { unpack } from "./unpack.ts";
 
@@ -73,6 +74,8 @@ export interface PreviewedSensor {
 	/** Its attributes, without the owner's labels. */
 	readonly attributes: readonly AttributeSummary[];
 	readonly given: ReadonlyMap<string, Labels>;
+	/** The offset of its device's clock before corrections, in ms. */
+	readonly clockOffsetMs?: number;
 	/** Reads a message with the recipe, and changes nothing. */
 	read(message: RawMessage): Promise<ReadMessage>;
 }
@@ -82,7 +85,8 @@ export async function previewRecipe(
 	{ messages, sentId }: RecentInput,
 	sensor: PreviewedSensor,
 ): Promise<RecipePreview> {
-	const runs = new Map([[sentId, new DryRun(sensor.attributes)]]);
+	const times = new PreviewTimes(sensor.clockOffsetMs);
+	const runs = new Map([[sentId, new DryRun(sensor.attributes, times)]]);
 	const fields = new Map(
 		Object.keys(sensor.recipe.columns ?? {}).map((field) => [readAttributeName(field)?.id, field]),
 	);
@@ -102,7 +106,8 @@ export async function previewRecipe(
 			for (const misfit of part.misfits) misfits.add(misfit, at);
 			for (const event of part.events) {
 				await yieldIfBusy();
-				const problem = getOrInsert(runs, part.id, () => new DryRun([])).take(event, at);
+				const run = getOrInsert(runs, part.id, () => new DryRun([], new PreviewTimes()));
+				const problem = run.take(event, at, part.timeSource);
 				if (problem !== undefined) misfits.add({ field: null, problem }, at);
 			}
 		}
@@ -124,7 +129,13 @@ export async function previewRecipe(
 	const choices = messages.map((message) => choicesIn(message, sensor.recipe));
 	const distinct = (kind: "fields" | "paths"): string[] =>
 		[...new Set(choices.flatMap((each) => each[kind]))].slice(0, RECIPE_LIMITS.columns);
-	return { signals, fields: distinct("fields"), paths: distinct("paths"), misfits: [...misfits.values()] };
+	return {
+		signals,
+		fields: distinct("fields"),
+		paths: distinct("paths"),
+		misfits: [...misfits.values()],
+		time_corrections: times.corrections,
+	};
 }
 
 /** Returns the fields and paths that a recipe can refer to. */

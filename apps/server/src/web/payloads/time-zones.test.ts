@@ -29,14 +29,22 @@ describe.each([-8, -2.5, 0, 1, 5.5, 13])("a device that is %d hours ahead of UTC
 		for (const age of [7_200, 3_610, 3_600, 1_000]) expect(send(hours, [age], 20)).toEqual([age]);
 	});
 
-	it("follows daylight saving time, backwards after a minute", () => {
+	it("follows daylight saving time, backwards after a minute unless the change is exact", () => {
 		const send = device();
 		send(hours, [0]);
-		expect([send(hours - 1, [0], 10), send(hours - 1, [0], 70), send(hours, [0], 80)]).toEqual([
-			[3_600],
-			[0],
+		expect([send(hours - 1, [20], 10), send(hours - 1, [20], 70), send(hours, [0], 80)]).toEqual([
+			[3_620],
+			[20],
 			[0],
 		]);
+		expect(send(hours - 1, [0], 90)).toEqual([hours === 0 ? 3_600 : 0]);
+	});
+
+	it("keeps its zone after a backlog that begins exactly an hour ago", () => {
+		const send = device();
+		send(hours, [0]);
+		send(hours, [3_600], 1);
+		expect([send(hours, [3_540], 2), send(hours, [600], 3)]).toEqual([[3_540], [600]]);
 	});
 });
 

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { SensorSummary } from "@sensocto/protocol";
 import { batteryLevel } from "../../charts/readout/primary-attribute.ts";
+import { timeCorrectionText } from "../../features/recipes/time-correction-text.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { delivery } from "../../stores/streams/delivery.svelte.ts";
@@ -11,7 +12,7 @@ import StateMark from "../../tiles/state-mark.svelte";
 import { attributeState } from "../sensors/attribute-state.ts";
 import { batteryText, isLow, seenText } from "../sensors/row-text.ts";
 import { bestState, sensorRow } from "../sensors/sensor-row.ts";
-import { clockOffsetText, sendRateText } from "./sensor-text.ts";
+import { clockOffsetText, sendRateText, timeCorrectionsOf } from "./sensor-text.ts";
 
 interface Props {
 	sensor: SensorSummary;
@@ -54,7 +55,12 @@ const battery = $derived(batteryLevel(sensor));
 	{#if sensor.status === "online"}
 		<li class="pill" data-testid="sensor-pace">{sendRateText(sensor, delivery.notice.load)}</li>
 	{/if}
-	<li class="pill">{clockOffsetText(sensor.clock_offset_ms, sensor.clock_set_ms)}</li>
+	{#if !sensor.clock_set_ms}
+		<li class="pill">{clockOffsetText(sensor.clock_offset_ms)}</li>
+	{/if}
+	{#each timeCorrectionsOf(sensor) as correction (correction.reason)}
+		<li class="pill whitespace-normal!" data-testid="time-correction">{timeCorrectionText(correction)}</li>
+	{/each}
 	{#if battery !== undefined}
 		<li class="pill" class:low={isLow(battery)}>battery {batteryText(battery)}</li>
 	{/if}

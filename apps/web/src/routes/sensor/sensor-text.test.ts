@@ -1,6 +1,7 @@
 import type { AttributeSummary } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
-import { clockOffsetText, sendRateText } from "./sensor-text.ts";
+import { timeCorrectionText } from "../../features/recipes/time-correction-text.ts";
+import { clockOffsetText, sendRateText, timeCorrectionsOf } from "./sensor-text.ts";
 
 describe("sensor labels", () => {
 	it("reports which clock is ahead and ignores small differences", () => {
@@ -11,12 +12,11 @@ describe("sensor labels", () => {
 	});
 
 	it("reports that the server corrected a clock, and why", () => {
-		expect(clockOffsetText(0, 3 * 86_400_000)).toBe(
-			"clock corrected by the server: the device is 3 d behind",
-		);
-		expect(clockOffsetText(0, 1_797_570_429_250)).toBe(
-			"clock corrected by the server: the device sends no date",
-		);
+		const texts = (clock_set_ms: number) => timeCorrectionsOf({ clock_set_ms }).map(timeCorrectionText);
+		expect(texts(0)).toEqual([]);
+		expect(texts(3 * 86_400_000)).toEqual(["Times corrected: the device's clock is 3 d behind"]);
+		expect(texts(-400 * 86_400_000)).toEqual(["Times corrected: the device's clock is 400 d ahead"]);
+		expect(texts(1_797_570_429_250)[0]).toMatch(/the device sends no date, so its clock counts from .*2026/);
 	});
 
 	it("explains the send window by the attention level", () => {

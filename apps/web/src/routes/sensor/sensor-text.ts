@@ -4,6 +4,7 @@ import {
 	DAY_MS,
 	type DeliveryLoad,
 	type SensorSummary,
+	type TimeCorrection,
 } from "@sensocto/protocol";
 import { sparesBattery } from "../../stores/device-battery.ts";
 import { busyText } from "../../stores/streams/delivery-text.ts";
@@ -36,17 +37,19 @@ const CLOCK_TOLERANCE_MS = 50;
 
 const YEAR_MS = 365 * DAY_MS;
 
-/** Describes the offset between device and server clocks. `setMs` is the correction added to the device's times. */
-export function clockOffsetText(offsetMs: number | null, setMs: number | null = null): string {
-	// A clock based on uptime or a custom epoch is off by decades, so the amount is meaningless.
-	if (setMs !== null && Math.abs(setMs) > YEAR_MS)
-		return "clock corrected by the server: the device sends no date";
-	if (setMs !== null) {
-		const span = duration(Math.abs(setMs));
-		return setMs > 0
-			? `clock corrected by the server: the device is ${span} behind`
-			: `clock corrected by the server: the device is ${span} ahead`;
-	}
+/** Returns the corrections of a sensor's times. After a restart, the server knows only the amount for its clock. */
+export function timeCorrectionsOf(
+	sensor: Pick<SensorSummary, "clock_set_ms" | "time_corrections">,
+): TimeCorrection[] {
+	const { clock_set_ms: by_ms, time_corrections } = sensor;
+	if (time_corrections !== undefined || !by_ms) return time_corrections ?? [];
+	// A clock without a date is behind by decades.
+	if (by_ms > YEAR_MS) return [{ reason: "no_date", by_ms }];
+	return [{ reason: by_ms > 0 ? "clock_behind" : "clock_ahead", by_ms }];
+}
+
+/** Describes the offset between device and server clocks. */
+export function clockOffsetText(offsetMs: number | null): string {
 	if (offsetMs === null) return "clock not compared yet";
 	if (Math.abs(offsetMs) < CLOCK_TOLERANCE_MS) return "clock agrees with the server";
 	const span = duration(Math.abs(offsetMs));

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { LIMITS } from "../../limits.ts";
 import { recipeSchema } from "../recipe-schema.ts";
+import { timeCorrectionSchema } from "./sensor-responses.ts";
 
 const scopeSchema = z
 	.enum(["own", "server"])
@@ -104,6 +105,10 @@ export const recipePreviewSchema = z.object({
 		.array(z.string())
 		.describe("The fields of a row, from which the time and the sensor can be chosen."),
 	paths: z.array(z.string()).describe("Possible values of `rows.path`."),
+	time_corrections: z
+		.array(timeCorrectionSchema)
+		.optional()
+		.describe("How the times differ from the timestamps in the messages."),
 	misfits: z.array(misfitSchema),
 });
 

@@ -31,6 +31,21 @@ export const attributeSummarySchema = z.object({
 	rate_hz: z.number().describe("Measured samples per second."),
 });
 
+/** A difference between the timestamps that a device sends and the times of its stored samples. */
+export const timeCorrectionSchema = z.object({
+	reason: z
+		.enum(["no_date", "clock_ahead", "clock_behind", "same_timestamp"])
+		.describe(
+			"The device sends an uptime or a date before 2010, its clock is off by days, or several samples had one timestamp.",
+		),
+	by_ms: z
+		.number()
+		.nullable()
+		.describe(
+			"The amount that is added. For `same_timestamp`, the largest so far, or null for heartbeats, which are spaced by their own intervals.",
+		),
+});
+
 /** Summary of a sensor for lists and tiles. */
 export const sensorSummarySchema = z.object({
 	sensor_id: z.string().describe("Id used on the wire."),
@@ -84,6 +99,12 @@ export const sensorSummarySchema = z.object({
 		.optional()
 		.describe(
 			"Correction that the server adds to device timestamps because the device clock has no date or is off by days; null or absent if timestamps are used unchanged.",
+		),
+	time_corrections: z
+		.array(timeCorrectionSchema)
+		.optional()
+		.describe(
+			"How the server currently changes the timestamps that the device sends. Absent means not at all.",
 		),
 	color,
 	hidden: z.boolean().optional().describe("Whether the sensor is hidden from lists. Absent means false."),
@@ -143,6 +164,12 @@ export const historySchema = z.object({
 export const dataReceiptSchema = z
 	.object({
 		accepted: z.int().describe("Number of values accepted."),
+		duplicates: z
+			.int()
+			.optional()
+			.describe(
+				"Number of accepted samples that repeat a recent one, and were not stored again. Absent means 0.",
+			),
 		attributes: z
 			.record(z.string(), z.string())
 			.optional()

@@ -1,88 +1,134 @@
-/** The offset between a device's clock and the server's, with its uncertainty. */
-export interface OffsetEstimate {
-	/** Server time minus device time in ms: add it to a device time to get server time. */
-	readonly offsetMs: number;
-	/** Half-width of the interval that contains the true offset, in ms. */
-	readonly uncertaintyMs: number;
-}
+import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
+import { LeastDelay } from "./least-delay.ts";
+import { ON_TIME_MS } from "./sample-clock.ts";
+import { SteadyDelay } from "./steady-delay.ts";
 
-/** Arrivals are compared within buckets of this length. A drift of 200 ppm amounts to 2 ms per bucket. */
-const BUCKET_MS = 10_000;
+/** What a frame shows: that it fits the offset, that it is old, or that the clock has another offset. */
+export type Verdict = "on time" | "late" | "set";
 
-/** A device clock that jumps by more than this starts a new estimate. */
-const JUMP_MS = 1_000;
+/** Time zones differ by multiples of `ZONE_MS`, and by at most `ZONES_MS`. */
+const ZONE_MS = 15 * MINUTE_MS;
+const ZONES_MS = 26 * HOUR_MS;
 
-/**
- * Tolerance in ms. Device timestamps are integers, and strictly spaced ones can be up to this far ahead of the time of
- * measurement.
- */
-const RESOLUTION_MS = 2;
-
-/** Round-trip time assumed until one has been measured, in ms. */
-const UNKNOWN_RTT_MS = 50;
+/** For how many ms a delay must be steady to overrule a device's send times, or to change them. */
+const OVERRULE_MS = 5_000;
 
 /**
- * Estimates a device's clock offset from the arrival times of its newest samples.
+ * Server time minus device time, as far as there is evidence for it. An old sample is none. The evidence is:
  *
- * Arrival time minus device time equals the offset plus a non-negative delay. The minimum over the last 10–20 s is
- * therefore the best bound (a minimum filter, like NTP's clock filter). Half the measured round-trip time is subtracted
- * from it.
+ * 1. A send time. If samples contradict the send times, they have another clock, and the send times are ignored.
+ * 2. A timestamp in the future. One that is in the future only by the present offset disproves that offset.
+ * 3. A delay that stays constant while the timestamps advance with their arrival.
+ * 4. A jump to the correct time by a clock that was ahead, or to another time zone by one that shows local time.
  */
 export class ClockOffset {
-	#bucketStart = Number.NEGATIVE_INFINITY;
-	#current = Number.POSITIVE_INFINITY;
-	#previous = Number.POSITIVE_INFINITY;
-	#slackMs = 0;
-	#rttMs: number | null = null;
+	#least: LeastDelay;
+	/** The runs of frames that are on time and late, and of late send times. */
+	readonly #onTime: SteadyDelay;
+	readonly #late: SteadyDelay;
+	readonly #lateSendTimes = new SteadyDelay();
+	/** The offset before the clock was set back, in ms; otherwise 0. */
+	#previousMs = 0;
+	#wasLate = false;
+	/** The latest time that the clock was seen to show, in ms. */
+	#shownMs = Number.NEGATIVE_INFINITY;
+	#sendTimes: "none" | "believed" | "ignored" = "none";
 
-	/** Returns whether {@link observe} would have any effect for a sample. For most it would not. Hot path. */
-	isInformative(deviceTime: number, arrival: number): boolean {
-		return arrival - deviceTime < this.#current || arrival - this.#bucketStart >= BUCKET_MS;
+	/** @param before The last proven offset in ms, or the state of the device's previous connection. */
+	constructor(before: ClockOffset | number = 0) {
+		const isState = before instanceof ClockOffset;
+		this.#least = isState ? new LeastDelay(before.ms, before.attributeId) : new LeastDelay(before);
+		this.#onTime = new SteadyDelay(isState ? before.#onTime : undefined);
+		this.#late = new SteadyDelay(isState ? before.#late : undefined);
+		if (isState && before.#sendTimes === "ignored") this.#sendTimes = "ignored";
+	}
+
+	/** The offset plus the shortest transmission delay, in ms. */
+	get ms(): number {
+		return this.#least.ms;
+	}
+
+	/** The attribute whose samples have determined {@link ms}, or null. */
+	get attributeId(): string | null {
+		return this.#least.attributeId;
 	}
 
 	/**
-	 * Records the newest sample of a frame: its device time and the frame's arrival time, both in ms.
+	 * Records the newest sample of a frame. Hot path.
 	 *
-	 * @param slackMs how long the device may have buffered that sample; a batched 1 Hz value is up to a second old.
+	 * @param delayMs Its arrival time minus its timestamp.
+	 * @param mayBeLive False for a frame that is certainly an upload.
 	 */
-	observe(deviceTime: number, arrival: number, slackMs = 0): void {
-		const difference = arrival - deviceTime;
-		if (difference < Math.min(this.#current, this.#previous) - JUMP_MS) this.#restart(arrival);
-		if (arrival - this.#bucketStart >= BUCKET_MS) {
-			this.#previous = this.#current;
-			this.#current = Number.POSITIVE_INFINITY;
-			this.#bucketStart = arrival;
+	observe(delayMs: number, arrived: number, attributeId: string, mayBeLive = true): Verdict {
+		const least = this.#least;
+		if (delayMs <= least.earlierMs - ON_TIME_MS) return this.#set(this.#afterDisproof(delayMs), attributeId);
+		if (delayMs >= least.ms + ON_TIME_MS) {
+			const isSetBack = mayBeLive && this.#isSetBack(delayMs, arrived);
+			return isSetBack ? this.#set(delayMs, attributeId) : "late";
 		}
-		if (difference >= this.#current) return;
-		this.#current = difference;
-		if (difference <= this.#previous) this.#slackMs = slackMs;
+		this.#wasLate = false;
+		this.#shownMs = arrived - delayMs;
+		this.#late.reset();
+		const isLive = mayBeLive && this.#onTime.observe(delayMs, arrived) > 0;
+		if (isLive || delayMs < least.ms) least.add(delayMs, arrived, attributeId);
+		return "on time";
 	}
 
-	/** Discards the estimate after the clock has been changed. */
-	reset(): void {
-		this.#restart(Number.NEGATIVE_INFINITY);
+	/**
+	 * Records a send time. The first one of a connection is believed. A later one may have waited behind other frames,
+	 * unless it is earlier than they are.
+	 *
+	 * @param delayMs Its arrival time minus the send time.
+	 */
+	observeSendTime(delayMs: number, arrived: number): Verdict {
+		if (this.#sendTimes === "ignored") return "late";
+		const isFirst = this.#sendTimes === "none";
+		this.#sendTimes = "believed";
+		const changeMs = delayMs - this.#least.ms;
+		const isSetBack = arrived - delayMs < this.#shownMs - ON_TIME_MS;
+		const isLate = changeMs >= ON_TIME_MS && !isFirst && !isSetBack;
+		this.#shownMs = arrived - delayMs;
+		if (isLate && this.#lateSendTimes.observe(delayMs, arrived) < OVERRULE_MS) return "late";
+		this.#lateSendTimes.reset();
+		const isSet = Math.abs(changeMs) >= ON_TIME_MS;
+		if (isSet) this.#least = new LeastDelay(delayMs);
+		this.#least.add(delayMs, arrived, null);
+		return isSet ? "set" : "on time";
 	}
 
-	/** Records a measured round-trip time to the device, in ms. */
-	observeRoundTrip(rttMs: number): void {
-		this.#rttMs = this.#rttMs === null ? rttMs : Math.min(this.#rttMs, rttMs);
+	/** Returns the offset after a frame that the present one would put into the future. */
+	#afterDisproof(delayMs: number): number {
+		if (this.#isZoneChange(delayMs)) return delayMs;
+		// A backlog may have been mistaken for a clock that was set back.
+		return Math.min(delayMs, this.#previousMs < delayMs + ON_TIME_MS ? this.#previousMs : 0);
 	}
 
-	/** The estimate, or null before the first sample. */
-	get estimate(): OffsetEstimate | null {
-		const smallest = Math.min(this.#current, this.#previous);
-		if (!Number.isFinite(smallest)) return null;
-		const half = (this.#rttMs ?? UNKNOWN_RTT_MS) / 2;
-		// If the device's buffering can explain the difference between arrival time and device time, assume that the
-		// device's clock is correct.
-		const explained = smallest >= -RESOLUTION_MS && smallest <= this.#slackMs + half;
-		if (explained) return { offsetMs: 0, uncertaintyMs: Math.max(half, Math.abs(smallest)) };
-		return { offsetMs: smallest - (this.#rttMs === null ? 0 : half), uncertaintyMs: half };
+	#isSetBack(delayMs: number, arrived: number): boolean {
+		const steadyMs = this.#late.observe(delayMs, arrived);
+		if (this.#sendTimes === "believed") return steadyMs >= OVERRULE_MS;
+		// A backlog also passes through the present time of other zones, but rarely starts there.
+		const isFirst = !this.#wasLate;
+		this.#wasLate = true;
+		return steadyMs > 0 || (isFirst && this.#isZoneChange(delayMs));
 	}
 
-	#restart(arrival: number): void {
-		this.#current = Number.POSITIVE_INFINITY;
-		this.#previous = Number.POSITIVE_INFINITY;
-		this.#bucketStart = arrival;
+	#isZoneChange(delayMs: number): boolean {
+		if (Math.abs(delayMs) < ON_TIME_MS) return this.ms <= -ON_TIME_MS;
+		const showsLocalTime = Math.abs(this.ms) > ZONE_MS / 2;
+		return showsLocalTime && isZone(delayMs - this.ms);
 	}
+
+	#set(offsetMs: number, attributeId: string): Verdict {
+		this.#previousMs = offsetMs > this.ms ? this.ms : 0;
+		this.#least = new LeastDelay(offsetMs, attributeId);
+		this.#late.reset();
+		this.#wasLate = false;
+		if (this.#sendTimes === "believed") this.#sendTimes = "ignored";
+		return "set";
+	}
+}
+
+function isZone(differenceMs: number): boolean {
+	const nearestMs = Math.round(differenceMs / ZONE_MS) * ZONE_MS;
+	return Math.abs(differenceMs) < ZONES_MS && Math.abs(differenceMs - nearestMs) < ON_TIME_MS;
 }

@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DeviceClock } from "./device-clock.ts";
 
@@ -8,7 +9,7 @@ const DAY_MS = 24 * HOUR_MS;
 /** Feeds one frame every `stepMs`, and returns the corrected times relative to the first arrival. */
 function interpret(clock: DeviceClock, reported: readonly number[], stepMs: number, from = NOW): number[] {
 	return reported.map((time, k) => {
-		clock.observeFrame(time, from + k * stepMs);
+		clock.observeFrame(time, from + k * stepMs, "a");
 		return clock.timeOf(time) - from;
 	});
 }
@@ -23,9 +24,8 @@ describe("DeviceClock", () => {
 		["behind by hours", -14 * HOUR_MS],
 	])("does not change the times of a clock that is %s", (_, offset) => {
 		const clock = new DeviceClock();
-		const { setting } = clock;
 		expect(interpret(clock, every(1_000, 5, NOW + offset), 1_000)).toEqual(every(1_000, 5, offset));
-		expect([clock.addedMs, clock.setting]).toEqual([0, setting]);
+		expect([clock.addedMs, clock.offsetMs + offset]).toEqual([0, 0]);
 	});
 
 	it("accepts timestamps in seconds", () => {
@@ -39,12 +39,68 @@ describe("DeviceClock", () => {
 		["1970 with a time of day", 5 * HOUR_MS],
 		["the epoch of 2000", Date.UTC(2000, 0, 1, 1)],
 		["ms since 2000", NOW - Date.UTC(2000, 0)],
-		["days behind", NOW - 3 * DAY_MS],
 		["days ahead", NOW + 3 * DAY_MS],
 	])("aligns samples with their arrival and preserves their spacing when the clock shows %s", (_, from) => {
 		const clock = new DeviceClock();
 		expect(interpret(clock, every(250, 20, from), 250)).toEqual(every(250, 20, 0));
 		expect(clock.addedMs).toBe(NOW - from);
+	});
+
+	it("corrects a clock that is days behind once it is proven to be live", () => {
+		const clock = new DeviceClock();
+		const times = interpret(clock, every(1_000, 4, NOW - 3 * DAY_MS), 1_000);
+		expect(times).toEqual([-3 * DAY_MS, 1_000, 2_000, 3_000]);
+		expect(clock.correction).toEqual({ reason: "clock_behind", by_ms: 3 * DAY_MS });
+	});
+
+	it("corrects it from the first sample after a send time, and after a restart of the server", () => {
+		const sdk = new DeviceClock();
+		sdk.observeSendTime(NOW - 3 * DAY_MS, NOW);
+		expect(interpret(sdk, [NOW - 3 * DAY_MS - 60_000], 0)).toEqual([-60_000]);
+		expect(interpret(new DeviceClock(3 * DAY_MS), [NOW - 3 * DAY_MS], 0)).toEqual([0]);
+	});
+
+	it("does not move an upload by a stored correction that no frame has confirmed", () => {
+		expect(interpret(new DeviceClock(3 * DAY_MS), [NOW - 5 * DAY_MS], 0)).toEqual([-5 * DAY_MS]);
+	});
+
+	it("keeps the correct dates of a frame that ends with a date in the far future", () => {
+		const samples = [NOW - 1_000, NOW + 400 * DAY_MS].map((time) => ({ attributeId: "a", time }));
+		new DeviceClock().resolve(samples, NOW);
+		expect(samples.map(({ time }) => time - NOW)).toEqual([-1_000, 0]);
+	});
+
+	it("keeps the dates of any backlog from a correct clock, and reports no offset (property)", () => {
+		const backlog = fc.record({
+			ageMs: fc
+				.oneof(
+					fc.integer({ min: 3, max: 9_000 }),
+					fc.integer({ min: 1, max: 2_400 }).map((n) => n * 900),
+				)
+				.map((s) => s * 1_000),
+			stepMs: fc.constantFrom(5_000, 60_000, 900_000, HOUR_MS),
+			paceMs: fc.integer({ min: 0, max: 3_000 }),
+			unitMs: fc.constantFrom(1, 1_000),
+			isNewestFirst: fc.boolean(),
+			wasLive: fc.boolean(),
+		});
+		fc.assert(
+			fc.property(backlog, ({ ageMs, isNewestFirst, paceMs, stepMs, unitMs, wasLive }) => {
+				const clock = new DeviceClock();
+				if (wasLive) interpret(clock, every(1_000, 3, NOW - 3_000), 1_000, NOW - 3_000);
+				const dates = every(stepMs, 8, NOW - ageMs - 7 * stepMs);
+				if (isNewestFirst) dates.reverse();
+				const sent = dates.map((date) => date / unitMs);
+				expect(interpret(clock, sent, paceMs)).toEqual(dates.map((date) => date - NOW));
+				expect([clock.offsetMs, clock.correction]).toEqual([0, null]);
+			}),
+		);
+	});
+
+	it("does not take a daily upload for a slow clock", () => {
+		const clock = new DeviceClock();
+		const times = interpret(clock, every(DAY_MS, 4, NOW - 30 * HOUR_MS), DAY_MS);
+		expect([times, clock.offsetMs]).toEqual([every(DAY_MS, 4, -30 * HOUR_MS), 0]);
 	});
 
 	it("infers the unit of a counter in seconds", () => {
@@ -54,7 +110,7 @@ describe("DeviceClock", () => {
 
 	it("aligns a frame by its newest sample", () => {
 		const clock = new DeviceClock();
-		clock.observeFrame(9_000, NOW);
+		clock.observeFrame(9_000, NOW, "a");
 		expect([7_000, 8_000, 9_000].map((reported) => clock.timeOf(reported) - NOW)).toEqual([
 			-2_000, -1_000, 0,
 		]);
@@ -89,7 +145,7 @@ describe("DeviceClock", () => {
 
 	it("returns NaN for an undated timestamp in a frame with dated ones", () => {
 		const clock = new DeviceClock();
-		clock.observeFrame(NOW, NOW);
+		clock.observeFrame(NOW, NOW, "a");
 		expect(clock.timeOf(3_000)).toBeNaN();
 	});
 });
@@ -110,11 +166,11 @@ describe("a clock that was set back", () => {
 		const clock = new DeviceClock();
 		interpret(clock, every(100, 10, NOW), 100);
 		const { setting } = clock;
-		const settings = every(100, 5, NOW + 1_000).map((arrived) => {
-			clock.observeFrame(arrived - 37_000, arrived);
+		const settings = every(200, 5, NOW + 1_000).map((arrived) => {
+			clock.observeFrame(arrived - 37_000, arrived, "a");
 			return clock.setting;
 		});
-		expect(settings.map((each) => each > setting)).toEqual([false, false, true, true, true]);
+		expect(settings.map((each) => each > setting)).toEqual([false, false, false, true, true]);
 	});
 
 	it("is not inferred from a backlog that follows live data, or from resent samples", () => {
@@ -126,7 +182,7 @@ describe("a clock that was set back", () => {
 	});
 
 	it("is not inferred from a device that buffered its samples for days", () => {
-		const clock = new DeviceClock(null, true);
+		const clock = new DeviceClock();
 		expect(interpret(clock, every(60_000, 50, NOW - 3 * DAY_MS), 5)[0]).toBe(-3 * DAY_MS);
 		const known = new DeviceClock();
 		interpret(known, every(1_000, 5, NOW), 1_000);

@@ -33,14 +33,9 @@ export class PacketTimes {
 	#pace = 1;
 	#singles = 0;
 	readonly #positions = new BoundedMap<number, number>(MAX_PACKETS);
-	readonly #closestMs: number;
 
-	/**
-	 * @param position ring position of the packet's first sample.
-	 * @param closestMs samples closer together than this do not get distinct times.
-	 */
-	constructor(reported: number, time: number, position: number, closestMs: number) {
-		this.#closestMs = closestMs;
+	/** @param position ring position of the packet's first sample. */
+	constructor(reported: number, time: number, position: number) {
 		this.#reported = reported;
 		this.#time = time;
 		this.#positions.set(reported, position);
@@ -51,9 +46,9 @@ export class PacketTimes {
 		return this.#positions.get(reported);
 	}
 
-	/** Whether samples arrive faster than is possible for their signal. */
-	get isFlood(): boolean {
-		return this.lastMs > 0 && this.lastMs < this.#closestMs;
+	/** Whether the samples are spaced by less than a millisecond. */
+	get isFine(): boolean {
+		return this.#stepMs < 1;
 	}
 
 	/**

@@ -1,13 +1,15 @@
 import { typeOfAttribute } from "@sensocto/protocol";
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute, type Sample } from "../attribute.ts";
+import { SERVER_CLOCK, type TimeSource } from "./sample-clock.ts";
 
 const T = 1_700_000_000_000;
 
 /** Feeds an attribute in the same way as a sensor does. */
 class Fed {
 	readonly attribute: Attribute;
-	clock = { frame: 0, setting: 1 };
+	clock = { ...SERVER_CLOCK, setting: 1 };
 
 	constructor(type: string, samplingRateHz: number | null = null) {
 		const meta = { unit: null, displayName: null, provenance: "real" as const, derivedFrom: null };
@@ -20,7 +22,8 @@ class Fed {
 		this.clock.frame++;
 		return samples.map(([reported, sample], k) => {
 			const step = k === 0 ? 0 : stepMs;
-			const time = this.attribute.times.place(T + reported, sample, T + arrived, this.clock, step);
+			const gap = (samples[k + 1]?.[0] ?? reported) - reported;
+			const time = this.attribute.times.place(T + reported, sample, T + arrived, this.clock, gap, step);
 			if (Number.isNaN(time)) return null;
 			this.attribute.append(time, sample, T + arrived);
 			return time - T;
@@ -96,11 +99,29 @@ describe("samples with the same timestamp", () => {
 		expect(new Set(steps(begunLate.times).slice(5))).toEqual(new Set([250]));
 	});
 
-	it("share their millisecond if they arrive faster than is possible for the signal", () => {
+	it("get distinct times however fast they arrive, and do not run ahead", () => {
 		const flood = new Fed("temperature");
-		for (let ms = 0; ms < 1_000; ms++) for (let k = 0; k < 100; k++) flood.frame(ms, [[ms, k]]);
-		expect(flood.times.at(-1)).toBe(999);
-		expect(flood.times.every(Number.isInteger)).toBe(true);
+		const times: number[] = [];
+		for (let ms = 0; ms < 1_000; ms++)
+			for (let k = 0; k < 100; k++) times.push(flood.frame(ms, [[ms, k]])[0]!);
+		expect(steps(times).every((step) => step > 0.001)).toBe(true);
+		expect(times.at(-1)).toBeCloseTo(1_000, 0);
+	});
+
+	it("are spaced in a backlog as they are live", () => {
+		const [live, late] = [new Fed("ecg", 130), new Fed("ecg", 130)];
+		late.frame(0, [[60_000, 0]]);
+		const send = (belt: Fed) =>
+			[0, 90, 210, 295].flatMap((reported) => belt.frame(60_000, Array(13).fill([reported, 0.1 + reported])));
+		const times = send(live);
+		expect(send(late)).toEqual(times);
+		expect(new Set(times).size).toBe(52);
+	});
+
+	it("do not delay the later samples of a fast signal", () => {
+		const motor = new Fed("numeric");
+		const sent = [0, 1, 1, 2, 3, 4, 5].map((time, k) => [time, k] as const);
+		expect(motor.frame(5, sent).slice(-2)).toEqual([4, 5]);
 	});
 
 	it("keep their order if they are events", () => {
@@ -135,6 +156,26 @@ describe("samples with fractional timestamps", () => {
 				Array.from({ length: 20 }, (_, k) => [ms + Math.floor(k / 2), 0] as const),
 			);
 		expect(muscle.times).toEqual(Array.from({ length: 200 }, (_, k) => k / 2));
+	});
+
+	it("stay distinct and within a millisecond, for any signal, rate and order of messages (property)", () => {
+		const gaps = fc.array(fc.constantFrom(0.01, 0.125, 0.25, 0.7, 1, 1.3, 7), {
+			minLength: 2,
+			maxLength: 60,
+		});
+		fc.assert(
+			fc.property(gaps, fc.integer({ min: 1, max: 9 }), fc.infiniteStream(fc.nat()), (gaps, size, random) => {
+				const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b, 0.25), k] as const);
+				const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
+				const order = messages.map((message) => ({ message, key: random.next().value }));
+				const motor = new Fed("numeric");
+				const stored = new Map<number, number>();
+				for (const { message } of order.sort((a, b) => a.key - b.key))
+					for (const [k, time] of motor.frame(1_000, message).entries()) stored.set(time!, message[k]![0]);
+				expect(stored.size).toBe(sent.length);
+				for (const [time, reported] of stored) expect(Math.abs(time - reported)).toBeLessThan(1.01);
+			}),
+		);
 	});
 
 	it("are truncated to integer milliseconds for slower signals", () => {
@@ -175,6 +216,16 @@ describe("resent samples", () => {
 		expect(belt.times).toEqual([...times, 4_000]);
 	});
 
+	it("are stored once if they repeat the newest point of line protocol, but not if they come from a stream", () => {
+		const poll = (source: TimeSource) => {
+			const gauge = new Fed("numeric");
+			gauge.clock.source = source;
+			return [1, 1, 2, 1, 2].map((value, n) => gauge.frame(n * 100, [[0, value]])[0]);
+		};
+		expect(poll("points")).toEqual([0, null, 200, null, null]);
+		expect(poll("stream")).toEqual([0, 100, 200, 300, 400]);
+	});
+
 	it("are accepted if their value differs, as corrections for the history", () => {
 		const soil = new Fed("numeric");
 		for (let n = 0; n < 5; n++) soil.frame(n * 1_000, [[n * 1_000, n]]);
@@ -203,10 +254,18 @@ describe("a clock that was set back", () => {
 		expect(watch.times).toEqual(Array.from({ length: 8 }, (_, n) => n * 1_000));
 	});
 
+	it("is not assumed for a backlog on another clock, while the newest sample is not in the future", () => {
+		const node = new Fed("temperature");
+		node.frame(60_000, [[60_000, 1]]);
+		node.clock = { ...SERVER_CLOCK, setting: 2 };
+		node.frame(61_000, [[0, 2]]);
+		expect(node.times).toEqual([60_000]);
+	});
+
 	it("is not assumed when two clocks differ slightly: the sample is inserted as late", () => {
 		const node = new Fed("temperature");
 		for (let n = 0; n < 5; n++) node.frame(n * 1_000, [[n * 1_000, n]]);
-		node.clock = { frame: 0, setting: 0 };
+		node.clock = { ...SERVER_CLOCK };
 		node.frame(4_010, [[3_990, 9]]);
 		expect(node.times).toEqual([0, 1_000, 2_000, 3_000, 3_990, 4_000]);
 	});

@@ -1,9 +1,10 @@
 import type { AttributeType, JsonValue } from "@sensocto/protocol";
 import type { Sample } from "../attribute.ts";
-import { type AttributeRing, REORDER_WINDOW_MS } from "../attribute-ring.ts";
-import { quantiseTime, TIME_STEP_MS } from "../sample-chunk.ts";
-import type { SampleClock } from "./device-clock.ts";
-import { PacketTimes } from "./packet-times.ts";
+import type { AttributeRing } from "../attribute-ring.ts";
+import { quantiseTime } from "../sample-chunk.ts";
+import { isEqual, ResentSamples } from "./resent-samples.ts";
+import { isInFuture, type SampleClock, SERVER_CLOCK } from "./sample-clock.ts";
+import { MIN_STEP_MS, SampleRun } from "./sample-run.ts";
 
 /** The attribute whose samples are being timestamped. */
 export interface TimedAttribute {
@@ -18,22 +19,8 @@ export interface TimedAttribute {
 	moveTimes(byMs: number): void;
 }
 
-/** The most recent late sample. */
-interface LateSample {
-	/** Its reported time and its assigned time, in ms. */
-	readonly reported: number;
-	readonly time: number;
-	readonly sample: Sample;
-	readonly frame: number;
-	readonly isNew: boolean;
-}
-
-/** Fractional milliseconds are preserved for samples that are closer together than this, in ms. */
-const FINE_MS = 2;
-
-/** Minimum plausible sample interval in ms: for the fastest waveforms (20 kHz), and for other signals. */
-const CLOSEST_FINE_MS = 0.045;
-const CLOSEST_MS = 0.5;
+/** Timestamps that are closer together than this (ms) keep their fractions. Rounding errors make 1 ms slightly less. */
+const CLOSE_MS = 0.998;
 
 /** Range of plausible beat-to-beat intervals, in ms. */
 const BEAT_MS = { min: 200, max: 3_000 } as const;
@@ -51,71 +38,82 @@ const MAX_STEP_MS = 1_000;
 const SEAMLESS_MS = 5_000;
 
 /**
- * Assigns each sample of an attribute a unique, final time. Storage and delivery identify samples by that time.
+ * Assigns each sample of an attribute its final time. Storage and delivery identify samples by that time.
  *
  * Invariants:
- * 1. A sample that is later than all previous ones keeps its time, truncated to integer ms. Fractions are preserved if
- *    samples are less than a millisecond apart.
- * 2. Samples with the same timestamp stay separate. Heartbeats are spaced by their own intervals, other samples by the
- *    declared or measured rate. Samples that arrive faster than is possible for the signal share their millisecond.
- * 3. A sample with the same time and value as a stored one is a duplicate, unless the stored one is the newest or from
- *    the same frame.
- * 4. When the clock is set back, the in-memory samples are shifted with it, so that their age stays the same.
+ * 1. A sample keeps its timestamp. It loses the fraction unless a neighbour is less than a millisecond away.
+ * 2. Samples with one timestamp are spaced: heartbeats by their own intervals, others by the declared or measured rate.
+ *    The same rules apply to the newest samples and to a backlog.
+ * 3. A sample with the timestamp and value of an earlier frame's sample is a duplicate. But a clock with whole seconds
+ *    repeats its newest timestamp, so that needs a reconnect, a run of resent samples, or a source of `points`.
+ * 4. A late sample with another value replaces the one at its time, unless that time may not be the one that was sent.
+ * 5. When the clock is set back, the in-memory samples are shifted with it, so that their age stays the same.
  */
 export class SampleTimes {
+	/** The largest amount by which a guessed rate has moved a sample, in ms. Null while no timestamp has repeated. */
+	spacedMs: number | null = null;
 	readonly #attribute: TimedAttribute;
+	readonly #resent: ResentSamples;
+	#newest = new SampleRun();
+	/** The run of late samples, with its last sample and that sample's frame. */
+	#backlog: { readonly run: SampleRun; readonly sample: Sample; readonly frame: number } | null = null;
 	#clock: SampleClock | null = null;
 	#setting = 0;
-	/** The newest timestamp, as reported by the device. */
-	#reported = Number.NEGATIVE_INFINITY;
-	/** Whether samples are closer together than a millisecond. */
-	#isFine = false;
-	#packets: PacketTimes | null = null;
-	/** Ring position of the next expected sample if the device continues to resend. */
-	#repeated = -1;
-	#late: LateSample | null = null;
+	/** The last timestamp, with its fraction. */
+	#reported = Number.NaN;
+	/** The frame of the last sample that was no duplicate. */
+	#storedFrame = -1;
+	#hasFractions = false;
 
 	constructor(attribute: TimedAttribute) {
 		this.#attribute = attribute;
+		this.#resent = new ResentSamples(attribute.ring);
+	}
+
+	/** Whether samples share timestamps and their rate is not yet known, so that arrival times may give their spacing. */
+	get usesArrivalTimes(): boolean {
+		return this.#newest.packets?.measured.isKnown === false;
+	}
+
+	/** Ring position of the sample that the last duplicate repeated, or -1 if it is no longer in memory. */
+	get duplicateOf(): number {
+		return this.#resent.position;
 	}
 
 	/**
 	 * Returns the time to assign to a sample in ms, or NaN if the sample is a duplicate. Hot path.
 	 *
-	 * @param reported the sample's timestamp, as interpreted by its {@link SampleClock}.
-	 * @param arrived server time in ms.
-	 * @param stepMs interval from the previous sample in the same chunk, if the chunk specifies it; otherwise 0.
+	 * @param reported The sample's timestamp, as its clock has resolved it.
+	 * @param arrived Server time in ms.
+	 * @param gapMs The distance to the attribute's next timestamp in the frame, or 0 if there is none.
+	 * @param stepMs The interval from the previous sample in the same chunk, if the chunk specifies it; otherwise 0.
 	 */
-	place(reported: number, sample: Sample, arrived: number, clock: SampleClock, stepMs = 0): number {
-		if (
-			reported > this.#reported &&
-			this.#packets === null &&
-			clock === this.#clock &&
-			clock.setting === this.#setting
-		) {
-			const { lastTime } = this.#attribute.ring;
-			const time =
-				this.#isFine && reported - lastTime < FINE_MS ? quantiseTime(reported) : Math.floor(reported);
-			if (time > lastTime) {
-				this.#reported = reported;
-				return time;
-			}
+	place(
+		reported: number,
+		sample: Sample,
+		arrived: number,
+		clock: SampleClock,
+		gapMs = 0,
+		stepMs = 0,
+	): number {
+		const sent = this.#truncate(reported, gapMs);
+		const newest = this.#newest;
+		const isSameClock = clock === this.#clock && clock.setting === this.#setting;
+		if (sent > newest.time && newest.packets === null && isSameClock) {
+			newest.reported = reported;
+			newest.sent = sent;
+			newest.time = sent;
+			this.#storedFrame = clock.frame;
+			this.#resent.position = -1;
+			return sent;
 		}
-		if (reported === this.#reported && this.#packets?.isFlood) {
-			this.#packets.count++;
-			return this.#attribute.ring.lastTime;
-		}
-		return this.#resolve(reported, sample, arrived, clock, stepMs);
-	}
-
-	/** Whether samples share timestamps and their rate is not yet known, so that arrival times may give their spacing. */
-	get usesArrivalTimes(): boolean {
-		return this.#packets?.measured.isKnown === false;
-	}
-
-	/** Ring position of the sample that the last duplicate repeated, or -1 if it is no longer in memory. */
-	get duplicateOf(): number {
-		return this.#repeated - 1;
+		const time = this.#resolve(sent, sample, arrived, clock, stepMs);
+		this.#clock = clock;
+		this.#setting = clock.setting;
+		if (Number.isNaN(time)) return time;
+		this.#storedFrame = clock.frame;
+		if (time !== sent && stepMs === 0 && clock !== SERVER_CLOCK) this.#recordSpacing(time - sent);
+		return time;
 	}
 
 	/**
@@ -123,133 +121,113 @@ export class SampleTimes {
 	 * resends would get new times and be stored twice.
 	 */
 	continueFromRing(): void {
-		this.#reported = this.#attribute.ring.lastTime;
-		this.#packets = null;
+		this.#newest = new SampleRun(this.#attribute.ring.lastTime);
 		this.#clock = null;
 	}
 
-	#resolve(reported: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
+	/** Removes a timestamp's fraction, unless a neighbour needs it. Whole milliseconds take less space in the history. */
+	#truncate(reported: number, gapMs: number): number {
+		const previous = this.#reported;
+		const whole = Math.floor(reported);
+		this.#reported = reported;
+		if (whole === reported) return reported;
+		this.#hasFractions = true;
+		const backlog = this.#backlog?.run;
+		if (reported === this.#newest.reported) return this.#newest.sent;
+		if (reported === backlog?.reported) return backlog.sent;
+		const hasNeighbour =
+			isClose(gapMs) ||
+			isClose(reported - previous) ||
+			isClose(reported - this.#newest.reported) ||
+			(backlog !== undefined && isClose(reported - backlog.reported));
+		return hasNeighbour ? quantiseTime(reported) : whole;
+	}
+
+	#resolve(sent: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
 		const { ring } = this.#attribute;
-		const isOther = clock !== this.#clock;
-		const isSetBack = clock.setting !== this.#setting && ring.lastTime - reported > REORDER_WINDOW_MS;
-		this.#clock = clock;
-		this.#setting = clock.setting;
-		if (isSetBack) return this.#handleSetBack(reported, arrived);
-		if (reported > this.#reported) return this.#next(reported, sample);
-		if (reported < this.#reported || this.#repeatsNewest(reported, sample, isOther))
-			return this.#placeLate(reported, sample, clock.frame, stepMs || this.#typicalStepMs(sample, arrived));
-		this.#packets ??= new PacketTimes(
-			reported,
-			ring.lastTime,
-			ring.head - 1,
-			this.#mayBeFine ? CLOSEST_FINE_MS : CLOSEST_MS,
-		);
-		return this.#after(this.#packets.add(stepMs || this.#typicalStepMs(sample, arrived)));
+		const isSet = clock.setting !== this.#setting;
+		if (isSet && sent < this.#newest.sent && isInFuture(this.#newest.sent, clock.offsetMs, arrived))
+			this.#followSetBack(sent, arrived);
+		const newest = this.#newest;
+		if (sent > newest.sent) {
+			this.#resent.position = -1;
+			newest.reported = this.#reported;
+			return newest.next(sent, ring.head, this.#beatMs(sample));
+		}
+		if (this.#isDuplicate(sent, sample, clock)) return Number.NaN;
+		if (sent < newest.sent) return this.#placeLate(sent, sample, arrived, clock, stepMs);
+		return newest.same(stepMs || this.#typicalStepMs(newest, sample, arrived), ring.head - 1);
 	}
 
-	/** Returns the time of a sample that is newer than all previous ones. */
-	#next(reported: number, sample: Sample): number {
-		this.#reported = reported;
-		const time = this.#packets?.begin(reported, this.#attribute.ring.head, this.#beatMs(sample));
-		if (this.#packets?.isFlood) return Math.max(this.#attribute.ring.lastTime, Math.floor(reported));
-		if (this.#packets?.isOver) this.#packets = null;
-		return this.#after(time ?? reported);
+	#isDuplicate(sent: number, sample: Sample, clock: SampleClock): boolean {
+		const newest = this.#newest;
+		const first = newest.packets?.positionOf(sent);
+		const isSameClock = clock === this.#clock;
+		const isStoredFrame = isSameClock && clock.frame === this.#storedFrame;
+		if (sent < newest.sent) {
+			const continuesPacket = isStoredFrame && sent === this.#backlog?.run.sent;
+			return !continuesPacket && this.#resent.find(sent, sample, first);
+		}
+		const own = first ?? this.#attribute.ring.head - 1;
+		if (clock.source === "points" && !isStoredFrame) return this.#resent.findFrom(own, sample);
+		const isResending = !isSameClock || this.#resent.isUnderway;
+		if (isResending && this.#resent.find(sent, sample, own)) return true;
+		this.#resent.position = -1;
+		return false;
 	}
 
-	/** Returns a time later than the newest sample's, in integer ms if possible. */
-	#after(time: number): number {
-		const { lastTime } = this.#attribute.ring;
-		const whole = Math.floor(time);
-		if (whole > lastTime && !(this.#isFine && time - lastTime < FINE_MS)) return whole;
-		this.#isFine ||= time > lastTime && this.#mayBeFine;
-		if (!this.#isFine) return lastTime + 1;
-		return Math.max(quantiseTime(time), lastTime + TIME_STEP_MS);
-	}
-
-	#quantise(time: number): number {
-		return this.#isFine ? quantiseTime(time) : Math.floor(time);
-	}
-
-	/** Handles a clock that was set back by shifting the in-memory samples with it. */
-	#handleSetBack(reported: number, arrived: number): number {
-		const { arrivedAt, intervalMs, ring } = this.#attribute;
-		const time = Math.floor(reported);
-		const goneMs = arrived - arrivedAt;
-		const beforeMs = goneMs < SEAMLESS_MS ? Math.min(intervalMs, SEAMLESS_MS) : goneMs;
-		this.#attribute.moveTimes(Math.floor(time - Math.max(1, beforeMs) - ring.lastTime));
-		this.#reported = reported;
-		this.#packets = null;
-		this.#repeated = -1;
+	/** Returns the time of a sample that is older than the newest one, or NaN if it repeats the previous such sample. */
+	#placeLate(sent: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
+		const last = this.#backlog;
+		const isTogether = sent === last?.run.sent;
+		const isLaterFrame = clock.frame !== last?.frame;
+		if (isTogether && isLaterFrame && isEqual(last.sample, sample)) return Number.NaN;
+		const run = last !== null && sent >= last.run.sent ? last.run : new SampleRun();
+		run.reported = this.#reported;
+		this.#backlog = { run, sample, frame: clock.frame };
+		let time = isTogether
+			? run.same(stepMs || this.#typicalStepMs(run, sample, arrived), -1)
+			: run.next(sent, -1, this.#beatMs(sample));
+		const mayReplace = time === sent && this.#isOwnTime(sent);
+		while (!mayReplace && this.#resent.isTaken(time)) time += MIN_STEP_MS;
+		this.#newest.time = Math.max(this.#newest.time, time);
 		return time;
 	}
 
-	/**
-	 * Returns whether a sample with the newest timestamp is a resend, after a reconnect or within a run of resent
-	 * samples.
-	 */
-	#repeatsNewest(reported: number, sample: Sample, isBack: boolean): boolean {
-		const { ring } = this.#attribute;
-		const isRepeating = this.#repeated < ring.head && this.#repeated >= ring.positionAt(Math.floor(reported));
-		if (!isBack && !isRepeating) return false;
-		return this.#matches(
-			isBack ? (this.#packets?.positionOf(reported) ?? ring.head - 1) : this.#repeated,
-			sample,
-		);
+	/** Returns whether a sample that is stored at this time was also sent with it. */
+	#isOwnTime(time: number): boolean {
+		const { packets } = this.#newest;
+		return !this.#hasFractions && (packets === null || packets.positionOf(time) !== undefined);
 	}
 
-	/** Returns the time of a sample that is older than the newest one, or NaN if it is a resend. */
-	#placeLate(reported: number, sample: Sample, frame: number, stepMs: number): number {
-		const last = this.#late;
-		const isTogether = last !== null && last.reported === reported;
-		const isNew = isTogether && last.isNew && last.frame === frame;
-		const position = isNew ? -1 : this.#find(reported, sample, isTogether);
-		const isSame = isTogether && last.frame !== frame && isEqual(last.sample, sample);
-		this.#repeated = position + 1;
-		const isKnown = position >= 0 || isSame;
-		const time = isTogether && !isKnown ? last.time + stepMs : reported;
-		this.#late = { reported, time, sample, frame, isNew: !isKnown };
-		return isKnown ? Number.NaN : this.#quantise(time);
+	#followSetBack(sent: number, arrived: number): void {
+		const { arrivedAt, intervalMs, ring } = this.#attribute;
+		const goneMs = arrived - arrivedAt;
+		const beforeMs = goneMs < SEAMLESS_MS ? Math.min(intervalMs, SEAMLESS_MS) : goneMs;
+		this.#attribute.moveTimes(Math.floor(sent - Math.max(1, beforeMs) - ring.lastTime));
+		this.#newest = new SampleRun(ring.lastTime);
+		this.#backlog = null;
 	}
 
-	/** Returns the ring position of a resent sample, or -1 if the sample is new or no longer in memory. */
-	#find(reported: number, sample: Sample, isTogether: boolean): number {
-		const { ring } = this.#attribute;
-		const next = this.#repeated;
-		const time = this.#quantise(reported);
-		const first = this.#packets?.positionOf(reported);
-		if (next > 0 && next < ring.head && (isTogether || next === first || ring.timeAt(next) === time))
-			if (this.#matches(next, sample)) return next;
-		const position = first ?? ring.positionAt(time);
-		const isThere = first !== undefined || (position < ring.head && ring.timeAt(position) === time);
-		return isThere && this.#matches(position, sample) ? position : -1;
-	}
-
-	#matches(position: number, sample: Sample): boolean {
-		const { ring } = this.#attribute;
-		if (position < ring.tail || position >= ring.head) return false;
-		if (!(sample instanceof Float64Array)) return isEqual(ring.valueAt(position), sample);
-		return sample.every((value, k) => isEqual(ring.valueAt(position, k), value));
-	}
-
-	/** Whether samples may be less than a millisecond apart, which is true only for fast waveforms. */
-	get #mayBeFine(): boolean {
-		const { meta, type } = this.#attribute;
-		return meta.samplingRateHz === null ? type.waveform === true : meta.samplingRateHz > 1_000;
+	/** The spacing of heartbeats would reveal their values, which not every reader of the amount may see. */
+	#recordSpacing(byMs: number): void {
+		const shownMs = this.#attribute.type.type === "rr" ? 0 : Math.abs(byMs);
+		this.spacedMs = Math.max(this.spacedMs ?? 0, shownMs);
 	}
 
 	/** Returns the spacing for a sample that has the same timestamp as the previous one. */
-	#typicalStepMs(sample: Sample, arrived: number): number {
+	#typicalStepMs(run: SampleRun, sample: Sample, arrived: number): number {
 		const { arrivedAt, meta, type } = this.#attribute;
 		const beatMs = this.#beatMs(sample);
 		if (beatMs > 0) return beatMs;
-		const measured = this.#packets?.measured;
+		const measured = (run.packets?.measured.isKnown ? run : this.#newest).packets?.measured;
 		const declaredMs = meta.samplingRateHz === null ? 0 : 1_000 / meta.samplingRateHz;
 		const isWrong = measured?.isKnown && Math.abs(measured.ms - declaredMs) > WRONG_RATE * measured.ms;
 		if (declaredMs > 0 && !isWrong) return declaredMs;
 		if (measured?.isKnown) return measured.ms;
 		// The samples arrive individually as they are measured, so their arrival times give the spacing.
 		if (arrived > arrivedAt) return Math.min(arrived - arrivedAt, MAX_STEP_MS);
-		const lastMs = this.#packets?.lastMs ?? 0;
+		const lastMs = run.packets?.lastMs ?? 0;
 		if (lastMs > 0) return lastMs;
 		// No rate can be measured before the second packet.
 		return type.waveform ? 1_000 / (type.chunkRateHz ?? 1_000 / type.intervalMs) : 1;
@@ -262,9 +240,6 @@ export class SampleTimes {
 	}
 }
 
-/** Returns whether two values are equal, allowing for a stored number having been rounded to 32 bits. */
-function isEqual(stored: Sample, value: Sample): boolean {
-	if (typeof stored !== "number" || typeof value !== "number")
-		return JSON.stringify(stored) === JSON.stringify(value);
-	return Object.is(stored, value) || stored === Math.fround(value);
+function isClose(distanceMs: number): boolean {
+	return distanceMs !== 0 && Math.abs(distanceMs) < CLOSE_MS;
 }

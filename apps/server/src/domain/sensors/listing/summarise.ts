@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import {
 	type AttributeSummary,
 	type JsonValue,
@@ -16,6 +17,7 @@ import type { AttentionTable } from "../../attention/attention-table.ts";
 import { payloadAt } from "../../delivery/codecs/rows-fragment.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
+import { timeCorrections } from "../../samples/times/time-corrections.ts";
 import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
 import { mayFollowBeats } from "../derived/derivation.ts";
 import type { LastSummary, SensorRecord } from "../live/sensor-record.ts";
@@ -34,6 +36,14 @@ export function summarise(
 	const { feeders, identity, lastSummary, refusal, remote, sensor, store } = record;
 	// Once a sensor has had several connections, always report their number, so that clients also see it decrease.
 	record.wasShared ||= feeders > 1;
+	const corrections =
+		store === null || remote !== null
+			? lastSummary?.time_corrections
+			: timeCorrections(record.clock, store.values());
+	// Once a sensor has had corrections, always report them, so that clients also see them end.
+	const hasCorrections = record.timeCorrections !== undefined || corrections?.length;
+	if (hasCorrections && !isDeepStrictEqual(corrections, record.timeCorrections))
+		record.timeCorrections = corrections ?? [];
 	const attributes =
 		store === null
 			? (lastSummary?.attributes ?? [])
@@ -60,6 +70,7 @@ export function summarise(
 		...(record.wasShared && { connections: feeders }),
 		...(remote?.state.connections !== undefined && { connections: remote.state.connections }),
 		clock_set_ms: (record.clock?.addedMs ?? lastSummary?.clock_set_ms) || null,
+		...(record.timeCorrections !== undefined && { time_corrections: record.timeCorrections }),
 		...(record.given !== null && { color: record.given.color, hidden: record.given.isHidden }),
 		attributes: record.given === null ? attributes : asGiven(attributes, record.given),
 	};

@@ -30,8 +30,10 @@ import { registered, registeredLive } from "./register-again.ts";
 /** One measurement, ready to be stored. */
 export interface ReadSample {
 	readonly attributeId: string;
-	readonly time: number;
+	time: number;
 	sample: Sample;
+	/** Distance in ms to the timestamp of the attribute's next sample in the frame, or 0 if there is none. */
+	gapMs: number;
 	/** Time in ms since the previous sample of the same chunk, if the chunk specifies it. */
 	readonly stepMs?: number | undefined;
 	/** The number of further samples that it counts as in a step, because it is a large structured value. */
@@ -66,6 +68,8 @@ interface Target {
 	samples: number;
 	/** Metadata to register, or null if there is no change. */
 	metadata: AttributeMetadata | null;
+	/** Its last sample in this frame so far. */
+	last?: ReadSample;
 }
 
 /** A value as received. */
@@ -143,8 +147,7 @@ export class FrameReader {
 		const target = this.#targets.get(id) ?? this.#createTarget(measurement);
 		if (typeof payload === "number" && target.type.shape === "scalar") {
 			target.values++;
-			target.samples++;
-			this.samples.push({ attributeId: id, time, sample: target.reader.number(payload) });
+			this.#push(target, { attributeId: id, time, sample: target.reader.number(payload), gapMs: 0 });
 			return;
 		}
 		const parts = unfold(target.type, payload);
@@ -208,8 +211,14 @@ export class FrameReader {
 			if (isPart !== true) return;
 			sample = target.reader.unknown();
 		} else if (!isUnknown(sample)) target.values++;
+		this.#push(target, { attributeId: target.id, time, sample, gapMs: 0, stepMs, extraWork });
+	}
+
+	#push(target: Target, sample: ReadSample): void {
+		if (target.last !== undefined) target.last.gapMs = sample.time - target.last.time;
+		target.last = sample;
 		target.samples++;
-		this.samples.push({ attributeId: target.id, time, sample, stepMs, extraWork });
+		this.samples.push(sample);
 	}
 
 	/** Creates the target for an attribute id that occurs for the first time in this frame. */

@@ -2,6 +2,7 @@ import { readAttributes } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
+import { asScanned } from "./scanned-columns.ts";
 import type { Sensor } from "./sensor.ts";
 
 const RUNS = Number(process.env.PROPERTY_RUNS ?? 300);
@@ -22,7 +23,7 @@ const WAYS: Readonly<Record<string, (sensor: Sensor, value: number, time: number
 			time,
 		),
 	"decoded columns": (sensor, value, time) =>
-		void sensor.ingestColumns({ t0: time, columns: { x: { dt: 0, v: [value] } } }, time),
+		void sensor.ingestScanned(asScanned({ t0: time, columns: { x: { dt: 0, v: [value] } } }), time),
 	"a measurement": (sensor, value, time) => void sensor.ingest([at("x", value, time)], time),
 	"a number as text": (sensor, value, time) => void sensor.ingest([at("x", String(value), time)], time),
 	"an object": (sensor, value, time) => void sensor.ingest([at("x", { value }, time)], time),

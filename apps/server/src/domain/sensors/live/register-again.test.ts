@@ -68,14 +68,14 @@ describe("an attribute that was registered before", () => {
 		const record = await join("s", new TestDevice(), readAttributes(["celsius"]));
 		expect(shown(summarise(record, calm).attributes)).toEqual([["numeric", null, null, undefined]]);
 		record.lastSummary = { attributes: [past], window_ms: 0, clock_offset_ms: null };
-		record.sensor!.recall([past]);
+		record.sensor!.signals.recall([past]);
 		expect(shown(summarise(record, calm).attributes)).toEqual([["temperature", "Cellar", "°F", undefined]]);
 	});
 
 	it("is removed from the history's lists when its device unregisters it", async () => {
 		const { join, withdrawn } = await liveSensors();
 		const record = await join("s", new TestDevice(), readAttributes(["temp"]));
-		record.sensor!.unregister("temp");
+		record.sensor!.signals.unregister("temp");
 		expect(withdrawn).toEqual(["temp"]);
 	});
 
@@ -84,7 +84,7 @@ describe("an attribute that was registered before", () => {
 		const record = await join("s", new TestDevice());
 		const breaths = Array.from({ length: 100 }, (_, n) => at("respiration", Math.sin(n / 6), n * 100));
 		record.sensor!.ingest([at("heartrate", 60, 1), ...breaths], 0);
-		record.sensor!.unregister("respiration");
+		record.sensor!.signals.unregister("respiration");
 		expect(withdrawn).toEqual(["respiration_rate", "respiration"]);
 		expect(summarise(record, calm).attributes).toMatchObject([{ attribute_id: "heartrate" }]);
 	});

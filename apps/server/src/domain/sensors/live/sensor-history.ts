@@ -1,3 +1,4 @@
+import type { HeldRows } from "../../../storage/history/write/held-rows.ts";
 import type { Attribute, Sample } from "../../samples/attribute.ts";
 import type { SensorRecord } from "./sensor-record.ts";
 
@@ -7,6 +8,8 @@ export interface SensorHistory {
 	follow(record: SensorRecord, attribute: Attribute): void;
 	/** Appends one sample. Hot path: it is synchronous and never throws because of an outage. */
 	append(attribute: Attribute, time: number, sample: Sample, arrived: number): void;
+	/** Starts a group of the sensor's samples that are stored together, however long it takes to append them. */
+	stage(record: SensorRecord): Pick<HeldRows, "collect" | "commit">;
 	/** Hides an attribute from lists after its device unregistered it. Its history is kept. */
 	withdraw(record: SensorRecord, attributeId: string): void;
 	/** The sensor came online. */

@@ -1,6 +1,5 @@
 import type { BackpressureConfig, SensorRefusal, SensorSummary } from "@sensocto/protocol";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
-import type { OffsetEstimate } from "../../samples/times/clock-offset.ts";
 import type { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
 import type { Sensor } from "./sensor.ts";
@@ -22,11 +21,19 @@ export interface SensorIdentity {
 /** The state retained for a sensor while its processes are not running. The identity is in its record. */
 export type LastSummary = Pick<
 	SensorSummary,
-	"attributes" | "window_ms" | "clock_offset_ms" | "clock_set_ms"
+	"attributes" | "window_ms" | "clock_offset_ms" | "clock_set_ms" | "time_corrections"
 >;
 
 /** A connection that has been silent for this many ms while others sent data no longer counts as feeding the sensor. */
 const FEEDING_MS = 120_000;
+
+/** The offset between a device's clock and the server's, with its uncertainty. */
+export interface OffsetEstimate {
+	/** Server time minus device time in ms: add it to a device time to get server time. */
+	readonly offsetMs: number;
+	/** Half-width of the interval that contains the true offset, in ms. */
+	readonly uncertaintyMs: number;
+}
 
 /** One channel that feeds a sensor. */
 export interface DeviceLink {
@@ -106,6 +113,8 @@ export class SensorRecord {
 	clock: DeviceClock | null = null;
 	/** Clock offset of the last device to disconnect, in ms. Null if unknown, or once another device connects. */
 	leftOffsetMs: number | null = null;
+	/** The corrections in its last summary. Summaries are compared by identity, so an equal list is reused. */
+	timeCorrections: SensorSummary["time_corrections"];
 	/** The most recent rejection of its devices' data, or null if there was none. */
 	refusal: SensorRefusal | null = null;
 	/** The samples that its devices have dropped, or null if there are none. */
@@ -138,6 +147,12 @@ export class SensorRecord {
 		let count = 0;
 		for (const { lastFrameAt = 0 } of this.devices) if (lastFrameAt > since) count++;
 		return count;
+	}
+
+	/** The last known offset of its device's clock in ms, before the server's correction. 0 while unknown. */
+	get uncorrectedOffsetMs(): number {
+		if (this.clock !== null) return this.clock.offsetMs + this.clock.addedMs;
+		return (this.lastSummary?.clock_offset_ms ?? 0) + (this.lastSummary?.clock_set_ms ?? 0);
 	}
 
 	/** Clock offset in ms of the connected device, or of the last one if none is connected. Null while unknown. */

@@ -57,14 +57,14 @@ describe("Sensor", () => {
 			["heartrate", 2, Number.NaN],
 			["hr", 4, 61],
 		]);
-		expect(record.sensor!.ingest(batch, 0, undefined, true)).toMatchObject({ code: "invalid_batch" });
+		expect(record.sensor!.ingest(batch, 0, { onCommit: () => {} })).toMatchObject({ code: "invalid_batch" });
 		expect(stored).toHaveLength(3);
 	});
 
 	it("distinguishes device-derived from measured attributes, and derives from both", async () => {
 		const { join } = await liveSensors();
 		const record = await join("s", new TestDevice());
-		record.sensor!.register(readAttributeMetadata("respiration", { provenance: "derived" }));
+		record.sensor!.signals.register(readAttributeMetadata("respiration", { provenance: "derived" }));
 		const breaths = Array.from({ length: 600 }, (_, i) =>
 			at("respiration", 50 + 40 * Math.sin(i / 6), i * 100),
 		);

@@ -85,7 +85,7 @@ export class Sensors implements Worker {
 		this.#scope = scope;
 		const { attention, changed, modes, pacing, registry, stored, wires } = this.#context;
 		const recalled = (record: SensorRecord): void => {
-			record.sensor?.recall(record.lastSummary?.attributes ?? []);
+			record.sensor?.signals.recall(record.lastSummary?.attributes ?? []);
 			changed(record, "state");
 		};
 		this.#recall = new SensorRecall(scope, { store: stored, registry, recalled });
@@ -132,7 +132,7 @@ export class Sensors implements Worker {
 		try {
 			await this.#ensureRunning(record);
 			// Parallel joins may have used up the quota since this one was admitted.
-			const overQuota = record.sensor?.refuseSignals(Object.keys(join.attributes));
+			const overQuota = record.sensor?.signals.refuse(Object.keys(join.attributes));
 			if (overQuota) throw new SensoctoError(overQuota.code, overQuota.details);
 		} catch (error) {
 			record.devices.delete(device);
@@ -141,7 +141,7 @@ export class Sensors implements Worker {
 			throw error;
 		}
 		record.sensor?.attach(device);
-		for (const metadata of Object.values(join.attributes)) record.sensor?.register(metadata);
+		for (const metadata of Object.values(join.attributes)) record.sensor?.signals.register(metadata);
 		return record;
 	}
 

@@ -1,4 +1,5 @@
 import type { SensorDescriptor } from "../../../storage/history/write/descriptors.ts";
+import { HeldRows } from "../../../storage/history/write/held-rows.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../../../storage/history/write/sensor-handle.ts";
 import { type Attribute, type Sample, storageKind, strideOf } from "../../samples/attribute.ts";
@@ -56,6 +57,10 @@ export class HistoryRecorder implements SensorHistory {
 
 	append(attribute: Attribute, time: number, sample: Sample, arrived: number): void {
 		attribute.series?.append(time, sample, arrived);
+	}
+
+	stage(record: SensorRecord): HeldRows {
+		return new HeldRows(this.#handle(record));
 	}
 
 	withdraw(record: SensorRecord, attributeId: string): void {

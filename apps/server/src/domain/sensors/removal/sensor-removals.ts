@@ -181,7 +181,7 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 	for (const { id, meta, type } of live) {
 		const signal = { attribute_id: id, attribute_type: type.type, provenance: meta.provenance };
 		const range = affectedRange(removal, signal, ids);
-		if (range !== undefined) record.sensor?.forgetSamples(id, range.fromMs, range.toMs);
+		if (range !== undefined) record.sensor?.signals.forgetSamples(id, range.fromMs, range.toMs);
 	}
 	// A signal of the first connection has had its last value only in memory.
 	const knownIds = new Set(known.map(({ attribute_id }) => attribute_id));

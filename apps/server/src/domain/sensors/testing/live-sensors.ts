@@ -85,6 +85,7 @@ export async function liveSensors(
 				stored.push([attribute.id, time, sample]);
 				owners.get(attribute)!.isStored = true;
 			},
+			stage: () => ({ collect: (append: () => void) => append(), commit: () => {} }),
 			withdraw: (_: SensorRecord, attributeId: string) => withdrawn.push(attributeId),
 			online: () => spans.push("online"),
 			offline: () => spans.push("offline"),

@@ -5,6 +5,7 @@ import { MemoryCluster } from "../../../infrastructure/cluster/testing/memory-cl
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { PermanentFailure } from "../../../infrastructure/outbound/permanent-failure.ts";
 import type { Registry } from "../../../registry/registry.ts";
+import { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import { at, liveSensors, TestDevice } from "../../sensors/testing/live-sensors.ts";
 import { AlarmNotices } from "../alarm-notices.ts";
@@ -60,6 +61,7 @@ export class AlarmCluster {
 		knowsSensor: () => false,
 		sampleFilter: () => this.isSeen,
 	};
+	#deviceClock: DeviceClock | undefined;
 	#delayedAt = 0;
 	#writes = 0;
 	readonly #rng: SeededRng;
@@ -184,6 +186,11 @@ export class AlarmCluster {
 		await this.#cluster.finish(Promise.all([node.live.root.stop(), node.member.supervisor.stop()]));
 	}
 
+	/** Whether the server has seen the present offset of the device's clock. */
+	get isClockKnown(): boolean {
+		return Math.abs(this.#deviceClock!.offsetMs + this.skewMs) < 1_000;
+	}
+
 	/** Connects the device. While the join takes its time, the node owns the sensor but shows it as offline. */
 	async connect(node: AlarmNode, joinMs = 0): Promise<void> {
 		this.disconnect();
@@ -191,7 +198,11 @@ export class AlarmCluster {
 		this.#owner = node;
 		await this.clock.advance(joinMs);
 		this.#device.clockOffset = { offsetMs: -this.skewMs, uncertaintyMs: 0 };
-		await node.live.join("tank", this.#device);
+		const record = await node.live.join("tank", this.#device);
+		// A node that takes a sensor over knows only the offset of its clock.
+		if (record.clock !== this.#deviceClock)
+			this.#deviceClock = new DeviceClock(this.#deviceClock?.offsetMs ?? -this.skewMs);
+		record.clock = this.#deviceClock;
 		await this.clock.advance(250);
 	}
 
@@ -221,7 +232,7 @@ export class AlarmCluster {
 	async send(samples: readonly (readonly [time: number, value: unknown])[], isValid = true): Promise<void> {
 		const measurements = samples.map(([time, value]) => at("level", value, time + this.skewMs));
 		const { sensor } = this.#owner!.live.registry.lookup("tank")!;
-		const refusal = sensor!.ingest(measurements, this.clock.now());
+		const refusal = sensor!.ingest(measurements, this.clock.now(), { clock: this.#deviceClock! });
 		if ((refusal === null) !== isValid) throw new Error(`a frame was ${isValid ? "rejected" : "accepted"}`);
 		await this.clock.advance(10);
 	}

@@ -1,7 +1,7 @@
 import { HISTORY } from "../history-limits.ts";
 import type { ArrivalStamp } from "./copy-encoder.ts";
 import type { SensorDescriptor, SeriesDescriptor } from "./descriptors.ts";
-import type { PresenceEvent } from "./flush.ts";
+import type { PresenceEvent, SealedRow } from "./flush.ts";
 import { SeriesHandle } from "./series-handle.ts";
 import type { ShardQueue } from "./shard-queue.ts";
 
@@ -28,6 +28,8 @@ export class SensorHandle {
 	clockOffset: () => number | null = () => null;
 	/** Returns the correction that the server adds to the device's timestamps, in ms. */
 	clockSet: () => number = () => 0;
+	/** While set, the sealed rows of its series go here instead of into the queue. See `HeldRows`. */
+	heldRows: SealedRow[] | null = null;
 	readonly #series = new Map<string, SeriesHandle>();
 	/** Attributes that their devices have withdrawn. The database may not reflect this yet. */
 	#withdrawn: Set<string> | undefined;

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { HISTORY } from "../history-limits.ts";
 import type { SeriesDescriptor } from "./descriptors.ts";
+import { HeldRows } from "./held-rows.ts";
 import { SensorHandle } from "./sensor-handle.ts";
 import { ShardQueue } from "./shard-queue.ts";
 
@@ -112,7 +113,7 @@ describe("ShardQueue", () => {
 		const sensor = sensorOn(queue);
 		const done = vi.fn();
 		fill(sensor, Math.ceil((2 * HISTORY.flushBytes) / (HISTORY.chunkSamples * 8)));
-		queue.addBarrier({ sensor, session: "a", seq: 1, done });
+		queue.addBarrier({ sensor, done });
 		const first = queue.take()!;
 		expect(first.barriers).toHaveLength(0);
 		queue.settle(first);
@@ -124,6 +125,25 @@ describe("ShardQueue", () => {
 		expect(done).not.toHaveBeenCalled();
 		queue.settle(next!);
 		expect(done).toHaveBeenCalledExactlyOnceWith(undefined);
+		expect(queue.depth).toBe(0);
+	});
+
+	it("flushes a batch of any size together with its number, however long it takes to append", () => {
+		const queue = new ShardQueue(report, Number.POSITIVE_INFINITY);
+		const sensor = sensorOn(queue);
+		const rows = Math.ceil(HISTORY.flushBytes / (HISTORY.chunkSamples * 8));
+		const batch = new HeldRows(sensor);
+		batch.collect(() => fill(sensor, rows));
+		fill(sensor, 0);
+		const between = queue.take()!;
+		expect(between.rows).toHaveLength(1);
+		queue.settle(between);
+		batch.collect(() => fill(sensor, rows));
+		batch.commit();
+		queue.addBarrier({ sensor, session: "a", seq: 1, done: vi.fn() });
+		const flush = queue.take()!;
+		expect([flush.rows.length, flush.barriers.length]).toEqual([2 * (rows + 1), 1]);
+		queue.settle(flush);
 		expect(queue.depth).toBe(0);
 	});
 

@@ -11,7 +11,8 @@ import type { SeriesHandle } from "./series-handle.ts";
  *
  * 1. Rows of one series are flushed in the order they were sealed.
  * 2. At most one flush is in flight, and it does not change until it is settled.
- * 3. A barrier is flushed with or after every row sealed before it.
+ * 3. A barrier is flushed with or after every row sealed before it. One with a batch number is flushed with all of them
+ *    that are still queued.
  * 4. Above `limitBytes`, rows should be spilled; see {@link isOverLimit}. They never exceed `hardLimitBytes`: the oldest
  *    waveforms are dropped first, then the oldest other rows. Each dropped row is counted and fails all pending
  *    barriers of its sensor.
@@ -148,10 +149,18 @@ export class ShardQueue {
 		this.dropped += samples;
 	}
 
+	/** Takes a row that was sealed from an open chunk. */
 	push(row: SealedRow): void {
+		this.#openSamples -= row.samples;
+		const { heldRows } = row.series.sensor;
+		if (heldRows === null) this.enqueue(row);
+		else heldRows.push(row);
+	}
+
+	/** Queues a sealed row. */
+	enqueue(row: SealedRow): void {
 		this.#lastOrdinal += 1;
 		row.ordinal = this.#lastOrdinal;
-		this.#openSamples -= row.samples;
 		this.#sealedSamples += row.samples;
 		this.#sealedBytes += row.bytes.length;
 		(row.waveform ? this.#waveforms : this.#others).push(row);
@@ -190,7 +199,9 @@ export class ShardQueue {
 		this.#sealAll();
 		this.#failBarriersAfterLoss();
 		for (const barrier of this.#barriers) barrier.upTo ??= this.#lastOrdinal;
-		const rows = this.#takeRows();
+		// A flush that stored only some rows of a numbered batch would make its device resend them after a crash.
+		const hasNumbers = this.#barriers.some(({ seq }) => seq !== undefined);
+		const rows = this.#takeRows(hasNumbers ? Number.POSITIVE_INFINITY : HISTORY.flushBytes);
 		const reached = Math.min(
 			this.#waveforms.first?.ordinal ?? Number.POSITIVE_INFINITY,
 			this.#others.first?.ordinal ?? Number.POSITIVE_INFINITY,
@@ -267,7 +278,7 @@ export class ShardQueue {
 		for (const series of sealing) series.seal();
 	}
 
-	#takeRows(maxBytes: number = HISTORY.flushBytes): SealedRow[] {
+	#takeRows(maxBytes: number): SealedRow[] {
 		const rows: SealedRow[] = [];
 		let bytes = 0;
 		for (;;) {

@@ -1,5 +1,5 @@
 import type { Recipe } from "@sensocto/formats";
-import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
+import { NEW_SENSOR, readDate, type SensorSetup } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	phraseText,
@@ -14,6 +14,7 @@ import { Announcements } from "../announcements.ts";
 import { DryRun } from "../dry-run.ts";
 import type { Mapping } from "../mappings.ts";
 import { type Format, MessageReader } from "../message-reader.ts";
+import type { PreviewTimes } from "../preview-times.ts";
 import { extended } from "../recipes.ts";
 import { NOW } from "../testing.ts";
 import { UnrecognisedMessages } from "../unrecognised.ts";
@@ -27,6 +28,13 @@ export type StoredSignal = [
 	values: unknown[],
 	times: number[],
 ];
+
+/** Leaves dates as the readers have found them, and gives other timestamps the arrival time. */
+const AS_READ: Pick<PreviewTimes, "assign"> = {
+	assign({ samples }, arrived) {
+		for (const each of samples) each.time = readDate(each.time, arrived) ?? arrived;
+	},
+};
 
 /** Sends messages through the real readers, and collects what would be stored. */
 export class TestDevice {
@@ -86,13 +94,15 @@ export class TestDevice {
 		try {
 			const { deliver, sensors } = await this.#reader.read({ sender: OPEN, topic, payload }, format);
 			for (const part of sensors)
-				await deliver(part, async () => [...part.events].map((event) => this.#run(part.id).take(event, NOW)));
+				await deliver(part, async () =>
+					[...part.events].map((event) => this.#run(part.id).take(event, NOW, part.timeSource)),
+				);
 		} catch (error) {
 			if (!(error instanceof SensoctoError)) throw error;
 		}
 	}
 
 	#run(sensor: string): DryRun {
-		return getOrInsert(this.#runs, sensor, () => new DryRun([]));
+		return getOrInsert(this.#runs, sensor, () => new DryRun([], AS_READ));
 	}
 }

@@ -1,6 +1,7 @@
 import type { JsonRef, Message, SensoctoError, SerializerVersion, Topic } from "@sensocto/protocol";
 import type { Release } from "@sensocto/supervision";
 import type { ConnectionSlot } from "../../../domain/quotas/connection-quota.ts";
+import type { TimeSource } from "../../../domain/samples/times/sample-clock.ts";
 import type { ScannedColumns } from "../../../domain/sensors/live/scanned-columns.ts";
 import type { Identity } from "../../../policy/identity.ts";
 
@@ -16,6 +17,8 @@ export interface Channel {
 	readonly circle?: string | undefined;
 	/** How long its events may wait before they are read, in ms. The default is 0. */
 	readonly maxReadDelayMs?: number;
+	/** Number of its samples so far that repeated a stored one. */
+	readonly duplicates?: number;
 	/**
 	 * Handles an event. Returns null to send no reply, or to reply later.
 	 *
@@ -51,8 +54,8 @@ export type JoinOutcome = Joined | SensoctoError;
 
 /** The operations that a channel can perform on its connection. */
 export interface ChannelSocket {
-	/** Whether the client uploads old samples, so that an old date does not imply a wrong clock. */
-	readonly sendsRecordings?: boolean;
+	/** What the format of the current message implies about its timestamps. Default: nothing. */
+	readonly timeSource?: TimeSource;
 	/** The joined topic. */
 	readonly topic: Topic;
 	readonly connection: ConnectionInfo;

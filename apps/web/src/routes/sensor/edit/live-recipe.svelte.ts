@@ -4,6 +4,7 @@ import { ApiError } from "../../../api/api-error.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import type { Preview } from "../../../features/recipes/preview.ts";
 import { isSameRecipe } from "../../../features/recipes/recipe-edits.ts";
+import { timeCorrectionText } from "../../../features/recipes/time-correction-text.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { word } from "../../../text/word.ts";
 
@@ -48,6 +49,7 @@ export class LiveRecipe {
 			const problems = all.map(textOf);
 			const dropped = new Map(all.flatMap((each) => (each.is_dropped ? [[each.field!, textOf(each)]] : [])));
 			const guesses = assumedUnits(read.signals, this.recipe).map((each) => phraseText(each, word));
+			const corrections = (read.time_corrections ?? []).map(timeCorrectionText);
 			this.problem = "";
 			this.misfits = problems;
 			this.offers = offers;
@@ -59,7 +61,7 @@ export class LiveRecipe {
 				},
 				signals: read.signals.map((signal) => ({ ...signal, sensor: signal.sensor_id })),
 				findings: check(read.signals, session.serverNow()),
-				notes: [...all.filter(({ is_dropped }) => !is_dropped).map(textOf), ...guesses],
+				notes: [...all.filter(({ is_dropped }) => !is_dropped).map(textOf), ...guesses, ...corrections],
 				dropped: Array.from(dropped, ([field, text]) => ({ field, text })),
 			};
 		} catch (error) {

@@ -1,0 +1,17 @@
+import type { TimeCorrection } from "@sensocto/protocol";
+import type { Attribute } from "../attribute.ts";
+import type { DeviceClock } from "./device-clock.ts";
+
+/** Lists how the times of a device's samples differ from its timestamps. */
+export function timeCorrections(
+	clock: DeviceClock | null,
+	attributes: Iterable<Attribute>,
+): TimeCorrection[] {
+	const corrections = clock?.correction ? [clock.correction] : [];
+	let largestMs: number | null = null;
+	for (const { meta, times } of attributes)
+		if (times.spacedMs !== null && meta.derivedFrom === null)
+			largestMs = Math.max(largestMs ?? 0, times.spacedMs);
+	if (largestMs !== null) corrections.push({ reason: "same_timestamp", by_ms: Math.ceil(largestMs) || null });
+	return corrections;
+}

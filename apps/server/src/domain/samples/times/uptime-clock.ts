@@ -1,0 +1,86 @@
+import { LeastDelay } from "./least-delay.ts";
+import { ON_TIME_MS } from "./sample-clock.ts";
+import { SteadyDelay } from "./steady-delay.ts";
+
+/** A counter that is ahead of its arrival by more than this (ms) is aligned again. */
+const EARLY_MS = 1_000;
+
+/** A device may resend samples up to this old (ms). If its counter goes back further, it has restarted. */
+const REPEATED_MS = 60_000;
+
+/** How long a counter must be observed before its unit can be inferred, in ms. */
+const UNIT_KNOWN_MS = 500;
+
+/** Converts timestamps that are no dates, such as an uptime, by aligning them with their arrival. Their spacing stays. */
+export class UptimeClock {
+	/** The time of the counter's zero, in ms since 1970. */
+	addedMs = Number.NaN;
+	/** The delay of the converted times, which grows if the counter is slow. */
+	delay = new LeastDelay(0);
+	#unitMs = 1;
+	/** The highest timestamp since the alignment, and the timestamp and arrival time of the aligned frame. */
+	#highest = Number.NaN;
+	#aligned = Number.NaN;
+	#alignedAt = Number.NaN;
+	readonly #repeating: SteadyDelay;
+
+	/** @param before The state of the device's previous connection. */
+	constructor(before?: UptimeClock) {
+		this.#repeating = new SteadyDelay(before === undefined ? undefined : before.#repeating);
+		if (before === undefined) return;
+		this.addedMs = before.addedMs;
+		this.#unitMs = before.#unitMs;
+		this.#highest = before.#highest;
+		this.#aligned = before.#aligned;
+		this.#alignedAt = before.#alignedAt;
+	}
+
+	/** Returns the date of a timestamp in ms. */
+	timeOf(reported: number): number {
+		return reported * this.#unitMs + this.addedMs;
+	}
+
+	/** Returns whether a timestamp is about as far from its arrival as the previous ones. */
+	expects(reported: number, arrived: number): boolean {
+		const delayMs = arrived - this.timeOf(reported);
+		return delayMs > -EARLY_MS && delayMs < REPEATED_MS;
+	}
+
+	/** Records the newest timestamp of a frame. Returns whether the counter was aligned again. */
+	observe(reported: number, arrived: number, attributeId: string): boolean {
+		const isAligned = this.#learnUnit(reported, arrived) || !this.#continues(reported, arrived);
+		if (isAligned) {
+			this.addedMs = Math.round(arrived - reported * this.#unitMs);
+			this.delay = new LeastDelay(0);
+			this.#aligned = reported;
+			this.#alignedAt = arrived;
+			this.#repeating.reset();
+		}
+		this.#highest = isAligned ? reported : Math.max(this.#highest, reported);
+		this.delay.add(arrived - this.timeOf(reported), arrived, attributeId);
+		return isAligned;
+	}
+
+	/** Infers the unit from the counter's pace. Returns whether it has changed. */
+	#learnUnit(reported: number, arrived: number): boolean {
+		const elapsedMs = arrived - this.#alignedAt;
+		const unitMs = unitOf(elapsedMs / (reported - this.#aligned));
+		if (elapsedMs < UNIT_KNOWN_MS || unitMs === undefined || unitMs === this.#unitMs) return false;
+		this.#unitMs = unitMs;
+		return true;
+	}
+
+	/** Returns whether the counter has continued without a restart. Backlogs and resent samples continue it. */
+	#continues(reported: number, arrived: number): boolean {
+		const delayMs = arrived - this.timeOf(reported);
+		if (!(delayMs > -EARLY_MS)) return false;
+		if (delayMs < ON_TIME_MS || reported >= this.#highest) return true;
+		const backMs = (this.#highest - reported) * this.#unitMs;
+		return backMs < REPEATED_MS && this.#repeating.observe(delayMs, arrived) === 0;
+	}
+}
+
+/** Infers a counter's unit in ms from the measured duration of one step. Returns undefined if no unit matches. */
+function unitOf(stepMs: number): number | undefined {
+	return [1_000, 1, 0.001].find((unitMs) => stepMs > unitMs / 3 && stepMs < unitMs * 3);
+}

@@ -1,0 +1,242 @@
+import {
+	type AttributeMetadata,
+	type AttributeSummary,
+	type AttributeType,
+	LIMITS,
+	type SensoctoError,
+	typeOfAttribute,
+} from "@sensocto/protocol";
+import type { TopicTable } from "../../delivery/topics/topic-table.ts";
+import type { Attribute, Sample } from "../../samples/attribute.ts";
+import type { AttributeStore } from "../../samples/attribute-store.ts";
+import type { SensorWatcher } from "../../samples/sample-listener.ts";
+import { type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
+import { type Derivation, mayFollowBeats } from "../derived/derivation.ts";
+import { derive } from "../derived/derive.ts";
+import type { SampleRefusal } from "./pending-frame.ts";
+import { registerAgain, registeredLive } from "./register-again.ts";
+import type { SensorDevicesContext } from "./sensor-devices.ts";
+import type { SensorHistory } from "./sensor-history.ts";
+import type { SensorRecord } from "./sensor-record.ts";
+
+/** Dependencies of {@link SensorSignals}. */
+export interface SensorSignalsContext extends Pick<SensorDevicesContext, "changed"> {
+	readonly topics: TopicTable;
+	readonly history: SensorHistory;
+	/** Watchers by sensor id. */
+	readonly watchers: ReadonlyMap<string, readonly SensorWatcher[]>;
+	/** Returns the reason why a sensor cannot get further attributes, or null if it can. */
+	refuseSignals(sensorId: string, attributeIds: readonly string[]): SensoctoError | null;
+	/** Returns the device time in ms of the earliest sample that may affect later derived values; see `Sources`. */
+	computationStart(record: SensorRecord): number;
+}
+
+/** The attributes of a running sensor. Passes each of their samples to the ring, the history, the watchers and the derivations. */
+export class SensorSignals {
+	/** Number of changes to the attributes. */
+	revision = 0;
+	/** The clock of the samples that are being appended. */
+	clock: SampleClock = SERVER_CLOCK;
+	readonly #record: SensorRecord;
+	readonly #store: AttributeStore;
+	readonly #context: SensorSignalsContext;
+	/** Derivations by source attribute id. Null for most sensors, which have none. */
+	#derivations: Map<string, Derivation> | null = null;
+
+	constructor(record: SensorRecord, store: AttributeStore, context: SensorSignalsContext) {
+		this.#record = record;
+		this.#store = store;
+		this.#context = context;
+		for (const attribute of store.values()) this.#follow(attribute);
+	}
+
+	/**
+	 * Checks the new attributes among `attributeIds` against the quotas. Returns the rejection, or null if all are
+	 * allowed.
+	 */
+	refuse(attributeIds: readonly string[]): SampleRefusal | null {
+		const error = this.#context.refuseSignals(this.#record.id, attributeIds);
+		return error && { code: error.code, details: error.details ?? {} };
+	}
+
+	/**
+	 * Registers an attribute. Fields that the device omits keep their previous values.
+	 *
+	 * @returns False if the sensor has too many attributes.
+	 */
+	register(metadata: AttributeMetadata): boolean {
+		const known = this.#store.get(metadata.attribute_id);
+		if (known === undefined && this.#store.size >= LIMITS.attributesPerSensor) return false;
+		const past = this.#record.lastSummary?.attributes ?? [];
+		this.#registerOver(known ?? past.find((each) => each.attribute_id === metadata.attribute_id), metadata);
+		return true;
+	}
+
+	/** Applies stored metadata to attributes that have been registered but have no samples yet. */
+	recall(past: readonly AttributeSummary[]): void {
+		for (const each of past) {
+			const attribute = this.#store.get(each.attribute_id);
+			if (attribute?.ring.length === 0) this.#registerOver(each, registeredLive(attribute));
+		}
+	}
+
+	/**
+	 * Discards the in-memory samples of one attribute, or of all (null), if any lie within a time range in ms. The stored
+	 * history is then authoritative.
+	 */
+	forgetSamples(attributeId: string | null, fromMs: number, toMs: number): void {
+		for (const old of [...this.#store.values()]) {
+			const { id, meta, reader, ring, type } = old;
+			const oldest = ring.length === 0 ? Number.NaN : (old.past?.since ?? ring.timeAt(ring.tail));
+			if ((attributeId ?? id) !== id || !(oldest <= toMs && ring.lastTime >= fromMs)) continue;
+			this.#derivations?.delete(id);
+			this.#store.remove(id);
+			const attribute = this.#store.define(id, type, meta);
+			attribute.reader = reader;
+			this.#follow(attribute);
+		}
+	}
+
+	/** Replaces all derivations, so that no later value depends on an earlier sample. */
+	restartDerivations(): void {
+		for (const attribute of [...this.#store.values()]) {
+			const { id, meta, type } = attribute;
+			if (mayFollowBeats(type.type, meta))
+				this.forgetSamples(id, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
+			if (this.#derivations?.delete(id)) this.#derive(this.#store.get(id)!);
+		}
+	}
+
+	/** Removes an attribute, and those derived from it, from the live sensor. Their history is kept. */
+	unregister(attributeId: string): void {
+		const derived = [...this.#store.values()].filter(({ meta }) => meta.derivedFrom === attributeId);
+		for (const { id } of derived) this.#remove(id);
+		this.#remove(attributeId);
+	}
+
+	#remove(attributeId: string): void {
+		this.#derivations?.delete(attributeId);
+		this.#store.remove(attributeId);
+		this.revision++;
+		this.#context.history.withdraw(this.#record, attributeId);
+		const { lastSummary } = this.#record;
+		if (lastSummary !== null) {
+			const attributes = lastSummary.attributes.filter(({ attribute_id }) => attribute_id !== attributeId);
+			this.#record.lastSummary = { ...lastSummary, attributes };
+		}
+		this.#context.changed(this.#record, "state");
+	}
+
+	#registerOver(before: Attribute | AttributeSummary | undefined, declared: AttributeMetadata): void {
+		const { deviceUnit, metadata } = registerAgain(declared, before);
+		this.define(metadata, typeOfAttribute(metadata), null, deviceUnit);
+	}
+
+	/**
+	 * Creates or changes an attribute.
+	 *
+	 * @param derivedFrom The attribute from which the server derives it, or null for device data.
+	 * @param deviceUnit The unit of bare numbers, if it differs from the attribute's.
+	 */
+	define(
+		metadata: AttributeMetadata,
+		type: AttributeType,
+		derivedFrom: string | null = null,
+		deviceUnit: string | null = null,
+	): Attribute {
+		const attribute = this.#store.define(metadata.attribute_id, type, {
+			unit: metadata.unit ?? type.unit,
+			...(deviceUnit !== null && { deviceUnit }),
+			displayName: metadata.display_name ?? null,
+			samplingRateHz: metadata.sampling_rate_stated ? metadata.sampling_rate : null,
+			provenance:
+				derivedFrom === null ? (metadata.provenance ?? this.#record.identity.provenance) : "derived",
+			derivedFrom,
+		});
+		this.revision++;
+		this.#follow(attribute);
+		this.#context.changed(this.#record, "state");
+		return attribute;
+	}
+
+	/**
+	 * Appends a sample, unless it is a duplicate. Hot path.
+	 *
+	 * @param reportedTime The sample's time on {@link clock}, in ms.
+	 * @param gapMs See `SampleTimes.place`, as for `stepMs`.
+	 */
+	append(
+		attribute: Attribute,
+		reportedTime: number,
+		sample: Sample,
+		arrived: number,
+		gapMs?: number,
+		stepMs?: number,
+	): void {
+		const { clock } = this;
+		const time = attribute.times.place(reportedTime, sample, arrived, clock, gapMs, stepMs);
+		if (Number.isNaN(time)) return this.#duplicate(attribute, sample, arrived);
+		const position = attribute.append(time, sample, arrived);
+		this.#context.history.append(attribute, time, sample, arrived);
+		const watchers = this.#context.watchers.get(this.#record.id);
+		if (watchers)
+			for (const watcher of watchers)
+				watcher.sample(attribute.id, time, attribute.type, sample, clock.offsetMs);
+		if (position < 0 || this.#derivations === null) return;
+		this.#derivations.get(attribute.id)?.sample(position, time, sample as number, arrived);
+	}
+
+	/**
+	 * Stores a resent sample again if its original may be only in memory: its numbered batch was not committed, or it came
+	 * from a node that may have died before storing it. Otherwise, reads merge the two copies.
+	 */
+	#duplicate(attribute: Attribute, sample: Sample, arrived: number): void {
+		const position = attribute.times.duplicateOf;
+		const mayBeLost = this.clock.source === "numbered" || position < attribute.ownFrom;
+		this.clock.duplicates++;
+		if (position >= 0 && mayBeLost)
+			this.#context.history.append(attribute, attribute.ring.timeAt(position), sample, arrived);
+	}
+
+	/** Connects an attribute to its readers. */
+	#follow(attribute: Attribute): void {
+		attribute.onMoved = () => this.#context.topics.bind(this.#record.id, attribute);
+		attribute.onMoved();
+		this.#context.history.follow(this.#record, attribute);
+		if (attribute.meta.derivedFrom !== null || this.#derivations?.has(attribute.id)) return;
+		this.#derive(attribute);
+	}
+
+	#derive(attribute: Attribute): void {
+		const create = (): Derivation | null =>
+			derive(attribute, (metadata, time, sample, arrived) =>
+				this.#derived(attribute, metadata, time, sample, arrived),
+			);
+		const backlog = create();
+		if (backlog === null) return;
+		this.#derivations ??= new Map();
+		const derivations = this.#derivations;
+		// Samples from before the start can still arrive. The first later one gets a derivation that has seen none of them.
+		derivations.set(attribute.id, {
+			sample: (position, time, value, arrived) => {
+				if (time < this.#context.computationStart(this.#record))
+					return backlog.sample(position, time, value, arrived);
+				const current = create() ?? backlog;
+				derivations.set(attribute.id, current);
+				current.sample(position, time, value, arrived);
+			},
+		});
+	}
+
+	#derived(
+		from: Attribute,
+		metadata: AttributeMetadata,
+		time: number,
+		sample: Sample,
+		arrived: number,
+	): void {
+		const known = this.#store.get(metadata.attribute_id);
+		const attribute = known ?? this.define(metadata, typeOfAttribute(metadata), from.id);
+		this.append(attribute, time, sample, arrived);
+	}
+}

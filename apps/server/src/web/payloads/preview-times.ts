@@ -1,0 +1,46 @@
+import type { TimeCorrection } from "@sensocto/protocol";
+import { AttributeStore } from "../../domain/samples/attribute-store.ts";
+import { DeviceClock } from "../../domain/samples/times/device-clock.ts";
+import { SERVER_CLOCK, type TimeSource } from "../../domain/samples/times/sample-clock.ts";
+import { timeCorrections } from "../../domain/samples/times/time-corrections.ts";
+import type { PendingFrame } from "../../domain/sensors/live/pending-frame.ts";
+
+/** Assigns times to the samples of a preview, with the code that does so for a live sensor. */
+export class PreviewTimes {
+	readonly #clock: DeviceClock;
+	readonly #store = new AttributeStore();
+
+	/** @param offsetMs The known offset of the device's clock, before corrections. */
+	constructor(offsetMs = 0) {
+		this.#clock = new DeviceClock(offsetMs);
+	}
+
+	/** How the times so far differ from their timestamps. */
+	get corrections(): TimeCorrection[] {
+		return timeCorrections(this.#clock, this.#store.values());
+	}
+
+	/**
+	 * Replaces the timestamps of a frame's samples with their times. That of a duplicate becomes NaN.
+	 *
+	 * @param source Null if the samples get their arrival time.
+	 */
+	assign({ registrations, samples }: PendingFrame, arrived: number, source: TimeSource | null): void {
+		for (const { metadata, type } of registrations)
+			this.#store.define(metadata.attribute_id, type, {
+				unit: null,
+				displayName: null,
+				samplingRateHz: metadata.sampling_rate_stated ? metadata.sampling_rate : null,
+				provenance: "real",
+				derivedFrom: null,
+			});
+		this.#clock.source = source ?? this.#clock.source;
+		const clock = source === null ? SERVER_CLOCK : this.#clock;
+		clock.resolve(samples, arrived);
+		for (const each of samples) {
+			const attribute = this.#store.get(each.attributeId)!;
+			each.time = attribute.times.place(each.time, each.sample, arrived, clock, each.gapMs, each.stepMs);
+			if (!Number.isNaN(each.time)) attribute.append(each.time, each.sample, arrived);
+		}
+	}
+}

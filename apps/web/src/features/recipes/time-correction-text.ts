@@ -1,0 +1,15 @@
+import type { TimeCorrection } from "@sensocto/protocol";
+import { dateTimeText } from "../../text/date-text.ts";
+import { duration } from "../../text/duration.ts";
+
+/** Describes how and why the server changes a device's timestamps. */
+export function timeCorrectionText({ by_ms, reason }: TimeCorrection): string {
+	if (by_ms === null) return "Times corrected: heartbeats with one timestamp are spaced by their intervals";
+	const span = duration(Math.abs(by_ms));
+	if (reason === "clock_ahead") return `Times corrected: the device's clock is ${span} ahead`;
+	if (reason === "clock_behind") return `Times corrected: the device's clock is ${span} behind`;
+	if (reason === "same_timestamp")
+		return `Times corrected: samples with one timestamp are spaced by up to ${span}`;
+	const start = dateTimeText(by_ms);
+	return `Times corrected: the device sends no date, so its clock counts from ${start}`;
+}
