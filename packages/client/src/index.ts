@@ -6,6 +6,7 @@ export type { DurableState, DurableStorage } from "./durable/durable-state.ts";
 export { type DurableOptions, DurableStream } from "./durable/durable-stream.ts";
 export type { LostSamples } from "./durable/loss-report.ts";
 export type { Interest } from "./lease-set.ts";
+export type { SendTimeOptions } from "./send-time.ts";
 export type { AttributeDescription, SensorIdentity } from "./sensor-identity.ts";
 export { SensorStream } from "./sensor-stream.ts";
 export { SensoctoSocket, type SocketOptions, type SocketState, type SocketStateDetail } from "./socket.ts";

@@ -124,6 +124,7 @@ describe("SensorStream", () => {
 		stream.record("hr", 71, 1_700_000_000_000);
 		stream.record("button", 3, 1_700_000_000_001, "press");
 		expect(network.socket.frames.slice(1).map((frame) => [frame[3], frame[4]])).toEqual([
+			["send_time", { sent_at: expect.any(Number) }],
 			["measurement", { attribute_id: "hr", payload: 71, timestamp: 1_700_000_000_000 }],
 			["measurement", { attribute_id: "button", payload: 3, timestamp: 1_700_000_000_001, event: "press" }],
 		]);
@@ -383,11 +384,25 @@ describe("SensorStream", () => {
 		expect([stream.droppedSamples, stream.sentSamples, batches()]).toEqual([4, 2, [2]]);
 	});
 
+	it("sends its send time before the first batch, and then every 10 s", async () => {
+		const { clock, configure, network, stream } = await opened();
+		configure("high");
+		const start = clock.now();
+		for (let second = 0; second < 12; second++) {
+			stream.record("hr", 60, start - 3_600_000 + second);
+			await clock.advance(1_000);
+		}
+		const sent = network.socket.frames.filter((frame) => frame[3] === "send_time").map((frame) => frame[4]);
+		expect(sent).toEqual([{ sent_at: start }, { sent_at: start + 10_000 }]);
+	});
+
 	it("reports and counts the samples of a batch that the server rejects", async () => {
 		const { network, socket, stream } = await opened();
 		const reported: unknown[] = [];
 		stream.onRefused((error) => reported.push(error.details));
-		network.respond = (to, frame) => to.reply(frame, "error", { reason: "invalid_batch", failed_count: 2 });
+		network.respond = (to, frame) => {
+			if (frame[3] === "measurement") to.reply(frame, "error", { reason: "invalid_batch", failed_count: 2 });
+		};
 		stream.record("button", 1, 1, "press");
 		await Promise.resolve();
 		expect(reported).toMatchObject([{ failed_count: 2 }]);

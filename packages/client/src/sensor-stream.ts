@@ -8,8 +8,12 @@ import { DropReporter } from "./drop-reporter.ts";
 import { Listeners } from "./listeners.ts";
 import { MeasurementBuffer } from "./measurement-buffer.ts";
 import { reduceSamples } from "./reduce-samples.ts";
+import { type SendTimeOptions, sendTimeOf } from "./send-time.ts";
 import { type SensorIdentity, sensorJoinParams } from "./sensor-identity.ts";
 import type { SensoctoSocket } from "./socket.ts";
+
+/** Minimum time between two send times, in ms. */
+const SEND_TIME_MS = 10_000;
 
 /**
  * Sends one sensor's measurements to the server in batches.
@@ -24,6 +28,7 @@ import type { SensoctoSocket } from "./socket.ts";
  * 4. An invalid sample does not affect other samples. It is counted and reported like a sample rejected by the
  *    server.
  * 5. Plain numbers are sent as columns if the reply to the latest join indicates that the server supports them.
+ * 6. The send time precedes the first batch after a join, and then a batch every 10 s.
  */
 export class SensorStream {
 	readonly identity: SensorIdentity;
@@ -36,6 +41,8 @@ export class SensorStream {
 	readonly #pacing: BatchPacing;
 	readonly #configs: Listeners<[config: BackpressureConfig]>;
 	readonly #refusals: Listeners<[error: SensoctoError]>;
+	readonly #sendTime: () => { sent_at?: number };
+	#sendTimeAt = Number.NEGATIVE_INFINITY;
 	#dropped = 0;
 	#sent = 0;
 	/**
@@ -47,9 +54,10 @@ export class SensorStream {
 	#usesColumns = false;
 
 	/** @param socket the connection to use; the stream neither opens nor closes it. */
-	constructor(socket: SensoctoSocket, identity: SensorIdentity) {
+	constructor(socket: SensoctoSocket, identity: SensorIdentity, options: SendTimeOptions = {}) {
 		this.identity = identity;
 		this.#socket = socket;
+		this.#sendTime = sendTimeOf(socket.clock, options);
 		const params = { ...sensorJoinParams(identity), columns: true };
 		this.#channel = socket.channel(`sensocto:sensor:${identity.sensorId}`, params);
 		this.#drops = new DropReporter(this.#channel, socket.clock);
@@ -68,6 +76,7 @@ export class SensorStream {
 		this.#channel.on("backpressure_config", (payload) => this.#configured(payload));
 		this.#channel.onJoin((response) => {
 			this.#usesColumns = isRecord(response) && response.columns === true;
+			this.#sendTimeAt = Number.NEGATIVE_INFINITY;
 			this.#unfiltered = this.#buffer.size;
 			this.flush();
 		});
@@ -210,7 +219,17 @@ export class SensorStream {
 		this.#drops.add(samples);
 	}
 
+	#sendTimeIfDue(): void {
+		const now = this.#socket.clock.now();
+		if (Math.abs(now - this.#sendTimeAt) < SEND_TIME_MS) return;
+		this.#sendTimeAt = now;
+		const time = this.#sendTime();
+		// Unlike a ping, this event gets no reply, which would end the server's deferred reads.
+		if (time.sent_at !== undefined) this.#channel.send("send_time", time);
+	}
+
 	#send(batch: Measurement[]): void {
+		this.#sendTimeIfDue();
 		const inColumns = this.#usesColumns ? columnBatch(batch) : undefined;
 		if (inColumns !== undefined) this.#channel.send("measurements_columns", inColumns.columns);
 		const rows = inColumns?.rows ?? batch;

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import time
 from typing import Any
 
 from ._common import SensoctoError, log, server_error
@@ -108,7 +109,9 @@ class Channel:
         self._in_flight[self._ref] = seq
         measurements = ",".join(self._outbox.batches[seq - self._outbox.last_seq - 1])
         # Receipts keep the samples flowing to viewers and alarms while the server's database is down.
-        payload = f'{{"seq":{seq},"receipt":true,"measurements":[{measurements}]}}'
+        # The send time lets the server distinguish old samples from a slow clock.
+        sent_at = int(time.time() * 1000)
+        payload = f'{{"seq":{seq},"receipt":true,"sent_at":{sent_at},"measurements":[{measurements}]}}'
         return self._frame(self._ref, "measurements_batch", payload)
 
     def _frame(self, ref: int | str | None, event: str, payload_json: str) -> str:

@@ -60,12 +60,15 @@ export class BatchSender {
 	readonly #socket: SensoctoSocket;
 	readonly #channel: Channel;
 	readonly #events: SenderEvents;
+	readonly #sendTime: () => object;
 	#generation = 0;
 	#joined = false;
 	#attempt = 0;
 	#retry: unknown;
 
-	constructor(socket: SensoctoSocket, channel: Channel, events: SenderEvents) {
+	/** @param sendTime returns the field with the send time. */
+	constructor(socket: SensoctoSocket, channel: Channel, sendTime: () => object, events: SenderEvents) {
+		this.#sendTime = sendTime;
 		this.#socket = socket;
 		this.#channel = channel;
 		this.#events = events;
@@ -108,7 +111,7 @@ export class BatchSender {
 		const { seq } = batch;
 		batch.status = "sent";
 		const measurements = batch.samples.map((sample) => sample.measurement);
-		const payload = { seq, measurements, receipt: true };
+		const payload = { seq, measurements, receipt: true, ...this.#sendTime() };
 		this.#channel.push("measurements_batch", payload, CLIENT_LIMITS.storedTimeoutMs).then(
 			(response) => {
 				if (generation !== this.#generation) return;

@@ -18,6 +18,8 @@ export interface QueueContext {
 	readonly identity: SensorIdentity;
 	readonly bufferSamples: number;
 	readonly storage: DurableStorage | undefined;
+	/** Returns the field with the send time. */
+	readonly sendTime: () => object;
 	/** Returns whether the server has paused everything except events. */
 	readonly isPaused: () => boolean;
 	/** Returns whether the server wants every sample of the attribute without delay. */
@@ -69,7 +71,7 @@ export class DurableQueue {
 			saved: () => this.#pump(),
 			failed: (cause) => context.problem(new SensoctoError("internal", { at: "save" }, { cause })),
 		});
-		this.#sender = new BatchSender(socket, channel, {
+		this.#sender = new BatchSender(socket, channel, context.sendTime, {
 			stored: (samples) => this.#storedMore(samples),
 			refused: (samples, reason) => {
 				for (const { measurement } of samples) this.#lose(measurement, reason);

@@ -7,6 +7,7 @@ import { createMeasurement } from "../create-measurement.ts";
 import { DropReporter } from "../drop-reporter.ts";
 import { Listeners } from "../listeners.ts";
 import { withResolvers } from "../polyfills.ts";
+import { type SendTimeOptions, sendTimeOf } from "../send-time.ts";
 import { type SensorIdentity, sensorJoinParams } from "../sensor-identity.ts";
 import type { SensoctoSocket } from "../socket.ts";
 import { DurableQueue } from "./durable-queue.ts";
@@ -15,7 +16,7 @@ import type { LostSamples } from "./loss-report.ts";
 import { randomSession } from "./random-session.ts";
 
 /** Options for a {@link DurableStream}. */
-export interface DurableOptions {
+export interface DurableOptions extends SendTimeOptions {
 	/** Session name; random by default. The name in a saved state takes precedence. */
 	session?: string;
 	/** Maximum number of unacknowledged samples to buffer; 10 000 by default. */
@@ -71,6 +72,7 @@ export class DurableStream {
 			identity,
 			bufferSamples: options.bufferSamples ?? CLIENT_LIMITS.offlineMeasurements,
 			storage: options.storage,
+			sendTime: sendTimeOf(socket.clock, options),
 			isPaused: () => this.config.paused,
 			isUrgent: (attributeId) => this.#pacing.isEvent(attributeId, undefined),
 			overflowed: () => this.#drops.add(1),

@@ -70,7 +70,7 @@ export class DeviceGateway {
 			this.left.push(topic);
 			reply("ok", {});
 		} else if (event === "heartbeat") reply("ok", {});
-		else if (event !== "samples_dropped")
+		else if (event.startsWith("measurement"))
 			this.#record(topic, event === "measurement" ? [payload] : (payload as unknown[]));
 	}
 

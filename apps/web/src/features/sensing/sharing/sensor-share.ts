@@ -135,7 +135,9 @@ export class SensorShare {
 			...(bearerToken === undefined ? {} : { bearerToken }),
 			...(roomId === undefined ? {} : { roomId }),
 		};
-		const stream = new DurableStream(this.#socket, identity, { bufferSamples: BUFFER_SAMPLES });
+		// The samples are in server time already, so this device's clock would mislead the server.
+		const options = { bufferSamples: BUFFER_SAMPLES, deviceTime: null };
+		const stream = new DurableStream(this.#socket, identity, options);
 		this.#stream = stream;
 		this.#unwatch = this.#socket.watch();
 		stream.onConfig(() => this.#pace());
