@@ -88,6 +88,7 @@ class Channel:
         elif event == "phx_reply" and ref in self._in_flight:
             seq = self._in_flight.pop(ref)
             if payload["status"] == "ok":
+                self._outbox.is_live_only = payload["response"].get("live_only", False)
                 self._outbox.acknowledge(payload["response"]["seq"])
                 self._next_seq = max(self._next_seq, self._outbox.last_seq + 1)
             else:

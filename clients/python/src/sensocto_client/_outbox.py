@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 BATCH_SAMPLES = 500
 BATCH_BYTES = 1_000_000
@@ -21,6 +21,8 @@ class Counts:
     """Discarded because the buffer was full."""
     rejected: int
     """Discarded because the server found them invalid."""
+    live_only: int = field(default=0, repr=False)
+    """Delivered to viewers and alarms, while the server kept no history of the sensor."""
 
 
 class Outbox:
@@ -39,6 +41,9 @@ class Outbox:
         self.stored = 0
         self.dropped = 0
         self.rejected = 0
+        self.live_only = 0
+        self.is_live_only = False
+        """Whether the last acknowledgement was for a sensor without history."""
 
     @property
     def is_full(self) -> bool:
@@ -66,7 +71,10 @@ class Outbox:
         """Releases the batches up to and including `seq`."""
         while self.batches and self.last_seq < seq:
             count = len(self.batches.popleft())
-            self.stored += count
+            if self.is_live_only:
+                self.live_only += count
+            else:
+                self.stored += count
             self.pending -= count
             self.last_seq += 1
 

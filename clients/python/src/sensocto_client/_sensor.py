@@ -71,7 +71,7 @@ class Sensor:
     def counts(self) -> Counts:
         with self._changed:
             outbox = self._outbox
-            return Counts(outbox.stored, outbox.pending, outbox.dropped, outbox.rejected)
+            return Counts(outbox.stored, outbox.pending, outbox.dropped, outbox.rejected, outbox.live_only)
 
     @property
     def is_connected(self) -> bool:
@@ -189,7 +189,7 @@ class Sensor:
     async def _stay_connected(self) -> None:
         attempt = 0
         while True:
-            stored = self._outbox.stored
+            last_seq = self._outbox.last_seq
             try:
                 # The library's pings serve as heartbeats, and detect a dead connection.
                 async with websockets.connect(self._url, close_timeout=2) as socket:  # type: ignore[attr-defined]
@@ -201,7 +201,7 @@ class Sensor:
                 log.warning("%s is not connected, retrying: %r", self._topic, error)
             if self._is_closed:
                 return
-            attempt = 0 if self._outbox.stored > stored else attempt + 1
+            attempt = 0 if self._outbox.last_seq > last_seq else attempt + 1
             await asyncio.sleep(retry_delay(attempt))
 
     async def _exchange(self, socket: Any) -> None:

@@ -8,8 +8,8 @@ import type { WaitingSample } from "./waiting-sample.ts";
 
 /** Events that a sender reports to its stream. */
 export interface SenderEvents {
-	/** This many samples were durably stored. */
-	stored(samples: number): void;
+	/** This many samples were durably stored, or only delivered live because the server keeps no history of the sensor. */
+	stored(samples: number, isLiveOnly: boolean): void;
 	/** The server permanently rejected these samples. */
 	refused(samples: readonly WaitingSample[], reason: ErrorCode): void;
 	/** The batches or their sequence numbers changed. */
@@ -63,6 +63,8 @@ export class BatchSender {
 	readonly #sendTime: () => object;
 	#generation = 0;
 	#joined = false;
+	/** Whether the last acknowledgement was for a sensor without history. */
+	#isLiveOnly = false;
 	#attempt = 0;
 	#retry: unknown;
 
@@ -84,7 +86,7 @@ export class BatchSender {
 		this.#reset(true);
 		const stored = this.window.resume(lastSeq);
 		if (this.window.size > 0) this.#events.batchesChanged();
-		this.#events.stored(stored);
+		this.#events.stored(stored, this.#isLiveOnly);
 	}
 
 	/** Handles the loss of the channel. */
@@ -115,7 +117,8 @@ export class BatchSender {
 		this.#channel.push("measurements_batch", payload, CLIENT_LIMITS.storedTimeoutMs).then(
 			(response) => {
 				if (generation !== this.#generation) return;
-				const receipt = response as { seq: number; received_seq?: number } | undefined;
+				const receipt = response as { seq: number; received_seq?: number; live_only?: true } | undefined;
+				this.#isLiveOnly = receipt?.live_only === true;
 				this.#stored(receipt?.received_seq === undefined ? seq : receipt.seq, receipt?.received_seq);
 			},
 			(error: SensoctoError) => {
@@ -131,7 +134,7 @@ export class BatchSender {
 		const stored = this.window.acknowledge(seq);
 		// The server only replies to batches, so one stays in flight until all are stored.
 		if (this.window.size === 0) this.window.resendReceived(1);
-		this.#events.stored(stored);
+		this.#events.stored(stored, this.#isLiveOnly);
 		this.#recover();
 	}
 

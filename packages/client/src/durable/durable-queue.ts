@@ -55,6 +55,7 @@ export class DurableQueue {
 	#loaded = false;
 	#due = 0;
 	#stored = 0;
+	#liveOnly = 0;
 	#lost = 0;
 	#drain: PromiseWithResolvers<void> | undefined;
 
@@ -72,7 +73,7 @@ export class DurableQueue {
 			failed: (cause) => context.problem(new SensoctoError("internal", { at: "save" }, { cause })),
 		});
 		this.#sender = new BatchSender(socket, channel, context.sendTime, {
-			stored: (samples) => this.#storedMore(samples),
+			stored: (samples, isLiveOnly) => this.#storedMore(samples, isLiveOnly),
 			refused: (samples, reason) => {
 				for (const { measurement } of samples) this.#lose(measurement, reason);
 				this.#settleDrain();
@@ -94,6 +95,10 @@ export class DurableQueue {
 
 	get storedSamples(): number {
 		return this.#stored;
+	}
+
+	get liveOnlySamples(): number {
+		return this.#liveOnly;
 	}
 
 	get lostSamples(): number {
@@ -203,8 +208,9 @@ export class DurableQueue {
 		return true;
 	}
 
-	#storedMore(samples: number): void {
-		this.#stored += samples;
+	#storedMore(samples: number, isLiveOnly: boolean): void {
+		if (isLiveOnly) this.#liveOnly += samples;
+		else this.#stored += samples;
 		this.#settleDrain();
 		this.#pump();
 	}

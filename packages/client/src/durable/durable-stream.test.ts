@@ -19,6 +19,19 @@ async function online(world: DurableWorld): Promise<void> {
 	await world.clock.advance(0);
 }
 
+it("sends its send time with each batch, and does not count live-only samples as stored", async () => {
+	const world = await DurableWorld.open({ deviceTime: () => 1_234 });
+	const sent: unknown[] = [];
+	world.network.respond = (to, frame) => {
+		sent.push(frame[4]);
+		to.reply(frame, "ok", { seq: 1, live_only: true });
+	};
+	world.record("hr", 1);
+	await world.stream.drained();
+	expect(sent).toMatchObject([{ seq: 1, sent_at: 1_234 }]);
+	expect([world.stream.storedSamples, world.stream.liveOnlySamples]).toEqual([0, 1]);
+});
+
 describe("DurableStream: rejections", () => {
 	it("reports a rejected sensor and a server without session support", async () => {
 		const refused = new DurableWorld();

@@ -110,6 +110,11 @@ export class DurableStream {
 		return this.#queue.storedSamples;
 	}
 
+	/** Number of samples that reached only viewers and alarms, because the server kept no history of the sensor then. */
+	get liveOnlySamples(): number {
+		return this.#queue.liveOnlySamples;
+	}
+
 	/** Number of samples lost so far to buffer overflow or permanent rejection by the server. */
 	get lostSamples(): number {
 		return this.#queue.lostSamples;

@@ -261,7 +261,7 @@ class DeviceSensor {
 		if (stream === undefined) return;
 		const { attention_level, paused } = stream.config;
 		sharingNow.pending = stream.pendingSamples;
-		const settled = stream.storedSamples + stream.lostSamples;
+		const settled = stream.storedSamples + stream.liveOnlySamples + stream.lostSamples;
 		if (session.announced) this.#backlogEnds.set(stream, settled + stream.pendingSamples);
 		this.#stats = {
 			isCatchingUp: settled < (this.#backlogEnds.get(stream) ?? 0),

@@ -226,6 +226,14 @@ describe("resent samples", () => {
 		expect(poll("stream")).toEqual([0, 100, 200, 300, 400]);
 	});
 
+	it("are not assumed when numbered batches continue within the second after a reconnect", () => {
+		const level = new Fed("numeric");
+		level.clock.source = "numbered";
+		level.frame(0, [[0, 7]]);
+		level.reconnect();
+		expect(level.frame(300, [[0, 7]])).toEqual([300]);
+	});
+
 	it("are accepted if their value differs, as corrections for the history", () => {
 		const soil = new Fed("numeric");
 		for (let n = 0; n < 5; n++) soil.frame(n * 1_000, [[n * 1_000, n]]);

@@ -170,7 +170,9 @@ export class SampleTimes {
 		}
 		const own = first ?? this.#attribute.ring.head - 1;
 		if (clock.source === "points" && !isStoredFrame) return this.#resent.findFrom(own, sample);
-		const isResending = !isSameClock || this.#resent.isUnderway;
+		// A numbered batch is resent only if it was not stored. Its first sample can repeat one that another node has mirrored.
+		const isBack = clock.source === "numbered" ? this.#clock === null : !isSameClock;
+		const isResending = isBack || this.#resent.isUnderway;
 		if (isResending && this.#resent.find(sent, sample, own)) return true;
 		this.#resent.position = -1;
 		return false;
