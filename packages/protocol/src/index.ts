@@ -95,6 +95,16 @@ export {
 export * from "./sensor-summary.ts";
 export * from "./series-color.ts";
 export { SESSION_LIMITS } from "./session-limits.ts";
+export { type PlannedPacer, pacerDuring, planPacer } from "./session-pacer.ts";
+export {
+	pausedAt,
+	progressOf,
+	type SessionTimeline,
+	type SessionTimes,
+	type TimedPhase,
+	timelineOf,
+	timesOf,
+} from "./session-timeline.ts";
 export type * from "./shared-player.ts";
 export * from "./shorthand.ts";
 export { ByteWriter } from "./stream/byte-writer.ts";

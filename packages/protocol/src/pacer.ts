@@ -43,11 +43,11 @@ export interface SharedPacer {
 
 /**
  * A request to the pacer. `start` starts it or changes it while it runs; `set` changes it without starting it. Omitted
- * fields keep their values.
+ * fields keep their values. With `at_ms`, the request applies as if it had arrived at that earlier server time.
  */
 export type PacerRequest =
 	| { readonly do: "stop" }
-	| { readonly do: "set"; readonly rate?: number; readonly ratio?: BreathRatio }
+	| { readonly do: "set"; readonly rate?: number; readonly ratio?: BreathRatio; readonly at_ms?: number }
 	| {
 			readonly do: "start";
 			readonly rate?: number;
@@ -57,6 +57,7 @@ export type PacerRequest =
 			readonly ramp_ms?: number;
 			/** Time until the pacer ends. The default for a stopped pacer is one hour. */
 			readonly duration_ms?: number;
+			readonly at_ms?: number;
 	  };
 
 /** Allowed ranges of the numbers in a {@link PacerRequest}. */
@@ -106,6 +107,40 @@ export function breathEndAt(pacer: SharedPacer, timeMs: number): number | undefi
 	const position = pacerAt(pacer, timeMs);
 	if (position === undefined) return undefined;
 	return timeMs + ((Math.ceil(position.phase) - position.phase) * 60_000) / position.rate;
+}
+
+/** Delay of the first breath, in ms, so that every client receives the start in time. */
+const LEAD_MS = 1_000;
+
+/** Default duration in ms. A pacer that the host forgets to stop must not be running at the next meeting. */
+const DURATION_MS = HOUR_MS;
+
+/** Returns a pacer after a request at the server time `now`. The stage of the breath and the progress within it continue. */
+export function changePacer(old: SharedPacer, request: PacerRequest, now: number): SharedPacer {
+	if (request.do === "stop") return { ...old, run: null };
+	const starts = request.do === "start";
+	const { rate = old.rate, ratio = old.ratio } = request;
+	const { duration_ms, from_rate, ramp_ms } = starts ? request : {};
+	const at_ms = Math.max(now, old.run?.at_ms ?? now);
+	const position = pacerAt(old, at_ms);
+	if (old.run === null || position === undefined) {
+		const run = {
+			at_ms: now + LEAD_MS,
+			phase: 0,
+			from_rate: from_rate ?? rate,
+			ramp_ms: ramp_ms ?? 0,
+			until_ms: now + (duration_ms ?? DURATION_MS),
+		};
+		return { rate, ratio, run: starts ? run : null };
+	}
+	const run = {
+		at_ms,
+		phase: Math.floor(position.phase) + breathFraction(ratio, position),
+		from_rate: from_rate ?? position.rate,
+		ramp_ms: ramp_ms ?? Math.max(0, old.run.at_ms + old.run.ramp_ms - at_ms),
+		until_ms: duration_ms === undefined ? old.run.until_ms : now + duration_ms,
+	};
+	return { rate, ratio, run };
 }
 
 /** Returns the fraction of a breath that is completed at a position. */

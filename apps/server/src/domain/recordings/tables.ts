@@ -1,4 +1,4 @@
-import type { PlannedPhase } from "@sensocto/protocol/schemas";
+import type { TimedPhase } from "@sensocto/protocol";
 import type { ColumnType, Generated, Selectable } from "kysely";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
 
@@ -34,13 +34,7 @@ export interface RecordingsTable extends Stamped {
 export type RecordingRow = Selectable<RecordingsTable>;
 
 /** A phase of a session. */
-export interface StoredPhase extends PlannedPhase {
+export interface StoredPhase extends TimedPhase {
 	/** Also the id of the phase's annotation, so that a repeated write does not add a second one. */
 	readonly id: string;
-	/** The phase's length, if a host ended it. */
-	readonly actual_ms?: number;
-	/** The pauses, in ms since 1970. `to` is null unless a host resumed the phase. */
-	readonly paused?: readonly { readonly from: number; readonly to: number | null }[];
-	/** The lowest and highest rate at which the pacer was seen running. */
-	readonly pacer_rate?: { readonly min: number; readonly max: number };
 }

@@ -1,4 +1,4 @@
-import { ListenerSet } from "@sensocto/protocol";
+import { ListenerSet, progressOf, timelineOf } from "@sensocto/protocol";
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
@@ -8,7 +8,7 @@ import { may } from "../../policy/may.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { Room } from "../rooms/room.ts";
 import type { SessionEffects } from "./session-effects.ts";
-import { isSession, progressOf, type SessionRow, timelineOf } from "./timeline.ts";
+import { isSession, type SessionRow } from "./timeline.ts";
 
 /** Interval for adding sensors that started late and for retrying failed writes, in ms. */
 const CHECK_MS = 1_000;

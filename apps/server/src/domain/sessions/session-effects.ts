@@ -1,4 +1,11 @@
-import { breathEndAt, SensoctoError } from "@sensocto/protocol";
+import {
+	pacerDuring,
+	pausedAt,
+	planPacer,
+	SensoctoError,
+	type SessionTimeline,
+	timelineOf,
+} from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql, type UpdateObject } from "kysely";
 import type { Logger } from "pino";
@@ -7,19 +14,14 @@ import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Recordings } from "../recordings/recordings.ts";
+import type { StoredPhase } from "../recordings/tables.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { LiveRooms } from "../rooms/live/live-rooms.ts";
 import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Participants } from "./participants.ts";
 import type { SessionsContext } from "./sessions.ts";
-import { hasRunOut, pausedAt, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
-
-/**
- * Time after its phase at which the pacer ends by itself, in ms. Normally it is stopped before that, or the next paced
- * phase continues it without a break.
- */
-const PACER_GRACE_MS = 3_000;
+import type { SessionRow } from "./timeline.ts";
 
 /** Dependencies of {@link SessionEffects}. */
 export interface SessionEffectsContext extends Pick<SessionsContext, "recordable"> {
@@ -45,7 +47,8 @@ export class SessionEffects {
 	/** Adds new sensors to a running session, updates the pacer, annotates new phases, and stores the end. */
 	async apply(row: SessionRow): Promise<void> {
 		const { clock, identityOf, recordable, recordings, store } = this.#context;
-		const { end, phases } = timelineOf(row, clock.now());
+		const now = clock.now();
+		const { end, phases } = timelineOf(row, now);
 		const room = store.find(row.room_id);
 		const owner = recordings.recorderOf(row);
 		// The session records with its host's permissions, so it cannot continue without them. Practice ends with its room.
@@ -63,11 +66,16 @@ export class SessionEffects {
 			.flatMap(({ paused = [] }) => paused)
 			.reduce((sum, { to }) => sum + (to === null ? 1 : 2), 0);
 		if (isNewPhase || pauseChanges > row.announced_pauses) {
-			if (end === null) await this.#pace(row, room, { end, phases }, isNewPhase);
+			const rated = isNewPhase ? await this.#followPlan(row, room, row.announced_phases, now) : row.phases;
+			if (!isNewPhase && end === null) await this.#followPause(room, { end, phases });
 			await this.#annotate(row, phases.slice(row.announced_phases));
-			await this.#update(row, { announced_phases: phases.length, announced_pauses: pauseChanges });
-		}
-		if (end !== null) await this.#update(row, { to_at: new Date(end), pauses: "{}" });
+			await this.#update(row, {
+				phases: JSON.stringify(rated),
+				announced_phases: phases.length,
+				announced_pauses: pauseChanges,
+				...(end !== null && { to_at: new Date(end), pauses: "{}" }),
+			});
+		} else if (end !== null) await this.#update(row, { to_at: new Date(end), pauses: "{}" });
 		else if (pausedAt({ end, phases }) === undefined) await this.#recordRate(row, room, phases.length - 1);
 	}
 
@@ -75,35 +83,32 @@ export class SessionEffects {
 	async ended(row: SessionRow): Promise<void> {
 		const { clock, store } = this.#context;
 		const room = store.find(row.room_id);
-		const last = timelineOf(row, clock.now()).phases.at(-1)!;
-		if (room !== undefined && last.paced) await this.#stopPacer(room, last);
+		const { end, phases } = timelineOf(row, clock.now());
+		if (room === undefined || !phases.at(-1)!.paced) return;
+		if (end === null) await this.#context.live.get().pace(room, { do: "stop" });
+		else await this.#followPlan(row, room, phases.length, clock.now());
 	}
 
-	/** Stops the pacer after a phase. If the phase's time is up, the pacer first completes its breath. */
-	async #stopPacer(room: Room, phase: Timeline["phases"][number] | undefined): Promise<void> {
-		const { clock } = this.#context;
+	/**
+	 * Applies the phases after the first `knownPhases` to the pacer. They include those that ran while the server was down,
+	 * because the browsers have shown them. Returns the phases with the rates at which they started.
+	 */
+	async #followPlan(row: SessionRow, room: Room, knownPhases: number, now: number): Promise<StoredPhase[]> {
 		const live = this.#context.live.get();
-		const pacer = await live.pacer(room);
-		const isTimeUp = phase !== undefined && phase.to <= clock.now() && hasRunOut(phase);
-		const isRunning = pacer.run !== null && pacer.run.until_ms > clock.now();
-		const endMs = isTimeUp && isRunning ? breathEndAt(pacer, phase.to) : undefined;
-		const duration_ms = (endMs ?? 0) - clock.now();
-		await live.pace(room, duration_ms >= 1 ? { do: "start", duration_ms } : { do: "stop" });
+		const { rates, requests } = planPacer(await live.pacer(room), row, knownPhases, now);
+		for (const request of requests) await live.pace(room, request);
+		return row.phases.map((phase, index) => {
+			const rate = rates.get(index);
+			return rate === undefined ? phase : { pacer_rate: { min: rate, max: rate }, ...phase };
+		});
 	}
 
-	/** A pacer that a host started by hand keeps running when one unpaced phase follows another. */
-	async #pace(row: SessionRow, room: Room, timeline: Timeline, isNewPhase: boolean): Promise<void> {
-		const [{ clock }, live] = [this.#context, this.#context.live.get()];
-		const { paced, rhythm, to } = timeline.phases.at(-1)!;
-		const isPaused = pausedAt(timeline) !== undefined;
-		// A plan that uses the pacer takes it over from the start, so that its baseline is unpaced.
-		const ownsPacer = timeline.phases.at(-2)?.paced ?? row.phases.some((phase) => phase.paced);
-		// Resuming keeps a rhythm that a host has set during the phase.
-		if (isNewPhase && rhythm) await live.pace(room, { do: "set", ...rhythm });
-		if (paced && !isPaused)
-			await live.pace(room, { do: "start", duration_ms: Math.max(0, to - clock.now()) + PACER_GRACE_MS });
-		else if (isPaused) await live.pace(room, { do: "stop" });
-		else if (isNewPhase && ownsPacer) await this.#stopPacer(room, timeline.phases.at(-2));
+	/** Stops or resumes the pacer with its phase. Resuming keeps a rhythm that a host has set during the phase. */
+	async #followPause(room: Room, timeline: SessionTimeline): Promise<void> {
+		const live = this.#context.live.get();
+		const phase = timeline.phases.at(-1)!;
+		if (pausedAt(timeline) !== undefined) await live.pace(room, { do: "stop" });
+		else if (phase.paced) await live.pace(room, pacerDuring(phase, this.#context.clock.now()));
 	}
 
 	/** Stores the pacer's rate for the report. A host can change it at any time. */
@@ -117,7 +122,10 @@ export class SessionEffects {
 		await this.#update(row, { phases: JSON.stringify(row.phases.with(current, { ...phase, pacer_rate })) });
 	}
 
-	async #annotate({ id, owner_id, room_id }: SessionRow, phases: Timeline["phases"]): Promise<void> {
+	async #annotate(
+		{ id, owner_id, room_id }: SessionRow,
+		phases: SessionTimeline<StoredPhase>["phases"],
+	): Promise<void> {
 		const { annotations, log, participants } = this.#context;
 		// Practice has no audience for annotations.
 		if (owner_id === null) return;

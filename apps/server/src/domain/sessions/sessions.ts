@@ -1,4 +1,12 @@
-import { phrase, SESSION_LIMITS, SensoctoError } from "@sensocto/protocol";
+import {
+	pausedAt,
+	phrase,
+	progressOf,
+	SESSION_LIMITS,
+	SensoctoError,
+	type SessionTimeline,
+	timelineOf,
+} from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
@@ -13,7 +21,7 @@ import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Participants } from "./participants.ts";
-import { pausedAt, progressOf, type SessionRow, type Timeline, timelineOf } from "./timeline.ts";
+import type { SessionRow } from "./timeline.ts";
 
 /** Number of sessions per query. Other work runs between the queries of a long list. */
 const PAGE_SIZE = 500;
@@ -165,7 +173,11 @@ export class Sessions {
 	async #changePhases(
 		roomId: string,
 		id: string,
-		change: (row: SessionRow, timeline: Timeline, now: number) => { phases: StoredPhase[]; pauses?: string },
+		change: (
+			row: SessionRow,
+			timeline: SessionTimeline,
+			now: number,
+		) => { phases: StoredPhase[]; pauses?: string },
 	): Promise<void> {
 		const { clock, recordings } = this.#context;
 		await this.#kysely.transaction().execute(async (transaction) => {

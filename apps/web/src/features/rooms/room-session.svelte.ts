@@ -20,6 +20,7 @@ import { lastKnown } from "../../stores/last-known.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { RoomAnnotations } from "./annotations/room-annotations.svelte.ts";
+import { continueSession, lastChangeAt } from "./running-session.ts";
 import { SURFACES } from "./surfaces/registry.ts";
 
 interface RoomState {
@@ -30,6 +31,9 @@ interface RoomState {
 
 /** Time to wait for the join, in ms. After that, the client continues offline. */
 const JOIN_TIMEOUT_MS = 2_000;
+
+/** Interval between checks for the end of a phase, in ms. The pacer's first breath starts later than that. */
+const TIMELINE_MS = 250;
 
 /** Why a room is no longer shown. */
 export type RoomEnd = "closed" | "refused";
@@ -60,8 +64,22 @@ export class RoomSession {
 		this.#colorsKey;
 		return untrack(() => sensorColors(this.sensors));
 	});
+	/** The number of the session's phases that had started when the server last sent the pacer. */
+	#pacerPhases = $state(0);
+	readonly #lastChangeAt = $derived.by(() => {
+		const guided = this.#guided;
+		return guided === null ? 0 : lastChangeAt(guided, this.#now);
+	});
+	#now = $state(0);
+	/** The session and the pacer, continued by the plan since the server's last events. */
+	readonly #continued = $derived.by(() => {
+		const pacer = this.surface<SharedPacer>("pacer");
+		if (this.#guided === null) return { session: null, pacer };
+		const received = { session: this.#guided, pacer, pacerPhases: this.#pacerPhases };
+		return continueSession(received, this.#lastChangeAt);
+	});
 	readonly #isPaced = $derived.by(() => {
-		const run = this.surface<SharedPacer>("pacer")?.run;
+		const run = this.pacer?.run;
 		if (!run) return false;
 		// The pacer ends without an event.
 		pulse.tick;
@@ -76,6 +94,7 @@ export class RoomSession {
 			this.#channel.on(event, (payload) => take(payload as T));
 		on<RoomState>("room_state", ({ room, sensors, session }) => {
 			this.#takeGuided(session ?? null);
+			this.#pacerPhases = session?.phases.length ?? 0;
 			this.#room = room;
 			// Clear the end state, because a removed member may have been readmitted.
 			this.#end = undefined;
@@ -109,6 +128,9 @@ export class RoomSession {
 			on<object>(surface, (update) => {
 				this.#surfaces = { ...this.#surfaces, [surface]: { ...this.#surfaces[surface], ...update } };
 			});
+		on("pacer", () => {
+			this.#pacerPhases = this.#guided?.phases.length ?? 0;
+		});
 		// This fires for a rejected rejoin (the member was removed) and for a rejected message. Only after a rejected
 		// message is the channel still joined.
 		this.#channel.onRefused(() => {
@@ -121,9 +143,19 @@ export class RoomSession {
 		return this.#room;
 	}
 
-	/** The guided session that is running in the room. */
+	/** The guided session that is running in the room. It follows its plan during an outage. */
 	get guided(): RunningSession | null {
-		return this.#guided;
+		return this.#continued.session;
+	}
+
+	/** Whether the server has reported that no session is running. During an outage, {@link guided} can end earlier. */
+	get isIdle(): boolean {
+		return this.#joins > 0 && this.#guided === null;
+	}
+
+	/** The room's pacer. It follows the session's plan during an outage. */
+	get pacer(): SharedPacer | undefined {
+		return this.#continued.pacer;
 	}
 
 	/** The id of the last guided session that this client has seen running. */
@@ -195,8 +227,11 @@ export class RoomSession {
 			if (error instanceof SensoctoError && error.code !== "timeout") this.#end ??= "refused";
 		});
 		const patience = setTimeout(() => this.#continueOffline(), JOIN_TIMEOUT_MS);
+		// Unlike the pulse of the UI, this timer runs in a hidden tab, whose user may be listening to the pacer.
+		const timeline = setInterval(() => (this.#now = session.serverNow()), TIMELINE_MS);
 		return () => {
 			clearTimeout(patience);
+			clearInterval(timeline);
 			void this.#channel.leave();
 		};
 	}
@@ -228,6 +263,7 @@ export class RoomSession {
 	}
 
 	#takeGuided(guided: RunningSession | null): void {
+		if (guided?.id !== this.#guided?.id) this.#pacerPhases = guided?.phases.length ?? 0;
 		this.#guided = guided && withDemoNames(guided, guided.room_id);
 		if (guided !== null) this.#lastGuidedId = guided.id;
 	}

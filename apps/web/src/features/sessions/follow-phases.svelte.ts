@@ -1,4 +1,3 @@
-import type { SharedPacer } from "@sensocto/protocol";
 import type { SessionProgress } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { audio } from "../../stores/audio.svelte.ts";
@@ -12,7 +11,7 @@ const MAX_BREATH_MS = 30_000;
 /** Whether the pacer is completing the last breath of a paced phase that has ended. */
 function isCompletingBreath(live: RoomSession): boolean {
 	if (!live.isPaced || live.guided?.phases.at(-1)?.paced) return false;
-	return live.surface<SharedPacer>("pacer")!.run!.until_ms - session.serverNow() <= MAX_BREATH_MS;
+	return live.pacer!.run!.until_ms - session.serverNow() <= MAX_BREATH_MS;
 }
 
 /** Plays a chime when a phase starts or the session ends. Must be called during component initialization. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { RoomView, SharedPacer } from "@sensocto/protocol";
+import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import BreathingCircle from "../../features/circle/breathing-circle.svelte";
 import OwnWave from "../../features/circle/own-wave.svelte";
@@ -37,7 +37,7 @@ const { live, room, view, tiles, clock, now }: Props = $props();
 
 peopleNames.follow(() => live.sensors);
 const pacerLevel = followPacer(
-	() => live.surface<SharedPacer>("pacer"),
+	() => live.pacer,
 	() => clock.now(),
 );
 const muting = new Attempt();

@@ -96,6 +96,9 @@ class Router {
 		const url = new URL(link.href, location.href);
 		if (url.origin !== location.origin || matchRoute(url.pathname) === undefined) return;
 		event.preventDefault();
+		// A link to a part of this page moves the focus there, as the browser would.
+		const isOnPage = url.pathname === location.pathname && url.search === location.search;
+		if (isOnPage) document.getElementById(url.hash.slice(1))?.focus();
 		if (url.href !== location.href) this.navigate(url.pathname + url.search + url.hash);
 	};
 

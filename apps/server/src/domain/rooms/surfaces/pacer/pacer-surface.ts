@@ -1,12 +1,10 @@
 import {
 	BREATH_STAGES,
 	type BreathRatio,
-	breathFraction,
-	HOUR_MS,
+	changePacer,
 	isRecord,
 	PACER_LIMITS,
 	type PacerRequest,
-	pacerAt,
 	SensoctoError,
 	type SharedPacer,
 } from "@sensocto/protocol";
@@ -18,12 +16,6 @@ import { type Actor, type Answer, type Request, Surface, type SurfaceContext } f
 type Change = Omit<Extract<PacerRequest, { do: "start" }>, "do">;
 
 const INITIAL: SharedPacer = { rate: 6, ratio: { inhale: 4, hold: 0, exhale: 6 }, run: null };
-
-/** Delay of the first breath, in ms, so that every client receives the start in time. */
-const LEAD_MS = 1_000;
-
-/** Default duration in ms. A pacer that the host forgets to stop must not be running at the next meeting. */
-const DURATION_MS = HOUR_MS;
 
 /**
  * A room's breathing pacer.
@@ -55,11 +47,15 @@ export class PacerSurface extends Surface {
 	}
 
 	protected act(what: string, request: Request): Answer {
-		if (what === "stop") return this.#publish({ ...this.#state, run: null });
+		const now = this.context.clock.now();
+		if (what === "stop") return this.#publish(changePacer(this.#state, { do: what }, now));
 		if (what !== "start" && what !== "set") return undefined;
 		const change = readChange(what === "start" ? request : { rate: request.rate, ratio: request.ratio });
 		if (change instanceof SensoctoError) return change;
-		return this.#publish(changed(this.#state, change, this.context.clock.now(), what === "start"));
+		const { at_ms = now } = request;
+		if (typeof at_ms !== "number" || at_ms < 0)
+			return invalid("at_ms", "a server time in ms");
+		return this.#publish(changePacer(this.#state, { ...change, do: what }, Math.min(now, at_ms)));
 	}
 
 	#publish(state: SharedPacer): Answer {
@@ -68,30 +64,6 @@ export class PacerSurface extends Surface {
 		this.context.save();
 		return {};
 	}
-}
-
-function changed(old: SharedPacer, change: Change, now: number, starts: boolean): SharedPacer {
-	const { duration_ms, from_rate, ramp_ms, rate = old.rate, ratio = old.ratio } = change;
-	const at_ms = Math.max(now, old.run?.at_ms ?? now);
-	const position = pacerAt(old, at_ms);
-	if (old.run === null || position === undefined) {
-		const run = {
-			at_ms: now + LEAD_MS,
-			phase: 0,
-			from_rate: from_rate ?? rate,
-			ramp_ms: ramp_ms ?? 0,
-			until_ms: now + (duration_ms ?? DURATION_MS),
-		};
-		return { rate, ratio, run: starts ? run : null };
-	}
-	const run = {
-		at_ms,
-		phase: Math.floor(position.phase) + breathFraction(ratio, position),
-		from_rate: from_rate ?? position.rate,
-		ramp_ms: ramp_ms ?? Math.max(0, old.run.at_ms + old.run.ramp_ms - at_ms),
-		until_ms: duration_ms === undefined ? old.run.until_ms : now + duration_ms,
-	};
-	return { rate, ratio, run };
 }
 
 function readChange(request: Request): Change | SensoctoError {

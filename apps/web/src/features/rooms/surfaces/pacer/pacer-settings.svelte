@@ -1,5 +1,4 @@
 <script lang="ts">
-import type { SharedPacer } from "@sensocto/protocol";
 import OutputSwitches from "../../output-switches.svelte";
 import { pacerOutputs } from "../../outputs.svelte.ts";
 import type { RoomSession } from "../../room-session.svelte.ts";
@@ -8,7 +7,7 @@ import PacerControls from "./pacer-controls.svelte";
 /** This device's sound and vibration, and for hosts the pacer's controls. `now` is the server time in ms. */
 const { live, now }: { live: RoomSession; now: number } = $props();
 
-const pacer = $derived(live.surface<SharedPacer>("pacer"));
+const pacer = $derived(live.pacer);
 </script>
 
 <OutputSwitches outputs={pacerOutputs} hasVolume />

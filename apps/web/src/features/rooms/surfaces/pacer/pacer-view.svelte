@@ -1,5 +1,5 @@
 <script lang="ts">
-import { type BreathStage, pacerAt, type SharedPacer } from "@sensocto/protocol";
+import { type BreathStage, pacerAt } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { prefersReducedMotion } from "svelte/motion";
 import { numberText } from "../../../../text/number-text.ts";
@@ -32,7 +32,7 @@ const STAGES: Record<BreathStage, { label: string; vibration: number[] }> = {
 /** A stage that is further advanced than this gets no vibration, e.g. after a late join. */
 const MAX_CUE_PROGRESS = 0.2;
 
-const pacer = $derived(live.surface<SharedPacer>("pacer"));
+const pacer = $derived(live.pacer);
 const { isPaced } = $derived(live);
 let stage = $state<BreathStage>();
 let rate = $state<number>();

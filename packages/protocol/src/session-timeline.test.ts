@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { StoredPhase } from "../recordings/tables.ts";
-import { timelineOf } from "./timeline.ts";
+import { type TimedPhase, timelineOf } from "./session-timeline.ts";
 
-const phase = (duration_s: number | null, actual_ms?: number): StoredPhase => ({
-	id: "",
+const phase = (duration_s: number | null, actual_ms?: number): TimedPhase => ({
 	name: "",
 	paced: false,
 	duration_s,
@@ -11,7 +9,7 @@ const phase = (duration_s: number | null, actual_ms?: number): StoredPhase => ({
 });
 
 /** Returns the start of each phase and the end of the session, in s. */
-function at(nowS: number, phases: StoredPhase[], toS?: number) {
+function at(nowS: number, phases: TimedPhase[], toS?: number) {
 	const to_at = toS === undefined ? null : new Date(toS * 1_000);
 	const timeline = timelineOf({ from_at: new Date(0), to_at, phases }, nowS * 1_000);
 	return [timeline.phases.map(({ from }) => from / 1_000), timeline.end && timeline.end / 1_000];
