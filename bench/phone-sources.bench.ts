@@ -8,12 +8,13 @@ import { fakeMediaArgs } from "../e2e/fixtures/chromium.ts";
 import { addMotionSensors, type MotionRow } from "../e2e/fixtures/recorded-phone.ts";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { startBrowser } from "./load/browser.ts";
+import { fingertipVideo } from "./load/fingertip-video.ts";
 import { taskSeconds } from "./load/main-thread.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "phone-sources";
 export const description =
-	"The pulse, breathing, movement and tilt sources together in headless Chromium, with a fake camera and virtual motion sensors. Measures the CPU time of the page's main thread, without the UI";
+	"The pulse, breathing, movement and tilt sources together in headless Chromium, with a fake camera and virtual motion sensors. Measures the CPU time of the page's main thread, without the UI. The page reads the camera itself, as in Safari 16.4";
 export const target = "≤ 5 % of a core at 30 frames and 60 motion events per second";
 
 const TARGET_PERCENT = 5;
@@ -23,18 +24,6 @@ const TURN_S = 8;
 
 /** CPU time in percent of a core, and the input per second. */
 type Turn = Record<"percent" | keyof typeof RATES_HZ, number>;
-
-/** Returns one beat of a fingertip at 75 bpm as a Y4M video, which Chromium repeats. All three colours have a pulse. */
-function fingertipVideo(): Buffer {
-	const pixels = 320 * 240;
-	const frames = Array.from({ length: 24 }, (_, frame) => [
-		Buffer.from("FRAME\n"),
-		Buffer.alloc(pixels, 110 - Math.min(5 * frame, 24 - frame)),
-		Buffer.alloc(pixels / 4, 100),
-		Buffer.alloc(pixels / 4, 200),
-	]);
-	return Buffer.concat([Buffer.from("YUV4MPEG2 W320 H240 F30:1 Ip C420jpeg\n"), ...frames.flat()]);
-}
 
 /** Returns one reading of a phone on a belly at 15 breaths per minute. */
 function belly(_: unknown, event: number): MotionRow {

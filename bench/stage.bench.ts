@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import type { BenchContext, Result } from "./benchmark.ts";
-import { Breather, post } from "./load/breathing-group.ts";
+import type { Breather } from "./load/breathing-group.ts";
 import { startBrowser } from "./load/browser.ts";
+import { openStage, PHONE, startClass } from "./load/class-stage.ts";
 import { watchMainThread } from "./load/main-thread.ts";
-import { SensoctoServer } from "./sensocto-server.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "stage";
@@ -12,40 +12,13 @@ export const description =
 	"24 guests send their breathing, heartbeats and signal quality in a paced session, each over their own connection. One headless Chromium at a time shows the stage: as the host on a laptop, and as a guest on a phone. Measures the main thread's CPU time per frame, the WebSocket bytes that the phone receives, and the time from a step in another guest's breathing curve until that guest's ring has covered half of it";
 export const target = "≤ 8 ms per frame, ≤ 20 kB/s per phone, breath within 250 ms";
 
-const PEOPLE = 24;
 const TARGETS = { frameMs: 8, kBPerSecond: 20, latencyMs: 250 };
 /** Measuring time per repetition, in s. */
 const SECONDS = 5;
-const SETTLE_MS = 8_000;
-/** The past that each guest sends at the start, so that waves and coherence are complete, in ms. */
-const PAST_MS = 90_000;
 /** Time between two steps of the probe's breathing curve, in ms. It is no multiple of a batch window. */
 const STEP_MS = 1_130;
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
-const PHONE = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
-
-/** Joins the stage, as the host unless a guest's cookie is given, and waits until everyone has a signal. */
-async function openStage(
-	browser: Browser,
-	url: string,
-	device: BrowserContextOptions,
-	cookie?: string,
-): Promise<Page> {
-	const context = await browser.newContext({ ...device, locale: "en-GB" });
-	context.setDefaultTimeout(120_000);
-	const [, name, value] = /^([^=]+)=([^;]+)/.exec(cookie ?? "") ?? [];
-	if (name && value) await context.addCookies([{ name, value, url: new URL(url).origin }]);
-	const page = await context.newPage();
-	await page.goto(url);
-	await page.getByTestId("send").click();
-	await page
-		.locator("[data-testid=ring][data-signal=true]")
-		.nth(PEOPLE - 1)
-		.waitFor();
-	await sleep(SETTLE_MS);
-	return page;
-}
 
 /** Returns the kB per second that a page receives on its WebSockets. */
 async function receivedRate(page: Page, seconds: number): Promise<number> {
@@ -94,20 +67,7 @@ async function breathLatencies(page: Page, probe: Breather, seconds: number): Pr
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
 	await using resources = new AsyncDisposableStack();
 	const browser = resources.use(await startBrowser(root));
-	const server = await SensoctoServer.start(root, { HOST_SENSOR: "false", RATE_LIMIT: "0" });
-	resources.defer(() => server.stop());
-	const base = `http://127.0.0.1:${server.port}`;
-	const response = await post(`${base}/api/rooms`, { name: "Class" });
-	const { room } = (await response.json()) as { room: { id: string; join_code: string } };
-	const plan = [{ name: "Paced breathing", duration_s: 3_600, paced: true }];
-	await post(`${base}/api/rooms/${room.id}/sessions`, { name: "Class", plan });
-	const guests: Breather[] = [];
-	for (let index = 0; index < PEOPLE; index++) {
-		const guest = resources.use(await Breather.join(base, room, `Person ${index + 1}`, index));
-		await guest.share(room.id, PAST_MS);
-		guests.push(guest);
-	}
-	const url = `${base}/rooms/${room.id}/session`;
+	const { guests, url } = await startClass(root, resources);
 	const seconds = repeats * SECONDS;
 
 	const laptop = await openStage(browser, url, LAPTOP);

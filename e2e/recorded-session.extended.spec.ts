@@ -11,6 +11,7 @@ import {
 	type MotionRow,
 	readRecording,
 	toVideo,
+	watchCamera,
 } from "./fixtures/recorded-phone.ts";
 import { joinAsGuest } from "./fixtures/room.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -59,11 +60,10 @@ test("real recordings of a fingertip and of breathing give a report that agrees 
 	const playing = play(motion, playback.signal);
 
 	const finger = await newPhone();
+	const playedMs = await watchCamera(finger);
 	await joinAsGuest(finger, link, "Bo", ["pulse"]);
 	await expect(finger.getByTestId("own-quality")).toHaveText("Pulse: Good signal");
-	const fromMs = await finger
-		.locator("body > video")
-		.evaluate((video: HTMLVideoElement) => 1_000 * video.currentTime);
+	const fromMs = await playedMs();
 	const { session } = await platform.api<{ session: { id: string } }>(
 		`/api/rooms/${room.id}/sessions`,
 		"POST",

@@ -1,4 +1,4 @@
-// Runs in the browser: the phone's sources without the UI.
+// Runs in the browser: the phone's sources without the UI. No worker script is served, so the page reads the camera itself.
 import { systemClock } from "@sensocto/client";
 import { Sensing } from "../../apps/web/src/features/sensing/sensing.ts";
 import { MotionAccess } from "../../apps/web/src/features/sensing/sources/motion-access.ts";
@@ -24,12 +24,14 @@ window.addEventListener("devicemotion", () => count("events"));
 
 const ignore = (): void => {};
 const phone = window as SensingBrowser["window"];
-const time = new SampleClock(() => performance.now(), Date.now);
+const time = new SampleClock(() => performance.now(), Date.now, Date.now());
 const sources = sourcesOf({ window: phone, navigator, access: new MotionAccess(phone) }, systemClock, time);
 const sensing = new Sensing(
 	sources,
-	{ add: ignore, remove: ignore, declareRate: ignore, stop: ignore, record: count },
+	{ add: ignore, remove: ignore, declareRate: ignore, flush: ignore, stop: ignore, record: count },
 	ignore,
+	systemClock,
+	time,
 );
 for (const id of ["pulse", "breath", "motion", "attitude"] as const) {
 	await sensing.start(id);

@@ -63,7 +63,7 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 		};
 		const attributes = sensors
 			.flatMap((sensor) => sensor.attributes)
-			.filter(({ attribute_type }) => attribute_type !== "signal_quality");
+			.filter(({ attribute_type }) => !["signal_quality", "structured"].includes(attribute_type));
 		return Math.max(0, ...attributes.map(({ last_value }) => last_value?.timestamp ?? 0));
 	}
 	const expectMuted = () => expect(ringOf(ann.page, "Ben")).not.toHaveAccessibleName(/Microphone on/);
@@ -102,8 +102,7 @@ test("at most one tap restores the call, sharing and sound after each kind of in
 		await page.evaluate(async () => {
 			window.needsTap = true;
 			await window.toneContext!.suspend();
-			for (const video of document.querySelectorAll<HTMLVideoElement>("body > video"))
-				for (const track of (video.srcObject as MediaStream).getTracks()) track.stop();
+			for (const track of window.emulated.camera!.getTracks()) track.stop();
 			const microphone = window.callProbe.captured.findLast(({ kind }) => kind === "audio")!;
 			const { getUserMedia } = navigator.mediaDevices;
 			navigator.mediaDevices.getUserMedia = (constraints) =>

@@ -86,6 +86,7 @@ async function returningStory(ask: Ask): Promise<void> {
 	});
 	await ask("POST", `/api/sensors/${sensor_id}/data`, { token: key, body: { heartrate: 60 } });
 	await ask("POST", "/api/auth/phone/share", { body: { key } });
+	await ask("POST", "/api/auth/phone/state", { body: { key } });
 	await ask("DELETE", `/api/rooms/${room.id}/phone`, { token });
 	const { path } = await ask("POST", `/api/rooms/${room.id}/members/${user.id}/device-link`);
 	await ask("POST", "/api/auth/device-link", { body: { token: path.split("/").at(-1) } });

@@ -6,7 +6,7 @@ export type PhonePairing = ResponseBody<typeof pairedPhoneSchema>;
 
 const pathOf = (roomId: string): string => `/api/rooms/${encodeURIComponent(roomId)}/phone`;
 
-/** Pairs a phone with a person in a room. The phone itself calls `useCode` and `share`. */
+/** Pairs a phone with a person in a room. The phone itself calls `useCode`, `share` and `state`. */
 export const phoneApi = {
 	createLink: (roomId: string) =>
 		rest.request<{ path: string; expires_at: string }>(pathOf(roomId), { method: "POST" }),
@@ -14,4 +14,9 @@ export const phoneApi = {
 	useCode: (code: string) =>
 		rest.request<PhonePairing>("/api/auth/phone", { method: "POST", body: { code } }),
 	share: (key: string) => rest.request("/api/auth/phone/share", { method: "POST", body: { key } }),
+	state: (key: string) =>
+		rest.request<{ has_session: boolean; is_paused: boolean }>("/api/auth/phone/state", {
+			method: "POST",
+			body: { key },
+		}),
 };

@@ -25,11 +25,6 @@ export class Capture {
 	callMicrophone: "closed" | "muted" | "live" = "closed";
 	#camera: { readonly user: CaptureUser; readonly track: MediaStreamTrack } | undefined;
 
-	/** Whether a feature has an open camera. */
-	get hasCamera(): boolean {
-		return this.#camera?.track.readyState === "live";
-	}
-
 	/** Returns the devices for one feature. Stopping a track releases its device. */
 	devicesFor(user: CaptureUser, devices: Devices): Devices {
 		return {

@@ -60,6 +60,11 @@ class Session {
 		return this.#serverClock.now();
 	}
 
+	/** Whether {@link serverNow} is based on a timestamp from the server. */
+	get hasServerTime(): boolean {
+		return this.#serverClock.isKnown;
+	}
+
 	/** Delay of the newest frame, in ms. On a slow connection, all frames are delayed. */
 	get delayMs(): number {
 		return this.#delayMs;

@@ -1,4 +1,4 @@
-import type { AttributeSummary, SensorSummary } from "@sensocto/protocol";
+import { type AttributeSummary, isRecord, type SensorSummary } from "@sensocto/protocol";
 
 /** Whether a source measures reliably ("good"), has contact but no reliable values ("weak"), or measures nothing. */
 export type SignalQuality = "good" | "weak" | "none";
@@ -11,6 +11,18 @@ export const QUALITY_ATTRIBUTES = {
 	breath: "breath_quality",
 	pulse: "fingertip_quality",
 	belt: "strap_quality",
+} as const;
+
+/** Causes of a source's state other than its contact with the body. */
+const SOURCE_REASONS = ["slow", "hidden", "interrupted", "paused", "offline", "ended"] as const;
+
+export type SourceReason = (typeof SOURCE_REASONS)[number];
+
+/** The attribute in which a browser sends `{ reason }` along with the quality, while there is one. */
+export const REASON_ATTRIBUTES = {
+	breath: "breath_state",
+	pulse: "fingertip_state",
+	belt: "strap_state",
 } as const;
 
 /** A source that measures the body continuously. */
@@ -32,6 +44,8 @@ export interface SharedSource {
 	readonly attributeId: string;
 	/** The quality in the directory, which can be several seconds old. */
 	readonly quality: SignalQuality;
+	/** The reason that was sent with that quality. */
+	readonly reason: SourceReason | undefined;
 }
 
 /** Returns the quality for a received value. */
@@ -42,6 +56,11 @@ export function qualityOf(percent: unknown): SignalQuality {
 
 const lastTime = ({ last_value }: AttributeSummary): number => last_value?.timestamp ?? 0;
 
+function reasonOf({ last_value }: AttributeSummary): SourceReason | undefined {
+	const payload = last_value?.payload;
+	return SOURCE_REASONS.find((reason) => isRecord(payload) && payload.reason === reason);
+}
+
 /** Returns the body sources that a sensor is sharing. Only browsers report them. */
 export function sharedSources({ attributes, sensor_id }: SensorSummary): SharedSource[] {
 	const reported = attributes.filter(({ attribute_type }) => attribute_type === "signal_quality");
@@ -50,6 +69,14 @@ export function sharedSources({ attributes, sensor_id }: SensorSummary): SharedS
 		const attributeId = QUALITY_ATTRIBUTES[source];
 		const attribute = reported.find(({ attribute_id }) => attribute_id === attributeId);
 		if (attribute === undefined || newest - lastTime(attribute) > TURNED_OFF_MS) return [];
-		return { source, sensorId: sensor_id, attributeId, quality: qualityOf(attribute.last_value?.payload) };
+		const state = attributes.find(({ attribute_id }) => attribute_id === REASON_ATTRIBUTES[source]);
+		const reason = state && lastTime(state) >= lastTime(attribute) ? reasonOf(state) : undefined;
+		return {
+			source,
+			sensorId: sensor_id,
+			attributeId,
+			quality: qualityOf(attribute.last_value?.payload),
+			reason,
+		};
 	});
 }

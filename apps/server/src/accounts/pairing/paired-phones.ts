@@ -20,6 +20,7 @@ const KEY_MS = 12 * HOUR_MS;
 export interface PairedPhonesContext {
 	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
+	readonly hasSession: (roomId: string) => boolean;
 	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
 	readonly sharing: Pick<RoomSharing, "add">;
 	readonly store: Pick<RoomStore, "find">;
@@ -43,7 +44,8 @@ const sensorIdOf = (personId: string, roomId: string): string =>
  * Adds a phone as a silent sensor of a person who is in a room on another device.
  *
  * Invariants:
- * 1. A code works once. The phone's key only sends one sensor's samples, and shares them with the code's room.
+ * 1. A code works once. The phone's key only sends one sensor's samples, and shares them with the code's room. It
+ *    learns only whether that sharing is paused, and whether a session is running.
  * 2. A person has one paired phone per room. Pairing another disconnects it.
  * 3. The code and the key end with the sign-in that created the code.
  */
@@ -105,7 +107,31 @@ export class PairedPhones {
 	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`, and the errors of `RoomSharing.add`
 	 */
 	async share(key: string): Promise<{ who: Identity; roomId: string; sensorId: string }> {
-		const { ownership, sharing, store, tokens } = this.#context;
+		const { room, sensorId, who } = await this.#authorise(key);
+		await this.#context.sharing.add(who, room, sensorId);
+		return { who, roomId: room.id, sensorId };
+	}
+
+	/**
+	 * Returns what a phone needs to show its state and to stop its camera. It reveals nothing about other people.
+	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`
+	 */
+	async state(key: string): Promise<{ hasSession: boolean; isPaused: boolean }> {
+		const { room, sensorId } = await this.#authorise(key);
+		return {
+			hasSession: this.#context.hasSession(room.id),
+			isPaused: room.sharing.get(sensorId)?.isPaused === true,
+		};
+	}
+
+	/** Revokes a person's code and key for a room. The samples so far stay shared. */
+	async disconnect(personId: string, roomId: string): Promise<void> {
+		await this.#delete(["phone_code", "phone_key"], personId, roomId);
+		await this.#context.endRevoked();
+	}
+
+	async #authorise(key: string): Promise<{ who: Identity; room: Room; sensorId: string }> {
+		const { ownership, store, tokens } = this.#context;
 		const who = await identifyPhone(tokens, key);
 		if (who?.kind !== "token" || who.pairing === undefined) throw new SensoctoError("invalid_phone_code");
 		const { roomId, sensorId } = who.pairing;
@@ -113,14 +139,7 @@ export class PairedPhones {
 		if (room === undefined || !may(who, "share", room)) throw new SensoctoError("not_room_member");
 		if (!may(who, "share", ownership.resource(sensorId)))
 			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
-		await sharing.add(who, room, sensorId);
-		return { who, roomId, sensorId };
-	}
-
-	/** Revokes a person's code and key for a room. The samples so far stay shared. */
-	async disconnect(personId: string, roomId: string): Promise<void> {
-		await this.#delete(["phone_code", "phone_key"], personId, roomId);
-		await this.#context.endRevoked();
+		return { who, room, sensorId };
 	}
 
 	async #delete(purposes: ("phone_code" | "phone_key")[], personId: string, roomId: string): Promise<void> {

@@ -42,6 +42,11 @@ export class RunningSessions implements Worker {
 		this.#check(scope);
 	}
 
+	/** Returns whether a session is running in a room. */
+	has(roomId: string): boolean {
+		return this.#phases.has(roomId);
+	}
+
 	/** Returns a room's running session as one person sees it, or null. The caller must be allowed to see the room. */
 	view(room: Room, who: Identity, personId: string): RunningSession | null {
 		const row = this.#rows.get(room.id);

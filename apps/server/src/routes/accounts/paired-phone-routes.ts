@@ -86,6 +86,23 @@ export function openPairedPhoneRoutes(app: TypedApp, { audit, phones }: PairedPh
 	);
 
 	app.post(
+		"/api/auth/phone/state",
+		{
+			config: { permission: "in handler", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "Get whether a paired phone's room runs a session, and whether its sharing is paused",
+				tags,
+				body: z.object({ key: secret }),
+				response: { 200: z.object({ has_session: z.boolean(), is_paused: z.boolean() }) },
+			},
+		},
+		async ({ body }) => {
+			const { hasSession, isPaused } = await phones.state(body.key);
+			return { has_session: hasSession, is_paused: isPaused };
+		},
+	);
+
+	app.post(
 		"/api/auth/phone/share",
 		{
 			config: { permission: "in handler", audit: { inHandler: "share a paired phone" } },

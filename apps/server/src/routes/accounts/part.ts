@@ -41,7 +41,8 @@ export function accountRoutesPart({ config, parts }: Base, server: ServerParts):
 		reader: history.reader,
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
-	const phones = new PairedPhones({ ...moving, tokens, sharing: rooms.sharing });
+	const hasSession = (roomId: string): boolean => server.sessions.running.has(roomId);
+	const phones = new PairedPhones({ ...moving, hasSession, tokens, sharing: rooms.sharing });
 	const pairing = { audit, me, phones, store: rooms.store };
 	return parts.make({
 		openRoutes: async (app) => {

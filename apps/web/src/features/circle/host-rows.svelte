@@ -12,12 +12,13 @@ interface Props {
 	colorOf: (person: RoomPerson) => string;
 	/** The people who have asked for a pause. */
 	pausedIds: readonly string[];
+	isInRoom: (sensorId: string) => boolean;
 	/** Returns a function that mutes a person, if their microphone is on. */
 	muteOf: (person: RoomPerson) => (() => void) | undefined;
 }
 
 /** The host's table, with one row per person. */
-const { people, pacerLevel, colorOf, pausedIds, muteOf }: Props = $props();
+const { people, pacerLevel, colorOf, pausedIds, isInRoom, muteOf }: Props = $props();
 
 /** Maximum number of rows. Each one needs up to eight streams. */
 const MAX_ROWS = 60;
@@ -56,6 +57,7 @@ const pacer = $derived(pacerPath(pacerLevel, now));
 						{pacer}
 						{now}
 						needsPause={pausedIds.includes(person.id)}
+						{isInRoom}
 						mute={muteOf(person)}
 					/>
 				{/each}

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { session } from "../../stores/session.svelte.ts";
 import { numberText } from "../../text/number-text.ts";
+import { drawBudget } from "../../ui/draw-budget.ts";
 import type { RoomPerson } from "../meeting/room-people.ts";
 import BodyWave from "./body-wave.svelte";
 import CoherenceRing from "./coherence-ring.svelte";
@@ -22,7 +23,8 @@ const pacer = $derived(pacerPath(pacerLevel, now));
 
 $effect(() => {
 	const timer = setInterval(() => {
-		if (!document.hidden) now = session.serverNow();
+		const time = session.serverNow();
+		if (!document.hidden && Math.abs(time - now) >= drawBudget.intervalMs) now = time;
 	}, DRAW_MS);
 	return () => clearInterval(timer);
 });

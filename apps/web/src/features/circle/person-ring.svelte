@@ -7,6 +7,7 @@ import { dwell } from "../../stores/attention/attention.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
+import { drawBudget } from "../../ui/draw-budget.ts";
 import { BeatPredictor } from "../calls/pulse/beat-predictor.ts";
 import { originOf, type RoomPerson } from "../meeting/room-people.ts";
 import { EMPTY_SCALE } from "../rooms/surfaces/pacer/pacer-tone.ts";
@@ -62,17 +63,14 @@ $effect(() => {
 	};
 });
 
-/** Calls `draw` with the server time on every frame. Returns a function that stops and resets the element. */
+/** Calls `draw` with the server time on each drawn frame. Returns a function that stops and resets the element. */
 function animate(
 	{ style }: HTMLElement,
 	draw: (style: CSSStyleDeclaration, now: number) => void,
 ): () => void {
-	let frame = requestAnimationFrame(function step() {
-		frame = requestAnimationFrame(step);
-		draw(style, session.serverNow());
-	});
+	const stop = drawBudget.animate(() => draw(style, session.serverNow()));
 	return () => {
-		cancelAnimationFrame(frame);
+		stop();
 		style.scale = "";
 		style.opacity = "";
 	};

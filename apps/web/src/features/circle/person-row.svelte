@@ -1,10 +1,12 @@
 <script lang="ts">
 import Hand from "@lucide/svelte/icons/hand";
 import Mic from "@lucide/svelte/icons/mic";
-import { sharedSources } from "../../stores/source-quality.ts";
+import { type SharedSource, sharedSources } from "../../stores/source-quality.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import { originOf, type RoomPerson } from "../meeting/room-people.ts";
+import QualityBadge from "../sensing/quality/quality-badge.svelte";
+import { REASON_TEXTS } from "../sensing/quality/reason-texts.ts";
 import SharedQuality from "../sensing/quality/shared-quality.svelte";
 import BodyWave from "./body-wave.svelte";
 import CoherenceRing from "./coherence-ring.svelte";
@@ -19,17 +21,30 @@ interface Props {
 	pacer: string;
 	now: number;
 	needsPause: boolean;
+	/** Returns whether the room still lists a sensor. It drops a sensor whose sharing is paused. */
+	isInRoom: (sensorId: string) => boolean;
 	/** Mutes the person; undefined unless their microphone is on. */
 	mute: (() => void) | undefined;
 }
 
 /** A person's wave and values for the host, or what is wrong with their signal. */
-const { person, token, pacer, now, needsPause, mute }: Props = $props();
+const { person, token, pacer, now, needsPause, isInRoom, mute }: Props = $props();
 
 const body = new LiveBody(() => person, COHERENCE_SPAN_MS);
 const { breathingRate, coherence, pulse } = $derived(body);
 const sources = $derived(person.body?.sensors.flatMap(sharedSources) ?? []);
 const origin = $derived(originOf(person));
+/** The sources of the person's last body. An offline or paused sensor is part of no body. */
+let lastSources = $state.raw<readonly SharedSource[]>([]);
+$effect(() => {
+	if (person.body !== undefined) lastSources = sources;
+});
+const absence = $derived.by(() => {
+	if (person.body !== undefined || lastSources.length === 0) return undefined;
+	const { sensorId, reason } = lastSources[0]!;
+	if (!isInRoom(sensorId)) return "paused";
+	return reason === "hidden" || reason === "interrupted" ? reason : "offline";
+});
 let row = $state<HTMLElement>();
 
 /** The Mute button disappears when it is used, which would send the keyboard focus to the top of the page. */
@@ -106,7 +121,10 @@ function muteAndKeepFocus(): void {
 	{:else}
 		<td colspan="4" class="text-sm">
 			{@render problems(true)}
-			{#if sources.length === 0}
+			{#if absence}
+				<QualityBadge quality="none" reason={absence} />
+				<small class="block text-xs text-soft">{word(REASON_TEXTS[absence].advice)}</small>
+			{:else if sources.length === 0}
 				<span class={person.body ? "text-warn" : "text-muted"}>
 					{person.body ? "No signal" : "Not sharing pulse or breathing"}
 				</span>

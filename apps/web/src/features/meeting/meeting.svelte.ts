@@ -2,7 +2,6 @@ import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { audio } from "../../stores/audio.svelte.ts";
 import { callNow, type MeetingRoom } from "../../stores/call-now.svelte.ts";
-import { capture } from "../../stores/capture.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 import type { Call } from "../calls/call.svelte.ts";
@@ -79,8 +78,11 @@ class Meeting {
 
 	/** Whether sound, the call or sharing has stopped, and needs {@link restore}. Sound is not reactive. */
 	get isInterrupted(): boolean {
-		const isStopped = (id: SourceId): boolean =>
-			this.sensor?.view(id).phase === "off" && this.sensor.view(id).missing === "";
+		const isStopped = (id: SourceId): boolean => {
+			const view = this.sensor?.view(id);
+			if (view?.isSuspended) return view.reason === "interrupted";
+			return view?.phase === "off" && view.missing === "";
+		};
 		return (
 			audio.isBlocked ||
 			this.call?.isBlocked === true ||
@@ -190,10 +192,9 @@ class Meeting {
 		this.enter(callNow.room!);
 	};
 
-	/** Reopens the devices that a phone closes while it is locked. Sharing the pulse again needs the user's tap. */
+	/** Reopens the call's devices, which a phone closes while it is locked. */
 	wake(): void {
 		void this.media?.reopen();
-		if (this.sensor?.view("pulse").phase === "on" && !capture.hasCamera) this.sensor.end("pulse");
 	}
 
 	/** Ends the call and sharing. */

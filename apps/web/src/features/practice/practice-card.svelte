@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { PlannedPhase } from "@sensocto/protocol/schemas";
-import type { Snippet } from "svelte";
+import { onDestroy, type Snippet } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -17,6 +17,11 @@ import type { SourceId } from "../sensing/sensing.ts";
 import { SOURCE_DISPLAYS } from "../sensing/source-display.ts";
 import { resonancePlan } from "../sessions/templates.ts";
 import { practiceApi } from "./practice-api.ts";
+
+interface Prepared {
+	readonly name: string;
+	readonly plan: PlannedPhase[] | Promise<PlannedPhase[]>;
+}
 
 /** Starts practice in one tap. `children` follows the button. */
 const { children }: { children?: Snippet } = $props();
@@ -37,6 +42,8 @@ let minutes = $state(storedChoice("practice:minutes", MINUTES) ?? DEFAULTS.minut
 let chosenRate = $state(storedChoice("practice:rate", RATES));
 let isChanging = $state(false);
 let isStarting = $state(false);
+/** The practice whose sensors are running, and whose clock waits for their signal. */
+let waiting = $state.raw<Prepared>();
 
 const { sources } = $derived(meeting);
 const ownRate = $derived(roundedText(resonance.value ?? DEFAULTS.rate, 1));
@@ -51,6 +58,7 @@ $effect(() => {
 	if (sources.length > 0) void loading.run(() => meeting.loadSensor());
 });
 const isLoading = $derived(sources.length > 0 && meeting.sensor === undefined && loading.problem === "");
+const canMeasure = $derived(sources.some((id) => meeting.sensor?.view(id).missing === ""));
 
 function toggle(id: SourceId): void {
 	meeting.sources = sources.includes(id) ? sources.filter((each) => each !== id) : [...sources, id];
@@ -63,11 +71,22 @@ async function pacedPlan(): Promise<PlannedPhase[]> {
 	return [{ name: "Paced breathing", duration_s: 60 * minutes, paced: true, rhythm }];
 }
 
-async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]>): Promise<void> {
+function prepare(name: string, plan: Prepared["plan"]): void {
 	// Whatever this device shares with a room must stop before practice begins.
 	if (callNow.room !== undefined) meeting.leave();
 	if (meeting.sensor?.isSharing) meeting.sensor.stop();
 	meeting.begin();
+	if (canMeasure) waiting = { name, plan };
+	else void start({ name, plan });
+}
+
+function cancel(): void {
+	waiting = undefined;
+	meeting.cancel();
+}
+
+async function start({ name, plan }: Prepared): Promise<void> {
+	waiting = undefined;
 	isStarting = true;
 	await attempt.run(async () => {
 		const { room_id: id } = await practiceApi.start(name, await plan);
@@ -78,6 +97,8 @@ async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]
 	isStarting = false;
 	if (attempt.problem !== "") meeting.cancel();
 }
+
+onDestroy(() => waiting && cancel());
 </script>
 
 <section
@@ -100,6 +121,19 @@ async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]
 			</p>
 		</div>
 	</div>
+	{#if waiting}
+		{#await import("./signal-wait.svelte") then { default: SignalWait }}
+			<SignalWait start={() => waiting && start(waiting)} {cancel} />
+		{/await}
+	{:else}
+		{@render choices()}
+	{/if}
+	<Problem message={attempt.problem || loading.problem} />
+	<p class="text-caption">Your hosts and groups do not see your practice unless you share it.</p>
+	{@render children?.()}
+</section>
+
+{#snippet choices()}
 	{#if isChanging || sources.length === 0}
 		<fieldset class="cluster min-w-0 gap-2">
 			<legend class="mb-1.5 text-sm text-soft">What to measure</legend>
@@ -155,7 +189,7 @@ async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]
 			class="btn btn-primary h-12 flex-1 text-lg"
 			disabled={isLoading || isStarting}
 			data-testid="start-practice"
-			onclick={() => start("Practice", pacedPlan())}
+			onclick={() => prepare("Practice", pacedPlan())}
 		>
 			Start
 		</button>
@@ -174,7 +208,7 @@ async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]
 			type="button"
 			class="btn h-auto"
 			disabled={isLoading || isStarting || !hasHeart}
-			onclick={() => start("Resonance test", resonancePlan())}
+			onclick={() => prepare("Resonance test", resonancePlan())}
 		>
 			Find my resonance rate, 10 min
 		</button>
@@ -182,10 +216,7 @@ async function start(name: string, plan: PlannedPhase[] | Promise<PlannedPhase[]
 			The test finds the rate at which your heart rate rises and falls most. It needs Pulse or Heart.
 		</p>
 	{/if}
-	<Problem message={attempt.problem || loading.problem} />
-	<p class="text-caption">Your hosts and groups do not see your practice unless you share it.</p>
-	{@render children?.()}
-</section>
+{/snippet}
 
 <style>
 .practice {

@@ -7,8 +7,8 @@ import { type SensingNavigator, sourcesOf } from "./this-device.ts";
 /** Options of {@link browserSensing}. */
 export interface BrowserSensingOptions {
 	readonly access: MotionAccess;
-	/** Returns the time of a sample that is taken now, in ms since 1970. */
-	readonly now: () => number;
+	/** Returns the time with which a sample is sent if it is taken now, in ms since 1970; undefined while it is unknown. */
+	readonly now: () => number | undefined;
 	readonly onChange: () => void;
 }
 
@@ -17,7 +17,9 @@ export function browserSensing(
 	target: ShareTarget,
 	{ access, now, onChange }: BrowserSensingOptions,
 ): Sensing {
-	const time = new SampleClock(() => performance.now(), now);
+	const time = new SampleClock(() => performance.now(), now, Date.now());
 	const browser = { window, access, navigator: navigator as unknown as SensingNavigator };
-	return new Sensing(sourcesOf(browser, systemClock, time), target, onChange, systemClock, () => time.now());
+	const sensing = new Sensing(sourcesOf(browser, systemClock, time), target, onChange, systemClock, time);
+	document.addEventListener("visibilitychange", () => sensing.setCondition("hidden", document.hidden));
+	return sensing;
 }

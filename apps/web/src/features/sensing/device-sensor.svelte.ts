@@ -8,7 +8,9 @@ import { session } from "../../stores/session.svelte.ts";
 import { type RoomShare, sharingNow } from "../../stores/sharing-now.svelte.ts";
 import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
+import { privacy } from "../privacy/privacy.svelte.ts";
 import { roomApi } from "../rooms/room-api.ts";
+import { sessionApi } from "../sessions/session-api.ts";
 import { browserSensing } from "./browser-sensing.ts";
 import { deviceKind, sensorName } from "./device-name.ts";
 import { ownSensorId, remember, remembered } from "./remembered.ts";
@@ -52,6 +54,8 @@ class DeviceSensor {
 	#isConsentPending = false;
 	/** Each stream's sample count at the end of its last outage. */
 	readonly #backlogEnds = new WeakMap<object, number>();
+	/** The session that is running in the room, as far as this device knows. */
+	#sessionId: string | undefined;
 	#timer: ReturnType<typeof setInterval> | undefined;
 
 	constructor() {
@@ -68,7 +72,7 @@ class DeviceSensor {
 		});
 		this.#sensing = browserSensing(this.#share, {
 			access,
-			now: () => session.serverNow(),
+			now: () => (session.hasServerTime ? session.serverNow() : undefined),
 			onChange: () => this.#changed(),
 		});
 		watchDevice(
@@ -81,6 +85,20 @@ class DeviceSensor {
 		$effect.root(() => {
 			$effect(() => {
 				if (person.isUnknown) untrack(this.stop);
+			});
+			$effect(() => this.#sensing.setCondition("offline", session.announced && this.isSharing));
+			$effect(() => {
+				const isPaused = privacy.notices.paused?.some(
+					({ room_id, sensor_id }) => room_id === this.#roomId && sensor_id === this.sensorId,
+				);
+				this.#sensing.setCondition("paused", isPaused === true && this.isSharing);
+			});
+			// The notice changes with the room's session, also while the user is on another page than the room's.
+			const recordings = $derived(privacy.notices.recorded.length);
+			const sharesPulse = $derived(this.view("pulse").isShared);
+			$effect(() => {
+				const isRelevant = recordings > 0 || this.#sessionId !== undefined;
+				if (isRelevant && sharesPulse && this.#roomId !== undefined) void this.#checkSession(this.#roomId);
 			});
 		});
 		void deviceKind(navigator).then((kind) => {
@@ -178,6 +196,13 @@ class DeviceSensor {
 		this.#sensing.turn(id);
 	}
 
+	/** See {@link Sensing.followSession}. Ignores rooms other than the sensor's. */
+	followSession(roomId: string, runningId: string | undefined): void {
+		if (roomId !== this.#roomId) return;
+		this.#sessionId = runningId;
+		this.#sensing.followSession(runningId !== undefined);
+	}
+
 	/** Stops measuring and sharing. */
 	readonly stop = (): void => this.#sensing.stop();
 
@@ -228,6 +253,15 @@ class DeviceSensor {
 			this.#isConsentPending = true;
 			this.#problem = ApiError.from(error).message;
 		});
+	}
+
+	async #checkSession(roomId: string): Promise<void> {
+		// Without a connection, the notice changes again after the reconnect.
+		const sessions = await sessionApi.inRoom(roomId).catch(() => undefined);
+		const running = sessions?.find(({ to }) => to === null);
+		// A list without the known session is older than its start.
+		const hasEnded = sessions?.some(({ id }) => id === this.#sessionId);
+		if (running || hasEnded) this.followSession(roomId, running?.id);
 	}
 
 	#reportRoom(): void {

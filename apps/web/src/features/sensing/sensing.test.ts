@@ -28,19 +28,21 @@ class TestSource {
 function setUp() {
 	const belt = new TestSource();
 	const breath = new TestSource();
+	const pulse = new TestSource();
 	const log: unknown[] = [];
 	const target: ShareTarget = {
 		add: (attributes) => log.push(["add", ...attributes]),
 		remove: (attributes) => log.push(["remove", ...attributes]),
 		declareRate: (attribute, rateHz) => log.push(["rate", attribute, rateHz]),
 		record: (attribute: string, payload: JsonValue) => log.push([attribute, payload]),
+		flush: () => log.push("flush"),
 		stop: () => log.push("stop"),
 	};
 	const missing = { missing: "not here" };
 	const sources: Sources = {
 		belt,
 		breath,
-		pulse: missing,
+		pulse,
 		motion: missing,
 		attitude: missing,
 		position: missing,
@@ -49,8 +51,9 @@ function setUp() {
 	};
 	let changes = 0;
 	const clock = new FakeClock();
-	const sensing = new Sensing(sources, target, () => changes++, clock);
-	return { clock, belt, breath, log, sensing, changes: () => changes };
+	const time = { now: () => clock.now(), toServer: (timeMs: number) => timeMs + 500 };
+	const sensing = new Sensing(sources, target, () => changes++, clock, time);
+	return { clock, belt, breath, pulse, log, sensing, changes: () => changes };
 }
 
 describe("Sensing", () => {
@@ -173,6 +176,79 @@ describe("Sensing", () => {
 			["breath_quality", 50],
 			["remove", "breath_quality"],
 		]);
+	});
+
+	it("converts measuring times to server time", async () => {
+		const { belt, sensing } = setUp();
+		await sensing.start("belt");
+		belt.output!.record("heartrate", 60, 1_000);
+		expect(sensing.view("belt").buffers[0]!.lastTime).toBe(1_500);
+	});
+
+	it("shows the most basic reason, and sends the quality as measured", async () => {
+		const { clock, log, pulse, sensing } = setUp();
+		await sensing.start("pulse");
+		sensing.share("pulse");
+		const reasonAfter = async (change: () => void) => {
+			change();
+			pulse.output!.note("Too slow.", "weak", "slow");
+			await clock.advance(1_000);
+			return sensing.view("pulse").reason;
+		};
+		expect(await reasonAfter(() => {})).toBe("slow");
+		expect(await reasonAfter(() => sensing.setCondition("offline", true))).toBe("offline");
+		expect(await reasonAfter(() => sensing.setCondition("paused", true))).toBe("paused");
+		expect(log.slice(-2)).toEqual([
+			["fingertip_state", { reason: "slow" }],
+			["fingertip_quality", 50],
+		]);
+	});
+
+	it("tells the room immediately that the page is hidden", async () => {
+		const { breath, clock, log, sensing } = setUp();
+		await sensing.start("breath");
+		sensing.share("breath");
+		breath.output!.note("");
+		breath.output!.record("respiration", 50, 1);
+		await clock.advance(250);
+		sensing.setCondition("hidden", true);
+		expect(log.slice(-3)).toEqual([["breath_state", { reason: "hidden" }], ["breath_quality", 100], "flush"]);
+		await clock.advance(3_000);
+		expect(sensing.view("breath")).toMatchObject({ quality: "none", reason: "hidden" });
+	});
+
+	it("keeps an interrupted source shared until it can be resumed", async () => {
+		const { clock, log, pulse, sensing } = setUp();
+		await sensing.start("pulse");
+		sensing.share("pulse");
+		pulse.output!.interrupt();
+		await clock.advance(250);
+		expect(pulse.output).toBeUndefined();
+		expect(log).toContainEqual(["fingertip_state", { reason: "interrupted" }]);
+		pulse.refusal = new SourceError("The camera is busy.");
+		await sensing.start("pulse");
+		expect(sensing.view("pulse")).toMatchObject({ reason: "interrupted", problem: "The camera is busy." });
+		pulse.refusal = undefined;
+		await sensing.start("pulse");
+		await clock.advance(250);
+		expect(sensing.view("pulse")).toMatchObject({ isShared: true, reason: undefined, problem: "" });
+	});
+
+	it("stops only the camera between sessions", async () => {
+		const { belt, log, pulse, sensing } = setUp();
+		for (const id of ["belt", "pulse"] as const) {
+			await sensing.start(id);
+			sensing.share(id);
+		}
+		sensing.followSession(false);
+		sensing.followSession(true);
+		expect(pulse.output).toBeDefined();
+		sensing.followSession(false);
+		expect([pulse.output, sensing.view("pulse").reason]).toEqual([undefined, "ended"]);
+		expect(belt.output).toBeDefined();
+		expect(log).toEqual([["add"], ["add"]]);
+		sensing.followSession(true);
+		expect(pulse.starts).toBe(2);
 	});
 
 	it("inverts a signal", async () => {

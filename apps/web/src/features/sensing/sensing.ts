@@ -1,9 +1,21 @@
-import { type ClientClock, systemClock } from "@sensocto/client";
+import type { ClientClock } from "@sensocto/client";
 import { attributeType, type JsonValue, normalise } from "@sensocto/protocol";
-import { type BodySource, QUALITY_ATTRIBUTES, QUALITY_PERCENT } from "../../stores/source-quality.ts";
+import {
+	type BodySource,
+	QUALITY_ATTRIBUTES,
+	QUALITY_PERCENT,
+	REASON_ATTRIBUTES,
+} from "../../stores/source-quality.ts";
 import { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
-import { QualityMonitor, type SourceState } from "./quality/quality-monitor.ts";
+import {
+	type Condition,
+	QualityMonitor,
+	type SourceState,
+	stateUnder,
+	stoppedState,
+} from "./quality/quality-monitor.ts";
 import { DESCRIPTIONS, type SharedAttribute } from "./sharing/shared-attributes.ts";
+import type { SampleClock } from "./sources/sample-clock.ts";
 import { type SignalSource, SourceError, type SourceOutput } from "./sources/signal-source.ts";
 
 /** Ids of the signal sources. */
@@ -24,6 +36,8 @@ export type Sources = Readonly<Record<SourceId, SignalSource | { readonly missin
 export interface SourceView extends SourceState {
 	readonly phase: "off" | "starting" | "on";
 	readonly isShared: boolean;
+	/** Whether the source has released its sensor until it is started again. */
+	readonly isSuspended: boolean;
 	/** Why the source failed to start. */
 	readonly problem: string;
 	/** Why the source is unsupported on this device. */
@@ -38,10 +52,31 @@ export interface ShareTarget {
 	remove(attributes: readonly SharedAttribute[]): void;
 	declareRate(attribute: SharedAttribute, rateHz: number): void;
 	record(attribute: string, payload: JsonValue, timeMs: number): void;
+	/** Sends the samples so far without waiting for more. */
+	flush(): void;
 	stop(): unknown;
 }
 
-const OFF = { phase: "off", isShared: false, quality: "none", note: "", buffers: [] } as const;
+/** A source from its start until it is turned off. */
+interface Run {
+	/** Undefined while the source is starting or suspended. */
+	stop: (() => void) | undefined;
+	/** The output of the source's current start. Earlier ones are ignored. */
+	output: SourceOutput | undefined;
+	/** Why the source has released its sensor. */
+	suspension: "interrupted" | "ended" | undefined;
+	monitor: QualityMonitor;
+}
+
+const OFF = {
+	phase: "off",
+	isShared: false,
+	isSuspended: false,
+	quality: "none",
+	note: "",
+	reason: undefined,
+	buffers: [],
+} as const;
 
 /** Interval between checks of a body source's state, in ms. */
 const CHECK_MS = 250;
@@ -56,17 +91,21 @@ const isBodySource = (id: SourceId): id is BodySource => id in QUALITY_ATTRIBUTE
  *
  * 1. A source is local at first. Its samples leave the device only after {@link share} is called for that source.
  * 2. {@link stop} immediately stops all sharing and measuring.
- * 3. Each source has one state. The quality of a body source is shared along with its samples.
+ * 3. Each source has one state. The quality of a body source and its reason are shared along with its samples.
+ * 4. Sources measure on the device's clock. Their times are converted to server time here, and nowhere else.
+ * 5. A suspended source stays shared, so that its reason and the samples from an outage still reach the room.
  */
 export class Sensing {
 	readonly #sources: Sources;
 	readonly #target: ShareTarget;
 	readonly #changed: () => void;
 	readonly #clock: ClientClock;
-	readonly #serverNow: () => number;
+	readonly #time: Pick<SampleClock, "now" | "toServer">;
 	readonly #views = new Map<SourceId, SourceView>();
-	/** Stop functions of the sources that are running or starting. */
-	readonly #runs = new Map<SourceId, { stop: (() => void) | undefined }>();
+	readonly #runs = new Map<SourceId, Run>();
+	readonly #conditions = new Set<Condition>();
+	/** Whether a session is running in the room with which the pulse is shared. */
+	#hasSession = false;
 	/** Sample count per buffer. */
 	readonly #counts = new WeakMap<StreamBuffer, number>();
 
@@ -74,14 +113,14 @@ export class Sensing {
 		sources: Sources,
 		target: ShareTarget,
 		changed: () => void,
-		clock: ClientClock = systemClock,
-		serverNow: () => number = () => clock.now(),
+		clock: ClientClock,
+		time: Pick<SampleClock, "now" | "toServer">,
 	) {
 		this.#sources = sources;
 		this.#target = target;
 		this.#changed = changed;
 		this.#clock = clock;
-		this.#serverNow = serverNow;
+		this.#time = time;
 		for (const [id, source] of Object.entries(sources) as [SourceId, Sources[SourceId]][])
 			this.#views.set(id, { ...OFF, problem: "", missing: "missing" in source ? source.missing : "" });
 	}
@@ -91,25 +130,28 @@ export class Sensing {
 		return this.#views.get(id)!;
 	}
 
-	/** Starts measuring without sharing. */
+	/** Starts measuring without sharing, or resumes a suspended source. */
 	async start(id: SourceId): Promise<void> {
 		const source = this.#sources[id];
-		if ("missing" in source || this.#runs.has(id)) return;
-		const run: { stop: (() => void) | undefined } = { stop: undefined };
-		this.#runs.set(id, run);
-		const isCurrent = (): boolean => this.#runs.get(id) === run;
-		this.#set(id, { phase: "starting", problem: "", note: "", buffers: [] });
+		if ("missing" in source || this.#runs.get(id)?.output !== undefined) return;
+		const run = this.#runs.get(id) ?? this.#addRun(id);
+		const { suspension } = run;
+		const output = this.#outputOf(id, run);
+		run.output = output;
+		run.suspension = undefined;
+		run.monitor = new QualityMonitor();
 		try {
-			const stop = await source.start(this.#outputOf(id, isCurrent));
-			if (!isCurrent()) return stop();
+			const stop = await source.start(output);
+			if (run.output !== output) return stop();
 			run.stop = stop;
-			this.#set(id, { phase: "on" });
+			this.#set(id, { phase: "on", isSuspended: false, problem: "" });
 		} catch (error) {
-			if (!isCurrent()) return;
-			this.#runs.delete(id);
+			if (run.output !== output) return;
 			const isExpected = error instanceof SourceError;
 			const problem = isExpected ? error.message : `Could not start: ${String(error)}`;
-			this.#set(id, { ...OFF, problem });
+			if (suspension === undefined) this.end(id);
+			else this.#suspend(id, run, "interrupted");
+			this.#set(id, { problem });
 		}
 	}
 
@@ -119,7 +161,7 @@ export class Sensing {
 		const run = this.#runs.get(id);
 		if (run === undefined) return;
 		this.#runs.delete(id);
-		run.stop?.();
+		release(run);
 		this.#set(id, { ...OFF, problem: "" });
 	}
 
@@ -136,7 +178,28 @@ export class Sensing {
 		const { buffers, isShared } = this.view(id);
 		if (!isShared) return;
 		this.#target.remove(attributesOf(buffers));
+		if (id === "pulse") this.#hasSession = false;
 		this.#set(id, { isShared: false });
+	}
+
+	/** Sets whether a circumstance applies to this device. */
+	setCondition(condition: Condition, applies: boolean): void {
+		if (applies === this.#conditions.has(condition)) return;
+		if (applies) this.#conditions.add(condition);
+		else this.#conditions.delete(condition);
+		if (condition !== "hidden") return;
+		// A phone freezes a hidden page before the next check.
+		for (const [id, run] of this.#runs) if (isBodySource(id)) this.#check(id, run, true);
+		this.#target.flush();
+	}
+
+	/** Turns a shared camera and its light off when the room's session ends, and on again when the next one starts. */
+	followSession(isRunning: boolean): void {
+		const run = this.#runs.get("pulse");
+		if (run === undefined || !this.view("pulse").isShared || isRunning === this.#hasSession) return;
+		this.#hasSession = isRunning;
+		if (!isRunning) this.#suspend("pulse", run, "ended");
+		else if (run.suspension === "ended") void this.start("pulse");
 	}
 
 	/** Inverts a source's signal. */
@@ -148,47 +211,75 @@ export class Sensing {
 	/** Stops all sharing and measuring. */
 	stop(): void {
 		this.#target.stop();
+		this.#hasSession = false;
 		for (const id of this.#views.keys()) {
 			this.#set(id, { isShared: false });
 			this.end(id);
 		}
 	}
 
-	/** Returns the output for one run of a source. It ignores calls after that run has ended. */
-	#outputOf(id: SourceId, isCurrent: () => boolean): SourceOutput {
-		const monitor = isBodySource(id) ? this.#monitor(id, isCurrent) : undefined;
-		return {
-			note: (note, quality = note === "" ? "good" : "none") => {
-				if (monitor) monitor.report({ note, quality }, this.#clock.now());
-				else if (isCurrent()) this.#set(id, { note, quality });
+	#addRun(id: SourceId): Run {
+		const run: Run = {
+			stop: undefined,
+			output: undefined,
+			suspension: undefined,
+			monitor: new QualityMonitor(),
+		};
+		this.#runs.set(id, run);
+		this.#set(id, { phase: "starting", problem: "", note: "", buffers: [] });
+		if (isBodySource(id)) this.#watch(id, run, 0);
+		return run;
+	}
+
+	#suspend(id: SourceId, run: Run, reason: NonNullable<Run["suspension"]>): void {
+		release(run);
+		run.suspension = reason;
+		this.#set(id, { ...stateUnder(this.#conditions, stoppedState(reason)), phase: "on", isSuspended: true });
+	}
+
+	/** Returns the output for one start of a source. It ignores calls after that source has stopped. */
+	#outputOf(id: SourceId, run: Run): SourceOutput {
+		const isCurrent = (): boolean => run.output === output;
+		const output: SourceOutput = {
+			note: (note, quality = note === "" ? "good" : "none", reason = undefined) => {
+				if (!isCurrent()) return;
+				if (isBodySource(id)) run.monitor.report({ note, quality, reason }, this.#clock.now());
+				else this.#set(id, { note, quality });
 			},
+			interrupt: () => isCurrent() && this.#suspend(id, run, "interrupted"),
 			declareRate: (attribute, rateHz) => isCurrent() && this.#target.declareRate(attribute, rateHz),
 			record: (attribute, payload, timeMs) => {
 				if (!isCurrent()) return;
-				if (monitor) monitor.sampled(this.#clock.now());
+				if (isBodySource(id)) run.monitor.sampled(this.#clock.now());
 				else if (this.view(id).quality === "none") this.#set(id, { quality: "good" });
-				this.#take(id, attribute, payload, timeMs);
+				this.#take(id, attribute, payload, this.#time.toServer(timeMs));
 			},
 		};
+		return output;
 	}
 
-	/** Shows and records a body source's state until its run ends. */
-	#monitor(id: BodySource, isCurrent: () => boolean): QualityMonitor {
-		const monitor = new QualityMonitor();
-		let checks = 0;
-		const check = (): void => {
-			if (!isCurrent()) return;
-			this.#clock.setTimeout(check, CHECK_MS);
-			const state = monitor.read(this.#clock.now());
-			this.#set(id, state);
-			if (checks % CHECKS_PER_SAMPLE === 0)
-				this.#take(id, QUALITY_ATTRIBUTES[id], QUALITY_PERCENT[state.quality], this.#serverNow());
-			checks++;
-		};
-		this.#clock.setTimeout(check, CHECK_MS);
-		return monitor;
+	/** Checks a body source regularly until its run ends. */
+	#watch(id: BodySource, run: Run, checks: number): void {
+		this.#clock.setTimeout(() => {
+			if (this.#runs.get(id) !== run) return;
+			this.#watch(id, run, checks + 1);
+			this.#check(id, run, checks % CHECKS_PER_SAMPLE === 0);
+		}, CHECK_MS);
 	}
 
+	/** Shows a body source's state, and optionally records it. */
+	#check(id: BodySource, run: Run, isRecorded: boolean): void {
+		const measured = run.suspension ? stoppedState(run.suspension) : run.monitor.read(this.#clock.now());
+		this.#set(id, stateUnder(this.#conditions, measured));
+		if (!isRecorded) return;
+		const timeMs = this.#time.toServer(this.#time.now());
+		// The room cannot receive "offline" or "paused" while they apply. It needs "hidden" before the samples stop.
+		const reason = measured.reason ?? (this.#conditions.has("hidden") ? "hidden" : undefined);
+		if (reason !== undefined) this.#take(id, REASON_ATTRIBUTES[id], { reason }, timeMs);
+		this.#take(id, QUALITY_ATTRIBUTES[id], QUALITY_PERCENT[measured.quality], timeMs);
+	}
+
+	/** @param timeMs server time */
 	#take(id: SourceId, attribute: string, payload: JsonValue, timeMs: number): void {
 		const { buffers, isShared } = this.view(id);
 		let buffer = buffers.find(({ attributeId }) => attributeId === attribute);
@@ -218,6 +309,13 @@ export class Sensing {
 		this.#views.set(id, { ...before, ...change });
 		this.#changed();
 	}
+}
+
+/** Stops a run's source, which releases its sensor. */
+function release(run: Run): void {
+	run.output = undefined;
+	run.stop?.();
+	run.stop = undefined;
 }
 
 const attributesOf = (buffers: readonly StreamBuffer[]): SharedAttribute[] =>

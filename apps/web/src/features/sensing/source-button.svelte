@@ -10,7 +10,7 @@ const { id, view, isOn, onclick }: { id: SourceId; view: SourceView; isOn: boole
 	$props();
 
 const display = $derived(SOURCE_DISPLAYS[id]);
-const { missing, note, phase, problem, quality } = $derived(view);
+const { missing, note, phase, problem, quality, reason } = $derived(view);
 </script>
 
 <button
@@ -24,7 +24,7 @@ const { missing, note, phase, problem, quality } = $derived(view);
 	<display.icon size={22} color="var({display.token})" class="flex-none" aria-hidden="true" />
 	<span class="flex-1">
 		{#if phase === "on"}
-			<QualityBadge {quality} source={id} />
+			<QualityBadge {quality} {reason} source={id} />
 		{:else}
 			<b class="font-semibold">{word(display.title)}</b>
 		{/if}

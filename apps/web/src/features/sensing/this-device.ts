@@ -50,7 +50,7 @@ export function sourcesOf(
 		breath: moves ? new BreathSource(dependencies) : motionless,
 		pulse:
 			mediaDevices && canReadCamera()
-				? new PulseSource((take) => pulseCamera.open(camerasOf(mediaDevices), take), time)
+				? new PulseSource((take, lost) => pulseCamera.open(camerasOf(mediaDevices), take, lost), time)
 				: missing("This browser does not support camera access."),
 		belt: bluetooth ? new BeltSource(bluetooth, clock, time) : missing(whyNoBluetooth(navigator)),
 		motion: moves ? new MotionSource(dependencies) : motionless,

@@ -1,4 +1,4 @@
-import { SensoctoSocket } from "@sensocto/client";
+import { SensoctoSocket, type SocketState } from "@sensocto/client";
 import { SensoctoError } from "@sensocto/protocol";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
@@ -12,7 +12,10 @@ import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 
-/** This phone as the sensor of a person who is in a room on another device. It has its own socket and receives nothing. */
+/** Interval at which the phone asks for its room's session and for a pause, in ms. */
+const POLL_MS = 3_000;
+
+/** This phone as the sensor of a person who is in a room on another device. It has its own socket and receives no signals. */
 export class PairedSensor {
 	/** Why the signals do not reach the room; "" if they do. */
 	problem = $state("");
@@ -25,13 +28,15 @@ export class PairedSensor {
 	readonly #socket: SensoctoSocket;
 	readonly #share: SensorShare;
 	readonly #sensing: Sensing;
+	readonly #poll = setInterval(() => void this.#followRoom(), POLL_MS);
 	/** Whether the user has chosen to share, and the server has not learned of it yet. */
 	#isConsentPending = false;
 
 	constructor({ key, person, room, sensor_id: id }: PhonePairing) {
 		this.#key = key;
 		this.#socket = new SensoctoSocket(location.origin, { params: { token: key } });
-		this.#socket.onState((state) => (this.isConnected = state === "open"));
+		this.#socket.onState((state) => this.#setState(state));
+		this.#socket.onSilence((isSilent) => this.#setState(isSilent ? "waiting" : this.#socket.state));
 		const identity = { id, name: sensorName(person.name, word("phone")), roomId: room.id, bearerToken: key };
 		this.#share = new SensorShare(
 			this.#socket,
@@ -60,13 +65,33 @@ export class PairedSensor {
 		this.#sensing.share(id);
 	}
 
+	/** Reopens a suspended source. Unlike {@link start}, it does not undo a pause. */
+	resume(id: SourceId): Promise<void> {
+		return this.#sensing.start(id);
+	}
+
 	end(id: SourceId): void {
 		this.#sensing.end(id);
 	}
 
 	close(): void {
+		clearInterval(this.#poll);
 		this.#sensing.stop();
 		void this.#share.stop().then(() => this.#socket.close());
+	}
+
+	#setState(state: SocketState): void {
+		this.isConnected = state === "open";
+		if (state !== "connecting") this.#sensing.setCondition("offline", state === "waiting");
+	}
+
+	async #followRoom(): Promise<void> {
+		if (!this.isConnected || !BODY_SOURCES.some((id) => this.#sensing.view(id).isShared)) return;
+		// The socket reports a lost connection and a revoked key.
+		const state = await phoneApi.state(this.#key).catch(() => undefined);
+		if (state === undefined) return;
+		this.#sensing.setCondition("paused", state.is_paused);
+		this.#sensing.followSession(state.has_session);
 	}
 
 	/** A join without a tap must not undo a pause from the other device. */

@@ -2,8 +2,8 @@
 import { onDestroy, untrack } from "svelte";
 import type { PhonePairing } from "../../api/phone-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
+import ResumeButton from "../../features/sensing/resume-button.svelte";
 import SourceButton from "../../features/sensing/source-button.svelte";
-import { capture } from "../../stores/capture.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
@@ -17,14 +17,7 @@ const { paired }: { paired: PhonePairing } = $props();
 const sensor = untrack(() => new PairedSensor(paired));
 onDestroy(() => sensor.close());
 const isSharing = $derived(BODY_SOURCES.some((id) => sensor.view(id).isShared));
-
-/** A locked phone closes its camera, and opening it again needs the user's tap. */
-function wake(): void {
-	if (!document.hidden && sensor.view("pulse").phase === "on" && !capture.hasCamera) sensor.end("pulse");
-}
 </script>
-
-<svelte:document onvisibilitychange={wake} />
 
 <h1>{paired.room.name}</h1>
 <p class="text-soft">
@@ -34,6 +27,7 @@ function wake(): void {
 	{@const view = sensor.view(id)}
 	{@const isOn = view.phase !== "off"}
 	<SourceButton {id} {view} {isOn} onclick={() => (isOn ? sensor.end(id) : sensor.start(id))} />
+	<ResumeButton {view} onclick={() => sensor.resume(id)} />
 {/each}
 <Problem message={sensor.problem} />
 <p class="min-h-lh text-sm" role="status">

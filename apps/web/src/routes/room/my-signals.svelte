@@ -8,6 +8,7 @@ import { privacy } from "../../features/privacy/privacy.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import LensChoice from "../../features/sensing/pulse/lens-choice.svelte";
+import ResumeButton from "../../features/sensing/resume-button.svelte";
 import type { SourceId } from "../../features/sensing/sensing.ts";
 import SourceButton from "../../features/sensing/source-button.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -51,6 +52,7 @@ function pause(): Promise<void> {
 		{@const view = deviceSensor.view(id)}
 		{@const isOn = meeting.sources.includes(id) || (isHere && view.isShared)}
 		<SourceButton {id} {view} {isOn} onclick={() => toggle(id, isOn)} />
+		<ResumeButton {view} onclick={() => deviceSensor.start(id)} />
 		{#if id === "pulse"}
 			<LensChoice />
 		{/if}

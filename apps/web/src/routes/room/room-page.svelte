@@ -1,5 +1,6 @@
 <script lang="ts">
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
@@ -71,9 +72,16 @@ const asksToJoin = $derived(
 
 $effect(() => {
 	if (room && live.guided && meeting.roomId === roomId && !isOnStage) meeting.open(room);
-	if (room?.is_practice && live.joins > 0 && !live.guided && isOnStage) meeting.leave();
+	// Leaving would discard the samples from an outage.
+	if (room?.is_practice && live.isIdle && isOnStage && !meeting.sensor?.stats?.isCatchingUp) meeting.leave();
 	// A call ends by itself, with an explanation.
 	if (live.end && meeting.roomId === roomId && !meeting.call) meeting.leave();
+});
+const sessionId = $derived(live.guided?.id);
+const sharesPulse = $derived(meeting.sensor?.view("pulse").isShared === true);
+$effect(() => {
+	const runningId = sessionId;
+	if (sharesPulse && live.joins > 0) untrack(() => meeting.sensor?.followSession(roomId, runningId));
 });
 $effect(() => {
 	if (!isOnStage) return;

@@ -141,7 +141,14 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 {:else if isCircleLarge && hasRows}
 	<div class="side" style:--count={rows.length}>
 		{#await import("../../features/circle/host-rows.svelte") then { default: HostRows }}
-			<HostRows people={rows} {pacerLevel} {colorOf} {pausedIds} {muteOf} />
+			<HostRows
+				people={rows}
+				{pacerLevel}
+				{colorOf}
+				{pausedIds}
+				isInRoom={(id) => live.sensorIds.has(id)}
+				{muteOf}
+			/>
 		{/await}
 	</div>
 {/if}

@@ -3,6 +3,7 @@ import X from "@lucide/svelte/icons/x";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import LensChoice from "../../features/sensing/pulse/lens-choice.svelte";
 import QualityBadge from "../../features/sensing/quality/quality-badge.svelte";
+import ResumeButton from "../../features/sensing/resume-button.svelte";
 import type { SourceId } from "../../features/sensing/sensing.ts";
 import { SOURCE_DISPLAYS } from "../../features/sensing/source-display.ts";
 import { inLine, word } from "../../text/word.ts";
@@ -85,13 +86,14 @@ const curve = $derived(deviceSensor.firstBuffer(id, look.curves));
 		{/if}
 	{/if}
 	{#if view.phase === "on"}
-		<p class="text-[18px]" role="status"><QualityBadge quality={view.quality} /></p>
+		<p class="text-[18px]" role="status"><QualityBadge quality={view.quality} reason={view.reason} /></p>
 	{/if}
 	{#if view.note || view.problem}
 		<p class="text-soft" class:problem={view.problem} role={view.problem ? "alert" : "status"}>
 			{word(view.problem || view.note)}
 		</p>
 	{/if}
+	<ResumeButton {view} onclick={() => deviceSensor.start(id)} />
 	{#if id === "pulse"}
 		<LensChoice />
 	{/if}

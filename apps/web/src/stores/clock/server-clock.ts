@@ -21,6 +21,11 @@ export class ServerClock {
 		return this.#offset;
 	}
 
+	/** Whether a timestamp has arrived. Until then, {@link now} returns this device's time. */
+	get isKnown(): boolean {
+		return this.#offsets.length > 0;
+	}
+
 	/** Returns the current server time in epoch ms. */
 	now(): number {
 		return this.#localTime() + this.#offset;

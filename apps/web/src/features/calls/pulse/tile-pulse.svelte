@@ -8,6 +8,7 @@ import { dwell } from "../../../stores/attention/attention.ts";
 import { pulse } from "../../../stores/pulse.svelte.ts";
 import { streams } from "../../../stores/streams/live-streams.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
+import { drawBudget } from "../../../ui/draw-budget.ts";
 import { BeatPredictor } from "./beat-predictor.ts";
 
 interface Props {
@@ -68,8 +69,7 @@ $effect(() => {
 	const { beats, breath } = buffers;
 	if (border === undefined && ring === undefined) return;
 	const predictor = new BeatPredictor();
-	let frame = requestAnimationFrame(function draw() {
-		frame = requestAnimationFrame(draw);
+	return drawBudget.animate(() => {
 		const now = pictureTime();
 		if (beats && border) {
 			predictor.observe(beats.lastTime + beats.offsetMs, beats.latest(), now);
@@ -82,7 +82,6 @@ $effect(() => {
 			ring.style.scale = (0.45 + 0.55 * (level ?? 0)).toFixed(2);
 		}
 	});
-	return () => cancelAnimationFrame(frame);
 });
 </script>
 

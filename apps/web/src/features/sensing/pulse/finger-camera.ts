@@ -1,72 +1,74 @@
+import { drawBudget } from "../../../ui/draw-budget.ts";
+import type { CameraFrame } from "./mean-colour.ts";
 import { closeLens } from "./open-lens.ts";
-
-/** Mean colour of a camera frame (0 to 255), with a time on the `Event.timeStamp` clock. */
-export interface CameraFrame {
-	readonly red: number;
-	readonly green: number;
-	readonly blue: number;
-	readonly timeStamp: number;
-}
+import { readFromVideo } from "./video-reader.ts";
+import { readInWorker } from "./worker-reader.ts";
 
 /** An open camera. Only the mean colour of each frame is read. */
 export interface FingerCamera {
 	close(): void;
 }
 
-/** Frame size for averaging. It has enough pixels that the mean is finer than the camera's quantisation. */
-const SIZE = { width: 64, height: 48 } as const;
+/** The system has taken the camera, for example for a phone call. A muted camera returns by itself. */
+export type CameraLoss = "muted" | "ended";
+
+/** Opens the camera, and passes on its frames and its loss. */
+export type OpenCamera = (
+	take: (frame: CameraFrame) => void,
+	lost: (loss: CameraLoss) => void,
+) => Promise<FingerCamera>;
+
+/** Time over which the frames are counted, in ms. */
+const COUNT_MS = 2_000;
+/** Share of the camera's frames below which the page draws less. */
+const MIN_FRAME_SHARE = 0.95;
+const DEFAULT_RATE_HZ = 30;
 
 /** Whether the browser supports a callback for each video frame. */
 export const canReadCamera = (): boolean => "requestVideoFrameCallback" in HTMLVideoElement.prototype;
 
 /** Passes the frames of an open camera to `take`. Closing the result releases the camera. */
-export async function readCamera(
-	stream: MediaStream,
-	take: (frame: CameraFrame) => void,
-): Promise<FingerCamera> {
-	const video = Object.assign(document.createElement("video"), {
-		muted: true,
-		playsInline: true,
-		srcObject: stream,
-	});
-	// Some browsers only deliver frames for a video element that is in the document.
-	Object.assign(video.style, { position: "fixed", width: "1px", height: "1px", opacity: "0" });
-	video.setAttribute("aria-hidden", "true");
-	document.body.append(video);
-	// A phone pauses the video while it is locked. If playing fails, the next unlock tries again.
-	const resume = (): void => void video.play().catch(() => {});
-	document.addEventListener("visibilitychange", resume);
-	const close = (): void => {
-		closeLens({ stream });
-		document.removeEventListener("visibilitychange", resume);
-		video.remove();
+export function readCamera(stream: MediaStream, ...[take, lost]: Parameters<OpenCamera>): FingerCamera {
+	const track = stream.getVideoTracks()[0]!;
+	const count = frameCounter(track.getSettings().frameRate || DEFAULT_RATE_HZ);
+	const read = (frame: CameraFrame): void => {
+		// A muted camera can deliver black frames.
+		if (track.muted) return;
+		count(frame.timeStamp);
+		take(frame);
 	};
-	try {
-		await video.play();
-		readFrames(video, take);
-	} catch (error) {
-		close();
-		throw error;
-	}
-	return { close };
+	let stopReading = readInWorker(track, read, () => {
+		stopReading = readFromVideo(stream, read, () => lost("ended"));
+	});
+	const check = (): void => {
+		if (track.readyState === "ended") lost("ended");
+		else if (track.muted && !document.hidden) lost("muted");
+	};
+	const listening = new AbortController();
+	for (const event of ["ended", "mute"]) track.addEventListener(event, check, { signal: listening.signal });
+	// A frozen page can miss the track's events.
+	document.addEventListener("visibilitychange", check, { signal: listening.signal });
+	return {
+		close: () => {
+			listening.abort();
+			stopReading();
+			closeLens({ stream });
+			drawBudget.reset();
+		},
+	};
 }
 
-function readFrames(video: HTMLVideoElement, take: (frame: CameraFrame) => void): void {
-	const canvas = Object.assign(document.createElement("canvas"), SIZE);
-	const context = canvas.getContext("2d", { willReadFrequently: true });
-	if (context === null) throw new Error("This browser does not support 2D canvas.");
-	const read = (now: number, { captureTime }: VideoFrameCallbackMetadata): void => {
-		video.requestVideoFrameCallback(read);
-		context.drawImage(video, 0, 0, SIZE.width, SIZE.height);
-		const { data } = context.getImageData(0, 0, SIZE.width, SIZE.height);
-		const sums = [0, 0, 0] as [number, number, number];
-		for (let at = 0; at < data.length; at += 4) {
-			sums[0] += data[at]!;
-			sums[1] += data[at + 1]!;
-			sums[2] += data[at + 2]!;
-		}
-		const [red, green, blue] = sums.map((sum) => (4 * sum) / data.length) as typeof sums;
-		take({ red, green, blue, timeStamp: captureTime ?? now });
+/** Returns a function that counts a frame, and regularly reports to the draw budget whether frames were lost. */
+function frameCounter(rateHz: number): (timeStamp: number) => void {
+	let since: number | undefined;
+	let frames = -1;
+	return (timeStamp) => {
+		since ??= timeStamp;
+		frames++;
+		const elapsedMs = timeStamp - since;
+		if (elapsedMs < COUNT_MS) return;
+		drawBudget.report(frames < (MIN_FRAME_SHARE * rateHz * elapsedMs) / 1_000);
+		since = timeStamp;
+		frames = 0;
 	};
-	video.requestVideoFrameCallback(read);
 }

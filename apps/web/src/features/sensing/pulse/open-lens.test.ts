@@ -33,3 +33,21 @@ it.each([
 ])("opens %s", async (_, torchId, preferredId, id) => {
 	expect(await openLens(phone(torchId), preferredId)).toMatchObject({ id, isLit: id === torchId });
 });
+
+it.each([
+	["Back Camera", "Back Triple Camera", "Back Dual Camera", "Back Ultra Wide Camera"],
+	["Rückkamera", "Rückseitige Dual-Weitwinkelkamera", "Rückseitige Triple-Kamera"],
+	["背面カメラ", "背面デュアル広角カメラ", "背面超広角カメラ"],
+])("opens an iPhone's single lens %s in place of its combined camera", async (main, ...others) => {
+	const getCapabilities = () => ({ facingMode: ["environment"], torch: true });
+	const cameras = {
+		enumerateDevices: async () =>
+			[...others, main].map((label) => ({ deviceId: label, kind: "videoinput", label, getCapabilities })),
+		getUserMedia: async ({ video }: { video: { deviceId?: { exact: string } } }) => {
+			const getSettings = () => ({ deviceId: video.deviceId?.exact ?? others[0] });
+			const track = { applyConstraints: async () => {}, getCapabilities, getSettings, stop: () => {} };
+			return { getTracks: () => [track], getVideoTracks: () => [track] };
+		},
+	} as unknown as Cameras;
+	expect(await openLens(cameras, "")).toMatchObject({ id: main, isLit: true });
+});

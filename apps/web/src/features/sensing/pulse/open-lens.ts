@@ -15,8 +15,11 @@ type Lens = Omit<OpenLens, "options">;
 const FORMAT = { width: { ideal: 160 }, frameRate: { ideal: 30 } } as const;
 
 /**
- * Opens the preferred camera, or else a rear camera with a torch. On phones with several lenses, the default one often
- * has none.
+ * Opens the preferred camera, or else a single rear lens with a torch. On phones with several lenses, the default camera
+ * often has no torch, or combines the lenses and switches between them at close range.
+ *
+ * Only its label shows that a camera is combined, and labels are translated. In every language, the others add words to
+ * the label of the main lens ("Back Camera", "Back Dual Wide Camera"), so the shortest label comes first.
  *
  * @param preferredId the device ID that the user has chosen, or ""
  */
@@ -26,8 +29,11 @@ export async function openLens(cameras: Cameras, preferredId: string): Promise<O
 	// Browsers list the cameras only after access is granted. The open one also works without the list.
 	const devices = await cameras.enumerateDevices().catch(() => []);
 	const options = devices.filter(({ kind }) => kind === "videoinput");
-	const others = options.filter((device) => device.deviceId !== first.id && isRear(device));
-	if (preferred || first.isLit || others.length === 0) return { ...first, options };
+	const rear = options.filter(isRear).sort((a, b) => a.label.length - b.label.length);
+	const opened = rear.find(({ deviceId }) => deviceId === first.id);
+	const isMainLens = opened === undefined || opened.label.length === rear[0]!.label.length;
+	const others = rear.filter((device) => device !== opened || first.isLit);
+	if (preferred || (first.isLit && isMainLens) || others.length === 0) return { ...first, options };
 	// Only an open camera reports its torch, and phones open one camera at a time.
 	closeLens(first);
 	for (const { deviceId } of others) {

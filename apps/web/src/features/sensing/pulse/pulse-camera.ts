@@ -1,13 +1,13 @@
 import { get, writable } from "svelte/store";
 import { deviceStorage } from "../../../api/browser-storage.ts";
-import { type CameraFrame, type FingerCamera, readCamera } from "./finger-camera.ts";
+import { type FingerCamera, type OpenCamera, readCamera } from "./finger-camera.ts";
 import { type Cameras, type OpenLens, openLens } from "./open-lens.ts";
 
 const LENS_KEY = "sensocto:sense:lens";
 
 interface Run {
 	readonly cameras: Cameras;
-	readonly take: (frame: CameraFrame) => void;
+	readonly listeners: Parameters<OpenCamera>;
 	camera?: FingerCamera;
 }
 
@@ -17,8 +17,8 @@ class PulseCamera {
 	readonly lens = writable<OpenLens | undefined>();
 	#run: Run | undefined;
 
-	async open(cameras: Cameras, take: Run["take"]): Promise<FingerCamera> {
-		const run: Run = { cameras, take };
+	async open(cameras: Cameras, ...listeners: Run["listeners"]): Promise<FingerCamera> {
+		const run: Run = { cameras, listeners };
 		this.#run = run;
 		await this.#connect(run, deviceStorage.get(LENS_KEY) ?? "");
 		return {
@@ -44,7 +44,7 @@ class PulseCamera {
 
 	async #connect(run: Run, id: string): Promise<void> {
 		const lens = await openLens(run.cameras, id);
-		const camera = await readCamera(lens.stream, run.take);
+		const camera = readCamera(lens.stream, ...run.listeners);
 		// The user may have stopped, or chosen another lens, in the meantime.
 		run.camera?.close();
 		run.camera = camera;

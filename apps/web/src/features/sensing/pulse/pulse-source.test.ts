@@ -1,13 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { TestBrowser } from "../testing/test-browser.ts";
-import type { CameraFrame } from "./finger-camera.ts";
+import type { CameraLoss, OpenCamera } from "./finger-camera.ts";
+import type { CameraFrame } from "./mean-colour.ts";
 import { PulseSource } from "./pulse-source.ts";
 
 async function setUp() {
 	const browser = new TestBrowser();
 	let take: (frame: CameraFrame) => void = () => {};
 	let isOpen = false;
-	const open = async (callback: typeof take) => {
+	let lose: (loss: CameraLoss) => void = () => {};
+	const open: OpenCamera = async (callback, lost) => {
+		lose = lost;
 		take = callback;
 		isOpen = true;
 		return {
@@ -31,7 +34,7 @@ async function setUp() {
 			await browser.clock.advance(33);
 		}
 	};
-	return { browser, isOpen: () => isOpen, see, stop };
+	return { browser, isOpen: () => isOpen, lose, see, stop };
 }
 
 describe("PulseSource", () => {
@@ -69,9 +72,33 @@ describe("PulseSource", () => {
 		const { browser, see } = await setUp();
 		await see(20, [230, 10, 12], 3);
 		expect(new Set(browser.records.map(([attribute]) => attribute))).toEqual(new Set(["ppg", "pulse"]));
-		expect(browser.quality).toBe("weak");
-		await see(10, [230, 10, 12]);
-		expect(browser.quality).toBe("good");
+		expect([browser.quality, browser.reason]).toEqual(["weak", "slow"]);
+		await see(30, [230, 10, 12]);
+		expect([browser.quality, browser.reason]).toEqual(["good", undefined]);
+	});
+
+	it("names the phone as the cause if it reads 4 of 30 frames", async () => {
+		const { browser, see } = await setUp();
+		await see(5, [230, 10, 12], 7);
+		expect(browser.notes.at(-1)).toMatch(/^This phone misses camera frames/);
+	});
+
+	it("does not report a good signal while too many beats are missing for a coherence", async () => {
+		const { browser, see } = await setUp();
+		for (let stall = 0; stall < 15; stall++) {
+			await see(1.5, [230, 10, 12]);
+			await browser.clock.advance(300);
+		}
+		expect(browser.records.some(([attribute]) => attribute === "pulse")).toBe(true);
+		expect([browser.quality, browser.reason]).toEqual(["weak", "slow"]);
+	});
+
+	it("reports an interruption while the camera is muted", async () => {
+		const { browser, lose, see } = await setUp();
+		lose("muted");
+		expect([browser.quality, browser.reason]).toEqual(["none", "interrupted"]);
+		await see(6, [230, 10, 12]);
+		expect([browser.quality, browser.reason]).toEqual(["good", undefined]);
 	});
 
 	it("explains a denied permission", async () => {

@@ -1,10 +1,32 @@
-import type { SignalQuality } from "../../../stores/source-quality.ts";
+import type { SignalQuality, SourceReason } from "../../../stores/source-quality.ts";
+import { REASON_TEXTS } from "./reason-texts.ts";
 
 /** A source's quality, and what the user can do about it. */
 export interface SourceState {
 	readonly quality: SignalQuality;
 	/** "" if the user needs to do nothing. */
 	readonly note: string;
+	/** The cause, if it is not the contact with the body. */
+	readonly reason?: SourceReason | undefined;
+}
+
+/** A circumstance that applies to all sources of a device. */
+export type Condition = Extract<SourceReason, "hidden" | "offline" | "paused">;
+
+/** Returns the state of a source that measures nothing for a reason. */
+export function stoppedState(reason: SourceReason): SourceState {
+	return { quality: "none", note: REASON_TEXTS[reason].note, reason };
+}
+
+/** Returns the state that the device shows. The quality stays as measured, and the most basic cause becomes the reason. */
+export function stateUnder(conditions: ReadonlySet<Condition>, measured: SourceState): SourceState {
+	const { note, quality, reason } = measured;
+	if (conditions.has("paused")) return { ...stoppedState("paused"), quality };
+	if (reason === "interrupted" || reason === "ended") return measured;
+	if (conditions.has("hidden") && quality !== "good") return { ...stoppedState("hidden"), quality };
+	if (conditions.has("offline"))
+		return { quality, note: note || REASON_TEXTS.offline.note, reason: "offline" };
+	return { note, quality, reason };
 }
 
 /** Time without output after which a source has no signal, in ms. A strap sends about once per second. */

@@ -4,6 +4,7 @@ import { type BodySource, qualityOf, type SharedSource } from "../../../stores/s
 import { word } from "../../../text/word.ts";
 import { LiveSignal } from "../../../tiles/live-signal.svelte.ts";
 import QualityBadge from "./quality-badge.svelte";
+import { REASON_TEXTS } from "./reason-texts.ts";
 
 interface Props {
 	shared: SharedSource;
@@ -27,18 +28,29 @@ const signal = new LiveSignal(
 	() => true,
 );
 const sensorId = $derived(shared.sensorId);
-const { advice, quality } = $derived.by(() => {
+const { quality, reason } = $derived.by(() => {
 	const { facts, subject } = signal;
-	if (facts?.state !== "live" && facts?.state !== "late")
-		return { quality: "none" as const, advice: "Ask them to unlock their device and check its connection." };
+	// A silent device keeps the reason that it sent last, unless that reason does not silence a device.
+	if (facts?.state !== "live" && facts?.state !== "late") {
+		const isExplained = shared.reason === "hidden" || shared.reason === "interrupted";
+		const isLoading = facts === undefined || !subject?.buffer?.length;
+		return {
+			quality: "none" as const,
+			reason: isExplained || isLoading ? shared.reason : ("offline" as const),
+		};
+	}
 	const latest = subject?.buffer?.length ? qualityOf(subject.buffer.latest()) : shared.quality;
-	return { quality: latest, advice: latest === "good" ? "" : word(ADVICE[shared.source]) };
+	return { quality: latest, reason: latest === "good" ? undefined : shared.reason };
+});
+const advice = $derived.by(() => {
+	if (reason !== undefined) return word(REASON_TEXTS[reason].advice);
+	return quality === "good" ? "" : word(ADVICE[shared.source]);
 });
 </script>
 
 <div title={hasAdvice ? undefined : advice} {@attach attend({ sensorId })}>
 	{#if !hidesGood || quality !== "good"}
-		<QualityBadge {quality} source={shared.source} />
+		<QualityBadge {quality} {reason} source={shared.source} />
 	{/if}
 	{#if hasAdvice && advice}
 		<small class="block text-xs text-soft">{advice}</small>

@@ -114,6 +114,11 @@ export class SensorShare {
 		this.#stream.record(attribute, payload, Math.round(timeMs));
 	}
 
+	/** Sends the samples so far without waiting for the batch window. */
+	flush(): void {
+		this.#stream?.flush();
+	}
+
 	/** Stops all sharing immediately. Resolves once the server has been notified. */
 	stop(): Promise<unknown> {
 		for (const attribute of Object.keys(this.#attributes)) delete this.#attributes[attribute];

@@ -1,6 +1,7 @@
 import type { AttributeDescription } from "@sensocto/client";
 
 const QUALITY = { attribute_type: "signal_quality", sampling_rate: 1, provenance: "derived" } as const;
+const STATE = { attribute_type: "structured", sampling_rate: 1, provenance: "derived" } as const;
 
 /** Attribute metadata that this client declares to the server. A source can declare another sampling rate. */
 export const DESCRIPTIONS = {
@@ -27,6 +28,9 @@ export const DESCRIPTIONS = {
 	breath_quality: { ...QUALITY, display_name: "Breathing signal quality" },
 	fingertip_quality: { ...QUALITY, display_name: "Fingertip signal quality" },
 	strap_quality: { ...QUALITY, display_name: "Chest strap signal quality" },
+	breath_state: { ...STATE, display_name: "Breathing signal state" },
+	fingertip_state: { ...STATE, display_name: "Fingertip signal state" },
+	strap_state: { ...STATE, display_name: "Chest strap signal state" },
 	geolocation: { attribute_type: "geolocation", sampling_rate: 1 },
 	microphone: { attribute_type: "microphone", sampling_rate: 5 },
 	battery: { attribute_type: "battery", sampling_rate: 1 / 60 },

@@ -1,10 +1,10 @@
 import type { JsonValue } from "@sensocto/protocol";
-import type { SignalQuality } from "../../../stores/source-quality.ts";
+import type { SignalQuality, SourceReason } from "../../../stores/source-quality.ts";
 import type { SharedAttribute } from "../sharing/shared-attributes.ts";
 
 /** Receiver of a source's output. */
 export interface SourceOutput {
-	/** Records a measurement. `timeMs` is server time in epoch ms. */
+	/** Records a measurement. `timeMs` is a measuring time of the `SampleClock`. */
 	record(attributeId: string, payload: JsonValue, timeMs: number): void;
 	/** Declares a sampling rate that depends on the hardware. Call it before the attribute's first measurement. */
 	declareRate(attributeId: SharedAttribute, rateHz: number): void;
@@ -12,8 +12,11 @@ export interface SourceOutput {
 	 * Reports the source's state, which applies until the next call. A body source repeats it while it has no samples.
 	 * @param text what the user can do about it; "" if nothing is needed
 	 * @param quality defaults to "none" with a text, and to "good" without one
+	 * @param reason the cause, if it is the device and not the contact with the body
 	 */
-	note(text: string, quality?: SignalQuality): void;
+	note(text: string, quality?: SignalQuality, reason?: SourceReason): void;
+	/** Reports that the system has taken the sensor away. The source is stopped until the user resumes it. */
+	interrupt(): void;
 }
 
 /** A source of measurements in or near this device. */

@@ -1,5 +1,5 @@
 import { FakeClock } from "@sensocto/testkit";
-import type { SignalQuality } from "../../../stores/source-quality.ts";
+import type { SignalQuality, SourceReason } from "../../../stores/source-quality.ts";
 import { MotionAccess } from "../sources/motion-access.ts";
 import { SampleClock } from "../sources/sample-clock.ts";
 import type { SourceOutput } from "../sources/signal-source.ts";
@@ -10,6 +10,7 @@ export class TestBrowser {
 	readonly time = new SampleClock(
 		() => this.clock.monotonic(),
 		() => this.clock.now(),
+		this.clock.now(),
 	);
 	readonly window = Object.assign(new EventTarget(), {
 		isSecureContext: true,
@@ -21,13 +22,18 @@ export class TestBrowser {
 	readonly notes: string[] = [];
 	/** The quality that the source passed with its latest note. */
 	quality: SignalQuality | undefined;
+	reason: SourceReason | undefined;
 	readonly rates: Record<string, number> = {};
 	readonly output: SourceOutput = {
 		declareRate: (attribute, rateHz) => {
 			this.rates[attribute] = rateHz;
 		},
-		note: (text, quality) => {
+		interrupt: () => {
+			this.reason = "interrupted";
+		},
+		note: (text, quality, reason) => {
 			this.quality = quality;
+			this.reason = reason;
 			if (this.notes.at(-1) !== text) this.notes.push(text);
 		},
 		record: (attribute, payload, timeMs) => this.records.push([attribute, payload, timeMs]),

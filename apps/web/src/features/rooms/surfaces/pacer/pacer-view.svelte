@@ -4,6 +4,7 @@ import { untrack } from "svelte";
 import { prefersReducedMotion } from "svelte/motion";
 import { numberText } from "../../../../text/number-text.ts";
 import { word } from "../../../../text/word.ts";
+import { drawBudget } from "../../../../ui/draw-budget.ts";
 import { pacerOutputs as outputs } from "../../outputs.svelte.ts";
 import type { RoomClock } from "../../room-clock.ts";
 import type { RoomSession } from "../../room-session.svelte.ts";
@@ -32,6 +33,9 @@ const STAGES: Record<BreathStage, { label: string; vibration: number[] }> = {
 /** A stage that is further advanced than this gets no vibration, e.g. after a late join. */
 const MAX_CUE_PROGRESS = 0.2;
 
+/** Longest time between two drawings with which a person can still follow the circle, in ms. */
+const MAX_DRAW_MS = 100;
+
 const pacer = $derived(live.pacer);
 const { isPaced } = $derived(live);
 let stage = $state<BreathStage>();
@@ -52,8 +56,7 @@ $effect(() => {
 $effect(() => {
 	if (!orb) return;
 	const { style } = orb;
-	let frame = requestAnimationFrame(function draw() {
-		frame = requestAnimationFrame(draw);
+	const stop = drawBudget.animate(() => {
 		const position = pacer && clock.isKnown ? pacerAt(pacer, clock.now()) : undefined;
 		if (position === undefined) return;
 		const next = position.phase < 0 ? undefined : position.stage;
@@ -65,9 +68,9 @@ $effect(() => {
 		// With reduced motion, the circle changes its brightness instead of its size.
 		style.scale = prefersReducedMotion.current ? "1" : level;
 		style.opacity = prefersReducedMotion.current ? level : "1";
-	});
+	}, MAX_DRAW_MS);
 	return () => {
-		cancelAnimationFrame(frame);
+		stop();
 		stage = undefined;
 	};
 });

@@ -1,0 +1,35 @@
+<script lang="ts">
+import { untrack } from "svelte";
+import { word } from "../../text/word.ts";
+import Problem from "../../ui/problem.svelte";
+import { meeting } from "../meeting/meeting.svelte.ts";
+import LensChoice from "../sensing/pulse/lens-choice.svelte";
+import QualityBadge from "../sensing/quality/quality-badge.svelte";
+
+/** Shows the state of the chosen sources, and starts practice when one of them has a good signal. */
+const { start, cancel }: { start: () => void; cancel: () => void } = $props();
+
+const views = $derived(
+	meeting.sources.flatMap((id) => (meeting.sensor ? { ...meeting.sensor.view(id), id } : [])),
+);
+const hasSignal = $derived(views.some(({ quality }) => quality === "good"));
+$effect(() => {
+	if (hasSignal) untrack(start);
+});
+</script>
+
+<div class="vstack gap-2" role="status" data-testid="signal-wait">
+	<p class="font-semibold">Your time starts when there is a good signal.</p>
+	{#each views as { id, missing, note, problem, quality, reason } (id)}
+		<div>
+			<QualityBadge {quality} {reason} source={id} />
+			<p class="min-h-lh text-sm text-soft">{word(note)}</p>
+			<Problem message={word(problem || missing)} />
+		</div>
+	{/each}
+</div>
+<LensChoice />
+<div class="hstack gap-2">
+	<button type="button" class="btn h-12 flex-1" onclick={start}>Start without a signal</button>
+	<button type="button" class="btn h-12" onclick={cancel}>Cancel</button>
+</div>
