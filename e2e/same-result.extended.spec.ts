@@ -19,7 +19,7 @@ const DELAYS_MS = [660, 500, 340, 180, 20, 820, 20, 420];
 
 test.skip(DATA === undefined, "needs the phone recordings");
 test.use({
-	settings: { SIMULATOR_ENABLED: "false" },
+	settings: { SHARE_ENABLED: "true", SHARE_HOST: "127.0.0.1", SHARE_PORT: "0", SIMULATOR_ENABLED: "false" },
 	framesPerSecond: null,
 	launchOptions: {
 		executablePath: chromiumPath(),
@@ -43,19 +43,16 @@ test("a recording gives the same report on a plain phone, a slow phone and a lin
 		name: "Practice",
 		calls_enabled: false,
 	});
-	link = await SlowLink.open(platform.url);
+	const { address } = await platform.api<{ address: string }>("/api/share");
+	link = await SlowLink.open(address);
 	link.delayMs = 820;
 	const join = async (name: string, url: string) => {
-		const phone = await browser.newPage({ viewport: { width: 390, height: 664 } });
+		const phone = await browser.newPage({ ignoreHTTPSErrors: true, viewport: { width: 390, height: 664 } });
 		await joinAsGuest(phone, `${url}/R/${room.join_code}`, name, ["pulse"]);
 		await expect(phone.getByTestId("own-quality")).toHaveText("Pulse: Good signal", { timeout: 90_000 });
 		return phone;
 	};
-	const phones = [
-		await join("Delayed", link.url),
-		await join("Plain", platform.url),
-		await join("Slow", platform.url),
-	];
+	const phones = [await join("Delayed", link.url), await join("Plain", address), await join("Slow", address)];
 	const devTools = await phones[2]!.context().newCDPSession(phones[2]!);
 	await devTools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
 

@@ -37,6 +37,7 @@ export class Breather {
 	readonly #socket: SensoctoSocket;
 	readonly #index: number;
 	#pacer: SharedPacer | undefined;
+	#stream: SensorStream | undefined;
 	#timer: NodeJS.Timeout | undefined;
 
 	/** Joins the room as a new guest. */
@@ -81,6 +82,7 @@ export class Breather {
 			attributes: ATTRIBUTES,
 			roomId,
 		});
+		this.#stream = stream;
 		await stream.open();
 		let at = Date.now() - pastMs;
 		let beatAt = at;
@@ -104,6 +106,7 @@ export class Breather {
 
 	async [Symbol.asyncDispose](): Promise<void> {
 		clearInterval(this.#timer);
+		await this.#stream?.close();
 		await this.#socket.close();
 	}
 

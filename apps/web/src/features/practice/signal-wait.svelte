@@ -5,6 +5,7 @@ import Problem from "../../ui/problem.svelte";
 import { meeting } from "../meeting/meeting.svelte.ts";
 import LensChoice from "../sensing/pulse/lens-choice.svelte";
 import QualityBadge from "../sensing/quality/quality-badge.svelte";
+import { SOURCE_DISPLAYS } from "../sensing/source-display.ts";
 
 /** Shows the state of the chosen sources, and starts practice when one of them has a good signal. */
 const { start, cancel }: { start: () => void; cancel: () => void } = $props();
@@ -23,7 +24,7 @@ $effect(() => {
 	{#each views as { id, missing, note, problem, quality, reason } (id)}
 		<div>
 			<QualityBadge {quality} {reason} source={id} />
-			<p class="min-h-lh text-sm text-soft">{word(note)}</p>
+			<p class="min-h-lh text-sm text-soft">{word(note || SOURCE_DISPLAYS[id].about)}</p>
 			<Problem message={word(problem || missing)} />
 		</div>
 	{/each}

@@ -4,6 +4,9 @@ const REQUEST_COUNT = 5;
 /** The largest expected drift of a device's clock, as a fraction of the elapsed time. */
 const DRIFT = 1e-4;
 
+/** Error of a time that was not measured by a request, in ms. */
+const ROUGH_MS = 1_000;
+
 /** Resolution of the clocks, in ms. */
 const RESOLUTION_MS = 1;
 
@@ -38,6 +41,12 @@ export class RoomClock {
 	/** Maximum error of the estimate, in ms; infinite before the first measurement. */
 	get uncertaintyMs(): number {
 		return this.#bounds ? (this.#bounds.max - this.#bounds.min) / 2 : Number.POSITIVE_INFINITY;
+	}
+
+	/** Adopts a rough server time in ms, unless one has been measured. */
+	assume(serverTime: number): void {
+		const at = this.#localTime();
+		this.#bounds ??= { min: serverTime - at - ROUGH_MS, max: serverTime - at + ROUGH_MS, at };
 	}
 
 	/** Sends several requests, and then updates the estimate. */

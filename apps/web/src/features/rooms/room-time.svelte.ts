@@ -1,6 +1,7 @@
 import { backoffMs } from "@sensocto/protocol";
 import { on } from "svelte/events";
 import { localTime } from "../../stores/clock/local-time.ts";
+import { session } from "../../stores/session.svelte.ts";
 import { RoomClock } from "./room-clock.ts";
 import type { RoomSession } from "./room-session.svelte.ts";
 
@@ -32,6 +33,10 @@ export function followRoomClock(live: () => RoomSession): RoomClock {
 			stopListening();
 			clearTimeout(timer);
 		};
+	});
+	// The pacer must also run if the connection is lost before the first measurement.
+	$effect(() => {
+		if (session.announced && session.hasServerTime) clock.assume(session.serverNow());
 	});
 	return clock;
 }

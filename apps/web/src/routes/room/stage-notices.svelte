@@ -5,7 +5,6 @@ import { CAN_CALL, meeting } from "../../features/meeting/meeting.svelte.ts";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import QualityBadge from "../../features/sensing/quality/quality-badge.svelte";
-import ResumeButton from "../../features/sensing/resume-button.svelte";
 import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { BODY_SOURCES, type BodySource, sharedSources } from "../../stores/source-quality.ts";
@@ -89,10 +88,6 @@ const recordedText = $derived.by(() => {
 		<button type="button" class="btn btn-primary" data-testid="restore" onclick={meeting.restore}>
 			Tap to resume
 		</button>
-	{:else}
-		{#each views as view (view.id)}
-			<ResumeButton {view} onclick={() => sensor?.start(view.id)} />
-		{/each}
 	{/if}
 </div>
 {#if call}

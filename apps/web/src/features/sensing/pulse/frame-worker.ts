@@ -1,5 +1,6 @@
 // Runs in a worker. It first posts whether it can read a track, and then the mean colour of each frame.
 import { type CameraFrame, meanColour, SIZE } from "./mean-colour.ts";
+import { pixelMeans } from "./pixel-means.ts";
 import { type FrameRequest, HAS_TRACK_FRAMES, trackFrames } from "./track-frames.ts";
 
 /** A frame whose time is further than this from its arrival shows that the camera's clock has restarted, in ms. */
@@ -21,7 +22,8 @@ async function readFrames({ sentAt, source }: FrameRequest): Promise<void> {
 		const capturedMs = frame.timestamp / 1_000;
 		const offsetMs = performance.now() + pageOffsetMs - capturedMs;
 		if (!(Math.abs(offsetMs - cameraOffsetMs) < RESTART_MS)) cameraOffsetMs = offsetMs;
-		const colour = meanColour(context, frame);
+		// A canvas also reads the frames that cannot be copied.
+		const colour = (await pixelMeans(frame).catch(() => undefined)) ?? meanColour(context, frame);
 		frame.close();
 		postMessage({ ...colour, timeStamp: capturedMs + cameraOffsetMs } satisfies CameraFrame);
 	}
