@@ -39,7 +39,7 @@ async function newPhone(browser: Browser, platform: Platform): Promise<Page> {
 	return context.newPage();
 }
 
-const cameraState = (phone: Page) => phone.evaluate(() => window.emulated.camera?.getTracks()[0]!.readyState);
+const cameraState = (phone: Page) => phone.evaluate(() => window.emulated.camera?.getTracks()[0]?.readyState);
 
 /** Ends the camera's track, as another app does when it takes the camera. */
 const takeCamera = (phone: Page) =>
@@ -77,8 +77,6 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	await takeCamera(phone);
 	await expect(own).toContainText("Pulse: Interrupted");
 	await expect(row).toContainText("Pulse: Interrupted");
-	await phone.screenshot({ path: "/tmp/page/1.png" });
-	await page.screenshot({ path: "/tmp/page/2.png" }); // SHOT
 	await phone.getByRole("button", { name: "Tap to resume" }).click();
 	await expect.poll(() => cameraState(phone)).toBe("live");
 	await expect(row).not.toContainText("Interrupted");
@@ -86,14 +84,12 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	await endSession(platform, session);
 	await expect(own).toContainText("Pulse: Camera off");
 	expect(await cameraState(phone)).toBe("ended");
-	await phone.screenshot({ path: "/tmp/page/3.png" }); // SHOT
 	await startSession(platform, room, [{ name: "Rest" }]);
 	await expect.poll(() => cameraState(phone)).toBe("live");
 
 	await phone.getByTestId("my-signals").click();
 	await phone.getByRole("button", { name: "Pause sharing" }).click();
 	await expect(row).toContainText("Paused");
-	await page.screenshot({ path: "/tmp/page/4.png" }); // SHOT
 });
 
 test("a paired phone shows an interruption and a pause, and stops its camera with the session", async ({
@@ -111,7 +107,6 @@ test("a paired phone shows an interruption and a pause, and stops its camera wit
 
 	await takeCamera(phone);
 	await expect(state).toContainText("Pulse: Interrupted");
-	await phone.screenshot({ path: "/tmp/page/5.png" }); // SHOT
 	await phone.getByRole("button", { name: "Tap to resume" }).click();
 	await expect.poll(() => cameraState(phone)).toBe("live");
 
@@ -132,7 +127,6 @@ test("practice starts its clock only when there is a signal", async ({ browser, 
 	await phone.getByRole("button", { name: "Heart", exact: true }).click();
 	await phone.getByTestId("start-practice").click();
 	await expect(phone.getByTestId("signal-wait")).toContainText("Heart: No signal");
-	await phone.screenshot({ path: "/tmp/page/6.png" }); // SHOT
 	expect(starts).toBe(0);
 	await beatOn(phone, 72);
 	await expect(phone.getByTestId("pacer")).toBeVisible();
@@ -157,7 +151,6 @@ test("a session runs to its end without the server, which then stores what the p
 	await expect(phone.getByTestId("own-quality")).toHaveText("Pulse: Offline");
 	await expect(phone.getByTestId("phase")).toHaveText("Slow breathing");
 	await expect(phone.getByTestId("pacer")).toContainText("12.0 per minute");
-	await phone.screenshot({ path: "/tmp/page/7.png" }); // SHOT
 	await expect(phone.getByText("The session has ended.")).toBeVisible();
 	await expect.poll(() => cameraState(phone)).toBe("ended");
 

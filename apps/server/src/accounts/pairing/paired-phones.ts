@@ -107,14 +107,17 @@ export class PairedPhones {
 	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`, and the errors of `RoomSharing.add`
 	 */
 	async share(key: string): Promise<{ who: Identity; roomId: string; sensorId: string }> {
+		const { ownership, sharing } = this.#context;
 		const { room, sensorId, who } = await this.#authorise(key);
-		await this.#context.sharing.add(who, room, sensorId);
+		if (!may(who, "share", ownership.resource(sensorId)))
+			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
+		await sharing.add(who, room, sensorId);
 		return { who, roomId: room.id, sensorId };
 	}
 
 	/**
 	 * Returns what a phone needs to show its state and to stop its camera. It reveals nothing about other people.
-	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`
+	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`
 	 */
 	async state(key: string): Promise<{ hasSession: boolean; isPaused: boolean }> {
 		const { room, sensorId } = await this.#authorise(key);
@@ -131,14 +134,12 @@ export class PairedPhones {
 	}
 
 	async #authorise(key: string): Promise<{ who: Identity; room: Room; sensorId: string }> {
-		const { ownership, store, tokens } = this.#context;
+		const { store, tokens } = this.#context;
 		const who = await identifyPhone(tokens, key);
 		if (who?.kind !== "token" || who.pairing === undefined) throw new SensoctoError("invalid_phone_code");
 		const { roomId, sensorId } = who.pairing;
 		const room = store.find(roomId);
 		if (room === undefined || !may(who, "share", room)) throw new SensoctoError("not_room_member");
-		if (!may(who, "share", ownership.resource(sensorId)))
-			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
 		return { who, room, sensorId };
 	}
 

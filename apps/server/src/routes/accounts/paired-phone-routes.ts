@@ -1,4 +1,5 @@
 import { pairedPhoneSchema } from "@sensocto/protocol/schemas";
+import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { PairedPhones } from "../../accounts/pairing/paired-phones.ts";
@@ -10,6 +11,7 @@ import { roomParams } from "../rooms/room-routes.ts";
 
 interface PairedPhoneRoutesContext {
 	readonly audit: Pick<AuditLog, "record">;
+	readonly clock: Pick<Clock, "now">;
 	readonly me: Me;
 	readonly phones: PairedPhones;
 	readonly store: Pick<RoomStore, "get">;
@@ -62,7 +64,10 @@ export function pairPhoneRoutes(app: TypedApp, { me, phones, store }: PairedPhon
 }
 
 /** Registers the routes that a paired phone calls. It is not signed in. */
-export function openPairedPhoneRoutes(app: TypedApp, { audit, phones }: PairedPhoneRoutesContext): void {
+export function openPairedPhoneRoutes(
+	app: TypedApp,
+	{ audit, clock, phones }: PairedPhoneRoutesContext,
+): void {
 	app.post(
 		"/api/auth/phone",
 		{
@@ -93,12 +98,14 @@ export function openPairedPhoneRoutes(app: TypedApp, { audit, phones }: PairedPh
 				summary: "Get whether a paired phone's room runs a session, and whether its sharing is paused",
 				tags,
 				body: z.object({ key: secret }),
-				response: { 200: z.object({ has_session: z.boolean(), is_paused: z.boolean() }) },
+				response: {
+					200: z.object({ has_session: z.boolean(), is_paused: z.boolean(), server_time_ms: z.number() }),
+				},
 			},
 		},
 		async ({ body }) => {
 			const { hasSession, isPaused } = await phones.state(body.key);
-			return { has_session: hasSession, is_paused: isPaused };
+			return { has_session: hasSession, is_paused: isPaused, server_time_ms: clock.now() };
 		},
 	);
 

@@ -22,7 +22,7 @@ import { tokenRoutes } from "./token-routes.ts";
 import { viewerRoutes } from "./viewer-token-routes.ts";
 
 /** Mounts the routes for signing in, profiles, guests, tokens and invitations. */
-export function accountRoutesPart({ config, parts }: Base, server: ServerParts): Part {
+export function accountRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
 	const { accounts, cluster, codeGuard, database, history, mail, privacy, rooms } = server;
 	const { auth, authenticator, canRemember, endRevoked, erase, guests, guestStore, me, publicUrl } = accounts;
 	const { ownership, registry } = server.sensorIndex;
@@ -43,7 +43,7 @@ export function accountRoutesPart({ config, parts }: Base, server: ServerParts):
 	const linking = { authenticator, guests, guestStore, links, me };
 	const hasSession = (roomId: string): boolean => server.sessions.running.has(roomId);
 	const phones = new PairedPhones({ ...moving, hasSession, tokens, sharing: rooms.sharing });
-	const pairing = { audit, me, phones, store: rooms.store };
+	const pairing = { audit, clock, me, phones, store: rooms.store };
 	return parts.make({
 		openRoutes: async (app) => {
 			afterRevocations(app, accounts.recheckCredentials);

@@ -24,3 +24,15 @@ it("keeps a good estimate after a slow measurement, and replaces it after a cloc
 	expect(clock.uncertaintyMs).toBeLessThan(12);
 	expect(await errorAfter({ offset: 65_000, upMs: 20, downMs: 20 })).toBeLessThan(1);
 });
+
+it("uses a rough time only until it has measured one", async () => {
+	const clock = new RoomClock(
+		async () => 5_000,
+		() => 0,
+	);
+	clock.assume(4_200);
+	expect([clock.isKnown, clock.now()]).toEqual([true, 4_200]);
+	await clock.measure();
+	clock.assume(4_200);
+	expect(clock.now()).toBe(5_000);
+});

@@ -228,7 +228,9 @@ export class RoomSession {
 		});
 		const patience = setTimeout(() => this.#continueOffline(), JOIN_TIMEOUT_MS);
 		// Unlike the pulse of the UI, this timer runs in a hidden tab, whose user may be listening to the pacer.
-		const timeline = setInterval(() => (this.#now = session.serverNow()), TIMELINE_MS);
+		const timeline = setInterval(() => {
+			if (session.hasServerTime) this.#now = session.serverNow();
+		}, TIMELINE_MS);
 		return () => {
 			clearTimeout(patience);
 			clearInterval(timeline);

@@ -7,7 +7,7 @@ import { type SensingNavigator, sourcesOf } from "./this-device.ts";
 /** Options of {@link browserSensing}. */
 export interface BrowserSensingOptions {
 	readonly access: MotionAccess;
-	/** Returns the time with which a sample is sent if it is taken now, in ms since 1970; undefined while it is unknown. */
+	/** Returns the estimated server time in ms since 1970; undefined while it is unknown. */
 	readonly now: () => number | undefined;
 	readonly onChange: () => void;
 }

@@ -8,11 +8,13 @@ import { sensorName } from "../../features/sensing/device-name.ts";
 import type { Sensing, SourceId, SourceView } from "../../features/sensing/sensing.ts";
 import { SensorShare } from "../../features/sensing/sharing/sensor-share.ts";
 import { MotionAccess } from "../../features/sensing/sources/motion-access.ts";
+import { localTime } from "../../stores/clock/local-time.ts";
+import { ServerClock } from "../../stores/clock/server-clock.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 
-/** Interval at which the phone asks for its room's session and for a pause, in ms. */
+/** Interval at which the phone asks for its room's session, a pause and the server's time, in ms. */
 const POLL_MS = 3_000;
 
 /** This phone as the sensor of a person who is in a room on another device. It has its own socket and receives no signals. */
@@ -28,7 +30,10 @@ export class PairedSensor {
 	readonly #socket: SensoctoSocket;
 	readonly #share: SensorShare;
 	readonly #sensing: Sensing;
-	readonly #poll = setInterval(() => void this.#followRoom(), POLL_MS);
+	readonly #serverClock = new ServerClock(localTime);
+	readonly #poll = setInterval(() => {
+		if (BODY_SOURCES.some((id) => this.#sensing.view(id).phase !== "off")) void this.#followRoom();
+	}, POLL_MS);
 	/** Whether the user has chosen to share, and the server has not learned of it yet. */
 	#isConsentPending = false;
 
@@ -45,10 +50,11 @@ export class PairedSensor {
 		);
 		this.#sensing = browserSensing(this.#share, {
 			access: new MotionAccess(window, () => {}),
-			// The server measures the offset of this device's clock.
-			now: () => Date.now(),
+			now: () => (this.#serverClock.isKnown ? this.#serverClock.now() : undefined),
 			onChange: () => this.#changed(),
 		});
+		// The first samples need the server's time.
+		void this.#followRoom();
 	}
 
 	view(id: SourceId): SourceView {
@@ -86,10 +92,10 @@ export class PairedSensor {
 	}
 
 	async #followRoom(): Promise<void> {
-		if (!this.isConnected || !BODY_SOURCES.some((id) => this.#sensing.view(id).isShared)) return;
 		// The socket reports a lost connection and a revoked key.
 		const state = await phoneApi.state(this.#key).catch(() => undefined);
 		if (state === undefined) return;
+		this.#serverClock.observe(state.server_time_ms);
 		this.#sensing.setCondition("paused", state.is_paused);
 		this.#sensing.followSession(state.has_session);
 	}
@@ -104,7 +110,10 @@ export class PairedSensor {
 		}
 		if (!this.#isConsentPending) return;
 		this.#isConsentPending = false;
-		phoneApi.share(this.#key).catch((error: unknown) => this.#fail(ApiError.from(error).message));
+		phoneApi.share(this.#key).then(
+			() => this.#followRoom(),
+			(error: unknown) => this.#fail(ApiError.from(error).message),
+		);
 	}
 
 	/** Stops measuring, so that the phone never appears to share when it does not. */

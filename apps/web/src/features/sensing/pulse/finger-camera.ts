@@ -22,6 +22,8 @@ export type OpenCamera = (
 const COUNT_MS = 2_000;
 /** Share of the camera's frames below which the page draws less. */
 const MIN_FRAME_SHARE = 0.95;
+/** The worker's frames queue up in front of a busy page. It also draws less if they are older than this, in ms. */
+const MAX_AGE_MS = 500;
 const DEFAULT_RATE_HZ = 30;
 
 /** Whether the browser supports a callback for each video frame. */
@@ -58,7 +60,7 @@ export function readCamera(stream: MediaStream, ...[take, lost]: Parameters<Open
 	};
 }
 
-/** Returns a function that counts a frame, and regularly reports to the draw budget whether frames were lost. */
+/** Returns a function that counts a frame, and regularly reports to the draw budget whether frames were lost or late. */
 function frameCounter(rateHz: number): (timeStamp: number) => void {
 	let since: number | undefined;
 	let frames = -1;
@@ -67,7 +69,8 @@ function frameCounter(rateHz: number): (timeStamp: number) => void {
 		frames++;
 		const elapsedMs = timeStamp - since;
 		if (elapsedMs < COUNT_MS) return;
-		drawBudget.report(frames < (MIN_FRAME_SHARE * rateHz * elapsedMs) / 1_000);
+		const hasLost = frames < (MIN_FRAME_SHARE * rateHz * elapsedMs) / 1_000;
+		drawBudget.report(hasLost || performance.now() - timeStamp > MAX_AGE_MS);
 		since = timeStamp;
 		frames = 0;
 	};
