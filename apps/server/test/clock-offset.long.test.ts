@@ -24,10 +24,13 @@ async function listedOffset({ sensorId }: SkewedDevice): Promise<number> {
 	return (await server.sensor(sensorId))!.clock_offset_ms!;
 }
 
-/** Waits until the directory has the expected offset, or fails with the actual one. */
+/** Sends until the directory has the expected offset, or fails with the actual one. A slow clock takes time to prove. */
 async function expectRightOffset(device: SkewedDevice): Promise<void> {
 	const tolerance = Math.max(5, device.rttMs / 2) + SCHEDULING_MS;
-	const isRight = async () => Math.abs((await listedOffset(device)) + device.skewMs) <= tolerance;
+	const isRight = async () => {
+		await device.send(1);
+		return Math.abs((await listedOffset(device)) + device.skewMs) <= tolerance;
+	};
 	await waitUntil(isRight).catch(() => {}); // The assertion below reports the actual value.
 	const error = (await listedOffset(device)) + device.skewMs;
 	expect({ skewMs: device.skewMs, error, isRight: Math.abs(error) <= tolerance }).toMatchObject({
