@@ -100,9 +100,28 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 	await expect(columnOf(page, "temperature")).toContainText("outside the plausible range");
 	await enter(columnOf(page, "temperature"), "Factor", "0.1");
 	await expect(columnOf(page, "temperature")).toContainText("21.5 – 22 °C");
-	await save();
+	await platform.api("/api/me/thresholds", "POST", {
+		sensor_id: "probe",
+		attribute_id: "temperature",
+		above: 300,
+	});
+	await page.getByRole("button", { name: "Save" }).click();
 	await send(234);
+	const offer = page.getByTestId("conversion");
+	await expect(offer).toContainText("This alarm is not checked");
+	expect(await graveFindings(page)).toEqual([]);
+	await offer.getByRole("button", { name: "Convert the stored samples" }).click();
+	await expect(offer).toContainText("Samples converted: 2.");
+	await offer.getByRole("button", { name: "Convert the limits" }).click();
+	await expect(offer).not.toContainText("This alarm is not checked");
+	await page.getByRole("button", { name: "Done" }).click();
 	await expect(page.getByTestId("attribute-temperature")).toContainText("23.4");
+	await expect
+		.poll(() => platform.api("/api/sensors/probe/attributes/temperature/history"))
+		.toMatchObject({ v: [21.5, 22, 23.4] });
+	expect(await platform.api("/api/me/thresholds")).toMatchObject({
+		thresholds: [{ above: 30, alarm: null, status: { state: "ok" } }],
+	});
 });
 
 test("a sensor's page warns of implausible values, and offers the recipe of a similar device", async ({
@@ -122,6 +141,7 @@ test("a sensor's page warns of implausible values, and offers the recipe of a si
 	await page.getByRole("button", { name: "Use the recipe of hygro-1" }).click();
 	await expect(columnOf(page, "humidity")).toContainText("45.5");
 	await page.getByRole("button", { name: "Save" }).click();
+	await page.getByRole("button", { name: "Done" }).click();
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });
 

@@ -60,7 +60,7 @@ test("samples are deleted after confirmation and can be restored", async ({ page
 	await expect(page.getByTestId("put-back")).toHaveCount(0);
 });
 
-test("samples are shifted and marked as missing, and both repairs are undone", async ({
+test("samples are shifted, marked as missing and rescaled, and each edit is undone", async ({
 	page,
 	device,
 	platform,
@@ -82,18 +82,27 @@ test("samples are shifted and marked as missing, and both repairs are undone", a
 	await form.getByLabel("Unit").selectOption("Minutes");
 	await form.getByLabel("Direction").selectOption("Earlier");
 	await form.getByRole("button", { name: "Apply" }).click();
-	await expect(form).toContainText("Samples shifted: 100.");
+	const edits = page.getByTestId("edits").getByRole("listitem");
+	await expect(edits).toContainText(["Samples shifted 2 min earlier: 100"]);
 	await expect(panel).not.toContainText("85.0");
 	await form.getByLabel("Action").selectOption("missing");
 	await form.getByLabel("Value in").fill("85");
 	await form.getByRole("button", { name: "Apply" }).click();
-	await expect(form).toContainText("Samples marked as missing: 10.");
+	await expect(edits).toContainText(["marked as missing: 10", "Samples shifted"]);
 	expect(await stored()).toMatchObject({ t0: t0 - 120_000, samples: 90 });
+	await form.getByLabel("Action").selectOption("rescale");
+	await form.getByLabel("Multiply by").fill("0.5");
+	await form.getByRole("button", { name: "Apply" }).click();
+	await expect(edits.first()).toContainText("rescaled (× 0.5): 90");
+	expect(await stored()).toMatchObject({ v: Array(90).fill(10) });
 	expect(await graveFindings(page)).toEqual([]);
-	await form.getByRole("button", { name: "Undo" }).click();
-	await expect(form).toContainText("Samples shifted: 100.");
-	await form.getByRole("button", { name: "Undo" }).click();
-	await expect.poll(stored).toMatchObject({ t0, samples: 100 });
+	// The oldest edit is undone first.
+	for (const index of [2, 1, 0]) {
+		await edits.nth(index).getByRole("button", { name: "Undo" }).click();
+		await expect(edits.nth(index)).toContainText("Undone");
+	}
+	const v = Array.from({ length: 100 }, (_, i) => (i % 10 === 5 ? 85 : 20));
+	expect(await stored()).toMatchObject({ t0, v });
 });
 
 test("an offline sensor is deleted with its last samples and can be restored", async ({ page, device }) => {

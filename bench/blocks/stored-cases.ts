@@ -126,6 +126,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 	};
 	const repairs = [
 		["shift", "ecg", { by_ms: -1 }],
+		["rescale", "day", { attribute: "rr", offset: 1 }],
 		["missing", "day", { attribute: "rr", min: 800, max: 800 }],
 	] as const;
 	for (const [repair, sensor, body] of repairs)

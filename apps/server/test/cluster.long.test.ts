@@ -279,6 +279,18 @@ describe.skipIf(LACKS_NATS)("two nodes", () => {
 		}
 	});
 
+	it("announce a shift, a rescaling and their undo to each other", async () => {
+		const path = "/api/sensors/edited";
+		await ann.ok("POST", "/api/imports?name=e.csv&sensor=edited", "time,level\n1700000000000,1\n");
+		const last = async () => (await at(b, ann).send("GET", path)).body.sensor?.attributes[0].last_value;
+		await expect.poll(last, WITHIN).toEqual({ timestamp: 1_700_000_000_000, payload: 1 });
+		const { edit } = await ann.ok("POST", `${path}/samples/shift`, { by_ms: 5 });
+		await ann.ok("POST", `${path}/samples/rescale`, { attribute: "level", factor: 3 });
+		await expect.poll(last, WITHIN).toEqual({ timestamp: 1_700_000_000_005, payload: 3 });
+		await ann.ok("POST", `${path}/edits/${edit.id}/undo`);
+		await expect.poll(last, WITHIN).toEqual({ timestamp: 1_700_000_000_000, payload: 3 });
+	});
+
 	it("give two people different tickets for one room at the same time", async () => {
 		const { path } = await ann.room(bob);
 		for (const _ of span(0, 5)) {

@@ -105,7 +105,7 @@ describe("data that a caller may not see", () => {
 			[/sensor-types\/$/, "wombat", "wombat"],
 			[/members\/$/, annId, UNKNOWN_ID],
 			[/attributes\/$/, "wombat", "wombat"],
-			[/removals\/$/, UNKNOWN_ID, UNKNOWN_ID],
+			[/(removals|edits)\/$/, UNKNOWN_ID, UNKNOWN_ID],
 			[/api\/rooms\/$/, room, UNKNOWN_ID],
 			[/connectors\/$/, connectors[0].id, UNKNOWN_ID],
 			[/people\/$/, annId, UNKNOWN_ID],

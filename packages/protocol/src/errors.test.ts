@@ -80,6 +80,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	not_found: 404,
 	unread_topic: 404,
 	sensor_not_found: 404,
+	edit_not_found: 404,
 	removal_over: 410,
 	recording_not_found: 404,
 	session_not_found: 404,

@@ -129,5 +129,6 @@ export * from "./synchrony.ts";
 export * from "./time-units.ts";
 export * from "./topics.ts";
 export { convertUnit, isUnit, relateUnits, type UnitRelation, unitSymbol } from "./units/convert-unit.ts";
+export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from "./units/scale.ts";
 export * from "./viewer.ts";
 export * from "./viewer-requests.ts";

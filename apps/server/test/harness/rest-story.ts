@@ -119,6 +119,9 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("GET", `${at}/removals`);
 	await ask("POST", `${at}/removals/${removal.id}/undo`);
 	await ask("POST", `${at}/samples/shift`, { body: { by_ms: -1 } });
+	const { edit } = await ask("POST", `${at}/samples/rescale`, { body: { attribute: "temp", factor: 0.1 } });
+	await ask("GET", `${at}/edits`);
+	await ask("POST", `${at}/edits/${edit.id}/undo`);
 	await ask("POST", `${at}/samples/missing`, { body: { attribute: "temp", min: 0 } });
 	await ask("DELETE", `${at}/data`);
 	await ask("POST", `${at}/restore`);

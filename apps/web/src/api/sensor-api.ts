@@ -1,12 +1,11 @@
-import type { SensorSummary } from "@sensocto/protocol";
+import type { Scale, SensorSummary } from "@sensocto/protocol";
 import type {
 	linkedSensorSchema,
-	markedMissingSchema,
 	ResponseBody,
 	removalSchema,
+	SampleEdit,
 	sensorAccessSchema,
 	sensorHardwareSchema,
-	shiftedSamplesSchema,
 } from "@sensocto/protocol/schemas";
 import { rest } from "./rest-client.ts";
 
@@ -40,7 +39,7 @@ export interface AttributeChange {
 }
 
 /** Deleted samples that can still be restored. */
-export type Removal = ResponseBody<typeof removalSchema>;
+type Removal = ResponseBody<typeof removalSchema>;
 
 /** A sensor that is linked to another. */
 export type LinkedSensor = ResponseBody<typeof linkedSensorSchema>;
@@ -84,22 +83,19 @@ export const sensorApi = {
 	unlink: (id: string, other: string) =>
 		rest.request(at(id, `/links/${encodeURIComponent(other)}`), { method: "DELETE" }),
 	removals: async (id: string) => (await rest.request<{ removals: Removal[] }>(at(id, "/removals"))).removals,
+	edits: async (id: string) => (await rest.request<{ edits: SampleEdit[] }>(at(id, "/edits"))).edits,
+	undoEdit: (id: string, edit: string) =>
+		rest.request(at(id, `/edits/${edit}/undo`), { method: "POST", body: {} }),
 	removeSamples: (id: string, range: SampleRange) => {
 		const query = new URLSearchParams(Object.entries(range).map(([key, value]) => [key, String(value)]));
 		return rest.request(at(id, `/samples?${query}`), { method: "DELETE" });
 	},
-	shiftSamples: (id: string, body: { from?: number | string; to?: number | string; by_ms: number }) =>
-		rest.request<ResponseBody<typeof shiftedSamplesSchema>>(at(id, "/samples/shift"), {
-			method: "POST",
-			body,
-		}),
+	shiftSamples: (id: string, body: SampleRange & { by_ms: number }) =>
+		rest.request(at(id, "/samples/shift"), { method: "POST", body }),
+	rescaleSamples: (id: string, body: SampleRange & Scale) =>
+		rest.request<{ samples: number }>(at(id, "/samples/rescale"), { method: "POST", body }),
 	markMissing: (id: string, body: SampleRange & { min?: number; max?: number }) =>
-		rest.request<ResponseBody<typeof markedMissingSchema>>(at(id, "/samples/missing"), {
-			method: "POST",
-			body,
-		}),
+		rest.request(at(id, "/samples/missing"), { method: "POST", body }),
 	/** Restores the sensor and all of its deleted samples. */
 	restore: (id: string) => rest.request(at(id, "/restore"), { method: "POST", body: {} }),
-	putBack: (id: string, removal: string) =>
-		rest.request(at(id, `/removals/${removal}/undo`), { method: "POST", body: {} }),
 };

@@ -1,4 +1,4 @@
-import { readNumberText } from "@sensocto/protocol";
+import { readNumberText, scaled } from "@sensocto/protocol";
 import type { Recipe, RecipeColumn } from "./recipe.ts";
 import type { Rules } from "./rules.ts";
 
@@ -35,8 +35,8 @@ export function applyColumn(column: RecipeColumn, rules?: Rules): ColumnReader {
 	for (const [code, state] of Object.entries(states)) codes.set(keyOf(code), state);
 	for (const code of missing) codes.set(keyOf(code), null);
 	const isScaled = factor !== 1 || offset !== 0;
-	// Further digits are rounding noise, as in 235 × 0.1.
-	const scale = (raw: number): number => (isScaled ? Number((raw * factor + offset).toPrecision(15)) : raw);
+	const linear = { factor, offset };
+	const scale = (raw: number): number => (isScaled ? scaled(raw, linear) : raw);
 	const number = (raw: number): number =>
 		codes.has(raw) ? Number(codes.get(raw) ?? Number.NaN) : scale(raw);
 	const value = (raw: unknown): unknown => {

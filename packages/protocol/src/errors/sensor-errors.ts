@@ -75,6 +75,12 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "This one already has a mapping from {topic}.",
 		advice: "Choose another sensor or signal, or delete the other mapping.",
 	},
+	edit_not_found: {
+		status: 404,
+		expected: "The edit must be in the sensor's list of edits.",
+		received: "There is no such edit with the ID {id}.",
+		advice: "List the sensor's edits to find its ID.",
+	},
 	removal_over: {
 		status: 410,
 		expected: "Deleted samples can be restored only once, within ten minutes.",

@@ -1,26 +1,29 @@
 import type { Base } from "../../part.ts";
 import type { DomainParts } from "../domain-parts.ts";
+import type { ThresholdWatch } from "../thresholds/threshold-watch.ts";
 import { SampleRepairs } from "./sample-repairs.ts";
 
-/** Repairs of stored samples: shifting their times, and marking values as missing. */
+interface Dependencies
+	extends Pick<DomainParts, "cluster" | "database" | "history" | "rooms" | "sensorIndex" | "sensors"> {
+	readonly thresholds: { readonly watch: Pick<ThresholdWatch, "followShift"> };
+}
+
+/** Edits of stored samples, and their undo: shifting times, rescaling values, and marking values as missing. */
 export function repairsPart(
 	{ clock, parts }: Base,
-	{
-		database,
-		history,
-		rooms,
-		sensorIndex,
-		sensors,
-	}: Pick<DomainParts, "database" | "history" | "rooms" | "sensorIndex" | "sensors">,
+	{ cluster, database, history, rooms, sensorIndex, sensors, thresholds }: Dependencies,
 ) {
 	const repairs = new SampleRepairs({
 		clock,
+		database: database.ref,
 		gate: database.gate,
 		grants: rooms.grants,
 		ownership: sensorIndex.ownership,
+		peers: cluster.peers,
 		removals: history.removals,
 		sensors: sensors.removals,
 		sources: sensorIndex.sources,
 	});
+	repairs.shiftListeners.add((shift) => thresholds.watch.followShift(shift));
 	return parts.make({}, { repairs });
 }

@@ -1,17 +1,37 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { isDeepStrictEqual } from "node:util";
+import { ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type pg from "pg";
+import type { Peers } from "../../infrastructure/cluster/peers.ts";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
-import { followShift } from "../../policy/shifted-grants.ts";
-import { kyselyOn } from "../../storage/backup/long-transaction.ts";
-import type { RemovalRange } from "../../storage/history/removal/move-samples.ts";
+import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
+import {
+	type Edit,
+	type EditTransaction,
+	listEdits,
+	rangeOfEdit,
+} from "../../storage/history/removal/edit-list.ts";
 import type { ChangedSamples, ValueRange } from "../../storage/history/removal/move-values.ts";
-import type { Removal, RemovalRequest, Removals } from "../../storage/history/removal/removals.ts";
-import type { Shift } from "../../storage/history/removal/shift-samples.ts";
+import {
+	type Removal,
+	type RemovalRequest,
+	type Removals,
+	UNDO_MS,
+} from "../../storage/history/removal/removals.ts";
+import { type Rescale, rescaleSamples, undoRescale } from "../../storage/history/removal/rescale-samples.ts";
+import {
+	reverseOf,
+	type Shift,
+	shiftSamples,
+	undoShift,
+} from "../../storage/history/removal/shift-samples.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Sources } from "../sensor-index/sources.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";
+import type { ShiftedSamples } from "../thresholds/deleted-quotes.ts";
+import { applyTimeRules } from "./time-rules.ts";
+import { type UndoProblem, undoProblem, undoRefusal } from "./undo-problem.ts";
 
 /** Maximum number of repairs that run or wait on one node. */
 const MAX_PENDING = 8;
@@ -19,22 +39,61 @@ const MAX_PENDING = 8;
 /** Dependencies of {@link SampleRepairs}. */
 export interface SampleRepairsContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "isOpen" | "require">;
+	readonly database: DatabaseRef;
+	readonly gate: Pick<UpgradeGate, "require">;
 	readonly grants: Pick<GrantStore, "rewrite">;
 	readonly ownership: Pick<Ownership, "reload">;
-	readonly removals: Pick<Removals, "removeValues" | "shift">;
-	readonly sensors: Pick<SensorRemovals, "find" | "samplesChanged">;
+	readonly peers: Pick<Peers, "callAll" | "on">;
+	readonly removals: Pick<Removals, "edit" | "removeValues">;
+	readonly sensors: Pick<SensorRemovals, "find" | "recallLastValues" | "samplesChanged" | "undo">;
 	readonly sources: Pick<Sources, "deleted">;
 }
 
-/** Repairs stored samples. Repairs run one at a time, because each occupies a connection of the history writers. */
+/** An entry of a sensor's list, with the reason why it cannot be undone. */
+export interface ListedEdit extends Edit {
+	readonly undoProblem: UndoProblem | null;
+}
+
+/** The result of a shift or of its undo. */
+export interface Shifted {
+	readonly edit: ListedEdit;
+	/** The number of visible samples that have moved. */
+	readonly samples: number;
+}
+
+/** The message that tells every node about changed samples. */
+interface Announcement {
+	readonly changed: SelectedSamples;
+	/** Whether the samples are now hidden, instead of having other times or values. */
+	readonly isRemoved?: true;
+	readonly shift?: ShiftedSamples;
+}
+
+/**
+ * Edits stored samples, lists a sensor's edits and undoes them. Deletions join the list through {@link Removals}.
+ *
+ * Invariants:
+ * 1. An edit, its entry and everything that `TIME_RULES` names change in one transaction.
+ * 2. An undo changes only the samples of its entry, or is refused.
+ * 3. Repairs run one at a time, because each occupies a connection of the history writers.
+ */
 export class SampleRepairs {
+	/** Called on every node after a shift or its undo. */
+	readonly shiftListeners = new ListenerSet<[shift: ShiftedSamples]>();
 	readonly #context: SampleRepairsContext;
 	#last: Promise<unknown> = Promise.resolve();
 	#pending = 0;
 
 	constructor(context: SampleRepairsContext) {
 		this.#context = context;
+		context.peers.on<Announcement>("samples.edited", (announcement) => this.#follow(announcement));
+	}
+
+	/** Returns a sensor's edits, newest first. */
+	async list(sensorId: string): Promise<ListedEdit[]> {
+		const { clock, database } = this.#context;
+		const edits = await listEdits(database.get().pool, sensorId);
+		return edits.map((edit) => ({ ...edit, undoProblem: undoProblem(edit, edits, clock.now()) }));
 	}
 
 	/** Hides the samples with certain values, as a removal that can be undone. @throws SensoctoError `conflict` if none matches */
@@ -43,60 +102,113 @@ export class SampleRepairs {
 		return this.#enqueue(async () => {
 			const record = await sensors.find(request.sensorId);
 			const removal = await removals.removeValues(request, values);
-			await sensors.samplesChanged(record, removal);
 			const { attributeId, fromMs, sensorId, toMs } = removal;
+			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRemoved: true });
 			sources.deleted({ sensorId, attributeId, fromMs, toMs, offsetMs: record.clockOffsetMs ?? 0, values });
 			return removal;
 		});
 	}
 
 	/**
-	 * Shifts samples together with their grants and beat corrections, in one transaction.
+	 * Shifts samples, or undoes the entry that the request reverses.
 	 *
-	 * @returns the samples' new times
-	 * @throws SensoctoError `conflict`
+	 * @param undoes the id of that entry. An `undo` object of version 1.2 names it only by its range and amount.
+	 * @throws SensoctoError `conflict`, `edit_not_found`
 	 */
-	shift(shift: Shift): Promise<ChangedSamples> {
-		const { grants, ownership, removals, sensors } = this.#context;
-		const { byMs, sensorId } = shift;
-		return this.#enqueue(async () => {
-			const record = await sensors.find(sensorId);
-			const offsetMs = record.clockOffsetMs ?? 0;
-			let loadGrants: (() => Promise<void>) | undefined;
-			const source = await removals.shift(shift, async (client, { fromMs, toMs }) => {
-				await client.query(
-					`update beat_corrections set from_ms = from_ms + $4, to_ms = to_ms + $4
-					where sensor_id = $1 and to_ms >= $2 and from_ms < $3`,
-					[sensorId, fromMs, toMs + 1, byMs],
-				);
-				loadGrants = await grants.rewrite(sensorId, kyselyOn(client), (grant) =>
-					followShift(grant, { from: fromMs, to: toMs }, byMs, offsetMs),
-				);
-				if (loadGrants !== undefined)
-					await this.#requireNoOtherSamples(client, { ...shift, fromMs, toMs }, offsetMs);
-			});
-			await Promise.all([loadGrants?.(), ownership.reload([sensorId])]);
-			await sensors.samplesChanged(record, { sensorId, attributeId: null, ...spanOf(source, byMs) });
-			return { ...source, fromMs: source.fromMs + byMs, toMs: source.toMs + byMs };
+	shift(sensorId: string, shift: Shift, undoes?: string): Promise<Shifted> {
+		return this.#shift(sensorId, async (transaction) => {
+			const edits = await listEdits(transaction.client, sensorId);
+			const reversed = edits.filter(
+				(edit) => edit.kind === "shift" && isDeepStrictEqual(reverseOf(edit), shift),
+			);
+			const id = undoes ?? reversed.find(({ undone_at }) => undone_at === null)?.id;
+			if (id === undefined) {
+				const edit = await shiftSamples(transaction, shift);
+				return { edit, samples: edit.samples!, isUndo: false };
+			}
+			if (!reversed.some((edit) => edit.id === id)) throw new SensoctoError("edit_not_found", { id });
+			const edit = await undoable(transaction, id);
+			return { edit, samples: await undoShift(transaction, edit), isUndo: true };
 		});
 	}
 
-	/** Grants name times. A changed grant would also apply to the samples that arrive or are restored at those times. */
-	async #requireNoOtherSamples(client: pg.ClientBase, shift: Shift, offsetMs: number): Promise<void> {
-		const nowMs = this.#context.clock.now();
-		if (shift.toMs + shift.byMs > nowMs - Math.min(offsetMs, 0))
-			throw new SensoctoError("conflict", {
-				received: phrase`the sensor is shared, so its samples cannot be moved into the future`,
+	/** Rescales the samples of an attribute. @throws SensoctoError `attribute_not_found`, `conflict` */
+	rescale(sensorId: string, rescale: Rescale): Promise<ListedEdit> {
+		const { gate, removals, sensors } = this.#context;
+		gate.require("Rescaling samples");
+		return this.#enqueue(async () => {
+			await sensors.find(sensorId);
+			const edit = await removals.edit(sensorId, (transaction) =>
+				rescaleSamples(transaction, rescale, transaction.now + UNDO_MS),
+			);
+			await this.#announce({ changed: { sensorId, attributeId: rescale.attributeId, ...rangeOfEdit(edit) } });
+			return { ...edit, undoProblem: null };
+		});
+	}
+
+	/** Undoes an edit of any kind. @throws SensoctoError `conflict`, `edit_not_found`, `removal_over` */
+	async undo(sensorId: string, id: string): Promise<ListedEdit> {
+		const { clock, sensors } = this.#context;
+		const edit = (await this.list(sensorId)).find((each) => each.id === id);
+		if (edit === undefined) throw new SensoctoError("edit_not_found", { id });
+		if (edit.kind === "shift") await this.shift(sensorId, reverseOf(edit), id);
+		else if (edit.kind === "rescale") await this.#undoRescale(edit);
+		else await sensors.undo(sensorId, id);
+		return asUndone(edit, clock.now());
+	}
+
+	#undoRescale({ attribute_id: attributeId, id, sensor_id: sensorId }: Edit): Promise<void> {
+		return this.#enqueue(async () => {
+			const times = await this.#context.removals.edit(sensorId, async (transaction) =>
+				undoRescale(transaction, await undoable(transaction, id)),
+			);
+			await this.#announce({ changed: { sensorId, attributeId, ...times } });
+		});
+	}
+
+	/** Moves samples with `move`, and everything that refers to their times with them. */
+	#shift(
+		sensorId: string,
+		move: (transaction: EditTransaction) => Promise<{ edit: Edit; samples: number; isUndo: boolean }>,
+	): Promise<Shifted> {
+		const { clock, grants, ownership, removals, sensors } = this.#context;
+		return this.#enqueue(async () => {
+			const sensor = await sensors.find(sensorId);
+			const { afterwards, edit, isUndo, samples, shift } = await removals.edit(
+				sensorId,
+				async (transaction) => {
+					const moved = await move(transaction);
+					const { edit, isUndo } = moved;
+					const shift = isUndo ? reverseOf(edit) : { ...rangeOfEdit(edit), byMs: edit.by_ms! };
+					const afterwards = await applyTimeRules({ ...transaction, ...shift, edit, grants, isUndo, sensor });
+					return { ...moved, afterwards, shift };
+				},
+			);
+			await Promise.all([...afterwards.map((committed) => committed()), ownership.reload([sensorId])]);
+			const span = {
+				fromMs: shift.fromMs + Math.min(shift.byMs, 0),
+				toMs: shift.toMs + Math.max(shift.byMs, 0),
+			};
+			await this.#announce({
+				changed: { sensorId, attributeId: null, ...span },
+				shift: { ...shift, sensorId, arrivedBefore: edit.created_at.getTime() },
 			});
-		const { fromMs, toMs } = spanOf(shift, shift.byMs);
-		const { rowCount } = await client.query(
-			"select from removals where sensor_id = $1 and to_at >= $2 and from_at <= $3 and purge_at > $4",
-			[shift.sensorId, new Date(fromMs), new Date(toMs), new Date(nowMs)],
-		);
-		if (rowCount !== 0)
-			throw new SensoctoError("conflict", {
-				received: phrase`the sensor is shared, and deleted samples at these times can still be restored: try again in ten minutes`,
-			});
+			return { samples, edit: isUndo ? asUndone(edit, clock.now()) : { ...edit, undoProblem: null } };
+		});
+	}
+
+	async #announce(announcement: Announcement): Promise<void> {
+		await Promise.all([
+			this.#follow(announcement),
+			this.#context.peers.callAll("samples.edited", announcement),
+		]);
+	}
+
+	async #follow({ changed, isRemoved, shift }: Announcement): Promise<void> {
+		const { sensors } = this.#context;
+		if (shift !== undefined) this.shiftListeners.emit(shift);
+		await sensors.samplesChanged(changed);
+		if (!isRemoved) await sensors.recallLastValues(changed.sensorId);
 	}
 
 	async #enqueue<T>(repair: () => Promise<T>): Promise<T> {
@@ -108,7 +220,18 @@ export class SampleRepairs {
 	}
 }
 
-/** Returns the times from the earlier to the later position of a shifted range. */
-function spanOf({ fromMs, toMs }: RemovalRange, byMs: number): RemovalRange {
-	return { fromMs: fromMs + Math.min(byMs, 0), toMs: toMs + Math.max(byMs, 0) };
+/** Returns an entry that can be undone. @throws SensoctoError `conflict`, `edit_not_found` */
+async function undoable({ client, now, sensorId }: EditTransaction, id: string): Promise<Edit> {
+	await client.query("select from sample_edits where id = $1 for update", [id]);
+	const edits = await listEdits(client, sensorId);
+	const edit = edits.find((each) => each.id === id);
+	if (edit === undefined) throw new SensoctoError("edit_not_found", { id });
+	const isPurged = edit.kind === "rescale" && edit.kept_as === null;
+	const problem = undoProblem(edit, edits, now) ?? (isPurged ? "expired" : null);
+	if (problem !== null) throw undoRefusal(problem);
+	return edit;
+}
+
+function asUndone(edit: Edit, nowMs: number): ListedEdit {
+	return { ...edit, undone_at: new Date(nowMs), undoProblem: "undone" };
 }

@@ -86,7 +86,7 @@ const ENGLISH = {
 		unknown_value: "The sensor has no valid reading.",
 		not_a_number: "The signal's value is not a number.",
 		rejected_value: "The sensor sends invalid values, such as text or another unit.",
-		other_unit: "The signal's unit or states have changed. Set the alarm's condition again.",
+		other_unit: "The signal's unit, scale or states have changed. Set the alarm's condition again.",
 		not_shared: "Sharing of the sensor is paused or has ended.",
 		sensor_gone: "The sensor was deleted.",
 	},

@@ -1,8 +1,16 @@
 import { REACH_MS } from "../../storage/history/removal/affected-series.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
+import type { Shift } from "../../storage/history/removal/shift-samples.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import { type AlarmState, type Reading, withoutValue } from "./alarm-state.ts";
 import type { Threshold } from "./thresholds.ts";
+
+/** Samples that their owner has shifted. The range has their old times. */
+export interface ShiftedSamples extends Shift {
+	readonly sensorId: string;
+	/** Server time in ms. An undo leaves the samples in the range that have arrived later. */
+	readonly arrivedBefore: number;
+}
 
 /** Whether a threshold's quoted value is a deleted sample, or may be derived from one. */
 export function isDeleted(threshold: Threshold, quote: Reading | null, deleted: DeletedSamples): boolean {
@@ -28,4 +36,26 @@ export function withoutDeleted(threshold: Threshold, deleted: DeletedSamples): P
 	);
 	if (fields.length === 0) return null;
 	return Object.fromEntries(fields.map((field) => [field, withoutValue(threshold[field]!)]));
+}
+
+/** Returns a quote with the time that its sample has after a shift. @param arrivedMs server time of the quote */
+export function afterShift<Quote extends Reading>(
+	quote: Quote,
+	arrivedMs: number,
+	shift: ShiftedSamples,
+): Quote {
+	const { sampleTime } = quote;
+	if (sampleTime === undefined || arrivedMs > shift.arrivedBefore) return quote;
+	const isMoved = sampleTime >= shift.fromMs && Math.floor(sampleTime) <= shift.toMs;
+	return isMoved ? { ...quote, sampleTime: sampleTime + shift.byMs } : quote;
+}
+
+/** Returns the change that moves the quotes of a threshold's state with their samples, or null if none has moved. */
+export function withShifted(threshold: Threshold, shift: ShiftedSamples): Partial<AlarmState> | null {
+	const moved = (["alarm", "notified", "pending"] as const).flatMap((field) => {
+		const quote = threshold[field];
+		const after = quote && afterShift(quote, quote.at, shift);
+		return after === quote ? [] : [[field, after]];
+	});
+	return moved.length === 0 ? null : Object.fromEntries(moved);
 }

@@ -19,7 +19,7 @@ function lastSummaryOf(record: SensorRecord | undefined, attributeId: string): A
 }
 
 /** Returns a signal's latest sample, also if its sensor is offline. */
-export function latestOf(record: SensorRecord | undefined, attributeId: string): Latest | null {
+function latestOf(record: SensorRecord | undefined, attributeId: string): Latest | null {
 	const { arrivedAt = 0, ring, type } = record?.store?.get(attributeId) ?? {};
 	if (ring?.length)
 		return { level: alarmLevel(type!, ring.valueAt(ring.head - 1)), time: ring.lastTime, arrivedAt };
@@ -31,6 +31,15 @@ export function latestOf(record: SensorRecord | undefined, attributeId: string):
 		time: timestamp,
 		arrivedAt: record!.lastSeenAt ?? 0,
 	};
+}
+
+/** Returns a signal's latest sample, unless it has arrived before a recipe rescaled the signal. */
+export function latestFor(
+	{ attributeId, rescaling }: Threshold,
+	record: SensorRecord | undefined,
+): Latest | null {
+	const latest = latestOf(record, attributeId);
+	return latest !== null && rescaling !== null && latest.arrivedAt <= rescaling.at ? null : latest;
 }
 
 /** Returns the unit in which a signal's samples are stored. */
@@ -54,12 +63,14 @@ export function unitOfLimits(record: SensorRecord | undefined, attributeId: stri
 	return state === "open" || state === "closed" ? "open or closed" : null;
 }
 
-/** Whether a signal's unit has changed since a threshold's limits were set. */
+/** Whether a signal's unit or scale has changed since a threshold's limits were set. */
 export function hasOtherUnit(
-	{ above, attributeId, below, unit }: Threshold,
+	{ above, attributeId, below, rescaling, unit }: Threshold,
 	record: SensorRecord | undefined,
 ): boolean {
-	if (!unit || (above ?? below) === null) return false;
+	if ((above ?? below) === null) return false;
+	if (rescaling?.isPending) return true;
+	if (!unit) return false;
 	const current = unitOfLimits(record, attributeId) || unit;
 	return current !== unit && convertUnit(1, current, unit) !== 1;
 }

@@ -3,6 +3,7 @@ import type { AlarmCause, QuietHours, Threshold, WebhookFormat } from "@sensocto
 import type { ColumnType, Generated } from "kysely";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
 import type { Alarm, AlarmState, Crossing } from "./alarm-state.ts";
+import type { Rescaling } from "./rescaled-limits.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
@@ -41,6 +42,7 @@ export interface ThresholdsTable extends Stamped {
 	state_version: Generated<number>;
 	state_details: ColumnType<StateDetails | null, never, string | null>;
 	unit: string | null;
+	rescaling: ColumnType<Rescaling | null, string | null | undefined, string | null>;
 	raised_late: Generated<boolean>;
 	raised_state: SwitchState | null;
 	deliveries: ColumnType<Partial<Threshold["deliveries"]>, never, string>;

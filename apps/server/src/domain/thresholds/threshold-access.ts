@@ -66,6 +66,7 @@ export function visiblePart(threshold: Threshold, access: ThresholdAccess): Thre
 		...threshold,
 		sensorId: access.knowsSensor(threshold) ? sensorId : "",
 		reason: barrier,
+		rescaling: null,
 		alarm: alarm?.reason ? { ...alarm, reason: barrier } : null,
 	};
 }

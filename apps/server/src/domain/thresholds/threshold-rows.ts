@@ -14,6 +14,7 @@ export function choiceColumns(threshold: Threshold) {
 		margin,
 		webhook,
 		unit: threshold.unit,
+		rescaling: threshold.rescaling && JSON.stringify(threshold.rescaling),
 		webhook_format: threshold.webhookFormat,
 		by_sound: sound,
 		by_mail: mail,
@@ -95,6 +96,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		mail: row.by_mail,
 		mutedUntil: muted_until?.getTime() ?? null,
 		unit: row.unit,
+		rescaling: row.rescaling,
 		notified: details?.notified ?? null,
 		reason: details?.reason ?? null,
 	};

@@ -1,5 +1,6 @@
 import type { Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
 import { activeAlarm, limitOf } from "./alarm-state.ts";
+import { convertedLimits } from "./rescaled-limits.ts";
 import type { Threshold } from "./thresholds.ts";
 
 const time = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
@@ -17,6 +18,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 		above,
 		below,
 		margin,
+		converted_limits: convertedLimits(threshold, threshold.rescaling),
 		offline: threshold.onOffline,
 		no_data_s: threshold.noDataS,
 		for_s: threshold.forS,

@@ -6,10 +6,10 @@ import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import { activeAlarm, isNotificationDue } from "./alarm-state.ts";
-import { isDeleted, withoutDeleted } from "./deleted-quotes.ts";
+import { type AlarmState, activeAlarm, isNotificationDue } from "./alarm-state.ts";
+import { afterShift, isDeleted, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
 import { raiseCrossing, recordStatus } from "./record-status.ts";
-import { hasOtherUnit, latestOf } from "./signal-level.ts";
+import { hasOtherUnit, latestFor } from "./signal-level.ts";
 import { SignalWatch } from "./signal-watch.ts";
 import type { Barrier, ThresholdAccess } from "./threshold-access.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
@@ -96,13 +96,13 @@ export class ThresholdWatch implements Worker {
 			return;
 		}
 		if (watch.version !== threshold.version) {
-			const latest = latestOf(record, threshold.attributeId);
+			const latest = latestFor(threshold, record);
 			signal.resume(threshold, latest && isSeen(latest.time) ? latest : null, now);
 		}
 		if (!isOffline && activeAlarm(threshold)?.cause === "offline") signal.reconnected(threshold, now);
 		// A visiting device leaves its room some time after it disconnects. That must not postpone the notification.
 		if (barrier !== null) signal.forget(barrier, threshold.onOffline ? watch.onlineAt : now);
-		if (isLifted) signal.restart(latestOf(record, threshold.attributeId), isSeen, now);
+		if (isLifted) signal.restart(latestFor(threshold, record), isSeen, now);
 
 		const crossing = signal.read(threshold, samples, now);
 		if (crossing) raiseCrossing(thresholds, id, crossing, now);
@@ -125,12 +125,29 @@ export class ThresholdWatch implements Worker {
 			if (threshold?.sensorId !== deleted.sensorId) continue;
 			if (isDeleted(threshold, watch.signal.last, deleted)) watch.signal.forget("no_value", now);
 			watch.signal.skipped = null;
-			const change = withoutDeleted(threshold, deleted);
-			if (change === null) continue;
-			thresholds.setState(id, change);
-			watch.signal.alignRun(thresholds.find(id)!);
-			watch.version &&= thresholds.find(id)!.version;
+			this.#changeQuotes(id, watch, withoutDeleted(threshold, deleted));
 		}
+	}
+
+	/** Moves the times of quoted samples with a shift. They decide who may see a quote, and which deletion removes it. */
+	followShift(shift: ShiftedSamples): void {
+		const { isResponsible, thresholds } = this.#context;
+		if (!isResponsible(shift.sensorId)) return;
+		for (const [id, watch] of this.#watches) {
+			const threshold = thresholds.find(id);
+			if (threshold?.sensorId !== shift.sensorId) continue;
+			const { signal } = watch;
+			signal.last &&= afterShift(signal.last, signal.knownAt, shift);
+			this.#changeQuotes(id, watch, withShifted(threshold, shift));
+		}
+	}
+
+	#changeQuotes(id: string, watch: Watch, change: Partial<AlarmState> | null): void {
+		const { thresholds } = this.#context;
+		if (change === null) return;
+		thresholds.setState(id, change);
+		watch.signal.alignRun(thresholds.find(id)!);
+		watch.version &&= thresholds.find(id)!.version;
 	}
 
 	#facts(id: string, { onlineAt, signal }: Watch, isOffline: boolean, now: number): AlarmFacts {

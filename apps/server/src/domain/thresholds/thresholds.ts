@@ -18,6 +18,7 @@ import {
 } from "./alarm-state.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
+import { type Rescaling, rescalingAfter, type SignalConversion } from "./rescaled-limits.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import { choiceColumns, deliveryColumns, stateColumns, thresholdOf } from "./threshold-rows.ts";
 
@@ -33,6 +34,8 @@ type Delivery = NonNullable<Threshold["deliveries"][Channel]>;
 export interface ThresholdSettings extends Bounds {
 	/** The signal's unit when the limits were set; null if it had none. */
 	readonly unit: string | null;
+	/** Null if no recipe has rescaled the signal. */
+	readonly rescaling: Rescaling | null;
 	readonly sound: boolean;
 	readonly mail: boolean;
 	readonly webhook: string | null;
@@ -154,6 +157,7 @@ export class Thresholds {
 			above: null,
 			below: null,
 			unit: null,
+			rescaling: null,
 			sound: false,
 			mail: false,
 			webhook: null,
@@ -232,6 +236,16 @@ export class Thresholds {
 		return threshold;
 	}
 
+	/** Suspends the limits that any user has set for a signal, until that user converts or confirms them. */
+	async rescale(sensorId: string, conversion: SignalConversion): Promise<void> {
+		for (const threshold of [...this.#byId.values()]) {
+			const { above, attributeId, below, id, owner, rescaling } = threshold;
+			const isAffected = threshold.sensorId === sensorId && attributeId === conversion.attributeId;
+			if (isAffected && (above ?? below) !== null)
+				await this.change(owner, id, { rescaling: rescalingAfter(rescaling, conversion, this.#clock.now()) });
+		}
+	}
+
 	/** Deletes a user's threshold. @throws SensoctoError `threshold_not_found` */
 	async remove(owner: string, id: string): Promise<void> {
 		const threshold = this.#get(owner, id);
@@ -245,7 +259,12 @@ export class Thresholds {
 			if (threshold.sensorId !== sensorId) continue;
 			const { alarm, id, noDataS, notified, onOffline } = threshold;
 			// With these settings, version 1.1 raises no alarm for the empty id.
-			const settings = { unit: null, noDataS: null, onOffline: onOffline || noDataS !== null };
+			const settings = {
+				unit: null,
+				rescaling: null,
+				noDataS: null,
+				onOffline: onOffline || noDataS !== null,
+			};
 			const kept = { alarm: alarm?.reason ? alarm : null, notified: notified?.reason ? notified : null };
 			const detached = { ...threshold, ...settings, ...kept, sensorId: "", attributeId: "" };
 			this.#take({ ...detached, pending: null, isArmed: false }, "reloaded");

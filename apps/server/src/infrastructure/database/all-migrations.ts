@@ -82,6 +82,7 @@ import { practiceMigration } from "./migrations/0175-practice.ts";
 import { demoRoomMigration } from "./migrations/0176-demo-room.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
 import { upgradeGateOf13Migration } from "./migrations/0200-upgrade-gate.ts";
+import { sampleEditsMigration } from "./migrations/0205-sample-edits.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -179,4 +180,5 @@ export const MIGRATIONS: Migrations = {
 	"0176-demo-room": { ...demoRoomMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
 	"0200-upgrade-gate": { ...upgradeGateOf13Migration, isCompatible: true },
+	"0205-sample-edits": { ...sampleEditsMigration, isCompatible: true },
 };

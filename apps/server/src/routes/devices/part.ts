@@ -37,6 +37,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors });
 			await mappingRoutes(app, { clock, mappings, unrecognised });
 			await recipeRoutes(app, {
+				clock,
 				given,
 				ownership,
 				reader,
@@ -45,6 +46,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				registry,
 				directory: sensors.directory,
 				gate: server.database.gate,
+				thresholds: server.thresholds.thresholds,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

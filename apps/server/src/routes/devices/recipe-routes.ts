@@ -1,16 +1,20 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
-import { SensoctoError } from "@sensocto/protocol";
+import { type AttributeSummary, SensoctoError } from "@sensocto/protocol";
 import {
 	recipePreviewSchema,
 	recipeSchema,
 	type SensorRecipe,
+	savedRecipeSchema,
 	sensorRecipeSchema,
 } from "@sensocto/protocol/schemas";
-import type { Ref } from "@sensocto/supervision";
+import type { Clock, Ref } from "@sensocto/supervision";
 import { z } from "zod";
+import { recipeConversions } from "../../domain/repairs/recipe-conversions.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
+import { storedUnit } from "../../domain/thresholds/signal-level.ts";
+import type { Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
@@ -27,11 +31,13 @@ import { sensorParams } from "../sensors/sensor-routes.ts";
 import { ownersFor } from "./mapping-routes.ts";
 
 interface RecipeRoutesContext extends Pick<SensorIndexPart, "given" | "ownership" | "registry"> {
+	readonly clock: Clock;
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
+	readonly thresholds: Pick<Thresholds, "rescale">;
 }
 
 const tags = ["sensors"];
@@ -101,7 +107,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		const before = recipes.get(sensorId) ?? RECIPE_OF_1_1;
 		const recipe = { rules: before.rules, columns: {}, ...requested };
 		const { attributes } = directory.get().show(sensorId);
-		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
+		return { attributes, before, recipe, record, labels: changedLabels(before, recipe, attributes) };
 	}
 
 	app.get(
@@ -124,22 +130,38 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			config: { permission: "sensor:change", audit: "change a recipe" },
 			schema: {
 				summary: "Replace a sensor's recipe",
-				description: "It applies from the next message on. Stored samples are not changed.",
+				description:
+					"It applies from the next message on. Stored samples are not changed. The alarm limits of a signal in `conversions` are not checked until they are set again.",
 				tags,
 				params: sensorParams,
 				body,
-				response: { 200: sensorRecipeSchema },
+				response: { 200: savedRecipeSchema },
 			},
 		},
 		async ({ body, identity, params }) => {
-			const { labels, recipe, record } = change(params.id, body.recipe);
+			const { attributes, before, labels, recipe, record } = change(params.id, body.recipe);
 			if (recipe.rules === "1.3") gate.require("A recipe with the rules of 1.3");
+			const unitAfter = ({ attribute_id: id, unit }: AttributeSummary): string | null => {
+				const label = labels.get(id)?.unit;
+				return label === undefined ? unit : (label ?? storedUnit(record, id));
+			};
+			const conversions = recipeConversions({ attributes, before, after: recipe, unitAfter });
+			// The limits are suspended first, so that no value in the new scale is compared with them.
+			for (const conversion of conversions) await context.thresholds.rescale(record.id, conversion);
 			for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
 			await recipes.replace(record.id, recipe);
 			given.apply(record);
 			directory.get().changed(record, "state");
 			recent.clearMisfits(record.id);
-			return view(identity, record.id);
+			const shown = directory.get().show(record.id).attributes;
+			const offered = conversions.map(({ attributeId, factor, offset, unit }) => {
+				const last = shown.find(({ attribute_id }) => attribute_id === attributeId)?.last_value;
+				const to = new Date(
+					last?.timestamp ?? context.clock.now() - (record.clockOffsetMs ?? 0),
+				).toISOString();
+				return { attribute_id: attributeId, factor, offset, unit, to };
+			});
+			return { ...view(identity, record.id), conversions: offered };
 		},
 	);
 

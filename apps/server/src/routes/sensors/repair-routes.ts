@@ -1,9 +1,15 @@
-import { LIMITS } from "@sensocto/protocol";
-import { markedMissingSchema, shiftedSamplesSchema } from "@sensocto/protocol/schemas";
+import { isIdentityScale, LIMITS } from "@sensocto/protocol";
+import {
+	markedMissingSchema,
+	type SampleEdit,
+	sampleEditSchema,
+	shiftedSamplesSchema,
+} from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { SampleRepairs } from "../../domain/repairs/sample-repairs.ts";
+import type { ListedEdit, SampleRepairs } from "../../domain/repairs/sample-repairs.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
+import { rangeOfEdit } from "../../storage/history/removal/edit-list.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange } from "../history/requested-range.ts";
 import { accountOf, view } from "./removal-routes.ts";
@@ -23,7 +29,21 @@ const shift = z.strictObject({
 		.int()
 		.refine((ms) => ms !== 0, "expected a shift other than 0")
 		.describe("A positive number makes the times later."),
+	edit_id: z.uuid().optional().describe("Set in an `undo` object: the shift to undo."),
 });
+
+const rescale = z
+	.strictObject({
+		attribute: z.string().min(1).max(LIMITS.idBytes),
+		from: time,
+		to: time,
+		factor: z
+			.number()
+			.refine((factor) => factor !== 0, "expected a factor other than 0")
+			.default(1),
+		offset: z.number().default(0).describe("Is added after the multiplication."),
+	})
+	.refine((scale) => !isIdentityScale(scale), "expected a factor other than 1, or an offset other than 0");
 
 const missing = z
 	.strictObject({
@@ -35,8 +55,58 @@ const missing = z
 	})
 	.refine(({ max, min }) => (min ?? max) !== undefined, "expected min, max or both");
 
-/** Registers the routes that repair stored samples. */
+/** Registers the routes that repair stored samples, and those of the list of edits. */
 export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
+	app.get(
+		"/api/sensors/:id/edits",
+		{
+			config: { permission: "sensor:change", audit: { exempt: "own data" } },
+			schema: {
+				summary: "List the edits of stored samples, newest first",
+				tags,
+				params: sensorParams,
+				response: { 200: z.object({ edits: z.array(sampleEditSchema) }) },
+			},
+		},
+		async ({ params }) => ({ edits: (await repairs.list(params.id)).map(editView) }),
+	);
+
+	app.post(
+		"/api/sensors/:id/edits/:edit/undo",
+		{
+			config: { permission: "sensor:change", audit: "undo an edit of samples" },
+			schema: {
+				summary: "Undo an edit",
+				description: "Changes only the samples of this edit, or is refused with the reason.",
+				tags,
+				params: sensorParams.extend({ edit: z.uuid() }),
+				response: { 200: z.object({ edit: sampleEditSchema }) },
+			},
+		},
+		async ({ params }) => ({ edit: editView(await repairs.undo(params.id, params.edit.toLowerCase())) }),
+	);
+
+	app.post(
+		"/api/sensors/:id/samples/rescale",
+		{
+			config: { permission: "sensor:change", audit: "rescale samples" },
+			schema: {
+				summary: "Rescale stored values (can be undone for ten minutes)",
+				description: "Multiplies each number of an attribute's samples by `factor`, and adds `offset`.",
+				tags,
+				params: sensorParams,
+				body: rescale,
+				response: { 200: z.object({ samples: z.int(), edit: sampleEditSchema }) },
+			},
+		},
+		async ({ body: { attribute, factor, from = 0, offset, to = FOR_EVER }, params }) => {
+			checkRange(from, to);
+			const range = { fromMs: from, toMs: to };
+			const edit = await repairs.rescale(params.id, { ...range, attributeId: attribute, factor, offset });
+			return { samples: edit.samples!, edit: editView(edit) };
+		},
+	);
+
 	app.post(
 		"/api/sensors/:id/samples/shift",
 		{
@@ -50,18 +120,16 @@ export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 				response: { 200: shiftedSamplesSchema },
 			},
 		},
-		async ({ body: { by_ms, from = 0, to = FOR_EVER }, params }) => {
+		async ({ body: { by_ms, edit_id, from = 0, to = FOR_EVER }, params }) => {
 			checkRange(from, to);
-			const { fromMs, samples, toMs } = await repairs.shift({
-				sensorId: params.id,
-				fromMs: from,
-				toMs: to,
-				byMs: by_ms,
-			});
-			return {
-				samples,
-				undo: { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString(), by_ms: -by_ms },
-			};
+			const request = { fromMs: from, toMs: to, byMs: by_ms };
+			const { edit, samples } = await repairs.shift(params.id, request, edit_id);
+			const isUndo = edit.undone_at !== null;
+			const { fromMs, toMs } = rangeOfEdit(edit, isUndo ? 0 : by_ms);
+			const undo = { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString(), by_ms: -by_ms };
+			// A node of version 1.2 would reject the field.
+			const namesEntry = !isUndo && edit.is_layered;
+			return { samples, undo: namesEntry ? { ...undo, edit_id: edit.id } : undo, edit: editView(edit) };
 		},
 	);
 
@@ -95,4 +163,22 @@ export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 			return { samples: removal.samples, removal: view(removal) };
 		},
 	);
+}
+
+function editView(edit: ListedEdit): SampleEdit {
+	return {
+		id: edit.id,
+		kind: edit.kind,
+		attribute_id: edit.attribute_id,
+		from: edit.from_at.toISOString(),
+		to: edit.to_at.toISOString(),
+		samples: edit.samples,
+		by_ms: edit.by_ms,
+		factor: edit.factor,
+		offset: edit.value_offset,
+		created_at: edit.created_at.toISOString(),
+		undone_at: edit.undone_at?.toISOString() ?? null,
+		undo_until: edit.undo_until?.toISOString() ?? null,
+		undo_problem: edit.undoProblem,
+	};
 }

@@ -124,7 +124,9 @@ export async function thresholdRoutes(
 				("above" in choice || "below" in choice) && may(identity, "see", ownership.resource(sensorId));
 			if (setsLimits) checkReachable({ ...threshold, ...choice }, attributeOf(sensorId, attributeId));
 			const unit = setsLimits ? unitOf(sensorId, attributeId) : threshold.unit;
-			const changed = await thresholds.change(owner, id, { ...change, unit });
+			const confirmed = setsLimits &&
+				threshold.rescaling && { rescaling: { ...threshold.rescaling, isPending: false } };
+			const changed = await thresholds.change(owner, id, { ...change, ...confirmed, unit });
 			watch.evaluate(id, clock.now());
 			return { threshold: view(await notices.saved(changed, threshold)) };
 		},

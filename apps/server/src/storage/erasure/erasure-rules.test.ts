@@ -32,13 +32,14 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	room_departures: "blocked_code",
 	room_join_requests: "name",
 	rooms: "name description join_code configuration",
+	sample_edits: "attribute_id recording_ids",
 	sensor_attribute_chunks: "j",
 	sensor_attributes: "attribute_id attribute_type unit display_name",
 	sensors:
 		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing",
 	sessions: "token ip_address user_agent impersonated_by",
 	thresholds:
-		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format deliveries unit state_details",
+		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format deliveries unit state_details rescaling",
 	tokens: "token_hash claims parent",
 	two_factors: "secret backup_codes",
 	user_preferences: "ui_state last_path",

@@ -41,7 +41,7 @@ export const ERASURE_RULES = {
 		"sensor_offers.sensor_id": DELETE,
 		// The threshold remains, so that its owner learns that it is no longer checked. See `Thresholds.forget`.
 		"thresholds.sensor_id": `update thresholds set sensor_id = '', attribute_id = '', unit = null, is_armed = false,
-				on_offline = on_offline or no_data_s is not null, no_data_s = null,
+				rescaling = null, on_offline = on_offline or no_data_s is not null, no_data_s = null,
 				raised_at = case when state_details #>> '{notified,reason}' is not null then raised_at end,
 				state_details = case when state_details #>> '{notified,reason}' is not null then state_details end,
 				raised_value = null, raised_state = null, pending = null, state_version = state_version + 1
@@ -55,6 +55,10 @@ export const ERASURE_RULES = {
 		"room_marked_sensors.sensor_id": DELETE,
 		"room_annotations.sensor_id": DELETE,
 		"removals.sensor_id": "update removals set purge_at = 'epoch' where sensor_id = any($1)",
+		// An entry with original values remains until `purgeOriginals` has deleted them.
+		"sample_edits.sensor_id": `with gone as (delete from sample_edits where sensor_id = any($1) and kept_as is null)
+			update sample_edits set sensor_id = '', attribute_id = null, undo_until = 'epoch'
+			where sensor_id = any($1) and kept_as is not null`,
 		"recordings.sensors": "update recordings set sensors = sensors - $1::text[] where sensors ?| $1",
 		"recordings.clock_offsets":
 			"update recordings set clock_offsets = clock_offsets - $1::text[] where clock_offsets ?| $1",
@@ -103,6 +107,8 @@ export const ERASURE_RULES = {
 		"given_names.name": "update given_names set name = null where sensor_id = any($1)",
 		"connectors.name": UNUSED_CONNECTORS,
 		"removals.purge_at": "update removals set purge_at = 'epoch' where sensor_id = any($1)",
+		"sample_edits.undo_until":
+			"update sample_edits set undo_until = 'epoch' where sensor_id = any($1) and undo_until is not null",
 	},
 
 	/** A person who has deleted their data. The first pass runs while the account and its rooms still exist. */

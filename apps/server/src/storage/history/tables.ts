@@ -102,7 +102,7 @@ export interface SensorAttributeChunksTable {
 	hi: number | null;
 	/** Time of the chunk's first sample. */
 	t0: Date;
-	/** Write order. Of two samples with the same time, the one written later applies. */
+	/** Write order. Of two samples with the same time, the one written later applies. Negative after an edit; see `edit-layers.ts`. */
 	seq: Generated<number>;
 	/** Milliseconds since `t0`, one per sample, never descending. */
 	dt: number[];

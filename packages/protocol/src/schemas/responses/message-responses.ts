@@ -88,6 +88,26 @@ export const sensorRecipeSchema = z.object({
 /** See {@link sensorRecipeSchema}. */
 export type SensorRecipe = z.infer<typeof sensorRecipeSchema>;
 
+/** The result of replacing a sensor's recipe. */
+export const savedRecipeSchema = sensorRecipeSchema.extend({
+	conversions: z
+		.array(
+			z.object({
+				attribute_id: z.string(),
+				factor: z.number(),
+				offset: z.number(),
+				unit: z.string().nullable().describe("The signal's unit from now on."),
+				to: z.iso.datetime().describe("The time of the last sample in the old scale."),
+			}),
+		)
+		.describe(
+			"The signals whose scale or unit has changed, with the rescaling that converts their old values.",
+		),
+});
+
+/** See {@link savedRecipeSchema}. */
+export type SavedRecipe = z.infer<typeof savedRecipeSchema>;
+
 /** The result of reading a sensor's last messages with a recipe. */
 export const recipePreviewSchema = z.object({
 	signals: z.array(

@@ -265,12 +265,38 @@ export const removalSchema = z.object({
 /** The result of marking values as missing. */
 export const markedMissingSchema = z.object({ samples: z.int(), removal: removalSchema });
 
+/** An entry in a sensor's list of edits. */
+export const sampleEditSchema = z.object({
+	id: z.uuid().describe("For a deletion or a marking, also the id of its removal."),
+	kind: z.enum(["delete", "mark", "shift", "rescale"]),
+	attribute_id: z.string().nullable().describe("Null if the edit applies to all attributes."),
+	from: z.iso.datetime().describe("With `to`, the times of the samples before the edit."),
+	to: z.iso.datetime(),
+	samples: z.int().nullable().describe("Null for a deletion."),
+	by_ms: z.int().nullable(),
+	factor: z.number().nullable(),
+	offset: z.number().nullable(),
+	created_at: z.iso.datetime(),
+	undone_at: z.iso.datetime().nullable(),
+	undo_until: z.iso.datetime().nullable().describe("Null if an undo has no time limit."),
+	undo_problem: z
+		.enum(["undone", "expired", "later_edit"])
+		.nullable()
+		.describe(
+			"Why the edit cannot be undone. The undo of a shift is also refused if the old times are not free.",
+		),
+});
+
+/** See {@link sampleEditSchema}. */
+export type SampleEdit = z.infer<typeof sampleEditSchema>;
+
 /** The result of shifting the times of samples. */
 export const shiftedSamplesSchema = z.object({
 	samples: z.int(),
 	undo: z
-		.object({ from: z.iso.datetime(), to: z.iso.datetime(), by_ms: z.int() })
+		.object({ from: z.iso.datetime(), to: z.iso.datetime(), by_ms: z.int(), edit_id: z.uuid().optional() })
 		.describe("The request that moves the samples back."),
+	edit: sampleEditSchema,
 });
 
 /** An offer to transfer a sensor, as its sender sees it. */

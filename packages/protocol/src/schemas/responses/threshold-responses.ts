@@ -86,6 +86,13 @@ export const thresholdSchema = z.object({
 		.describe(
 			"Hysteresis: an alarm ends once the value is back within the limit by this margin, so noise near the limit raises only one alarm.",
 		),
+	converted_limits: z
+		.object({ above: bound, below: bound, margin: z.number() })
+		.nullable()
+		.optional()
+		.describe(
+			"Set after a recipe has changed the signal's scale or unit: the same limits in the new scale. The threshold is not checked until `above` or `below` is set again.",
+		),
 	offline,
 	no_data_s: noData,
 	for_s: duration,

@@ -15,7 +15,7 @@ import { summarise } from "../listing/summarise.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import type { Sensors } from "../live/sensors.ts";
-import { identityOf, registerStored } from "../recall/known-sensors.ts";
+import { identityOf, registerStored, toSummary } from "../recall/known-sensors.ts";
 
 /** The range that covers all of a sensor's data. */
 const ALL = { attributeId: null, fromMs: 0, toMs: FOR_EVER } as const;
@@ -82,12 +82,29 @@ export class SensorRemovals {
 	}
 
 	/** Discards samples from memory after a repair has changed them in storage. */
-	async samplesChanged(record: SensorRecord, changed: SelectedSamples): Promise<void> {
-		const { directory, sources } = this.#context;
+	async samplesChanged(changed: SelectedSamples): Promise<void> {
+		const { directory, registry, sources } = this.#context;
+		const record = registry.lookup(changed.sensorId);
+		if (record === undefined) return;
 		forgetValues(record, changed);
 		sources.restart(record.id);
 		directory.get().changed(record, "state");
 		await this.reload([record.id]);
+	}
+
+	/** Gives the signals that have lost their last value in {@link samplesChanged} the newest stored one. */
+	async recallLastValues(sensorId: string): Promise<void> {
+		const { directory, registry } = this.#context;
+		const [sensor] = await this.stored([sensorId]);
+		const record = registry.lookup(sensorId);
+		if (sensor === undefined || !record?.lastSummary) return;
+		const stored = new Map(toSummary(sensor).attributes.map((each) => [each.attribute_id, each.last_value]));
+		const attributes = record.lastSummary.attributes.map((each) => ({
+			...each,
+			last_value: each.last_value ?? stored.get(each.attribute_id) ?? null,
+		}));
+		record.lastSummary = { ...record.lastSummary, attributes };
+		directory.get().changed(record, "state");
 	}
 
 	/** Deletes a sensor and all its stored data. A device that keeps sending recreates it. */
@@ -131,8 +148,7 @@ export class SensorRemovals {
 	async restore(sensorId: string): Promise<void> {
 		const { removals } = this.#context;
 		const [newest, ...others] = await removals.of(sensorId);
-		await removals.undo(sensorId, newest?.id ?? NONE);
-		for (const { id } of others) await removals.undo(sensorId, id);
+		await removals.undo(sensorId, newest?.id ?? NONE, ...others.map(({ id }) => id));
 		await this.#revive(sensorId);
 	}
 

@@ -22,7 +22,7 @@ export const ID = "threshold";
 /** Time that the device gets to reconnect, in ms. */
 export const GRACE_MS = 90_000;
 
-const JSON_COLUMNS = ["pending", "deliveries", "failure", "quiet", "state_details"];
+const JSON_COLUMNS = ["pending", "deliveries", "failure", "quiet", "rescaling", "state_details"];
 const log = pino({ level: "silent" });
 
 /** A running node of an {@link AlarmCluster}. */
@@ -86,6 +86,7 @@ export class AlarmCluster {
 			webhook_format: "auto",
 			pause_s: 60,
 			quiet: null,
+			rescaling: null,
 			on_offline: true,
 			no_data_s: null,
 			for_s: null,

@@ -10,6 +10,7 @@ import { BlobStore } from "../../blobs/blob-store.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { Removals, UNDO_MS } from "../removal/removals.ts";
+import { rescaleSamples, undoRescale } from "../removal/rescale-samples.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { HistorySample } from "../write/series-handle.ts";
@@ -57,6 +58,7 @@ const move = (store = (body: AsyncIterable<Uint8Array>) => blobs.store(body)) =>
 
 const removals = () =>
 	new Removals({
+		gate: { isOpen: true },
 		clock,
 		database: history.temporary,
 		log: silentLogger as never,
@@ -246,5 +248,33 @@ it("unregisters files when their samples expire, and keeps the rollups", async (
 	for (const attributeId of ["x", "wave"]) {
 		const answer = await read(sensor, attributeId, OLD, OLD + DAY_MS, 100);
 		expect(answer).toMatchObject({ samples: attributeId === "x" ? 480 : 120_000, decimated: true });
+	}
+});
+
+it("rescales packed waveforms and vectors in files, with their summaries, and undoes it exactly", async () => {
+	const [sensor, expected] = [history.newSensor(), history.newSensor()];
+	const { sensorId } = sensor.descriptor;
+	const tenths = (k: number): number => 200 + (k % 97);
+	for (const [each, divisor] of [[sensor, 1] as const, [expected, 10] as const]) {
+		record(each, "wave", { intervalMs: 200, value: (k) => tenths(k) / divisor });
+		record(each, "vector", { stride: 2, value: (k) => Float64Array.of(tenths(k) / divisor, Number.NaN) });
+	}
+	await history.pool.drain();
+	const archive = async (): Promise<void> => {
+		await maintenance();
+		await move();
+	};
+	const values = async (of: SensorHandle, attributeId: string) =>
+		(await readAll(of, attributeId)).map((each) => ({ ...each, sensor_id: "" }));
+	await archive();
+	for (const attributeId of ["wave", "vector"]) {
+		const before = await values(sensor, attributeId);
+		const rescale = { attributeId, fromMs: 0, toMs: TODAY, factor: 0.1, offset: 0 };
+		const edit = await removals().edit(sensorId, (each) => rescaleSamples(each, rescale, each.now + UNDO_MS));
+		await archive();
+		expect(await values(sensor, attributeId)).toEqual(await values(expected, attributeId));
+		await removals().edit(sensorId, (each) => undoRescale(each, edit));
+		await archive();
+		expect(await values(sensor, attributeId)).toEqual(before);
 	}
 });

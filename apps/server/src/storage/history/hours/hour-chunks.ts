@@ -10,7 +10,7 @@ import { CopyRowReader } from "../read/copy-row-reader.ts";
 import { PACKED_COLUMNS } from "../write/copy-encoder.ts";
 
 /** SQL expression for the time of a chunk's last sample. */
-const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
+export const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
 
 /** A chunk with the additional columns needed to rewrite its row. */
 export interface HourChunk extends StoredChunk {
@@ -61,15 +61,20 @@ export async function readCrossing(
 	return readSeries(client, seriesId, crossing(hour, spanMs));
 }
 
-/** Reads the chunks of a series that start before an instant and end at or after it. */
+/**
+ * Reads the chunks of a series that start before an instant and end at or after it. Chunks are deleted by `t0` and
+ * `seq`, which two edited chunks can share, so the result includes such twins.
+ */
 export async function readAcross(
 	client: pg.ClientBase,
 	seriesId: number,
 	instant: number,
 ): Promise<HourChunk[]> {
 	const reachMs = Math.max(HISTORY.chunkSpanMs, HOUR_MS);
-	const condition = `${within(instant - reachMs, instant)} and ${LAST} >= '${timestamp(instant)}'`;
-	return readSeries(client, seriesId, condition);
+	const before = within(instant - reachMs, instant);
+	const across = `select t0, seq from sensor_attribute_chunks
+		where series_id = ${Math.trunc(seriesId)} and ${before} and ${LAST} >= '${timestamp(instant)}'`;
+	return readSeries(client, seriesId, `${before} and (t0, seq) in (${across})`);
 }
 
 /** Reads the chunks of a series that start in a range. `until` is exclusive. */

@@ -1,6 +1,8 @@
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
+import { layerOf, UNEDITED } from "../edit-layers.ts";
 import { HISTORY } from "../history-limits.ts";
 import { encodePackedRow } from "../packing/packed-row.ts";
-import { SampleMerger } from "../read/sample-merger.ts";
+import { SampleMerger, type SampleVisitor } from "../read/sample-merger.ts";
 import {
 	encodeJsonRow,
 	isPackedRow,
@@ -26,11 +28,11 @@ const PACKING_GAIN = 6;
 
 /**
  * Merges the chunks of a closed hour into fewer, larger rows. They contain exactly the samples that a reader would get,
- * with each timestamp once.
+ * with each timestamp once in each layer (see `edit-layers.ts`). Each layer has its own rows.
  *
  * Each row is small enough to be stored inline in its page (`HISTORY.mergedBytes`), where it is fastest to read. It
- * gets the highest write sequence number of its sources, so later writes still take precedence. Its arrival time and
- * clock offset come from the source of its last sample.
+ * keeps its layer, or gets the highest write sequence number of its sources, so later writes still take precedence.
+ * Its arrival time and clock offset come from the source of its last sample.
  * @returns `undefined` if merging saves too little and there are no overlaps to resolve, or if the value kinds differ
  */
 export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedChunks | undefined> {
@@ -39,18 +41,29 @@ export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedC
 	const stride = strideOf(first);
 	if (chunks.some((chunk) => chunk.kind !== first.kind || strideOf(chunk) !== stride)) return undefined;
 	const hasFractions = chunks.some(({ dt }) => dt instanceof Float64Array);
-	const merged = first.kind === "json" ? new JsonRows() : new NumericRows(first.kind, stride, hasFractions);
+	const { kind } = first;
+	const createRows = (): MergedRows =>
+		kind === "json" ? new JsonRows() : new NumericRows(kind, stride, hasFractions);
+	const layers = new Map<number, MergedRows>();
 	const sourceOf = new Map<unknown, HourChunk>();
-	const merger = new SampleMerger<ArrayLike<unknown>>(stride, (t, values, at) =>
-		merged.add(t, values, at, sourceOf.get(values)!),
-	);
+	const add: SampleVisitor<ArrayLike<unknown>> = (t, values, at) => {
+		const source = sourceOf.get(values)!;
+		getOrInsert(layers, layerOf(source.seq), createRows).add(t, values, at, source);
+	};
+	const merger = new SampleMerger<ArrayLike<unknown>>(stride, add);
+	// An undo may move the edited sample away, and the later one must then still be there.
+	merger.onRepeat = add;
 	await inSlices(chunks, (chunk) => {
 		const values = chunk.numbers ?? chunk.values ?? [];
 		sourceOf.set(values, chunk);
 		merger.add({ ...chunk, values });
 	});
 	merger.finish();
-	const { rows, spanMs } = merged.finish(newestSeq(chunks));
+	const merged = [...layers].map(([layer, each]) =>
+		each.finish(layer === UNEDITED ? newestSeq(chunks) : -layer),
+	);
+	const rows = merged.flatMap((each) => each.rows);
+	const spanMs = Math.max(0, ...merged.map((each) => each.spanMs));
 	const isWorthwhile =
 		rows.length <= chunks.length * HISTORY.mergeGain ||
 		(rows.some(isPackedRow) && isMostlyArrays(chunks)) ||
@@ -66,7 +79,7 @@ function isMostlyArrays(chunks: readonly HourChunk[]): boolean {
 }
 
 /** Checks that each timestamp occurs once and that chunks do not overlap. */
-function isResolved(chunks: readonly HourChunk[]): boolean {
+export function isResolved(chunks: readonly HourChunk[]): boolean {
 	let last = Number.NEGATIVE_INFINITY;
 	for (const { t0, dt } of chunks)
 		for (const ms of dt) {
@@ -76,7 +89,8 @@ function isResolved(chunks: readonly HourChunk[]): boolean {
 	return true;
 }
 
-function strideOf({ dt, numbers }: HourChunk): number {
+/** Returns the number of values per sample. */
+export function strideOf({ dt, numbers }: HourChunk): number {
 	return numbers && dt.length > 0 ? numbers.length / dt.length : 1;
 }
 

@@ -27,6 +27,7 @@ export async function splitChunks(
 export async function splitAt(client: pg.ClientBase, seriesId: number, instant: number): Promise<void> {
 	await cut(client, seriesId, await readAcross(client, seriesId, instant), ({ dt, t0 }) => {
 		const after = dt.findIndex((ms) => t0 + ms >= instant);
+		if (after < 0) return [[0, dt.length]];
 		return [
 			[0, after],
 			[after, dt.length],

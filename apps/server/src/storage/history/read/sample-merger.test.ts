@@ -32,6 +32,23 @@ describe("SampleMerger", () => {
 		);
 	});
 
+	it("keeps an edited sample at its time, and each later value once at the next free fraction", () => {
+		const merge = (...samples: [seq: number, fractions: number, value: number][]) => {
+			const merged: number[][] = [];
+			const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t * 1_024, values[at]!]));
+			for (const [seq, fractions, value] of samples)
+				merger.add({ t0: 0, dt: Float64Array.of(fractions / 1_024), seq, values: [value] });
+			merger.finish();
+			return merged.join(" ");
+		};
+		expect(merge([9, 0, 3], [-7, 0, 2], [-5, 0, 1])).toBe("0,1 1,2 2,3");
+		expect(merge([-5, 0, 1], [8, 0, 2], [9, 0, 3])).toBe("0,1 1,3");
+		expect(merge([-5, 0, 1], [9, 0, 1])).toBe("0,1");
+		// An earlier merge has displaced the sample with the value 2.
+		expect(merge([-5, 0, 1], [8, 1, 2], [9, 0, 2])).toBe("0,1 1,2");
+		expect(merge([-5, 0, 1], [8, 1, 2], [9, 0, 3])).toBe("0,1 1,2 2,3");
+	});
+
 	it("merges a long run of overlapping chunks in parts", () => {
 		const merged: [number, number][] = [];
 		const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t, values[at]!]));

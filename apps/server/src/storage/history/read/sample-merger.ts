@@ -1,3 +1,4 @@
+import { byWriteOrder, layerOf } from "../edit-layers.ts";
 import { FRACTIONS, type SampleOffsets } from "../write/copy-encoder.ts";
 
 /** Samples of one chunk: `values` holds `stride` entries per sample. */
@@ -23,6 +24,7 @@ interface MergedSample<V> {
 	values: V;
 	at: number;
 	offsetMs: number;
+	layer: number;
 }
 
 /** Receives a sample: its time in ms and its start index in `values`. */
@@ -31,12 +33,15 @@ export type SampleVisitor<V> = (t: number, values: V, at: number) => void;
 /**
  * Merges chunks, added in order of `t0`, into one strictly ascending sequence of samples.
  *
- * 1. If samples have the same timestamp, the last one written wins. The exception is a device clock that was set back
- *    and repeats timestamps: samples with different values are then all kept, a fraction of a millisecond apart.
+ * 1. If samples have the same timestamp, the last one written wins. The exceptions are a device clock that was set back
+ *    and repeats timestamps, and samples of different layers (see `edit-layers.ts`). Samples with different values are
+ *    then all kept: the oldest at its time, and each other one at the next free fraction of a millisecond.
  * 2. Chunks that overlap no other chunk are passed through. Only overlapping chunks are buffered, sorted and merged.
  * 3. A long run of overlapping chunks is merged in parts, so that no call takes time in proportion to the whole run.
  */
 export class SampleMerger<V extends ArrayLike<unknown>> {
+	/** Receives each sample that is left out because an older layer has the same time and value. */
+	onRepeat: SampleVisitor<V> | undefined;
 	readonly #stride: number;
 	readonly #visit: SampleVisitor<V>;
 	readonly #takeWhole: ((chunk: TimedValues<V>) => boolean) | undefined;
@@ -97,24 +102,46 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 
 	#merge(until: number): void {
 		const samples: MergedSample<V>[] = [];
-		for (const { t0, dt, offsetMs = Number.NaN, values } of this.#cluster.sort((a, b) => a.seq - b.seq))
+		for (const { t0, dt, offsetMs = Number.NaN, seq, values } of this.#cluster.sort(byWriteOrder))
 			for (let index = 0; index < dt.length; index += 1) {
 				const t = t0 + dt[index]!;
 				if (t >= this.#mergedUntil && t < until)
-					samples.push({ t, values, at: index * this.#stride, offsetMs });
+					samples.push({ t, values, at: index * this.#stride, offsetMs, layer: layerOf(seq) });
 			}
 		samples.sort((a, b) => a.t - b.t); // Stable: samples with equal timestamps stay in write order.
+		let displaced: MergedSample<V>[] = [];
 		for (let from = 0, to = 1; from < samples.length; from = to++) {
-			while (samples[to]?.t === samples[from]!.t) to += 1;
-			if (to - from === 1) this.#pass(samples[from]!, 0);
-			else
-				for (const [index, sample] of this.#distinct(samples.slice(from, to)).entries())
-					this.#pass(sample, index);
+			const { t } = samples[from]!;
+			while (samples[to]?.t === t) to += 1;
+			if (to - from === 1 && displaced.length === 0) this.#visit(t, samples[from]!.values, samples[from]!.at);
+			else displaced = this.#passAt(t, samples.slice(from, to), displaced, samples[to]?.t);
 		}
 	}
 
-	#pass({ at, t, values }: MergedSample<V>, index: number): void {
-		this.#visit(t + index / FRACTIONS, values, at);
+	/**
+	 * Emits the samples of one timestamp, and those that are displaced, as far as there is room before the next one.
+	 * @returns the samples that have found no free time yet
+	 */
+	#passAt(
+		t: number,
+		samples: readonly MergedSample<V>[],
+		displaced: readonly MergedSample<V>[],
+		next = Number.POSITIVE_INFINITY,
+	): MergedSample<V>[] {
+		const [first, ...others] = this.#distinct(samples);
+		// A sample that was displaced in an earlier merge is at this time. Its resent copy is a duplicate.
+		const waiting = displaced.filter((sample) => this.#textOf(sample) !== this.#textOf(first!));
+		this.#visit(t, first!.values, first!.at);
+		for (const sample of others) {
+			const isRepeat = sample.layer !== first!.layer && this.#textOf(sample) === this.#textOf(first!);
+			if (isRepeat) this.onRepeat?.(t, sample.values, sample.at);
+			else waiting.push(sample);
+		}
+		for (let free = t + 1 / FRACTIONS; free < next && waiting.length > 0; free += 1 / FRACTIONS) {
+			const { at, values } = waiting.shift()!;
+			this.#visit(free, values, at);
+		}
+		return waiting;
 	}
 
 	/** Takes samples with the same timestamp, and drops each one that a later sample repeats or corrects. */
@@ -127,6 +154,7 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 	}
 
 	#replaces(later: MergedSample<V>, sample: MergedSample<V>): boolean {
+		if (later.layer !== sample.layer) return false;
 		const isOtherClock = Math.abs(sample.offsetMs - later.offsetMs) > SAME_CLOCK_MS;
 		return !isOtherClock || this.#textOf(sample) === this.#textOf(later);
 	}

@@ -2,9 +2,10 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { type FetchFile, restoreDay } from "../files/restore-day.ts";
 import { type HourChunk, readWithin } from "../hours/hour-chunks.ts";
-import { splitAt } from "../hours/split-chunks.ts";
+import { deleteChunks, splitAt, storePieces } from "../hours/split-chunks.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import type { RemovalRange } from "./move-samples.ts";
+import { settled } from "./settle-chunks.ts";
 
 /** A time range of one series whose chunks are all in the database, and end within the range. */
 export class EditableRange {
@@ -59,16 +60,25 @@ export class EditableRange {
 		return first === null ? undefined : { fromMs: first.getTime(), toMs: last.getTime() };
 	}
 
-	/** Yields the chunks of one hour at a time, which bounds the memory. */
+	/**
+	 * Yields the chunks of one hour at a time, which bounds the memory. They are {@link settled} first, so that an edit of
+	 * one sample neither uncovers a replaced sample nor changes the time of a displaced one.
+	 */
 	async *hours(order: "oldest first" | "newest first"): AsyncGenerator<HourChunk[]> {
 		const { fromMs, toMs } = this.#range;
-		for (const hour of order === "oldest first" ? this.#hours : this.#hours.toReversed())
-			yield await readWithin(
-				this.#client,
-				this.seriesId,
-				Math.max(hour, fromMs),
-				Math.min(hour + HOUR_MS, toMs + 1),
-			);
+		for (const hour of order === "oldest first" ? this.#hours : this.#hours.toReversed()) {
+			const until = Math.min(hour + HOUR_MS, toMs + 1);
+			const stored = await readWithin(this.#client, this.seriesId, Math.max(hour, fromMs), until);
+			const chunks = await settled(stored);
+			if (chunks !== stored) await this.replace(stored, chunks);
+			yield [...chunks];
+		}
+	}
+
+	/** Replaces chunks that {@link hours} has yielded. `old` must have all of the hour's chunks of a layer, or none. */
+	async replace(old: readonly HourChunk[], chunks: readonly HourChunk[]): Promise<void> {
+		await deleteChunks(this.#client, this.seriesId, old);
+		await storePieces(this.#client, this.seriesId, chunks);
 	}
 }
 

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { type HourChunk, inSlices } from "../hours/hour-chunks.ts";
-import { deleteChunks, storePieces } from "../hours/split-chunks.ts";
+import { storePieces } from "../hours/split-chunks.ts";
 import type { EditableRange } from "./editable-range.ts";
 import type { RemovalRange } from "./move-samples.ts";
 
@@ -34,8 +34,7 @@ export async function moveValuesOut(
 			kept.push(filtered(chunk, (index) => !matches(index)));
 		});
 		if (hidden.length === 0) continue;
-		await deleteChunks(client, range.seriesId, chunks);
-		await storePieces(client, range.seriesId, kept);
+		await range.replace(chunks, kept);
 		await storePieces(client, hiddenSeriesId, hidden);
 		for (const { dt, t0 } of hidden) {
 			moved.samples += dt.length;

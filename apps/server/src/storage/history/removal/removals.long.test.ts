@@ -5,7 +5,9 @@ import { silentLogger } from "../../../infrastructure/database/temporary-databas
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { RunningHistory } from "../testing/running-history.ts";
+import { rangeOfEdit } from "./edit-list.ts";
 import { Removals, UNDO_MS } from "./removals.ts";
+import { shiftSamples } from "./shift-samples.ts";
 
 let history: RunningHistory;
 let aheadMs = 0;
@@ -19,6 +21,7 @@ afterAll(() => history?.stop());
 
 const removals = () =>
 	new Removals({
+		gate: { isOpen: true },
 		clock,
 		database: history.temporary,
 		log: silentLogger as never,
@@ -109,8 +112,12 @@ describe.each([
 		const sensorId = await recorded();
 		if (isMerged) await maintenance();
 		const before = (await read(sensorId))!;
-		const shift = (ms: number) => removals().shift({ ...request(sensorId), byMs: ms }, async () => {});
-		expect(await shift(byMs)).toEqual({ samples: 2_160, fromMs: START, toMs: START + 10_790_000 });
+		const shift = (ms: number) =>
+			removals().edit(sensorId, (transaction) =>
+				shiftSamples(transaction, { ...request(sensorId), byMs: ms }),
+			);
+		const edit = await shift(byMs);
+		expect([edit.samples, rangeOfEdit(edit)]).toEqual([2_160, { fromMs: START, toMs: START + 10_790_000 }]);
 		const middle = { sensorId, attributeId: "y", fromMs: START + byMs + 5_000_000, toMs: Date.now() };
 		const reader = new HistoryReader(history.temporary);
 		for (const _look of ["at once", "after maintenance"]) {
@@ -131,7 +138,9 @@ describe.each([
 		const id = await recorded();
 		if (isMerged) await maintenance();
 		const before = await read(id);
-		const shifted = removals().shift({ ...request(id, START, START + 50_000), byMs: 10_000 }, async () => {});
+		const shifted = removals().edit(id, (transaction) =>
+			shiftSamples(transaction, { fromMs: START, toMs: START + 50_000, byMs: 10_000 }),
+		);
 		await expect(shifted).rejects.toThrow("other samples at the new times");
 		expect(await read(id)).toEqual(before);
 	});

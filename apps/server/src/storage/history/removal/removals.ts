@@ -5,15 +5,18 @@ import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
+import type { UpgradeGate } from "../../../infrastructure/database/upgrade-gate.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { applyErasureRules } from "../../erasure/erasure-rules.ts";
 import { type FetchFile, NO_FILES } from "../files/restore-day.ts";
 import { affectedSeries, type SelectedSamples } from "./affected-series.ts";
+import { addEdit, type EditTransaction, markUndone, nextLayer } from "./edit-list.ts";
 import { discardRollups, EditableRange } from "./editable-range.ts";
-import { deleteSensors, deleteSeries, moveBack, moveOut, restoreNewestDay } from "./move-samples.ts";
+import { deleteSensors, deleteSeries, moveOut, restoreNewestDay } from "./move-samples.ts";
 import { type ChangedSamples, moveValuesOut, type ValueRange } from "./move-values.ts";
-import { type Shift, shiftSamples } from "./shift-samples.ts";
+import { purgeOriginals } from "./rescale-samples.ts";
+import { restoreSamples } from "./restore-samples.ts";
 import type { RemovedSeriesTable } from "./tables.ts";
 
 /** A request to remove samples. */
@@ -42,6 +45,7 @@ export interface RemovalsContext {
 	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: Logger;
+	readonly gate: Pick<UpgradeGate, "isOpen">;
 	/** Resolves once all samples accepted so far are stored. */
 	readonly stored: () => Promise<void>;
 	/** Fetches the file of a day that was moved out of the database. See `DayMover`. */
@@ -80,10 +84,11 @@ export class Removals implements Worker {
 
 	/** Removes samples, and the values that were computed from them. @throws SensoctoError `storage_unavailable` */
 	async remove(request: RemovalRequest): Promise<Removal> {
-		const { obtain = NO_FILES } = this.#context;
 		const { isWhole = false, ...what } = request;
-		return this.#change(request.sensorId, async (client, now) => {
+		return this.edit(request.sensorId, async (transaction) => {
+			const { client, now, obtain } = transaction;
 			const removal = await insertRemoval(client, what, now);
+			await addEdit(transaction, { ...removal, kind: "delete", undoUntil: removal.purgeAt });
 			const affected = await affectedSeries(client, request);
 			for (const { kept_as: to, series_id: from } of await hiddenSeries(client, removal, [
 				...affected.keys(),
@@ -97,8 +102,8 @@ export class Removals implements Worker {
 
 	/** Removes the samples of one attribute that have certain values. @throws SensoctoError `attribute_not_found`, `conflict` */
 	removeValues(request: RemovalRequest, values: ValueRange): Promise<Removal & ChangedSamples> {
-		const { obtain = NO_FILES } = this.#context;
-		return this.#change(request.sensorId, async (client, now) => {
+		return this.edit(request.sensorId, async (transaction) => {
+			const { client, now, obtain } = transaction;
 			const { rows } = await client.query<{ series_id: number }>(
 				`select series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
 				where s.external_id = $1 and a.attribute_id = $2`,
@@ -117,31 +122,22 @@ export class Removals implements Worker {
 				});
 			await discardRollups(client, seriesId, moved, now);
 			await restoreNewestDay(client, seriesId, obtain);
+			await addEdit(transaction, { ...removal, ...moved, kind: "mark", undoUntil: removal.purgeAt });
 			return { ...removal, ...moved };
 		});
 	}
 
-	/** Shifts samples, and runs `also` in the same transaction. See {@link shiftSamples}. */
-	shift(
-		shift: Shift,
-		also: (client: pg.ClientBase, source: ChangedSamples) => Promise<void>,
-	): Promise<ChangedSamples> {
-		return this.#change(shift.sensorId, async (client, now) => {
-			const source = await shiftSamples(client, shift, now, this.#context.obtain ?? NO_FILES);
-			await also(client, source);
-			// The row makes the other nodes reload the sensor. It has already expired, because it has nothing to restore.
-			await insertRemoval(client, { ...shift, attributeId: null, actorId: null }, 0);
-			return source;
-		});
-	}
-
-	/** Changes a sensor's history in one transaction, after its pending samples are stored. */
-	async #change<T>(sensorId: string, work: (client: pg.ClientBase, now: number) => Promise<T>): Promise<T> {
-		const { clock, database, stored, written } = this.#context;
+	/** Edits a sensor's history in one transaction, after its pending samples are stored. */
+	async edit<T>(sensorId: string, work: (transaction: EditTransaction) => Promise<T>): Promise<T> {
+		const { clock, database, gate, obtain = NO_FILES, stored, written } = this.#context;
 		// Fail fast if the database is down. `stored()` would wait for it to return.
 		await database.get().kysely.selectFrom("removals").select("id").limit(1).execute();
 		await stored();
-		const result = await inTransaction(database.get().pool, (client) => work(client, clock.now()));
+		const result = await inTransaction(database.get().pool, async (client) => {
+			// The edits of a sensor run one after the other, on whichever node.
+			await client.query("select pg_advisory_xact_lock(hashtextextended($1, 0))", [`edits of ${sensorId}`]);
+			return work({ client, obtain, sensorId, now: clock.now(), hasLayers: gate.isOpen });
+		});
 		written?.changed(sensorId);
 		return result;
 	}
@@ -167,24 +163,28 @@ export class Removals implements Worker {
 		}));
 	}
 
-	/** Restores removed samples. @throws SensoctoError `removal_over` if the removal has expired. */
-	async undo(sensorId: string, id: string): Promise<void> {
-		const { obtain = NO_FILES } = this.#context;
-		await this.#transaction(async (client) => {
-			const { rowCount } = await client.query(
-				"select from removals where id = $1 and sensor_id = $2 and purge_at > $3 for update",
-				[id, sensorId, new Date(this.#context.clock.now())],
-			);
-			if (rowCount === 0) throw new SensoctoError("removal_over");
-			const { rows } = await client.query<{ series_id: number; kept_as: number }>(
-				"select series_id, kept_as from removed_series where removal_id = $1",
-				[id],
-			);
-			for (const { kept_as: from, series_id: to } of rows) await moveBack(client, { from, to }, obtain);
-			await client.query("delete from removals where id = $1", [id]);
+	/** Restores removed samples, all or none. @throws SensoctoError `removal_over` if a removal has expired. */
+	undo(sensorId: string, ...ids: readonly string[]): Promise<void> {
+		return this.edit(sensorId, async (transaction) => {
+			const { client, hasLayers, now } = transaction;
+			for (const id of ids) {
+				const { rowCount } = await client.query(
+					"select from removals where id = $1 and sensor_id = $2 and purge_at > $3 for update",
+					[id, sensorId, new Date(now)],
+				);
+				if (rowCount === 0) throw new SensoctoError("removal_over");
+				const { rows } = await client.query<{ series_id: number; kept_as: number }>(
+					"select series_id, kept_as from removed_series where removal_id = $1 order by series_id",
+					[id],
+				);
+				const layer = hasLayers ? await nextLayer(client) : null;
+				for (const { kept_as: from, series_id: to } of rows)
+					await restoreSamples(transaction, { from, to }, layer);
+				await client.query("delete from removals where id = $1", [id]);
+				await markUndone(transaction, id);
+			}
 			await markSensor(client, sensorId, null);
 		});
-		this.#context.written?.changed(sensorId);
 	}
 
 	/** Unhides a removed sensor because its device has reconnected. */
@@ -213,6 +213,7 @@ export class Removals implements Worker {
 			);
 			await client.query("delete from removals where id = any($1::uuid[])", [ids]);
 		});
+		await this.#transaction((client) => purgeOriginals(client, this.#context.clock.now()));
 		await this.#purgeSensors("removed_at <= $1", new Date(this.#context.clock.now() - UNDO_MS));
 		return purged;
 	}

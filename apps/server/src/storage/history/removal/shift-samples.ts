@@ -1,91 +1,167 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
-import type pg from "pg";
-import type { FetchFile } from "../files/restore-day.ts";
+import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import { layerOf, seqAfterEdit, UNEDITED } from "../edit-layers.ts";
 import { HISTORY } from "../history-limits.ts";
-import { deleteChunks, storePieces } from "../hours/split-chunks.ts";
-import { discardRollups, EditableRange } from "./editable-range.ts";
+import { timestamp } from "../read/chunk-query.ts";
+import { addEdit, type Edit, type EditTransaction, markUndone, nextLayer, rangeOfEdit } from "./edit-list.ts";
+import { discardRollups } from "./editable-range.ts";
+import { type EditedSeries, extentOf, openRanges, seriesOfSensor } from "./edited-series.ts";
 import { type RemovalRange, restoreNewestDay } from "./move-samples.ts";
-import type { ChangedSamples } from "./move-values.ts";
 
-/** Moves all samples of a sensor in a time range by a whole number of ms. */
+/** Moves the samples of a sensor in a time range by a whole number of ms. */
 export interface Shift extends RemovalRange {
-	readonly sensorId: string;
 	readonly byMs: number;
 }
 
+/** A shift, and which of the samples in its range it moves. */
+interface Move extends Shift {
+	/** The newest layer that moves. */
+	readonly upToLayer: number;
+	/** Whether the unedited samples that move get a layer. */
+	readonly addsLayers: boolean;
+	/** The `seq` above which chunks have arrived during this edit. They count as later samples. */
+	readonly startSeq: number;
+	readonly correctsClock: boolean;
+}
+
 /**
- * Shifts samples in the caller's transaction. They never mix with other samples, so the opposite shift undoes this one.
+ * Shifts all samples in a range, including the hidden ones, and adds the entry for it.
  *
- * @returns the samples' times before the shift
  * @throws SensoctoError `conflict` if there is no sample, or if the new times are not free
  */
-export async function shiftSamples(
-	client: pg.ClientBase,
-	shift: Shift,
-	nowMs: number,
-	obtain: FetchFile,
-): Promise<ChangedSamples> {
-	const { byMs, sensorId } = shift;
-	const { rows: series } = await client.query<{ series_id: number }>(
-		`select series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
-		where s.external_id = $1 order by series_id`,
-		[sensorId],
-	);
-	const open = async (times: RemovalRange): Promise<EditableRange[]> => {
-		const ranges: EditableRange[] = [];
-		for (const { series_id } of series)
-			ranges.push(await EditableRange.open(client, series_id, times, obtain));
-		if (ranges.some(({ hasExpired }) => hasExpired))
-			throw new SensoctoError("conflict", {
-				received: phrase`some of these times are past the retention period: choose a later time range`,
-			});
-		return ranges;
-	};
-	const source = await extentOf(await open(shift));
-	if (source === undefined)
+export async function shiftSamples(transaction: EditTransaction, shift: Shift): Promise<Edit> {
+	const { client, hasLayers, now } = transaction;
+	const series = await seriesOfSensor(transaction);
+	const ranges = await openRanges(transaction, series, shift);
+	const startSeq = await nextLayer(client);
+	if ((await extentOf(ranges.filter(({ role }) => role === "visible"))) === undefined)
 		throw new SensoctoError("conflict", { received: phrase`the time range has no samples` });
-	const target = { fromMs: source.fromMs + byMs, toMs: source.toMs + byMs };
+	const source = { ...(await extentOf(ranges))!, byMs: shift.byMs };
+	const correctsClock = await reducesClockOffset(transaction, series, source);
+	const samples = await move(transaction, series, {
+		...source,
+		correctsClock,
+		upToLayer: UNEDITED,
+		addsLayers: hasLayers,
+		startSeq,
+	});
+	const entry = { id: uuidV7(now), kind: "shift", attributeId: null } as const;
+	return addEdit(transaction, { ...entry, ...source, correctsClock, samples });
+}
+
+/**
+ * Moves the samples of a shift back, and leaves those that have arrived among them since.
+ *
+ * @returns the number of visible samples that have moved
+ * @throws SensoctoError `conflict` if the old times are no longer free
+ */
+export async function undoShift(transaction: EditTransaction, edit: Edit): Promise<number> {
+	const samples = await move(transaction, await seriesOfSensor(transaction), {
+		...reverseOf(edit),
+		correctsClock: edit.corrects_clock,
+		upToLayer: edit.is_layered ? edit.number : UNEDITED,
+		addsLayers: false,
+		startSeq: Number.MAX_SAFE_INTEGER,
+	});
+	await markUndone(transaction, edit.id);
+	return samples;
+}
+
+/** Returns the shift that moves the samples of an entry back. */
+export function reverseOf(edit: Edit): Shift {
+	return { ...rangeOfEdit(edit, edit.by_ms!), byMs: -edit.by_ms! };
+}
+
+/** Returns the times to which a shift moves its range. */
+export function targetOf({ byMs, fromMs, toMs }: Shift): RemovalRange {
+	return { fromMs: fromMs + byMs, toMs: toMs + byMs };
+}
+
+async function move(
+	transaction: EditTransaction,
+	series: readonly EditedSeries[],
+	shift: Move,
+): Promise<number> {
+	const { client, now, obtain } = transaction;
+	const { addsLayers, byMs, correctsClock, upToLayer } = shift;
+	const ranges = await openRanges(transaction, series, shift);
+	await requireFreeTimes(transaction, series, shift);
+	let samples = 0;
+	for (const { id, range, role } of ranges) {
+		const newLayer = addsLayers ? await nextLayer(client) : null;
+		// In this order, no sample moves into an hour that has yet to be read.
+		for await (const chunks of range.hours(byMs > 0 ? "newest first" : "oldest first")) {
+			const own = chunks.filter(({ seq }) => layerOf(seq) <= upToLayer);
+			const moved = own.map((chunk) => ({
+				...chunk,
+				t0: chunk.t0 + byMs,
+				seq: seqAfterEdit(chunk.seq, newLayer),
+				offsetMs: correctsClock ? chunk.offsetMs - byMs : chunk.offsetMs,
+			}));
+			await range.replace(own, moved);
+			if (role === "visible") for (const { dt } of own) samples += dt.length;
+		}
+		await discardRollups(client, id, shift, now);
+		await discardRollups(client, id, targetOf(shift), now);
+		if (role === "visible") await restoreNewestDay(client, id, obtain);
+	}
+	return samples;
+}
+
+/**
+ * Checks that no other sample of the sensor, visible or restorable, lies between the first and the last new time. An
+ * edit thus never mixes samples, which lets grants and a later undo name them by their range.
+ */
+async function requireFreeTimes(
+	transaction: EditTransaction,
+	series: readonly EditedSeries[],
+	shift: Move,
+): Promise<void> {
+	const target = targetOf(shift);
 	if (target.fromMs < 0 || target.toMs >= HISTORY.time.max)
 		throw new SensoctoError("conflict", {
 			received: phrase`the new times must be between the years 1970 and 9999`,
 		});
-	const gained =
-		byMs > 0
-			? { ...target, fromMs: Math.max(target.fromMs, source.toMs + 1) }
-			: { ...target, toMs: Math.min(target.toMs, source.fromMs - 1) };
-	if ((await extentOf(await open(gained))) !== undefined)
+	const withSamples = series.filter(({ role }) => role !== "originals");
+	await openRanges(transaction, withSamples, target);
+	const { rows } = await transaction.client.query<{ series_id: number }>(
+		`select distinct series_id from sensor_attribute_chunks
+		where series_id = any($1) and t0 between $2::timestamptz and $3::timestamptz and seq <= $6
+			and not (t0 between $4::timestamptz and $5::timestamptz and ($7::bigint is null or -seq between 1 and $7))`,
+		[
+			withSamples.map(({ id }) => id),
+			...[target.fromMs, target.toMs, shift.fromMs, shift.toMs].map(timestamp),
+			shift.startSeq,
+			shift.upToLayer === UNEDITED ? null : shift.upToLayer,
+		],
+	);
+	const others = withSamples.filter(({ id }) => rows.some(({ series_id }) => series_id === id));
+	if (others.some(({ role }) => role === "visible"))
 		throw new SensoctoError("conflict", {
-			received: phrase`the sensor has other samples at the new times: include them in the time range, or delete them first`,
+			received: phrase`the sensor has other samples at the new times: shift or delete them first`,
 		});
-
-	let samples = 0;
-	for (const range of await open(source)) {
-		// In this order, no sample moves into an hour that has yet to be read.
-		for await (const chunks of range.hours(byMs > 0 ? "newest first" : "oldest first")) {
-			await deleteChunks(client, range.seriesId, chunks);
-			await storePieces(
-				client,
-				range.seriesId,
-				chunks.map((chunk) => ({ ...chunk, t0: chunk.t0 + byMs })),
-			);
-			for (const { dt } of chunks) samples += dt.length;
-		}
-		await discardRollups(client, range.seriesId, source, nowMs);
-		await discardRollups(client, range.seriesId, target, nowMs);
-		await restoreNewestDay(client, range.seriesId, obtain);
-	}
-	return { ...source, samples };
+	if (others.length > 0)
+		throw new SensoctoError("conflict", {
+			received: phrase`deleted samples at the new times can still be restored: try again in ten minutes`,
+		});
 }
 
-async function extentOf(ranges: readonly EditableRange[]): Promise<RemovalRange | undefined> {
-	const extents: RemovalRange[] = [];
-	for (const range of ranges) {
-		const extent = await range.extent();
-		if (extent !== undefined) extents.push(extent);
-	}
-	if (extents.length === 0) return undefined;
-	return {
-		fromMs: Math.min(...extents.map(({ fromMs }) => fromMs)),
-		toMs: Math.max(...extents.map(({ toMs }) => toMs)),
-	};
+/**
+ * Returns whether a shift brings the samples closer to the server's clock. Their stored offset must then shrink with it,
+ * or readers would correct the clock a second time. Any other shift states a time that the server did not know.
+ */
+async function reducesClockOffset(
+	{ client }: EditTransaction,
+	series: readonly EditedSeries[],
+	{ byMs, fromMs, toMs }: Shift,
+): Promise<boolean> {
+	const { rows } = await client.query<{ offset_ms: number | null }>(
+		`select offset_ms from unnest($1::int[]) as s (id) cross join lateral (
+			select t0, offset_ms from sensor_attribute_chunks
+			where series_id = s.id and t0 between $2::timestamptz and $3::timestamptz order by t0 desc limit 1) newest
+		order by t0 desc limit 1`,
+		[series.map(({ id }) => id), timestamp(fromMs), timestamp(toMs)],
+	);
+	const offsetMs = rows[0]?.offset_ms ?? 0;
+	return Math.abs(offsetMs - byMs) < Math.abs(offsetMs);
 }

@@ -13,6 +13,7 @@ import DialogButton from "../../../ui/dialog-button.svelte";
 import SettingsCard from "../../../ui/settings-card.svelte";
 import { AlarmSound } from "./alarm-sound.svelte.ts";
 import { alarmText, conditionsText, reasonText, signalOf } from "./alarm-text.ts";
+import LimitConversion from "./limit-conversion.svelte";
 import { testNotification, whyNoNotifications } from "./show-notification.ts";
 import ThresholdForm from "./threshold-form.svelte";
 
@@ -75,6 +76,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 			· <b>Muted until {dateTimeText(muted_until!)}</b>
 		{/if}
 	</p>
+	<LimitConversion {threshold} {sensor} {reload} />
 	{#if alarm?.ended_at}
 		<p><span>Last alarm</span> ({dateTimeText(alarm.at)}): {alarmText(threshold, sensor)}</p>
 	{/if}

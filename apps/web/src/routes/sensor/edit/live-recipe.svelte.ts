@@ -1,5 +1,5 @@
 import { phraseText } from "@sensocto/protocol";
-import type { Recipe, SensorRecipe } from "@sensocto/protocol/schemas";
+import type { Recipe, SavedRecipe, SensorRecipe } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../../api/api-error.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import type { Preview } from "../../../features/recipes/preview.ts";
@@ -69,9 +69,12 @@ export class LiveRecipe {
 		}
 	}
 
-	async save(): Promise<void> {
+	/** @returns the signals whose scale or unit has changed */
+	async save(): Promise<SavedRecipe["conversions"]> {
 		await this.#load();
-		if (!isSameRecipe(this.recipe, this.#base)) await recipeApi.save(this.#id, this.recipe);
+		if (isSameRecipe(this.recipe, this.#base)) return [];
+		// During a rolling upgrade, a node of version 1.2 responds without them.
+		return (await recipeApi.save(this.#id, this.recipe)).conversions ?? [];
 	}
 
 	/** Fetches the stored recipe, and adopts the columns that messages have added to it. */

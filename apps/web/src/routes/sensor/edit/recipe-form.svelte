@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { SavedRecipe } from "@sensocto/protocol/schemas";
 import { onMount } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import RecipeEditor from "../../../features/recipes/recipe-editor.svelte";
@@ -6,7 +7,13 @@ import Loading from "../../../ui/loading.svelte";
 import Problem from "../../../ui/problem.svelte";
 import { LiveRecipe } from "./live-recipe.svelte.ts";
 
-const { close, id }: { id: string; close: () => void } = $props();
+interface Props {
+	id: string;
+	close: () => void;
+	saved: (conversions: SavedRecipe["conversions"]) => void;
+}
+
+const { close, id, saved }: Props = $props();
 
 const REFRESH_MS = 5_000;
 
@@ -35,7 +42,7 @@ onMount(() => {
 		preview={live.preview}
 		isFile={false}
 		change={(recipe) => live.change(recipe)}
-		submit={() => saving.run(() => live.save().then(close))}
+		submit={() => saving.run(() => live.save().then(saved))}
 	>
 		{#snippet actions()}
 			<Problem message={live.problem || saving.problem} />

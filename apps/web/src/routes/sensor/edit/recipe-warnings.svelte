@@ -5,7 +5,7 @@ import { onMount } from "svelte";
 import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import { LiveRecipe } from "./live-recipe.svelte.ts";
-import RecipeForm from "./recipe-form.svelte";
+import RecipeDialog from "./recipe-dialog.svelte";
 import type { SensorPermissions } from "./sensor-permissions.ts";
 
 const { id, permissions }: { id: string; permissions: SensorPermissions } = $props();
@@ -59,7 +59,7 @@ $effect(() => {
 			{#snippet children(
 				close,
 			)}
-				<RecipeForm {id} {close} />
+				<RecipeDialog {id} {close} />
 			{/snippet}
 		</DialogButton>
 	</div>

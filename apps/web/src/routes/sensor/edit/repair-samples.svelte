@@ -3,7 +3,6 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, type SensorSummary } from "@sensocto/protoc
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type SampleRange, sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
-import { dateTimeText, timeText } from "../../../text/date-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import RangeFields from "./range-fields.svelte";
 import { type RemovalChoice, rangeOf } from "./removal-range.ts";
@@ -11,13 +10,8 @@ import { samplesEdited } from "./sample-edits.svelte.ts";
 
 const { sensor }: { sensor: SensorSummary } = $props();
 
-interface Repair {
-	readonly result: string;
-	undo(): Promise<unknown>;
-}
-
 const attempt = new Attempt();
-let kind = $state<"shift" | "missing">("shift");
+let kind = $state<"shift" | "rescale" | "missing">("shift");
 let choice = $state<RemovalChoice>({ attribute: "", period: "all", from: "", to: "" });
 let amount = $state<number>();
 let unitMs = $state(HOUR_MS);
@@ -25,57 +19,30 @@ let direction = $state(1);
 let attribute = $state<string>();
 let comparison = $state<"equal" | "min" | "max">("equal");
 let value = $state<number>();
+let factor = $state(1);
+let offset = $state(0);
 let isBusy = $state(false);
-let repairs = $state.raw<readonly Repair[]>([]);
 
 const id = $derived(sensor.sensor_id);
 const unit = $derived(sensor.attributes.find(({ attribute_id }) => attribute_id === attribute)?.unit);
 
-async function shift(range: SampleRange): Promise<Repair> {
-	const { samples, undo } = await sensorApi.shiftSamples(id, {
-		...range,
-		by_ms: Math.round(direction * amount! * unitMs),
-	});
-	return {
-		result: `Samples shifted: ${samples}. They now run from ${dateTimeText(undo.from)} to ${dateTimeText(undo.to)}.`,
-		undo: () => sensorApi.shiftSamples(id, undo),
-	};
-}
-
-async function markMissing(range: SampleRange): Promise<Repair> {
+function repair(range: SampleRange): Promise<unknown> {
+	if (kind === "shift")
+		return sensorApi.shiftSamples(id, { ...range, by_ms: Math.round(direction * amount! * unitMs) });
+	if (kind === "rescale")
+		return sensorApi.rescaleSamples(id, { ...range, attribute: attribute!, factor, offset });
 	const values = comparison === "equal" ? { min: value!, max: value! } : { [comparison]: value! };
-	const { removal, samples } = await sensorApi.markMissing(id, {
-		...range,
-		...values,
-		attribute: attribute!,
-	});
-	return {
-		result: `Samples marked as missing: ${samples}. You can undo this until ${timeText(removal.undo_until)}.`,
-		undo: () => sensorApi.putBack(id, removal.id),
-	};
+	return sensorApi.markMissing(id, { ...range, ...values, attribute: attribute! });
 }
 
-/** Disables the buttons meanwhile, because a second click would shift the samples twice. */
-async function run(work: () => Promise<void>): Promise<void> {
+/** Disables the button meanwhile, because a second click would change the samples twice. */
+async function apply(event: SubmitEvent): Promise<void> {
+	event.preventDefault();
 	isBusy = true;
-	await attempt.run(work);
+	await attempt.run(() => repair(rangeOf(choice, Date.now())!));
 	samplesEdited(id);
 	isBusy = false;
 }
-
-function apply(event: SubmitEvent): void {
-	event.preventDefault();
-	void run(async () => {
-		const range = rangeOf(choice, Date.now())!;
-		repairs = [...repairs, await (kind === "shift" ? shift(range) : markMissing(range))];
-	});
-}
-
-const undoLast = () =>
-	run(async () => {
-		await repairs.at(-1)?.undo();
-		repairs = repairs.slice(0, -1);
-	});
 </script>
 
 <details data-testid="repair">
@@ -85,6 +52,7 @@ const undoLast = () =>
 			<span>Action</span>
 			<select class="select" bind:value={kind}>
 				<option value="shift">Shift the times</option>
+				<option value="rescale">Rescale values</option>
 				<option value="missing">Mark values as missing</option>
 			</select>
 		</label>
@@ -119,6 +87,17 @@ const undoLast = () =>
 					{/each}
 				</select>
 			</label>
+		{/if}
+		{#if kind === "rescale"}
+			<label class="field">
+				<span>Multiply by</span>
+				<input class="input" type="number" step="any" required bind:value={factor}>
+			</label>
+			<label class="field">
+				<span>Then add</span>
+				<input class="input" type="number" step="any" required bind:value={offset}>
+			</label>
+		{:else if kind === "missing"}
 			<label class="field">
 				<span>Condition</span>
 				<select class="select" bind:value={comparison}>
@@ -136,11 +115,5 @@ const undoLast = () =>
 			Apply
 		</button>
 	</form>
-	{#if repairs.length > 0}
-		<div class="hstack justify-between gap-3 mt-3 text-sm">
-			<span role="status">{repairs.at(-1)?.result}</span>
-			<button type="button" class="btn" disabled={isBusy} onclick={undoLast}>Undo</button>
-		</div>
-	{/if}
 	<Problem message={attempt.problem} />
 </details>

@@ -11,6 +11,7 @@ import {
 import { person } from "../../../stores/account/me.svelte.ts";
 import ColorField from "./color-field.svelte";
 import EditForm from "./edit-form.svelte";
+import EditList from "./edit-list.svelte";
 import RemoveSamples from "./remove-samples.svelte";
 import RepairSamples from "./repair-samples.svelte";
 import TransferSensor from "./transfer-sensor.svelte";
@@ -100,3 +101,4 @@ function save(): Promise<SensorSummary> {
 {/if}
 <RepairSamples {sensor} />
 <RemoveSamples {sensor} />
+<EditList {sensor} />

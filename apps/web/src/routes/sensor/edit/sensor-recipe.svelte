@@ -4,7 +4,7 @@ import RefreshCw from "@lucide/svelte/icons/refresh-cw";
 import { importApi } from "../../../api/import-api.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import ImportDialog from "../../sensors/import/import-dialog.svelte";
-import RecipeForm from "./recipe-form.svelte";
+import RecipeDialog from "./recipe-dialog.svelte";
 import type { SensorPermissions } from "./sensor-permissions.ts";
 
 const props: { id: string; isImported: boolean; permissions: SensorPermissions } = $props();
@@ -33,7 +33,7 @@ const isImported = $derived(props.isImported);
 				{#snippet children(
 					close,
 				)}
-					<RecipeForm {id} {close} />
+					<RecipeDialog {id} {close} />
 				{/snippet}
 			</DialogButton>
 		{/if}

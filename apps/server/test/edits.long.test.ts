@@ -1,0 +1,284 @@
+import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Caller } from "./harness/access-fixture.ts";
+import { queryDatabase } from "./harness/query-database.ts";
+import { TestServer } from "./launch-server.ts";
+
+const START = Math.floor(Date.now() / HOUR_MS) * HOUR_MS - 12 * HOUR_MS;
+
+let server: TestServer;
+let owner: Caller;
+let other: Caller;
+beforeAll(async () => {
+	server = await TestServer.launch({ AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
+	owner = await Caller.user(server);
+	other = await Caller.user(server);
+});
+afterAll(() => server?.stop());
+
+const at = (minute: number): number => START + minute * MINUTE_MS;
+const sql = (text: string) => queryDatabase(server.dataDir, text);
+
+/** The requests for one sensor. Times are minutes since {@link START}. */
+function sensor(id: string) {
+	const path = `/api/sensors/${id}`;
+	/** Returns the exported samples as `minute:value`. A displaced sample has a `+` after its minute. */
+	const stored = async (): Promise<string> => {
+		const lines: string = await owner.ok(
+			"GET",
+			`/api/export?sensors=${id}&format=ndjson&from=0&to=${at(2_000)}`,
+		);
+		const rows = lines.trim().split("\n").slice(1);
+		const text = ({ payload, timestamp }: { payload: number; timestamp: number }): string =>
+			`${(Math.floor(timestamp) - START) / MINUTE_MS}${timestamp % 1 === 0 ? "" : "+"}:${payload}`;
+		return rows.map((row) => text(JSON.parse(row))).join(" ");
+	};
+	const post = async (route: string, body?: object) =>
+		(await owner.send("POST", `${path}/${route}`, body)).body;
+	return {
+		path,
+		post,
+		stored,
+		send: async (values: Record<number, number>): Promise<void> => {
+			const rows = Object.entries(values).map(([minute, level]) => ({ time: at(Number(minute)), level }));
+			await owner.feed(id, rows);
+			await stored();
+		},
+		shift: (minutes: number, from = -100, to = 1_000) =>
+			post("samples/shift", { by_ms: minutes * MINUTE_MS, from: at(from), to: at(to) }),
+		remove: async (from: number, to: number) =>
+			(await owner.ok("DELETE", `${path}/samples?from=${at(from)}&to=${at(to)}`)).removal,
+		undo: ({ id: edit }: { id: string }) => post(`edits/${edit}/undo`),
+		edits: async () => (await owner.ok("GET", `${path}/edits`)).edits,
+	};
+}
+
+describe("the list of edits", () => {
+	it("has every kind in order, only for the owner, and each can be undone once in any order", async () => {
+		const { edits, path, post, remove, send, shift, stored, undo } = sensor("listed");
+		await send({ 0: 231, 1: 232, 2: 999, 3: 234 });
+		await remove(0, 0);
+		await post("samples/missing", { attribute: "level", min: 999 });
+		await shift(10);
+		expect(await post("samples/rescale", { attribute: "level", factor: 0.1 })).toMatchObject({ samples: 2 });
+		expect(await stored()).toBe("11:23.2 13:23.4");
+		expect((await owner.ok("GET", path)).sensor.attributes[0].last_value.payload).toBe(23.4);
+		const [rescaled, shifted, marked, deleted] = await edits();
+		expect([rescaled, shifted, marked, deleted]).toMatchObject([
+			{ kind: "rescale", attribute_id: "level", factor: 0.1, offset: 0, undo_problem: null },
+			{ kind: "shift", by_ms: 10 * MINUTE_MS, samples: 2, undo_until: null, undo_problem: null },
+			{ kind: "mark", samples: 1, undo_problem: null },
+			{ kind: "delete", attribute_id: null, undo_problem: null },
+		]);
+		expect(await other.status(`${path}/edits`)).toBe(404);
+		expect((await other.send("POST", `${path}/edits/${shifted.id}/undo`)).status).toBe(404);
+
+		for (const [edit, after] of [
+			[deleted, "10:23.1 11:23.2 13:23.4"],
+			[shifted, "0:23.1 1:23.2 3:23.4"],
+			[rescaled, "0:231 1:232 3:234"],
+			[marked, "0:231 1:232 2:999 3:234"],
+		]) {
+			expect(await undo(edit)).toMatchObject({ edit: { id: edit.id, undo_problem: "undone" } });
+			expect(await stored()).toBe(after);
+			expect((await undo(edit)).error).toMatch(/^(conflict|removal_over)$/);
+		}
+		expect(await edits()).toMatchObject(Array(4).fill({ undo_problem: "undone" }));
+		expect(
+			(
+				await sensor("foreign")
+					.send({ 0: 1 })
+					.then(() => sensor("foreign").undo(shifted))
+			).error,
+		).toBe("edit_not_found");
+	});
+
+	it("refuses an undo on which a later edit builds, and a rescaling's after ten minutes", async () => {
+		const { edits, post, send, shift, stored, undo } = sensor("stacked");
+		await send({ 0: 1, 1: 2 });
+		const rescale = async () => (await post("samples/rescale", { attribute: "level", factor: 2 })).edit;
+		const [first, doubled] = [(await shift(10)).edit, await rescale()];
+		const [second, again] = [(await shift(10, 11, 11)).edit, await rescale()];
+		for (const edit of [first, doubled]) expect((await undo(edit)).message).toContain("a later edit");
+		expect(await edits()).toMatchObject([{}, {}, ...Array(2).fill({ undo_problem: "later_edit" })]);
+		for (const edit of [second, first, again]) await undo(edit);
+		await sql(`update sample_edits set undo_until = now() where id = '${doubled.id}'`);
+		expect((await undo(doubled)).message).toContain("within ten minutes");
+		expect(await stored()).toBe("0:2 1:4");
+	});
+
+	it("names the cause of a rescaling that it refuses, and changes nothing", async () => {
+		const { post, send, stored } = sensor("refused");
+		await send({ 0: 1, 1: 1e300 });
+		const refusal = async (body: object) =>
+			(await post("samples/rescale", { attribute: "level", ...body })).message;
+		expect(await refusal({ factor: 0 })).toContain("a factor other than 0");
+		expect(await refusal({})).toContain("a factor other than 1");
+		expect(await refusal({ factor: 1e300 })).toContain("too large");
+		expect(await refusal({ factor: 2, from: at(5) })).toContain("no samples");
+		expect(await refusal({ factor: 2, attribute: "other" })).toContain("other");
+		expect(await stored()).toBe("0:1 1:1e+300");
+		for (let count = 0; count < 5; count++) expect(await refusal({ offset: 1 })).toBeUndefined();
+		expect(await refusal({ offset: 1 })).toContain("try again in ten minutes");
+	});
+});
+
+describe("a shift", () => {
+	it.each(["with its id", "as version 1.2 has it"])(
+		"is undone %s, without the later samples",
+		async (form) => {
+			const { post, send, shift, stored } = sensor(form.replaceAll(/\W/g, ""));
+			await send({ 0: 1, 1: 2, 2: 3 });
+			const { edit_id, ...undo } = (await shift(3)).undo;
+			// The device continues with its old clock. One of its values equals the shifted one.
+			await send({ 3: 4, 4: 2, 5: 6 });
+			expect(await stored()).toBe("3:1 3+:4 4:2 5:3 5+:6");
+			const undone = await post("samples/shift", form === "with its id" ? { ...undo, edit_id } : undo);
+			expect([undone.samples, await stored()]).toEqual([3, "0:1 1:2 2:3 3+:4 4:2 5+:6"]);
+			expect((await post("samples/shift", { ...undo, edit_id })).message).toContain("already been undone");
+		},
+	);
+
+	it("and its undo need times that neither visible nor restorable samples have", async () => {
+		const { post, remove, send, shift, stored, undo } = sensor("crowded");
+		await send({ 0: 1, 2: 2, 11: 3 });
+		expect((await shift(10, 0, 2)).message).toContain("other samples at the new times");
+		await remove(11, 11);
+		expect((await shift(10, 0, 2)).message).toContain("can still be restored");
+		const { edit } = await shift(20, 0, 2);
+		await send({ 1: 4 });
+		expect((await undo(edit)).message).toContain("other samples at the new times");
+		await post("restore");
+		expect(await stored()).toBe("1:4 11:3 20:1 22:2");
+	});
+
+	it("moves beat corrections, pending removals and the sample that an alarm quotes", async () => {
+		const { path, remove, send, shift } = sensor("quoted");
+		await send({ 0: 1, 1: 2 });
+		const limit = { sensor_id: "quoted", attribute_id: "level", above: 50 };
+		const { id } = (await owner.ok("POST", "/api/me/thresholds", limit)).threshold;
+		const quoted = async () =>
+			(await owner.ok("GET", "/api/me/thresholds")).thresholds.find((each: { id: string }) => each.id === id)
+				.alarm?.value;
+		await send({ 10: 70 });
+		await expect.poll(quoted).toBe(70);
+		await sql(`insert into beat_corrections (id, sensor_id, attribute_id, kind, from_ms, to_ms)
+			values (gen_random_uuid(), 'quoted', 'level', 'exclude', ${at(1)}, ${at(2)})`);
+		await remove(0, 0);
+		await shift(180);
+		expect(await sql("select from_ms from beat_corrections")).toEqual([{ from_ms: at(181) }]);
+		expect((await owner.ok("GET", `${path}/removals`)).removals[0].from).toBe(
+			new Date(at(180)).toISOString(),
+		);
+		expect(await quoted()).toBe(70);
+		await remove(190, 190);
+		await expect.poll(quoted).toBe(null);
+	});
+
+	it("lets a recording keep its samples, or is refused", async () => {
+		const { send, shift, undo } = sensor("recorded");
+		await send({ 0: 1, 10: 2, 20: 3, 100: 4 });
+		// The device's clock was an hour behind.
+		const iso = (minute: number): string => new Date(at(minute)).toISOString();
+		await sql(`insert into recordings (id, owner_id, name, sensors, clock_offsets, from_at, to_at) values (
+			gen_random_uuid(), '${owner.id}', 'Rest', '["recorded"]', '{"recorded": ${HOUR_MS}}', '${iso(59)}', '${iso(85)}')`);
+		const offset = async () => (await sql("select clock_offsets from recordings"))[0]!.clock_offsets.recorded;
+
+		expect((await shift(60, 10, 20)).message).toContain("would lose a part of its samples");
+		for (const harmless of [await shift(2, 10, 20), await shift(5, 100, 100)]) {
+			expect(await offset()).toBe(HOUR_MS);
+			await undo(harmless.edit);
+		}
+		const { edit } = await shift(60);
+		expect(await offset()).toBe(0);
+		await undo(edit);
+		expect(await offset()).toBe(HOUR_MS);
+		await sql("update recordings set to_at = null");
+		expect((await shift(-60)).message).toContain("running session or recording");
+		await sql(`update recordings set owner_id = '${other.id}'`);
+		expect((await shift(-60)).samples).toBe(4);
+	});
+
+	it("reduces the clock offset that is stored with the samples only if it corrects that clock", async () => {
+		const { send, shift, undo } = sensor("behind");
+		await send({ 0: 1 });
+		const own = `series_id = (select series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
+			where external_id = 'behind')`;
+		await sql(`update sensor_attribute_chunks set offset_ms = ${HOUR_MS} where ${own}`);
+		const offset = async () =>
+			(await sql(`select offset_ms from sensor_attribute_chunks where ${own}`))[0]!.offset_ms;
+		const { edit } = await shift(60);
+		expect(await offset()).toBe(0);
+		const further = await shift(60);
+		expect(await offset()).toBe(0);
+		for (const each of [further.edit, edit]) await undo(each);
+		expect(await offset()).toBe(HOUR_MS);
+	});
+});
+
+it("restores a sample beside one that has taken its time, and lets no later one replace it", async () => {
+	const { post, remove, send, stored } = sensor("restored");
+	await send({ 0: 1, 1: 2, 2: 3, 3: 4 });
+	await remove(0, 2);
+	await send({ 0: 5, 1: 2 });
+	await post("restore");
+	await send({ 2: 6 });
+	expect(await stored()).toBe("0:5 0+:1 1:2 2:3 2+:6 3:4");
+});
+
+describe("a recipe with a new factor", () => {
+	async function fridge(id: string) {
+		await owner.feed(id, { raw: 45 });
+		await owner.ok("PATCH", `/api/sensors/${id}`, { visibility: "public" });
+		const watch = async (who: Caller) => {
+			const limit = { sensor_id: id, attribute_id: "raw", above: 80 };
+			const { threshold } = await who.ok("POST", "/api/me/thresholds", limit);
+			const read = async () =>
+				(await who.ok("GET", "/api/me/thresholds")).thresholds.find(
+					(each: { id: string }) => each.id === threshold.id,
+				);
+			const change = (body: object) => who.ok("PATCH", `/api/me/thresholds/${threshold.id}`, body);
+			return { change, read, status: async () => (await read()).status };
+		};
+		const recipe = { version: 1 };
+		const save = async (raw: object) =>
+			(await owner.ok("PUT", `/api/sensors/${id}/recipe`, { recipe: { ...recipe, columns: { raw } } }))
+				.conversions;
+		return { save, mine: await watch(owner), theirs: await watch(other) };
+	}
+	const unchecked = { state: "cannot_check", reason: "other_unit" };
+
+	it("offers the conversion of the samples, and suspends everyone's limits until they are set again", async () => {
+		const { mine, save, theirs } = await fridge("fridge");
+		const [{ attribute_id: attribute, factor, offset, to }] = await save({ factor: 0.1, unit: "°C" });
+		for (const { status } of [mine, theirs]) await expect.poll(status).toMatchObject(unchecked);
+		await mine.change({ mail: false });
+		expect(await mine.status()).toMatchObject(unchecked);
+
+		const { converted_limits } = await mine.read();
+		expect(converted_limits).toEqual({ above: 8, below: null, margin: 0.16 });
+		// The last value, 45, is in the old scale and must not raise an alarm.
+		expect((await mine.change(converted_limits)).threshold).toMatchObject({
+			alarm: null,
+			converted_limits: null,
+		});
+		await owner.feed("fridge", { raw: 150 });
+		await expect.poll(mine.status).toMatchObject({ state: "firing" });
+		await sensor("fridge").post("samples/rescale", { attribute, factor, offset, to });
+		expect((await sensor("fridge").stored()).replaceAll(/\S*:/g, "")).toBe("4.5 15");
+
+		expect(await theirs.status()).toMatchObject(unchecked);
+		await theirs.change({ above: 80 });
+		await expect.poll(theirs.status).toMatchObject({ state: "ok" });
+	});
+
+	it("combines several changes, and needs no confirmation once they are reverted", async () => {
+		const { mine, save } = await fridge("freezer");
+		await save({ factor: 0.1 });
+		await save({ factor: -0.5, offset: 3 });
+		expect((await mine.read()).converted_limits).toMatchObject({ above: null, below: -37 });
+		await save({});
+		await owner.feed("freezer", { raw: 46 });
+		await expect.poll(mine.status).toMatchObject({ state: "ok" });
+	});
+});

@@ -1,0 +1,78 @@
+<script lang="ts">
+import type { SensorSummary } from "@sensocto/protocol";
+import type { SampleEdit } from "@sensocto/protocol/schemas";
+import { Attempt } from "../../../api/attempt.svelte.ts";
+import { sensorApi } from "../../../api/sensor-api.ts";
+import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
+import { dateTimeText } from "../../../text/date-text.ts";
+import Problem from "../../../ui/problem.svelte";
+import { editText, rangeText, undoText } from "./edit-text.ts";
+import { sampleEdits, samplesEdited } from "./sample-edits.svelte.ts";
+
+/** The edits of a sensor's stored samples, newest first, each with its undo. */
+const { sensor }: { sensor: SensorSummary } = $props();
+
+const FIRST_SHOWN = 5;
+
+const loading = new Attempt();
+const undoing = new Attempt();
+let edits = $state.raw<readonly SampleEdit[]>([]);
+let showsAll = $state(false);
+let isBusy = $state(false);
+
+const id = $derived(sensor.sensor_id);
+const labels = $derived(distinctLabels(sensor.attributes));
+
+$effect(() => {
+	const [sensorId, count] = [id, sampleEdits.count];
+	void loading.run(async () => {
+		const listed = await sensorApi.edits(sensorId);
+		// The response for an earlier edit can arrive last.
+		if (count === sampleEdits.count) edits = listed;
+	});
+});
+
+async function undo(edit: SampleEdit): Promise<void> {
+	isBusy = true;
+	await undoing.run(() => sensorApi.undoEdit(id, edit.id));
+	samplesEdited(id);
+	isBusy = false;
+}
+</script>
+
+{#if edits.length > 0}
+	<section class="grid gap-2" data-testid="edits" aria-labelledby="sample-edits">
+		<h3 id="sample-edits" class="font-semibold">Edits</h3>
+		<ol class="grid gap-2" aria-live="polite">
+			{#each showsAll ? edits : edits.slice(0, FIRST_SHOWN) as edit (edit.id)}
+				{@const isRemoval = edit.kind === "delete" || edit.kind === "mark"}
+				<li class="hstack justify-between gap-3 text-sm">
+					<div>
+						<p class="font-semibold" class:line-through={edit.undone_at !== null}>
+							{editText(edit, labels.get(edit.attribute_id ?? "") ?? edit.attribute_id)}
+						</p>
+						<p class="text-muted">{rangeText(edit)}</p>
+						<p class="text-muted">{dateTimeText(edit.created_at)} · {undoText(edit)}</p>
+					</div>
+					{#if edit.undo_problem === null}
+						<button
+							type="button"
+							class="btn btn-sm"
+							data-testid={isRemoval ? "put-back" : undefined}
+							disabled={isBusy}
+							onclick={() => undo(edit)}
+						>
+							Undo
+						</button>
+					{/if}
+				</li>
+			{/each}
+		</ol>
+		{#if !showsAll && edits.length > FIRST_SHOWN}
+			<button type="button" class="btn btn-sm justify-self-start" onclick={() => (showsAll = true)}>
+				Show all edits
+			</button>
+		{/if}
+	</section>
+{/if}
+<Problem message={undoing.problem || loading.problem} />

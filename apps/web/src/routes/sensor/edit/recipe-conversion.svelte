@@ -1,0 +1,83 @@
+<script lang="ts">
+import { isIdentityScale } from "@sensocto/protocol";
+import type { SavedRecipe } from "@sensocto/protocol/schemas";
+import { onMount } from "svelte";
+import { Attempt } from "../../../api/attempt.svelte.ts";
+import { sensorApi } from "../../../api/sensor-api.ts";
+import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
+import { conditionsText } from "../../../features/alerts/thresholds/alarm-text.ts";
+import LimitConversion from "../../../features/alerts/thresholds/limit-conversion.svelte";
+import { ThresholdList } from "../../../features/alerts/thresholds/threshold-list.svelte.ts";
+import { directory } from "../../../stores/directory.svelte.ts";
+import Problem from "../../../ui/problem.svelte";
+import { scaleText } from "./edit-text.ts";
+import { samplesEdited } from "./sample-edits.svelte.ts";
+
+type Conversion = SavedRecipe["conversions"][number];
+
+/** Offers to convert the stored samples and the alarm limits of the signals that a saved recipe has rescaled. */
+const { close, conversions, id }: { id: string; conversions: readonly Conversion[]; close: () => void } =
+	$props();
+
+const attempt = new Attempt();
+const thresholds = new ThresholdList();
+/** The number of converted samples, by attribute id. */
+let converted = $state.raw<ReadonlyMap<string, number>>(new Map());
+let isBusy = $state(false);
+let heading: HTMLElement;
+
+const sensor = $derived(directory.get(id));
+const labels = $derived(distinctLabels(sensor?.attributes ?? []));
+
+// The button that had the focus is gone.
+onMount(() => heading.focus());
+
+const thresholdsOf = (attribute: string) =>
+	(thresholds.all ?? []).filter(
+		({ above, attribute_id, below, sensor_id }) =>
+			sensor_id === id && attribute_id === attribute && (above ?? below) !== null,
+	);
+
+async function convert({ attribute_id: attribute, factor, offset, to }: Conversion): Promise<void> {
+	isBusy = true;
+	await attempt.run(async () => {
+		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, to: Date.parse(to) });
+		converted = new Map(converted).set(attribute, samples);
+		samplesEdited(id);
+	});
+	isBusy = false;
+}
+</script>
+
+<h2 class="text-[17px]" tabindex="-1" bind:this={heading}>Recipe saved</h2>
+{#each conversions as conversion (conversion.attribute_id)}
+	{@const attribute = conversion.attribute_id}
+	<section class="grid gap-2" data-testid="conversion">
+		<h3 class="font-semibold">{labels.get(attribute) ?? attribute}</h3>
+		{#if isIdentityScale(conversion)}
+			<p>The unit has changed. The stored numbers need no conversion.</p>
+		{:else if converted.has(attribute)}
+			<p role="status">Samples converted: {converted.get(attribute)}. You can undo this under Settings.</p>
+		{:else}
+			<p>The stored samples are still in the old scale. The conversion is {scaleText(conversion)}.</p>
+			<button
+				type="button"
+				class="btn btn-sm btn-primary justify-self-start"
+				disabled={isBusy}
+				onclick={() => convert(conversion)}
+			>
+				Convert the stored samples
+			</button>
+		{/if}
+		{#each thresholdsOf(attribute) as threshold (threshold.id)}
+			<h4 class="font-semibold mt-2">Alarm</h4>
+			<p>{conditionsText(threshold, sensor)}</p>
+			{#if threshold.converted_limits}
+				<p>This alarm is not checked until you convert or keep its limits.</p>
+			{/if}
+			<LimitConversion {threshold} {sensor} reload={thresholds.reload} />
+		{/each}
+	</section>
+{/each}
+<Problem message={attempt.problem} />
+<button type="button" class="btn justify-self-start" onclick={close}>Done</button>
