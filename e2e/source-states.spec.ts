@@ -84,6 +84,8 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	await endSession(platform, session);
 	await expect(own).toContainText("Pulse: Camera off");
 	expect(await cameraState(phone)).toBe("ended");
+	const report = await platform.api(`/api/reports/${session.id}`);
+	expect(report).toMatchObject({ report: { people: [{ name: "Ada" }] } });
 	await startSession(platform, room, [{ name: "Rest" }]);
 	await expect.poll(() => cameraState(phone)).toBe("live");
 
