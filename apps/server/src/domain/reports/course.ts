@@ -4,7 +4,7 @@ import type { TimeRange } from "@sensocto/signals";
 import { lengthOf } from "../analysis/read-beats.ts";
 import { clip, meanOverTime, medianOverTime } from "./measures.ts";
 import { type MeasuredPhase, usesBreaths } from "./pacing.ts";
-import { rangeOf } from "./subjects.ts";
+import { withinPhase } from "./pauses.ts";
 import type { Span } from "./tracks.ts";
 
 /** Steps are a multiple of this, in ms. */
@@ -42,14 +42,3 @@ export function courseOf(session: TimeRange, phases: readonly MeasuredPhase[]): 
 
 const coherenceSpans = ({ windows = [] }: MeasuredPhase): Span[] =>
 	windows.map(({ from, share, to }) => ({ from, to, value: 100 * share }));
-
-/** Converts a range to a phase's own time, from which its pauses are cut out. */
-function withinPhase(range: TimeRange, phase: MeasuredPhase["phase"]): TimeRange {
-	const whole = rangeOf(phase);
-	const pauses = (phase.paused ?? []).map(rangeOf);
-	const convert = (time: number): number => {
-		const within = Math.min(whole.to, Math.max(whole.from, time));
-		return within - lengthOf(clip(pauses, { from: whole.from, to: within }));
-	};
-	return { from: convert(range.from), to: convert(range.to) };
-}

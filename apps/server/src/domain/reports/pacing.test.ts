@@ -96,6 +96,14 @@ it("claims nothing if the pacer's rate changed widely", () => {
 	expect(followingOf([breaths(() => 9)], 6, { pacer_rate: { min: 6, max: 12 } }).verdict).toBe("unclear");
 });
 
+it("judges only the time after the pacer has slowed down to its rate", () => {
+	const slowing = breaths((seconds) => Math.max(6, 14 - (8 * seconds) / 180));
+	expect(followingOf([slowing], 6, { pacer_rate: { min: 6, max: 6, ramp_until: iso(180) } })).toMatchObject({
+		percent: 100,
+	});
+	expect(followingOf([slowing], 6, { pacer_rate: { min: 6, max: 6, ramp_until: iso(400) } })).toBeNull();
+});
+
 it("trusts the measured breaths more than the heart", () => {
 	const { paced, pacing } = resultsOf([heart(() => 6), breaths(() => 15)]);
 	expect(paced!.coherence.value).toBeGreaterThan(90);

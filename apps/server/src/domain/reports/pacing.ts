@@ -1,10 +1,12 @@
 import { roundTo } from "@sensocto/protocol";
 import type { Following, Measures, PacedResults, Pacing } from "@sensocto/protocol/schemas";
+import type { TimeRange } from "@sensocto/signals";
 import { lengthOf } from "../analysis/read-beats.ts";
 import type { PhaseCoherence } from "./coherence-results.ts";
-import { medianOverTime } from "./measures.ts";
+import { clip, medianOverTime } from "./measures.ts";
 import { activeMsOf } from "./paced-results.ts";
-import type { Subject } from "./subjects.ts";
+import { withinPhase } from "./pauses.ts";
+import { rangeOf, type Subject } from "./subjects.ts";
 import type { Span } from "./tracks.ts";
 
 /** A rate follows the pacer if it is this near: in breaths per minute, or as a fraction of the pacer's rate. */
@@ -74,7 +76,7 @@ function followingOf(paced: readonly MeasuredPhase[]): Following | null {
 	const known = paced.filter(({ phase }) => phase.pacer_rate !== undefined);
 	const basis = usesBreaths(known) ? "breathing" : "heart";
 	const spans = known.flatMap(({ breaths, heartRhythm, phase }) =>
-		(basis === "breathing" ? breaths : heartRhythm).map((span) => ({
+		clip(basis === "breathing" ? breaths : heartRhythm, steadyPartOf(phase)).map((span) => ({
 			...span,
 			pace: paceOf(span.value, phase.pacer_rate!, basis),
 		})),
@@ -88,6 +90,11 @@ function followingOf(paced: readonly MeasuredPhase[]): Following | null {
 	const typical = { followed: same, partly: same, not_followed: other, unclear: [] }[verdict];
 	const rate = typical.length === 0 ? null : roundTo(medianOverTime(typical), 1);
 	return { verdict, basis, percent: Math.round(100 * share), rate };
+}
+
+/** During a ramp, the pacer has not reached its stored rate yet. */
+function steadyPartOf(phase: Phase): TimeRange {
+	return withinPhase(rangeOf({ from: phase.pacer_rate?.ramp_until ?? phase.from, to: phase.to }), phase);
 }
 
 function paceOf(

@@ -1,4 +1,6 @@
 import type { TimeRange } from "@sensocto/signals";
+import { lengthOf } from "../analysis/read-beats.ts";
+import { clip } from "./measures.ts";
 import { rangeOf, type Subject } from "./subjects.ts";
 import type { Track } from "./tracks.ts";
 
@@ -36,4 +38,15 @@ export function withoutPauses(
 		);
 	const rest = tracks.map((track) => ({ ...track, recorded: cut(track.recorded), spans: cut(track.spans) }));
 	return [rest, { from: range.from, to: end }];
+}
+
+/** Converts a range to a phase's own time, from which its pauses are cut out. */
+export function withinPhase(range: TimeRange, phase: Subject["outline"]["phases"][number]): TimeRange {
+	const whole = rangeOf(phase);
+	const pauses = (phase.paused ?? []).map(rangeOf);
+	const convert = (time: number): number => {
+		const within = Math.min(whole.to, Math.max(whole.from, time));
+		return within - lengthOf(clip(pauses, { from: whole.from, to: within }));
+	};
+	return { from: convert(range.from), to: convert(range.to) };
 }

@@ -19,6 +19,7 @@ import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { LiveRooms } from "../rooms/live/live-rooms.ts";
 import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
+import { extendRates } from "./pacer-rates.ts";
 import type { Participants } from "./participants.ts";
 import type { SessionsContext } from "./sessions.ts";
 import type { SessionRow } from "./timeline.ts";
@@ -115,10 +116,8 @@ export class SessionEffects {
 	async #recordRate(row: SessionRow, room: Room, current: number): Promise<void> {
 		const phase = row.phases[current]!;
 		if (!phase.paced) return;
-		const { rate, run } = await this.#context.live.get().pacer(room);
-		const { max, min } = phase.pacer_rate ?? { min: Infinity, max: -Infinity };
-		if (run === null || (rate >= min && rate <= max)) return;
-		const pacer_rate = { min: Math.min(min, rate), max: Math.max(max, rate) };
+		const pacer_rate = extendRates(phase.pacer_rate, await this.#context.live.get().pacer(room));
+		if (pacer_rate === undefined) return;
 		await this.#update(row, { phases: JSON.stringify(row.phases.with(current, { ...phase, pacer_rate })) });
 	}
 

@@ -12,7 +12,9 @@ const lengthMs = $derived(lengthOf(report));
 const place = (time: string): number => lengthOf({ from: report.from, to: time }) / lengthMs;
 const pacer = $derived(
 	report.phases.flatMap(({ from, pacer_rate, to }) =>
-		pacer_rate ? { from: place(from), to: place(to), ...pacer_rate } : [],
+		pacer_rate
+			? { from: Math.min(place(pacer_rate.ramp_until ?? from), place(to)), to: place(to), ...pacer_rate }
+			: [],
 	),
 );
 const hasValues = (course: Course, key: "coherence" | "breathing_rate"): boolean =>

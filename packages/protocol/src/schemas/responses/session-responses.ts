@@ -43,7 +43,11 @@ export const sessionPhaseSchema = z.object({
 	to: z.iso.datetime().nullable().describe("Null while the phase is running."),
 	paced: z.boolean(),
 	pacer_rate: z
-		.object({ min: z.number(), max: z.number() })
+		.object({
+			min: z.number(),
+			max: z.number(),
+			ramp_until: z.iso.datetime().optional().describe("The end of the last gradual change of the rate."),
+		})
 		.optional()
 		.describe("The rates to which the running pacer was set during a paced phase, per minute."),
 	paused: z
