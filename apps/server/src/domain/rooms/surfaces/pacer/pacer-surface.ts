@@ -53,8 +53,7 @@ export class PacerSurface extends Surface {
 		const change = readChange(what === "start" ? request : { rate: request.rate, ratio: request.ratio });
 		if (change instanceof SensoctoError) return change;
 		const { at_ms = now } = request;
-		if (typeof at_ms !== "number" || at_ms < 0)
-			return invalid("at_ms", "a server time in ms");
+		if (typeof at_ms !== "number" || at_ms < 0) return invalid("at_ms", "a server time in ms");
 		return this.#publish(changePacer(this.#state, { ...change, do: what }, Math.min(now, at_ms)));
 	}
 
