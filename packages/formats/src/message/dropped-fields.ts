@@ -17,6 +17,7 @@ export function reportDropped(scope: Scope, value: unknown): void {
 	if (typeof value !== "string" || scope.vendor !== undefined) return;
 	const { path, position, record = {}, sensor } = scope;
 	const key = String(path?.key);
+	if (sensor.hasDropped(key)) return;
 	const text = value.slice(0, QUOTED).toWellFormed();
 	const field = position.name;
 	let problem: Phrase;
@@ -39,6 +40,7 @@ export function reportOtherTimes(
 ): void {
 	if (vendor !== undefined) return;
 	for (const key of keys) {
+		if (sensor.hasDropped(key)) continue;
 		const value = record[key];
 		// A local time may be the same instant in another zone.
 		const other = isLocal(value) ? undefined : readDate(value, arrived);

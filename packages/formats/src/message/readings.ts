@@ -216,6 +216,11 @@ export class SensorReadings {
 		this.#message.note(phraseText(problem));
 	}
 
+	/** Returns whether {@link dropped} has had this key, so that further records need no examination. */
+	hasDropped(key: string): boolean {
+		return this.#droppedKeys.has(key);
+	}
+
 	/** Reports a field that is not stored to the owner, unless the recipe skips it. Of the fields with one key, only the first counts. */
 	dropped(key: string, field: string, problem: Phrase): void {
 		if (this.#droppedKeys.has(key)) return;
