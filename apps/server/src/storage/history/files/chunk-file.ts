@@ -9,7 +9,7 @@ import { SECTION_MS } from "../history-limits.ts";
 import { fromDifferences, toDifferences } from "../packing/code-differences.ts";
 import { bytesField, NULL_FIELD } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
-import { decodeChunk, READ_COLUMNS, type StoredChunk, timestamp } from "../read/chunk-query.ts";
+import { decodeChunk, READ_COLUMNS, READ_FIELDS, type StoredChunk, timestamp } from "../read/chunk-query.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import type { TimeRange } from "../read/stored-hours.ts";
 import { COPY_HEADER, COPY_TRAILER, PACKED_COLUMNS } from "../write/copy-encoder.ts";
@@ -59,7 +59,8 @@ export async function* packSection(
 		copyTo(`copy (select ${isPacked ? ALL_COLUMNS : COLUMNS} from sensor_attribute_chunks
 			where series_id = ${Math.trunc(seriesId)} and ${range} order by t0, seq) to stdout (format binary)`),
 	);
-	if (isPacked) yield* pipeline(withCodes(rows, toDifferences), createZstdCompress(ZSTD), leaveErrorToReader);
+	const withDifferences = (fields: Fields): Fields => convertCodes(fields, toDifferences);
+	if (isPacked) yield* pipeline(mapRows(rows, withDifferences), createZstdCompress(ZSTD), leaveErrorToReader);
 	// Use the fastest level. Higher levels save about 10% and take several times as long.
 	else yield* pipeline(rows, createGzip({ level: 1 }), leaveErrorToReader);
 }
@@ -80,12 +81,26 @@ export async function readSection(
 	await rows.read((await openSection(path, section)).content);
 }
 
-/** Copies the chunks of a section back into the database. */
-export async function unpackSection(client: pg.ClientBase, path: string, section: Section): Promise<void> {
+/**
+ * Copies the chunks of a section back into the database.
+ *
+ * @param seriesId the series that the file now belongs to. After a removal, its rows still name the visible series.
+ */
+export async function unpackSection(
+	client: pg.ClientBase,
+	seriesId: number,
+	path: string,
+	section: Section,
+): Promise<void> {
 	const { content, isPacked } = await openSection(path, section);
 	const columns = isPacked ? ALL_COLUMNS : COLUMNS;
 	const rows = client.query(copyFrom(`copy sensor_attribute_chunks (${columns}) from stdin (format binary)`));
-	await piped(isPacked ? withCodes(content, fromDifferences) : content, rows);
+	const id = Buffer.alloc(4);
+	id.writeInt32BE(seriesId);
+	await piped(
+		mapRows(content, (fields) => convertCodes(fields, fromDifferences).with(READ_FIELDS, id)),
+		rows,
+	);
 }
 
 /** Returns the decompressed content of a section, and its format. */
@@ -103,21 +118,27 @@ async function openSection(
 	return { content: pipeline(file, decompress, leaveErrorToReader), isPacked };
 }
 
+/** The fields of a COPY row. */
+type Fields = (Buffer | null)[];
+
 /** Converts the value codes of a packed row. `bits` is their width. */
 type CodeConverter = (codes: Buffer, bits: number) => Buffer;
 
 /** Returns the fields of a row with converted value codes, if it has any. */
-function convertCodes(columns: (Buffer | null)[], convert: CodeConverter): (Buffer | null)[] {
+function convertCodes(columns: Fields, convert: CodeConverter): Fields {
 	const [bits, codes] = columns.slice(FIELDS).slice(-2);
 	return codes ? columns.with(-1, convert(codes, bits!.readInt16BE())) : columns;
 }
 
-/** Converts the value codes in a COPY stream of {@link ALL_COLUMNS}. */
-async function* withCodes(stream: AsyncIterable<Buffer>, convert: CodeConverter): AsyncGenerator<Buffer> {
+/** Changes the fields of each row in a COPY stream. */
+async function* mapRows(
+	stream: AsyncIterable<Buffer>,
+	change: (fields: Fields) => Fields,
+): AsyncGenerator<Buffer> {
 	const pieces: Buffer[] = [COPY_HEADER];
 	const rows = new CopyRowReader((columns) => {
 		pieces.push(Buffer.of(0, columns.length));
-		for (const field of convertCodes(columns, convert)) pieces.push(field ? bytesField(field) : NULL_FIELD);
+		for (const field of change(columns)) pieces.push(field ? bytesField(field) : NULL_FIELD);
 	});
 	for await (const bytes of stream) {
 		await rows.push(bytes);

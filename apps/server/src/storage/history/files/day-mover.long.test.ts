@@ -15,6 +15,7 @@ import { RunningHistory } from "../testing/running-history.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { HistorySample } from "../write/series-handle.ts";
 import { DayMover } from "./day-mover.ts";
+import { restoreDay } from "./restore-day.ts";
 
 const DAY_MS = 24 * HOUR_MS;
 const TODAY = Math.floor(Date.now() / DAY_MS) * DAY_MS;
@@ -209,6 +210,28 @@ it("removes samples of moved days, restores them, and permanently deletes them w
 	aheadMs = 0;
 	expect(await files.has(file!.hash as string)).toBe(false);
 	expect((await read(sensor, "x", OLD, TODAY, 20_000))?.samples).toBe(479);
+});
+
+it("keeps removed samples hidden when their day is loaded from its file for an edit", async () => {
+	const sensor = history.newSensor();
+	record(sensor, "x");
+	await history.pool.drain();
+	await maintenance();
+	const before = await readAll(sensor, "x");
+	await move();
+	const request = { sensorId: sensor.descriptor.sensorId, attributeId: null, actorId: null };
+	const removal = await removals().remove({ ...request, fromMs: 0, toMs: TODAY + DAY_MS });
+	const [series] = await history.rows("select series_id, kept_as from removed_series where removal_id = $1", [
+		removal.id,
+	]);
+	const client = await history.temporary.database.pool.connect();
+	await restoreDay(client, [series!.kept_as as number], OLD, obtain).finally(() => client.release());
+	expect(
+		await history.rows("select from sensor_attribute_chunks where series_id = $1", [series!.series_id]),
+	).toEqual([]);
+	await removals().undo(request.sensorId, removal.id);
+	await maintenance();
+	expect(await readAll(sensor, "x")).toEqual(before);
 });
 
 it("reports a missing file", async () => {

@@ -23,16 +23,16 @@ export async function restoreDay(
 	at: number,
 	obtain: FetchFile,
 ): Promise<void> {
-	const { rows } = await client.query<{ hash: string; starts: number[] }>(
+	const { rows } = await client.query<{ series_id: number; hash: string; starts: number[] }>(
 		`delete from history_files
-		where series_id = any($1::int[]) and day = date_trunc('day', $2::timestamptz, 'UTC') returning hash, starts`,
+		where series_id = any($1::int[]) and day = date_trunc('day', $2::timestamptz, 'UTC') returning series_id, hash, starts`,
 		[seriesIds, timestamp(at)],
 	);
-	for (const { hash, starts } of rows)
+	for (const { hash, series_id: seriesId, starts } of rows)
 		for (const section of sectionsOf(starts)) {
 			// Call `obtain` for every section, so that the file is not evicted from the cache however long the restore takes.
 			const path = await obtain({ hash, size: starts.at(-1)! });
 			if (path === undefined) throw new Error(`history file ${hash} was not found on any server`);
-			await unpackSection(client, path, section);
+			await unpackSection(client, seriesId, path, section);
 		}
 }
