@@ -1,0 +1,154 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
+import type { Device } from "./device.ts";
+import type { Reading } from "./ledger.ts";
+
+/** Messages of a device whose clock is right. They are sent at an interval, and none before its last reading. */
+export interface Upload {
+	readonly messages: readonly (readonly Reading[])[];
+	readonly intervalMs?: number;
+}
+
+/** How far the server may move samples that share a timestamp, to space them. */
+const SPACING_MS = 5_000;
+
+/** The patterns of timestamps. */
+export const PATTERNS = {
+	"250 Hz": (device) => ({ messages: split(readingsAt(device, steps(nextMs(), 100, 4)), 25) }),
+
+	"several kHz": (device) => {
+		const times = steps(nextMs(), 240, device.rng.pick([0.5, 0.25, 0.125]));
+		return { messages: split(readingsAt(device, times), 80) };
+	},
+
+	bursts: (device) => {
+		const times = [nextMs()];
+		while (times.length < 45) times.push(times.at(-1)! + device.rng.pick([0.125, 0.25, 0.5, 1, 7, 40]));
+		return { messages: split(readingsAt(device, times), 15) };
+	},
+
+	"one timestamp for many samples": (device) => {
+		const start = nextMs();
+		const size = device.rng.pick([3, 60]);
+		const times = steps(start, 3, device.rng.pick([1, 100])).flatMap((time) => steps(time, size, 0));
+		return { messages: split(readingsAt(device, times, SPACING_MS), size) };
+	},
+
+	"a backlog at once": (device) => ({ messages: [backlog(device, 20, MINUTE_MS, hoursAgo(device))] }),
+
+	"a backlog of days": (device) => {
+		const readings = backlog(device, 16, 10 * MINUTE_MS, device.rng.int(2, 5) * DAY_MS + hoursAgo(device));
+		// A short message of this age would be a live one from a clock that is days behind.
+		return { messages: split(readings, 8).filter((message) => message.length === 8), intervalMs: 100 };
+	},
+
+	// Unix seconds then advance about as fast as a counter of milliseconds would.
+	"a backlog, one by one": (device) => ({
+		messages: split(backlog(device, 4, 5 * MINUTE_MS, device.rng.int(1, 90) * MINUTE_MS), 1),
+		intervalMs: 300,
+	}),
+
+	// Only a send time distinguishes this from the live samples of a slow clock.
+	"a backlog at the pace of its samples": (device) => ({
+		messages: split(backlog(device, 3, 600, hoursAgo(device)), 1),
+		intervalMs: 600,
+	}),
+
+	"a backlog, newest first": (device) => ({
+		messages: split(backlog(device, 20, MINUTE_MS, MINUTE_MS), 5).reverse(),
+		intervalMs: 100,
+	}),
+
+	"live values and a backlog": (device) => {
+		const old = split(backlog(device, 15, MINUTE_MS, hoursAgo(device)), 5);
+		const start = nextMs();
+		return {
+			messages: old.flatMap((message, index) => [readingsAt(device, [start + 200 * index]), message]),
+		};
+	},
+
+	"messages out of order": (device) => ({
+		messages: device.rng.shuffle(split(backlog(device, 30, 1_000, device.rng.int(0, 2) * MINUTE_MS), 6)),
+	}),
+
+	"overlapping windows": (device) => {
+		const readings = backlog(device, 16, MINUTE_MS, device.rng.pick([0, hoursAgo(device)]));
+		return { messages: [0, 4, 8].map((first) => readings.slice(first, first + 8)) };
+	},
+
+	"repeated points": (device) => {
+		const readings = backlog(device, 3, 10 * MINUTE_MS, device.rng.pick([0, hoursAgo(device)]));
+		return { messages: readings.flatMap((reading) => [[reading], [reading], [reading]]) };
+	},
+
+	"points of earlier steps": ({ ledger }) => {
+		const unchanged = ledger.samples.filter(
+			({ isEdited, reading, signal, time }) => signal === "level" && !isEdited && time === reading.time,
+		);
+		// Whether a fraction is stored depends on a point's neighbours, so a repetition among others may get another time.
+		const isExact = ({ slackMs, time }: Reading) => slackMs === undefined && Number.isInteger(time);
+		const exact = unchanged.map(({ reading }) => reading).filter(isExact);
+		return { messages: [exact.slice(0, 10), exact.slice(-1)] };
+	},
+
+	"the times of edited samples": (device) => {
+		const { ledger } = device;
+		const levels = ledger.within({ from: Date.now() - 20 * HOUR_MS, to: Date.now() }, "level");
+		const byTime = Map.groupBy(levels, ({ time }) => Math.floor(time));
+		const times = [...byTime].filter(([, samples]) => samples.every(({ isEdited }) => isEdited));
+		const chosen = times.slice(0, 8).map(([time]) => time);
+		return { messages: [chosen.sort((a, b) => a - b).map((time) => level(device, time))] };
+	},
+} satisfies Record<string, (device: Device) => Upload>;
+
+/** A minute of heart rates that ends now. The values are exact in 32 bits. */
+export function heartRates({ rng }: Device): Upload {
+	const values = rng.shuffle(steps(50, 200, 0.25));
+	const times = steps(nextMs() - MINUTE_MS, 61, 1_000);
+	return { messages: [times.map((time, index) => ({ signal: "heartrate", time, value: values[index]! }))] };
+}
+
+/** More samples than the server stores in one step. The clock counts seconds, and `level` is read three times in each. */
+export function largeBatch(device: Device): Upload {
+	const start = device.startMs - 14 * HOUR_MS - 30_000;
+	const wave = steps(start, 13_000, 4).map(
+		(time): Reading => ({ signal: "emg", time, value: device.nextValue() }),
+	);
+	const times = steps(start, 52, 1_000).flatMap((time) => [time, time, time]);
+	const readings = [...wave, ...readingsAt(device, times, SPACING_MS)];
+	return { messages: [readings.sort((a, b) => a.time - b.time)] };
+}
+
+function nextMs(): number {
+	return Date.now() + 1;
+}
+
+function hoursAgo({ rng }: Device): number {
+	return rng.int(1, 6) * HOUR_MS;
+}
+
+function steps(first: number, count: number, step: number): number[] {
+	return Array.from({ length: count }, (_, index) => first + index * step);
+}
+
+function split(readings: readonly Reading[], size: number): Reading[][] {
+	return steps(0, Math.ceil(readings.length / size), size).map((first) =>
+		readings.slice(first, first + size),
+	);
+}
+
+function backlog(device: Device, count: number, stepMs: number, agoMs: number): Reading[] {
+	return readingsAt(device, steps(device.startMs - agoMs - count * stepMs, count, stepMs));
+}
+
+/** Leaves out the times near earlier samples, because a device does not measure twice at one time. */
+function readingsAt(device: Device, times: readonly number[], slackMs?: number): Reading[] {
+	const margin = slackMs ?? 1;
+	const taken = device.ledger.within({ from: times[0]! - margin, to: times.at(-1)! + margin }, "level");
+	const isFree = (time: number): boolean =>
+		taken.every((sample) => sample.time < time - 1 || sample.time > time + margin);
+	return times.filter(isFree).map((time) => ({ ...level(device, time), ...(slackMs && { slackMs }) }));
+}
+
+function level(device: Device, time: number): Reading {
+	return { signal: "level", time, value: device.nextValue() };
+}

@@ -1,0 +1,179 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { MINUTE_MS } from "@sensocto/protocol";
+import { SeededRng } from "@sensocto/testkit";
+import { CHANNEL_WAYS } from "./channel-ways.ts";
+import { checkClock, checkExport, checkReport, checkView } from "./checks.ts";
+import { CLIENT_WAYS } from "./client-ways.ts";
+import type { Device } from "./device.ts";
+import { tryEdit } from "./edits.ts";
+import { Ledger } from "./ledger.ts";
+import { heartRates, largeBatch, PATTERNS, type Upload } from "./patterns.ts";
+import { PAYLOAD_WAYS } from "./payload-ways.ts";
+import type { LedgerRig } from "./rig.ts";
+
+const WAYS = { ...PAYLOAD_WAYS, ...CHANNEL_WAYS, ...CLIENT_WAYS };
+type WayName = keyof typeof WAYS;
+type PatternName = keyof typeof PATTERNS;
+
+/** Starting Python is too expensive for every pattern. */
+const USUAL_WAYS = (Object.keys(WAYS) as WayName[]).filter((way) => way !== "the Python client");
+const NUMBERED: WayName[] = ["numbered batches", "numbered batches with reconnects"];
+const EXACTLY_ONCE: WayName[] = [...NUMBERED, "DurableStream", "DurableStream with reconnects"];
+
+/** The patterns that not every way in can carry. */
+const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
+	// A single measurement of this age is a live one from a clock that is days behind.
+	"a backlog of days": USUAL_WAYS.filter((way) => way !== "measurements"),
+	"a backlog at the pace of its samples": ["SensorStream", "DurableStream", "the Python client"],
+	"one timestamp for many samples": [...USUAL_WAYS, "the Python client"],
+	// Only line protocol identifies a point by its time.
+	"repeated points": ["line protocol"],
+	"points of earlier steps": ["line protocol"],
+};
+
+const ALL_PATTERNS = Object.keys(PATTERNS) as PatternName[];
+/**
+ * A restarted server has forgotten the newest timestamps. It takes an overlapping window for further samples with the
+ * same timestamp, and may space shared timestamps onto the times that it assigned before the kill.
+ */
+const NEEDS_MEMORY: PatternName[] = ["overlapping windows", "one timestamp for many samples"];
+const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter(
+	(pattern) =>
+		!NEEDS_MEMORY.includes(pattern) && (WAYS_OF[pattern] ?? USUAL_WAYS).includes("numbered batches"),
+);
+
+/** The steps of one seed, on a sensor of its own. After its first failure, it takes no further steps. */
+export class Scenario implements Device {
+	readonly rig: LedgerRig;
+	readonly rng: SeededRng;
+	readonly ledger = new Ledger();
+	readonly sensorId: string;
+	readonly startMs = Math.floor(Date.now() / MINUTE_MS - 1) * MINUTE_MS;
+	readonly steps: string[] = [];
+	/** The outcome of each edit, by route. */
+	readonly edits: { route: string; outcome: "accepted" | "refused" }[] = [];
+	failure: string | undefined;
+	readonly #editRoutes: readonly string[];
+	#session: { id: string; lengthMs: number } | undefined;
+	#lastValue = 1_000;
+
+	/** @param editRoutes the server's routes that edit samples */
+	constructor(rig: LedgerRig, seed: number, editRoutes: readonly string[]) {
+		this.rig = rig;
+		this.rng = new SeededRng(seed);
+		this.sensorId = `seed-${this.rng.seed}`;
+		this.#editRoutes = editRoutes;
+	}
+
+	nextValue(): number {
+		return ++this.#lastValue;
+	}
+
+	/** Starts the description of the next step. */
+	begin(step: string): void {
+		if (this.failure === undefined) this.steps.push(`${step}:`);
+	}
+
+	note(text: string): void {
+		this.steps.push(`${this.steps.pop()} ${text}`);
+	}
+
+	/** Sends a random pattern through a random way in. */
+	upload(): Promise<void> {
+		return this.#attempt(() => {
+			if (this.#session === undefined && this.rng.chance(0.12)) return this.#recordSession();
+			if (this.#mayAddLargeBatch(0.005)) return this.#send("a large batch", largeBatch, NUMBERED);
+			const mayCollide = this.ledger.entries.length > 0 && this.rng.chance(0.3);
+			const pattern = mayCollide ? "the times of edited samples" : this.rng.pick(ALL_PATTERNS);
+			return this.#send(pattern, PATTERNS[pattern], WAYS_OF[pattern] ?? USUAL_WAYS);
+		});
+	}
+
+	/** Sends a random edit that the ledger has samples or entries for. */
+	edit(): Promise<void> {
+		return this.#attempt(async () => {
+			for (const route of this.rng.shuffle(this.#editRoutes)) {
+				const outcome = await tryEdit(this, route);
+				if (outcome !== undefined) return void this.edits.push({ route, outcome });
+			}
+		});
+	}
+
+	/**
+	 * Uploads in a way that must survive a kill of the server.
+	 *
+	 * @param start is called once the device is connected, and resolves when it may send
+	 */
+	uploadThroughKill(start: () => Promise<void>): Promise<void> {
+		return this.#attempt(async () => {
+			const beforeSending = async () => {
+				await start();
+				await delay(this.rng.int(0, 200));
+			};
+			if (this.#mayAddLargeBatch(0.03))
+				await this.#send("a large batch", largeBatch, NUMBERED, beforeSending);
+			else {
+				const pattern = this.rng.pick(PATTERNS_FOR_KILLS);
+				await this.#send(pattern, PATTERNS[pattern], EXACTLY_ONCE, beforeSending);
+			}
+		});
+	}
+
+	/** Compares everything that readers get with the ledger. */
+	check(): Promise<void> {
+		return this.#attempt(async () => {
+			// The export waits until the accepted samples are in the database.
+			await checkExport(this);
+			await checkView(this);
+			await checkClock(this);
+			if (this.#session !== undefined) await checkReport(this, this.#session);
+		});
+	}
+
+	async #attempt(work: () => Promise<void>): Promise<void> {
+		if (this.failure !== undefined) return;
+		await work().catch((error: Error) => {
+			this.failure = error.message;
+		});
+	}
+
+	#mayAddLargeBatch(chance: number): boolean {
+		return this.rng.chance(chance) && this.ledger.samples.every(({ signal }) => signal !== "emg");
+	}
+
+	async #send(
+		name: string,
+		uploadOf: (device: Device) => Upload,
+		ways: readonly WayName[],
+		beforeSending?: () => Promise<void>,
+	): Promise<void> {
+		const way = this.rng.pick(ways);
+		this.note(`${name} as ${way}`);
+		const link = await WAYS[way](this);
+		try {
+			await beforeSending?.();
+			const { messages, intervalMs = 0 } = uploadOf(this);
+			let dueAt = Date.now();
+			for (const message of messages.filter(({ length }) => length > 0)) {
+				await delay(Math.max(0, Math.max(dueAt, message.at(-1)!.time) - Date.now()));
+				dueAt = Date.now() + intervalMs;
+				await link.send(message);
+				this.ledger.accept(message);
+			}
+		} finally {
+			await link.close?.();
+		}
+	}
+
+	/** Sends a minute of heart rates, and makes a recording of it, whose report is that of a session with one phase. */
+	async #recordSession(): Promise<void> {
+		await this.#send("a session", heartRates, ["SensorStream", "DurableStream"]);
+		const times = this.ledger.samples.filter(({ signal }) => signal === "heartrate").map(({ time }) => time);
+		// The margin allows for the measured offset of the clock.
+		const [from, to] = [times[0]! - 5_000, times.at(-1)! + 5_000];
+		const range = { from: new Date(from).toISOString(), to: new Date(to).toISOString() };
+		const request = { name: "Session", sensors: [this.sensorId], ...range };
+		const { recording } = await this.rig.owner.ok("POST", "/api/recordings", request);
+		this.#session = { id: recording.id, lengthMs: to - from };
+	}
+}
