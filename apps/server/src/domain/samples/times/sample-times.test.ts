@@ -22,7 +22,7 @@ class Fed {
 		this.clock.frame++;
 		return samples.map(([reported, sample], k) => {
 			const step = k === 0 ? 0 : stepMs;
-			const gap = (samples[k + 1]?.[0] ?? reported) - reported;
+			const gap = (samples[k + 1]?.[0] ?? Number.POSITIVE_INFINITY) - reported;
 			const time = this.attribute.times.place(T + reported, sample, T + arrived, this.clock, gap, step);
 			if (Number.isNaN(time)) return null;
 			this.attribute.append(time, sample, T + arrived);
@@ -122,6 +122,18 @@ describe("samples with the same timestamp", () => {
 		const motor = new Fed("numeric");
 		const sent = [0, 1, 1, 2, 3, 4, 5].map((time, k) => [time, k] as const);
 		expect(motor.frame(5, sent).slice(-2)).toEqual([4, 5]);
+	});
+
+	it("continue after the stored samples when numbered batches resume after a restart", () => {
+		const level = new Fed("numeric");
+		level.clock.source = "numbered";
+		level.attribute.times.storedUntil = T + 60;
+		const times = level.frame(
+			0,
+			[1, 2, 3].map((value) => [1, value] as const),
+		);
+		expect(times.every((time) => time! > 60)).toBe(true);
+		expect(new Set(times).size).toBe(3);
 	});
 
 	it("keep their order if they are events", () => {
@@ -232,6 +244,22 @@ describe("resent samples", () => {
 		level.frame(0, [[0, 7]]);
 		level.reconnect();
 		expect(level.frame(300, [[0, 7]])).toEqual([300]);
+	});
+
+	it("are stored once if a window ends with the newest sample, and its others are no longer in memory", () => {
+		const soil = new Fed("numeric");
+		soil.frame(0, [[0, 9]]);
+		const window = [-60_000, -30_000, 0].map((time) => [time, 9] as const);
+		expect(soil.frame(1_000, window)).toEqual([-60_000, -30_000, null]);
+	});
+
+	it("are recognised by their fraction, even without their neighbours", () => {
+		const motor = new Fed("numeric");
+		motor.frame(
+			10,
+			[0, 0.25, 0.5, 9].map((time) => [time, time] as const),
+		);
+		expect(motor.frame(20, [[0.25, 0.25]])).toEqual([null]);
 	});
 
 	it("are accepted if their value differs, as corrections for the history", () => {

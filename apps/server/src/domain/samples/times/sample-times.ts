@@ -3,7 +3,7 @@ import type { Sample } from "../attribute.ts";
 import type { AttributeRing } from "../attribute-ring.ts";
 import { quantiseTime } from "../sample-chunk.ts";
 import { isEqual, ResentSamples } from "./resent-samples.ts";
-import { isInFuture, type SampleClock, SERVER_CLOCK } from "./sample-clock.ts";
+import { isInFuture, ON_TIME_MS, type SampleClock, SERVER_CLOCK } from "./sample-clock.ts";
 import { MIN_STEP_MS, SampleRun } from "./sample-run.ts";
 
 /** The attribute whose samples are being timestamped. */
@@ -45,13 +45,15 @@ const SEAMLESS_MS = 5_000;
  * 2. Samples with one timestamp are spaced: heartbeats by their own intervals, others by the declared or measured rate.
  *    The same rules apply to the newest samples and to a backlog.
  * 3. A sample with the timestamp and value of an earlier frame's sample is a duplicate. But a clock with whole seconds
- *    repeats its newest timestamp, so that needs a reconnect, a run of resent samples, or a source of `points`.
+ *    repeats its newest timestamp, so that needs a reconnect, older samples just before it, or a source of `points`.
  * 4. A late sample with another value replaces the one at its time, unless that time may not be the one that was sent.
  * 5. When the clock is set back, the in-memory samples are shifted with it, so that their age stays the same.
  */
 export class SampleTimes {
 	/** The largest amount by which a guessed rate has moved a sample, in ms. Null while no timestamp has repeated. */
 	spacedMs: number | null = null;
+	/** A time just after the newest sample that was stored before this attribute was in memory, in ms. */
+	storedUntil = Number.NEGATIVE_INFINITY;
 	readonly #attribute: TimedAttribute;
 	readonly #resent: ResentSamples;
 	#newest = new SampleRun();
@@ -63,7 +65,11 @@ export class SampleTimes {
 	#reported = Number.NaN;
 	/** The frame of the last sample that was no duplicate. */
 	#storedFrame = -1;
+	/** Whether a timestamp has had a fraction, and whether one has kept it. */
 	#hasFractions = false;
+	#keepsFractions = false;
+	/** Whether the previous sample was older than the newest one. */
+	#wasLate = false;
 
 	constructor(attribute: TimedAttribute) {
 		this.#attribute = attribute;
@@ -85,7 +91,7 @@ export class SampleTimes {
 	 *
 	 * @param reported The sample's timestamp, as its clock has resolved it.
 	 * @param arrived Server time in ms.
-	 * @param gapMs The distance to the attribute's next timestamp in the frame, or 0 if there is none.
+	 * @param gapMs The distance to the attribute's next timestamp in the frame, or Infinity if there is none.
 	 * @param stepMs The interval from the previous sample in the same chunk, if the chunk specifies it; otherwise 0.
 	 */
 	place(
@@ -93,7 +99,7 @@ export class SampleTimes {
 		sample: Sample,
 		arrived: number,
 		clock: SampleClock,
-		gapMs = 0,
+		gapMs = Number.POSITIVE_INFINITY,
 		stepMs = 0,
 	): number {
 		const sent = this.#truncate(reported, gapMs);
@@ -105,9 +111,12 @@ export class SampleTimes {
 			newest.time = sent;
 			this.#storedFrame = clock.frame;
 			this.#resent.position = -1;
+			this.#wasLate = false;
 			return sent;
 		}
+		if (this.#clock === null && gapMs === 0 && clock.source === "numbered") this.#continueStoredRun(sent);
 		const time = this.#resolve(sent, sample, arrived, clock, stepMs);
+		this.#wasLate = sent < this.#newest.sent;
 		this.#clock = clock;
 		this.#setting = clock.setting;
 		if (Number.isNaN(time)) return time;
@@ -140,7 +149,16 @@ export class SampleTimes {
 			isClose(reported - previous) ||
 			isClose(reported - this.#newest.reported) ||
 			(backlog !== undefined && isClose(reported - backlog.reported));
-		return hasNeighbour ? quantiseTime(reported) : whole;
+		this.#keepsFractions ||= hasNeighbour;
+		const exact = quantiseTime(reported);
+		const mayBeRepeated = this.#keepsFractions && reported < this.#newest.sent;
+		return hasNeighbour || (mayBeRepeated && this.#resent.isTaken(exact)) ? exact : whole;
+	}
+
+	/** Samples that shared timestamps before a restart may have run ahead. The next ones must not get their times. */
+	#continueStoredRun(sent: number): void {
+		if (this.storedUntil - sent < ON_TIME_MS)
+			this.#newest.time = Math.max(this.#newest.time, this.storedUntil);
 	}
 
 	#resolve(sent: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
@@ -169,7 +187,9 @@ export class SampleTimes {
 			return !continuesPacket && this.#resent.find(sent, sample, first);
 		}
 		const own = first ?? this.#attribute.ring.head - 1;
-		if (clock.source === "points" && !isStoredFrame) return this.#resent.findFrom(own, sample);
+		const endsBacklog = this.#wasLate && !this.#resent.isUnderway;
+		if ((clock.source === "points" && !isStoredFrame) || endsBacklog)
+			return this.#resent.findFrom(own, sample);
 		// A numbered batch is resent only if it was not stored. Its first sample can repeat one that another node has mirrored.
 		const isBack = clock.source === "numbered" ? this.#clock === null : !isSameClock;
 		const isResending = isBack || this.#resent.isUnderway;

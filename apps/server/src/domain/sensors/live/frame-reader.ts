@@ -32,7 +32,7 @@ export interface ReadSample {
 	readonly attributeId: string;
 	time: number;
 	sample: Sample;
-	/** Distance in ms to the timestamp of the attribute's next sample in the frame, or 0 if there is none. */
+	/** Distance in ms to the timestamp of the attribute's next sample in the frame, or Infinity if there is none. */
 	gapMs: number;
 	/** Time in ms since the previous sample of the same chunk, if the chunk specifies it. */
 	readonly stepMs?: number | undefined;
@@ -86,6 +86,8 @@ interface ReceivedValue {
 
 /** Number of samples that are read or stored in one step. */
 export const STEP_SAMPLES = 1_024;
+
+const NO_NEXT = Number.POSITIVE_INFINITY;
 
 /** Number of members of a structured value that take about as long as one sample. */
 const MEMBERS_PER_SAMPLE = 4;
@@ -147,7 +149,7 @@ export class FrameReader {
 		const target = this.#targets.get(id) ?? this.#createTarget(measurement);
 		if (typeof payload === "number" && target.type.shape === "scalar") {
 			target.values++;
-			this.#push(target, { attributeId: id, time, sample: target.reader.number(payload), gapMs: 0 });
+			this.#push(target, { attributeId: id, time, sample: target.reader.number(payload), gapMs: NO_NEXT });
 			return;
 		}
 		const parts = unfold(target.type, payload);
@@ -211,7 +213,7 @@ export class FrameReader {
 			if (isPart !== true) return;
 			sample = target.reader.unknown();
 		} else if (!isUnknown(sample)) target.values++;
-		this.#push(target, { attributeId: target.id, time, sample, gapMs: 0, stepMs, extraWork });
+		this.#push(target, { attributeId: target.id, time, sample, gapMs: NO_NEXT, stepMs, extraWork });
 	}
 
 	#push(target: Target, sample: ReadSample): void {

@@ -153,6 +153,11 @@ export class SensorSignals {
 				derivedFrom === null ? (metadata.provenance ?? this.#record.identity.provenance) : "derived",
 			derivedFrom,
 		});
+		const past = this.#record.lastSummary?.attributes.find(
+			({ attribute_id }) => attribute_id === attribute.id,
+		);
+		// The listed timestamp has no fraction.
+		if (past?.last_value) attribute.times.storedUntil = past.last_value.timestamp + 1;
 		this.revision++;
 		this.#follow(attribute);
 		this.#context.changed(this.#record, "state");

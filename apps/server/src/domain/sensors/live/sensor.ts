@@ -150,7 +150,7 @@ export class Sensor implements Worker {
 			for (let k = 0, at = 0; k < count; k++) {
 				const attribute = this.#store.get(ids[k]!)!;
 				for (const end = ends[k]!; at < end; at++) {
-					const gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : 0;
+					const gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
 					signals.append(attribute, t0 + offsets[at]!, attribute.reader.number(values[at]!), arrived, gapMs);
 				}
 			}
