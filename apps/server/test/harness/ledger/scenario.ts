@@ -20,12 +20,14 @@ const USUAL_WAYS = (Object.keys(WAYS) as WayName[]).filter((way) => way !== "the
 const NUMBERED: WayName[] = ["numbered batches", "numbered batches with reconnects"];
 const EXACTLY_ONCE: WayName[] = [...NUMBERED, "DurableStream", "DurableStream with reconnects"];
 
-/** The patterns that not every way in can carry. */
+/** The ways in of the patterns that do not use all of them equally. */
 const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
 	// A single measurement of this age is a live one from a clock that is days behind.
 	"a backlog of days": USUAL_WAYS.filter((way) => way !== "measurements"),
 	"a backlog at the pace of its samples": ["SensorStream", "DurableStream", "the Python client"],
 	"one timestamp for many samples": [...USUAL_WAYS, "the Python client"],
+	// This pattern matters most in Unix seconds.
+	"a backlog, one by one": [...USUAL_WAYS, ...USUAL_WAYS.map((): WayName => "JSON in s")],
 	// Only line protocol identifies a point by its time.
 	"repeated points": ["line protocol"],
 	"points of earlier steps": ["line protocol"],
