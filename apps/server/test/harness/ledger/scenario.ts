@@ -34,14 +34,8 @@ const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
 };
 
 const ALL_PATTERNS = Object.keys(PATTERNS) as PatternName[];
-/**
- * A restarted server has forgotten the newest timestamps. It takes an overlapping window for further samples with the
- * same timestamp, and may space shared timestamps onto the times that it assigned before the kill.
- */
-const NEEDS_MEMORY: PatternName[] = ["overlapping windows", "one timestamp for many samples"];
-const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter(
-	(pattern) =>
-		!NEEDS_MEMORY.includes(pattern) && (WAYS_OF[pattern] ?? USUAL_WAYS).includes("numbered batches"),
+const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter((pattern) =>
+	(WAYS_OF[pattern] ?? USUAL_WAYS).includes("numbered batches"),
 );
 
 /** The steps of one seed, on a sensor of its own. After its first failure, it takes no further steps. */
