@@ -36,13 +36,13 @@ export class ResentSamples {
 		return this.position >= 0;
 	}
 
-	/** Like {@link find}, among all samples from position `first` on. */
+	/** Like {@link find}, among the sample at position `first` and the newest ones after it. */
 	findFrom(first: number, sample: Sample): boolean {
 		const from = Math.max(first, this.#ring.head - MAX_SEARCHED);
 		for (this.position = this.#ring.head - 1; this.position >= from; this.position--)
 			if (this.#matches(this.position, sample)) return true;
-		this.position = -1;
-		return false;
+		this.position = this.#matches(first, sample) ? first : -1;
+		return this.position >= 0;
 	}
 
 	/** Returns whether the ring has a sample at a time. */

@@ -2,6 +2,7 @@ import type { AttributeType, JsonValue } from "@sensocto/protocol";
 import type { Sample } from "../attribute.ts";
 import type { AttributeRing } from "../attribute-ring.ts";
 import { quantiseTime } from "../sample-chunk.ts";
+import { MovedPoints } from "./moved-points.ts";
 import { isEqual, ResentSamples } from "./resent-samples.ts";
 import { isInFuture, ON_TIME_MS, type SampleClock, SERVER_CLOCK } from "./sample-clock.ts";
 import { MIN_STEP_MS, SampleRun } from "./sample-run.ts";
@@ -56,6 +57,7 @@ export class SampleTimes {
 	storedUntil = Number.NEGATIVE_INFINITY;
 	readonly #attribute: TimedAttribute;
 	readonly #resent: ResentSamples;
+	#moved: MovedPoints | null = null;
 	#newest = new SampleRun();
 	/** The run of late samples, with its last sample and that sample's frame. */
 	#backlog: { readonly run: SampleRun; readonly sample: Sample; readonly frame: number } | null = null;
@@ -114,6 +116,11 @@ export class SampleTimes {
 			this.#wasLate = false;
 			return sent;
 		}
+		const isPoint = clock.source === "points";
+		if (isPoint && this.#moved?.has(reported, sample, clock.frame)) {
+			this.#resent.position = -1;
+			return Number.NaN;
+		}
 		if (this.#clock === null && gapMs === 0 && clock.source === "numbered") this.#continueStoredRun(sent);
 		const time = this.#resolve(sent, sample, arrived, clock, stepMs);
 		this.#wasLate = sent < this.#newest.sent;
@@ -121,6 +128,10 @@ export class SampleTimes {
 		this.#setting = clock.setting;
 		if (Number.isNaN(time)) return time;
 		this.#storedFrame = clock.frame;
+		if (isPoint && time !== sent) {
+			this.#moved ??= new MovedPoints();
+			this.#moved.add(reported, sample, clock.frame, arrived);
+		}
 		if (time !== sent && stepMs === 0 && clock !== SERVER_CLOCK) this.#recordSpacing(time - sent);
 		return time;
 	}
