@@ -93,6 +93,20 @@ describe("the list of edits", () => {
 		).toBe("edit_not_found");
 	});
 
+	it("leaves a signal its newest value after a shift out of the current hour, and after an undone deletion", async () => {
+		const { path, post, remove, send, shift, undo } = sensor("newest");
+		const last = async () => (await owner.ok("GET", path)).sensor.attributes[0].last_value;
+		await send({ 719: 1, 720: 2 });
+		await shift(-90);
+		expect(await last()).toEqual({ timestamp: at(630), payload: 2 });
+		for (const restore of [undo, () => post("restore")]) {
+			const removal = await remove(630, 630);
+			expect(await last()).toBeNull();
+			await restore(removal);
+			expect(await last()).toEqual({ timestamp: at(630), payload: 2 });
+		}
+	});
+
 	it("refuses an undo on which a later edit builds, and a rescaling's after ten minutes", async () => {
 		const { edits, post, send, shift, stored, undo } = sensor("stacked");
 		await send({ 0: 1, 1: 2 });

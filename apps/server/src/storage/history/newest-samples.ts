@@ -6,7 +6,10 @@ import { timestamp } from "./read/chunk-query.ts";
 /** Number of chunks searched for the newest sample. More than one matters only if samples arrived out of order. */
 const LATE_CHUNKS = 8;
 
-/** A series and its newest hour that contains samples. */
+/** Number of empty hours that are skipped. An edit can leave the current hour and those at the ends of its range empty. */
+const EMPTY_HOURS = 4;
+
+/** A series and its newest hour that has had samples. */
 export interface NewestHour {
 	series_id: number;
 	hour: Date | null;
@@ -23,13 +26,41 @@ export interface NewestSample {
 	clock_set_ms: number | null;
 }
 
+/** Returns the newest sample of each series, keyed by series id. */
+export async function newestSamples(
+	kysely: Kysely<Schema>,
+	series: readonly NewestHour[],
+): Promise<Map<number, NewestSample>> {
+	const newest = new Map<number, NewestSample>();
+	let open = series;
+	for (let skipped = 0; ; skipped++) {
+		for (const [id, sample] of await newestFrom(kysely, open)) newest.set(id, sample);
+		open = open.filter(({ hour, series_id }) => hour !== null && !newest.has(series_id));
+		if (open.length === 0 || skipped === EMPTY_HOURS) return newest;
+		open = await hoursBefore(kysely, open);
+	}
+}
+
+/** Returns the previous hour of each series that has had samples. */
+async function hoursBefore(kysely: Kysely<Schema>, series: readonly NewestHour[]): Promise<NewestHour[]> {
+	const ids = series.map(({ series_id }) => series_id);
+	const hours = series.map(({ hour }) => hour!.toISOString());
+	const { rows } = await sql<NewestHour>`
+		select s.id as series_id, (
+			select max(h.hour) from history_hours h
+			where h.series_id = s.id and h.hour < s.hour and (h.expired_at is null or h.dirty)
+		) as hour
+		from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)`.execute(kysely);
+	return rows;
+}
+
 /**
- * Returns the newest sample of each series, keyed by series id.
+ * Returns the newest sample of each series that has one in its hour or later on that day.
  *
  * Runs one query per day on which a series ends, so that each query opens only that day's partition. Among the chunks
  * that start last, the one that ends last contains the newest sample.
  */
-export async function newestSamples(
+async function newestFrom(
 	kysely: Kysely<Schema>,
 	series: readonly NewestHour[],
 ): Promise<Map<number, NewestSample>> {

@@ -92,7 +92,7 @@ export class SensorRemovals {
 		await this.reload([record.id]);
 	}
 
-	/** Gives the signals that have lost their last value in {@link samplesChanged} the newest stored one. */
+	/** Gives the signals that have lost their last value in an edit the newest stored one. */
 	async recallLastValues(sensorId: string): Promise<void> {
 		const { directory, registry } = this.#context;
 		const [sensor] = await this.stored([sensorId]);
@@ -142,6 +142,7 @@ export class SensorRemovals {
 	async undo(sensorId: string, removalId: string): Promise<void> {
 		await this.#context.removals.undo(sensorId, removalId);
 		await this.#revive(sensorId);
+		await this.recallLastValues(sensorId);
 	}
 
 	/** Undoes all of a sensor's removals from the last ten minutes. @throws SensoctoError `removal_over` */
@@ -150,6 +151,7 @@ export class SensorRemovals {
 		const [newest, ...others] = await removals.of(sensorId);
 		await removals.undo(sensorId, newest?.id ?? NONE, ...others.map(({ id }) => id));
 		await this.#revive(sensorId);
+		await this.recallLastValues(sensorId);
 	}
 
 	/** Updates the records of offline sensors that another node has stored, removed or restored. */
