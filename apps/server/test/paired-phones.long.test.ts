@@ -56,7 +56,7 @@ it("tells a phone about its room's session and its pause, until it is disconnect
 	const { phone, sensorId, share } = await connectPhone(guest, room.path);
 	const state = () => phone.send("POST", "/api/auth/phone/state", { key: phone.token });
 	await share();
-	expect((await state()).body).toMatchObject({ has_session: false, is_paused: false });
+	expect((await state()).body).toMatchObject({ has_session: false, session_end_ms: null, is_paused: false });
 	await host.ok("POST", `${room.path}/sessions`, { name: "Week 1", plan: [{ name: "Rest" }] });
 	await guest.ok("POST", `/api/sensors/${sensorId}/pause`);
 	expect((await state()).body).toMatchObject({ has_session: true, is_paused: true });

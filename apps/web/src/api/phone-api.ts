@@ -15,11 +15,13 @@ export const phoneApi = {
 		rest.request<PhonePairing>("/api/auth/phone", { method: "POST", body: { code } }),
 	share: (key: string) => rest.request("/api/auth/phone/share", { method: "POST", body: { key } }),
 	state: (key: string) =>
-		rest.request<{ has_session: boolean; is_paused: boolean; server_time_ms: number }>(
-			"/api/auth/phone/state",
-			{
-				method: "POST",
-				body: { key },
-			},
-		),
+		rest.request<{
+			has_session: boolean;
+			session_end_ms: number | null;
+			is_paused: boolean;
+			server_time_ms: number;
+		}>("/api/auth/phone/state", {
+			method: "POST",
+			body: { key },
+		}),
 };

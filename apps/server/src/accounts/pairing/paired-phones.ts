@@ -20,7 +20,7 @@ const KEY_MS = 12 * HOUR_MS;
 export interface PairedPhonesContext {
 	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
-	readonly hasSession: (roomId: string) => boolean;
+	readonly sessionEnd: (roomId: string) => number | null;
 	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
 	readonly sharing: Pick<RoomSharing, "add">;
 	readonly store: Pick<RoomStore, "find">;
@@ -45,7 +45,7 @@ const sensorIdOf = (personId: string, roomId: string): string =>
  *
  * Invariants:
  * 1. A code works once. The phone's key only sends one sensor's samples, and shares them with the code's room. It
- *    learns only whether that sharing is paused, and whether a session is running.
+ *    learns only whether that sharing is paused, and until when a session is running.
  * 2. A person has one paired phone per room. Pairing another disconnects it.
  * 3. The code and the key end with the sign-in that created the code.
  */
@@ -119,10 +119,10 @@ export class PairedPhones {
 	 * Returns what a phone needs to show its state and to stop its camera. It reveals nothing about other people.
 	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`
 	 */
-	async state(key: string): Promise<{ hasSession: boolean; isPaused: boolean }> {
+	async state(key: string): Promise<{ sessionEnd: number | null; isPaused: boolean }> {
 		const { room, sensorId } = await this.#authorise(key);
 		return {
-			hasSession: this.#context.hasSession(room.id),
+			sessionEnd: this.#context.sessionEnd(room.id),
 			isPaused: room.sharing.get(sensorId)?.isPaused === true,
 		};
 	}

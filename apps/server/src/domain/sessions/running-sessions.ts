@@ -42,9 +42,10 @@ export class RunningSessions implements Worker {
 		this.#check(scope);
 	}
 
-	/** Returns whether a session is running in a room. */
-	has(roomId: string): boolean {
-		return this.#phases.has(roomId);
+	/** Returns when a room's running session ends unless a host acts, in ms since 1970, or null without a session. */
+	plannedEnd(roomId: string): number | null {
+		const row = this.#rows.get(roomId);
+		return row && this.#phases.has(roomId) ? timelineOf(row, Number.POSITIVE_INFINITY).end : null;
 	}
 
 	/** Returns a room's running session as one person sees it, or null. The caller must be allowed to see the room. */

@@ -99,13 +99,23 @@ export function openPairedPhoneRoutes(
 				tags,
 				body: z.object({ key: secret }),
 				response: {
-					200: z.object({ has_session: z.boolean(), is_paused: z.boolean(), server_time_ms: z.number() }),
+					200: z.object({
+						has_session: z.boolean(),
+						session_end_ms: z.number().nullable(),
+						is_paused: z.boolean(),
+						server_time_ms: z.number(),
+					}),
 				},
 			},
 		},
 		async ({ body }) => {
-			const { hasSession, isPaused } = await phones.state(body.key);
-			return { has_session: hasSession, is_paused: isPaused, server_time_ms: clock.now() };
+			const { isPaused, sessionEnd } = await phones.state(body.key);
+			return {
+				has_session: sessionEnd !== null,
+				session_end_ms: sessionEnd,
+				is_paused: isPaused,
+				server_time_ms: clock.now(),
+			};
 		},
 	);
 

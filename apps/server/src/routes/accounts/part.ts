@@ -41,8 +41,8 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		reader: history.reader,
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
-	const hasSession = (roomId: string): boolean => server.sessions.running.has(roomId);
-	const phones = new PairedPhones({ ...moving, hasSession, tokens, sharing: rooms.sharing });
+	const sessionEnd = (roomId: string): number | null => server.sessions.running.plannedEnd(roomId);
+	const phones = new PairedPhones({ ...moving, sessionEnd, tokens, sharing: rooms.sharing });
 	const pairing = { audit, clock, me, phones, store: rooms.store };
 	return parts.make({
 		openRoutes: async (app) => {

@@ -36,6 +36,8 @@ export class PairedSensor {
 	}, POLL_MS);
 	/** Whether the user has chosen to share, and the server has not learned of it yet. */
 	#isConsentPending = false;
+	/** The planned end of the room's session in server time, as last received. */
+	#sessionEndMs: number | null = null;
 
 	constructor({ key, person, room, sensor_id: id }: PhonePairing) {
 		this.#key = key;
@@ -92,10 +94,14 @@ export class PairedSensor {
 	}
 
 	async #followRoom(): Promise<void> {
+		// Without a connection, the plan turns the camera off. If the session was extended, the next response turns it on.
+		if (!this.isConnected && this.#sessionEndMs !== null && this.#serverClock.now() >= this.#sessionEndMs)
+			this.#sensing.followSession(false);
 		// The socket reports a lost connection and a revoked key.
 		const state = await phoneApi.state(this.#key).catch(() => undefined);
 		if (state === undefined) return;
 		this.#serverClock.observe(state.server_time_ms);
+		this.#sessionEndMs = state.session_end_ms;
 		this.#sensing.setCondition("paused", state.is_paused);
 		this.#sensing.followSession(state.has_session);
 	}
