@@ -1,6 +1,7 @@
 <script lang="ts">
 import Hand from "@lucide/svelte/icons/hand";
 import Mic from "@lucide/svelte/icons/mic";
+import { session } from "../../stores/session.svelte.ts";
 import { type SharedSource, sharedSources } from "../../stores/source-quality.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
@@ -121,7 +122,9 @@ function muteAndKeepFocus(): void {
 	{:else}
 		<td colspan="4" class="text-sm">
 			{@render problems(true)}
-			{#if absence}
+			{#if session.announced}
+				<span class="text-muted">Unknown until you are connected again</span>
+			{:else if absence}
 				<QualityBadge quality="none" reason={absence} />
 				<small class="block text-xs text-soft">{word(REASON_TEXTS[absence].advice)}</small>
 			{:else if sources.length === 0}

@@ -21,6 +21,13 @@ const views = $derived(
 		({ id, isShared }) => isShared || sources.includes(id),
 	),
 );
+/** A pause turns this device's sources off, so none of them shows it. */
+const isPaused = $derived(
+	views.length === 0 &&
+		privacy.notices.paused?.some(
+			({ room_id, sensor_id }) => room_id === live.room?.id && sensor_id === sensor?.sensorId,
+		),
+);
 /** Hints share one line, so that a small phone has space for the pacer. */
 const hint = $derived(
 	views
@@ -74,6 +81,9 @@ const recordedText = $derived.by(() => {
 		{#each views as { id, quality, reason } (id)}
 			<QualityBadge {quality} {reason} source={id} />
 		{/each}
+		{#if isPaused}
+			<QualityBadge quality="none" reason="paused" />
+		{/if}
 	</div>
 	{#if views.length > 0 || hint}
 		<!-- The line keeps its height, so that the pacer does not jump when a hint appears. -->

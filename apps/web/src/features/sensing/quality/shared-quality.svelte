@@ -1,5 +1,6 @@
 <script lang="ts">
 import { attend } from "../../../stores/attention/attention.ts";
+import { session } from "../../../stores/session.svelte.ts";
 import { type BodySource, qualityOf, type SharedSource } from "../../../stores/source-quality.ts";
 import { word } from "../../../text/word.ts";
 import { LiveSignal } from "../../../tiles/live-signal.svelte.ts";
@@ -48,11 +49,12 @@ const advice = $derived.by(() => {
 });
 </script>
 
-<div title={hasAdvice ? undefined : advice} {@attach attend({ sensorId })}>
-	{#if !hidesGood || quality !== "good"}
+<div title={hasAdvice || session.announced ? undefined : advice} {@attach attend({ sensorId })}>
+	<!-- Without this page's own connection, every other device looks offline. -->
+	{#if !session.announced && (!hidesGood || quality !== "good")}
 		<QualityBadge {quality} {reason} source={shared.source} />
 	{/if}
-	{#if hasAdvice && advice}
+	{#if !session.announced && hasAdvice && advice}
 		<small class="block text-xs text-soft">{advice}</small>
 	{/if}
 </div>
