@@ -77,6 +77,8 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	await takeCamera(phone);
 	await expect(own).toContainText("Pulse: Interrupted");
 	await expect(row).toContainText("Pulse: Interrupted");
+	// The report does not mention a very short interruption.
+	await phone.waitForTimeout(4_000);
 	await phone.getByRole("button", { name: "Tap to resume" }).click();
 	await expect.poll(() => cameraState(phone)).toBe("live");
 	await expect(row).not.toContainText("Interrupted");
@@ -92,6 +94,10 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	await phone.getByTestId("my-signals").click();
 	await phone.getByRole("button", { name: "Pause sharing" }).click();
 	await expect(row).toContainText("Paused");
+	await expect(own).toHaveText("Paused");
+
+	await page.goto(`/reports/${session.id}`);
+	await expect(page.getByTestId("report-outcome")).toContainText("took the camera for");
 });
 
 test("a paired phone shows an interruption and a pause, and stops its camera with the session", async ({
@@ -119,6 +125,34 @@ test("a paired phone shows an interruption and a pause, and stops its camera wit
 	const { sensor_id } = (await platform.sensors()).find((each) => each.sensor_id.startsWith("paired-"))!;
 	await platform.api(`/api/sensors/${sensor_id}/pause`, "POST", {});
 	await expect(state).toContainText("Pulse: Paused");
+});
+
+test("a paired phone stops its camera at the planned end without the server, and the host blames nobody", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	const room = await newRoom(platform);
+	await page.goto(`/rooms/${room.id}/session`);
+	await page.getByTestId("send").click();
+	const { path } = await platform.api<{ path: string }>(`/api/rooms/${room.id}/phone`, "POST", {});
+	const phone = await newPhone(browser, platform);
+	await phone.goto(path);
+	const state = phone.getByTestId("share-pulse");
+	await state.click();
+	const guest = await newPhone(browser, platform);
+	await joinAsGuest(guest, await inviteLink(platform, room), "Cy", ["pulse"]);
+	await expect(rowOf(page, "Cy")).toContainText("Pulse:");
+	await startSession(platform, room, [{ name: "Rest", duration_s: 12 }]);
+	await phone.waitForResponse(
+		async (response) => response.url().endsWith("/phone/state") && (await response.json()).has_session,
+	);
+	await platform.halt("SIGKILL");
+	await expect(state).toContainText("Pulse: Camera off");
+	expect(await cameraState(phone)).toBe("ended");
+	await expect(rowOf(page, "Cy")).toContainText("Unknown until you are connected again");
+	await expect(rowOf(page, "Cy")).not.toContainText("Offline");
+	await platform.launch();
 });
 
 test("practice starts its clock only when there is a signal", async ({ browser, platform }) => {

@@ -30,9 +30,9 @@ export interface PhaseCoherence {
 	readonly coveredMs?: number;
 }
 
-/** Averages the live coherence over a phase. It is withheld whenever the phase's `rmssd` is. */
-export function phaseCoherence(given: readonly BeatInterval[], rmssd: Measurement): PhaseCoherence {
-	if (rmssd.problem !== null) return { coherence: rmssd, heart_swing: rmssd };
+/** Averages the live coherence over a phase. It is withheld whenever the phase's `sdnn` is. */
+export function phaseCoherence(given: readonly BeatInterval[], sdnn: Measurement): PhaseCoherence {
+	if (sdnn.problem !== null) return { coherence: sdnn, heart_swing: sdnn };
 	const beats = given.map((beat) => (beat.isExcluded ? { ...beat, isAtypical: true } : beat));
 	const stepMs = Math.max(COHERENCE.stepMs, (beats.at(-1)!.to - beats[0]!.from) / MAX_WINDOWS);
 	const tried: { readonly endMs: number; readonly result?: Coherence }[] = [];

@@ -10,6 +10,8 @@ export const MIN_USABLE_MS = 30_000;
 const MIN_USABLE_SHARE = 0.5;
 /** Gaps are the cause of a missing result if less than this share of a signal's extent was recorded. */
 const MIN_RECORDED_SHARE = 0.75;
+/** RMSSD is withheld if a phone was too slow for more than this share of its beats' extent. */
+const MAX_SLOW_SHARE = 0.25;
 
 /** The part of a track within a time range. */
 interface Excerpt {
@@ -64,6 +66,8 @@ export function measure(tracks: readonly Track[], range: TimeRange, options: Hrv
 			? (pulseProblem ?? "no_beats")
 			: (problemOf(heart) ?? (analysis.problem === "too_short" ? "too_many_gaps" : "too_noisy")));
 	const hrv = problemOf(heart) === null ? analysis.hrv : null;
+	const rmssdOf = ({ rmssd }: Hrv): Measurement =>
+		hasInexactBeats(tracks, beats, range) ? withheld("too_many_gaps") : found(rmssd);
 	const breathsProblem = problemOf(breaths);
 
 	const quality = ({ track, usableMs }: Excerpt, share = 1): Measurement =>
@@ -77,7 +81,7 @@ export function measure(tracks: readonly Track[], range: TimeRange, options: Hrv
 				: pulseProblem === null
 					? found(meanOverTime(pulse.spans))
 					: withheld(beatsProblem),
-			rmssd: hrv ? found(hrv.rmssd) : withheld(beatsProblem),
+			rmssd: hrv ? rmssdOf(hrv) : withheld(beatsProblem),
 			sdnn: hrv ? found(hrv.sdnn) : withheld(beatsProblem),
 			breathing_rate:
 				breathsProblem === null ? found(medianOverTime(breaths.spans)) : withheld(breathsProblem),
@@ -141,6 +145,16 @@ function problemOf({ extentMs, recordedMs, track, usableMs }: Excerpt): ReportPr
 /** Names noise as the cause if a sensor had contact for long enough, but found few beats. */
 function contactProblem({ recordedMs }: Excerpt, { usableMs }: Excerpt): ReportProblem | null {
 	return recordedMs >= MIN_USABLE_MS && usableMs < MIN_USABLE_SHARE * recordedMs ? "too_noisy" : null;
+}
+
+/**
+ * A phone that misses frames estimates the times of some beats. That is close enough for the slow waves, but not for the
+ * differences between neighbours. Leaving these beats out does not help, because the rest is too small a sample.
+ */
+function hasInexactBeats(tracks: readonly Track[], { extentMs, track }: Excerpt, range: TimeRange): boolean {
+	if (!track?.isPulse) return false;
+	const own = tracks.filter(({ sensorName }) => sensorName === track.sensorName);
+	return excerpt(own, "slow", range).recordedMs > MAX_SLOW_SHARE * extentMs;
 }
 
 /** Returns the mean over time. */

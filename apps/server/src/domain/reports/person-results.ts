@@ -8,6 +8,7 @@ import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import { phaseCoherence } from "./coherence-results.ts";
 import { courseOf } from "./course.ts";
 import { estimatedBreathing } from "./estimated-breathing.ts";
+import { interruptionsOf } from "./interruptions.ts";
 import { MIN_USABLE_MS, measure } from "./measures.ts";
 import { pacedResults } from "./paced-results.ts";
 import { type MeasuredPhase, pacingOf } from "./pacing.ts";
@@ -75,7 +76,7 @@ export function personResults(
 		steps.push({ from, to: Math.min(session.to, from + stepMs) });
 	const phases = measureEach(outline.phases.map(rangeOf));
 	const timeline = measureEach(steps).map(({ measures }) => measures);
-	const waves = phases.map(({ beats, measures }) => phaseCoherence(beats, measures.rmssd));
+	const waves = phases.map(({ beats, measures }) => phaseCoherence(beats, measures.sdnn));
 	const estimates = estimatedBreathing(phases);
 	const resonance = resonanceOf(outline, waves);
 	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
@@ -94,6 +95,11 @@ export function personResults(
 			heartRhythm: rhythmOfHeart(wave),
 		}),
 	);
+	const interruptedIn = (ranges: readonly TimeRange[]) => {
+		const interruptions = interruptionsOf(tracks, ranges, pauses);
+		return interruptions.length > 0 && { interruptions };
+	};
+	const pacedRanges = outline.phases.filter((phase) => phase.paced).map(rangeOf);
 	return {
 		...member,
 		...(infos.some(({ provenance }) => provenance === "simulated") && { is_simulated: true }),
@@ -101,7 +107,12 @@ export function personResults(
 		beat_source: phases.some(({ isPulse }) => isPulse) ? "ppg" : beatSourceOf(tracks),
 		clock_shift_ms,
 		phases: byPhase,
-		...(paced && { paced, pacing: pacingOf(measured, paced), course: courseOf(session, measured) }),
+		...interruptedIn([session]),
+		...(paced && {
+			paced,
+			pacing: { ...pacingOf(measured, paced), ...interruptedIn(pacedRanges) },
+			course: courseOf(session, measured),
+		}),
 		...(resonance && { resonance }),
 		timeline,
 	};

@@ -1,5 +1,6 @@
 import { type ExportedSignal, medianRateHz } from "@sensocto/formats";
 import { convertUnit, hasPulseBeats } from "@sensocto/protocol";
+import type { Interruption } from "@sensocto/protocol/schemas";
 import { median, TimedBreaths, type TimeRange } from "@sensocto/signals";
 import {
 	analyseBeats,
@@ -11,6 +12,7 @@ import {
 	WAVEFORM_GAP_MS,
 } from "../analysis/read-beats.ts";
 import { MIN_BREATHING_HZ } from "../sensors/derived/derived-breath.ts";
+import { readStates } from "./phone-states.ts";
 
 /** Range of the longest pause between two values of a rate, in ms. */
 const RATE_GAP_MS = [10_000, 90_000] as const;
@@ -26,8 +28,8 @@ export interface Span extends TimeRange {
 
 /** What a report needs of one signal, in server time. */
 export interface Track {
-	/** The spans of `beats` come from {@link readBeats}. Rates are per minute. `contact` has no spans. */
-	readonly kind: "beats" | "contact" | "heart_rate" | "breathing_rate";
+	/** The spans of `beats` come from {@link readBeats}. Rates are per minute. `contact` and a phone's states have no spans. */
+	readonly kind: "beats" | "contact" | "heart_rate" | "breathing_rate" | Interruption["cause"];
 	readonly sensorName: string;
 	readonly attributeType: string;
 	/** Time that was added to the device's timestamps, in ms. */
@@ -98,7 +100,16 @@ export async function readTracks(all: readonly ExportedSignal[], prefersEcg = fa
 	const isFingertip = signals.some(
 		({ attributeId, attributeType }) => attributeType === "rr" && hasPulseBeats(attributeId, attributeType),
 	);
+	const states = (await readStates(all)).map(({ cause, ranges, signal }) => ({
+		kind: cause,
+		attributeType: signal.attributeType,
+		sensorName: signal.sensorName,
+		shiftMs: signal.clockOffsetMs ?? 0,
+		recorded: ranges,
+		spans: [],
+	}));
 	return [
+		...states,
 		...(await read("beats", ["rr", unlessEcgIsBetter], ...beats)),
 		...(isFingertip ? await read("contact", ["ppg", readContact]) : []),
 		...(await read("heart_rate", ["heartrate", unlessExcluded])),

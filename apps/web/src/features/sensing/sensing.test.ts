@@ -204,6 +204,19 @@ describe("Sensing", () => {
 		]);
 	});
 
+	it("records that a phone with a good signal is slow, unless its page is hidden", async () => {
+		const { clock, log, pulse, sensing } = setUp();
+		await sensing.start("pulse");
+		sensing.share("pulse");
+		pulse.output!.note("", "good", "slow");
+		pulse.output!.record("pulse", 60, 1);
+		await clock.advance(250);
+		expect(sensing.view("pulse")).toMatchObject({ quality: "good", reason: undefined });
+		expect(log).toContainEqual(["fingertip_state", { reason: "slow" }]);
+		sensing.setCondition("hidden", true);
+		expect(log.at(-3)).toEqual(["fingertip_state", { reason: "hidden" }]);
+	});
+
 	it("tells the room immediately that the page is hidden", async () => {
 		const { breath, clock, log, sensing } = setUp();
 		await sensing.start("breath");

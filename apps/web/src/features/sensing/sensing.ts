@@ -274,7 +274,8 @@ export class Sensing {
 		if (!isRecorded) return;
 		const timeMs = this.#time.toServer(this.#time.now());
 		// The room cannot receive "offline" or "paused" while they apply. It needs "hidden" before the samples stop.
-		const reason = measured.reason ?? (this.#conditions.has("hidden") ? "hidden" : undefined);
+		const isHidden = this.#conditions.has("hidden") && (measured.reason ?? "slow") === "slow";
+		const reason = isHidden ? "hidden" : measured.reason;
 		if (reason !== undefined) this.#take(id, REASON_ATTRIBUTES[id], { reason }, timeMs);
 		this.#take(id, QUALITY_ATTRIBUTES[id], QUALITY_PERCENT[measured.quality], timeMs);
 	}

@@ -8,6 +8,7 @@ import { numberText } from "../../text/number-text.ts";
 import Problem from "../../ui/problem.svelte";
 import { earlierResults, isLentSensor } from "./earlier-results.ts";
 import { headlineOf } from "./headline.ts";
+import { interruptionFacts, isExplainedByPhone } from "./interruption-facts.ts";
 import { problemTexts } from "./report-labels.ts";
 
 /** Each person's main result in the paced phases. A coherence is shown next to that of their previous like session. */
@@ -53,13 +54,16 @@ $effect(() => {
 	<ul class="mt-1 divide-y divide-line">
 		{#each report.people as { id, name, paced, pacing } (id)}
 			{@const headline = headlineOf(paced!, pacing!)}
-			{@const problem = problemOf(paced!)}
+			{@const causes = interruptionFacts(pacing!.interruptions)}
+			{@const problem = isExplainedByPhone(pacing!) ? undefined : problemOf(paced!)}
 			{@const last = previous.get(id)}
 			<li>
 				<a class="row touch-target py-1.5" href="?person={encodeURIComponent(id)}">
 					<span class="truncate font-semibold text-link">{name}</span>
 					{#if headline === undefined}
-						<span class="col-span-3 text-sm text-muted">{problem ?? problemTexts().no_data[0]}</span>
+						<span class="col-span-3 text-sm text-muted"
+							>{problem ?? causes[0]?.short ?? problemTexts().no_data[0]}</span
+						>
 					{:else}
 						{@const { following, measure, measured, value } = headline}
 						{#if measure.key === "coherence" && isComparable(pacing!)}
@@ -79,7 +83,7 @@ $effect(() => {
 							{last === undefined ? "" : `was ${numberText(last, 0)}`}
 						</span>
 						<span class="facts cluster gap-x-3 gap-y-0 text-caption">
-							{#each following ? [following, measured] : [measured] as { short, tone } (short)}
+							{#each [...(following ? [following] : []), measured, ...causes] as { short, tone } (short)}
 								<span class:text-warn={tone === "warning"}>{short}</span>
 							{/each}
 							{#if problem && paced!.coherence.value === null}

@@ -11,6 +11,7 @@ import { placeIn, usualRange } from "../../features/practice/usual-range.ts";
 import { numberText } from "../../text/number-text.ts";
 import type { ReportPerson } from "./earlier-results.ts";
 import { type Headline, headlineOf } from "./headline.ts";
+import { interruptionFacts, isExplainedByPhone } from "./interruption-facts.ts";
 import { problemTexts } from "./report-labels.ts";
 
 interface Props {
@@ -33,6 +34,10 @@ const TONES = {
 
 const { coherence } = $derived(results);
 const headline = $derived(headlineOf(results, pacing));
+const causes = $derived(interruptionFacts(pacing.interruptions));
+const facts = $derived(
+	[headline?.following, headline?.measured, ...causes].filter((fact) => fact !== undefined),
+);
 const isCompared = $derived(isComparable(pacing));
 const hasEarlier = $derived(headline && valuesOf(earlier ?? [], headline.measure.key).length > 0);
 const entries = $derived([...(earlier ?? []), { ...report, person_name: person.name, results, pacing }]);
@@ -55,6 +60,9 @@ function comparisonText({ measure, value }: Headline, sessions: readonly Progres
 }
 
 function coherenceText(): string {
+	// The usual explanations would blame the person for what their phone did.
+	if (coherence.problem !== null && isExplainedByPhone(pacing))
+		return "There is no coherence for this session.";
 	if (coherence.problem === "no_data")
 		return "Coherence needs the heartbeat. To get it, measure Pulse or Heart.";
 	if (coherence.problem === "too_short") return "Coherence needs more than a minute of clear heartbeats.";
@@ -69,7 +77,7 @@ function coherenceText(): string {
 <section class="card-surface outcome" aria-label="Result" data-testid="report-outcome">
 	<div class="vstack content-center gap-2">
 		{#if headline}
-			{@const { following, measure, measured, title, value } = headline}
+			{@const { measure, title, value } = headline}
 			<div class="hstack gap-4">
 				<div class="relative grid size-22 flex-none place-content-center text-center leading-none">
 					<svg
@@ -92,8 +100,10 @@ function coherenceText(): string {
 					{/if}
 				</div>
 			</div>
+		{/if}
+		{#if facts.length > 0}
 			<ul class="vstack gap-1 text-sm">
-				{#each following ? [following, measured] : [measured] as { text, tone } (text)}
+				{#each facts as { text, tone } (text)}
 					{@const { Icon, style } = TONES[tone]}
 					<li class="flex gap-2">
 						<Icon size={16} class="mt-0.5 flex-none {style}" aria-hidden="true" />

@@ -2,6 +2,7 @@
 import type { Report } from "@sensocto/protocol/schemas";
 import { lengthOf, minuteTicks, phaseBands, stepPoints } from "../../charts/chart-scale.ts";
 import { duration } from "../../text/duration.ts";
+import { interruptionFacts } from "./interruption-facts.ts";
 import { phaseRows } from "./phase-rows.ts";
 import ReportChart from "./report-chart.svelte";
 import { chartedMeasures, personColumns } from "./report-labels.ts";
@@ -29,6 +30,9 @@ const phases = $derived(phaseBands(report).map((band, index) => ({ ...band, name
 		rows={phaseRows(report, person.phases)}
 		source={person.beat_source}
 	/>
+	{#each interruptionFacts(person.interruptions) as { text } (text)}
+		<p class="remark">{text}</p>
+	{/each}
 	{#if person.timeline.length > 1}
 		<div class="charts">
 			{#each chartedMeasures() as { key, title, minSpan } (key)}

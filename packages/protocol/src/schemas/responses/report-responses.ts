@@ -67,6 +67,14 @@ const followingSchema = z.object({
 /** Whether a person followed the pacer. */
 export type Following = z.infer<typeof followingSchema>;
 
+const interruptionSchema = z.object({
+	cause: z.enum(["slow", "hidden", "interrupted"]).describe("See [the manual](/help/phone)."),
+	seconds: z.number().describe("Without the session's pauses."),
+});
+
+/** How long a person's phone was in a state that costs results. */
+export type Interruption = z.infer<typeof interruptionSchema>;
+
 const pacingSchema = z.object({
 	pacer_rate: z
 		.object({ min: z.number(), max: z.number() })
@@ -81,6 +89,7 @@ const pacingSchema = z.object({
 		.number()
 		.describe("Share of the paced time with coherence, or else a breathing rate, or else a heart rate."),
 	following: followingSchema.nullable().describe("Null without breaths, coherence or the pacer's rate."),
+	interruptions: z.array(interruptionSchema).optional().describe("Those within the paced phases."),
 });
 
 /** The conditions of a person's paced phases, and how much of them was measured. */
@@ -125,6 +134,10 @@ const personSchema = z.object({
 			}),
 		)
 		.describe("One entry per phase."),
+	interruptions: z
+		.array(interruptionSchema)
+		.optional()
+		.describe("States of the person's phone that cost results, longest first."),
 	paced: pacedSchema.optional().describe("The means of the paced phases, weighted by their lengths."),
 	pacing: pacingSchema.optional().describe("Present with `paced`. See [the manual](/help/sessions)."),
 	course: courseSchema.optional().describe("Present with `paced`."),

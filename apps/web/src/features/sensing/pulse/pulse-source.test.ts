@@ -77,6 +77,22 @@ describe("PulseSource", () => {
 		expect([browser.quality, browser.reason]).toEqual(["good", undefined]);
 	});
 
+	it("marks a good signal as slow while it bridges a gap in every second, but not for a single gap", async () => {
+		const { browser, see } = await setUp();
+		const stall = async (times: number) => {
+			for (let count = 0; count < times; count++) {
+				await browser.clock.advance(100);
+				await see(0.9, [230, 10, 12]);
+			}
+			return [browser.quality, browser.reason];
+		};
+		await see(15, [230, 10, 12]);
+		expect(await stall(1)).toEqual(["good", undefined]);
+		expect(await stall(15)).toEqual(["good", "slow"]);
+		await see(10, [230, 10, 12]);
+		expect(browser.reason).toBeUndefined();
+	});
+
 	it("names the phone as the cause if it reads 4 of 30 frames", async () => {
 		const { browser, see } = await setUp();
 		await see(5, [230, 10, 12], 7);

@@ -25,6 +25,8 @@ const SETTLING_MS = 12_000;
 const BEATS = { spanMs: 30_000, minShare: 0.75, firstMs: 4_000, newestMs: 1_500 } as const;
 /** The phone is too slow if gaps of two or more frames cover more than this share of the recent time. */
 const GAPS = { spanMs: 10_000, maxShare: 0.1, minMs: 85 } as const;
+/** Gaps up to this length are bridged. Above this share of the recent time, too many beats have estimated times for RMSSD. */
+const BRIDGED = { maxMs: 185, maxShare: 0.03 } as const;
 
 /** Measures the pulse from a fingertip on the camera. */
 export class PulseSource implements SignalSource {
@@ -40,6 +42,7 @@ export class PulseSource implements SignalSource {
 		const pulse = new PulseWave();
 		const beats = new RecentShare(BEATS.spanMs);
 		const gaps = new RecentShare(GAPS.spanMs);
+		const bridged = new RecentShare(GAPS.spanMs);
 		let isCovered = false;
 		let coveredAt = 0;
 		let clearAt = 0;
@@ -69,7 +72,10 @@ export class PulseSource implements SignalSource {
 				coveredAt = timeMs;
 				clearAt = timeMs;
 				beats.restart(timeMs + BEATS.firstMs);
-			} else if (timeMs - frameAt > GAPS.minMs) gaps.add(frameAt, timeMs);
+			} else if (timeMs - frameAt > GAPS.minMs) {
+				gaps.add(frameAt, timeMs);
+				if (timeMs - frameAt <= BRIDGED.maxMs) bridged.add(frameAt, timeMs);
+			}
 			isCovered = true;
 			frameAt = timeMs;
 			for (const { beat, timeMs: at, wave } of pulse.push(timeMs, [frame.red, frame.green, frame.blue])) {
@@ -91,7 +97,8 @@ export class PulseSource implements SignalSource {
 			clearAt = timeMs;
 			// Coherence and HRV need intervals, which need clearer beats than the rate does.
 			const hasBeats = beats.at(timeMs - BEATS.newestMs) >= BEATS.minShare;
-			if (hasBeats || timeMs - coveredAt < SETTLING_MS) output.note("", "good");
+			const reason = bridged.at(timeMs) > BRIDGED.maxShare ? "slow" : undefined;
+			if (hasBeats || timeMs - coveredAt < SETTLING_MS) output.note("", "good", reason);
 			else noteWeak("Single beats are unclear. Rest your hand and press lightly.");
 			if (timeMs < rateAt) return;
 			rateAt = timeMs + RATE_MS;

@@ -26,7 +26,8 @@ export function stateUnder(conditions: ReadonlySet<Condition>, measured: SourceS
 	if (conditions.has("hidden") && quality !== "good") return { ...stoppedState("hidden"), quality };
 	if (conditions.has("offline"))
 		return { quality, note: note || REASON_TEXTS.offline.note, reason: "offline" };
-	return { note, quality, reason };
+	// A slow phone with a good signal still gives every live value. Only the report needs its reason.
+	return { note, quality, reason: quality === "good" ? undefined : reason };
 }
 
 /** Time without output after which a source has no signal, in ms. A strap sends about once per second. */
