@@ -69,6 +69,24 @@ it("stores a numbered batch of that size entirely or not at all, and once", asyn
 	await socket.close();
 });
 
+it("reports the number of a large batch to a device that reconnects while it is being stored", async () => {
+	const [first, second, topic] = [await ann.socket(), await ann.socket(), "sensor:resumed"];
+	const join = { ...JOIN, session: "s" };
+	await push(first, topic, "phx_join", join);
+	const measurements = [2, 1, 0].flatMap((round) =>
+		chunks.map((chunk) => ({ ...chunk, timestamp: chunk.timestamp - round * 1_000 * CHUNKS })),
+	);
+	// The link drops before the reply.
+	push(first, topic, "measurements_batch", { seq: 1, measurements }).catch(() => {});
+	const lastValue = async () => (await ann.ok("GET", "/api/sensors/resumed")).sensor.attributes[0].last_value;
+	await expect.poll(lastValue, { interval: 10 }).not.toBeNull();
+	first.ws.terminate();
+	expect(await push(second, topic, "phx_join", join)).toMatchObject({ ok: { last_seq: 1 } });
+	const { samples } = await ann.ok("GET", "/api/sensors/resumed/attributes/ecg/history?from=1500000000000");
+	expect(samples).toBe(3 * SAMPLES);
+	await second.close();
+});
+
 it("rejects a frame with too many members, and closes the socket after a malformed one", async () => {
 	const [socket, topic] = [await ann.socket(), "sensor:wide"];
 	await push(socket, topic, "phx_join", JOIN);
