@@ -268,6 +268,12 @@ describe("resent samples", () => {
 		expect(soil.frame(5_000, [[3_000, 33]])).toEqual([3_000]);
 	});
 
+	it("can correct a value back to the original one", () => {
+		const soil = new Fed("numeric");
+		for (let n = 0; n < 9; n++) soil.frame(n * 1_000, [[n * 1_000, n]]);
+		expect([33, 3, 3].map((value) => soil.frame(9_000, [[3_000, value]])[0])).toEqual([3_000, 3_000, null]);
+	});
+
 	it("are stored once from a backlog that is no longer in memory", () => {
 		const soil = new Fed("numeric");
 		soil.frame(0, [[0, 9]]);

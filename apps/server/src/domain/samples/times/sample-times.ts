@@ -70,6 +70,8 @@ export class SampleTimes {
 	/** Whether a timestamp has had a fraction, and whether one has kept it. */
 	#hasFractions = false;
 	#keepsFractions = false;
+	/** The range of times at which late samples have replaced others. The ring still has the old values there. */
+	#replaced: { readonly from: number; readonly to: number } | null = null;
 	/** Whether the previous sample was older than the newest one. */
 	#wasLate = false;
 
@@ -195,7 +197,9 @@ export class SampleTimes {
 		const isStoredFrame = isSameClock && clock.frame === this.#storedFrame;
 		if (sent < newest.sent) {
 			const continuesPacket = isStoredFrame && sent === this.#backlog?.run.sent;
-			return !continuesPacket && this.#resent.find(sent, sample, first);
+			const isReplaced = this.#isReplaced(sent);
+			if (isReplaced) this.#resent.position = -1;
+			return !continuesPacket && !isReplaced && this.#resent.find(sent, sample, first);
 		}
 		const own = first ?? this.#attribute.ring.head - 1;
 		const endsBacklog = this.#wasLate && !this.#resent.isUnderway;
@@ -215,16 +219,28 @@ export class SampleTimes {
 		const isTogether = sent === last?.run.sent;
 		const isLaterFrame = clock.frame !== last?.frame;
 		if (isTogether && isLaterFrame && isEqual(last.sample, sample)) return Number.NaN;
-		const run = last !== null && sent >= last.run.sent ? last.run : new SampleRun();
+		// After a correction, the same timestamp corrects again. After a new sample, it continues a packet.
+		const corrects = isTogether && isLaterFrame && this.#isReplaced(sent);
+		const run = last !== null && sent >= last.run.sent && !corrects ? last.run : new SampleRun();
 		run.reported = this.#reported;
 		this.#backlog = { run, sample, frame: clock.frame };
-		let time = isTogether
-			? run.same(stepMs || this.#typicalStepMs(run, sample, arrived), -1)
-			: run.next(sent, -1, this.#beatMs(sample));
+		let time =
+			isTogether && !corrects
+				? run.same(stepMs || this.#typicalStepMs(run, sample, arrived), -1)
+				: run.next(sent, -1, this.#beatMs(sample));
 		const mayReplace = time === sent && this.#isOwnTime(sent);
+		if (mayReplace && this.#resent.isTaken(time)) {
+			const { from = time, to = time } = this.#replaced ?? {};
+			this.#replaced = { from: Math.min(from, time), to: Math.max(to, time) };
+		}
 		while (!mayReplace && this.#resent.isTaken(time)) time += MIN_STEP_MS;
 		this.#newest.time = Math.max(this.#newest.time, time);
 		return time;
+	}
+
+	#isReplaced(time: number): boolean {
+		const range = this.#replaced;
+		return range !== null && time >= range.from && time <= range.to && this.#resent.isTaken(time);
 	}
 
 	/** Returns whether a sample that is stored at this time was also sent with it. */
@@ -240,6 +256,7 @@ export class SampleTimes {
 		this.#attribute.moveTimes(Math.floor(sent - Math.max(1, beforeMs) - ring.lastTime));
 		this.#newest = new SampleRun(ring.lastTime);
 		this.#backlog = null;
+		this.#replaced = null;
 	}
 
 	/** The spacing of heartbeats would reveal their values, which not every reader of the amount may see. */
