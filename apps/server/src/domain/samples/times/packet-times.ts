@@ -7,6 +7,9 @@ const MAX_PACKETS = 64;
 /** A packet is contiguous if it starts within this many ms, or half a packet's length, of the previous one's end. */
 const MIN_SLACK_MS = 2;
 
+/** An interval that is this many times the previous one includes a pause, and says nothing about the rate. */
+const PAUSE_FACTOR = 10;
+
 /**
  * Fraction of the difference between a contiguous packet's timestamp and its expected start that is compensated by
  * adjusting the spacing of its samples.
@@ -73,8 +76,9 @@ export class PacketTimes {
 	 */
 	begin(reported: number, position: number, beatMs: number): number {
 		// Exclude the first packet from the interval estimate, because it may have been partial.
-		if (this.lastMs > 0) this.measured.learn((reported - this.#reported) / this.count);
-		this.lastMs = (reported - this.#reported) / this.count;
+		const intervalMs = (reported - this.#reported) / this.count;
+		if (this.lastMs > 0) this.measured.learn(intervalMs);
+		if (this.lastMs === 0 || intervalMs < PAUSE_FACTOR * this.lastMs) this.lastMs = intervalMs;
 		this.#singles = this.count === 1 ? this.#singles + 1 : 0;
 		const spanMs = this.count * this.#stepMs;
 		const next = this.#time + (beatMs || this.#stepMs);

@@ -136,6 +136,14 @@ describe("samples with the same timestamp", () => {
 		expect(new Set(times).size).toBe(3);
 	});
 
+	it("are not spread over the length of a preceding pause", () => {
+		const level = new Fed("numeric");
+		const packet = (reported: number) => level.frame(reported, Array(10).fill([reported, 1]));
+		packet(0);
+		packet(100);
+		expect(packet(60_000).at(-1)).toBe(60_090);
+	});
+
 	it("keep their order if they are events", () => {
 		const button = new Fed("button");
 		expect(
