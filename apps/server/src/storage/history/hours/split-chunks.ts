@@ -51,11 +51,21 @@ export async function deleteChunks(
 	seriesId: number,
 	chunks: readonly HourChunk[],
 ): Promise<void> {
-	for (const chunk of chunks)
-		await client.query(
-			"delete from sensor_attribute_chunks where series_id = $1 and t0 = $2::timestamptz and seq = $3",
-			[seriesId, timestamp(chunk.t0), chunk.seq],
-		);
+	if (chunks.length === 0) return;
+	const starts = chunks.map(({ t0 }) => t0).sort((a, b) => a - b);
+	// The range selects the partitions. `is true` makes the list a hashed filter, instead of a join without statistics.
+	await client.query(
+		`delete from sensor_attribute_chunks
+		where series_id = $1 and t0 between $2::timestamptz and $3::timestamptz
+			and ((t0, seq) in (select * from unnest($4::timestamptz[], $5::bigint[]))) is true`,
+		[
+			seriesId,
+			timestamp(starts[0]!),
+			timestamp(starts.at(-1)!),
+			chunks.map(({ t0 }) => timestamp(t0)),
+			chunks.map(({ seq }) => seq),
+		],
+	);
 }
 
 /** Stores pieces of chunks in a series, and marks their hours dirty. By default, it stores all samples, split by hour. */
