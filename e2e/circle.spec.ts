@@ -184,7 +184,7 @@ test("a laptop and its paired phone are one person", async ({ browser, page, pla
 	await expect(laptop.getByText("Your breathing is being recorded.")).toBeHidden();
 	await laptop.getByTestId("my-signals").click();
 	await laptop.getByRole("button", { name: "Pause sharing" }).click();
-	await expect(rowOf(page, "Ada")).toContainText("Not sharing");
+	await expect(rowOf(page, "Ada")).toContainText("Paused");
 	await expect(laptop.getByText("Your phone keeps measuring")).toBeVisible();
 	await laptop.getByRole("button", { name: "Disconnect" }).click();
 	await expect(phone.getByRole("alert")).toContainText("This phone was disconnected.");

@@ -106,9 +106,9 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 		above: 300,
 	});
 	await page.getByRole("button", { name: "Save" }).click();
-	await send(234);
 	const offer = page.getByTestId("conversion");
 	await expect(offer).toContainText("This alarm is not checked");
+	await send(234);
 	expect(await graveFindings(page)).toEqual([]);
 	await offer.getByRole("button", { name: "Convert the stored samples" }).click();
 	await expect(offer).toContainText("Samples converted: 2.");
