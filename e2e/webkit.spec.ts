@@ -60,6 +60,10 @@ test("WebKit joins a room, and shows the stage, a report and a menu", async ({ p
 
 	await webkit.goto(`${platform.url}/reports/${earlier.id}`);
 	await expectText("report-outcome").toMatch(/Coherence/);
+	// WebDriver would scroll the button to the bottom edge, under the navigation bar.
+	await webkit.evaluate(
+		`document.querySelector('${byTestId("report-details")}').scrollIntoView({ block: "center" })`,
+	);
 	await webkit.click(byTestId("report-details"));
 	await expectText("report-person").toMatch(/paced\s*64/);
 	const menuHeight = async (): Promise<number> => (await webkit.size("#more-pages")).height;

@@ -152,9 +152,13 @@ export class SampleTimes {
 		const previous = this.#reported;
 		const whole = Math.floor(reported);
 		this.#reported = reported;
-		if (whole === reported) return reported;
-		this.#hasFractions = true;
+		if (whole === reported && !this.#hasFractions) return reported;
 		const backlog = this.#backlog?.run;
+		if (whole === reported) {
+			const isTaken = wasTruncatedTo(this.#newest, whole) || wasTruncatedTo(backlog, whole);
+			return isTaken ? whole + MIN_STEP_MS : whole;
+		}
+		this.#hasFractions = true;
 		if (reported === this.#newest.reported) return this.#newest.sent;
 		if (reported === backlog?.reported) return backlog.sent;
 		const hasNeighbour =
@@ -292,4 +296,9 @@ export class SampleTimes {
 
 function isClose(distanceMs: number): boolean {
 	return distanceMs !== 0 && Math.abs(distanceMs) < CLOSE_MS;
+}
+
+/** Returns whether a run's last sample has this time only because it lost its fraction. */
+function wasTruncatedTo(run: SampleRun | undefined, time: number): boolean {
+	return run?.sent === time && run.reported > time;
 }
