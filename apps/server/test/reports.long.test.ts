@@ -226,7 +226,8 @@ it("does not change when a device's clock is corrected later", async () => {
 				),
 			);
 		}, within)
-		.toContain("ann-watch");
+		// The offset is 0 until several samples have proven the slow clock.
+		.toMatch(/"ann-watch":(599|60\d)\d{3}\b/);
 	await behind.send();
 	await behind.send();
 	await host.ok("PATCH", `${own.path}/sessions/${session.id}`, { ended: true });
