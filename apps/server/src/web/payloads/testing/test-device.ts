@@ -29,10 +29,10 @@ export type StoredSignal = [
 	times: number[],
 ];
 
-/** Leaves dates as the readers have found them, and gives other timestamps the arrival time. */
+/** Leaves dates as the readers have found them, in whole ms, and gives other timestamps the arrival time. */
 const AS_READ: Pick<PreviewTimes, "assign"> = {
 	assign({ samples }, arrived) {
-		for (const each of samples) each.time = readDate(each.time, arrived) ?? arrived;
+		for (const each of samples) each.time = Math.floor(readDate(each.time, arrived) ?? arrived);
 	},
 };
 
