@@ -8,8 +8,8 @@ import { differences, rowDifferences } from "./harness/stored-samples.ts";
 /** Timeout for a graceful shutdown on a busy machine, in ms. */
 const STOP_MS = 60_000;
 
-/** How far the devices' clocks are behind, in ms. */
-const BEHIND_MS = 3_600_000;
+/** How far the devices' clocks are ahead, in ms. Old samples alone would not prove a slow clock. */
+const AHEAD_MS = 3_600_000;
 /** Tolerance in ms for sample times that run ahead during continuous sending, and for delays on a busy machine. */
 const TOLERANCE_MS = 60_000;
 
@@ -31,7 +31,7 @@ describe("SIGTERM", () => {
 			});
 			socket.connect();
 		}
-		const startMs = Date.now() - BEHIND_MS;
+		const startMs = Date.now() + AHEAD_MS;
 		writers = [0, 1].flatMap((index) => [
 			new DurableWriter(sockets[index]!, `durable:${index}`, startMs),
 			new PlainWriter(sockets[index]!, `plain:${index}`, startMs),
@@ -63,7 +63,7 @@ describe("SIGTERM", () => {
 		const [seen] = await rig.query<{ chunks: number; stamped: number; arrivals: number; offsets: number }>(`
 			select count(*)::int as chunks, count(arrived_at)::int as stamped,
 				count(*) filter (where arrived_at between now() - interval '5 minutes' and now())::int as arrivals,
-				count(*) filter (where offset_ms between ${BEHIND_MS - TOLERANCE_MS} and ${BEHIND_MS + TOLERANCE_MS})::int as offsets
+				count(*) filter (where offset_ms between ${-AHEAD_MS - TOLERANCE_MS} and ${-AHEAD_MS + TOLERANCE_MS})::int as offsets
 			from sensor_attribute_chunks`);
 		expect(seen!.chunks).toBeGreaterThan(0);
 		expect(seen).toEqual({
