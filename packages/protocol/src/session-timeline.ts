@@ -21,7 +21,7 @@ export interface SessionTimes<Phase extends TimedPhase = TimedPhase> {
 
 /** The state of a session at one time. Times are in ms since 1970. */
 export interface SessionTimeline<Phase extends TimedPhase = TimedPhase> {
-	/** The phases that have started. The last one's `to` is in the future while the session runs. */
+	/** The phases that have started. While the session runs, the last phase's `to` is in the future. */
 	readonly phases: readonly (Phase & { readonly from: number; readonly to: number })[];
 	/** Null while the session runs. */
 	readonly end: number | null;

@@ -8,7 +8,7 @@ import { isLocal, readDate } from "./record-time.ts";
 const QUOTED = 40;
 
 /**
- * Warns the owner if a value that is not stored says when or what was measured. The samples may then have the wrong
+ * Warns the owner if a dropped value holds a timestamp or names a quantity. The samples may then have the wrong
  * time, or share a signal with other quantities.
  *
  * @param scope the scope of the value itself

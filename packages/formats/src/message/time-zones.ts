@@ -21,7 +21,7 @@ const EXACT_MS = 5_000;
 /** Returns a device's offset from UTC in ms, given how far its newest time is ahead. Null stands for a recording. */
 export type OffsetOf = (device: string, aheadMs: number | null, isNow: boolean) => number;
 
-/** What is known about the zone of a device. Offsets and times are in ms. */
+/** The time zone state of a device. Offsets and times are in ms. */
 interface DeviceZone {
 	offset: number;
 	/** The offset to return to if the present one puts a sample into the future. */

@@ -117,7 +117,7 @@ function datedName(signals: readonly CheckedSignal[]): Finding[] | undefined {
 	return [{ code: "dated_name", phrase: text }];
 }
 
-/** Finds a signal named `value` beside a changing text, which probably says what each value is. */
+/** Finds a signal named `value` beside a changing text, which probably names each value's quantity. */
 function mixed(signals: readonly CheckedSignal[]): Finding[] {
 	const value = signals.find(({ name }) => roleOf(name, 0) === "value");
 	if (value === undefined) return [];
