@@ -5,8 +5,9 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import { MemoryCluster } from "../../infrastructure/cluster/testing/memory-cluster.ts";
 import type { DatabaseAccess } from "../../infrastructure/database/database.ts";
 import { PermanentFailure } from "../../infrastructure/outbound/permanent-failure.ts";
+import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
-import { AlarmSender, type Recipient } from "./alarm-sender.ts";
+import { AlarmSender } from "./alarm-sender.ts";
 import type { Alarm } from "./alarm-state.ts";
 import { Thresholds } from "./thresholds.ts";
 

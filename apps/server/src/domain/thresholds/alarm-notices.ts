@@ -4,10 +4,11 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import { DeliveryQueue, type Entry } from "../../infrastructure/outbound/delivery-queue.ts";
 import type { MessageStore } from "../../infrastructure/outbound/message-files.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
+import { CHANNEL_NAMES, CHANNELS, type Channel, channelsOf } from "./alarm-channels.ts";
 import type { AlarmSender } from "./alarm-sender.ts";
 import { withoutDeleted } from "./deleted-quotes.ts";
 import { type Notice, NoticePacer } from "./notice-pacer.ts";
-import { CHANNELS, type Channel, type Threshold, type Thresholds } from "./thresholds.ts";
+import type { Threshold, Thresholds } from "./thresholds.ts";
 
 /** The call with which a stopping node passes a queued notification to another node, and its time limit in ms. */
 const HAND_OVER = "alarms.adopt";
@@ -92,9 +93,8 @@ export class AlarmNotices implements Worker {
 	/** Checks the channels of a threshold that was just saved, and retries those whose settings have changed. */
 	async saved(threshold: Threshold, before = threshold): Promise<Threshold> {
 		const { sender, thresholds } = this.#context;
-		for (const by of CHANNELS) {
-			const isSameFormat = by === "mail" || threshold.webhookFormat === before.webhookFormat;
-			if (isSameFormat && threshold[by] === before[by]) continue;
+		for (const by of CHANNEL_NAMES) {
+			if (CHANNELS[by].settings.every((name) => threshold[name] === before[name])) continue;
 			thresholds.setDelivery(threshold.id, by, null);
 			this.#queue?.retry(`${threshold.id} ${by}`);
 		}
@@ -111,7 +111,7 @@ export class AlarmNotices implements Worker {
 				() => this.#queue?.retry(`${id} ${by}`),
 				(error) => sender.recordFailure(id, by, error, false),
 			);
-		await Promise.all(CHANNELS.filter((by) => threshold[by]).map(attempt));
+		await Promise.all(channelsOf(threshold).map(attempt));
 		return (thresholds.find(id) ?? threshold).deliveries;
 	}
 }

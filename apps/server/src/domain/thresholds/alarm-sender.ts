@@ -1,15 +1,21 @@
 import type { Clock } from "@sensocto/supervision";
-import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { PermanentFailure } from "../../infrastructure/outbound/permanent-failure.ts";
-import { forbiddenHost, type postWebhook, type Reach } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import { alarmText, type Locale } from "./alarm-text.ts";
+import {
+	CHANNELS,
+	type Channel,
+	channelsOf,
+	type Destination,
+	NO_MAIL_SERVER,
+	type Recipient,
+	type Transports,
+} from "./alarm-channels.ts";
+import { alarmText } from "./alarm-text.ts";
 import type { Notice } from "./notice-pacer.ts";
 import { type ThresholdAccess, visiblePart } from "./threshold-access.ts";
 import { thresholdView } from "./threshold-view.ts";
-import { CHANNELS, type Channel, type Threshold, type Thresholds } from "./thresholds.ts";
-import { webhookRequest } from "./webhook-formats.ts";
+import type { Threshold, Thresholds } from "./thresholds.ts";
 
 /** Time limit of one attempt, in ms. */
 const TIMEOUT_MS = 30_000;
@@ -17,17 +23,8 @@ const TIMEOUT_MS = 30_000;
 /** Longest time that a notification waits for a database query, in ms. */
 const DATABASE_MS = 1_000;
 
-const NO_MAIL_SERVER = "no mail server is configured";
-
-/** The recipient of a notification. */
-export interface Recipient extends Locale {
-	readonly email: string;
-	/** Whether this is the local user, who has no real email address. */
-	readonly is_local: boolean;
-}
-
 /** Dependencies of {@link AlarmSender}. */
-export interface AlarmSenderContext {
+export interface AlarmSenderContext extends Transports {
 	readonly clock: Clock;
 	readonly thresholds: Thresholds;
 	readonly identityOf: (personId: string) => Identity;
@@ -37,9 +34,6 @@ export interface AlarmSenderContext {
 	readonly unitOf: (threshold: Threshold) => string;
 	/** Reads a user's profile from the database; undefined for a deleted or banned account. */
 	readonly profile: (personId: string) => Promise<Recipient | undefined>;
-	/** Undefined if the server cannot send email. */
-	readonly sendMail: ((mail: Mail) => Promise<void>) | undefined;
-	readonly post: typeof postWebhook;
 	/** Returns the public URL of the web app. */
 	readonly publicUrl: () => string;
 }
@@ -69,10 +63,11 @@ export class AlarmSender {
 		const { thresholds } = this.#context;
 		const owner = thresholds.find(id)?.owner;
 		const person = owner === undefined ? undefined : await this.remember(owner);
-		for (const by of CHANNELS) {
-			const threshold = thresholds.find(id);
-			if (!threshold?.[by]) continue;
-			const [obstacle, last] = [this.#obstacle(by, threshold, person), threshold.deliveries[by]?.reason];
+		const threshold = thresholds.find(id);
+		if (threshold === undefined) return;
+		for (const by of channelsOf(threshold)) {
+			const obstacle = CHANNELS[by].obstacle(this.#destination(threshold, person), this.#context);
+			const last = threshold.deliveries[by]?.reason;
 			if (obstacle !== undefined && obstacle !== last) this.recordFailure(id, by, new Error(obstacle), false);
 			else if (obstacle === undefined && last === NO_MAIL_SERVER) thresholds.setDelivery(id, by, null);
 		}
@@ -80,15 +75,17 @@ export class AlarmSender {
 
 	/** Makes one attempt, to the addresses in `current`. @throws PermanentFailure if a retry cannot help */
 	async send(by: Channel, notice: Notice, current: Threshold): Promise<void> {
-		const { access, clock, identityOf, nameOf, post, publicUrl, sendMail, thresholds, unitOf } =
-			this.#context;
+		const { access, clock, identityOf, nameOf, publicUrl, thresholds, unitOf } = this.#context;
 		const person = await this.#load(current.owner);
 		// Access is checked at every attempt, because it can end while a notification waits. Notifications that an older
 		// version has queued lack the newer fields.
 		const threshold = visiblePart({ ...current, ...notice.threshold }, access);
 		const isHidden = notice.is !== "test" && threshold.alarm === null && access.barrier(current) !== null;
 		const isBanned = personOf(identityOf(current.owner)) === null;
-		const obstacle = isHidden || isBanned ? "no access to the sensor" : this.#obstacle(by, current, person);
+		if (isHidden || isBanned) throw new PermanentFailure("no access to the sensor");
+		const channel = CHANNELS[by];
+		const destination = this.#destination(current, person);
+		const obstacle = channel.obstacle(destination, this.#context);
 		if (obstacle !== undefined) throw new PermanentFailure(obstacle);
 		const name = nameOf(threshold.sensorId);
 		const text = alarmText(
@@ -96,15 +93,11 @@ export class AlarmSender {
 			{ name, unit: unitOf(threshold), url: publicUrl() },
 			person,
 		);
-		await withTimeout(clock, TIMEOUT_MS, async (signal) => {
-			if (by === "webhook") {
-				const { count = 1, is } = notice;
-				const payload = { event: is, threshold: thresholdView(threshold, name), ...(count > 1 && { count }) };
-				return post(webhookRequest(current, payload, text), this.#reachOf(current), signal);
-			}
-			if (person === undefined) throw new Error("failed to read the email address from the database");
-			return sendMail!({ to: person.email, subject: text.title, text: `${text.body}\n\n${text.link}\n` });
-		});
+		const { count = 1, is } = notice;
+		const payload = { event: is, threshold: thresholdView(threshold, name), ...(count > 1 && { count }) };
+		await withTimeout(clock, TIMEOUT_MS, (signal) =>
+			channel.send({ payload, text }, destination, this.#context, signal),
+		);
 		thresholds.setDelivery(current.id, by, { status: "delivered", reason: null });
 	}
 
@@ -116,16 +109,10 @@ export class AlarmSender {
 		return reason;
 	}
 
-	/** Returns the reason why a channel cannot work. */
-	#obstacle(by: Channel, threshold: Threshold, person: Recipient | undefined): string | undefined {
-		if (by === "webhook") return forbiddenHost(threshold.webhook!, this.#reachOf(threshold));
-		if (person?.is_local) return "the account has no email address";
-		return this.#context.sendMail === undefined ? NO_MAIL_SERVER : undefined;
-	}
-
-	/** Only admins may reach private networks. */
-	#reachOf({ owner }: Threshold): Reach {
-		return personOf(this.#context.identityOf(owner))?.role === "admin" ? "anywhere" : "public";
+	#destination(threshold: Threshold, person: Recipient | undefined): Destination {
+		// Only admins may reach private networks.
+		const isAdmin = personOf(this.#context.identityOf(threshold.owner))?.role === "admin";
+		return { settings: threshold, person, reach: isAdmin ? "anywhere" : "public" };
 	}
 
 	/** Returns a user's current profile, or the last known one if the database does not respond in time. */

@@ -1,8 +1,9 @@
 import type { Clock } from "@sensocto/supervision";
 import type { DeliveryQueue } from "../../infrastructure/outbound/delivery-queue.ts";
+import { CHANNELS, type Channel, channelsOf } from "./alarm-channels.ts";
 import type { Alarm } from "./alarm-state.ts";
 import { isSilenced } from "./quiet-hours.ts";
-import type { Channel, Threshold, ThresholdListener } from "./thresholds.ts";
+import type { Threshold, ThresholdListener } from "./thresholds.ts";
 
 /** Interval at which a pause that ended during a mute checks whether the mute has ended, in ms. */
 const MUTED_RETRY_MS = 5_000;
@@ -75,15 +76,17 @@ export class NoticePacer {
 
 	#raise(threshold: Threshold, count: number): void {
 		this.#report({ is: "raised", threshold, count });
-		if (!threshold.mail && threshold.webhook === null) return;
+		if (channelsOf(threshold).length === 0) return;
 		const pause = { by: "pause", is: "raised", threshold, count: 0 } as const;
 		this.#queue.add(pauseLane(threshold.id, threshold.alarm!), pause, threshold.pauseS * 1_000);
 	}
 
 	#report(notice: Omit<Notice, "by">): void {
-		const { id, mail, webhook } = notice.threshold;
-		if (mail && notice.is === "raised") this.#queue.add(`${id} mail`, { ...notice, by: "mail" });
-		if (webhook !== null) this.#queue.add(`${id} webhook`, { ...notice, by: "webhook" });
+		const { is, threshold } = notice;
+		for (const by of channelsOf(threshold)) {
+			if (is === "ended" && !CHANNELS[by].reportsEnd) continue;
+			this.#queue.add(`${threshold.id} ${by}`, { ...notice, by });
+		}
 	}
 }
 

@@ -1,4 +1,5 @@
 import type { Selectable } from "kysely";
+import { noDeliveries } from "./alarm-channels.ts";
 import { fromOlderVersion } from "./alarm-state.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import type { Threshold } from "./thresholds.ts";
@@ -91,7 +92,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		pending: row.pending,
 		version: row.state_version,
 		failure: row.failure,
-		deliveries: { mail: null, webhook: null, ...row.deliveries },
+		deliveries: { ...noDeliveries(), ...row.deliveries },
 		webhookFormat: row.webhook_format,
 		mail: row.by_mail,
 		mutedUntil: muted_until?.getTime() ?? null,

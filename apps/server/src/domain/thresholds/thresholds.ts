@@ -8,6 +8,7 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { CHANNEL_NAMES, type Channel, noDeliveries } from "./alarm-channels.ts";
 import {
 	type Alarm,
 	type AlarmState,
@@ -25,9 +26,6 @@ import { choiceColumns, deliveryColumns, stateColumns, thresholdOf } from "./thr
 /** Returns a group of columns that is stored as one. */
 type Columns = (threshold: Threshold) => Updateable<ThresholdsTable>;
 
-/** The ways to send a notification. Each is also the setting that turns it on. */
-export const CHANNELS = ["mail", "webhook"] as const;
-export type Channel = (typeof CHANNELS)[number];
 type Delivery = NonNullable<Threshold["deliveries"][Channel]>;
 
 /** The settings of a threshold that its owner chooses. */
@@ -179,7 +177,7 @@ export class Thresholds {
 			reason: null,
 			version: 0,
 			failure: null,
-			deliveries: { mail: null, webhook: null },
+			deliveries: noDeliveries(),
 		};
 		const threshold = { ...signal, ...state, margin: defaultMargin(chosen), ...chosen };
 		checkPossible(threshold);
@@ -306,7 +304,7 @@ export class Thresholds {
 			result && threshold[by] ? { ...result, at: new Date(this.#clock.now()).toISOString() } : null;
 		if (delivery === threshold.deliveries[by]) return;
 		const deliveries = { ...threshold.deliveries, [by]: delivery };
-		const [failure = null] = [by, ...CHANNELS].flatMap((each) => {
+		const [failure = null] = [by, ...CHANNEL_NAMES].flatMap((each) => {
 			const last = deliveries[each];
 			if (last?.status === "failed") return { at: last.at, by: each, reason: last.reason! };
 			return last?.status === "retrying" && threshold.failure?.by === each ? threshold.failure : [];

@@ -1,0 +1,93 @@
+import type { Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
+import type { Mail } from "../../infrastructure/mail/mailbox.ts";
+import { forbiddenHost, type postWebhook, type Reach } from "../../infrastructure/outbound/post-webhook.ts";
+import type { AlarmText, Locale } from "./alarm-text.ts";
+import type { ThresholdSettings } from "./thresholds.ts";
+import { webhookRequest } from "./webhook-formats.ts";
+
+/** The obstacle of email that a restart with other settings can remove. */
+export const NO_MAIL_SERVER = "no mail server is configured";
+
+/** The recipient of a notification. */
+export interface Recipient extends Locale {
+	readonly email: string;
+	/** Whether this is the local user, who has no real email address. */
+	readonly is_local: boolean;
+}
+
+/** The server's means of sending. */
+export interface Transports {
+	/** Undefined if the server cannot send email. */
+	readonly sendMail: ((mail: Mail) => Promise<void>) | undefined;
+	readonly post: typeof postWebhook;
+}
+
+/** Where a notification goes. */
+export interface Destination {
+	readonly settings: ThresholdSettings;
+	/** Undefined if the profile could not be read. */
+	readonly person: Recipient | undefined;
+	readonly reach: Reach;
+}
+
+/** A notification, as text for people and as data for programs. */
+export interface Notification {
+	readonly text: AlarmText;
+	readonly payload: { readonly event: string; readonly threshold: ThresholdAnswer };
+}
+
+/** One way to send a notification. */
+interface AlarmChannel {
+	/** Whether the end of an alarm is sent too. */
+	readonly reportsEnd: boolean;
+	/** The settings that it depends on. A change of one clears its last delivery and retries its queue. */
+	readonly settings: readonly (keyof ThresholdSettings)[];
+	/** Returns the reason why it cannot work. */
+	obstacle(to: Destination, transports: Transports): string | undefined;
+	/** Makes one attempt. */
+	send(
+		notification: Notification,
+		to: Destination,
+		transports: Transports,
+		signal: AbortSignal,
+	): Promise<void>;
+}
+
+/** The name of a channel, which is also the setting that turns it on. */
+export type Channel = keyof ThresholdAnswer["deliveries"];
+
+/** The ways to send a notification. */
+export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
+	mail: {
+		reportsEnd: false,
+		settings: ["mail"],
+		obstacle({ person }, { sendMail }) {
+			if (person?.is_local) return "the account has no email address";
+			return sendMail === undefined ? NO_MAIL_SERVER : undefined;
+		},
+		async send({ text }, { person }, { sendMail }) {
+			if (person === undefined) throw new Error("failed to read the email address from the database");
+			await sendMail!({ to: person.email, subject: text.title, text: `${text.body}\n\n${text.link}\n` });
+		},
+	},
+	webhook: {
+		reportsEnd: true,
+		settings: ["webhook", "webhookFormat"],
+		obstacle: ({ reach, settings }) => forbiddenHost(settings.webhook!, reach),
+		send: ({ payload, text }, { reach, settings }, { post }, signal) =>
+			post(webhookRequest(settings, payload, text), reach, signal),
+	},
+};
+
+/** The names of all channels. */
+export const CHANNEL_NAMES = Object.keys(CHANNELS) as readonly Channel[];
+
+/** Returns the channels that a threshold has turned on. */
+export function channelsOf(settings: ThresholdSettings): Channel[] {
+	return CHANNEL_NAMES.filter((name) => Boolean(settings[name]));
+}
+
+/** Returns the deliveries of a threshold that has sent nothing. */
+export function noDeliveries(): ThresholdAnswer["deliveries"] {
+	return Object.fromEntries(CHANNEL_NAMES.map((name) => [name, null])) as Record<Channel, null>;
+}
