@@ -1,4 +1,11 @@
-import { type AlarmLimit, crossedSide, type SwitchState, type UncheckedReason } from "@sensocto/protocol";
+import {
+	type AlarmLevel,
+	type AlarmLimit,
+	crossedSide,
+	levelValue,
+	type SwitchState,
+	type UncheckedReason,
+} from "@sensocto/protocol";
 import type { AlarmCause } from "@sensocto/protocol/schemas";
 import type { Bounds } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
@@ -44,13 +51,28 @@ export interface AlarmState {
 	readonly reason: UncheckedReason | null;
 	/** Whether the sensor has been online since it was last offline. Version 1.1 needs it to raise an offline alarm. */
 	readonly isArmed: boolean;
-	/** Grows with each change of the state, on any node. */
+	/** Grows with each change of the state, on any node. See {@link nextVersion} and {@link changedAt}. */
 	readonly version: number;
 }
 
 /** Returns only the state of a threshold. */
 export function stateOf({ alarm, isArmed, notified, pending, reason, version }: AlarmState): AlarmState {
 	return { alarm, isArmed, notified, pending, reason, version };
+}
+
+/** Returns the server time of a state's last change in ms, or null if it has never changed. */
+export function changedAt({ version }: AlarmState): number | null {
+	return version === 0 ? null : version;
+}
+
+/** Returns the version for a change. Released nodes compare versions with times, so it is the time unless that is too small. */
+export function nextVersion({ version }: AlarmState, now: number): number {
+	return Math.max(now, version + 1);
+}
+
+/** Returns the quote of a sample. */
+export function readingOf(level: AlarmLevel, sampleTime: number | undefined): Reading {
+	return { value: levelValue(level), state: typeof level === "string" ? level : null, sampleTime };
 }
 
 /** Returns the alarm that has not ended. */

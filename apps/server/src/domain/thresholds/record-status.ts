@@ -1,7 +1,29 @@
-import { type AlarmStatus, isOutOfReach } from "@sensocto/protocol";
-import { type Alarm, activeAlarm, type Crossing, limitOf } from "./alarm-state.ts";
-import { LATE_MS, type SignalWatch } from "./signal-watch.ts";
+import { type AlarmFacts, type AlarmStatus, isOutOfReach } from "@sensocto/protocol";
+import { type Alarm, activeAlarm, type Crossing, limitOf, type Reading } from "./alarm-state.ts";
+import { LATE_MS, type Run } from "./limit-runs.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
+
+/** What a signal's samples have shown, up to one evaluation. */
+export interface Findings extends Pick<AlarmFacts, "knownAt" | "obstacle"> {
+	/** The first new crossing that has lasted long enough, even if it has ended. */
+	readonly crossing: Crossing | undefined;
+	readonly last: Reading | null;
+	readonly run: Readonly<Run>;
+	/** Server time at which the signal returned within the limits of its alarm. */
+	readonly returnedAt: number | null;
+	/** Whether a backlog may continue. */
+	readonly isSettling: boolean;
+}
+
+/** Whether the offline or the no-data condition is firing. */
+export function isSilence(status: AlarmStatus): status is { state: "firing"; cause: "offline" | "no_data" } {
+	return status.state === "firing" && (status.cause === "offline" || status.cause === "no_data");
+}
+
+/** Whether a late alarm stays as it is, because the rest of its backlog may cross the limit again. */
+export function awaitsBacklog(threshold: Threshold, status: AlarmStatus, { isSettling }: Findings): boolean {
+	return activeAlarm(threshold)?.isLate === true && status.state !== "cannot_check" && isSettling;
+}
 
 /** Raises the alarm for a crossing that has lasted long enough. */
 export function raiseCrossing(thresholds: Thresholds, id: string, crossing: Crossing, now: number): void {
@@ -22,39 +44,33 @@ export function recordStatus(
 	thresholds: Thresholds,
 	id: string,
 	status: AlarmStatus,
-	signal: SignalWatch,
+	findings: Findings,
 	now: number,
 ): void {
 	const threshold = thresholds.find(id)!;
-	const { last, present } = signal;
+	const { last, returnedAt, run } = findings;
 	const active = activeAlarm(threshold);
-	const pending = status.state === "pending" ? present.start : null;
+	const pending = status.state === "pending" ? run.start : null;
 	const reason = status.state === "cannot_check" ? status.reason : null;
-	// The rest of a backlog may cross the limit again.
-	const awaitsBacklog = active?.isLate === true && reason === null && now < signal.settlesAt;
-	const isSilence = status.state === "firing" && (status.cause === "offline" || status.cause === "no_data");
+	const isUnchanged = active !== null && continues(threshold, active, status, run.holds);
 
-	if (!awaitsBacklog && !(active && continues(threshold, active, status, present.holds))) {
-		if (isSilence)
+	if (!isUnchanged && !awaitsBacklog(threshold, status, findings)) {
+		if (isSilence(status))
 			thresholds.raise(id, {
 				at: now,
 				cause: status.cause,
 				value: last?.value ?? null,
 				sampleTime: last?.sampleTime,
 			});
-		else if (status.state === "firing") raiseCrossing(thresholds, id, present.start!, now);
+		else if (status.state === "firing") raiseCrossing(thresholds, id, run.start!, now);
 		else if (status.state === "cannot_check" && status.isDue)
 			thresholds.raise(id, { at: now, cause: "no_data", reason: status.reason, value: null });
-		else if (active) thresholds.end(id, Math.max(signal.returnedAt ?? now, active.at));
+		else if (active) thresholds.end(id, Math.max(returnedAt ?? now, active.at));
 	}
-	if (!awaitsBacklog) signal.returnedAt = null;
 
 	const recorded = thresholds.find(id)!;
 	if (recorded.reason !== reason || recorded.pending?.at !== pending?.at)
 		thresholds.setState(id, { pending, reason });
-	// A value that is too old to decide the state does not start a run either.
-	if (isSilence || reason !== null) signal.alignRun(thresholds.find(id)!);
-	else if (status.state === "firing") present.holds = true;
 }
 
 /** Whether an alarm remains active. An unknown state is no all-clear, so it ends only the alarms that it disproves. */

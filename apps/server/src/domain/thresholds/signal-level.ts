@@ -1,4 +1,5 @@
 import {
+	type AlarmLevel,
 	type AttributeSummary,
 	alarmLevel,
 	alarmScale,
@@ -11,8 +12,14 @@ import {
 } from "@sensocto/protocol";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Bounds } from "./bounds.ts";
-import type { Latest } from "./signal-watch.ts";
 import type { Threshold } from "./thresholds.ts";
+
+/** A signal's latest sample, with its device time and the server time of its arrival, in ms. */
+export interface Latest {
+	readonly level: AlarmLevel;
+	readonly time: number;
+	readonly arrivedAt: number;
+}
 
 function lastSummaryOf(record: SensorRecord | undefined, attributeId: string): AttributeSummary | undefined {
 	return record?.lastSummary?.attributes.find(({ attribute_id }) => attribute_id === attributeId);

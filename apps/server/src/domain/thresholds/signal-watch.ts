@@ -1,38 +1,53 @@
 import {
 	type AlarmFacts,
 	type AlarmLevel,
-	type AlarmLimit,
+	type AlarmStatus,
 	type AttributeType,
 	alarmLevel,
 	crossedSide,
 	isOutOfReach,
-	levelValue,
 	type UncheckedReason,
 	whyUnusable,
 } from "@sensocto/protocol";
 import type { Sample } from "../samples/attribute.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import { isInFuture, ON_TIME_MS } from "../samples/times/sample-clock.ts";
-import { activeAlarm, type Crossing, limitOf, type Reading } from "./alarm-state.ts";
+import type { DeletedSamples } from "../sensor-index/sources.ts";
+import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import { activeAlarm, type Crossing, changedAt, type Reading, readingOf } from "./alarm-state.ts";
+import { afterShift, isDeleted, type ShiftedSamples } from "./deleted-quotes.ts";
+import { LATE_MS, LimitRuns } from "./limit-runs.ts";
+import { type Findings, isSilence } from "./record-status.ts";
+import { type Latest, latestFor } from "./signal-level.ts";
+import type { Barrier } from "./threshold-access.ts";
 import type { Threshold } from "./thresholds.ts";
-
-/** An alarm is marked late if its sample is older than this, in ms. */
-export const LATE_MS = 60_000;
 
 /** Maximum time for which the next frame of a backlog is awaited, in ms. */
 const BACKLOG_GAP_MS = 5_000;
 
-/** A run of samples beyond one limit: crossed since `start`, and for long enough if `holds`. */
-type Run = { start: (Crossing & { readonly limit: AlarmLimit }) | null; holds: boolean };
-
 /** A level is undefined if the device has repeated its last value. */
 type Samples = { readonly times: number[]; readonly levels: (AlarmLevel | undefined)[] };
 
-/** A signal's latest sample, with its device time and the server time of its arrival, in ms. */
-export interface Latest {
-	readonly level: AlarmLevel;
-	readonly time: number;
-	readonly arrivedAt: number;
+/** The outcome of the last observation. `version` is that of the state to which the facts belong. */
+type Mode =
+	| { readonly kind: "watching"; readonly version: number }
+	| { readonly kind: "blocked"; readonly version: number }
+	| { readonly kind: "owned elsewhere"; readonly isBlocked: boolean };
+
+/** The circumstances of one evaluation. Times are server times in ms. */
+export interface Observation {
+	readonly threshold: Threshold;
+	readonly record: SensorRecord | undefined;
+	/** Why the samples must be skipped. */
+	readonly barrier: Barrier | "other_unit" | null;
+	/** Whether the threshold's owner may see the sample with a device time. */
+	readonly isSeen: (deviceMs: number) => boolean;
+	/** Whether this node evaluates the threshold even without new samples. */
+	readonly isResponsible: boolean;
+	readonly isOffline: boolean;
+	/** When the sensor was last online, or watching began. */
+	readonly onlineAt: number;
+	readonly now: number;
 }
 
 /**
@@ -41,40 +56,49 @@ export interface Latest {
  * 1. The samples that arrive together yield at most one crossing, and so does a backlog of many frames.
  * 2. Samples that are older than an earlier frame can yield a crossing, but do not change the last known value.
  * 3. The device's clock only decides whether an alarm is marked late, and how long a limit was crossed.
+ * 4. Only {@link observe} changes the kind of mode. The watch resumes from the stored state whenever another node has
+ *    changed it, and restarts from the newest sample when a barrier is lifted.
  */
 export class SignalWatch implements SensorWatcher {
-	/** Server time minus device time, in ms. */
-	offsetMs = 0;
-	/** Device time of the newest sample that this node has evaluated since it became responsible. */
-	newestTime = Number.NEGATIVE_INFINITY;
-	/** The last known value, and the server time at which it arrived or watching began. */
-	last: Reading | null = null;
-	knownAt: number;
-	obstacle: AlarmFacts["obstacle"] = null;
-	present: Run = { start: null, holds: false };
-	/** Server times: until when a backlog may continue, and when the signal returned within the limits of its alarm. */
-	settlesAt = 0;
-	returnedAt: number | null = null;
-	/** The newest sample that was skipped. */
-	skipped: Omit<Latest, "arrivedAt"> | null = null;
 	readonly #attributeId: string;
 	/** Schedules an evaluation. */
 	readonly #wake: () => void;
+	readonly #runs = new LimitRuns();
+	#mode: Mode = { kind: "owned elsewhere", isBlocked: false };
 	/** The samples since the last evaluation. */
 	readonly #new: Samples = { times: [], levels: [] };
 	/** Whether a value was rejected after the newest sample. */
 	#isRejected = false;
-	#past: Run = { start: null, holds: false };
+	/** Server time minus device time, in ms. */
+	#offsetMs = 0;
+	/** Device time of the newest sample that this node has evaluated since it became responsible. */
+	#newestTime = Number.NEGATIVE_INFINITY;
+	/** The last known value, and the server time at which it arrived or watching began. */
+	#last: Reading | null = null;
+	#knownAt: number;
+	#obstacle: AlarmFacts["obstacle"] = null;
+	/** Server time until which a backlog may continue. */
+	#settlesAt = 0;
+	/** The newest sample that was skipped. */
+	#skipped: Omit<Latest, "arrivedAt"> | null = null;
 
 	constructor(attributeId: string, now: number, wake: () => void) {
-		this.knownAt = now;
+		this.#knownAt = now;
 		this.#attributeId = attributeId;
 		this.#wake = wake;
 	}
 
+	/** Starts with the newest sample that this node has accepted. */
+	seed(record: SensorRecord | undefined): void {
+		const { arrivedAt = 0, ring, type } = (record?.sensor && record.store?.get(this.#attributeId)) ?? {};
+		// The signals of one sensor can have different clocks.
+		this.#offsetMs = ring?.length ? arrivedAt - ring.lastTime : (record?.clockOffsetMs ?? 0);
+		if (ring?.length) this.sample(this.#attributeId, ring.lastTime, type, ring.valueAt(ring.head - 1));
+	}
+
 	sample(attributeId: string, time: number, type?: AttributeType, sample?: Sample, offsetMs?: number): void {
 		if (attributeId !== this.#attributeId) return;
-		this.offsetMs = offsetMs ?? this.offsetMs;
+		this.#offsetMs = offsetMs ?? this.#offsetMs;
 		this.#isRejected = false;
 		this.#new.levels.push(type && alarmLevel(type, sample));
 		if (this.#new.times.push(time) === 1) this.#wake();
@@ -84,174 +108,223 @@ export class SignalWatch implements SensorWatcher {
 		if (attributeId === this.#attributeId) this.#isRejected = true;
 	}
 
+	/** Reads the new samples. Returns null if another node evaluates the threshold. */
+	observe(observation: Observation): Findings | null {
+		const { barrier, isOffline, isResponsible, isSeen, now, onlineAt, record, threshold } = observation;
+		const before = this.#mode;
+		const isBlocked = barrier !== null;
+		if (isBlocked) this.#skip(now);
+		const samples = this.#take(isSeen);
+		const hasData = samples.times.length > 0;
+		if (!hasData && !Number.isFinite(this.#newestTime))
+			this.#offsetMs = record?.clockOffsetMs ?? this.#offsetMs;
+		if (!hasData && !isResponsible) {
+			this.#mode = { kind: "owned elsewhere", isBlocked };
+			this.#newestTime = Number.NEGATIVE_INFINITY;
+			this.#knownAt = onlineAt;
+			return null;
+		}
+
+		this.#mode = { kind: isBlocked ? "blocked" : "watching", version: threshold.version };
+		if (before.kind === "owned elsewhere" || before.version !== threshold.version) this.#resume(observation);
+		if (!isOffline && activeAlarm(threshold)?.cause === "offline") this.#reconnected(threshold, now);
+		// A visiting device leaves its room some time after it disconnects. That must not postpone the notification.
+		if (isBlocked) this.#forget(barrier, threshold.onOffline ? onlineAt : now);
+		else if (hasBarrier(before)) this.#restart(observation);
+		const crossing = this.#read(threshold, samples, now);
+		return {
+			crossing,
+			last: this.#last,
+			knownAt: this.#knownAt,
+			obstacle: this.#obstacle,
+			run: this.#runs.present,
+			returnedAt: this.#runs.returnedAt,
+			isSettling: now < this.#settlesAt,
+		};
+	}
+
+	/** Continues from the state that was recorded for the last observation. */
+	recorded(threshold: Threshold, status: AlarmStatus, isBacklogAwaited: boolean): void {
+		if (!isBacklogAwaited) this.#runs.clearReturn();
+		// A value that is too old to decide the state does not start a run either.
+		if (isSilence(status) || status.state === "cannot_check") this.#runs.align(threshold);
+		else if (status.state === "firing") this.#runs.hold();
+		this.#keepUpWith(threshold);
+	}
+
+	/** Continues from a state whose quotes this node has changed. */
+	requoted(threshold: Threshold): void {
+		this.#runs.align(threshold);
+		this.#keepUpWith(threshold);
+	}
+
+	/** Discards the values that are deleted. */
+	forgetSamples(threshold: Threshold, deleted: DeletedSamples, now: number): void {
+		if (isDeleted(threshold, this.#last, deleted)) this.#forget("no_value", now);
+		this.#skipped = null;
+	}
+
+	/** Moves the time of the last known value with its sample. */
+	followShift(shift: ShiftedSamples): void {
+		this.#last &&= afterShift(this.#last, this.#knownAt, shift);
+	}
+
+	#keepUpWith({ version }: Threshold): void {
+		if (this.#mode.kind !== "owned elsewhere") this.#mode = { kind: this.#mode.kind, version };
+	}
+
 	/** Returns the new samples that `isSeen` accepts. */
-	take(isSeen: (deviceMs: number) => boolean): Samples {
+	#take(isSeen: (deviceMs: number) => boolean): Samples {
 		const seen = this.#new.times.map(isSeen);
 		const drain = <T>(values: T[]): T[] => values.splice(0).filter((_, k) => seen[k]);
 		return { times: drain(this.#new.times), levels: drain(this.#new.levels) };
 	}
 
-	/** Discards the new samples, except for the newest one, from which {@link restart} continues. */
-	skip(now: number): void {
-		const { levels, times } = this.take(() => true);
+	/** Discards the new samples, except for the newest one, from which `#restart` continues. */
+	#skip(now: number): void {
+		const { levels, times } = this.#take(() => true);
 		this.#isRejected = false;
 		if (times.length > 0) this.#followClock(times, now);
 		for (const [k, level] of levels.entries()) {
-			if (level === undefined || times[k]! < this.newestTime) continue;
-			this.newestTime = times[k]!;
-			this.skipped = { level, time: this.newestTime };
-			this.knownAt = now;
+			if (level === undefined || times[k]! < this.#newestTime) continue;
+			this.#newestTime = times[k]!;
+			this.#skipped = { level, time: this.#newestTime };
+			this.#knownAt = now;
 		}
 	}
 
 	/** Starts checking again after samples were skipped. */
-	restart(latest: Latest | null, isSeen: (deviceMs: number) => boolean, now: number): void {
+	#restart({ isSeen, now, record, threshold }: Observation): void {
+		const latest = latestFor(threshold, record);
 		// After a clock was set back, the sample with the latest time is not the newest one.
-		const newest = latest && (this.skipped ?? latest);
+		const newest = latest && (this.#skipped ?? latest);
 		const unusable = newest && isSeen(newest.time) ? whyUnusable(newest.level) : "no_value";
-		this.last = unusable === null ? readingOf(newest!.level, newest!.time) : null;
-		this.obstacle = unusable && { reason: unusable, since: now };
-		this.knownAt = now;
-		this.skipped = null;
+		this.#last = unusable === null ? readingOf(newest!.level, newest!.time) : null;
+		this.#obstacle = unusable && { reason: unusable, since: now };
+		this.#knownAt = now;
+		this.#skipped = null;
 	}
 
 	/** Continues from a state that another node or an earlier run has computed. */
-	resume(threshold: Threshold, latest: Latest | null, now: number): void {
-		const { noDataS, pending, reason, version } = threshold;
+	#resume({ isSeen, now, record, threshold }: Observation): void {
+		const { noDataS, pending, reason } = threshold;
 		const active = activeAlarm(threshold);
-		if (!Number.isFinite(this.newestTime)) this.skipped = null;
-		this.alignRun(threshold);
-		const limit = this.present.start?.limit ?? null;
-		this.returnedAt = null;
+		if (!Number.isFinite(this.#newestTime)) this.#skipped = null;
+		this.#runs.align(threshold);
+		this.#runs.clearReturn();
 		if (active?.cause === "no_data" && !active.reason)
-			this.knownAt = Math.min(this.knownAt, active.at - (noDataS ?? 0) * 1_000);
+			this.#knownAt = Math.min(this.#knownAt, active.at - (noDataS ?? 0) * 1_000);
 
+		// The latest value comes from the history or a mirror, and may be older than the state.
+		const found = latestFor(threshold, record);
+		const latest = found && isSeen(found.time) ? found : null;
+		const arrivedAt = latest?.arrivedAt ?? 0;
 		const unusable = latest ? whyUnusable(latest.level) : "no_value";
 		const reading = latest && unusable === null ? readingOf(latest.level, latest.time) : null;
-		const isFirstCheck =
-			(version === 0 && active === null) || isOutOfReach(reason) || reason === "other_unit";
-		// The latest value comes from the history or a mirror, and may be older than the state.
-		const arrivedAt = latest?.arrivedAt ?? 0;
-		const isOlder = limit !== null && arrivedAt < this.present.start!.at;
-		const agrees =
-			reading && !isOlder && crossedSide(threshold, reading.value!, limit) === (limit?.side ?? null);
-		if (isFirstCheck) this.last = reading;
-		else if (reason !== null) this.last = null;
-		else this.last = agrees ? reading : (pending ?? active);
-
-		const cause = isFirstCheck ? unusable : (reason ?? (arrivedAt > version ? unusable : null));
-		this.obstacle = cause && { reason: cause, since: active?.reason ? Number.NEGATIVE_INFINITY : now };
+		const isNew = changedAt(threshold) === null && active === null;
+		let cause: UncheckedReason | null;
+		if (isNew || isOutOfReach(reason) || reason === "other_unit") {
+			this.#last = reading;
+			cause = unusable;
+		} else if (reason !== null) {
+			this.#last = null;
+			cause = reason;
+		} else {
+			this.#last = this.#agreesWithRun(threshold, reading, arrivedAt) ? reading : (pending ?? active);
+			// An older sample is already part of the state.
+			cause = arrivedAt > (changedAt(threshold) ?? 0) ? unusable : null;
+		}
+		this.#obstacle = cause && { reason: cause, since: active?.reason ? Number.NEGATIVE_INFINITY : now };
 	}
 
-	/** Sets the present run to that of the threshold's pending crossing or active alarm. */
-	alignRun(threshold: Threshold): void {
-		const crossing = threshold.pending ?? activeAlarm(threshold);
-		const limit = crossing && limitOf(threshold, crossing);
-		this.present = {
-			start: limit && { ...crossing!, limit },
-			holds: limit !== null && threshold.pending === null,
-		};
+	/** Whether a reading is on the side of the present run, and not older than it. */
+	#agreesWithRun(threshold: Threshold, reading: Reading | null, arrivedAt: number): boolean {
+		const { start } = this.#runs.present;
+		if (reading === null || (start !== null && arrivedAt < start.at)) return false;
+		return crossedSide(threshold, reading.value!, start?.limit) === (start?.limit.side ?? null);
 	}
 
 	/** Gives a device that has returned the time to send a value, so that its old one raises no alarm. */
-	reconnected(threshold: Threshold, now: number): void {
-		this.knownAt = now;
-		this.obstacle &&= { ...this.obstacle, since: now };
-		if (crossedSide(threshold, this.last?.value ?? Number.NaN) !== null) this.forget("no_value", now);
+	#reconnected(threshold: Threshold, now: number): void {
+		this.#knownAt = now;
+		this.#obstacle &&= { ...this.#obstacle, since: now };
+		if (crossedSide(threshold, this.#last?.value ?? Number.NaN) !== null) this.#forget("no_value", now);
 	}
 
 	/** Discards the last known value. */
-	forget(reason: UncheckedReason, since: number): void {
-		this.last = null;
+	#forget(reason: UncheckedReason, since: number): void {
+		this.#last = null;
 		this.#block(reason, since);
 	}
 
 	/** Updates the facts. Returns the first new crossing among the samples that has lasted long enough, even if it has ended. */
-	read(threshold: Threshold, { levels, times }: Samples, now: number): Crossing | undefined {
-		const { present } = this;
-		const forMs = (threshold.forS ?? 0) * 1_000;
+	#read(threshold: Threshold, { levels, times }: Samples, now: number): Crossing | undefined {
+		const runs = this.#runs;
 		const hasLimits = (threshold.above ?? threshold.below) !== null;
 		const isLate = activeAlarm(threshold)?.isLate === true;
-		const wasSettled = now >= this.settlesAt;
-		if (wasSettled) this.#past = { start: null, holds: false };
-		if (present.start && !present.holds && threshold[present.start.limit.side] !== present.start.limit.value)
-			present.start = null;
+		const wasSettled = now >= this.#settlesAt;
+		if (wasSettled) runs.clearPast();
+		runs.dropEdited(threshold);
 		// A late alarm from another node may only have been waiting for the rest of its backlog.
-		if (isLate && present.holds && times.length > 0 && !Number.isFinite(this.newestTime))
-			Object.assign(present, { start: null, holds: false });
+		if (isLate && runs.present.holds && times.length > 0 && !Number.isFinite(this.#newestTime))
+			runs.clearPresent();
 		const hasBacklog = times.length > 0 && this.#followClock(times, now);
 		let first: Crossing | undefined;
 		let newest = -1;
-		const elapse = (run: Run, time: number): void => {
-			if (run.start === null || run.holds || time < run.start.at + forMs) return;
-			if (!present.holds) first ??= run.start;
-			run.holds = true;
-		};
 		for (let k = 0; k < levels.length; k++) {
 			const level = levels[k];
 			const time = times[k]!;
-			const run = time < this.newestTime ? this.#past : present;
-			const unusable = level === undefined ? (this.obstacle?.reason ?? null) : whyUnusable(level);
-			if (run === present) this.newestTime = time;
+			const isNewest = time >= this.#newestTime;
+			const unusable = level === undefined ? (this.#obstacle?.reason ?? null) : whyUnusable(level);
+			if (isNewest) this.#newestTime = time;
 			if (unusable === null || unusable === "no_value" || (unusable === "not_a_number" && !hasLimits))
-				this.knownAt = now;
-			if (run === present) this.#block(unusable, now);
+				this.#knownAt = now;
+			if (isNewest) this.#block(unusable, now);
 			if (level === undefined || unusable !== null) continue;
-			if (run === present) newest = k;
-			const at = Math.round(time + this.offsetMs);
-			elapse(run, at);
-			this.#follow(run, threshold, level, time, at, now);
-			elapse(run, at);
+			if (isNewest) newest = k;
+			const crossing = runs.add(
+				threshold,
+				{ level, time, at: Math.round(time + this.#offsetMs) },
+				isNewest,
+				now,
+			);
+			first ??= crossing;
 		}
-		if (newest >= 0) this.last = readingOf(levels[newest]!, times[newest]!);
-		// Without a new value, the last one is compared again, because the limits may have changed.
-		else if (this.last?.value != null)
-			this.#follow(present, threshold, this.last.state ?? this.last.value, this.last.sampleTime, now, now);
+		const last = this.#last;
+		if (newest >= 0) this.#last = readingOf(levels[newest]!, times[newest]!);
+		else if (last?.value != null)
+			runs.recheck(threshold, { level: last.state ?? last.value, time: last.sampleTime, at: now }, now);
 		// Text is an ordinary value unless the threshold has limits.
-		if (!hasLimits && this.obstacle?.reason === "not_a_number")
-			this.obstacle = { ...this.obstacle, since: now };
+		if (!hasLimits && this.#obstacle?.reason === "not_a_number")
+			this.#obstacle = { ...this.#obstacle, since: now };
 		if (this.#isRejected) this.#block("rejected_value", now);
 		this.#isRejected = false;
 		return isLate && hasBacklog && !wasSettled ? undefined : first;
 	}
 
-	/** Starts a new run if a value is on another side of the limits. `at` is the sample's time on the server's clock. */
-	#follow(
-		run: Run,
-		threshold: Threshold,
-		level: AlarmLevel,
-		time: number | undefined,
-		at: number,
-		now: number,
-	): void {
-		const limit = run.start?.limit;
-		const side = crossedSide(
-			threshold,
-			levelValue(level),
-			run.holds && typeof level === "number" ? limit : null,
-		);
-		if (side === (limit?.side ?? null)) return;
-		if (run === this.present && run.holds) this.returnedAt = now - at > LATE_MS ? at : now;
-		run.start = side && { ...readingOf(level, time), at, limit: { side, value: threshold[side]! } };
-		run.holds = false;
-	}
-
 	#block(reason: UncheckedReason | null, now: number): void {
-		if (reason !== this.obstacle?.reason)
-			this.obstacle = reason && { reason, since: this.obstacle?.since ?? now };
+		if (reason !== this.#obstacle?.reason)
+			this.#obstacle = reason && { reason, since: this.#obstacle?.since ?? now };
 	}
 
 	/** Follows a clock that was set back. Returns whether the frame has late samples. */
 	#followClock(times: readonly number[], now: number): boolean {
 		const delayMs = now - times.reduce((a, b) => Math.max(a, b));
-		const isDelayed = delayMs - this.offsetMs > ON_TIME_MS;
-		if (isInFuture(this.newestTime, this.offsetMs, now)) this.newestTime = Number.NEGATIVE_INFINITY;
-		const hasBacklog = times.some((time) => now - time - this.offsetMs > LATE_MS);
-		if (hasBacklog || now >= this.settlesAt) this.settlesAt = now + (isDelayed ? BACKLOG_GAP_MS : 0);
+		const isDelayed = delayMs - this.#offsetMs > ON_TIME_MS;
+		if (isInFuture(this.#newestTime, this.#offsetMs, now)) this.#newestTime = Number.NEGATIVE_INFINITY;
+		const hasBacklog = times.some((time) => now - time - this.#offsetMs > LATE_MS);
+		if (hasBacklog || now >= this.#settlesAt) this.#settlesAt = now + (isDelayed ? BACKLOG_GAP_MS : 0);
 		return hasBacklog;
 	}
 }
 
-function readingOf(level: AlarmLevel, sampleTime: number | undefined): Reading {
-	return { value: levelValue(level), state: typeof level === "string" ? level : null, sampleTime };
+function hasBarrier(mode: Mode): boolean {
+	switch (mode.kind) {
+		case "watching":
+			return false;
+		case "blocked":
+			return true;
+		case "owned elsewhere":
+			return mode.isBlocked;
+	}
 }

@@ -7,11 +7,11 @@ import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { type AlarmState, activeAlarm, isNotificationDue } from "./alarm-state.ts";
-import { afterShift, isDeleted, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
-import { raiseCrossing, recordStatus } from "./record-status.ts";
-import { hasOtherUnit, latestFor } from "./signal-level.ts";
-import { SignalWatch } from "./signal-watch.ts";
-import type { Barrier, ThresholdAccess } from "./threshold-access.ts";
+import { type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
+import { awaitsBacklog, type Findings, raiseCrossing, recordStatus } from "./record-status.ts";
+import { hasOtherUnit } from "./signal-level.ts";
+import { type Observation, SignalWatch } from "./signal-watch.ts";
+import type { ThresholdAccess } from "./threshold-access.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
 
 /** Dependencies of {@link ThresholdWatch}. */
@@ -32,13 +32,9 @@ interface Watch {
 	readonly signal: SignalWatch;
 	readonly sensorId: string;
 	readonly attributeId: string;
-	/** Why the samples were skipped in the last evaluation. */
-	barrier: Barrier | "other_unit" | null;
 	isAttending: boolean;
 	/** Server time at which the sensor was last online, or watching began. */
 	onlineAt: number;
-	/** The version of the state after this node's last evaluation. */
-	version: number | null;
 }
 
 /** Interval in ms for the evaluations that no sample triggers. */
@@ -70,50 +66,26 @@ export class ThresholdWatch implements Worker {
 
 	/** Brings a threshold's state up to date, if this node is responsible for it. */
 	evaluate(id: string, now: number): void {
-		const { access, isResponsible, registry, thresholds } = this.#context;
+		const { graceMs, thresholds } = this.#context;
 		const watch = this.#watch(id, now);
 		if (!watch) return;
-		const { signal } = watch;
-		const threshold = thresholds.find(id)!;
-		const record = registry.lookup(threshold.sensorId);
-		const isOffline = (record?.status ?? "offline") === "offline";
-		const isSeen = access.sampleFilter(threshold);
-		const barrier = access.barrier(threshold) ?? (hasOtherUnit(threshold, record) ? "other_unit" : null);
-		const isLifted = barrier === null && watch.barrier !== null;
-		watch.barrier = barrier;
+		const observation = this.#observation(thresholds.find(id)!, watch, now);
+		const { barrier, isOffline, onlineAt, threshold } = observation;
+		watch.onlineAt = onlineAt;
 		this.#attend(watch, barrier === null);
-		if (barrier !== null) signal.skip(now);
-		const samples = signal.take(isSeen);
-		const hasData = samples.times.length > 0;
-		// A sleeping device may connect and leave between two evaluations.
-		watch.onlineAt = Math.max(record?.status === "online" ? now : watch.onlineAt, record?.lastSeenAt ?? 0);
-		if (!hasData && !Number.isFinite(signal.newestTime))
-			signal.offsetMs = record?.clockOffsetMs ?? signal.offsetMs;
-		if (!hasData && !isResponsible(threshold.sensorId)) {
-			signal.newestTime = Number.NEGATIVE_INFINITY;
-			signal.knownAt = watch.onlineAt;
-			watch.version = null;
-			return;
-		}
-		if (watch.version !== threshold.version) {
-			const latest = latestFor(threshold, record);
-			signal.resume(threshold, latest && isSeen(latest.time) ? latest : null, now);
-		}
-		if (!isOffline && activeAlarm(threshold)?.cause === "offline") signal.reconnected(threshold, now);
-		// A visiting device leaves its room some time after it disconnects. That must not postpone the notification.
-		if (barrier !== null) signal.forget(barrier, threshold.onOffline ? watch.onlineAt : now);
-		if (isLifted) signal.restart(latestFor(threshold, record), isSeen, now);
+		const findings = watch.signal.observe(observation);
+		if (findings === null) return;
 
-		const crossing = signal.read(threshold, samples, now);
-		if (crossing) raiseCrossing(thresholds, id, crossing, now);
-		const status = alarmStatus(threshold, this.#facts(id, watch, isOffline, now), now);
-		recordStatus(thresholds, id, status, signal, now);
+		if (findings.crossing) raiseCrossing(thresholds, id, findings.crossing, now);
+		const status = alarmStatus(threshold, this.#facts(observation, findings), now);
+		const isBacklogAwaited = awaitsBacklog(thresholds.find(id)!, status, findings);
+		recordStatus(thresholds, id, status, findings, now);
 
 		const recorded = thresholds.find(id)!;
-		const isArmed = !isOffline || (recorded.isArmed && now - watch.onlineAt < this.#context.graceMs);
+		const isArmed = !isOffline || (recorded.isArmed && now - onlineAt < graceMs);
 		if (isArmed !== recorded.isArmed || isNotificationDue(recorded, now))
 			thresholds.setState(id, { isArmed });
-		watch.version = thresholds.find(id)!.version;
+		watch.signal.recorded(thresholds.find(id)!, status, isBacklogAwaited);
 	}
 
 	/** Removes deleted samples from the last known values and from the alarms that quote them. */
@@ -123,8 +95,7 @@ export class ThresholdWatch implements Worker {
 		for (const [id, watch] of this.#watches) {
 			const threshold = thresholds.find(id);
 			if (threshold?.sensorId !== deleted.sensorId) continue;
-			if (isDeleted(threshold, watch.signal.last, deleted)) watch.signal.forget("no_value", now);
-			watch.signal.skipped = null;
+			watch.signal.forgetSamples(threshold, deleted, now);
 			this.#changeQuotes(id, watch, withoutDeleted(threshold, deleted));
 		}
 	}
@@ -136,8 +107,7 @@ export class ThresholdWatch implements Worker {
 		for (const [id, watch] of this.#watches) {
 			const threshold = thresholds.find(id);
 			if (threshold?.sensorId !== shift.sensorId) continue;
-			const { signal } = watch;
-			signal.last &&= afterShift(signal.last, signal.knownAt, shift);
+			watch.signal.followShift(shift);
 			this.#changeQuotes(id, watch, withShifted(threshold, shift));
 		}
 	}
@@ -146,21 +116,37 @@ export class ThresholdWatch implements Worker {
 		const { thresholds } = this.#context;
 		if (change === null) return;
 		thresholds.setState(id, change);
-		watch.signal.alignRun(thresholds.find(id)!);
-		watch.version &&= thresholds.find(id)!.version;
+		watch.signal.requoted(thresholds.find(id)!);
 	}
 
-	#facts(id: string, { onlineAt, signal }: Watch, isOffline: boolean, now: number): AlarmFacts {
+	#observation(threshold: Threshold, watch: Watch, now: number): Observation {
+		const { access, isResponsible, registry } = this.#context;
+		const record = registry.lookup(threshold.sensorId);
+		const connectedAt = record?.status === "online" ? now : watch.onlineAt;
+		return {
+			threshold,
+			record,
+			barrier: access.barrier(threshold) ?? (hasOtherUnit(threshold, record) ? "other_unit" : null),
+			isSeen: access.sampleFilter(threshold),
+			isResponsible: isResponsible(threshold.sensorId),
+			isOffline: (record?.status ?? "offline") === "offline",
+			// A sleeping device may connect and leave between two evaluations.
+			onlineAt: Math.max(connectedAt, record?.lastSeenAt ?? 0),
+			now,
+		};
+	}
+
+	#facts({ isOffline, now, onlineAt, threshold }: Observation, findings: Findings): AlarmFacts {
 		const { graceMs, thresholds } = this.#context;
-		const { holds, start } = signal.present;
-		const { cause, reason } = activeAlarm(thresholds.find(id)!) ?? {};
+		const { holds, start } = findings.run;
+		const { cause, reason } = activeAlarm(thresholds.find(threshold.id)!) ?? {};
 		const silence = !reason && (cause === "offline" || cause === "no_data") ? cause : null;
 		return {
-			value: signal.last?.value ?? null,
-			knownAt: signal.knownAt,
+			value: findings.last?.value ?? null,
+			knownAt: findings.knownAt,
 			// A value counts until the next one, because a door reports only its changes. In a backlog, the next one is imminent.
-			crossedForMs: start === null || now < signal.settlesAt ? 0 : Math.max(0, now - start.at),
-			obstacle: signal.obstacle,
+			crossedForMs: start === null || findings.isSettling ? 0 : Math.max(0, now - start.at),
+			obstacle: findings.obstacle,
 			offlineSince: isOffline ? onlineAt : null,
 			graceMs,
 			firing: holds ? start!.limit : silence,
@@ -178,22 +164,10 @@ export class ThresholdWatch implements Worker {
 		const { attributeId, sensorId } = threshold;
 		const wake = () => this.#scope?.after(0, () => this.evaluate(id, this.#scope!.clock.now()));
 		const signal = new SignalWatch(attributeId, now, wake);
-		const watch = {
-			attributeId,
-			sensorId,
-			signal,
-			barrier: null,
-			isAttending: false,
-			onlineAt: now,
-			version: null,
-		};
+		const watch = { attributeId, sensorId, signal, isAttending: false, onlineAt: now };
 		this.#watches.set(id, watch);
 		watchers.set(sensorId, [...(watchers.get(sensorId) ?? []), signal]);
-		const record = registry.lookup(sensorId);
-		const { arrivedAt = 0, ring, type } = (record?.sensor && record.store?.get(attributeId)) ?? {};
-		// The signals of one sensor can have different clocks.
-		signal.offsetMs = ring?.length ? arrivedAt - ring.lastTime : (record?.clockOffsetMs ?? 0);
-		if (ring?.length) signal.sample(attributeId, ring.lastTime, type, ring.valueAt(ring.head - 1));
+		signal.seed(registry.lookup(sensorId));
 		return watch;
 	}
 

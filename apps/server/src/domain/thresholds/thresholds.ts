@@ -15,6 +15,7 @@ import {
 	activeAlarm,
 	fromOlderVersion,
 	isNotificationDue,
+	nextVersion,
 	stateOf,
 } from "./alarm-state.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
@@ -285,7 +286,7 @@ export class Thresholds {
 		const known = this.#byId.get(id);
 		if (known === undefined) return;
 		const now = this.#clock.now();
-		const threshold = { ...known, ...state, version: Math.max(now, known.version + 1) };
+		const threshold = { ...known, ...state, version: nextVersion(known, now) };
 		if (isNotificationDue(threshold, now)) {
 			const active = activeAlarm(threshold);
 			threshold.notified = active && { ...active, isSilent: false };
