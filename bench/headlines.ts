@@ -291,6 +291,12 @@ export const HEADLINES: readonly Headline[] = [
 		metric: "main thread",
 		target: { atMost: 5 },
 	},
+	{
+		of: "slow-phone",
+		what: "camera frames read, of 30 per second, on a throttled stage with 24 people",
+		metric: "frames through the worker",
+		target: { atLeast: 27 },
+	},
 	...["host", "phone"].map((device) => ({
 		of: "stage",
 		what: `CPU time per frame of a stage with 24 people, ${device}`,
