@@ -4,5 +4,10 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 /** 24 hours, in ms. */
 export const DAY_MS = 86_400_000;
+/** 365 days, in ms. */
+export const YEAR_MS = 365 * DAY_MS;
 /** 24 hours, in seconds. */
 export const DAY_S = 86_400;
+
+/** No current device has measurements from before 2010, so a smaller timestamp does not count ms since 1970. */
+export const EARLIEST_DATE_MS = Date.UTC(2010, 0);

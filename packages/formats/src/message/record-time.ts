@@ -1,10 +1,15 @@
-import { DAY_MS, isRecord, type JsonRecord, toMicroseconds, valueAt } from "@sensocto/protocol";
+import {
+	DAY_MS,
+	EARLIEST_DATE_MS,
+	isRecord,
+	type JsonRecord,
+	toMicroseconds,
+	valueAt,
+} from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { readTime } from "../time/read-time.ts";
-
-const EARLIEST_MS = Date.UTC(2010, 0);
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;
@@ -33,8 +38,8 @@ const NO_TIME: RecordTime = { time: undefined, keys: [], invalid: undefined };
 /** Returns a value in ms since 1970 if it is a date, and undefined for anything else, including an uptime. */
 export function readDate(value: unknown, arrived: number): number | undefined {
 	const time = readTime(value);
-	if (time === undefined || time >= EARLIEST_MS) return time;
-	return time * 1_000 >= EARLIEST_MS && time * 1_000 < arrived + DAY_MS ? time * 1_000 : undefined;
+	if (time === undefined || time >= EARLIEST_DATE_MS) return time;
+	return time * 1_000 >= EARLIEST_DATE_MS && time * 1_000 < arrived + DAY_MS ? time * 1_000 : undefined;
 }
 
 /** Whether a value is a date and time without a zone. */
@@ -45,7 +50,7 @@ export const isLocal = (value: unknown): value is string =>
 export const readDateOrLocal = (value: unknown, arrived: number) => orLocal(readDate(value, arrived), value);
 
 const orLocal = (time: number | undefined, value: unknown): DeviceTime | undefined =>
-	time !== undefined && time >= EARLIEST_MS && isLocal(value) ? value : time;
+	time !== undefined && time >= EARLIEST_DATE_MS && isLocal(value) ? value : time;
 
 /** Whether a record is a GeoJSON feature. Its time is among its properties. */
 export function isFeature(record: JsonRecord): record is JsonRecord & { properties: JsonRecord } {

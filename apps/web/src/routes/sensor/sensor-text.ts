@@ -1,10 +1,10 @@
 import {
 	type AttentionLevel,
 	BACKPRESSURE,
-	DAY_MS,
 	type DeliveryLoad,
 	type SensorSummary,
 	type TimeCorrection,
+	YEAR_MS,
 } from "@sensocto/protocol";
 import { sparesBattery } from "../../stores/device-battery.ts";
 import { busyText } from "../../stores/streams/delivery-text.ts";
@@ -34,8 +34,6 @@ export function sendRateText(
 
 /** Clock offsets below this are measurement noise, in ms. */
 const CLOCK_TOLERANCE_MS = 50;
-
-const YEAR_MS = 365 * DAY_MS;
 
 /** Returns the corrections of a sensor's times. After a restart, the server knows only the amount for its clock. */
 export function timeCorrectionsOf(

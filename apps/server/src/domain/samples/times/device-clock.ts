@@ -1,14 +1,10 @@
-import { DAY_MS, type TimeCorrection } from "@sensocto/protocol";
+import { DAY_MS, EARLIEST_DATE_MS, type TimeCorrection, YEAR_MS } from "@sensocto/protocol";
 import { ClockOffset, type Verdict } from "./clock-offset.ts";
 import { ON_TIME_MS, type SampleClock, type TimedSample, type TimeSource } from "./sample-clock.ts";
 import { LIVE_MS, SteadyDelay } from "./steady-delay.ts";
 import { UptimeClock } from "./uptime-clock.ts";
 
 const MONTH_MS = 31 * DAY_MS;
-const YEAR_MS = 365 * DAY_MS;
-
-/** No current device has measurements from before 2010, so a smaller timestamp does not count ms since 1970. */
-const EARLIEST_MS = Date.UTC(2010, 0);
 
 /** Number of previous offsets retained per clock. */
 const EARLIER_OFFSETS = 8;
@@ -122,7 +118,7 @@ export class DeviceClock implements SampleClock {
 			: this.#observeUptime(reported, arrived, attributeId);
 		this.frame++;
 		this.#arrived = arrived;
-		const isUnchanged = this.addedMs === 0 && reported >= EARLIEST_MS;
+		const isUnchanged = this.addedMs === 0 && reported >= EARLIEST_DATE_MS;
 		this.isSteady = isUnchanged && verdict === "on time";
 		this.#conclude(verdict, offsetMs, arrived);
 		if (this.#isFirstFrame && verdict !== "set") this.onSet();
@@ -132,7 +128,7 @@ export class DeviceClock implements SampleClock {
 
 	/** Records the time that the device's clock showed when it sent a message. Anything but a date in ms is ignored. */
 	observeSendTime(sentAt: number, arrived: number): void {
-		if (sentAt < EARLIEST_MS) return;
+		if (sentAt < EARLIEST_DATE_MS) return;
 		const offsetMs = this.offsetMs;
 		const verdict = this.#offset.observeSendTime(arrived - sentAt, arrived);
 		this.#isConfirmed ||= verdict !== "late";
@@ -144,7 +140,7 @@ export class DeviceClock implements SampleClock {
 
 	/** Converts a timestamp of the last frame to ms. Returns NaN if it is no date although the frame's newest one is. */
 	timeOf(reported: number): number {
-		if (this.#uptime !== null) return reported >= EARLIEST_MS ? reported : this.#uptime.timeOf(reported);
+		if (this.#uptime !== null) return reported >= EARLIEST_DATE_MS ? reported : this.#uptime.timeOf(reported);
 		const date = dateOf(reported, this.#arrived);
 		if (this.#shiftMs === 0) return date;
 		// One wrong date must not move the correct dates of its frame.
@@ -174,7 +170,7 @@ export class DeviceClock implements SampleClock {
 
 	/** A date in seconds has the size of an uptime of two to three weeks in ms. */
 	#isDate(reported: number, arrived: number): boolean {
-		if (reported >= EARLIEST_MS) return true;
+		if (reported >= EARLIEST_DATE_MS) return true;
 		const ageMs = arrived - dateOf(reported, arrived);
 		if (Number.isNaN(ageMs) || this.#uptime?.expects(reported, arrived)) return false;
 		const isPlausible = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
@@ -218,7 +214,7 @@ export class DeviceClock implements SampleClock {
 
 /** Converts a timestamp in ms or seconds since 1970 to ms. Returns NaN if it is no date. */
 function dateOf(reported: number, arrived: number): number {
-	if (reported >= EARLIEST_MS) return reported;
+	if (reported >= EARLIEST_DATE_MS) return reported;
 	const time = reported * 1_000;
-	return time >= EARLIEST_MS && time < arrived + DAY_MS ? time : Number.NaN;
+	return time >= EARLIEST_DATE_MS && time < arrived + DAY_MS ? time : Number.NaN;
 }
