@@ -14,6 +14,10 @@ const EMG_HZ = 250;
 /** The ways in through a sensor's channel, without a client library. */
 export const CHANNEL_WAYS = {
 	measurements: (device) => unnumbered(device, "measurement", measurementsOf),
+	"measurements in s": (device) =>
+		unnumbered(device, "measurement", (message) =>
+			measurementsOf(message.map((reading) => ({ ...reading, time: reading.time / 1_000 }))),
+		),
 	batches: (device) => unnumbered(device, "measurements_batch", (message) => [measurementsOf(message)]),
 	columns: (device) => unnumbered(device, "measurements_columns", (message) => [columnsOf(message)]),
 	"numbered batches": (device) => numbered(device, 0),
@@ -32,8 +36,8 @@ class Joined {
 		this.#topic = `sensor:${sensorId}`;
 	}
 
-	static async open({ rig, sensorId }: Device, params: object): Promise<Joined> {
-		const joined = new Joined(await rig.owner.socket(), sensorId);
+	static async open({ rig, sensorId }: Device, params: object, socket?: RawSocket): Promise<Joined> {
+		const joined = new Joined(socket ?? (await rig.owner.socket()), sensorId);
 		const response = await joined.ask("phx_join", params);
 		if (response === undefined) throw new Error("the connection closed during the join");
 		joined.lastSeq = response.last_seq ?? 0;
@@ -83,10 +87,12 @@ async function numbered(device: Device, cutChance: number): Promise<Link> {
 		async send(message) {
 			const batch = { seq: ++seq, measurements: measurementsOf(message) };
 			if (device.rng.chance(cutChance)) {
+				// A connection that is already open can join while the server is still reading a large batch.
+				const spare = await device.rig.owner.socket().catch(() => undefined);
 				joined.send("measurements_batch", batch);
-				await delay(device.rng.pick([0, 5, 20, 80]));
+				await delay(device.rng.pick([0, 2, 5, 20, 80]));
 				joined.socket.ws.terminate();
-				joined = await join();
+				joined = await Joined.open(device, params, spare).catch(join);
 			}
 			while (joined.lastSeq < seq) {
 				if (joined.lastSeq < seq - 1) throw new Error(`batch ${seq - 1} was acknowledged, but is not stored`);

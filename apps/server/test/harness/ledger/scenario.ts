@@ -15,8 +15,9 @@ const WAYS = { ...PAYLOAD_WAYS, ...CHANNEL_WAYS, ...CLIENT_WAYS };
 type WayName = keyof typeof WAYS;
 type PatternName = keyof typeof PATTERNS;
 
-/** Starting Python is too expensive for every pattern. */
-const USUAL_WAYS = (Object.keys(WAYS) as WayName[]).filter((way) => way !== "the Python client");
+/** Starting Python is too expensive for every pattern, and a channel takes only whole seconds. */
+const RARE_WAYS: WayName[] = ["the Python client", "measurements in s"];
+const USUAL_WAYS = (Object.keys(WAYS) as WayName[]).filter((way) => !RARE_WAYS.includes(way));
 const NUMBERED: WayName[] = ["numbered batches", "numbered batches with reconnects"];
 const EXACTLY_ONCE: WayName[] = [...NUMBERED, "DurableStream", "DurableStream with reconnects"];
 
@@ -26,12 +27,24 @@ const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
 	"a backlog of days": USUAL_WAYS.filter((way) => way !== "measurements"),
 	"a backlog at the pace of its samples": ["SensorStream", "DurableStream", "the Python client"],
 	"one timestamp for many samples": [...USUAL_WAYS, "the Python client"],
-	// This pattern matters most in Unix seconds.
-	"a backlog, one by one": [...USUAL_WAYS, ...USUAL_WAYS.map((): WayName => "JSON in s")],
+	"a backlog, one by one": [...USUAL_WAYS, "measurements in s"],
 	// Only line protocol identifies a point by its time.
 	"repeated points": ["line protocol"],
 	"points of earlier steps": ["line protocol"],
 };
+
+/**
+ * First uploads that random choices would rarely make. They need a sensor whose clock is still unknown, or are
+ * expensive. Any `OPENING_PERIOD` consecutive seeds make each of them once.
+ */
+const OPENINGS: readonly [pattern: PatternName | "a large batch", way: WayName][] = [
+	["a large batch", "numbered batches with reconnects"],
+	["a backlog, one by one", "measurements in s"],
+	["a backlog, one by one", "JSON in s"],
+	["a backlog at the pace of its samples", "the Python client"],
+	["a backlog at the pace of its samples", "SensorStream"],
+];
+const OPENING_PERIOD = 20;
 
 const ALL_PATTERNS = Object.keys(PATTERNS) as PatternName[];
 const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter((pattern) =>
@@ -77,6 +90,11 @@ export class Scenario implements Device {
 	/** Sends a random pattern through a random way in. */
 	upload(): Promise<void> {
 		return this.#attempt(() => {
+			const opening = this.steps.length === 1 ? OPENINGS[this.rng.seed % OPENING_PERIOD] : undefined;
+			if (opening !== undefined) {
+				const [name, way] = opening;
+				return this.#send(name, name === "a large batch" ? largeBatch : PATTERNS[name], [way]);
+			}
 			if (this.#session === undefined && this.rng.chance(0.12)) return this.#recordSession();
 			if (this.#mayAddLargeBatch(0.005)) return this.#send("a large batch", largeBatch, NUMBERED);
 			const mayCollide = this.ledger.entries.length > 0 && this.rng.chance(0.3);
