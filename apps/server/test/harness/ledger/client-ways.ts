@@ -10,17 +10,24 @@ import { PYTHON, PYTHON_PACKAGE } from "../python-package.ts";
 import type { Device } from "./device.ts";
 import type { Link, Way } from "./payload-ways.ts";
 
-/** Records each line of its input as one message, and prints how many samples are stored. */
+/**
+ * Records each line of its input as one message. At the end, it prints how many samples are stored. It waits only
+ * briefly for each message, so that the database does not change the pace of the messages.
+ */
 const PYTHON_DEVICE = `
-import json, sys
+import contextlib, json, sys, time
 from sensocto_client import Client
 with Client(sys.argv[1], sys.argv[2]).sensor(sys.argv[3]) as sensor:
+    while sensor.window_s is None:
+        time.sleep(0.01)
     print("ready")
     for line in sys.stdin:
         for reading in json.loads(line):
             sensor.record(reading["signal"], reading["value"], reading["time"])
-        sensor.flush(120)
-        print(sensor.counts.stored)
+        with contextlib.suppress(TimeoutError):
+            sensor.flush(0.3)
+    sensor.flush(120)
+    print(sensor.counts.stored)
 `;
 
 /** The ways in through the client libraries. */
@@ -78,11 +85,11 @@ async function python({ rig, sensorId }: Device, interpreter: string): Promise<L
 		async send(message) {
 			child.stdin.write(`${JSON.stringify(message)}\n`);
 			recorded += message.length;
-			expect(Number((await lines.next()).value), "stored samples").toBe(recorded);
 		},
-		close() {
+		async close() {
 			child.stdin.end();
-			return exited;
+			expect(Number((await lines.next()).value), "stored samples").toBe(recorded);
+			await exited;
 		},
 	};
 }

@@ -49,7 +49,7 @@ export const PATTERNS = {
 
 	// Only a send time distinguishes this from the live samples of a slow clock.
 	"a backlog at the pace of its samples": (device) => ({
-		messages: split(backlog(device, 3, 600, hoursAgo(device)), 1),
+		messages: split(backlog(device, 5, 600, hoursAgo(device)), 1),
 		intervalMs: 600,
 	}),
 
