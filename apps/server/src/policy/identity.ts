@@ -1,6 +1,6 @@
 /** The caller of a connection or request. */
 export type Identity = Credential & {
-	/** Set if the caller's sensor ids come from the server's lists; see `Ownership.resolveForReading`. */
+	/** Set if the caller's sensor ids come from the server's lists; see `SensorIdResolver.resolveForReading`. */
 	readonly usesListedIds?: true;
 };
 

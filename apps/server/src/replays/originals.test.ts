@@ -21,7 +21,8 @@ it("resumes reading when the database is back, and stops once the replay has end
 				return answer;
 			},
 		} as unknown as OriginalsContext["reader"],
-		ownership: { resource: (id) => ({ ...PUBLIC, id }), resolveVisible: (_who, id) => id },
+		ownership: { resource: (id) => ({ ...PUBLIC, id }) },
+		idResolver: { resolveVisible: (_who, id) => id },
 		registry: { lookup: () => undefined },
 		removals: { stored: async () => [] },
 	});

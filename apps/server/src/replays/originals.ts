@@ -2,6 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../domain/sensor-index/sensor-id-resolver.ts";
 import { hasDerivation } from "../domain/sensors/derived/derive.ts";
 import { LIVE_ECG_HZ } from "../domain/sensors/derived/derived-heart.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
@@ -47,7 +48,8 @@ export interface Original {
 export interface OriginalsContext {
 	readonly clock: Clock;
 	readonly log: Logger;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveVisible">;
 	readonly reader: HistoryReader;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly removals: Pick<SensorRemovals, "stored">;
@@ -73,8 +75,8 @@ export class Originals {
 		range: Partial<TimeRange>,
 		speed: number,
 	): Promise<Original | undefined> {
-		const { ownership, reader, registry, removals } = this.#context;
-		const sensorId = ownership.resolveVisible(who, requestedId, "see past");
+		const { ownership, reader, registry, removals, idResolver } = this.#context;
+		const sensorId = idResolver.resolveVisible(who, requestedId, "see past");
 		const [stored] = await removals.stored([sensorId]);
 		if (stored === undefined) return undefined;
 		const offsetMs = stored.clockOffsetMs ?? 0;

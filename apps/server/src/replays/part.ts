@@ -13,7 +13,15 @@ type Dependencies = Pick<
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(
 	{ clock, log, parts }: Base,
-	{ cluster, mirrors, devices, history, sensorIndex: { ownership, registry }, rooms, sensors }: Dependencies,
+	{
+		cluster,
+		mirrors,
+		devices,
+		history,
+		sensorIndex: { ownership, registry, idResolver },
+		rooms,
+		sensors,
+	}: Dependencies,
 ) {
 	const { removals } = sensors;
 	const replays = new Ref<Replays>("the replay service");
@@ -27,7 +35,15 @@ export function replaysPart(
 		newId: () => uuidV7(clock.now()),
 		stamp: (id: string) => cluster.peers.stamp(id),
 		onSensor: sensors.onChange,
-		originals: new Originals({ clock, log, ownership, registry, removals, reader: history.reader }),
+		originals: new Originals({
+			clock,
+			log,
+			ownership,
+			registry,
+			removals,
+			idResolver,
+			reader: history.reader,
+		}),
 		rooms: rooms.store,
 		settled: mirrors.flushHistory,
 		// In a cluster, a replay sensor in the registry may still be playing on another node, so only the node responsible

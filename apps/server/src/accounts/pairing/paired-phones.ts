@@ -5,6 +5,7 @@ import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -21,7 +22,8 @@ export interface PairedPhonesContext {
 	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
 	readonly sessionEnd: (roomId: string) => number | null;
-	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForFeeding">;
 	readonly sharing: Pick<RoomSharing, "add">;
 	readonly store: Pick<RoomStore, "find">;
 	readonly tokens: Pick<TokenStore, "issue" | "redeem" | "verify">;
@@ -62,7 +64,7 @@ export class PairedPhones {
 		person: PairedPhone["person"],
 		room: Room,
 	): Promise<{ secret: string; expiresAtMs: number }> {
-		const { ownership, tokens } = this.#context;
+		const { idResolver, tokens } = this.#context;
 		// Without an admin's role, which the phone does not get.
 		const member: Identity = {
 			kind: "token",
@@ -70,7 +72,7 @@ export class PairedPhones {
 			person: { id: person.id, role: isGuestId(person.id) ? "guest" : "user" },
 		};
 		if (!may(member, "share", room)) throw new SensoctoError("not_room_member");
-		const sensorId = ownership.resolveForFeeding(member, sensorIdOf(person.id, room.id));
+		const sensorId = idResolver.resolveForFeeding(member, sensorIdOf(person.id, room.id));
 		const parent = credentialOf(who, () => true);
 		const claims: PhoneClaims = { name: person.name, parent, roomId: room.id, sensorId };
 		await this.#delete(["phone_code"], person.id, room.id);

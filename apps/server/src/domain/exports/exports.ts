@@ -29,6 +29,7 @@ import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { type AnalysisQueue, analysisQueue } from "../analysis/analysis-queue.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
@@ -85,7 +86,8 @@ export interface ExportsContext {
 	readonly database: DatabaseRef;
 	readonly reader: HistoryReader;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
 	readonly stored: Pick<SensorStore, "find">;
 	/** Resolves once all samples ingested so far are stored. */
 	readonly settled: () => Promise<void>;
@@ -121,7 +123,7 @@ export class Exports {
 			sensorIds,
 		}: ExportRequest,
 	): Promise<AsyncGenerator<string | Uint8Array>> {
-		const { clock, ownership } = this.#context;
+		const { clock, idResolver } = this.#context;
 		const { found, offsets } = await this.#find(who, sensorIds, attributeIds);
 		if (found.length === 0)
 			throw new SensoctoError("nothing_to_export", { received: phrase`These sensors have no stored data` });
@@ -137,7 +139,7 @@ export class Exports {
 		}
 		const signals = isCorrected ? stored.map(withCorrectedBeats) : stored;
 		const notes = await this.#notesOf(who, offsets, range);
-		const participants = new Map([...labels].map(([id, to]) => [ownership.resolveForReading(who, id), to]));
+		const participants = new Map([...labels].map(([id, to]) => [idResolver.resolveForReading(who, id), to]));
 		const people = format === "bids" ? await this.#peopleOf(who, [...offsets.keys()]) : [];
 		const exported = { signals, notes, participants, people, keepsDetails, nowMs: clock.now() };
 		const chunks = ON_THREAD.has(format)
@@ -235,8 +237,8 @@ export class Exports {
 		requestedId: string,
 		attributeIds: ExportRequest["attributeIds"],
 	): Promise<StoredSignal[]> {
-		const { ownership, reader } = this.#context;
-		const sensorId = ownership.resolveForReading(who, requestedId);
+		const { ownership, reader, idResolver } = this.#context;
+		const sensorId = idResolver.resolveForReading(who, requestedId);
 		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: requestedId });
 		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
 		const signals = await findSignals(reader, sensorId, attributeIds);

@@ -28,6 +28,7 @@ export function exportsPart(
 		reader: history.reader,
 		registry: sensorIndex.registry,
 		ownership: sensorIndex.ownership,
+		idResolver: sensorIndex.idResolver,
 		stored: sensorIndex.stored,
 		settled: mirrors.flushHistory,
 		annotations: rooms.annotations,

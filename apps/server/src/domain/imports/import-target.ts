@@ -7,6 +7,7 @@ import type { AdoptedSensor } from "../../storage/history/staging/adopt-series.t
 import { IMPORTER } from "../../storage/history/staging/staged-samples.ts";
 import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Sensors } from "../sensors/live/sensors.ts";
 import { registerStored } from "../sensors/recall/known-sensors.ts";
@@ -18,6 +19,7 @@ export interface ImportTargetsContext {
 	readonly given: Pick<DisplaySettingsStore, "apply">;
 	readonly newId: () => string;
 	readonly ownership: Ownership;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForFeeding">;
 	/** Visibility of a sensor that is imported without a personal owner. */
 	readonly unownedVisibility: AdoptedSensor["visibility"];
 	readonly registry: Registry<SensorRecord>;
@@ -41,8 +43,8 @@ export class ImportTargets {
 	 * @throws SensoctoError `unauthorized`, `sensor_not_imported`
 	 */
 	async find(who: Identity, requestedId: string): Promise<string> {
-		const { ownership, registry, stored } = this.#context;
-		const sensorId = ownership.resolveForFeeding(who, requestedId);
+		const { ownership, registry, idResolver, stored } = this.#context;
+		const sensorId = idResolver.resolveForFeeding(who, requestedId);
 		if (!may(who, "feed", ownership.resource(sensorId))) throw new SensoctoError("unauthorized");
 		const connectorId =
 			registry.lookup(sensorId)?.identity.connectorId ?? (await stored.find([sensorId]))[0]?.connectorId;

@@ -1,18 +1,18 @@
-import { ListenerSet, SensoctoError } from "@sensocto/protocol";
+import { ListenerSet } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { listsSignal } from "../../policy/computed-values.ts";
 import { type Sharing, someResumed } from "../../policy/grants.ts";
-import { type Identity, isGuestId, type Person, personOf } from "../../policy/identity.ts";
+import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
 import { VisibleSensors } from "../../policy/visible-sensors.ts";
 import type { SensorDescriptor } from "../../storage/history/write/descriptors.ts";
-import { ownId, TransferredIds } from "./own-id.ts";
 import type { Introduced, OwnerChange, OwnerRow, OwnerRows, ReplayLink } from "./owner-rows.ts";
+import { SensorIdResolver } from "./sensor-id-resolver.ts";
 
 /** Owner and sharing state of one sensor. */
 interface Owned extends SensorResource {
@@ -66,17 +66,15 @@ const RETRY_MS = 5_000;
  * 1. A sensor without an entry is hidden from everyone except admins and operators.
  * 2. A new sensor belongs to the user who first feeds it, and is visible to members of the rooms it is added to. A
  *    guest's sensor stays hidden after the guest is gone.
- * 3. An id refers to the sensor of the user who fed it first. Other users get a per-user id; see
- *    {@link resolveForFeeding}.
- * 4. The owner is stored before the device gets its reply, and is also passed to the history writer with the samples;
+ * 3. The owner is stored before the device gets its reply, and is also passed to the history writer with the samples;
  *    see {@link accessOf}.
- * 5. A change of owner or visibility is stored before it takes effect.
+ * 4. A change of owner or visibility is stored before it takes effect.
  */
 export class Ownership implements Worker {
+	readonly idResolver: SensorIdResolver;
 	readonly #context: OwnershipContext;
 	readonly #owned = new Map<string, Owned>();
 	readonly #byOwner = new Map<string, Set<string>>();
-	readonly #given = new TransferredIds();
 	readonly #unsaved = new Set<string>();
 	readonly #visibleSets = new Map<VisibleSensors, Identity>();
 	readonly #listeners = new Map<string, Set<() => void>>();
@@ -91,6 +89,7 @@ export class Ownership implements Worker {
 
 	constructor(context: OwnershipContext) {
 		this.#context = context;
+		this.idResolver = new SensorIdResolver(this, context.areIdsSecret);
 	}
 
 	/** Loads all owners and visibilities from the database. */
@@ -159,6 +158,11 @@ export class Ownership implements Worker {
 		this.#computed = computed;
 	}
 
+	/** Returns a sensor's entry. Computed and unknown sensors have none. */
+	find(id: string): SensorResource | undefined {
+		return this.#owned.get(id);
+	}
+
 	/** Returns a sensor as a resource for permission checks. */
 	resource(id: string): SensorResource {
 		const owned = this.#computed(id) ?? this.#owned.get(id);
@@ -171,43 +175,6 @@ export class Ownership implements Worker {
 			rooms: [],
 			isNew: !this.#context.isKnown(id),
 		};
-	}
-
-	/**
-	 * Resolves the id that a caller's device sends to the id of the sensor it feeds.
-	 *
-	 * If the id belongs to another user, returns a per-user id. Devices of different users can therefore use the same id
-	 * without access to each other's sensors. If ids are confidential, every new sensor gets a per-user id.
-	 */
-	resolveForFeeding(who: Identity, id: string): string {
-		const person = personOf(who);
-		const sensor = this.resource(id);
-		if (person === null || sensor.owner === person.id) return id;
-		const own = this.#ownId(id, person);
-		const needsOwnId = !may(who, "feed", sensor) || (this.#context.areIdsSecret && sensor.isNew === true);
-		return needsOwnId || this.#owned.has(own) ? own : id;
-	}
-
-	/**
-	 * Resolves an id in a request. It refers to the caller's own sensor first, as it does for their devices. For a caller
-	 * who uses listed ids, it refers to any visible sensor with exactly that id first.
-	 */
-	resolveForReading(who: Identity, id: string): string {
-		const person = personOf(who);
-		const sensor = this.resource(id);
-		if (person === null || sensor.owner === person.id) return id;
-		const own = this.#owned.get(this.#ownId(id, person));
-		if (own === undefined) return id;
-		if (own.owner === person.id && !who.usesListedIds) return own.id;
-		return sensor.isNew !== true && may(who, "see past", sensor) ? id : own.id;
-	}
-
-	/** Resolves an id to a sensor that the caller may see. @throws SensoctoError `sensor_not_found` */
-	resolveVisible(who: Identity, id: string, action: "see" | "see past" = "see"): string {
-		const sensor = this.resource(this.resolveForReading(who, id));
-		if (!may(who, action, sensor) || sensor.isNew === true)
-			throw new SensoctoError("sensor_not_found", { sensor_id: id });
-		return sensor.id;
 	}
 
 	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
@@ -429,7 +396,7 @@ export class Ownership implements Worker {
 	}
 
 	#own(sensor: Owned, owner: string | null): void {
-		this.#given.changed(sensor.id, sensor.owner, owner);
+		this.idResolver.ownerChanged(sensor.id, sensor.owner, owner);
 		if (sensor.owner !== null) {
 			const ids = this.#byOwner.get(sensor.owner);
 			if (ids?.delete(sensor.id) && ids.size === 0) this.#byOwner.delete(sensor.owner);
@@ -437,12 +404,6 @@ export class Ownership implements Worker {
 		if (owner !== null)
 			this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set<string>()).add(sensor.id));
 		sensor.owner = owner;
-	}
-
-	/** Returns a user's per-user id for this plain id, whether or not that sensor exists. */
-	#ownId(id: string, person: Person): string {
-		const own = ownId(id, person.id);
-		return this.#owned.has(own) ? own : (this.#given.find(own) ?? own);
 	}
 
 	#entry(id: string): Owned {

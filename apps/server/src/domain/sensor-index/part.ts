@@ -68,6 +68,7 @@ export function sensorIndexPart(
 			given,
 			hardware,
 			ownership,
+			idResolver: ownership.idResolver,
 			sources,
 			logRead,
 			watchers: new Map<string, readonly SensorWatcher[]>(),

@@ -25,7 +25,7 @@ import { viewerRoutes } from "./viewer-token-routes.ts";
 export function accountRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
 	const { accounts, cluster, codeGuard, database, history, mail, privacy, rooms } = server;
 	const { auth, authenticator, canRemember, endRevoked, erase, guests, guestStore, me, publicUrl } = accounts;
-	const { ownership, registry } = server.sensorIndex;
+	const { ownership, registry, idResolver } = server.sensorIndex;
 	const { quotas } = server.quotas;
 	const { settings } = config;
 	const audit = server.audit.log;
@@ -42,7 +42,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
 	const sessionEnd = (roomId: string): number | null => server.sessions.running.plannedEnd(roomId);
-	const phones = new PairedPhones({ ...moving, sessionEnd, tokens, sharing: rooms.sharing });
+	const phones = new PairedPhones({ ...moving, idResolver, sessionEnd, tokens, sharing: rooms.sharing });
 	const pairing = { audit, clock, me, phones, store: rooms.store };
 	return parts.make({
 		openRoutes: async (app) => {

@@ -6,6 +6,7 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { type Authenticator, headerTokenOf } from "../../accounts/authenticator.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -24,7 +25,8 @@ interface DataRoutesContext {
 	readonly allowedOrigins: readonly string[];
 	readonly reader: MessageReader;
 	readonly senders: Ref<DataSenders>;
-	readonly ownership: Pick<Ownership, "resolveForFeeding" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForFeeding">;
 }
 
 const name = z.string().max(LIMITS.nameLength).optional();
@@ -67,7 +69,7 @@ interface Sender {
 
 /** The ingress endpoint for devices that send data in HTTP requests. */
 export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Promise<void> {
-	const { allowedOrigins, authenticator, forwarder, ownership, reader, senders } = context;
+	const { allowedOrigins, authenticator, forwarder, ownership, reader, senders, idResolver } = context;
 
 	async function authenticate(request: FastifyRequest, token: string): Promise<Sender> {
 		const { headers, raw } = request;
@@ -80,7 +82,7 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 
 	/** Returns the id of the sensor that a device feeds under this id. @throws SensoctoError `unauthorized` */
 	function resolve({ identity }: Sender, sensorId: string): string {
-		const feeds = ownership.resolveForFeeding(identity, sensorId);
+		const feeds = idResolver.resolveForFeeding(identity, sensorId);
 		if (!may(identity, "feed", ownership.resource(feeds))) throw new SensoctoError("unauthorized");
 		return feeds;
 	}

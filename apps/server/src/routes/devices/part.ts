@@ -13,7 +13,7 @@ import { simulatorRoutes } from "./simulator-routes.ts";
 /** Mounts the routes that receive the data of devices, and those that configure real and simulated devices. */
 export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
 	const { accounts, audit, connectors, http, httpData, payloads, sensors, share, simulator } = server;
-	const { given, ownership, registry } = server.sensorIndex;
+	const { given, idResolver, ownership, registry } = server.sensorIndex;
 	const { mappings, reader, recent, recipes, unrecognised } = payloads;
 	const { settings } = config;
 	const mqtt = {
@@ -25,6 +25,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 		openRoutes: async (app) => {
 			await rootRoutes(app, { root: share.root });
 			await dataRoutes(app, {
+				idResolver,
 				ownership,
 				reader,
 				authenticator: accounts.authenticator,
@@ -39,6 +40,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await recipeRoutes(app, {
 				clock,
 				given,
+				idResolver,
 				ownership,
 				reader,
 				recent,

@@ -30,7 +30,8 @@ import { adoptedRecipe, type TopicRecipe } from "../../web/payloads/similar-reci
 import { sensorParams } from "../sensors/sensor-routes.ts";
 import { ownersFor } from "./mapping-routes.ts";
 
-interface RecipeRoutesContext extends Pick<SensorIndexPart, "given" | "ownership" | "registry"> {
+interface RecipeRoutesContext
+	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
 	readonly clock: Clock;
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly gate: UpgradeGate;

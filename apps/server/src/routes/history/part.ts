@@ -19,6 +19,7 @@ export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): 
 			await recordingRoutes(app, {
 				recordings: recordings.recordings,
 				ownership: sensorIndex.ownership,
+				idResolver: sensorIndex.idResolver,
 				account: (who) => me.account(who),
 			});
 			await exportRoutes(app, exports.signals);

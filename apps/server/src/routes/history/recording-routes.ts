@@ -9,13 +9,15 @@ import {
 import { z } from "zod";
 import type { Recordings } from "../../domain/recordings/recordings.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may, readableRanges } from "../../policy/may.ts";
 
 interface RecordingRoutesContext {
 	readonly recordings: Recordings;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveVisible">;
 	/** Returns the caller's account id. @throws SensoctoError `account_needed` */
 	readonly account: (who: Identity) => Promise<string>;
 }
@@ -27,7 +29,7 @@ const answer = { 200: z.object({ recording: recordingSchema }) };
 /** Registers the routes for the caller's recordings. */
 export async function recordingRoutes(
 	app: TypedApp,
-	{ account, ownership, recordings }: RecordingRoutesContext,
+	{ account, ownership, recordings, idResolver }: RecordingRoutesContext,
 ): Promise<void> {
 	/** Omits the sensors whose data was withdrawn from the caller. */
 	const shown = (who: Identity, recording: Recording): Recording => ({
@@ -65,7 +67,7 @@ export async function recordingRoutes(
 		},
 		async ({ body: { from, name, sensors, to }, identity }) => {
 			const owner = await account(identity);
-			const ids = sensors.map((id) => ownership.resolveVisible(identity, id, "see past"));
+			const ids = sensors.map((id) => idResolver.resolveVisible(identity, id, "see past"));
 			if (ids.some((id) => readableRanges(identity, ownership.resource(id)).length === 0))
 				throw new SensoctoError("history_not_shared");
 			const recording = await recordings.add(owner, {

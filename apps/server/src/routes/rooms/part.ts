@@ -23,7 +23,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { participants, sessions } = server.sessions;
 	const { recordings } = server.recordings;
-	const { ownership } = server.sensorIndex;
+	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
 	const ticketContext = {
 		audit,
@@ -50,7 +50,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 			);
 			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
 			await memberRoutes(app, { guests, me, rows, sharing, store, waiting });
-			sharingRoutes(app, { me, ownership, sharing, store });
+			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await kindRoutes(app, { store, kinds: roomKinds.kinds });
 			await sessionRoutes(app, { me, recordings, sessions, store });
 			practiceRoutes(app, { me, participants, practice, sessions, store });

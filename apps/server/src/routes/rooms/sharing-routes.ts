@@ -5,6 +5,7 @@ import type { Me } from "../../accounts/me.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
@@ -12,7 +13,8 @@ import { roomParams } from "./room-routes.ts";
 
 interface SharingRoutesContext {
 	readonly me: Me;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "resolveVisible" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForReading" | "resolveVisible">;
 	readonly sharing: RoomSharing;
 	readonly store: Pick<RoomStore, "get">;
 }
@@ -36,7 +38,10 @@ const FOR_ANY_ROOM =
 	"A public sensor gets the visibility `room`. Also available to viewers, to former or removed members, and for a deleted room. The response is the same for every room id.";
 
 /** Routes that share sensors with rooms, pause sharing and withdraw data. */
-export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: SharingRoutesContext): void {
+export function sharingRoutes(
+	app: TypedApp,
+	{ me, ownership, idResolver, sharing, store }: SharingRoutesContext,
+): void {
 	app.post(
 		"/api/rooms/:id/sensors/:sensor",
 		{
@@ -50,7 +55,7 @@ export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: 
 			},
 		},
 		async ({ body, identity, params }) => {
-			const sensorId = ownership.resolveVisible(identity, params.sensor);
+			const sensorId = idResolver.resolveVisible(identity, params.sensor);
 			await sharing.add(identity, store.get(params.id), sensorId, body?.history);
 			return { ok: true };
 		},
@@ -170,7 +175,7 @@ export function sharingRoutes(app: TypedApp, { me, ownership, sharing, store }: 
 		},
 		async ({ identity, params }) => {
 			const room = store.get(params.id);
-			const sensorId = ownership.resolveForReading(identity, params.sensor);
+			const sensorId = idResolver.resolveForReading(identity, params.sensor);
 			if (!may(identity, "change", room) && !may(identity, "change", ownership.resource(sensorId)))
 				throw new SensoctoError("forbidden");
 			await sharing.remove(room, sensorId);

@@ -14,7 +14,10 @@ const done = { 200: doneSchema };
 /** Registers the routes for links between sensors. */
 export async function linkRoutes(
 	app: TypedApp,
-	{ linked, sensorIndex: { ownership, registry } }: { linked: LinkedSensors; sensorIndex: SensorIndexPart },
+	{
+		linked,
+		sensorIndex: { ownership, registry, idResolver },
+	}: { linked: LinkedSensors; sensorIndex: SensorIndexPart },
 ): Promise<void> {
 	app.get(
 		"/api/sensors/:id/links",
@@ -53,7 +56,7 @@ export async function linkRoutes(
 			},
 		},
 		async ({ body, identity, params }) => {
-			const otherId = ownership.resolveVisible(identity, params.other);
+			const otherId = idResolver.resolveVisible(identity, params.other);
 			if (otherId === params.id)
 				throw new SensoctoError("bad_request", { received: phrase`the same sensor twice` });
 			await linked.link(params.id, otherId, body.relation);
@@ -68,7 +71,7 @@ export async function linkRoutes(
 			schema: { summary: "Unlink two sensors", tags, params, response: done },
 		},
 		async ({ identity, params }) => {
-			await linked.unlink(params.id, ownership.resolveVisible(identity, params.other));
+			await linked.unlink(params.id, idResolver.resolveVisible(identity, params.other));
 			return { ok: true };
 		},
 	);

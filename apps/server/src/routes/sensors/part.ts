@@ -24,7 +24,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const { accounts, alerts, audit, cluster, database, history, liveValues, load, mail, quotas } = server;
 	const { repairs, search, sensorIndex, sensorLinks, sockets, thresholds } = server;
 	const { me, publicUrl, whileValid } = accounts;
-	const { given, hardware, logRead, ownership, registry, stored } = sensorIndex;
+	const { given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
 	const { directory, removals: sensorRemovals } = server.sensors;
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
@@ -49,6 +49,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await linkRoutes(app, { sensorIndex, linked: sensorLinks.linked });
 			await thresholdRoutes(app, {
 				...thresholds,
+				idResolver,
 				tests,
 				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
 				account: (who) => me.account(who),
@@ -65,8 +66,8 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 			});
 			await streamRoutes(app, {
 				clock,
+				idResolver,
 				maxConnections,
-				ownership,
 				whileValid,
 				liveValues: liveValues.open,
 				streams: liveValues.streams,

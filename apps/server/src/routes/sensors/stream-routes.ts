@@ -1,7 +1,7 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
 import type { ConnectionQuota } from "../../domain/quotas/connection-quota.ts";
-import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { beginStream } from "../../web/http/streaming-response.ts";
@@ -11,7 +11,7 @@ import { STREAM_FORMATS, ValueStream, type ValueStreamContext } from "../../web/
 const MAX_SENSORS = 500;
 
 interface StreamRoutesContext extends ValueStreamContext {
-	readonly ownership: Pick<Ownership, "resolveVisible">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveVisible">;
 	/** The open streams. */
 	readonly streams: Set<ValueStream>;
 	/** Maximum number of streams and sockets together. */
@@ -46,7 +46,7 @@ const samples = {
 
 /** Registers the route that streams live values. */
 export function streamRoutes(app: TypedApp, context: StreamRoutesContext): void {
-	const { maxConnections: limit, ownership, streams } = context;
+	const { maxConnections: limit, idResolver, streams } = context;
 	app.addHook("preClose", async () => {
 		for (const stream of streams) stream.end(new SensoctoError("server_shutdown"));
 	});
@@ -69,7 +69,7 @@ export function streamRoutes(app: TypedApp, context: StreamRoutesContext): void 
 			if (sensors.length === 0) throw new SensoctoError("validation_failed", { received: "no sensors" });
 			if (sensors.length * attributes.length > LIMITS.subscriptionsPerViewer)
 				throw new SensoctoError("too_many_subscriptions");
-			for (const id of sensors) ownership.resolveVisible(identity, id);
+			for (const id of sensors) idResolver.resolveVisible(identity, id);
 			if (streams.size + context.sockets() >= limit)
 				throw new SensoctoError("too_many_connections", { limit });
 			if (raw.socket.destroyed) return reply.hijack();

@@ -8,6 +8,7 @@ import {
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { AlarmNotices } from "../../domain/thresholds/alarm-notices.ts";
 import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import type { ThresholdWatch } from "../../domain/thresholds/threshold-watch.ts";
@@ -23,7 +24,8 @@ interface ThresholdRoutesContext {
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
 	readonly tests: AttemptCounter;
-	readonly ownership: Pick<Ownership, "resolveVisible" | "resource">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveVisible">;
 	readonly attributeOf: (sensorId: string, attributeId: string) => AttributeSummary | undefined;
 	readonly unitOf: (sensorId: string, attributeId: string) => string | null;
 	readonly view: (threshold: Threshold) => z.infer<typeof thresholdSchema>;
@@ -45,6 +47,7 @@ export async function thresholdRoutes(
 		clock,
 		notices,
 		ownership,
+		idResolver,
 		tests,
 		thresholds,
 		unitOf,
@@ -87,7 +90,7 @@ export async function thresholdRoutes(
 		},
 		async ({ body: { attribute_id, sensor_id, ...choice }, identity }) => {
 			const owner = await account(identity);
-			const sensorId = ownership.resolveVisible(identity, sensor_id);
+			const sensorId = idResolver.resolveVisible(identity, sensor_id);
 			const attributeId = readAttributeName(attribute_id)?.id ?? attribute_id;
 			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
 			const unit = unitOf(sensorId, attributeId);

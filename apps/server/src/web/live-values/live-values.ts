@@ -5,6 +5,7 @@ import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
 import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
@@ -47,7 +48,8 @@ export interface Subscriber {
 /** Dependencies of {@link LiveValues}. */
 export interface LiveValuesContext extends ViewingContext {
 	readonly log: Logger;
-	readonly ownership: Pick<Ownership, "resolveForReading" | "visibleTo">;
+	readonly ownership: Pick<Ownership, "visibleTo">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
 	onSensorChange(listener: (record: SensorRecord) => void): Release;
 }
 
@@ -115,7 +117,7 @@ export class LiveValues implements ViewerSink {
 
 	/** Whether a sensor still exists, and the subscriber may see it. */
 	sees(sensorId: string): boolean {
-		const id = this.#context.ownership.resolveForReading(this.#subscriber.identity, sensorId);
+		const id = this.#context.idResolver.resolveForReading(this.#subscriber.identity, sensorId);
 		return (
 			!this.#isClosed &&
 			this.#context.registry.lookup(id) !== undefined &&
@@ -192,11 +194,11 @@ export class LiveValues implements ViewerSink {
 	/** Updates the subscriptions to these sensors and the named ones. Returns false if the new ones exceed the limit. */
 	#update(sensorIds: readonly string[]): boolean {
 		if (this.#isClosed) return true;
-		const { ownership } = this.#context;
+		const { idResolver } = this.#context;
 		const before = this.#named;
 		this.#named = Map.groupBy(
 			this.#selectors.filter(({ sensorId }) => sensorId !== undefined),
-			({ sensorId }) => ownership.resolveForReading(this.#subscriber.identity, sensorId!),
+			({ sensorId }) => idResolver.resolveForReading(this.#subscriber.identity, sensorId!),
 		);
 		const added: Subscription[] = [];
 		const removed: Subscription[] = [];

@@ -6,8 +6,11 @@ import type { ValueStream } from "./value-stream.ts";
 type Dependencies = Pick<WebParts, "sensorIndex" | "sensors">;
 
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
-export function liveValuesPart({ log, parts }: Base, { sensorIndex: { ownership }, sensors }: Dependencies) {
-	const context = { ...sensors.viewing, log, ownership, onSensorChange: sensors.onChange };
+export function liveValuesPart(
+	{ log, parts }: Base,
+	{ sensorIndex: { ownership, idResolver }, sensors }: Dependencies,
+) {
+	const context = { ...sensors.viewing, log, ownership, idResolver, onSensorChange: sensors.onChange };
 	const liveValues = (subscriber: Subscriber): LiveValues => new LiveValues(context, subscriber);
 	const streams = new Set<ValueStream>();
 	return parts.make(

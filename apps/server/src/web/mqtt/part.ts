@@ -38,7 +38,7 @@ export function mqttPart(
 		whileValid,
 		join: devices.joinSensor,
 		liveValues: liveValues.open,
-		resolveForFeeding: (who: Identity, id: string) => sensorIndex.ownership.resolveForFeeding(who, id),
+		resolveForFeeding: (who: Identity, id: string) => sensorIndex.idResolver.resolveForFeeding(who, id),
 	};
 
 	const server = new Ref<MqttServer>("the MQTT server");

@@ -32,7 +32,7 @@ describe("knownAttributes", () => {
 		});
 		record.sensor!.ingest([at("heartrate", 60, 1), at("heartrate", 62, 2)], 0);
 		const lookUp = (name: string, sender: Identity = user("ann")) =>
-			knownAttributes({ ownership, registry }, sender)("s", name);
+			knownAttributes({ ownership, registry, idResolver: ownership.idResolver }, sender)("s", name);
 		return { device, lookUp, record };
 	}
 

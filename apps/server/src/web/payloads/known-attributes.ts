@@ -8,13 +8,13 @@ import { may } from "../../policy/may.ts";
 
 /** Returns the attribute lookup for one message. It covers only the sensors that the sender may feed. */
 export function knownAttributes(
-	{ ownership, registry }: Pick<SensorIndexPart, "ownership" | "registry">,
+	{ ownership, registry, idResolver }: Pick<SensorIndexPart, "ownership" | "registry" | "idResolver">,
 	sender: Identity,
 ): KnownAttributes {
 	const records = new Map<string, SensorRecord | undefined>();
 	return (sensorId, name) => {
 		if (!records.has(sensorId)) {
-			const id = ownership.resolveForFeeding(sender, sensorId);
+			const id = idResolver.resolveForFeeding(sender, sensorId);
 			records.set(sensorId, may(sender, "feed", ownership.resource(id)) ? registry.lookup(id) : undefined);
 		}
 		const record = records.get(sensorId);

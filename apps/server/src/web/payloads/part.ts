@@ -23,8 +23,8 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 	const recipes = new Recipes(database.ref);
 	const recent = new RecentMessages();
 	const { gate } = database;
-	const { given, ownership, registry } = sensorIndex;
-	const shared = { gate, given, ownership, recent, recipes, registry };
+	const { given, ownership, registry, idResolver } = sensorIndex;
+	const shared = { gate, given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
 		announcements,
 		clock,

@@ -18,7 +18,7 @@ export interface SenderRecipes {
 }
 
 /** Dependencies of {@link senderRecipes}. */
-export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" | "registry"> {
+export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" | "registry" | "idResolver"> {
 	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -32,10 +32,10 @@ const NEW_SENSOR_OF_1_2: SensorSetup = { ...NEW_SENSOR, recipe: { version: 1, ru
 
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ gate, ownership, recent, recipes, registry }: SenderRecipesContext,
+	{ gate, ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
-	const resolve = (sensorId: string) => ownership.resource(ownership.resolveForFeeding(sender, sensorId));
+	const resolve = (sensorId: string) => ownership.resource(idResolver.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
