@@ -22,7 +22,8 @@ const store = new RoomStore({
 	log: silentLogger,
 	outbox,
 	rows: new RoomRows(access, outbox),
-	ownership: { roomChanged: () => {}, share: () => {} },
+	audience: { roomChanged: () => {} },
+	ownership: { share: () => {} },
 	bytes: (count) => crypto.getRandomValues(new Uint8Array(count)),
 });
 store.onChange(() => process.kill(process.pid, "SIGKILL"));

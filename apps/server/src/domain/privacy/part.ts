@@ -15,7 +15,7 @@ export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 		rooms: { rows, store },
 		sensors,
 	} = dependencies;
-	const { ownership, registry } = sensorIndex;
+	const { audience, ownership, registry } = sensorIndex;
 	const ownSensors = new OwnSensors({ grantRows: rows.grants, ownership, recordings, registry, store });
 
 	const isRestricted = new WeakMap<SensorRecord, boolean>();
@@ -36,7 +36,7 @@ export function privacyPart({ parts }: Base, dependencies: Dependencies) {
 		if (record !== undefined) sensors.recorder.refresh(record);
 		ownSensors.changed(sensorId);
 	};
-	ownership.onAnyChange(changed);
+	audience.onAnyChange(changed);
 	recordings.listeners.add(changed);
 
 	return parts.make(

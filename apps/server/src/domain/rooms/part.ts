@@ -73,6 +73,7 @@ export function roomsPart(
 		outbox,
 		rows,
 		ownership: sensorIndex.ownership,
+		audience: sensorIndex.audience,
 		bytes: randomBytes,
 		isAlone: cluster.isAlone,
 		refreshValues: async (id) => (sensorIndex.registry.lookup(id)?.remote ? mirrors.refresh() : undefined),
@@ -88,7 +89,7 @@ export function roomsPart(
 	});
 	sensors.clockListeners.add((record) => void grants.clockSet(record));
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const practice = new PracticeRooms({ ownership: sensorIndex.ownership, rows, store });
+	const practice = new PracticeRooms({ audience: sensorIndex.audience, rows, store });
 	const sharing = new RoomSharing({ ...sensorIndex, grants, practice, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
 	const exchange = new FileExchange({

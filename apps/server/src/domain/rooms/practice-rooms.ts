@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import { isGuestId } from "../../policy/identity.ts";
-import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import { DEFAULT_DETAILS, type RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
@@ -21,7 +21,7 @@ const DETAILS: RoomDetails = {
 
 /** Dependencies of {@link PracticeRooms}. */
 export interface PracticeRoomsContext {
-	readonly ownership: Pick<Ownership, "roomChanged">;
+	readonly audience: Pick<SensorAudience, "roomChanged">;
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "all" | "find" | "follow" | "get" | "of" | "onChange" | "practiceRoomsOf">;
 }
@@ -43,7 +43,7 @@ export class PracticeRooms {
 				"personId" in event || ["closed", "practice sharing changed"].includes(event.kind);
 			if (practiceOf !== undefined || !affectsReaders) return;
 			for (const room of context.store.all())
-				if (room.practiceOf !== undefined) context.ownership.roomChanged(room);
+				if (room.practiceOf !== undefined) context.audience.roomChanged(room);
 		});
 	}
 

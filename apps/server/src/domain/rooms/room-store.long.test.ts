@@ -73,8 +73,8 @@ async function open(clock = new FakeClock(), isAlone = true) {
 			codes.length > 0
 				? new Uint8Array(count).fill(codes.shift()!)
 				: crypto.getRandomValues(new Uint8Array(count)),
+		audience: { roomChanged: () => {} },
 		ownership: {
-			roomChanged: () => {},
 			share: (sensorId, room, isShared) => {
 				const rooms = shared.get(sensorId) ?? new Set();
 				shared.set(sensorId, rooms);

@@ -15,6 +15,7 @@ import { Job } from "../../infrastructure/job.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { isOpenToAll, mustWait, type RoomResource } from "../../policy/rooms.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
 import type { RoomDetails } from "./room-resources.ts";
@@ -42,7 +43,8 @@ export interface RoomStoreContext {
 	/** Fetches the values of a sensor on another node. A room that gains it may see its latest value, but no older one. */
 	readonly refreshValues?: (sensorId: string) => Promise<void>;
 	/** A sensor's visibility depends on the rooms that it is in. */
-	readonly ownership: Pick<Ownership, "share" | "roomChanged">;
+	readonly ownership: Pick<Ownership, "share">;
+	readonly audience: Pick<SensorAudience, "roomChanged">;
 	/** Returns cryptographically secure random bytes, because a code grants access to a room. */
 	readonly bytes: (count: number) => Uint8Array;
 }
@@ -186,7 +188,7 @@ export class RoomStore implements Worker {
 			room.details = { ...room.details, ...change };
 			room.updatedAt = now;
 			if (!room.isPublic) room.uninvited.clear();
-			this.#context.ownership.roomChanged(room);
+			this.#context.audience.roomChanged(room);
 			this.#emit(room, event);
 		});
 	}
@@ -402,7 +404,7 @@ export class RoomStore implements Worker {
 	}
 
 	#refresh(room: Room, now: Room, event: RoomEvent): void {
-		const { ownership } = this.#context;
+		const { audience } = this.#context;
 		this.#codes.delete(room.joinCode);
 		const { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt } = now;
 		Object.assign(room, { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt });
@@ -414,7 +416,7 @@ export class RoomStore implements Worker {
 			if (room.unstored.has(id) && !stored?.isPaused && !stored?.isHidden) continue;
 			if (!isDeepStrictEqual(room.sharing.get(id), stored)) this.#share(room, id, stored);
 		}
-		ownership.roomChanged(room);
+		audience.roomChanged(room);
 		this.#emit(room, event);
 	}
 
@@ -442,7 +444,7 @@ export class RoomStore implements Worker {
 
 	#setRole(room: Room, personId: string, role: RoomRole, event: RoomEvent): void {
 		room.members.set(personId, role);
-		this.#context.ownership.roomChanged(room);
+		this.#context.audience.roomChanged(room);
 		this.#emit(room, event);
 	}
 
@@ -451,7 +453,7 @@ export class RoomStore implements Worker {
 		room.guests.delete(personId);
 		room.uninvited.delete(personId);
 		room.practiceSharers.delete(personId);
-		this.#context.ownership.roomChanged(room);
+		this.#context.audience.roomChanged(room);
 		this.#emit(room, event);
 	}
 

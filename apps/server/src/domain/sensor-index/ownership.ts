@@ -3,15 +3,13 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { listsSignal } from "../../policy/computed-values.ts";
-import { type Sharing, someResumed } from "../../policy/grants.ts";
+import type { Sharing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
-import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
-import { VisibleSensors } from "../../policy/visible-sensors.ts";
 import type { SensorDescriptor } from "../../storage/history/write/descriptors.ts";
 import type { Introduced, OwnerChange, OwnerRow, OwnerRows, ReplayLink } from "./owner-rows.ts";
+import { SensorAudience } from "./sensor-audience.ts";
 import { SensorIdResolver } from "./sensor-id-resolver.ts";
 
 /** Owner and sharing state of one sensor. */
@@ -60,7 +58,7 @@ export type ChangeWithGrants = (
 const RETRY_MS = 5_000;
 
 /**
- * Tracks the owner and visibility of each sensor.
+ * Tracks the owner and visibility of each sensor, and reports their changes to its {@link SensorAudience}.
  *
  * Invariants:
  * 1. A sensor without an entry is hidden from everyone except admins and operators.
@@ -71,15 +69,13 @@ const RETRY_MS = 5_000;
  * 4. A change of owner or visibility is stored before it takes effect.
  */
 export class Ownership implements Worker {
+	readonly audience = new SensorAudience(this);
 	readonly idResolver: SensorIdResolver;
 	readonly #context: OwnershipContext;
 	readonly #owned = new Map<string, Owned>();
 	readonly #byOwner = new Map<string, Set<string>>();
 	readonly #unsaved = new Set<string>();
-	readonly #visibleSets = new Map<VisibleSensors, Identity>();
-	readonly #listeners = new Map<string, Set<() => void>>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
-	readonly #anyListeners = new ListenerSet<[sensorId: string]>();
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
 	readonly #claiming = new Set<{ readonly id: string; readonly owner: string }>();
@@ -110,7 +106,7 @@ export class Ownership implements Worker {
 			if (owner === null && this.#unsaved.has(id)) continue;
 			this.#apply(row);
 			if (owner !== before) this.#ownerListeners.emit(id);
-			this.#notify(id);
+			this.audience.sensorChanged(id);
 		}
 		const found = new Set(rows.map(({ external_id }) => external_id));
 		return ids.filter((id) => !found.has(id));
@@ -120,7 +116,7 @@ export class Ownership implements Worker {
 	adopt(sensor: Introduced, owner: string | null, visibility: Visibility): void {
 		if (this.#owned.get(sensor.id)?.isUnclaimed === false) return;
 		this.#assign(sensor.id, owner, visibility).introduced = sensor;
-		this.#notify(sensor.id);
+		this.audience.sensorChanged(sensor.id);
 	}
 
 	/** Restores the owners of sensors whose first samples are still in spill files, so that no other user can claim their ids. */
@@ -177,24 +173,6 @@ export class Ownership implements Worker {
 		};
 	}
 
-	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
-	visibleTo(who: Identity): VisibleSensors | null {
-		if (seesEverything(who)) return null;
-		const visibleSensors = new VisibleSensors(
-			[...this.#owned.keys()].filter((id) => may(who, "see", this.resource(id))),
-			(closed) => this.#visibleSets.delete(closed),
-			(id, clockOffsetMs) => historyStart(who, this.resource(id), clockOffsetMs),
-			(id, deviceMs) => seesLatest(who, this.resource(id), deviceMs),
-			{
-				lists: (id, attributeId, lastMs) => listsSignal(who, this.resource(id), attributeId, lastMs),
-				isPersonal: () =>
-					this.ownedBy(personOf(who)?.id ?? "").some((id) => someResumed(this.resource(id), () => true)),
-			},
-		);
-		this.#visibleSets.set(visibleSensors, who);
-		return visibleSensors;
-	}
-
 	/** Assigns a new sensor to the caller that feeds it. Does nothing for a sensor that has been claimed. */
 	async claim(sensor: Introduced, who: Identity): Promise<void> {
 		const person = personOf(who);
@@ -202,7 +180,7 @@ export class Ownership implements Worker {
 		if (this.resource(sensor.id).isNew !== true && !isReserved) return;
 		if (this.#context.isShared && person !== null && (await this.#claimInDatabase(sensor, person.id))) return;
 		this.#assign(sensor.id, person?.id ?? null, this.#initialVisibility(sensor, who)).introduced = sensor;
-		this.#notify(sensor.id);
+		this.audience.sensorChanged(sensor.id);
 		// The row of an unowned sensor is inserted with its first sample, so a device that only joins leaves no trace.
 		if (person === null) return;
 		this.#unsaved.add(sensor.id);
@@ -241,7 +219,7 @@ export class Ownership implements Worker {
 			await this.#context.rows.setReplay(id, link, visibility);
 		}
 		sensor.visibility = visibility;
-		this.#notify(id);
+		this.audience.sensorChanged(id);
 	}
 
 	/** Changes a sensor's owner (null for none) or visibility, and its grants with it. @throws SensoctoError `storage_unavailable` */
@@ -259,7 +237,7 @@ export class Ownership implements Worker {
 		owned.publicSharing = grants?.publicSharing;
 		this.#assign(id, owner === undefined ? owned.owner : owner, visibility ?? owned.visibility);
 		if (owner !== undefined) this.#ownerListeners.emit(id);
-		this.#notify(id);
+		this.audience.sensorChanged(id);
 		await grants?.load();
 	}
 
@@ -273,12 +251,7 @@ export class Ownership implements Worker {
 	share(id: string, room: RoomResource, sharing: Sharing | undefined): void {
 		if (sharing !== undefined) this.#entry(id).rooms.set(room, sharing);
 		else this.#owned.get(id)?.rooms.delete(room);
-		this.#notify(id);
-	}
-
-	/** Re-evaluates the visibility of a room's sensors after its membership has changed. */
-	roomChanged(room: RoomResource): void {
-		for (const { id, rooms } of this.#owned.values()) if (rooms.has(room)) this.#notify(id);
+		this.audience.sensorChanged(id);
 	}
 
 	/** Number of sensors, including those that the registry has evicted. */
@@ -303,7 +276,7 @@ export class Ownership implements Worker {
 			if (owned.owner !== personId) continue;
 			this.#own(owned, null);
 			this.#ownerListeners.emit(owned.id);
-			this.#notify(owned.id);
+			this.audience.sensorChanged(owned.id);
 		}
 	}
 
@@ -324,7 +297,7 @@ export class Ownership implements Worker {
 		this.#own(sensor, null);
 		this.#owned.delete(id);
 		this.#unsaved.delete(id);
-		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.set(id, false);
+		this.audience.sensorRemoved(id);
 	}
 
 	/** Subscribes to purged sensors. Returns a function that unsubscribes. */
@@ -332,25 +305,9 @@ export class Ownership implements Worker {
 		return this.#goneListeners.add(listener);
 	}
 
-	/** Subscribes to changes of one sensor's owner or visibility. Returns a function that unsubscribes. */
-	onChange(sensorId: string, listener: () => void): () => void {
-		const listeners = this.#listeners.get(sensorId) ?? new Set();
-		this.#listeners.set(sensorId, listeners.add(listener));
-		return () => {
-			listeners.delete(listener);
-			if (listeners.size === 0 && this.#listeners.get(sensorId) === listeners)
-				this.#listeners.delete(sensorId);
-		};
-	}
-
 	/** Subscribes to owner changes of all sensors. Returns a function that unsubscribes. */
 	onOwner(listener: (sensorId: string) => void): () => void {
 		return this.#ownerListeners.add(listener);
-	}
-
-	/** Calls `listener` with every sensor whose owner or audience may have changed. */
-	onAnyChange(listener: (sensorId: string) => void): void {
-		this.#anyListeners.add(listener);
 	}
 
 	#apply({ external_id, guest_id, id, owner_id, public_sharing, replay, visibility }: OwnerRow): void {
@@ -365,7 +322,7 @@ export class Ownership implements Worker {
 		if (replayed !== undefined) sensor.replayed = replayed;
 		sensor.original = this.#computed(originalId) ?? this.#entry(originalId);
 		sensor.unfollow?.();
-		sensor.unfollow = this.onChange(originalId, () => this.#notify(sensor.id));
+		sensor.unfollow = this.audience.onChange(originalId, () => this.audience.sensorChanged(sensor.id));
 	}
 
 	/**
@@ -421,13 +378,6 @@ export class Ownership implements Worker {
 			this.#owned.set(id, owned);
 		}
 		return owned;
-	}
-
-	#notify(id: string): void {
-		const sensor = this.resource(id);
-		for (const [visibleSensors, who] of this.#visibleSets) visibleSensors.set(id, may(who, "see", sensor));
-		for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
-		this.#anyListeners.emit(id);
 	}
 
 	/** Inserts the rows of claimed sensors. After a failure, the remaining ones are retried later. */

@@ -33,8 +33,9 @@ export function sensorIndexPart(
 		areIdsSecret: config.settings.SENSOR_IDS_SECRET,
 		isShared: cluster.node !== undefined,
 	});
+	const { audience, idResolver } = ownership;
 	const hardware = new SensorHardware(database.ref, ownership, clock);
-	const sources = new Sources({ clock, ownership, peers: cluster.peers });
+	const sources = new Sources({ audience, clock, ownership, peers: cluster.peers });
 	ownership.onPurged((id) => given.forget(id));
 	const load = async (target: typeof registry): Promise<void> => {
 		await given.load();
@@ -68,7 +69,8 @@ export function sensorIndexPart(
 			given,
 			hardware,
 			ownership,
-			idResolver: ownership.idResolver,
+			audience,
+			idResolver,
 			sources,
 			logRead,
 			watchers: new Map<string, readonly SensorWatcher[]>(),

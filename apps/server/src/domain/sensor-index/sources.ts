@@ -6,6 +6,7 @@ import { type Edge, lastEdge } from "../../policy/computed-values.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Ownership } from "./ownership.ts";
+import type { SensorAudience } from "./sensor-audience.ts";
 
 /** Longest time for which a computation waits for a device's clock to reach an edge, in ms. Devices buffer for up to 25 s. */
 const MAX_WAIT_MS = 30_000;
@@ -26,8 +27,9 @@ export interface DeletedSamples {
 
 /** Dependencies of {@link Sources}. */
 export interface SourcesContext {
+	readonly audience: Pick<SensorAudience, "onAnyChange">;
 	readonly clock: Clock;
-	readonly ownership: Pick<Ownership, "onAnyChange" | "onPurged" | "resource">;
+	readonly ownership: Pick<Ownership, "onPurged" | "resource">;
 	readonly peers: Pick<Peers, "broadcast" | "on">;
 }
 
@@ -43,10 +45,10 @@ export class Sources {
 	readonly #restarts = new ListenerSet<[sensorId: string]>();
 	readonly #deletions = new ListenerSet<[deleted: DeletedSamples]>();
 
-	constructor({ clock, ownership, peers }: SourcesContext) {
+	constructor({ audience, clock, ownership, peers }: SourcesContext) {
 		this.#peers = peers;
 		const startedAt = clock.now();
-		ownership.onAnyChange((sensorId) => {
+		audience.onAnyChange((sensorId) => {
 			const known = this.#edges.get(sensorId);
 			const edge = lastEdge(ownership.resource(sensorId));
 			if (edge === undefined || edge.serverMs < (known?.serverMs ?? 0) || isDeepStrictEqual(edge, known))

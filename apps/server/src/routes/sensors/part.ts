@@ -24,7 +24,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const { accounts, alerts, audit, cluster, database, history, liveValues, load, mail, quotas } = server;
 	const { repairs, search, sensorIndex, sensorLinks, sockets, thresholds } = server;
 	const { me, publicUrl, whileValid } = accounts;
-	const { given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
+	const { audience, given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
 	const { directory, removals: sensorRemovals } = server.sensors;
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
@@ -34,6 +34,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await displayRoutes(app, { directory, hardware, ownership, registry, givenNames: given });
 			await removalRoutes(app, { directory, ownership, sensorRemovals, removals: history.removals });
 			await sensorRoutes(app, {
+				audience,
 				directory,
 				ownership,
 				load: load.load,

@@ -29,7 +29,8 @@ it("rejects history requests with a retry delay while memory is critical, and se
 	const directory = new Ref<SensorsStateAgent>("directory");
 	await sensorRoutes(app, {
 		directory,
-		ownership: { visibleTo: () => null, resource: (id) => ({ ...PUBLIC, id }) },
+		audience: { visibleTo: () => null },
+		ownership: { resource: (id) => ({ ...PUBLIC, id }) },
 		audit: { recordRead: () => {} },
 		clockOffset: () => 0,
 		load,
@@ -86,7 +87,8 @@ it("returns an evicted sensor with its stored last values, but not one that was 
 	};
 	await sensorRoutes(app, {
 		directory,
-		ownership: { visibleTo: () => null, resource: (id) => ({ ...PUBLIC, id }) },
+		audience: { visibleTo: () => null },
+		ownership: { resource: (id) => ({ ...PUBLIC, id }) },
 		audit: { recordRead: () => {} },
 		clockOffset: () => 0,
 		load: new SystemLoad("production"),

@@ -4,6 +4,7 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
@@ -30,7 +31,8 @@ interface SensorRoutesContext {
 	readonly historyReader: Pick<HistoryReader, "read">;
 	readonly load: SystemLoad;
 	readonly now: () => number;
-	readonly ownership: Pick<Ownership, "visibleTo" | "resource">;
+	readonly audience: Pick<SensorAudience, "visibleTo">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly audit: Pick<AuditLog, "recordRead">;
 	/** Server time minus device time of a sensor in ms; 0 if unknown. */
 	readonly clockOffset: (sensorId: string) => number;
@@ -88,7 +90,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 	/** Pending lists by `VisibleSensors.key`. Callers that see the same sensors share one. */
 	const lists = new Map<string, SharedList>();
 	const listFor = async (who: Identity): Promise<SerialisedList> => {
-		const visibleSensors = context.ownership.visibleTo(who);
+		const visibleSensors = context.audience.visibleTo(who);
 		const key = visibleSensors?.key ?? "";
 		const list =
 			lists.get(key) ?? new SharedList("sensors", () => context.directory.get().all(visibleSensors));

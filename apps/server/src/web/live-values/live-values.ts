@@ -4,7 +4,7 @@ import type { Logger } from "pino";
 import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
 import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
-import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
@@ -48,7 +48,7 @@ export interface Subscriber {
 /** Dependencies of {@link LiveValues}. */
 export interface LiveValuesContext extends ViewingContext {
 	readonly log: Logger;
-	readonly ownership: Pick<Ownership, "visibleTo">;
+	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
 	onSensorChange(listener: (record: SensorRecord) => void): Release;
 }
@@ -83,7 +83,7 @@ export class LiveValues implements ViewerSink {
 	constructor(context: LiveValuesContext, subscriber: Subscriber) {
 		this.#context = context;
 		this.#subscriber = subscriber;
-		this.#visibleSensors = context.ownership.visibleTo(subscriber.identity);
+		this.#visibleSensors = context.audience.visibleTo(subscriber.identity);
 		this.#viewing = new Viewing(context, this, "columns", subscriber.identity, this.#visibleSensors);
 		const person = personOf(subscriber.identity);
 		this.#releases = [

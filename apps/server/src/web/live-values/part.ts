@@ -8,9 +8,9 @@ type Dependencies = Pick<WebParts, "sensorIndex" | "sensors">;
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(
 	{ log, parts }: Base,
-	{ sensorIndex: { ownership, idResolver }, sensors }: Dependencies,
+	{ sensorIndex: { audience, idResolver }, sensors }: Dependencies,
 ) {
-	const context = { ...sensors.viewing, log, ownership, idResolver, onSensorChange: sensors.onChange };
+	const context = { ...sensors.viewing, log, audience, idResolver, onSensorChange: sensors.onChange };
 	const liveValues = (subscriber: Subscriber): LiveValues => new LiveValues(context, subscriber);
 	const streams = new Set<ValueStream>();
 	return parts.make(

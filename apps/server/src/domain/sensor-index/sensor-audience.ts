@@ -1,0 +1,90 @@
+import { ListenerSet } from "@sensocto/protocol";
+import { listsSignal } from "../../policy/computed-values.ts";
+import { someResumed } from "../../policy/grants.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
+import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
+import type { SensorResource } from "../../policy/resources.ts";
+import type { RoomResource } from "../../policy/rooms.ts";
+import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.ts";
+
+/** The lookups of `Ownership` that permission checks need. */
+interface Sensors {
+	ids(): Iterable<string>;
+	ownedBy(personId: string): string[];
+	resource(id: string): SensorResource;
+}
+
+/**
+ * Propagates changes of a sensor's permissions to its viewers and to other listeners.
+ *
+ * Invariant: every open {@link VisibleSensors} is up to date before a listener is called.
+ */
+export class SensorAudience {
+	readonly #sensors: Sensors;
+	readonly #visibleSets = new Map<VisibleSensors, Identity>();
+	readonly #listeners = new Map<string, Set<() => void>>();
+	readonly #anyListeners = new ListenerSet<[sensorId: string]>();
+
+	constructor(sensors: Sensors) {
+		this.#sensors = sensors;
+	}
+
+	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
+	visibleTo(who: Identity): VisibleSensors | null {
+		if (seesEverything(who)) return null;
+		const sensors = this.#sensors;
+		const visibleSensors = new VisibleSensors(
+			[...sensors.ids()].filter((id) => may(who, "see", sensors.resource(id))),
+			(closed) => this.#visibleSets.delete(closed),
+			(id, clockOffsetMs) => historyStart(who, sensors.resource(id), clockOffsetMs),
+			(id, deviceMs) => seesLatest(who, sensors.resource(id), deviceMs),
+			this.#signalAccess(who),
+		);
+		this.#visibleSets.set(visibleSensors, who);
+		return visibleSensors;
+	}
+
+	/** Subscribes to changes of one sensor's owner or visibility. Returns a function that unsubscribes. */
+	onChange(sensorId: string, listener: () => void): () => void {
+		const listeners = this.#listeners.get(sensorId) ?? new Set();
+		this.#listeners.set(sensorId, listeners.add(listener));
+		return () => {
+			listeners.delete(listener);
+			if (listeners.size === 0 && this.#listeners.get(sensorId) === listeners)
+				this.#listeners.delete(sensorId);
+		};
+	}
+
+	/** Calls `listener` with every sensor whose owner or audience may have changed. */
+	onAnyChange(listener: (sensorId: string) => void): void {
+		this.#anyListeners.add(listener);
+	}
+
+	/** Re-evaluates who can see a sensor, and notifies the listeners. */
+	sensorChanged(id: string): void {
+		const sensor = this.#sensors.resource(id);
+		for (const [visibleSensors, who] of this.#visibleSets) visibleSensors.set(id, may(who, "see", sensor));
+		for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
+		this.#anyListeners.emit(id);
+	}
+
+	/** Hides a sensor that no longer exists from all viewers. */
+	sensorRemoved(id: string): void {
+		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.set(id, false);
+	}
+
+	/** Re-evaluates the visibility of a room's sensors after its membership has changed. */
+	roomChanged(room: RoomResource): void {
+		for (const id of this.#sensors.ids())
+			for (const [each] of this.#sensors.resource(id).rooms) if (each === room) this.sensorChanged(id);
+	}
+
+	#signalAccess(who: Identity): SignalAccess {
+		const sensors = this.#sensors;
+		const hasResumed = (id: string): boolean => someResumed(sensors.resource(id), () => true);
+		return {
+			lists: (id, attributeId, lastMs) => listsSignal(who, sensors.resource(id), attributeId, lastMs),
+			isPersonal: () => sensors.ownedBy(personOf(who)?.id ?? "").some(hasResumed),
+		};
+	}
+}
