@@ -89,7 +89,7 @@ export function roomsPart(
 	});
 	sensors.clockListeners.add((record) => void grants.clockSet(record));
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const practice = new PracticeRooms({ audience: sensorIndex.audience, rows, store });
+	const practice = new PracticeRooms({ rows, store });
 	const sharing = new RoomSharing({ ...sensorIndex, grants, practice, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
 	const exchange = new FileExchange({

@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import { isGuestId } from "../../policy/identity.ts";
-import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import { DEFAULT_DETAILS, type RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
@@ -21,9 +20,8 @@ const DETAILS: RoomDetails = {
 
 /** Dependencies of {@link PracticeRooms}. */
 export interface PracticeRoomsContext {
-	readonly audience: Pick<SensorAudience, "roomChanged">;
 	readonly rows: Pick<RoomRows, "with">;
-	readonly store: Pick<RoomStore, "all" | "find" | "follow" | "get" | "of" | "onChange" | "practiceRoomsOf">;
+	readonly store: Pick<RoomStore, "find" | "follow" | "get" | "of" | "practiceRoomsOf">;
 }
 
 /**
@@ -37,14 +35,6 @@ export class PracticeRooms {
 
 	constructor(context: PracticeRoomsContext) {
 		this.#context = context;
-		// A running replay of practice must stop when its viewer is no longer a host, or the person stops sharing.
-		context.store.onChange(({ practiceOf }, event) => {
-			const affectsReaders =
-				"personId" in event || ["closed", "practice sharing changed"].includes(event.kind);
-			if (practiceOf !== undefined || !affectsReaders) return;
-			for (const room of context.store.all())
-				if (room.practiceOf !== undefined) context.audience.roomChanged(room);
-		});
 	}
 
 	/** Returns a person's practice room, and creates it on first use. */

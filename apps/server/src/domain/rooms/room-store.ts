@@ -18,6 +18,7 @@ import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
+import { RoomIndex } from "./room-index.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
 
@@ -74,8 +75,7 @@ export class RoomStore implements Worker {
 	readonly #context: RoomStoreContext;
 	/** Permanently removes rooms that can no longer be restored. */
 	readonly purge: Job;
-	readonly #rooms = new Map<string, Room>();
-	readonly #codes = new Map<string, Room>();
+	readonly #rooms = new RoomIndex();
 	#lobby: Room | undefined;
 	readonly #listeners = new ListenerSet<Parameters<RoomListener>>();
 	readonly #queues = new Map<string, Promise<unknown>>();
@@ -101,7 +101,7 @@ export class RoomStore implements Worker {
 		this.purge.start(scope, async () => {
 			await outbox.purge();
 			const before = expiryClock.now() - UNDO_MS;
-			for (const room of this.#rooms.values())
+			for (const room of this.#rooms.all())
 				for (const [id, { isHidden, isPaused, leftAt }] of room.sharing)
 					if (leftAt !== null && leftAt < before && !isPaused && !isHidden) room.setSharing(id, undefined);
 			await rows.grants.purge(new Date(before));
@@ -115,11 +115,11 @@ export class RoomStore implements Worker {
 	}
 
 	all(): Iterable<Room> {
-		return this.#rooms.values();
+		return this.#rooms.all();
 	}
 
 	find(id: string): Room | undefined {
-		return id === LOBBY_ROOM_ID ? this.#lobby : this.#rooms.get(id);
+		return id === LOBBY_ROOM_ID ? this.#lobby : this.#rooms.byId(id);
 	}
 
 	/** @throws SensoctoError `room_not_found` */
@@ -136,24 +136,23 @@ export class RoomStore implements Worker {
 
 	/** Returns the rooms that contain a sensor, including the lobby. */
 	with(sensorId: string): Room[] {
-		return [this.get(LOBBY_ROOM_ID), ...this.#rooms.values()].filter((room) => room.holds(sensorId));
+		return [this.get(LOBBY_ROOM_ID), ...this.#rooms.all()].filter((room) => room.holds(sensorId));
 	}
 
 	/** Returns a person's rooms, newest first. */
 	of(personId: string): Room[] {
-		return [...this.#rooms.values()]
-			.filter(({ members, practiceOf }) => members.has(personId) && practiceOf === undefined)
-			.sort(newestFirst);
+		const rooms = this.#rooms.listed().filter(({ members }) => members.has(personId));
+		return rooms.sort(newestFirst);
 	}
 
 	/** Returns a person's practice rooms. An account has several if it has taken over guests who had practised. */
 	practiceRoomsOf(personId: string): Room[] {
-		return [...this.#rooms.values()].filter(({ practiceOf }) => practiceOf === personId);
+		return this.#rooms.practiceRoomsOf(personId);
 	}
 
 	/** Returns the rooms that everyone can see, newest first. */
 	public(): Room[] {
-		return [...this.#rooms.values()].filter(isOpenToAll).sort(newestFirst);
+		return this.#rooms.listed().filter(isOpenToAll).sort(newestFirst);
 	}
 
 	/** Subscribes to all room events. Returns an unsubscribe function. */
@@ -219,9 +218,7 @@ export class RoomStore implements Worker {
 			const code = await this.#withCode(async (each) =>
 				(await this.#context.rows.setCode(room.id, each, this.#now, event)) ? each : undefined,
 			);
-			this.#codes.delete(room.joinCode);
-			room.joinCode = code;
-			this.#codes.set(code, room);
+			this.#rooms.rekey(room, { joinCode: code });
 			this.#emit(room, event);
 			return code;
 		});
@@ -252,7 +249,7 @@ export class RoomStore implements Worker {
 	}
 
 	byCode(code: string): Room | undefined {
-		return this.#codes.get(code);
+		return this.#rooms.byCode(code);
 	}
 
 	/**
@@ -264,7 +261,7 @@ export class RoomStore implements Worker {
 		if (isAlone()) return undefined;
 		try {
 			const id = await rows.idOfCode(code);
-			if (id !== undefined && !this.#codes.has(code)) await this.follow(id, { kind: "changed" });
+			if (id !== undefined && this.byCode(code) === undefined) await this.follow(id, { kind: "changed" });
 		} catch {
 			// The database layer logs the outage.
 		}
@@ -366,7 +363,7 @@ export class RoomStore implements Worker {
 
 	/** Removes a departed guest or a deleted account from memory, including the rooms that the person owned. */
 	forgetPerson(id: string): void {
-		for (const room of this.#rooms.values()) room.guestDepartures.delete(id);
+		for (const room of this.#rooms.all()) room.guestDepartures.delete(id);
 		for (const room of this.practiceRoomsOf(id)) this.#dismiss(room, { kind: "closed" });
 		for (const room of this.of(id)) {
 			if (room.ownerId === id) this.#dismiss(room, { kind: "closed" });
@@ -383,7 +380,7 @@ export class RoomStore implements Worker {
 
 	/** Removes a sensor from all rooms in memory, after it has been deleted from the database. */
 	forgetSensor(sensorId: string): void {
-		for (const room of this.#rooms.values())
+		for (const room of this.#rooms.all())
 			if (room.sharing.has(sensorId))
 				void this.setSharing(room, sensorId, undefined, { kind: "sensor removed", sensorId });
 	}
@@ -404,11 +401,10 @@ export class RoomStore implements Worker {
 	}
 
 	#refresh(room: Room, now: Room, event: RoomEvent): void {
-		const { audience } = this.#context;
-		this.#codes.delete(room.joinCode);
+		const formerSharers = [...room.practiceSharers];
 		const { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt } = now;
-		Object.assign(room, { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt });
-		if (joinCode !== "") this.#codes.set(joinCode, room);
+		Object.assign(room, { details, joinRequests, ledElsewhere, ownerId, updatedAt });
+		this.#rooms.rekey(room, { joinCode, practiceOf });
 		room.copyMembers(now);
 		for (const id of new Set([...room.sharing.keys(), ...now.sharing.keys()])) {
 			const stored = now.sharing.get(id);
@@ -416,7 +412,7 @@ export class RoomStore implements Worker {
 			if (room.unstored.has(id) && !stored?.isPaused && !stored?.isHidden) continue;
 			if (!isDeepStrictEqual(room.sharing.get(id), stored)) this.#share(room, id, stored);
 		}
-		audience.roomChanged(room);
+		this.#accessChanged(room, formerSharers);
 		this.#emit(room, event);
 	}
 
@@ -444,7 +440,7 @@ export class RoomStore implements Worker {
 
 	#setRole(room: Room, personId: string, role: RoomRole, event: RoomEvent): void {
 		room.members.set(personId, role);
-		this.#context.audience.roomChanged(room);
+		this.#accessChanged(room);
 		this.#emit(room, event);
 	}
 
@@ -452,23 +448,39 @@ export class RoomStore implements Worker {
 		room.members.delete(personId);
 		room.guests.delete(personId);
 		room.uninvited.delete(personId);
-		room.practiceSharers.delete(personId);
-		this.#context.audience.roomChanged(room);
+		const wasSharer = room.practiceSharers.delete(personId);
+		this.#accessChanged(room, wasSharer ? [personId] : []);
 		this.#emit(room, event);
 	}
 
+	/**
+	 * Re-evaluates who can see a room's sensors, and the practice that is shared with its hosts.
+	 *
+	 * @param formerSharers Members who shared their practice before the change.
+	 */
+	#accessChanged(room: Room, formerSharers: readonly string[] = []): void {
+		this.#context.audience.roomChanged(room);
+		this.#practiceAccessChanged(new Set([...formerSharers, ...room.practiceSharers]));
+	}
+
+	/** A running replay of practice must stop when its viewer is no longer a host, or the person stops sharing. */
+	#practiceAccessChanged(personIds: Iterable<string>): void {
+		for (const personId of personIds)
+			for (const room of this.practiceRoomsOf(personId)) this.#context.audience.roomChanged(room);
+	}
+
 	#admit(room: Room): void {
-		this.#rooms.set(room.id, room);
-		if (room.practiceOf === undefined) this.#codes.set(room.joinCode, room);
-		else
+		this.#rooms.add(room);
+		if (room.practiceOf !== undefined)
 			room.sharedWith = () =>
 				this.of(room.practiceOf!).filter(({ practiceSharers }) => practiceSharers.has(room.practiceOf!));
 		for (const [sensorId, sharing] of room.sharing) this.#share(room, sensorId, sharing);
+		this.#practiceAccessChanged(room.practiceSharers);
 	}
 
 	#dismiss(room: Room, event: RoomEvent): void {
-		if (!this.#rooms.delete(room.id)) return;
-		this.#codes.delete(room.joinCode);
+		if (!this.#rooms.delete(room)) return;
+		this.#practiceAccessChanged(room.practiceSharers);
 		this.#emit(room, event);
 		for (const sensorId of room.sharing.keys()) this.#context.ownership.share(sensorId, room, undefined);
 	}

@@ -1,10 +1,9 @@
 import { ListenerSet } from "@sensocto/protocol";
 import { listsSignal } from "../../policy/computed-values.ts";
-import { someResumed } from "../../policy/grants.ts";
+import { type Sharing, someResumed } from "../../policy/grants.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
-import type { RoomResource } from "../../policy/rooms.ts";
 import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.ts";
 
 /** The lookups of `Ownership` that permission checks need. */
@@ -73,10 +72,9 @@ export class SensorAudience {
 		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.set(id, false);
 	}
 
-	/** Re-evaluates the visibility of a room's sensors after its membership has changed. */
-	roomChanged(room: RoomResource): void {
-		for (const id of this.#sensors.ids())
-			for (const [each] of this.#sensors.resource(id).rooms) if (each === room) this.sensorChanged(id);
+	/** Re-evaluates the sensors that are in a room, after its members or settings have changed. */
+	roomChanged(room: { readonly sharing: ReadonlyMap<string, Sharing> }): void {
+		for (const [id, { leftAt }] of room.sharing) if (leftAt === null) this.sensorChanged(id);
 	}
 
 	#signalAccess(who: Identity): SignalAccess {
