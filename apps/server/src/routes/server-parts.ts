@@ -6,7 +6,7 @@ import type { importsPart } from "../domain/imports/part.ts";
 import type { privacyPart } from "../domain/privacy/part.ts";
 import type { repairsPart } from "../domain/repairs/part.ts";
 import type { reportsPart } from "../domain/reports/part.ts";
-import type { roomKindsPart } from "../domain/rooms/kinds/part.ts";
+import type { roomSensorTypesPart } from "../domain/rooms/sensor-types/part.ts";
 import type { searchPart } from "../domain/search/part.ts";
 import type { sensorLinksPart } from "../domain/sensors/links/part.ts";
 import type { thresholdsPart } from "../domain/thresholds/part.ts";
@@ -33,7 +33,7 @@ export interface ServerParts extends WebParts {
 	readonly replays: ReturnType<typeof replaysPart>;
 	readonly reports: ReturnType<typeof reportsPart>;
 	readonly roomEndpoints: ReturnType<typeof roomEndpointsPart>;
-	readonly roomKinds: ReturnType<typeof roomKindsPart>;
+	readonly roomSensorTypes: ReturnType<typeof roomSensorTypesPart>;
 	readonly search: ReturnType<typeof searchPart>;
 	readonly sensorLinks: ReturnType<typeof sensorLinksPart>;
 	readonly simulator: ReturnType<typeof simulatorPart>;

@@ -6,10 +6,10 @@ import { simulatorOf } from "../devices/simulator-routes.ts";
 import type { ServerParts } from "../server-parts.ts";
 import { annotationRoutes } from "./annotation-routes.ts";
 import { fileRoutes } from "./file-routes.ts";
-import { kindRoutes } from "./kind-routes.ts";
 import { memberRoutes } from "./member-routes.ts";
 import { practiceRoutes } from "./practice-routes.ts";
 import { invitationRoutes, roomRoutes } from "./room-routes.ts";
+import { sensorTypeRoutes } from "./sensor-type-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
 import { sharingRoutes } from "./sharing-routes.ts";
 import { roomSimulations } from "./simulation-routes.ts";
@@ -17,7 +17,16 @@ import { openTicketRoutes, ticketRoutes } from "./ticket-routes.ts";
 
 /** Mounts the routes for rooms, their members, files, tickets and sessions. */
 export function roomRoutesPart({ clock, config, log, parts }: Base, server: ServerParts): Part {
-	const { blobs, cluster, codeGuard: guard, database, documents, quotas, roomKinds, simulator } = server;
+	const {
+		blobs,
+		cluster,
+		codeGuard: guard,
+		database,
+		documents,
+		quotas,
+		roomSensorTypes,
+		simulator,
+	} = server;
 	const { guests, me } = server.accounts;
 	const { annotations, files, practice, rows, sharing, store, waiting } = server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
@@ -51,7 +60,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
 			await memberRoutes(app, { guests, me, rows, sharing, store, waiting });
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
-			await kindRoutes(app, { store, kinds: roomKinds.kinds });
+			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
 			await sessionRoutes(app, { me, recordings, sessions, store });
 			practiceRoutes(app, { me, participants, practice, sessions, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

@@ -7,20 +7,20 @@ import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
 
 /** Maximum number of sensor types with settings in one room. */
-const MAX_KINDS = 200;
+const MAX_SENSOR_TYPES = 200;
 
-/** Dependencies of {@link RoomKinds}. */
-export interface RoomKindsContext {
+/** Dependencies of {@link RoomSensorTypes}. */
+export interface RoomSensorTypesContext {
 	readonly database: DatabaseRef;
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "changeSensorTypes">;
 }
 
 /** Stores each room's display settings for sensor types. */
-export class RoomKinds {
-	readonly #context: RoomKindsContext;
+export class RoomSensorTypes {
+	readonly #context: RoomSensorTypesContext;
 
-	constructor(context: RoomKindsContext) {
+	constructor(context: RoomSensorTypesContext) {
 		this.#context = context;
 	}
 
@@ -39,9 +39,9 @@ export class RoomKinds {
 		const { rows, store } = this.#context;
 		return store.changeSensorTypes(room, async (event) => {
 			const known = await this.of(room.id);
-			if (known.length >= MAX_KINDS && !known.some(({ sensor_type }) => sensor_type === sensorType))
+			if (known.length >= MAX_SENSOR_TYPES && !known.some(({ sensor_type }) => sensor_type === sensorType))
 				throw new SensoctoError("room_full", {
-					limit: MAX_KINDS,
+					limit: MAX_SENSOR_TYPES,
 					of: phrase`sensor types with settings`,
 				});
 			const json = JSON.stringify(settings);

@@ -1,8 +1,8 @@
 import { LIMITS } from "@sensocto/protocol";
 import { doneSchema, roomSensorTypeSchema, roomTypeSettingsSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { RoomKinds } from "../../domain/rooms/kinds/room-kinds.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { RoomSensorTypes } from "../../domain/rooms/sensor-types/room-sensor-types.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 const tags = ["rooms"];
@@ -13,9 +13,9 @@ const ofKind = ofRoom.extend({
 const done = { 200: doneSchema };
 
 /** Routes for a room's display settings per sensor type. */
-export async function kindRoutes(
+export async function sensorTypeRoutes(
 	app: TypedApp,
-	{ kinds, store }: { kinds: RoomKinds; store: Pick<RoomStore, "get"> },
+	{ sensorTypes, store }: { sensorTypes: RoomSensorTypes; store: Pick<RoomStore, "get"> },
 ): Promise<void> {
 	app.get(
 		"/api/rooms/:id/sensor-types",
@@ -28,7 +28,7 @@ export async function kindRoutes(
 				response: { 200: z.object({ sensor_types: z.array(roomSensorTypeSchema) }) },
 			},
 		},
-		async ({ params }) => ({ sensor_types: await kinds.of(store.get(params.id).id) }),
+		async ({ params }) => ({ sensor_types: await sensorTypes.of(store.get(params.id).id) }),
 	);
 
 	app.put(
@@ -44,7 +44,7 @@ export async function kindRoutes(
 			},
 		},
 		async ({ body, params }) => {
-			await kinds.set(store.get(params.id), params.type, body);
+			await sensorTypes.set(store.get(params.id), params.type, body);
 			return { ok: true };
 		},
 	);
@@ -61,7 +61,7 @@ export async function kindRoutes(
 			},
 		},
 		async ({ params }) => {
-			await kinds.forget(store.get(params.id), params.type);
+			await sensorTypes.forget(store.get(params.id), params.type);
 			return { ok: true };
 		},
 	);

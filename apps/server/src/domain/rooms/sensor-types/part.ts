@@ -1,14 +1,14 @@
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import type { Base } from "../../../part.ts";
 import type { RoomsPart } from "../part.ts";
-import { RoomKinds } from "./room-kinds.ts";
+import { RoomSensorTypes } from "./room-sensor-types.ts";
 
 /** Per-room display settings for sensor types. */
-export function roomKindsPart(
+export function roomSensorTypesPart(
 	{ parts }: Base,
 	{ database, rooms: { rows, store } }: { database: DatabasePart; rooms: RoomsPart },
 ) {
-	const kinds = new RoomKinds({ database: database.ref, rows, store });
+	const sensorTypes = new RoomSensorTypes({ database: database.ref, rows, store });
 	return parts.make(
 		{
 			resources: {
@@ -17,10 +17,10 @@ export function roomKindsPart(
 					about: "A room's display settings for a sensor type",
 					label: "sensor_type",
 					canRemove: true,
-					remove: ({ room_id, sensor_type }) => kinds.forget(store.get(room_id), sensor_type),
+					remove: ({ room_id, sensor_type }) => sensorTypes.forget(store.get(room_id), sensor_type),
 				},
 			},
 		},
-		{ kinds },
+		{ sensorTypes },
 	);
 }
