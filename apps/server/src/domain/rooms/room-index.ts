@@ -43,7 +43,7 @@ export class RoomIndex {
 		const known = this.#byId.get(room.id);
 		if (known !== undefined) this.#removeKeys(known);
 		this.#byId.set(room.id, room);
-		if (room.practiceOf === undefined) this.#listedById.set(room.id, room);
+		if (room.offers("listing")) this.#listedById.set(room.id, room);
 		this.#addKeys(room);
 	}
 

@@ -19,6 +19,7 @@ import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
 import { RoomIndex } from "./room-index.ts";
+import type { RoomFeature } from "./room-kinds.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
 
@@ -176,8 +177,7 @@ export class RoomStore implements Worker {
 	}
 
 	change(room: Room, change: Partial<RoomDetails>): Promise<void> {
-		return this.#enqueueIfExists(room, async () => {
-			if (room.practiceOf !== undefined) throw new SensoctoError("forbidden");
+		return this.#enqueueFor(room, "settings", async () => {
 			const now = this.#now;
 			const becomesPrivate =
 				(room.isPublic && change.is_public === false) ||
@@ -213,7 +213,7 @@ export class RoomStore implements Worker {
 
 	/** Generates a new room code and invalidates the old one. */
 	renewCode(room: Room): Promise<string> {
-		return this.#enqueueUnlessLobby(room, async () => {
+		return this.#enqueueFor(room, "members", async () => {
 			const event: RoomEvent = { kind: "changed", revokesTickets: true };
 			const code = await this.#withCode(async (each) =>
 				(await this.#context.rows.setCode(room.id, each, this.#now, event)) ? each : undefined,
@@ -226,7 +226,7 @@ export class RoomStore implements Worker {
 
 	/** Deletes a room. Its owner can restore it for 30 days. */
 	remove(room: Room): Promise<void> {
-		return this.#enqueueUnlessLobby(room, async () => {
+		return this.#enqueueFor(room, "members", async () => {
 			const event: RoomEvent = { kind: "closed" };
 			await this.#context.rows.setDeleted(room.id, room.ownerId, this.#now, event);
 			this.#dismiss(room, event);
@@ -277,7 +277,7 @@ export class RoomStore implements Worker {
 		{ code, id, isAdmitted, isGuest }: Joiner,
 		offered: "member" | "viewer" = "member",
 	): Promise<RoomRole> {
-		return this.#enqueueUnlessLobby(room, async () => {
+		return this.#enqueueFor(room, "members", async () => {
 			const known = room.members.get(id);
 			if (known !== undefined) return known;
 			if (room.members.size >= MAX_MEMBERS) throw full(MAX_MEMBERS, phrase`people in a room`);
@@ -308,7 +308,7 @@ export class RoomStore implements Worker {
 
 	/** Changes a member's role. If the member becomes the owner, the previous owner becomes an admin. */
 	setRole(room: Room, { id, isGuest }: Joiner, role: RoomRole): Promise<void> {
-		return this.#enqueueUnlessLobby(room, async () => {
+		return this.#enqueueFor(room, "members", async () => {
 			const { rows } = this.#context;
 			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
 			if (id === room.ownerId) {
@@ -332,7 +332,7 @@ export class RoomStore implements Worker {
 
 	/** Handles a member who leaves or is removed. @throws SensoctoError `owner_stays` */
 	leave(room: Room, id: string, kind: "left" | "kicked" = "left"): Promise<void> {
-		return this.#enqueueUnlessLobby(room, async () => {
+		return this.#enqueueFor(room, "members", async () => {
 			if (id === room.ownerId) throw new SensoctoError("owner_stays");
 			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
 			const event: RoomEvent = { kind, personId: id };
@@ -496,10 +496,9 @@ export class RoomStore implements Worker {
 		);
 	}
 
-	/** Runs a serialised change that is not allowed for the lobby or a practice room. @throws SensoctoError `lobby_is_open`, `forbidden` */
-	async #enqueueUnlessLobby<T>(room: Room, make: () => Promise<T>): Promise<T> {
-		if (room.isLobby) throw new SensoctoError("lobby_is_open");
-		if (room.practiceOf !== undefined) throw new SensoctoError("forbidden");
+	/** Runs a serialised change. @throws SensoctoError if this kind of room lacks the feature. */
+	async #enqueueFor<T>(room: Room, feature: RoomFeature, make: () => Promise<T>): Promise<T> {
+		room.require(feature);
 		return this.#enqueueIfExists(room, make);
 	}
 

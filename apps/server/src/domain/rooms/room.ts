@@ -1,10 +1,11 @@
-import { LOBBY_ROOM_ID, type RoomRole, roomTopic } from "@sensocto/protocol";
+import { LOBBY_ROOM_ID, type RoomRole, roomTopic, SensoctoError } from "@sensocto/protocol";
 import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import type { QueryCreator } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { isActive, type Sharing } from "../../policy/grants.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
 import type { RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
+import { MISSING_FEATURES, type RoomFeature, type RoomKind } from "./room-kinds.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomJoinRequestsTable } from "./tables.ts";
 
@@ -84,6 +85,31 @@ export class Room implements RoomResource {
 
 	get isLobby(): boolean {
 		return this.id === LOBBY_ROOM_ID;
+	}
+
+	/** The field `kind` names the type of the resource in permission checks. */
+	get roomKind(): RoomKind {
+		if (this.isLobby) return "lobby";
+		if (this.practiceOf !== undefined) return "practice";
+		if (this.ledElsewhere === "read") return "read-only remote";
+		return this.ledElsewhere === null ? "ordinary" : "remote";
+	}
+
+	/** Whether this kind of room has a feature. */
+	offers(feature: RoomFeature): boolean {
+		return MISSING_FEATURES[this.roomKind][feature] === undefined;
+	}
+
+	/** Returns the error for a feature that this kind of room lacks. */
+	refusalOf(feature: RoomFeature): SensoctoError | undefined {
+		const code = MISSING_FEATURES[this.roomKind][feature];
+		return code && new SensoctoError(code);
+	}
+
+	/** @throws SensoctoError if this kind of room lacks the feature. */
+	require(feature: RoomFeature): void {
+		const refusal = this.refusalOf(feature);
+		if (refusal !== undefined) throw refusal;
 	}
 
 	/** Whether the room contains a sensor. The lobby contains all sensors, subject to their visibility. */

@@ -7,10 +7,10 @@ export function searchableRooms(store: RoomStore): Searchable {
 	return {
 		kind: "room",
 		all: () => Array.from(store.all(), ({ id }) => id),
-		onChange: (listener) => store.onChange(({ id, isLobby }) => isLobby || listener(id)),
+		onChange: (listener) => store.onChange((room) => room.offers("listing") && listener(room.id)),
 		text: (id) => {
 			const room = store.find(id);
-			if (room === undefined || room.practiceOf !== undefined) return undefined;
+			if (!room?.offers("listing")) return undefined;
 			return { name: room.details.name, about: room.details.description ?? "" };
 		},
 		isVisibleTo: (who, id) => may(who, "see", store.resource(id)),

@@ -46,7 +46,8 @@ export class VisitingSensors {
 		const visits = this.#visits.get(room.id) ?? new Map<string, number>();
 		const before = visits.get(sensorId);
 		// A permanent sensor of the room stays in it.
-		if (before === undefined && (room.isLobby || room.sharing.get(sensorId)?.isPermanent)) return () => {};
+		if (before === undefined && (!room.offers("sharing") || room.sharing.get(sensorId)?.isPermanent))
+			return () => {};
 		this.#visits.set(room.id, visits.set(sensorId, (before ?? 0) + 1));
 		const { clock, sharing } = this.#context;
 		if (before === undefined || !room.visitors.has(sensorId)) await sharing.beginVisit(room, sensorId);

@@ -26,7 +26,7 @@ const file = {
 interface FileRoutesContext {
 	readonly files: RoomFiles;
 	readonly uploads: Pick<Uploads, "receive">;
-	readonly store: Pick<RoomStore, "resource">;
+	readonly store: Pick<RoomStore, "find" | "resource">;
 	/** The files on disk. */
 	readonly stored: BlobFiles;
 }
@@ -61,8 +61,7 @@ export async function fileRoutes(
 			},
 		},
 		async ({ body, headers, identity, params, query }, reply) => {
-			// A practice room plays nothing, and must not give every guest a quota for files.
-			if (store.resource(params.id).practiceOf !== undefined) throw new SensoctoError("forbidden");
+			store.find(params.id)?.require("files");
 			if (body === undefined || body === null)
 				throw new SensoctoError("bad_request", { received: "a request without a file" });
 			const added = await uploads.receive(

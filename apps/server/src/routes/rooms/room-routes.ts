@@ -221,8 +221,7 @@ export async function roomRoutes(app: TypedApp, context: RoomRoutesContext): Pro
 		},
 		async ({ body, identity, params }) => {
 			const room = store.get(params.id);
-			if (room.ledElsewhere !== null && ![undefined, room.details.name].includes(body.name))
-				throw new SensoctoError("led_elsewhere");
+			if (body.name !== undefined && body.name !== room.details.name) room.require("renaming");
 			await store.change(
 				room,
 				Object.fromEntries(Object.entries(body).filter(([, value]) => value !== undefined)),

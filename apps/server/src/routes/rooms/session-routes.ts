@@ -1,4 +1,3 @@
-import { SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	guidedSessionSchema,
@@ -73,8 +72,7 @@ export async function sessionRoutes(
 		},
 		async ({ body: { name, plan }, identity, params: { id } }) => {
 			const room = store.get(id);
-			if (room.isLobby) throw new SensoctoError("forbidden");
-			if (room.ledElsewhere === "read") throw new SensoctoError("looking_only");
+			room.require("sessions");
 			const started = await sessions.start(room, room.practiceOf ?? (await me.account(identity)), name, plan);
 			return { session: await sessions.get(identity, started) };
 		},

@@ -78,9 +78,8 @@ async function give(
 	room: Room,
 	wanted: TicketRequest,
 ): Promise<z.infer<typeof given>> {
-	const { details, id, isLobby } = room;
-	// The lobby's annotations refer to sensors that not everyone can see, so its document stays on the server.
-	if (isLobby) throw new SensoctoError("lobby_is_open");
+	const { details, id } = room;
+	room.require("tickets");
 	if (mustWait(null, room)) throw new SensoctoError("has_waiting_room");
 	const ticket = await rights.issue({ id, name: details.name }, wanted);
 	// A host may have turned the waiting room on meanwhile.

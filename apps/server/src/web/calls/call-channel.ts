@@ -36,8 +36,8 @@ export interface CallChannelContext {
 /** Returns the error for a caller who may not use a room's call. A hidden room is treated like one that does not exist. */
 export function callRefusal(who: Identity, room: Room | undefined): SensoctoError | undefined {
 	if (room === undefined || !may(who, "see", room)) return new SensoctoError("unauthorized");
-	// The lobby has no calls, because it contains strangers and a call reveals names and IP addresses.
-	if (room.isLobby || !room.details.calls_enabled) return new SensoctoError("calls_disabled");
+	if (!room.offers("calls")) return room.refusalOf("calls");
+	if (!room.details.calls_enabled) return new SensoctoError("calls_disabled");
 	return may(who, "take part", room) ? undefined : new SensoctoError("not_room_member");
 }
 

@@ -32,7 +32,7 @@ export class LobbyChannel implements Channel {
 	}
 
 	happened(room: Room, event: RoomEvent): void {
-		if (room.practiceOf !== undefined || !mayUseRoom(this.#socket.connection.identity, room.id)) return;
+		if (!mayUseRoom(this.#socket.connection.identity, room.id)) return;
 		if (event.kind === "practice sharing changed") return;
 		const isAboutMe = "personId" in event && event.personId === this.#personId;
 		const isSeen = isOpenToAll(room) || room.members.has(this.#personId);

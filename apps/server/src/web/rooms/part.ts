@@ -60,8 +60,7 @@ export function roomEndpointsPart(
 		if (event.kind === "made" || revokesTickets(event))
 			rights.follow(room.id).catch((error) => log.warn({ err: error }, "failed to load a room's tickets"));
 		if (event.kind === "changed") rights.rename(room.id, room.details.name);
-		// The lobby is not part of room lists.
-		if (!room.isLobby) for (const channel of inLobby) channel.happened(room, event);
+		if (room.offers("listing")) for (const channel of inLobby) channel.happened(room, event);
 	});
 	sensors.onChange(({ id }) => {
 		for (const [{ id: roomId }] of ownership.resource(id).rooms)

@@ -166,9 +166,8 @@ export class RoomChannel implements Channel, Attendee {
 		// Members with the viewer role may request the server time, because they also play media in sync.
 		if (event !== "time" && !may(identity, "take part", this.#room))
 			return refuse(new SensoctoError("forbidden"));
-		// This server has read-only access to the remote room, and a change to a surface would reach the other servers.
-		if (this.#room.ledElsewhere === "read" && Object.hasOwn(SURFACES, event))
-			return refuse(new SensoctoError("looking_only"));
+		const refusal = Object.hasOwn(SURFACES, event) ? this.#room.refusalOf("editing") : undefined;
+		if (refusal !== undefined) return refuse(refusal);
 		const actor = {
 			...this.#context.views.nameIn(this.#room, this.person),
 			mayForce: may(identity, "change", this.#room),

@@ -219,8 +219,7 @@ export class Annotations {
 			created_at: new Date(now).toISOString(),
 			...(audience !== undefined && { audience }),
 		};
-		if (audience === undefined && this.#rooms.find(roomId)?.ledElsewhere === "read")
-			throw new SensoctoError("looking_only");
+		if (audience === undefined) this.#rooms.find(roomId)?.require("editing");
 		if (belongsInDocument(annotation))
 			await this.#document(roomId, { kind: "put annotations", annotations: [annotation] });
 		await this.#write(roomId, annotation);

@@ -273,7 +273,7 @@ export class RoomSharing {
 	}
 
 	#checkChangeable({ id }: Room): void {
-		if (this.#context.store.get(id).isLobby) throw new SensoctoError("lobby_is_open");
+		this.#context.store.get(id).require("sharing");
 	}
 
 	#pause(roomId: string, sensorId: string): Promise<void> {

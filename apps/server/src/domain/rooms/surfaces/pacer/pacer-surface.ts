@@ -93,8 +93,8 @@ function rangeError(
 	return undefined;
 }
 
-/** The entry for the registry of surfaces. The lobby has no host, and therefore no pacer. */
+/** The entry for the registry of surfaces. */
 export const pacer: SurfaceKind = {
 	open: (context, saved) => new PacerSurface(context, saved as SharedPacer | undefined),
-	isOn: ({ isLobby }) => !isLobby,
+	isOn: (room) => room.offers("pacer"),
 };
