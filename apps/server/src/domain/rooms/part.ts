@@ -17,6 +17,7 @@ import { FileExchange } from "./files/file-exchange.ts";
 import { RoomFiles } from "./files/room-files.ts";
 import { LiveRooms } from "./live/live-rooms.ts";
 import { SavedStates } from "./live/saved-states.ts";
+import { Memberships } from "./memberships.ts";
 import { PracticeRooms } from "./practice-rooms.ts";
 import type { RoomEvent } from "./room.ts";
 import { roomResources } from "./room-resources.ts";
@@ -89,9 +90,10 @@ export function roomsPart(
 	});
 	sensors.clockListeners.add((record) => void grants.clockSet(record));
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
+	const memberships = new Memberships({ clock, log, rows, store });
 	const practice = new PracticeRooms({ rows, store });
-	const sharing = new RoomSharing({ ...sensorIndex, grants, practice, rows, store });
-	const waiting = new WaitingRooms({ clock, database: database.ref, log, rows, store });
+	const sharing = new RoomSharing({ ...sensorIndex, grants, memberships, practice, rows, store });
+	const waiting = new WaitingRooms({ clock, database: database.ref, log, memberships, rows, store });
 	const exchange = new FileExchange({
 		clock,
 		log,
@@ -191,7 +193,7 @@ export function roomsPart(
 				worker("LiveRooms", () => new LiveRooms({ ...shared, store, supervisor, surfaces: SURFACES }), live),
 			],
 			jobs: [store.purge, ...(isOn ? [copies.repair] : []), ...(ROOM_STATE === "dual" ? [phase.check] : [])],
-			resources: roomResources(store, sharing, annotations),
+			resources: roomResources(store, memberships, sharing, annotations),
 			caches: { outbox: () => outbox.poll((id, event) => store.follow(id, event)) },
 			searchables: [searchableRooms(store)],
 			resourceLookups: { room: (id) => store.resource(id) },
@@ -209,6 +211,7 @@ export function roomsPart(
 			files,
 			grants,
 			live,
+			memberships,
 			phase,
 			practice,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, { clock, owners }),

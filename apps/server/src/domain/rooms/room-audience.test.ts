@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { shared, user } from "../../policy/testing/fixtures.ts";
 import type { OwnerRows } from "../sensor-index/owner-rows.ts";
 import { Ownership } from "../sensor-index/ownership.ts";
+import { Memberships } from "./memberships.ts";
 import { Room } from "./room.ts";
 import { DEFAULT_DETAILS } from "./room-resources.ts";
 import { RoomStore, type RoomStoreContext } from "./room-store.ts";
@@ -53,7 +54,7 @@ async function open(unrelatedPeople = 0) {
 	for (const each of database.rooms)
 		for (const [id, { owner }] of each.sharing)
 			ownership.adopt({ id, name: id, type: "generic", provenance: "real" }, owner, "room");
-	const store = new RoomStore({
+	const context = {
 		log,
 		ownership,
 		audience: ownership.audience,
@@ -68,8 +69,10 @@ async function open(unrelatedPeople = 0) {
 			setDeleted: async () => true,
 			grants: { endVisits: async () => {} },
 		},
-	} as unknown as RoomStoreContext);
-	await store.start({ every: () => {}, after: () => {}, run: () => {} } as never);
+	} as unknown as RoomStoreContext;
+	const store = new RoomStore(context);
+	const memberships = new Memberships({ ...context, store });
+	await store.start({ every: () => {} } as never);
 	ownership.audience.onAnyChange((id) => work.notified.push(id));
 	for (const { sharing } of unrelated)
 		for (const id of sharing.keys()) {
@@ -82,7 +85,7 @@ async function open(unrelatedPeople = 0) {
 				},
 			});
 		}
-	return { database, ownership, room, store, work };
+	return { database, memberships, ownership, room, store, work };
 }
 
 type Opened = Awaited<ReturnType<typeof open>>;
@@ -98,22 +101,23 @@ async function watchReplay({ ownership }: Opened): Promise<() => boolean> {
 describe("a change to a room's members", () => {
 	it("visits only the room's sensors and the practice that is shared with the room", async () => {
 		const opened = await open(200);
-		const { room, store, work } = opened;
+		const { memberships, room, work } = opened;
 		await watchReplay(opened);
 		work.notified.length = 0;
 		work.unrelatedReads = 0;
-		await store.join(room, { id: "joe", isGuest: false });
+		await memberships.join(room, { id: "joe", isGuest: false });
 		expect(work.notified.sort()).toEqual(["ann's strap", "bob's belt", "replay"]);
-		await store.leave(room, "joe");
+		await memberships.leave(room, "joe");
 		expect(work.unrelatedReads).toBe(0);
 	});
 
 	const REVOCATIONS: Record<string, (opened: Opened) => unknown> = {
-		"the host is demoted": ({ room, store }) => store.setRole(room, { id: "hal", isGuest: false }, "member"),
-		"the host leaves": ({ room, store }) => store.leave(room, "hal"),
-		"the person leaves": ({ room, store }) => store.leave(room, "bob"),
+		"the host is demoted": ({ memberships, room }) =>
+			memberships.setRole(room, { id: "hal", isGuest: false }, "member"),
+		"the host leaves": ({ memberships, room }) => memberships.leave(room, "hal"),
+		"the person leaves": ({ memberships, room }) => memberships.leave(room, "bob"),
 		"the room is deleted": ({ room, store }) => store.remove(room),
-		"the room's owner is deleted": ({ store }) => store.forgetPerson("ann"),
+		"the room's owner is deleted": ({ memberships }) => memberships.forgetPerson("ann"),
 		"the person stops sharing": ({ database, store }) => {
 			database.rooms[0] = classRoom([]);
 			return store.follow("class", { kind: "practice sharing changed" });

@@ -3,6 +3,7 @@ import { roomPrivacySchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import { type AdminResources, creation } from "../../resource.ts";
 import type { Annotations } from "./annotations/annotations.ts";
+import type { Memberships } from "./memberships.ts";
 import type { RoomStore } from "./room-store.ts";
 import type { RoomSharing } from "./sharing/room-sharing.ts";
 
@@ -54,6 +55,7 @@ const newMembership = z.object({
 /** Admin resources for rooms, their members and their sensors. Changes are propagated to connected clients. */
 export function roomResources(
 	store: RoomStore,
+	memberships: Pick<Memberships, "join" | "setRole">,
 	sharing: Pick<RoomSharing, "remove" | "removeMember">,
 	annotations: Pick<Annotations, "removeRow">,
 ): AdminResources {
@@ -81,8 +83,8 @@ export function roomResources(
 				if (room.members.has(user_id))
 					throw new SensoctoError("conflict", { received: phrase`this user is a member already` });
 				const member = { id: user_id, isGuest: false, isAdmitted: true, code: room.joinCode };
-				const given = await store.join(room, member, role === "viewer" ? "viewer" : "member");
-				if (given !== role) await store.setRole(room, member, role);
+				const given = await memberships.join(room, member, role === "viewer" ? "viewer" : "member");
+				if (given !== role) await memberships.setRole(room, member, role);
 				return { room_id, user_id };
 			}),
 			canRemove: true,

@@ -13,6 +13,7 @@ import type { RoomResource } from "../../policy/rooms.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
+import { Memberships } from "./memberships.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import { RoomRows } from "./room-rows.ts";
@@ -99,8 +100,9 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		store,
 		stored: { find: async () => [] },
 	});
-	const sharing = new RoomSharing({ ...sensors, grants, rows, store });
-	return { clock, codes, follow, rows, shared, sharing, store };
+	const memberships = new Memberships({ clock, log: { warn: () => {} }, rows, store });
+	const sharing = new RoomSharing({ ...sensors, grants, memberships, rows, store });
+	return { clock, codes, follow, memberships, rows, shared, sharing, store };
 }
 
 /** Returns the fields of a room that must be equal in memory and in the database. */
@@ -182,18 +184,18 @@ class ModelRoom {
 type Opened = Awaited<ReturnType<typeof open>>;
 
 /** Picks a random change, and returns the store's call and the model's expected result. */
-function anyChange(rng: SeededRng, { sharing, store }: Opened, room: Room, model: ModelRoom) {
+function anyChange(rng: SeededRng, { memberships, sharing, store }: Opened, room: Room, model: ModelRoom) {
 	const id = rng.pick([...accounts, "guest-1", "guest-2"]);
 	const comer = { id, isGuest: id.startsWith("guest") };
 	const account = rng.pick(accounts);
 	const sensor = rng.pick(SENSORS);
 	const role = rng.pick(["owner", "admin", "member", "viewer"] as const);
 	return rng.pick<() => [Promise<unknown>, string | undefined]>([
-		() => [store.join(room, comer, "viewer"), model.join(id, "viewer")],
-		() => [store.join(room, comer), model.join(id, "member")],
-		() => [store.setRole(room, comer, role), model.setRole(id, role)],
-		() => [store.setRole(room, comer, role), model.setRole(id, role)],
-		() => [store.leave(room, id), model.leave(id)],
+		() => [memberships.join(room, comer, "viewer"), model.join(id, "viewer")],
+		() => [memberships.join(room, comer), model.join(id, "member")],
+		() => [memberships.setRole(room, comer, role), model.setRole(id, role)],
+		() => [memberships.setRole(room, comer, role), model.setRole(id, role)],
+		() => [memberships.leave(room, id), model.leave(id)],
 		() => [sharing.addUnowned(room, sensor), model.change(() => model.sensors.add(sensor))],
 		() => [sharing.remove(room, sensor), model.change(() => model.sensors.delete(sensor))],
 		() => [store.renewCode(room), model.change(() => {})],
@@ -290,16 +292,16 @@ describe("RoomStore", () => {
 		}));
 
 	it("notifies listeners after a change takes effect, and never for a rejected change", async () => {
-		const { sharing, store } = await open();
+		const { memberships, sharing, store } = await open();
 		const changes: unknown[] = [];
 		const end = store.onChange((room, event) => changes.push([event, room.members.size, room.sensors.size]));
 		const [ann, bob] = accounts as [string, string];
 		const room = await store.make(ann, DETAILS);
-		await store.join(room, { id: bob, isGuest: false });
-		await store.join(room, { id: bob, isGuest: false });
+		await memberships.join(room, { id: bob, isGuest: false });
+		await memberships.join(room, { id: bob, isGuest: false });
 		await sharing.addUnowned(room, "belt");
-		await refusal(store.leave(room, ann));
-		await store.leave(room, bob, "kicked");
+		await refusal(memberships.leave(room, ann));
+		await memberships.leave(room, bob, "kicked");
 		await store.remove(room);
 		end();
 		await store.restore(room.id, ann);
@@ -343,7 +345,7 @@ describe("RoomStore", () => {
 	it("follows another node's event with one query, which restores the whole room", async () => {
 		const [near, far] = [await open(undefined, false), await open(undefined, false)];
 		const room = await near.store.make(accounts[0]!, DETAILS);
-		await near.store.join(room, { id: accounts[1]!, isGuest: false }, "viewer");
+		await near.memberships.join(room, { id: accounts[1]!, isGuest: false }, "viewer");
 		for (const sensorId of SENSORS) await near.sharing.beginVisit(room, sensorId);
 		await near.sharing.endVisit(room, "lamp");
 		const request = {
@@ -394,11 +396,11 @@ describe("RoomStore", () => {
 	});
 
 	it("removes the visiting sensors of people who leave, are removed or become viewers", async () => {
-		const { clock, sharing, store } = await open();
+		const { clock, memberships, sharing, store } = await open();
 		const [owner, friend] = accounts as [string, string];
 		const visiting = new VisitingSensors({ clock, sharing, ownership: ownedBy({ phone: friend }), store });
 		const room = await store.make(owner, DETAILS);
-		const comeIn = () => store.join(room, { id: friend, isGuest: false });
+		const comeIn = () => memberships.join(room, { id: friend, isGuest: false });
 		const settled = async () => {
 			await store.change(room, {}); // Wait for the changes that the membership change has queued.
 			return [...room.sensors.keys()];
@@ -406,15 +408,15 @@ describe("RoomStore", () => {
 		await comeIn();
 		await visiting.begin(room, "lamp");
 		const end = await visiting.begin(room, "phone");
-		await store.leave(room, friend);
+		await memberships.leave(room, friend);
 		expect(await settled()).toEqual(["lamp"]);
 		await comeIn();
 		expect(await settled()).toEqual(["lamp", "phone"]);
-		await store.setRole(room, { id: friend, isGuest: false }, "viewer");
+		await memberships.setRole(room, { id: friend, isGuest: false }, "viewer");
 		expect(await settled()).toEqual(["lamp"]);
 		end();
 		await clock.advance(60_000);
-		await store.setRole(room, { id: friend, isGuest: false }, "member");
+		await memberships.setRole(room, { id: friend, isGuest: false }, "member");
 		expect(await settled()).toEqual(["lamp"]);
 	});
 

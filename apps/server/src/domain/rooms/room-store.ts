@@ -1,19 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import {
-	HOUR_MS,
-	ListenerSet,
-	LOBBY_ROOM_ID,
-	type Phrase,
-	phrase,
-	type RoomRole,
-	SensoctoError,
-} from "@sensocto/protocol";
+import { HOUR_MS, ListenerSet, LOBBY_ROOM_ID, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { Sharing } from "../../policy/grants.ts";
-import { isOpenToAll, mustWait, type RoomResource } from "../../policy/rooms.ts";
+import { isOpenToAll, type RoomResource } from "../../policy/rooms.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import { makeJoinCode } from "./join-code.ts";
@@ -22,9 +14,6 @@ import { RoomIndex } from "./room-index.ts";
 import type { RoomFeature } from "./room-kinds.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
-
-/** Maximum number of members per room. */
-const MAX_MEMBERS = 1_000;
 
 /** Time during which a deleted room can be restored, in ms. */
 const UNDO_MS = 30 * 24 * HOUR_MS;
@@ -51,22 +40,13 @@ export interface RoomStoreContext {
 	readonly bytes: (count: number) => Uint8Array;
 }
 
-/** A person who joins a room. */
-export interface Joiner {
-	readonly id: string;
-	readonly isGuest: boolean;
-	/** The join code that the person presented, if any. */
-	readonly code?: string;
-	/** Set if the person does not have to wait in the room's waiting room. */
-	readonly isAdmitted?: boolean;
-}
-
 /**
  * All rooms. The database is the source of truth; permissions, lists and live rooms read the in-memory copy.
  *
  * Invariants:
  * 1. A change is stored before it takes effect. The exceptions must work during an outage: a guest joins or leaves,
- *    and a visiting sensor connects or disconnects. `GrantStore` stores the changes to a room's sensors.
+ *    and a visiting sensor connects or disconnects. `Memberships` stores the changes to a room's members, and
+ *    `GrantStore` those to its sensors.
  * 2. Changes to one room are serialised.
  * 3. The lobby and the practice rooms can be looked up like any other room, but appear in no list.
  * 4. Listeners are notified after a change has taken effect for permissions: immediately on this server, and through
@@ -177,7 +157,7 @@ export class RoomStore implements Worker {
 	}
 
 	change(room: Room, change: Partial<RoomDetails>): Promise<void> {
-		return this.#enqueueFor(room, "settings", async () => {
+		return this.enqueueFor(room, "settings", async () => {
 			const now = this.#now;
 			const becomesPrivate =
 				(room.isPublic && change.is_public === false) ||
@@ -213,7 +193,7 @@ export class RoomStore implements Worker {
 
 	/** Generates a new room code and invalidates the old one. */
 	renewCode(room: Room): Promise<string> {
-		return this.#enqueueFor(room, "members", async () => {
+		return this.enqueueFor(room, "members", async () => {
 			const event: RoomEvent = { kind: "changed", revokesTickets: true };
 			const code = await this.#withCode(async (each) =>
 				(await this.#context.rows.setCode(room.id, each, this.#now, event)) ? each : undefined,
@@ -226,7 +206,7 @@ export class RoomStore implements Worker {
 
 	/** Deletes a room. Its owner can restore it for 30 days. */
 	remove(room: Room): Promise<void> {
-		return this.#enqueueFor(room, "members", async () => {
+		return this.enqueueFor(room, "members", async () => {
 			const event: RoomEvent = { kind: "closed" };
 			await this.#context.rows.setDeleted(room.id, room.ownerId, this.#now, event);
 			this.#dismiss(room, event);
@@ -269,106 +249,18 @@ export class RoomStore implements Worker {
 	}
 
 	/**
-	 * Adds a member and returns the role. A former viewer stays a viewer.
-	 * @throws SensoctoError `room_full`, `removed_from_room`, `waiting_for_host`
+	 * Announces a change that `Memberships` has made to a room in memory.
+	 *
+	 * @param formerSharers Members who shared their practice before the change.
 	 */
-	join(
-		room: Room,
-		{ code, id, isAdmitted, isGuest }: Joiner,
-		offered: "member" | "viewer" = "member",
-	): Promise<RoomRole> {
-		return this.#enqueueFor(room, "members", async () => {
-			const known = room.members.get(id);
-			if (known !== undefined) return known;
-			if (room.members.size >= MAX_MEMBERS) throw full(MAX_MEMBERS, phrase`people in a room`);
-			const departure = isGuest
-				? room.guestDepartures.get(id)
-				: await this.#context.rows.departure(room.id, id);
-			const blockedCode = departure?.blockedCode ?? null;
-			if (blockedCode !== null && (code === undefined || code === blockedCode))
-				throw new SensoctoError("removed_from_room");
-			if (!isAdmitted && mustWait(id, room)) throw new SensoctoError("waiting_for_host");
-			const role = departure?.wasViewer ? "viewer" : offered;
-			const event: RoomEvent = { kind: "joined", personId: id };
-			const isUninvited = room.isPublic && code === undefined;
-			const { rows } = this.#context;
-			if (isGuest) {
-				await this.#tryToStore(
-					room,
-					id,
-					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, shares_practice: false }, event),
-				);
-				room.guests.add(id);
-			} else await rows.setMember(room.id, id, { role, isUninvited, now: this.#now, event });
-			if (isUninvited) room.uninvited.add(id);
-			this.#setRole(room, id, role, event);
-			return role;
-		});
+	membersChanged(room: Room, event: RoomEvent, formerSharers: readonly string[] = []): void {
+		this.#accessChanged(room, formerSharers);
+		this.#emit(room, event);
 	}
 
-	/** Changes a member's role. If the member becomes the owner, the previous owner becomes an admin. */
-	setRole(room: Room, { id, isGuest }: Joiner, role: RoomRole): Promise<void> {
-		return this.#enqueueFor(room, "members", async () => {
-			const { rows } = this.#context;
-			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
-			if (id === room.ownerId) {
-				if (role !== "owner") throw new SensoctoError("owner_stays");
-				return;
-			}
-			const event: RoomEvent = { kind: "promoted", personId: id };
-			if (role === "owner") {
-				if (isGuest) throw new SensoctoError("account_needed");
-				const before = room.ownerId;
-				const demoted: RoomEvent = { kind: "promoted", personId: before };
-				await rows.setOwner(room.id, { from: before, to: id, now: this.#now, events: [demoted, event] });
-				room.ownerId = id;
-				this.#setRole(room, before, "admin", demoted);
-			} else if (isGuest)
-				await rows.guests.set(room.id, id, { role, is_uninvited: room.uninvited.has(id) }, event);
-			else await rows.setMember(room.id, id, { role, now: this.#now, event });
-			this.#setRole(room, id, role, event);
-		});
-	}
-
-	/** Handles a member who leaves or is removed. @throws SensoctoError `owner_stays` */
-	leave(room: Room, id: string, kind: "left" | "kicked" = "left"): Promise<void> {
-		return this.#enqueueFor(room, "members", async () => {
-			if (id === room.ownerId) throw new SensoctoError("owner_stays");
-			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
-			const event: RoomEvent = { kind, personId: id };
-			const departure = {
-				wasViewer: room.members.get(id) === "viewer",
-				blockedCode: kind === "kicked" ? room.joinCode : null,
-			};
-			// Removing (kicking) a guest also needs this write, because it revokes the room's tickets.
-			if (!room.guests.has(id) || kind === "kicked")
-				await this.#context.rows.removeMember(room.id, id, departure, event);
-			if (room.guests.has(id)) {
-				const stored = this.#context.rows.guests.set(
-					room.id,
-					id,
-					{
-						role: null,
-						was_viewer: departure.wasViewer,
-						blocked_code: departure.blockedCode,
-					},
-					event,
-				);
-				await (kind === "kicked" ? stored : this.#tryToStore(room, id, stored));
-				room.guestDepartures.set(id, departure);
-			}
-			this.#forget(room, id, event);
-		});
-	}
-
-	/** Removes a departed guest or a deleted account from memory, including the rooms that the person owned. */
-	forgetPerson(id: string): void {
-		for (const room of this.#rooms.all()) room.guestDepartures.delete(id);
-		for (const room of this.practiceRoomsOf(id)) this.#dismiss(room, { kind: "closed" });
-		for (const room of this.of(id)) {
-			if (room.ownerId === id) this.#dismiss(room, { kind: "closed" });
-			else this.#forget(room, id, { kind: "left", personId: id });
-		}
+	/** Removes a room from memory, after it has been deleted from the database. */
+	forget(room: Room): void {
+		this.#dismiss(room, { kind: "closed" });
 	}
 
 	/** Applies a change of a sensor's state to a room in memory. Call it within {@link enqueue}. */
@@ -421,44 +313,8 @@ export class RoomStore implements Worker {
 		this.#context.ownership.share(sensorId, room, sharing?.leftAt === null ? sharing : undefined);
 	}
 
-	/**
-	 * Waits for a write, and logs a failure instead of throwing. The change then still applies in memory, until the next
-	 * restart.
-	 */
-	async #tryToStore(room: Room, id: string, write: Promise<void>): Promise<void> {
-		try {
-			await write;
-			room.unstored.delete(id);
-		} catch (error) {
-			room.unstored.add(id);
-			this.#context.log.warn(
-				{ err: error },
-				"failed to store a room change; it applies on this node until its next restart",
-			);
-		}
-	}
-
-	#setRole(room: Room, personId: string, role: RoomRole, event: RoomEvent): void {
-		room.members.set(personId, role);
-		this.#accessChanged(room);
-		this.#emit(room, event);
-	}
-
-	#forget(room: Room, personId: string, event: RoomEvent): void {
-		room.members.delete(personId);
-		room.guests.delete(personId);
-		room.uninvited.delete(personId);
-		const wasSharer = room.practiceSharers.delete(personId);
-		this.#accessChanged(room, wasSharer ? [personId] : []);
-		this.#emit(room, event);
-	}
-
-	/**
-	 * Re-evaluates who can see a room's sensors, and the practice that is shared with its hosts.
-	 *
-	 * @param formerSharers Members who shared their practice before the change.
-	 */
-	#accessChanged(room: Room, formerSharers: readonly string[] = []): void {
+	/** Re-evaluates who can see a room's sensors, and the practice that is or was shared with its hosts. */
+	#accessChanged(room: Room, formerSharers: readonly string[]): void {
 		this.#context.audience.roomChanged(room);
 		this.#practiceAccessChanged(new Set([...formerSharers, ...room.practiceSharers]));
 	}
@@ -497,7 +353,7 @@ export class RoomStore implements Worker {
 	}
 
 	/** Runs a serialised change. @throws SensoctoError if this kind of room lacks the feature. */
-	async #enqueueFor<T>(room: Room, feature: RoomFeature, make: () => Promise<T>): Promise<T> {
+	async enqueueFor<T>(room: Room, feature: RoomFeature, make: () => Promise<T>): Promise<T> {
 		room.require(feature);
 		return this.#enqueueIfExists(room, make);
 	}
@@ -531,7 +387,5 @@ export class RoomStore implements Worker {
 		return new Date(this.#context.clock.now());
 	}
 }
-
-const full = (limit: number, of: Phrase): SensoctoError => new SensoctoError("room_full", { limit, of });
 
 const newestFirst = (a: Room, b: Room): number => b.createdAt.getTime() - a.createdAt.getTime();

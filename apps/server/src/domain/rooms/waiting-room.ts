@@ -6,9 +6,10 @@ import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
+import type { Joiner, Memberships } from "./memberships.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import type { RoomRows } from "./room-rows.ts";
-import type { Joiner, RoomStore } from "./room-store.ts";
+import type { RoomStore } from "./room-store.ts";
 import type { RoomJoinRequestsTable } from "./tables.ts";
 
 /** Maximum number of requests per room. */
@@ -25,8 +26,9 @@ export interface WaitingRoomsContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
 	readonly log: { warn(fields: object, message: string): void };
+	readonly memberships: Pick<Memberships, "join">;
 	readonly rows: Pick<RoomRows, "with">;
-	readonly store: Pick<RoomStore, "all" | "follow" | "join">;
+	readonly store: Pick<RoomStore, "all" | "follow">;
 }
 
 /** Returns the people whom a host can admit, longest waiting first. */
@@ -51,7 +53,7 @@ export class WaitingRooms implements Worker {
 
 	/**
 	 * Joins a room, or else stores a request to join it.
-	 * @throws SensoctoError `waiting_for_host`, `admission_declined`, and the errors of `RoomStore.join`
+	 * @throws SensoctoError `waiting_for_host`, `admission_declined`, and the errors of `Memberships.join`
 	 */
 	async join(
 		who: Identity,
@@ -59,10 +61,10 @@ export class WaitingRooms implements Worker {
 		joiner: Joiner & { readonly name: string },
 		offered: "member" | "viewer" = "member",
 	): Promise<RoomRole> {
-		const { clock, store } = this.#context;
+		const { clock, memberships } = this.#context;
 		const { id, name } = joiner;
 		try {
-			const role = await store.join(room, { ...joiner, isAdmitted: may(who, "change", room) }, offered);
+			const role = await memberships.join(room, { ...joiner, isAdmitted: may(who, "change", room) }, offered);
 			await this.#discard(room, id);
 			return role;
 		} catch (error) {
@@ -79,7 +81,7 @@ export class WaitingRooms implements Worker {
 	async admit(room: Room, id: string): Promise<void> {
 		const role = this.#request(room, id).is_viewer ? "viewer" : "member";
 		const joiner = { id, isGuest: isGuestId(id), code: room.joinCode, isAdmitted: true };
-		await this.#context.store.join(room, joiner, role);
+		await this.#context.memberships.join(room, joiner, role);
 		await this.#discard(room, id);
 	}
 

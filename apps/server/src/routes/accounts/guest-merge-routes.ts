@@ -6,9 +6,10 @@ import { setCookie } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import { GUEST_COOKIE, type Guests } from "../../accounts/guests/guests.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { Joiner, Memberships } from "../../domain/rooms/memberships.ts";
 import type { PracticeRooms } from "../../domain/rooms/practice-rooms.ts";
 import type { Room } from "../../domain/rooms/room.ts";
-import type { Joiner, RoomStore } from "../../domain/rooms/room-store.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -24,7 +25,8 @@ export interface GuestMergeContext {
 	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
 	readonly practice: Pick<PracticeRooms, "transfer">;
 	readonly quotas: Pick<Quotas, "receive">;
-	readonly store: Pick<RoomStore, "join" | "of" | "setRole">;
+	readonly memberships: Pick<Memberships, "join" | "setRole">;
+	readonly store: Pick<RoomStore, "of">;
 }
 
 /**
@@ -61,9 +63,9 @@ export function guestMergeRoute(app: TypedApp, context: GuestMergeContext): void
 
 /** The guest is removed last, so the call can be repeated after a failure. */
 async function merge(context: GuestMergeContext, guestId: string, user: User): Promise<void> {
-	const { database, endRevoked, guests, guestStore, ownership, practice, store } = context;
+	const { database, endRevoked, guests, guestStore, memberships, ownership, practice, store } = context;
 	for (const room of store.of(guestId))
-		if (!room.members.has(user.id)) await joinAs(store, room, guestId, user.id);
+		if (!room.members.has(user.id)) await joinAs(memberships, room, guestId, user.id);
 	await practice.transfer(guestId, user.id);
 	for (const sensorId of ownership.ownedBy(guestId))
 		await ownership.change(sensorId, { owner: user.id, isSamePerson: true });
@@ -85,7 +87,7 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 
 /** Gives a user the guest's place in a room, unless a host has removed that user from it. */
 async function joinAs(
-	store: GuestMergeContext["store"],
+	memberships: GuestMergeContext["memberships"],
 	room: Room,
 	guestId: string,
 	id: string,
@@ -98,8 +100,8 @@ async function joinAs(
 		...(!room.uninvited.has(guestId) && { code: room.joinCode }),
 	};
 	try {
-		const given = await store.join(room, joiner, role === "viewer" ? "viewer" : "member");
-		if (role === "admin" && given === "member") await store.setRole(room, joiner, role);
+		const given = await memberships.join(room, joiner, role === "viewer" ? "viewer" : "member");
+		if (role === "admin" && given === "member") await memberships.setRole(room, joiner, role);
 	} catch (error) {
 		if (!(error instanceof SensoctoError && error.code === "removed_from_room")) throw error;
 	}

@@ -84,7 +84,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
 			createDeviceLinkRoute(app, linking);
 			pairPhoneRoutes(app, pairing);
-			guestMergeRoute(app, { ...moving, quotas, practice: rooms.practice });
+			guestMergeRoute(app, { ...moving, quotas, memberships: rooms.memberships, practice: rooms.practice });
 			await myDataRoutes(app, { audit, me, quotas, ownSensors: privacy.ownSensors });
 		},
 	});

@@ -3,6 +3,7 @@ import { doneSchema, roomMemberSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
+import type { Memberships } from "../../domain/rooms/memberships.ts";
 import type { RoomRows } from "../../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
@@ -16,6 +17,7 @@ interface MemberRoutesContext {
 	readonly me: Me;
 	readonly rows: RoomRows;
 	readonly sharing: Pick<RoomSharing, "removeMember">;
+	readonly memberships: Pick<Memberships, "leave" | "setRole">;
 	readonly store: RoomStore;
 	readonly waiting: WaitingRooms;
 }
@@ -28,7 +30,7 @@ const done = { 200: doneSchema };
 
 /** Routes for a room's members. */
 export async function memberRoutes(app: TypedApp, context: MemberRoutesContext): Promise<void> {
-	const { guests, me, rows, sharing, store, waiting } = context;
+	const { guests, me, memberships, rows, sharing, store, waiting } = context;
 	app.get(
 		"/api/rooms/:id/members",
 		{
@@ -69,7 +71,11 @@ export async function memberRoutes(app: TypedApp, context: MemberRoutesContext):
 			},
 		},
 		async ({ body: { role }, params: { id, person } }) => {
-			await store.setRole(store.get(id), { id: person, isGuest: guests.nameOf(person) !== undefined }, role);
+			await memberships.setRole(
+				store.get(id),
+				{ id: person, isGuest: guests.nameOf(person) !== undefined },
+				role,
+			);
 			return { ok: true };
 		},
 	);
@@ -123,7 +129,7 @@ export async function memberRoutes(app: TypedApp, context: MemberRoutesContext):
 			schema: { summary: "Leave a room", tags, params: roomParams, response: done },
 		},
 		async ({ identity, params }) => {
-			await store.leave(store.get(params.id), (await me.view(identity)).id);
+			await memberships.leave(store.get(params.id), (await me.view(identity)).id);
 			return { ok: true };
 		},
 	);

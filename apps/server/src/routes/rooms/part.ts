@@ -28,7 +28,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 		simulator,
 	} = server;
 	const { guests, me } = server.accounts;
-	const { annotations, files, practice, rows, sharing, store, waiting } = server.rooms;
+	const { annotations, files, memberships, practice, rows, sharing, store, waiting } = server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { participants, sessions } = server.sessions;
 	const { recordings } = server.recordings;
@@ -58,7 +58,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 				fileRoutes(own, { files, store, stored: blobs.files, uploads: quotas.uploads }),
 			);
 			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
-			await memberRoutes(app, { guests, me, rows, sharing, store, waiting });
+			await memberRoutes(app, { guests, me, memberships, rows, sharing, store, waiting });
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
 			await sessionRoutes(app, { me, recordings, sessions, store });

@@ -25,7 +25,7 @@ export function roomEndpointsPart(
 	{ accounts, cluster, documents, iroh, sensorIndex, rooms, sensors, sessions }: Dependencies,
 ) {
 	const { me } = accounts;
-	const { annotations, live, store, waiting } = rooms;
+	const { annotations, live, memberships, store, waiting } = rooms;
 	const { ownership, registry } = sensorIndex;
 	const views = new RoomViews({
 		directory: sensors.directory,
@@ -74,7 +74,7 @@ export function roomEndpointsPart(
 		for (const channel of inRoom.get(roomId) ?? []) channel.pushSession();
 	});
 	accounts.onGone((personId) => {
-		store.forgetPerson(personId);
+		memberships.forgetPerson(personId);
 		waiting.forgetPerson(personId);
 	});
 

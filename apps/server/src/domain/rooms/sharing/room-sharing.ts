@@ -7,6 +7,7 @@ import type { Registry } from "../../../registry/registry.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { Memberships } from "../memberships.ts";
 import type { PracticeRooms } from "../practice-rooms.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
@@ -35,11 +36,12 @@ export interface SharingUpdate {
 /** Dependencies of {@link RoomSharing}. */
 export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
+	readonly memberships: Pick<Memberships, "leave">;
 	readonly ownership: Pick<Ownership, "change" | "resource">;
 	readonly practice: Pick<PracticeRooms, "share">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
-	readonly store: Pick<RoomStore, "find" | "get" | "leave" | "restore">;
+	readonly store: Pick<RoomStore, "find" | "get" | "restore">;
 }
 
 const RESUMED = { isPaused: false, isHidden: false } as const;
@@ -203,7 +205,7 @@ export class RoomSharing {
 		if (personId !== room.ownerId && room.members.has(personId))
 			for (const [sensorId, { isPermanent, owner }] of [...room.sharing])
 				if (owner === personId && isPermanent) await this.#pause(room.id, sensorId);
-		await this.#context.store.leave(room, personId, "kicked");
+		await this.#context.memberships.leave(room, personId, "kicked");
 	}
 
 	/** Restores a deleted room, without access to the time in which it was deleted. @throws SensoctoError `room_not_found` */

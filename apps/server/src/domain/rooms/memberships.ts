@@ -1,0 +1,182 @@
+import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
+import type { Clock } from "@sensocto/supervision";
+import { mustWait } from "../../policy/rooms.ts";
+import type { Room, RoomEvent } from "./room.ts";
+import type { RoomRows } from "./room-rows.ts";
+import type { RoomStore } from "./room-store.ts";
+
+/** Maximum number of members per room. */
+const MAX_MEMBERS = 1_000;
+
+/** Dependencies of {@link Memberships}. */
+export interface MembershipsContext {
+	readonly clock: Clock;
+	readonly log: { warn(fields: object, message: string): void };
+	readonly rows: Pick<RoomRows, "departure" | "guests" | "removeMember" | "setMember" | "setOwner">;
+	readonly store: Pick<
+		RoomStore,
+		"all" | "enqueueFor" | "forget" | "membersChanged" | "of" | "practiceRoomsOf"
+	>;
+}
+
+/** A person who joins a room. */
+export interface Joiner {
+	readonly id: string;
+	readonly isGuest: boolean;
+	/** The join code that the person presented, if any. */
+	readonly code?: string;
+	/** Set if the person does not have to wait in the room's waiting room. */
+	readonly isAdmitted?: boolean;
+}
+
+/**
+ * Adds and removes the members of rooms, and changes their roles.
+ *
+ * A change is stored before it takes effect, except that a guest can also join and leave during a database outage.
+ */
+export class Memberships {
+	readonly #context: MembershipsContext;
+
+	constructor(context: MembershipsContext) {
+		this.#context = context;
+	}
+
+	/**
+	 * Adds a member and returns the role. A former viewer stays a viewer.
+	 * @throws SensoctoError `room_full`, `removed_from_room`, `waiting_for_host`
+	 */
+	join(
+		room: Room,
+		{ code, id, isAdmitted, isGuest }: Joiner,
+		offered: "member" | "viewer" = "member",
+	): Promise<RoomRole> {
+		return this.#context.store.enqueueFor(room, "members", async () => {
+			const known = room.members.get(id);
+			if (known !== undefined) return known;
+			if (room.members.size >= MAX_MEMBERS)
+				throw new SensoctoError("room_full", { limit: MAX_MEMBERS, of: phrase`people in a room` });
+			const departure = isGuest
+				? room.guestDepartures.get(id)
+				: await this.#context.rows.departure(room.id, id);
+			const blockedCode = departure?.blockedCode ?? null;
+			if (blockedCode !== null && (code === undefined || code === blockedCode))
+				throw new SensoctoError("removed_from_room");
+			if (!isAdmitted && mustWait(id, room)) throw new SensoctoError("waiting_for_host");
+			const role = departure?.wasViewer ? "viewer" : offered;
+			const event: RoomEvent = { kind: "joined", personId: id };
+			const isUninvited = room.isPublic && code === undefined;
+			const { rows } = this.#context;
+			if (isGuest) {
+				await this.#tryToStore(
+					room,
+					id,
+					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, shares_practice: false }, event),
+				);
+				room.guests.add(id);
+			} else await rows.setMember(room.id, id, { role, isUninvited, now: this.#now, event });
+			if (isUninvited) room.uninvited.add(id);
+			this.#setRole(room, id, role, event);
+			return role;
+		});
+	}
+
+	/** Changes a member's role. If the member becomes the owner, the previous owner becomes an admin. */
+	setRole(room: Room, { id, isGuest }: Joiner, role: RoomRole): Promise<void> {
+		return this.#context.store.enqueueFor(room, "members", async () => {
+			const { rows } = this.#context;
+			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
+			if (id === room.ownerId) {
+				if (role !== "owner") throw new SensoctoError("owner_stays");
+				return;
+			}
+			const event: RoomEvent = { kind: "promoted", personId: id };
+			if (role === "owner") {
+				if (isGuest) throw new SensoctoError("account_needed");
+				const before = room.ownerId;
+				const demoted: RoomEvent = { kind: "promoted", personId: before };
+				await rows.setOwner(room.id, { from: before, to: id, now: this.#now, events: [demoted, event] });
+				room.ownerId = id;
+				this.#setRole(room, before, "admin", demoted);
+			} else if (isGuest)
+				await rows.guests.set(room.id, id, { role, is_uninvited: room.uninvited.has(id) }, event);
+			else await rows.setMember(room.id, id, { role, now: this.#now, event });
+			this.#setRole(room, id, role, event);
+		});
+	}
+
+	/** Handles a member who leaves or is removed. @throws SensoctoError `owner_stays` */
+	leave(room: Room, id: string, kind: "left" | "kicked" = "left"): Promise<void> {
+		return this.#context.store.enqueueFor(room, "members", async () => {
+			if (id === room.ownerId) throw new SensoctoError("owner_stays");
+			if (!room.members.has(id)) throw new SensoctoError("not_in_room", { id });
+			const event: RoomEvent = { kind, personId: id };
+			const departure = {
+				wasViewer: room.members.get(id) === "viewer",
+				blockedCode: kind === "kicked" ? room.joinCode : null,
+			};
+			// Removing (kicking) a guest also needs this write, because it revokes the room's tickets.
+			if (!room.guests.has(id) || kind === "kicked")
+				await this.#context.rows.removeMember(room.id, id, departure, event);
+			if (room.guests.has(id)) {
+				const stored = this.#context.rows.guests.set(
+					room.id,
+					id,
+					{
+						role: null,
+						was_viewer: departure.wasViewer,
+						blocked_code: departure.blockedCode,
+					},
+					event,
+				);
+				await (kind === "kicked" ? stored : this.#tryToStore(room, id, stored));
+				room.guestDepartures.set(id, departure);
+			}
+			this.#forget(room, id, event);
+		});
+	}
+
+	/** Removes a departed guest or a deleted account from memory, including the rooms that the person owned. */
+	forgetPerson(id: string): void {
+		const { store } = this.#context;
+		for (const room of store.all()) room.guestDepartures.delete(id);
+		for (const room of store.practiceRoomsOf(id)) store.forget(room);
+		for (const room of store.of(id)) {
+			if (room.ownerId === id) store.forget(room);
+			else this.#forget(room, id, { kind: "left", personId: id });
+		}
+	}
+
+	/**
+	 * Waits for a write, and logs a failure instead of throwing. The change then still applies in memory, until the next
+	 * restart.
+	 */
+	async #tryToStore(room: Room, id: string, write: Promise<void>): Promise<void> {
+		try {
+			await write;
+			room.unstored.delete(id);
+		} catch (error) {
+			room.unstored.add(id);
+			this.#context.log.warn(
+				{ err: error },
+				"failed to store a room change; it applies on this node until its next restart",
+			);
+		}
+	}
+
+	#setRole(room: Room, personId: string, role: RoomRole, event: RoomEvent): void {
+		room.members.set(personId, role);
+		this.#context.store.membersChanged(room, event);
+	}
+
+	#forget(room: Room, personId: string, event: RoomEvent): void {
+		room.members.delete(personId);
+		room.guests.delete(personId);
+		room.uninvited.delete(personId);
+		const wasSharer = room.practiceSharers.delete(personId);
+		this.#context.store.membersChanged(room, event, wasSharer ? [personId] : []);
+	}
+
+	get #now(): Date {
+		return new Date(this.#context.clock.now());
+	}
+}
