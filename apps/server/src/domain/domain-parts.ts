@@ -16,10 +16,10 @@ import type { loadPart } from "./load/part.ts";
 import type { mirrorsPart } from "./mirrors/part.ts";
 import type { quotasPart } from "./quotas/part.ts";
 import type { recordingsPart } from "./recordings/part.ts";
+import type { sessionsPart } from "./recordings/sessions/part.ts";
 import type { roomsPart } from "./rooms/part.ts";
 import type { sensorIndexPart } from "./sensor-index/part.ts";
 import type { sensorsPart } from "./sensors/part.ts";
-import type { sessionsPart } from "./sessions/part.ts";
 
 /** Parts of the domain layer and earlier layers. A part selects its dependencies with `Pick`. */
 export interface DomainParts {

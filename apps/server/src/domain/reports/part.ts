@@ -3,9 +3,9 @@ import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
+import type { SessionsPart } from "../recordings/sessions/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { SessionsPart } from "../sessions/part.ts";
 import { ReportAccess } from "./report-access.ts";
 import { Reports } from "./reports.ts";
 

@@ -1,7 +1,7 @@
 import { doneSchema, guidedSessionSchema, newSessionSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
+import type { Participants } from "../../domain/recordings/sessions/participants.ts";
 import type { PracticeRooms } from "../../domain/rooms/practice-rooms.ts";
-import type { Participants } from "../../domain/sessions/participants.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";

@@ -7,8 +7,8 @@ import {
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Recordings } from "../../domain/recordings/recordings.ts";
+import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { Sessions } from "../../domain/sessions/sessions.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 

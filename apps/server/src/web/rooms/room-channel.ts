@@ -1,10 +1,10 @@
 import { type Message, SensoctoError } from "@sensocto/protocol";
+import type { RunningSessions } from "../../domain/recordings/sessions/running-sessions.ts";
 import type { AnnotationEvent } from "../../domain/rooms/annotations/annotations.ts";
 import type { RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Attendee, RoomHandle } from "../../domain/rooms/live/room-handle.ts";
 import type { Room, RoomEvent } from "../../domain/rooms/room.ts";
 import { SURFACES } from "../../domain/rooms/surfaces/registry.ts";
-import type { RunningSessions } from "../../domain/sessions/running-sessions.ts";
 import { may, seesEverything } from "../../policy/may.ts";
 import {
 	type Channel,

@@ -1,8 +1,8 @@
-import { type Base, worker } from "../../part.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { historyStart, NO_HISTORY } from "../../policy/may.ts";
-import type { DomainParts } from "../domain-parts.ts";
-import type { Room } from "../rooms/room.ts";
+import { type Base, worker } from "../../../part.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import { historyStart, NO_HISTORY } from "../../../policy/may.ts";
+import type { DomainParts } from "../../domain-parts.ts";
+import type { Room } from "../../rooms/room.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";

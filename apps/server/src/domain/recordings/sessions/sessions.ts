@@ -10,16 +10,16 @@ import {
 import type { GuidedSession, PlannedPhase } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
-import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { withinLimits } from "../../infrastructure/database/row-limits.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { practiceLimit, type Recordings, recordingLimit } from "../recordings/recordings.ts";
-import type { StoredPhase } from "../recordings/tables.ts";
-import type { RoomPerson } from "../rooms/live/presence.ts";
-import type { Room } from "../rooms/room.ts";
-import type { RoomStore } from "../rooms/room-store.ts";
-import type { Ownership } from "../sensor-index/ownership.ts";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { withinLimits } from "../../../infrastructure/database/row-limits.ts";
+import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import type { RoomPerson } from "../../rooms/live/presence.ts";
+import type { Room } from "../../rooms/room.ts";
+import type { RoomStore } from "../../rooms/room-store.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
+import { practiceLimit, type Recordings, recordingLimit } from "../recordings.ts";
+import type { StoredPhase } from "../tables.ts";
 import type { Participants } from "./participants.ts";
 import type { SessionRow } from "./timeline.ts";
 

@@ -2,11 +2,11 @@ import { ListenerSet, progressOf, timelineOf } from "@sensocto/protocol";
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import { coalesce } from "../../infrastructure/coalesce.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { may } from "../../policy/may.ts";
-import type { Recordings } from "../recordings/recordings.ts";
-import type { Room } from "../rooms/room.ts";
+import { coalesce } from "../../../infrastructure/coalesce.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import { may } from "../../../policy/may.ts";
+import type { Room } from "../../rooms/room.ts";
+import type { Recordings } from "../recordings.ts";
 import type { SessionEffects } from "./session-effects.ts";
 import { isSession, type SessionRow } from "./timeline.ts";
 

@@ -1,4 +1,4 @@
-import type { RecordingRow } from "../recordings/tables.ts";
+import type { RecordingRow } from "../tables.ts";
 
 /** A recording that belongs to a room. */
 export type SessionRow = RecordingRow & { readonly room_id: string };

@@ -1,10 +1,10 @@
 import type { GuidedSession } from "@sensocto/protocol/schemas";
-import { type Identity, isGuestId } from "../../policy/identity.ts";
-import { mayKnowName, readsBetween } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
-import type { RoomStore } from "../rooms/room-store.ts";
-import type { Ownership } from "../sensor-index/ownership.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import { type Identity, isGuestId } from "../../../policy/identity.ts";
+import { mayKnowName, readsBetween } from "../../../policy/may.ts";
+import type { Registry } from "../../../registry/registry.ts";
+import type { RoomStore } from "../../rooms/room-store.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { SessionRow } from "./timeline.ts";
 
 /** An account with more sensors in a session sends data for several people, such as a clinic that lends chest straps. */
