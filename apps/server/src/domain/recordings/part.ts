@@ -45,7 +45,7 @@ export function recordingsPart(
 					about: "Named time ranges",
 					label: "name",
 					canRemove: true,
-					remove: ({ id, owner_id }) => recordings.remove(owner_id, id),
+					remove: ({ id }) => recordings.rows.remove(id),
 				},
 			},
 		},

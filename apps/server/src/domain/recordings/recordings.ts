@@ -2,11 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import { ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Recording } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import { sql } from "kysely";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, may, NO_HISTORY } from "../../policy/may.ts";
 import type { Registry } from "../../registry/registry.ts";
@@ -14,23 +11,8 @@ import type { AttentionTable } from "../attention/attention-table.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import { type RecordingChange, RecordingRows } from "./recording-rows.ts";
 import type { RecordingRow } from "./tables.ts";
-
-/** Maximum number of recordings per user. */
-const MAX_PER_USER = 10_000;
-
-/** Returns the limit on a user's recordings, which include the sessions that the user hosts. */
-export const recordingLimit = (owner: string): RowLimit => ({
-	rows: sql`recordings where owner_id = ${owner}`,
-	max: MAX_PER_USER,
-	error: () => new SensoctoError("too_many_recordings", { limit: MAX_PER_USER }),
-});
-
-/** Returns the limit on the sessions in a practice room. */
-export const practiceLimit = (roomId: string): RowLimit => ({
-	...recordingLimit(""),
-	rows: sql`recordings where room_id = ${roomId}`,
-});
 
 /** Interval for checking that owners of running recordings still have access, in ms. */
 const CHECK_MS = 1_000;
@@ -58,6 +40,7 @@ export interface RecordingsContext {
  * history the recording's owner may read.
  */
 export class Recordings implements Worker {
+	readonly rows: RecordingRows;
 	readonly #context: RecordingsContext;
 	#running: readonly RecordingRow[] = [];
 	/** Users who are recording each sensor, by sensor id. */
@@ -69,6 +52,7 @@ export class Recordings implements Worker {
 
 	constructor(context: RecordingsContext) {
 		this.#context = context;
+		this.rows = new RecordingRows({ ...context, afterWrite: () => this.load() });
 	}
 
 	/** Resumes the recordings that were running when the server stopped. */
@@ -88,11 +72,9 @@ export class Recordings implements Worker {
 		return this.#running;
 	}
 
-	/** Loads the running recordings. Call this after each change to the table. */
+	/** Loads the running recordings. Each write through {@link rows} calls this. */
 	readonly load = coalesce(async () => {
-		this.#setRunning(
-			await this.#kysely.selectFrom("recordings").selectAll().where("to_at", "is", null).execute(),
-		);
+		this.#setRunning(await this.rows.running());
 	});
 
 	/** Returns the users who are recording a sensor now. */
@@ -101,8 +83,8 @@ export class Recordings implements Worker {
 	}
 
 	/** Returns the person with whose permissions a recording runs. Undefined for practice whose person no longer exists. */
-	recorderOf({ owner_id, room_id }: RecordingRow): string | undefined {
-		return owner_id ?? this.#context.store.find(room_id!)?.practiceOf;
+	recorderOf(row: RecordingRow): string | undefined {
+		return row.kind === "practice" ? this.#context.store.find(row.room_id)?.practiceOf : row.owner_id;
 	}
 
 	/** Ends the running recordings of a deleted account. */
@@ -111,8 +93,8 @@ export class Recordings implements Worker {
 	}
 
 	/** Whether a caller may see or change a recording of theirs or a session. A session has the permissions of its room. */
-	allows(who: Identity, action: "see" | "change", { room_id, sensors }: RecordingRow): boolean {
-		if (room_id === null) return true;
+	allows(who: Identity, action: "see" | "change", { kind, room_id, sensors }: RecordingRow): boolean {
+		if (kind === "plain") return true;
 		const { ownership, store } = this.#context;
 		const room = store.find(room_id);
 		return (
@@ -121,41 +103,16 @@ export class Recordings implements Worker {
 		);
 	}
 
-	/** @throws SensoctoError `recording_not_found` or `forbidden`, unless a caller may change a recording of theirs */
-	async checkChange(who: Identity, owner: string, id: string): Promise<void> {
-		const row = await this.#kysely
-			.selectFrom("recordings")
-			.selectAll()
-			.where("id", "=", id)
-			.where("owner_id", "=", owner)
-			.executeTakeFirst();
-		if (row === undefined || !this.allows(who, "see", row))
-			throw new SensoctoError("recording_not_found", { id });
-		if (!this.allows(who, "change", row)) throw new SensoctoError("forbidden");
-	}
-
 	/** Returns a user's recordings, and the sessions that the user started and may still see, newest first. */
 	async of(who: Identity, owner: string): Promise<Recording[]> {
-		const rows = await this.#kysely
-			.selectFrom("recordings")
-			.selectAll()
-			.where("owner_id", "=", owner)
-			.orderBy("from_at", "desc")
-			.limit(MAX_PER_USER)
-			.execute();
+		const rows = await this.rows.ownedBy(owner);
 		return rows.filter((row) => this.allows(who, "see", row)).map(viewOf);
 	}
 
 	/** Returns a user's recording, unless it is a session. */
 	async findPlain(owner: string, id: string): Promise<Recording | undefined> {
-		const row = await this.#kysely
-			.selectFrom("recordings")
-			.selectAll()
-			.where("id", "=", id)
-			.where("owner_id", "=", owner)
-			.where("room_id", "is", null)
-			.executeTakeFirst();
-		return row && viewOf(row);
+		const row = await this.rows.find(id);
+		return row?.kind === "plain" && row.owner_id === owner ? viewOf(row) : undefined;
 	}
 
 	/**
@@ -163,11 +120,7 @@ export class Recordings implements Worker {
 	 * clock changes later.
 	 */
 	async clockOffsets(id: string): Promise<ReadonlyMap<string, number>> {
-		const row = await this.#kysely
-			.selectFrom("recordings")
-			.select("clock_offsets")
-			.where("id", "=", id)
-			.executeTakeFirst();
+		const row = await this.rows.find(id);
 		return new Map(Object.entries(row?.clock_offsets ?? {}));
 	}
 
@@ -176,59 +129,36 @@ export class Recordings implements Worker {
 		owner: string,
 		{ from, name, sensors, to }: { name: string; sensors: string[]; from?: number; to?: number | null },
 	): Promise<Recording> {
-		const { clock } = this.#context;
-		const row = await withinLimits(this.#kysely, [recordingLimit(owner)], (transaction) =>
-			transaction
-				.insertInto("recordings")
-				.values({
-					id: uuidV7(clock.now()),
-					owner_id: owner,
-					name,
-					sensors: JSON.stringify(sensors),
-					clock_offsets: JSON.stringify(Object.fromEntries(this.#offsetsOf(sensors))),
-					from_at: new Date(from ?? clock.now()),
-					to_at: to ? new Date(to) : null,
-				})
-				.returningAll()
-				.executeTakeFirstOrThrow(),
-		);
-		await this.load();
+		const clockOffsets = Object.fromEntries(this.#offsetsOf(sensors));
+		const row = await this.rows.insert({
+			kind: "plain",
+			ownerId: owner,
+			name,
+			sensors,
+			from,
+			to,
+			clockOffsets,
+		});
 		return viewOf(row);
 	}
 
-	/** Renames or stops a recording. An existing end time is kept. @throws SensoctoError `recording_not_found` */
-	async change(
-		owner: string | null,
-		id: string,
-		change: { name?: string; ended?: true },
-	): Promise<Recording> {
-		const now = new Date(this.#context.clock.now());
-		const row = await this.#kysely
-			.updateTable("recordings")
-			.set((row) => ({
-				updated_at: now,
-				...(change.name !== undefined && { name: change.name }),
-				...(change.ended && { to_at: row.fn.coalesce("to_at", row.val(now)), pauses: "{}" }),
-			}))
-			.where("id", "=", id)
-			.where("owner_id", "is not distinct from", owner)
-			.returningAll()
-			.executeTakeFirst();
-		if (row === undefined) throw new SensoctoError("recording_not_found", { id });
-		await this.load();
-		return viewOf(row);
+	/** Renames or stops a user's recording. @throws SensoctoError `recording_not_found`, `forbidden` */
+	async change(who: Identity, owner: string, id: string, change: RecordingChange): Promise<Recording> {
+		await this.#checkChange(who, owner, id);
+		return viewOf(await this.rows.change(id, change));
 	}
 
-	/** Deletes a recording but not its samples. @throws SensoctoError `recording_not_found` */
-	async remove(owner: string | null, id: string): Promise<void> {
-		const row = await this.#kysely
-			.deleteFrom("recordings")
-			.where("id", "=", id)
-			.where("owner_id", "is not distinct from", owner)
-			.returning("id")
-			.executeTakeFirst();
-		if (row === undefined) throw new SensoctoError("recording_not_found", { id });
-		await this.load();
+	/** Deletes a user's recording but not its samples. @throws SensoctoError `recording_not_found`, `forbidden` */
+	async remove(who: Identity, owner: string, id: string): Promise<void> {
+		await this.#checkChange(who, owner, id);
+		await this.rows.remove(id);
+	}
+
+	async #checkChange(who: Identity, owner: string, id: string): Promise<void> {
+		const row = await this.rows.find(id);
+		if (row?.owner_id !== owner || !this.allows(who, "see", row))
+			throw new SensoctoError("recording_not_found", { id });
+		if (!this.allows(who, "change", row)) throw new SensoctoError("forbidden");
 	}
 
 	/** Stores the offsets of the recorded devices that are connected to this node. */
@@ -238,16 +168,7 @@ export class Recordings implements Worker {
 			const changed = this.#offsetsOf(local).filter(
 				([each, ms]) => !(Math.abs(ms - clock_offsets[each]!) <= OFFSET_TOLERANCE_MS),
 			);
-			if (changed.length === 0) continue;
-			await this.#kysely
-				.updateTable("recordings")
-				.set({ clock_offsets: sql`clock_offsets || ${JSON.stringify(Object.fromEntries(changed))}::jsonb` })
-				.where("id", "=", id)
-				.where("to_at", "is", null)
-				// A sensor may have been erased meanwhile.
-				.where(sql<boolean>`sensors ?& ${changed.map(([each]) => each)}::text[]`)
-				.execute();
-			await this.load();
+			if (changed.length > 0) await this.rows.addClockOffsets(id, Object.fromEntries(changed));
 		}
 	});
 
@@ -280,10 +201,6 @@ export class Recordings implements Worker {
 			if (!now.has(id)) attention.remove(id, "*", "view");
 			if (!isDeepStrictEqual(before.get(id), now.get(id))) this.listeners.emit(id);
 		}
-	}
-
-	get #kysely() {
-		return this.#context.database.get().kysely;
 	}
 }
 

@@ -31,7 +31,18 @@ export interface RecordingsTable extends Stamped {
 	pauses: ColumnType<Record<string, string>, never, string>;
 }
 
-export type RecordingRow = Selectable<RecordingsTable>;
+type Columns = Selectable<RecordingsTable>;
+
+/** The kind of a recording is not stored. It follows from which of `owner_id` and `room_id` is null. */
+export type RecordingRow = PlainRow | SessionRow;
+
+/** A user's own recording, without a room. */
+type PlainRow = Columns & { kind: "plain"; owner_id: string; room_id: null };
+
+/** A recording in a room: a session that a host has started, or practice. */
+export type SessionRow =
+	| (Columns & { kind: "hosted"; owner_id: string; room_id: string })
+	| (Columns & { kind: "practice"; owner_id: null; room_id: string });
 
 /** A phase of a session. */
 export interface StoredPhase extends TimedPhase {

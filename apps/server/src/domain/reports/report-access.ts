@@ -88,7 +88,7 @@ export class ReportAccess {
 		const sought = memberId.startsWith(SENSOR_PREFIX)
 			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
 			: { personId: memberId };
-		for (const session of await sessions.attendedBy(who, sought)) {
+		for await (const session of sessions.attendedBy(who, sought)) {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
 			if (member !== undefined) yield [subject, member];

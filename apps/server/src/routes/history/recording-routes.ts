@@ -94,8 +94,7 @@ export async function recordingRoutes(
 		},
 		async ({ body, identity, params: { id } }) => {
 			const owner = await account(identity);
-			await recordings.checkChange(identity, owner, id);
-			return { recording: shown(identity, await recordings.change(owner, id, body)) };
+			return { recording: shown(identity, await recordings.change(identity, owner, id, body)) };
 		},
 	);
 
@@ -112,8 +111,7 @@ export async function recordingRoutes(
 		},
 		async ({ identity, params: { id } }) => {
 			const owner = await account(identity);
-			await recordings.checkChange(identity, owner, id);
-			await recordings.remove(owner, id);
+			await recordings.remove(identity, owner, id);
 			return { ok: true };
 		},
 	);

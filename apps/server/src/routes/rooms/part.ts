@@ -31,7 +31,6 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 	const { annotations, files, memberships, practice, rows, sharing, store, waiting } = server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { participants, sessions } = server.sessions;
-	const { recordings } = server.recordings;
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
 	const ticketContext = {
@@ -61,7 +60,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 			await memberRoutes(app, { guests, me, memberships, rows, sharing, store, waiting });
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
-			await sessionRoutes(app, { me, recordings, sessions, store });
+			await sessionRoutes(app, { me, sessions, store });
 			practiceRoutes(app, { me, participants, practice, sessions, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {

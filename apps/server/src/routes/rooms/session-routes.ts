@@ -6,7 +6,6 @@ import {
 	sessionChangeSchema,
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { Recordings } from "../../domain/recordings/recordings.ts";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -19,7 +18,6 @@ export interface SessionRoutesContext {
 		account(who: Identity): Promise<string>;
 		view(who: Identity): Promise<{ readonly id: string; readonly display_name: string }>;
 	};
-	readonly recordings: Pick<Recordings, "change" | "remove">;
 	readonly sessions: Sessions;
 	readonly store: Pick<RoomStore, "get">;
 }
@@ -35,7 +33,7 @@ const done = { 200: doneSchema };
 /** Registers the routes of sessions. Only a room's hosts, or a person who practises, can start and change them. */
 export async function sessionRoutes(
 	app: TypedApp,
-	{ me, recordings, sessions, store }: SessionRoutesContext,
+	{ me, sessions, store }: SessionRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/sessions",
@@ -110,7 +108,7 @@ export async function sessionRoutes(
 		},
 		async ({ body, identity, params: { id, session } }) => {
 			if (body.paused !== undefined) await sessions.setPaused(id, session, body.paused);
-			await recordings.change(await sessions.ownerOf(id, session), session, body);
+			await sessions.change(id, session, body);
 			return { session: await sessions.get(identity, session) };
 		},
 	);
@@ -122,7 +120,7 @@ export async function sessionRoutes(
 			schema: { summary: "Delete a session (its samples are kept)", tags, params, response: done },
 		},
 		async ({ params: { id, session } }) => {
-			await recordings.remove(await sessions.ownerOf(id, session), session);
+			await sessions.remove(id, session);
 			return { ok: true };
 		},
 	);

@@ -9,7 +9,7 @@ import { SessionEffects } from "./session-effects.ts";
 import { Sessions } from "./sessions.ts";
 
 interface Dependencies
-	extends Pick<DomainParts, "cluster" | "database" | "recordings" | "rooms" | "sensorIndex" | "sensors"> {
+	extends Pick<DomainParts, "cluster" | "recordings" | "rooms" | "sensorIndex" | "sensors"> {
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
 		readonly roles: { identityOf(id: string): Identity };
 	};
@@ -17,7 +17,7 @@ interface Dependencies
 
 /** Guided sessions: recordings in a room, with named phases. */
 export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependencies) {
-	const { accounts, cluster, database, sensorIndex, rooms, sensors } = dependencies;
+	const { accounts, cluster, sensorIndex, rooms, sensors } = dependencies;
 	const { guests, roles, users } = accounts;
 	const { ownership, registry } = sensorIndex;
 	const { annotations, live, store } = rooms;
@@ -31,7 +31,7 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 				historyStart(identityOf(hostId), ownership.resource(id)) !== NO_HISTORY,
 		);
 	const participants = new Participants({ guests, ownership, registry, store, users });
-	const shared = { clock, database: database.ref, participants, recordable, recordings, store };
+	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
 	const sessions = new Sessions({ ...shared, ownership });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
 	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, log, recordings });

@@ -5,7 +5,7 @@ import type { Registry } from "../../../registry/registry.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
-import type { SessionRow } from "./timeline.ts";
+import type { SessionRow } from "../tables.ts";
 
 /** An account with more sensors in a session sends data for several people, such as a clinic that lends chest straps. */
 const MAX_WORN_SENSORS = 3;

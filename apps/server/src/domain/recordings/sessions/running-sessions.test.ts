@@ -3,15 +3,22 @@ import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { pino } from "pino";
 import { expect, it, onTestFinished } from "vitest";
+import type { SessionRow } from "../tables.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import type { SessionEffects } from "./session-effects.ts";
-import type { SessionRow } from "./timeline.ts";
 
 it("notifies a room only when its session changes, enters another phase or ends", async () => {
 	const clock = new FakeClock();
 	const start = clock.now();
 	const phases = [5, 10].map((duration_s) => ({ id: "", name: "", paced: false, duration_s }));
-	const row = { id: "s", room_id: "r", from_at: new Date(start), to_at: null, phases } as SessionRow;
+	const row = {
+		kind: "hosted",
+		id: "s",
+		room_id: "r",
+		from_at: new Date(start),
+		to_at: null,
+		phases,
+	} as SessionRow;
 	const recordings = { loaded: new ListenerSet<[]>(), running: [row] };
 	const running = new RunningSessions({
 		clock,

@@ -6,9 +6,10 @@ import { coalesce } from "../../../infrastructure/coalesce.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { Room } from "../../rooms/room.ts";
+import { isSession } from "../recording-rows.ts";
 import type { Recordings } from "../recordings.ts";
+import type { SessionRow } from "../tables.ts";
 import type { SessionEffects } from "./session-effects.ts";
-import { isSession, type SessionRow } from "./timeline.ts";
 
 /** Interval for adding sensors that started late and for retrying failed writes, in ms. */
 const CHECK_MS = 1_000;

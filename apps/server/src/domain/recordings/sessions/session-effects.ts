@@ -7,33 +7,30 @@ import {
 	timelineOf,
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { sql, type UpdateObject } from "kysely";
 import type { Logger } from "pino";
-import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
-import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { Annotations } from "../../rooms/annotations/annotations.ts";
 import type { LiveRooms } from "../../rooms/live/live-rooms.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
+import type { RecordingRows } from "../recording-rows.ts";
 import type { Recordings } from "../recordings.ts";
-import type { StoredPhase } from "../tables.ts";
+import type { SessionRow, StoredPhase } from "../tables.ts";
 import { extendRates } from "./pacer-rates.ts";
 import type { Participants } from "./participants.ts";
 import type { SessionsContext } from "./sessions.ts";
-import type { SessionRow } from "./timeline.ts";
 
 /** Dependencies of {@link SessionEffects}. */
 export interface SessionEffectsContext extends Pick<SessionsContext, "recordable"> {
 	readonly annotations: Pick<Annotations, "add">;
 	readonly clock: Clock;
-	readonly database: DatabaseRef;
 	readonly identityOf: (userId: string) => Identity;
 	readonly live: { get(): Pick<LiveRooms, "pace" | "pacer"> };
 	readonly log: Logger;
 	readonly participants: Pick<Participants, "names">;
-	readonly recordings: Pick<Recordings, "load" | "recorderOf">;
+	readonly recordings: Pick<Recordings, "recorderOf">;
+	readonly rows: Pick<RecordingRows, "changeIfCurrent">;
 	readonly store: Pick<RoomStore, "find">;
 }
 
@@ -47,21 +44,17 @@ export class SessionEffects {
 
 	/** Adds new sensors to a running session, updates the pacer, annotates new phases, and stores the end. */
 	async apply(row: SessionRow): Promise<void> {
-		const { clock, identityOf, recordable, recordings, store } = this.#context;
+		const { clock, identityOf, recordable, recordings, rows, store } = this.#context;
 		const now = clock.now();
 		const { end, phases } = timelineOf(row, now);
 		const room = store.find(row.room_id);
 		const owner = recordings.recorderOf(row);
 		// The session records with its host's permissions, so it cannot continue without them. Practice ends with its room.
 		const isAllowed =
-			room !== undefined && (row.owner_id === null || may(identityOf(row.owner_id), "guide", room));
-		if (!isAllowed || owner === undefined)
-			return this.#update(row, { to_at: new Date(end ?? clock.now()), pauses: "{}" });
+			room !== undefined && (row.kind === "practice" || may(identityOf(row.owner_id), "guide", room));
+		if (!isAllowed || owner === undefined) return rows.changeIfCurrent(row, { end: end ?? clock.now() });
 		const added = end === null ? recordable(room, owner).filter((id) => !row.sensors.includes(id)) : [];
-		if (added.length > 0)
-			await this.#update(row, {
-				sensors: sql`(sensors - ${added}::text[]) || ${JSON.stringify(added)}::jsonb`,
-			});
+		if (added.length > 0) await rows.changeIfCurrent(row, { addedSensors: added });
 		const isNewPhase = phases.length > row.announced_phases;
 		const pauseChanges = phases
 			.flatMap(({ paused = [] }) => paused)
@@ -70,13 +63,12 @@ export class SessionEffects {
 			const rated = isNewPhase ? await this.#followPlan(row, room, row.announced_phases, now) : row.phases;
 			if (!isNewPhase && end === null) await this.#followPause(room, { end, phases });
 			await this.#annotate(row, phases.slice(row.announced_phases));
-			await this.#update(row, {
-				phases: JSON.stringify(rated),
-				announced_phases: phases.length,
-				announced_pauses: pauseChanges,
-				...(end !== null && { to_at: new Date(end), pauses: "{}" }),
+			await rows.changeIfCurrent(row, {
+				phases: rated,
+				announced: { phases: phases.length, pauses: pauseChanges },
+				end,
 			});
-		} else if (end !== null) await this.#update(row, { to_at: new Date(end), pauses: "{}" });
+		} else if (end !== null) await rows.changeIfCurrent(row, { end });
 		else if (pausedAt({ end, phases }) === undefined) await this.#recordRate(row, room, phases.length - 1);
 	}
 
@@ -118,16 +110,17 @@ export class SessionEffects {
 		if (!phase.paced) return;
 		const pacer_rate = extendRates(phase.pacer_rate, await this.#context.live.get().pacer(room));
 		if (pacer_rate === undefined) return;
-		await this.#update(row, { phases: JSON.stringify(row.phases.with(current, { ...phase, pacer_rate })) });
+		const phases = row.phases.with(current, { ...phase, pacer_rate });
+		await this.#context.rows.changeIfCurrent(row, { phases });
 	}
 
 	async #annotate(
-		{ id, owner_id, room_id }: SessionRow,
+		{ id, kind, owner_id, room_id }: SessionRow,
 		phases: SessionTimeline<StoredPhase>["phases"],
 	): Promise<void> {
 		const { annotations, log, participants } = this.#context;
 		// Practice has no audience for annotations.
-		if (owner_id === null) return;
+		if (kind === "practice") return;
 		const author = { id: owner_id, name: (await participants.names([owner_id])).get(owner_id) ?? "" };
 		try {
 			for (const { from, id, name } of phases)
@@ -141,19 +134,5 @@ export class SessionEffects {
 			if (!(error instanceof SensoctoError && error.code === "room_full")) throw error;
 			log.warn({ id }, "a session's phase was not annotated, because the room has too many annotations");
 		}
-	}
-
-	/** Does nothing if a host has ended the session or changed its phases meanwhile. */
-	async #update({ id, phases }: SessionRow, change: UpdateObject<Schema, "recordings">): Promise<void> {
-		const { database, recordings } = this.#context;
-		await database
-			.get()
-			.kysely.updateTable("recordings")
-			.set(change)
-			.where("id", "=", id)
-			.where("to_at", "is", null)
-			.where(sql<boolean>`phases = ${JSON.stringify(phases)}::jsonb`)
-			.execute();
-		await recordings.load();
 	}
 }
