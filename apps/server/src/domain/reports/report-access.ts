@@ -83,12 +83,12 @@ export class ReportAccess {
 	}
 
 	/** Yields the sessions in which the reader gets the results of a person or a sensor, newest first. */
-	async *attendedBy(who: Identity, memberId: string): AsyncGenerator<[Subject, Member]> {
+	async *attendedBy(who: Identity, memberId: string, before?: Date): AsyncGenerator<[Subject, Member]> {
 		const { clock, sessions } = this.#context;
 		const sought = memberId.startsWith(SENSOR_PREFIX)
 			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
 			: { personId: memberId };
-		for await (const session of sessions.attendedBy(who, sought)) {
+		for await (const session of sessions.attendedBy(who, sought, before)) {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
 			if (member !== undefined) yield [subject, member];

@@ -136,10 +136,10 @@ export class Reports {
 		{ before, limit }: { before?: string | undefined; limit: number },
 	): Promise<Progress> {
 		const sessions: Progress["sessions"] = [];
-		for await (const [subject, member] of this.#context.access.attendedBy(who, personId)) {
+		const startedBefore = before === undefined ? undefined : new Date(before);
+		for await (const [subject, member] of this.#context.access.attendedBy(who, personId, startedBefore)) {
 			const { from, id, is_practice, is_running, name, phases } = subject.outline;
-			const isEarlier = before === undefined || Date.parse(from) < Date.parse(before);
-			if (!isEarlier || is_running || !phases.some(({ paced }) => paced)) continue;
+			if (is_running || !phases.some(({ paced }) => paced)) continue;
 			if (sessions.length === limit) return { sessions, has_more: true };
 			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
 			const summary = { results: results.paced!, pacing: results.pacing! };

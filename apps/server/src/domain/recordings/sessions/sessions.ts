@@ -67,16 +67,22 @@ export class Sessions {
 		return collect(this.attendedBy(who, { personId }));
 	}
 
-	/** Like {@link ofPerson}, for a person or for a sensor. */
+	/**
+	 * Like {@link ofPerson}, for a person or for a sensor.
+	 *
+	 * @param before Limits the result to sessions that started before this time.
+	 */
 	async *attendedBy(
 		who: Identity,
 		{ personId, sensorId }: { personId?: string; sensorId?: string },
+		before?: Date,
 	): AsyncGenerator<GuidedSession> {
 		const { ownership, store } = this.#context;
 		const worn = personId === undefined ? [sensorId] : ownership.ownedBy(personId);
 		// Without accounts, the sensors that a person practises with have no owner.
 		const practiceRooms = personId === undefined ? [] : store.practiceRoomsOf(personId).map(({ id }) => id);
-		const condition = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
+		const attended = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
+		const condition = before === undefined ? attended : sql<boolean>`${attended} and from_at < ${before}`;
 		for await (const session of this.#list(who, condition)) {
 			const isAttended = session.participants.some(
 				({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id)),
