@@ -6,10 +6,10 @@ import { MemoryStates } from "../../apps/server/src/bio/testing/memory-states.ts
 import { Wires } from "../../apps/server/src/bio/wires.ts";
 import type { Attribute } from "../../apps/server/src/domain/samples/attribute.ts";
 import { AttributeStore } from "../../apps/server/src/domain/samples/attribute-store.ts";
+import { Registry } from "../../apps/server/src/domain/sensor-index/registry.ts";
 import { StreamFeatures } from "../../apps/server/src/domain/sensors/features/stream-features.ts";
 import type { Sensor } from "../../apps/server/src/domain/sensors/live/sensor.ts";
 import { SensorRecord } from "../../apps/server/src/domain/sensors/live/sensor-record.ts";
-import { Registry } from "../../apps/server/src/registry/registry.ts";
 import { attributeType } from "../../packages/protocol/src/index.ts";
 import { Ref, Supervisor } from "../../packages/supervision/src/index.ts";
 import { FakeClock, SeededRng } from "../../packages/testkit/src/index.ts";

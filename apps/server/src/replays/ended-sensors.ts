@@ -1,7 +1,7 @@
 import type { Logger } from "pino";
+import type { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
-import type { Registry } from "../registry/registry.ts";
 import { PLAYER } from "./open-replay.ts";
 
 /** Dependencies of {@link EndedSensors}. */

@@ -2,6 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
+import type { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorIdResolver } from "../domain/sensor-index/sensor-id-resolver.ts";
 import { hasDerivation } from "../domain/sensors/derived/derive.ts";
 import { LIVE_ECG_HZ } from "../domain/sensors/derived/derived-heart.ts";
@@ -10,7 +11,6 @@ import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.t
 import { clipRanges, type ReadableRange } from "../policy/grants.ts";
 import type { Identity } from "../policy/identity.ts";
 import { readableRanges } from "../policy/may.ts";
-import type { Registry } from "../registry/registry.ts";
 import type { HistoryReader } from "../storage/history/read/history-reader.ts";
 import type { TimeRange } from "../storage/history/read/stored-hours.ts";
 import {

@@ -1,13 +1,13 @@
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
+import { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
 import { worker } from "../part.ts";
 import type { Identity } from "../policy/identity.ts";
 import { personOf } from "../policy/identity.ts";
 import { PUBLIC, type SensorResource } from "../policy/resources.ts";
 import { shared } from "../policy/testing/fixtures.ts";
-import { Registry } from "../registry/registry.ts";
 import type { StoredPage, StoredSignal } from "../storage/history/read/stored-signals.ts";
 import type { ChannelSocket } from "../web/socket/channels/channel.ts";
 import type { Original } from "./originals.ts";

@@ -7,9 +7,9 @@ import { BioRig } from "../../src/bio/testing/bio-rig.ts";
 import { AlertFeed } from "../../src/domain/alerts/alert-feed.ts";
 import { Alerts } from "../../src/domain/alerts/alerts.ts";
 import { AttributeStore } from "../../src/domain/samples/attribute-store.ts";
+import { Registry } from "../../src/domain/sensor-index/registry.ts";
 import { StreamFeatures } from "../../src/domain/sensors/features/stream-features.ts";
 import { SensorRecord } from "../../src/domain/sensors/live/sensor-record.ts";
-import { Registry } from "../../src/registry/registry.ts";
 
 const SPIKE_AT = 600;
 const SHIFT_AT = 900;

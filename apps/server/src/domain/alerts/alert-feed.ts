@@ -2,7 +2,7 @@ import type { Alert, AlertUpdate } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { NoveltyAlarm, Wires } from "../../bio/wires.ts";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
-import type { Registry } from "../../registry/registry.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { Sources } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Alerts } from "./alerts.ts";

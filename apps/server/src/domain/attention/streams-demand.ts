@@ -3,7 +3,7 @@ import type { Stream } from "../../bio/budget/allocate.ts";
 import { DemandClasses } from "../../bio/budget/allocate-classes.ts";
 import { messageCost } from "../../bio/budget/budget-cost.ts";
 import type { DemandSource } from "../../bio/resource-arbiter.ts";
-import type { Registry } from "../../registry/registry.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { AttentionTable } from "./attention-table.ts";
 import { deviceCap } from "./device-battery.ts";

@@ -10,13 +10,13 @@ import {
 import type { Clock, Ref } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { LogRead } from "../../storage/audit/audit-log.ts";
 import type { Encoding } from "../delivery/codecs/stream-codec.ts";
 import type { LensRouter } from "../delivery/lens-router.ts";
 import type { StreamTopic } from "../delivery/topics/stream-topic.ts";
 import type { TopicTable } from "../delivery/topics/topic-table.ts";
 import { Viewer, type ViewerSink } from "../delivery/viewers/viewer.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { AttentionTable } from "./attention-table.ts";
 import { ALL_ATTRIBUTES } from "./sensor-interest.ts";

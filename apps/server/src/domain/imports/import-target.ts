@@ -1,12 +1,12 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import type { AdoptedSensor } from "../../storage/history/staging/adopt-series.ts";
 import { IMPORTER } from "../../storage/history/staging/staged-samples.ts";
 import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Sensors } from "../sensors/live/sensors.ts";

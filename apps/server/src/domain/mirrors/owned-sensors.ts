@@ -1,8 +1,8 @@
 import type { Clock } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { SensorNotice, Tenure } from "./messages.ts";

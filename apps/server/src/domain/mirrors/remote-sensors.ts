@@ -1,7 +1,7 @@
 import type { Ref } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorChangeKind } from "../sensors/listing/sensors-state-agent.ts";
 import type { RemoteOwner, SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Sensors } from "../sensors/live/sensors.ts";

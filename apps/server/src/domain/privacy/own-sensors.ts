@@ -1,12 +1,12 @@
 import type { myDataSchema, PrivacyNotices, ResponseBody } from "@sensocto/protocol/schemas";
 import { personOf } from "../../policy/identity.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { FedViewer, ViewerFeed } from "../delivery/viewer-feed.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import { describeSharing } from "../rooms/sharing/describe-sharing.ts";
 import type { GrantRows } from "../rooms/sharing/grant-rows.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 const NO_NOTICES = JSON.stringify({ recorded: [], consent_needed: [] } satisfies PrivacyNotices);

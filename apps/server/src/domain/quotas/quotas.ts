@@ -2,8 +2,8 @@ import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { myDataSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 
 /** Interval for finding people whose storage should be measured again, in ms. */

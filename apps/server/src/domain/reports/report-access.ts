@@ -2,12 +2,12 @@ import type { Annotation } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readsAllResults, readsBetween } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { Sessions } from "../recordings/sessions/sessions.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { type Member, rangeOf, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
 

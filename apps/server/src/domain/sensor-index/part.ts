@@ -1,8 +1,6 @@
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
-import { Registry } from "../../registry/registry.ts";
-import { RegistryWorker } from "../../registry/registry-worker.ts";
 import type { LogRead } from "../../storage/audit/audit-log.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import { SensorStore } from "../../storage/history/sensor-store.ts";
@@ -13,6 +11,8 @@ import { loadKnownSensors } from "../sensors/recall/known-sensors.ts";
 import { DisplaySettingsStore } from "./display-settings.ts";
 import { OwnerRows } from "./owner-rows.ts";
 import { Ownership } from "./ownership.ts";
+import { Registry } from "./registry.ts";
+import { RegistryWorker } from "./registry-worker.ts";
 import { SensorHardware } from "./sensor-hardware.ts";
 import { sensorResources } from "./sensor-resources.ts";
 import { Sources } from "./sources.ts";

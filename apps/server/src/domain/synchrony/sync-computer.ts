@@ -2,9 +2,9 @@ import { SYNCHRONY_LIMITS, type SynchronyKind, type SynchronyUpdate } from "@sen
 import { ShiftTest } from "@sensocto/signals";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import type { SynchronyReading, Wires } from "../../bio/wires.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { Attribute } from "../samples/attribute.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { Sources } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { COMPARED_TYPES } from "./phase-input.ts";

@@ -1,9 +1,9 @@
 import { type AlarmFacts, alarmStatus } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { everyWhile } from "../../infrastructure/idle-timers.ts";
-import type { Registry } from "../../registry/registry.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
+import type { Registry } from "../sensor-index/registry.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { type AlarmState, activeAlarm, isNotificationDue } from "./alarm-state.ts";

@@ -12,6 +12,7 @@ import type {
 	DisplaySettingsStore,
 } from "../../domain/sensor-index/display-settings.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { Registry } from "../../domain/sensor-index/registry.ts";
 import type { SensorHardware } from "../../domain/sensor-index/sensor-hardware.ts";
 import { macAddress, sensorAccess } from "../../domain/sensor-index/sensor-resources.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
@@ -19,7 +20,6 @@ import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { ALL_HISTORY, may, readableRanges } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
 import { scalarType } from "./scalar-type.ts";
 import { sensorParams } from "./sensor-routes.ts";
 

@@ -4,11 +4,11 @@ import { serializerCompiler, validatorCompiler } from "fastify-type-provider-zod
 import { expect, it } from "vitest";
 import { AttentionTable } from "../../domain/attention/attention-table.ts";
 import { SystemLoad } from "../../domain/load/system-load.ts";
+import { Registry } from "../../domain/sensor-index/registry.ts";
 import { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { OPEN } from "../../policy/identity.ts";
 import { PUBLIC } from "../../policy/resources.ts";
-import { Registry } from "../../registry/registry.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { StoredSensor } from "../../storage/history/sensor-store.ts";
 import { installErrorAnswers } from "../../web/http/errors.ts";

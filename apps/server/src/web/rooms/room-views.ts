@@ -7,12 +7,12 @@ import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { waitingIn } from "../../domain/rooms/waiting-room.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { Registry } from "../../domain/sensor-index/registry.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { Registry } from "../../registry/registry.ts";
 
 /** A sensor as represented to room clients. */
 export type RoomSensor = ResponseBody<typeof roomSensorSchema>;

@@ -1,9 +1,9 @@
 import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { type Identity, isGuestId } from "../../../policy/identity.ts";
 import { mayKnowName, readsBetween } from "../../../policy/may.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { SessionRow } from "../tables.ts";
 

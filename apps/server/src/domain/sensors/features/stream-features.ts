@@ -1,8 +1,8 @@
 import type { Ref, Scope, Worker } from "@sensocto/supervision";
 import type { NoveltyDetector } from "../../../bio/novelty-detector.ts";
 import { everyWhile } from "../../../infrastructure/idle-timers.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { Sources } from "../../sensor-index/sources.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { FollowedSensor } from "./followed-sensor.ts";

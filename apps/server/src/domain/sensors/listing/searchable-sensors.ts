@@ -1,9 +1,9 @@
 import { type AttributeSummary, type SensorSummary, typeOfAttribute } from "@sensocto/protocol";
 import { isSignalWithheld } from "../../../policy/computed-values.ts";
 import { may } from "../../../policy/may.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { Searchable, SearchResult } from "../../search/searchable.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** A signal that matches the search terms. */

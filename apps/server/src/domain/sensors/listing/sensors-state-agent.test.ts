@@ -4,8 +4,8 @@ import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { ALL_HISTORY } from "../../../policy/may.ts";
 import { VisibleSensors } from "../../../policy/visible-sensors.ts";
-import { Registry } from "../../../registry/registry.ts";
 import { AttentionTable } from "../../attention/attention-table.ts";
+import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../live/sensor-record.ts";
 import { type DirectoryListener, SensorsStateAgent } from "./sensors-state-agent.ts";
 

@@ -11,8 +11,8 @@ import {
 import type { Scope, Worker } from "@sensocto/supervision";
 import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { SignalAccess, VisibleSensors } from "../../../policy/visible-sensors.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { joinChunks, jsonChunks } from "./json-chunks.ts";
 import { summarise, withListedSignals } from "./summarise.ts";

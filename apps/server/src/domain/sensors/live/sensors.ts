@@ -11,12 +11,12 @@ import {
 import type { ModuleModes } from "../../../bio/module-modes.ts";
 import type { LoadReading, Wires } from "../../../bio/wires.ts";
 import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import type { ByteLedger } from "../../samples/budget/byte-ledger.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { DevicePacing } from "../pacing/device-pacing.ts";
 import { PacingRound } from "../pacing/pacing-round.ts";
 import { KNOWN_SENSORS } from "../recall/known-sensors.ts";

@@ -1,9 +1,9 @@
 import { SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import { beforeEach, describe, expect, it } from "vitest";
-import { Registry } from "../../../registry/registry.ts";
 import type { HistoryResponse } from "../../../storage/history/read/history-reader.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
+import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../live/sensor-record.ts";
 import { HistoryRecall } from "./history-recall.ts";
 

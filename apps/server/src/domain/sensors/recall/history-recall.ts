@@ -1,5 +1,4 @@
 import { SensoctoError, toMicroseconds } from "@sensocto/protocol";
-import type { Registry } from "../../../registry/registry.ts";
 import { explainGaps } from "../../../storage/history/gap-reasons.ts";
 import { GapFinder } from "../../../storage/history/read/gap-finder.ts";
 import type {
@@ -11,6 +10,7 @@ import { MinMaxCollector } from "../../../storage/history/read/point-collector.t
 import { shortFloat } from "../../delivery/codecs/wire-number.ts";
 import { type Attribute, storageKind } from "../../samples/attribute.ts";
 import type { Summary, SummaryTier } from "../../samples/summary-tier.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** A time range without samples that is longer than this many typical intervals is a gap, as in the stored history. */

@@ -1,7 +1,7 @@
 import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
-import { Registry } from "../../../registry/registry.ts";
 import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
+import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../live/sensor-record.ts";
 import { HistoryWarmer } from "./history-warmer.ts";
 

@@ -1,8 +1,8 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { SeedWarmer } from "../../../bio/predictive-load-balancer.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** Dependencies of {@link HistoryWarmer}. */

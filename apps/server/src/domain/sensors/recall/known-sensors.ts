@@ -5,9 +5,9 @@ import {
 	type SensorSummary,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import type { Registry } from "../../../registry/registry.ts";
 import type { SensorStore, StoredAttribute, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import { summarise } from "../listing/summarise.ts";
 import { type LastSummary, type SensorIdentity, SensorRecord } from "../live/sensor-record.ts";
 

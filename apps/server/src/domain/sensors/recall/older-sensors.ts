@@ -1,8 +1,8 @@
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
-import type { Registry } from "../../../registry/registry.ts";
 import type { SensorNames, SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { KNOWN_SENSORS } from "./known-sensors.ts";
 

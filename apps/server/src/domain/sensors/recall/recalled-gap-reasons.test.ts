@@ -1,11 +1,11 @@
 import { SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { Registry } from "../../../registry/registry.ts";
 import { HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../../storage/history/testing/running-history.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
+import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../live/sensor-record.ts";
 import { HistoryRecall } from "./history-recall.ts";
 import { HistoryRecorder } from "./history-recorder.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
-import type { Registry } from "../../../registry/registry.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { toSummary } from "./known-sensors.ts";
 

@@ -1,6 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Ref } from "@sensocto/supervision";
-import type { Registry } from "../../../registry/registry.ts";
 import {
 	affectedRange,
 	FOR_EVER,
@@ -9,6 +8,7 @@ import {
 import type { Removal, RemovalRequest, Removals } from "../../../storage/history/removal/removals.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
 import type { Sources } from "../../sensor-index/sources.ts";
 import type { SensorsStateAgent } from "../listing/sensors-state-agent.ts";
 import { summarise } from "../listing/summarise.ts";

@@ -2,10 +2,10 @@ import { type SynchronyKind, type SynchronyUpdate, typeOfAttribute } from "@sens
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock, SeededRng } from "@sensocto/testkit";
 import { type SynchronyReading, Wires } from "../../../bio/wires.ts";
-import { Registry } from "../../../registry/registry.ts";
 import type { HistoryQuery, HistoryResponse } from "../../../storage/history/read/history-reader.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
+import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import { SyncComputer } from "../sync-computer.ts";
 import { SynchronyWatches } from "../synchrony-watches.ts";

@@ -1,4 +1,4 @@
-import { getOrInsert } from "../infrastructure/get-or-insert.ts";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 
 /**
  * Maps names to live entries, with constant-time lookup.
