@@ -11,7 +11,7 @@ import { defaultDataFolder } from "./default-data-folder.ts";
 import { doctorCommand } from "./doctor-command.ts";
 import { importCommand } from "./import-command.ts";
 import { installCommand } from "./install/install-command.ts";
-import { peerCommand } from "./peer-command.ts";
+import { peerCommand } from "./peer/peer-command.ts";
 import { relayCommand } from "./relay-command.ts";
 import { reloadCommand } from "./reload-command.ts";
 import { loadSettingsFile } from "./settings-file.ts";

@@ -3,8 +3,8 @@ import { mkdir, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { RoomDoc } from "@sensocto/room-doc";
-import { type Blob, verified } from "../storage/blobs/blob-files.ts";
-import { LISTS } from "../storage/documents/list-changes.ts";
+import { type Blob, verified } from "../../storage/blobs/blob-files.ts";
+import { LISTS } from "../../storage/documents/list-changes.ts";
 import type { PeerNode } from "./peer-node.ts";
 
 const HASH = /^[\da-f]{64}$/;

@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import path from "node:path";
 import { RoomDoc } from "@sensocto/room-doc";
-import { coalesce } from "../infrastructure/coalesce.ts";
-import { spillFiles } from "../storage/history/spill/spill-files.ts";
+import { coalesce } from "../../infrastructure/coalesce.ts";
+import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 import type { PeerFolders } from "./peer-folder.ts";
 
 /**

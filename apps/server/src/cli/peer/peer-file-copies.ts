@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { z } from "zod";
-import type { DownloadTarget } from "../domain/rooms/files/file-downloader.ts";
-import { type Blob, BlobFiles } from "../storage/blobs/blob-files.ts";
-import { spillFiles } from "../storage/history/spill/spill-files.ts";
+import type { DownloadTarget } from "../../domain/rooms/files/file-downloader.ts";
+import { type Blob, BlobFiles } from "../../storage/blobs/blob-files.ts";
+import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 
 /** Pairs of a URL path and a content hash. */
 const indexSchema = z.array(z.tuple([z.string(), z.string().regex(/^[\da-f]{64}$/)]));
