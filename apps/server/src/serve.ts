@@ -11,7 +11,7 @@ import { createPrimary } from "./multi-process/primary.ts";
 import { Reloads } from "./multi-process/reloads.ts";
 import { SingleServer } from "./multi-process/single-server.ts";
 import type { Environment } from "./setting-names.ts";
-import { reportStartFailure } from "./start-failure.ts";
+import { reportStartFailure } from "./start/start-failure.ts";
 import { unfinishedRestore } from "./storage/backup/state-files.ts";
 
 /** Timeout for a graceful shutdown, in ms. */

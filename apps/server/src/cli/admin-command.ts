@@ -5,11 +5,11 @@ import { inviteFirstAdmin } from "../accounts/first-admin/first-admin.ts";
 import { createResetToken } from "../accounts/users/reset-token.ts";
 import { UserStore } from "../accounts/users/user-store.ts";
 import { readConfig } from "../config.ts";
-import { adminInvitation, localUrl } from "../greeting.ts";
 import type { Database } from "../infrastructure/database/database.ts";
 import { OPEN } from "../policy/identity.ts";
+import { adminInvitation, localUrl } from "../start/greeting.ts";
+import { requireDatabase, warnOfNewDatabase, withDatabase } from "../start/with-database.ts";
 import { AuditLog } from "../storage/audit/audit-log.ts";
-import { requireDatabase, warnOfNewDatabase, withDatabase } from "./with-database.ts";
 
 const USAGE = `Usage: sensocto admin EMAIL [--reset-password] [--reset-totp]
        sensocto admin --invite`;

@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { systemClock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import { type Config, readConfig } from "../config.ts";
+import { requireDatabase, withDatabase } from "../start/with-database.ts";
 import { BackupFile } from "../storage/backup/backup-file.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
 import type { Installation } from "../storage/backup/installation.ts";
@@ -12,7 +13,6 @@ import { type RestoreOptions, readManifest, restoreBackup } from "../storage/bac
 import { unfinishedRestore } from "../storage/backup/state-files.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 import { bindStore, countUnknown, localStore, TAKEOVER } from "../storage/blobs/store-binding.ts";
-import { requireDatabase, withDatabase } from "./with-database.ts";
 
 const PASSPHRASE_OPTION = { "passphrase-file": { type: "string" } } as const;
 

@@ -3,8 +3,8 @@ import { DAY_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { TokenStore } from "../accounts/tokens/token-store.ts";
 import { OPEN } from "../policy/identity.ts";
+import { requireDatabase, warnOfNewDatabase, withDatabase } from "../start/with-database.ts";
 import { AuditLog } from "../storage/audit/audit-log.ts";
-import { requireDatabase, warnOfNewDatabase, withDatabase } from "./with-database.ts";
 
 const DEFAULT_DAYS = 14;
 

@@ -1,7 +1,7 @@
 import cluster from "node:cluster";
-import { withDatabase } from "../cli/with-database.ts";
 import type { Config } from "../config.ts";
 import { isAlive } from "../infrastructure/database/embedded/postmaster-pid.ts";
+import { withDatabase } from "../start/with-database.ts";
 import type { LocalServer } from "./local-server.ts";
 import { type Message, receiveSockets, send, sendSockets } from "./messages.ts";
 

@@ -2,9 +2,9 @@ import { systemClock } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { Application } from "../application.ts";
 import type { Config } from "../config.ts";
-import { greet } from "../greet.ts";
 import { coalescingClock } from "../infrastructure/idle-timers.ts";
 import { Listeners, type ListeningSocket } from "../infrastructure/listeners.ts";
+import { greet } from "../start/greet.ts";
 import type { Replaceable } from "./replace-server.ts";
 
 /** Exit status of a server that has lost accepted samples (`EX_IOERR`). */

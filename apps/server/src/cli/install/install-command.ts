@@ -3,7 +3,7 @@ import path from "node:path";
 import { createInterface } from "node:readline/promises";
 import { domainToASCII } from "node:url";
 import { parseArgs } from "node:util";
-import { localUrl } from "../../greeting.ts";
+import { localUrl } from "../../start/greeting.ts";
 import { Machine } from "./machine.ts";
 import { HOME, type Plan } from "./plan.ts";
 import { planInstallation } from "./plan-installation.ts";

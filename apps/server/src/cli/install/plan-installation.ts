@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { parseEnv } from "node:util";
 import type { Config } from "../../config.ts";
-import { localUrl } from "../../greeting.ts";
+import { localUrl } from "../../start/greeting.ts";
 import type { Machine } from "./machine.ts";
 import { Plan } from "./plan.ts";
 import { planProgram } from "./plan-program.ts";

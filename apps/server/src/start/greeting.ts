@@ -1,5 +1,5 @@
 import { isIPv6 } from "node:net";
-import { isLoopback, networkAddresses } from "./infrastructure/network-addresses.ts";
+import { isLoopback, networkAddresses } from "../infrastructure/network-addresses.ts";
 
 /** Maximum number of addresses shown. A machine with containers has dozens. */
 const MAX_ADDRESSES = 4;

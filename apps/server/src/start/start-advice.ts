@@ -1,6 +1,6 @@
-import type { Config } from "./config.ts";
+import type { Config } from "../config.ts";
+import { causesOf } from "../infrastructure/log/failure-text.ts";
 import { START_COMMAND } from "./greeting.ts";
-import { causesOf } from "./infrastructure/log/failure-text.ts";
 
 /** The fields that Node adds to the error of a system call. */
 type SystemError = NodeJS.ErrnoException & {

@@ -1,10 +1,10 @@
 import { systemClock } from "@sensocto/supervision";
 import type { Logger } from "pino";
-import { openTo } from "./accounts/open-mode.ts";
-import type { Application } from "./application.ts";
-import type { Config } from "./config.ts";
+import { openTo } from "../accounts/open-mode.ts";
+import type { Application } from "../application.ts";
+import type { Config } from "../config.ts";
+import { isLoopback } from "../infrastructure/network-addresses.ts";
 import { adminInvitation, greeting, localUrl } from "./greeting.ts";
-import { isLoopback } from "./infrastructure/network-addresses.ts";
 
 /** Prints where the server can be reached. */
 export async function greet(application: Application, config: Config, log: Logger): Promise<void> {
@@ -27,7 +27,7 @@ export async function greet(application: Application, config: Config, log: Logge
 	console.log(greeting(config.host, port, config.settings.SHARE_ENABLED || isBehindProxy));
 	if (config.settings.SHARE_ENABLED && application.places !== null) {
 		// Imported lazily, because only sharing needs the QR code library.
-		const { showInvitation } = await import("./web/share/invitation.ts");
+		const { showInvitation } = await import("../web/share/invitation.ts");
 		showInvitation(() => application.places, process.stdout.isTTY, systemClock, console.log);
 	}
 	if (config.authMode === "required") await inviteAdmin(application, config, log);
