@@ -1,8 +1,8 @@
 import { HOUR_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
+import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { followShift } from "../../policy/shifted-grants.ts";
-import { kyselyOn } from "../../storage/backup/long-transaction.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import { type Shift, targetOf } from "../../storage/history/removal/shift-samples.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";

@@ -3,6 +3,7 @@ import type pg from "pg";
 import { from as copyFrom } from "pg-copy-streams";
 import { MIGRATIONS } from "../../infrastructure/database/all-migrations.ts";
 import { APPLICATION, applicationName } from "../../infrastructure/database/create-pool.ts";
+import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import {
 	applyMigrations,
 	installationSchema,
@@ -10,13 +11,7 @@ import {
 } from "../../infrastructure/database/migrate.ts";
 import { runningServer } from "../../infrastructure/database/server-lease.ts";
 import type { BackupEntry, DatabaseDescription, TableDescription } from "./backup-entry.ts";
-import {
-	kyselyOn,
-	listTables,
-	NO_TRANSACTION_TIMEOUT,
-	quote,
-	TRANSACTION_SETTINGS,
-} from "./long-transaction.ts";
+import { listTables, NO_TRANSACTION_TIMEOUT, quote, TRANSACTION_SETTINGS } from "./long-transaction.ts";
 
 /** Validates a partition bound from the backup, because the bound is inserted into an SQL statement. */
 const BOUND = /^(DEFAULT|FOR VALUES [\w '(),:.+-]+)$/;

@@ -1,15 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
+import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import { appliedMigrations, installationSchema } from "../../infrastructure/database/migrate.ts";
 import type { BackupEntry, DatabaseDescription, SequenceState, TableDescription } from "./backup-entry.ts";
-import {
-	kyselyOn,
-	listTables,
-	NO_TRANSACTION_TIMEOUT,
-	quote,
-	TRANSACTION_SETTINGS,
-} from "./long-transaction.ts";
+import { listTables, NO_TRANSACTION_TIMEOUT, quote, TRANSACTION_SETTINGS } from "./long-transaction.ts";
 
 /** Tables whose rows describe running processes. */
 const TRANSIENT: readonly string[] = [

@@ -1,6 +1,4 @@
-import { Kysely, PostgresDialect, type PostgresPool } from "kysely";
 import pg from "pg";
-import type { Schema } from "../../infrastructure/database/schema.ts";
 import type { TableDescription } from "./backup-entry.ts";
 
 /** Quotes an identifier. */
@@ -17,13 +15,6 @@ export const TRANSACTION_SETTINGS = `
 /** Disables the timeout that exists from PostgreSQL 17. */
 export const NO_TRANSACTION_TIMEOUT =
 	"select set_config(name, '0', true) from pg_settings where name = 'transaction_timeout'";
-
-/** Returns a query builder whose statements run in the client's current transaction. */
-export function kyselyOn(client: pg.ClientBase): Kysely<Schema> {
-	const connection = { query: client.query.bind(client), release: () => {} };
-	const pool = { connect: async () => connection } as unknown as PostgresPool;
-	return new Kysely({ dialect: new PostgresDialect({ pool }) });
-}
 
 /** Returns the tables and partitions of a schema, except those of extensions. */
 export async function listTables(client: pg.ClientBase, schema: string): Promise<TableDescription[]> {
