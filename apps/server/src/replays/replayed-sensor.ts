@@ -7,6 +7,7 @@ import {
 	SensoctoError,
 	typeOfAttribute,
 } from "@sensocto/protocol";
+import { FLOAT4_DIGITS } from "../storage/history/read/stored-series.ts";
 import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
 import type { AdapterListener, SensorAdapter } from "../web/devices/sensor-adapter.ts";
 import type { PlaybackClock } from "./playback-clock.ts";
@@ -14,9 +15,6 @@ import type { SampleTape, TapePage } from "./sample-tape.ts";
 
 /** Maximum number of samples of one signal per batch. Larger batches would delay other work. */
 const BATCH_SAMPLES = 5_000;
-
-/** Number of significant digits of a 32-bit float. */
-const FLOAT4_DIGITS = 7;
 
 /** A signal with its samples. */
 export interface PlayedSignal {

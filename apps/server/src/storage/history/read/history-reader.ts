@@ -21,10 +21,7 @@ import { readRange } from "./read-range.ts";
 import { SeriesChunks } from "./series-chunks.ts";
 import { SharedReads } from "./shared-reads.ts";
 import { StoredHours } from "./stored-hours.ts";
-import { SERIES_COLUMNS, type StoredSeries } from "./stored-series.ts";
-
-/** Number of reliable significant digits in a 32-bit float. */
-const FLOAT4_DIGITS = 7;
+import { FLOAT4_DIGITS, SERIES_COLUMNS, type StoredSeries } from "./stored-series.ts";
 
 export interface HistoryQuery {
 	sensorId: string;

@@ -1,6 +1,9 @@
 import { typeOfAttribute } from "@sensocto/protocol";
 import { GAP_INTERVALS } from "../history-limits.ts";
 
+/** Number of reliable significant digits in a 32-bit float. */
+export const FLOAT4_DIGITS = 7;
+
 /** The stored metadata of a series. */
 export interface StoredSeries {
 	series_id: number;
