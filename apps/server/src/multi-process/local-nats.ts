@@ -4,12 +4,10 @@ import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Scope, Worker } from "@sensocto/supervision";
+import { NatsMissingError } from "../start/start-errors.ts";
 
 const INSTALL =
 	"WEB_CONCURRENCY above 1 needs the program nats-server on PATH. Install it (`apt install nats-server` or `brew install nats-server`), set NATS_URL, or remove WEB_CONCURRENCY.";
-
-/** `nats-server` is not installed. */
-export class NatsMissingError extends Error {}
 
 /** A NATS server for the workers of one machine, on the loopback interface and with a random token. */
 export class LocalNats implements Worker {

@@ -3,22 +3,13 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { SerialQueue } from "../infrastructure/serial-queue.ts";
 import type { Environment } from "../setting-names.ts";
+import { WorkerStartError } from "../start/start-errors.ts";
 import { type ChildExitError, ChildServer } from "./child-server.ts";
 import { SAMPLES_LOST } from "./local-server.ts";
 import { SUCCESSOR_VARIABLE } from "./messages.ts";
 import { ReloadError, replaceServer } from "./replace-server.ts";
 
 const RESTART_MS = 1_000;
-
-/** A worker exited before it was ready, and has printed why. */
-export class WorkerStartError extends Error {
-	readonly exitCode: number;
-
-	constructor(exitCode: number) {
-		super("a worker process could not start");
-		this.exitCode = exitCode;
-	}
-}
 
 /** The current process of a worker. */
 interface Slot {

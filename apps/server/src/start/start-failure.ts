@@ -5,10 +5,9 @@ import { NewerDataError } from "../infrastructure/database/migrate.ts";
 import { DatabaseInUseError } from "../infrastructure/database/server-lease.ts";
 import { failureText } from "../infrastructure/log/failure-text.ts";
 import { REPORTED_ELSEWHERE } from "../infrastructure/log/text-log.ts";
-import { NatsMissingError } from "../multi-process/local-nats.ts";
-import { WorkerStartError } from "../multi-process/worker-processes.ts";
 import { StoreMismatchError } from "../storage/blobs/store-binding.ts";
 import { startAdvice } from "./start-advice.ts";
+import { NatsMissingError, WorkerStartError } from "./start-errors.ts";
 
 /** Prints why the server could not start, and returns the exit status. */
 export function reportStartFailure(error: unknown, config: Config, log: Logger): number {
