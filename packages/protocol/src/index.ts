@@ -132,3 +132,4 @@ export { convertUnit, isUnit, relateUnits, type UnitRelation, unitSymbol } from 
 export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from "./units/scale.ts";
 export * from "./viewer.ts";
 export * from "./viewer-requests.ts";
+export { MAX_WORN_SENSORS } from "./worn-sensors.ts";

@@ -1,4 +1,4 @@
-import type { SensorSummary } from "@sensocto/protocol";
+import { MAX_WORN_SENSORS, type SensorSummary } from "@sensocto/protocol";
 import { catalogued, heartRates } from "../../charts/readout/primary-attribute.ts";
 import { sharedSources } from "../../stores/source-quality.ts";
 import type { LensEntry } from "../../tiles/lens-entry.ts";
@@ -29,9 +29,6 @@ export interface PersonSignals {
 	readonly signals: Readonly<Partial<Record<Measure, LensEntry>>>;
 }
 
-/** Maximum number of devices of one kind per person. An account with more is assumed to measure several people. */
-const MAX_WORN = 3;
-
 /** Attribute types that only a body produces. */
 const BODY_TYPES: readonly string[] = [...MEASURES.beats, ...MEASURES.breathing];
 
@@ -56,7 +53,7 @@ export function peopleOf(
 	for (const sensor of sensors) if (isReplayed(sensor) && isBodySensor(sensor)) add([sensor], null);
 	const present = sensors.filter((sensor) => !isReplayed(sensor));
 	for (const [ownerId, owned] of Map.groupBy(present, ownerOf)) {
-		if (ownerId !== null && fitsOnePerson(owned.filter(isBodySensor), MAX_WORN)) {
+		if (ownerId !== null && fitsOnePerson(owned.filter(isBodySensor), MAX_WORN_SENSORS)) {
 			if (owned.some(isBodySensor)) add(owned, ownerId);
 			continue;
 		}

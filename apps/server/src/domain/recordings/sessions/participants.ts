@@ -1,3 +1,4 @@
+import { MAX_WORN_SENSORS } from "@sensocto/protocol";
 import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { type Identity, isGuestId } from "../../../policy/identity.ts";
 import { mayKnowName, readsBetween } from "../../../policy/may.ts";
@@ -6,9 +7,6 @@ import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { SessionRow } from "../tables.ts";
-
-/** An account with more sensors in a session sends data for several people, such as a clinic that lends chest straps. */
-const MAX_WORN_SENSORS = 3;
 
 /** Dependencies of {@link Participants}. */
 export interface ParticipantsContext {
