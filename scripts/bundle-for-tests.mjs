@@ -7,7 +7,7 @@ import { ROOT } from "./prepare.mjs";
 
 /** Dependencies that consist of many small modules. They are bundled with their own dependencies. */
 const BUNDLED =
-	/^(better-auth|fastify|@fastify\/(helmet|static|swagger)|fastify-type-provider-zod|jose|kysely|prom-client|yaml|zod)(\/|$)/;
+	/^(better-auth|fastify|@fastify\/(helmet|static|swagger)|fastify-type-provider-zod|jose|kysely|@prometheus-io\/client|yaml|zod)(\/|$)/;
 
 /** Dependencies that read their own files at run time, or that must exist only once. */
 const NEVER_BUNDLED = /^(pino|pg)(\/|$)/;

@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Check } from "@sensocto/protocol/schemas";
 import { type Config, ConfigError, readConfig } from "../config.ts";
+import { runtimesInUse } from "../infrastructure/bundled-runtimes.ts";
 import { createPool } from "../infrastructure/database/create-pool.ts";
 import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts";
 import { externalConnection } from "../infrastructure/database/external-connection.ts";
@@ -62,7 +63,8 @@ async function observe(config: Config): Promise<Observations> {
 		settings.SMTP_URL === undefined ? undefined : signInToMailServer(settings.SMTP_URL),
 		publicOrigin?.startsWith("https:") ? fetchCertificate(publicOrigin) : undefined,
 	]);
-	return { config, now, backups, mailFailure, publicCertificate, ...database };
+	const runtimes = () => runtimesInUse(config);
+	return { config, now, backups, runtimes, mailFailure, publicCertificate, ...database };
 }
 
 /** Reads the time of the last run from a file, so that a stopped database is not started. */

@@ -35,7 +35,8 @@ const USAGE = `Usage:
   sensocto admin --invite                          print a new link for the first admin
   sensocto admin EMAIL --reset-password            print a link with which a user chooses a new password
   sensocto admin EMAIL --reset-totp                turn off a user's two-factor authentication
-  sensocto doctor [--json]                         check the disk, backups, certificate, calls, email, clock and exposure
+  sensocto doctor [--json]                         check the disk, backups, certificate, calls, email, clock, exposure
+                                                   and the age of the bundled Node and PostgreSQL
   sensocto backup FILE [--passphrase-file FILE]    write all data to a file; the server may be running
   sensocto restore FILE [--check | --replace [--drop-unknown]] [--passphrase-file FILE]
                                                    verify and restore a backup (docs/backup.md)

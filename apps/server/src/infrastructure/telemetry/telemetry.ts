@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { DAY_MS } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
-import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import type { ViewerMetrics } from "./viewer-metrics.ts";
 
 /** Sampling interval of the event-loop lag in ms: while the metrics are scraped, and before the first scrape. */

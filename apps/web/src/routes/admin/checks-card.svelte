@@ -18,6 +18,7 @@ const TITLES: Readonly<Record<Check["id"], string>> = {
 	email: "Email",
 	clock: "Clock",
 	exposure: "Exposure",
+	runtimes: "Runtimes",
 };
 const STATUSES = {
 	ok: { Icon: CircleCheck, colour: "text-ok", label: "Passed" },

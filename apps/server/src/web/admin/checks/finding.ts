@@ -1,5 +1,6 @@
 import type { Phrase } from "@sensocto/protocol";
 import type { BackupStatus, Check, StorageState } from "@sensocto/protocol/schemas";
+import type { BundledRuntime } from "../../../infrastructure/bundled-runtimes.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import type { Config } from "../../../part.ts";
 
@@ -23,6 +24,8 @@ export interface Observations {
 	readonly config: Config;
 	readonly now: number;
 	readonly backups: Pick<BackupStatus, "backups"> & Partial<BackupStatus>;
+	/** Returns the bundled runtimes in use. It throws if the machine has no PostgreSQL. */
+	readonly runtimes: () => readonly BundledRuntime[];
 	/** Undefined if no server is observed. */
 	readonly storage?: { readonly state: StorageState; readonly lost: number };
 	readonly databaseFailure?: string | undefined;

@@ -19,6 +19,7 @@ const backups = (ageDays: number) => ({ backups: [{ name: "b", at: now - ageDays
 const certificate = (from: number, to: number) => ({
 	publicCertificate: { validFrom: now + from * DAY_MS, validTo: now + to * DAY_MS },
 });
+const runtimes = (published: string) => ({ runtimes: () => [{ name: "Node 24.1.0", published }] });
 
 async function check(env: Record<string, string>, observed: Partial<Observations> = {}) {
 	const config = readConfig({ DATA_DIR: folder, ...env });
@@ -26,6 +27,7 @@ async function check(env: Record<string, string>, observed: Partial<Observations
 		config,
 		now,
 		backups: backups(0),
+		runtimes: () => [],
 		storage: { state: "ok", lost: 0 },
 		...observed,
 	});
@@ -60,6 +62,9 @@ describe("the checks", () => {
 		["exposure", "error", { ...PUBLIC, AUTH_MODE: "open" }, {}],
 		["exposure", "warning", { HOST: "0.0.0.0" }, {}],
 		["exposure", "ok", { HOST: "0.0.0.0", SHARE_ENABLED: "true" }, {}],
+		["runtimes", "ok", {}, { ...runtimes("2026-01-21"), storage: undefined }],
+		["runtimes", "warning", {}, { ...runtimes("2026-01-19"), storage: undefined }],
+		["runtimes", "notice", {}, runtimes("2026-01-19")],
 	])("report %s as %s with %j and %j", async (id, status, env, observed) => {
 		const found = (await check(env, observed)).find((each) => each.id === id)!;
 		expect(found.status, found.message).toBe(status);
