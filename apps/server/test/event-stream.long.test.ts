@@ -24,7 +24,7 @@ async function open() {
 
 describe("an event stream", () => {
 	it("is rejected for a foreign origin, an unknown version or an oversized request, like a WebSocket", async () => {
-		const foreign = { headers: { origin: "https://elsewhere.example" } };
+		const foreign = { headers: { origin: "https://elsewhere.example", "sec-fetch-site": "cross-site" } };
 		expect((await ask("vsn=2.0.0", foreign)).status).toBe(403);
 		expect((await ask("vsn=3.0.0")).status).toBe(403);
 		expect((await ask("session=unknown&number=1", { method: "POST", body: "" })).status).toBe(410);

@@ -121,7 +121,8 @@ describe("POST /api/sensors/:id/data", () => {
 
 	it("rejects a malformed body or a foreign origin, with the reason", async () => {
 		expect(await post("hd3", "23.5")).toMatchObject({ status: 422, body: { error: "unreadable_data" } });
-		const foreign = await post("hd3", '{"a":1}', { origin: "https://elsewhere.example" });
+		const page = { origin: "https://elsewhere.example", "sec-fetch-site": "cross-site" };
+		const foreign = await post("hd3", '{"a":1}', page);
 		expect(foreign).toMatchObject({ status: 403, body: { error: "origin_not_allowed" } });
 		expect(await server.sensor("hd3")).toBeUndefined();
 	});

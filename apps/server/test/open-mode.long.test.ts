@@ -12,11 +12,12 @@ type Headers = Record<string, string>;
 const FOREIGN: Headers[] = [
 	{ host: "tunnel.example" },
 	{ host: "localhost.tunnel.example" },
+	{ host: "203.0.113.9:8080" },
 	{ "x-forwarded-for": "203.0.113.9" },
 	{ forwarded: "for=203.0.113.9" },
 	{ "cf-connecting-ip": "203.0.113.9" },
 ];
-const DIRECT: Headers[] = [{}, { host: "192.168.1.20:4000" }, { host: "pi.lan" }, { host: "sensocto:4000" }];
+const DIRECT: Headers[] = [{}, { host: "pi.speedport.ip:4000" }, { host: "pi.tail1234.ts.net" }, { host: "pi.lan" }, { host: "sensocto:4000" }];
 
 describe.each([
 	{ mode: "", admitsForeign: false, warning: "through a proxy or tunnel, or under another host name" },

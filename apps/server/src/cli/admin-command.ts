@@ -1,18 +1,20 @@
 import { parseArgs } from "node:util";
 import { systemClock as clock } from "@sensocto/supervision";
 import { sql } from "kysely";
+import { createLocalSignIn } from "../accounts/exposure/local-sign-in.ts";
 import { inviteFirstAdmin } from "../accounts/first-admin/first-admin.ts";
 import { createResetToken } from "../accounts/users/reset-token.ts";
 import { UserStore } from "../accounts/users/user-store.ts";
 import { readConfig } from "../config.ts";
 import type { Database } from "../infrastructure/database/database.ts";
 import { OPEN } from "../policy/identity.ts";
-import { adminInvitation, localUrl } from "../start/greeting.ts";
+import { adminInvitation, localSignInLink, localUrl } from "../start/greeting.ts";
 import { requireDatabase, warnOfNewDatabase, withDatabase } from "../start/with-database.ts";
 import { AuditLog } from "../storage/audit/audit-log.ts";
 
 const USAGE = `Usage: sensocto admin EMAIL [--reset-password] [--reset-totp]
-       sensocto admin --invite`;
+       sensocto admin --invite
+       sensocto admin --sign-in`;
 
 /** `sensocto admin …`: appoints admins, and restores access to an account. Returns the exit code. */
 export async function adminCommand(args: readonly string[]): Promise<number> {
@@ -20,14 +22,24 @@ export async function adminCommand(args: readonly string[]): Promise<number> {
 	const { positionals, values } = parseArgs({
 		args: [...args],
 		allowPositionals: true,
-		options: { invite: flag, "reset-password": flag, "reset-totp": flag },
+		options: { invite: flag, "sign-in": flag, "reset-password": flag, "reset-totp": flag },
 	});
 	if (values.invite && args.length === 1) {
 		warnOfNewDatabase();
 		return withDatabase(invite);
 	}
+	if (values["sign-in"] && args.length === 1) {
+		requireDatabase();
+		return withDatabase(printSignInLink);
+	}
 	const [email, ...others] = positionals;
-	if (email === undefined || !email.includes("@") || others.length > 0 || values.invite) {
+	if (
+		email === undefined ||
+		!email.includes("@") ||
+		others.length > 0 ||
+		values.invite ||
+		values["sign-in"]
+	) {
 		console.error(USAGE);
 		return 64;
 	}
@@ -60,6 +72,19 @@ async function invite(database: Database): Promise<number> {
 			? `This server already has an admin. Sign in at ${new URL("/sign-in", home()).href}`
 			: adminInvitation(home(), secret),
 	);
+	return 0;
+}
+
+async function printSignInLink(database: Database): Promise<number> {
+	const ref = { get: () => database };
+	const code = await createLocalSignIn(ref, clock, new UserStore(ref, clock));
+	await new AuditLog({ clock, log: console }, ref).write(OPEN, {
+		action: "create a sign-in link for the local user",
+		entity: "platform",
+		entityId: null,
+	});
+	const { host, port } = readConfig(process.env);
+	console.log(localSignInLink(localUrl(host, port), code));
 	return 0;
 }
 

@@ -3,6 +3,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Check } from "@sensocto/protocol/schemas";
+import { readExposureRecord } from "../accounts/exposure/exposure-record.ts";
 import { type Config, ConfigError, readConfig } from "../config.ts";
 import { runtimesInUse } from "../infrastructure/bundled-runtimes.ts";
 import { createPool } from "../infrastructure/database/create-pool.ts";
@@ -64,7 +65,7 @@ async function observe(config: Config): Promise<Observations> {
 		publicOrigin?.startsWith("https:") ? fetchCertificate(publicOrigin) : undefined,
 	]);
 	const runtimes = () => runtimesInUse(config);
-	return { config, now, backups, runtimes, mailFailure, publicCertificate, ...database };
+	return { config, now, backups, exposure: readExposureRecord(config), runtimes, mailFailure, publicCertificate, ...database };
 }
 
 /** Reads the time of the last run from a file, so that a stopped database is not started. */

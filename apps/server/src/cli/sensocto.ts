@@ -33,6 +33,7 @@ const USAGE = `Usage:
   sensocto token revoke ID                         revoke an access token
   sensocto admin EMAIL                             make a registered user an admin
   sensocto admin --invite                          print a new link for the first admin
+  sensocto admin --sign-in                         print a link that signs in the local user of open mode
   sensocto admin EMAIL --reset-password            print a link with which a user chooses a new password
   sensocto admin EMAIL --reset-totp                turn off a user's two-factor authentication
   sensocto doctor [--json]                         check the disk, backups, certificate, calls, email, clock, exposure

@@ -1,7 +1,9 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP, type Socket } from "node:net";
-import { hostname } from "node:os";
-import { isLoopback, localName } from "./network-addresses.ts";
+import { networkInterfaces } from "node:os";
+import { isLoopbackName, isOwnName, isPrivateName, isRouterName, nameIn } from "./host-names.ts";
+import { isLoopback } from "./network-addresses.ts";
+import { isPublicAddress } from "./outbound/post-webhook.ts";
 
 /** An incoming request, or a connection without headers. */
 export interface Arrival {
@@ -23,17 +25,19 @@ export type Proximity = "machine" | "network" | "foreign";
 /** Headers that a proxy adds when it forwards a request. */
 const FORWARDED = /^(via$|forwarded|x-(original-)?forwarded|tailscale-)|-(real|client|connecting)-ip$/;
 
-const OWN_NAMES = new Set(["localhost", hostname().toLowerCase(), localName()]);
-
-/** Names that routers, mDNS and container networks assign, and that a remote site cannot register. */
-const PRIVATE_NAME = /^[^.]+$|\.(local|localdomain|lan|home|home\.arpa|internal|fritz\.box)$/;
+/** The address under which the Android emulator and QEMU reach the loopback interface of their host. */
+const EMULATOR_HOST = "10.0.2.2";
 
 /** Returns where a caller is. */
 export function proximityOf({ headers, socket }: Arrival): Proximity {
 	if (Object.keys(headers).some((name) => FORWARDED.test(name))) return "foreign";
-	const name = URL.parse(`http://${headers.host ?? "localhost"}`)?.hostname ?? "";
-	if (!isOwnName(name)) return PRIVATE_NAME.test(name) ? "network" : "foreign";
-	return "encrypted" in socket || !isLoopback(socket.remoteAddress ?? "") ? "network" : "machine";
+	const name = nameIn(URL.parse(`http://${headers.host ?? "localhost"}`));
+	const isOnLoopback = isLoopback(socket.remoteAddress ?? "");
+	if (isLoopbackName(name) || isOwnName(name))
+		return isOnLoopback && !("encrypted" in socket) ? "machine" : "network";
+	if (isPrivateName(name)) return "network";
+	if (isOnLoopback) return isLocalAddress(name) ? "network" : "foreign";
+	return isIP(name) !== 0 || isRouterName(name) ? "network" : "foreign";
 }
 
 /** Whether the caller is on this machine, as far as the connection shows. */
@@ -41,6 +45,13 @@ export function isAtThisMachine(arrival: Arrival): boolean {
 	return proximityOf(arrival) === "machine";
 }
 
-function isOwnName(name: string): boolean {
-	return isIP(name.replace(/^\[|\]$/g, "")) !== 0 || OWN_NAMES.has(name) || name.endsWith(".localhost");
+/**
+ * Whether only the local network reaches this machine under an address. A loopback connection that names any other
+ * address has come through a tunnel.
+ */
+function isLocalAddress(name: string): boolean {
+	if (isIP(name) === 0 || isPublicAddress(name)) return false;
+	if (name === EMULATOR_HOST) return true;
+	const interfaces = Object.values(networkInterfaces()).flat();
+	return interfaces.some((info) => info?.address === name);
 }

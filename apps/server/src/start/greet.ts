@@ -1,20 +1,21 @@
 import { systemClock } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import type { ExposureRecord } from "../accounts/exposure/exposure-record.ts";
 import { openTo } from "../accounts/open-mode.ts";
 import type { Application } from "../application.ts";
 import type { Config } from "../config.ts";
 import { isLoopback } from "../infrastructure/network-addresses.ts";
-import { adminInvitation, greeting, localUrl } from "./greeting.ts";
+import { adminInvitation, closedNotice, greeting, localSignInLink, localUrl } from "./greeting.ts";
 
 /** Prints where the server can be reached. */
 export async function greet(application: Application, config: Config, log: Logger): Promise<void> {
-	const { port } = application;
+	const { exposure, port } = application;
 	log.info({ port, host: config.host, auth: config.authMode }, "listening");
 	if (openTo(config).includes("foreign"))
 		log.warn(
 			"AUTH_MODE=open: every client has full access, including visitors through a proxy or tunnel. Remove the setting unless this is intended",
 		);
-	if (openTo(config).includes("network") && !isLoopback(config.host)) {
+	if (openTo(config).includes("network") && !isLoopback(config.host) && !exposure.isClosed) {
 		log.warn(
 			"open mode: any token is accepted, and other machines can connect. Set AUTH_MODE=required unless this is intended",
 		);
@@ -23,7 +24,7 @@ export async function greet(application: Application, config: Config, log: Logge
 		log.warn(
 			`PUBLIC_URL has a path, but the web UI runs only at the root of a host. Sign-in and links to pages use ${config.publicOrigin}. Remove the path, and give Sensocto a host name of its own`,
 		);
-	const isBehindProxy = config.settings.TRUSTED_PROXIES.length > 0;
+	const isBehindProxy = config.settings.TRUSTED_PROXIES.length > 0 || exposure.isClosed;
 	console.log(greeting(config.host, port, config.settings.SHARE_ENABLED || isBehindProxy));
 	if (config.settings.SHARE_ENABLED && application.places !== null) {
 		// Imported lazily, because only sharing needs the QR code library.
@@ -31,6 +32,24 @@ export async function greet(application: Application, config: Config, log: Logge
 		showInvitation(() => application.places, process.stdout.isTTY, systemClock, console.log);
 	}
 	if (config.authMode === "required") await inviteAdmin(application, config, log);
+	else if (exposure.record !== undefined) await explainClosing(exposure.record, application, config, log);
+	else exposure.onClose((record) => void explainClosing(record, application, config, log));
+}
+
+/** Prints why the server has closed itself, and a link that signs in the local user. */
+async function explainClosing(
+	record: ExposureRecord,
+	application: Application,
+	config: Config,
+	log: Logger,
+): Promise<void> {
+	console.log(closedNotice(record));
+	try {
+		const code = await application.createLocalSignIn();
+		console.log(localSignInLink(localUrl(config.host, application.port), code));
+	} catch (error) {
+		log.warn({ err: error }, "failed to create a sign-in link; run `sensocto admin --sign-in`");
+	}
 }
 
 /** Prints the invitation link for the first admin, if there is no admin yet. */

@@ -1,4 +1,6 @@
 import { isIPv6 } from "node:net";
+import { phraseText } from "@sensocto/protocol";
+import { closingCause, type ExposureRecord, wayBack } from "../accounts/exposure/exposure-record.ts";
 import { isLoopback, networkAddresses } from "../infrastructure/network-addresses.ts";
 
 /** Maximum number of addresses shown. A machine with containers has dozens. */
@@ -45,6 +47,23 @@ export function adminInvitation(home: string, secret: string): string {
 	return paragraph([
 		"There is no admin yet. Open this link to become the admin. It works once and expires in 24 hours:",
 		new URL(`/first-admin/${secret}`, home).href,
+	]);
+}
+
+/** Returns the message that the operator sees while the server has closed itself. */
+export function closedNotice(record: ExposureRecord): string {
+	return paragraph([phraseText(closingCause(record)), phraseText(wayBack(record))]);
+}
+
+/**
+ * Returns the message with the link that signs in the local user.
+ *
+ * @param home base URL of the server.
+ */
+export function localSignInLink(home: string, code: string): string {
+	return paragraph([
+		"Open this link to sign in as the local user. It works once and expires in an hour:",
+		new URL(`/lvn-auth?token=${code}`, home).href,
 	]);
 }
 

@@ -53,17 +53,32 @@ export async function launchProxy(
 	servers: readonly number[],
 	{ cert, key }: Certificate,
 ): Promise<ReverseProxy> {
+	const directory = mkdtempSync(path.join(tmpdir(), `${program}-`));
+	const pem = path.join(directory, "site.pem");
+	const site = { directory, pem, servers, http: await freePort(), https: await freePort() };
+	writeFileSync(pem, cert + key);
+	const url = `https://localhost:${site.https}`;
+	const stop = await run(program, directory, PROGRAMS[program].configure(site), url);
+	return { url, plainUrl: `http://localhost:${site.http}`, stop };
+}
+
+/** Starts nginx on loopback with only `proxy_pass`. It then replaces `Host`, and sends no forwarding headers. */
+export async function launchBareNginx(serverPort: number): Promise<Omit<ReverseProxy, "plainUrl">> {
+	const directory = mkdtempSync(path.join(tmpdir(), "nginx-"));
+	const address = `127.0.0.1:${await freePort()}`;
+	const site = `server { listen ${address}; access_log off; location / { proxy_pass http://127.0.0.1:${serverPort}; } }`;
+	const url = `http://${address}`;
+	return { url, stop: await run("nginx", directory, nginxWith(site, directory), url) };
+}
+
+/** Starts a proxy and waits until it forwards requests. Returns a function that stops it and removes its directory. */
+async function run(program: ProxyProgram, directory: string, configuration: string, url: string) {
 	const executable = findProgram(program);
 	if (executable === undefined) throw new Error(`${program} is not installed`);
-	const directory = mkdtempSync(path.join(tmpdir(), `${program}-`));
-	const [pem, file] = [path.join(directory, "site.pem"), path.join(directory, "config")];
-	const site = { directory, pem, servers, http: await freePort(), https: await freePort() };
-	const { configure, args } = PROGRAMS[program];
-	writeFileSync(pem, cert + key);
-	writeFileSync(file, configure(site));
+	const file = path.join(directory, "config");
+	writeFileSync(file, configuration);
 	const env = { XDG_CONFIG_HOME: directory, XDG_DATA_HOME: directory };
-	const proxy = await launchProcess(executable, [...args, file], { env });
-	const url = `https://localhost:${site.https}`;
+	const proxy = await launchProcess(executable, [...PROGRAMS[program].args, file], { env });
 	const stop = async () => {
 		await proxy.stop(2_000);
 		rmSync(directory, { recursive: true, force: true });
@@ -73,7 +88,7 @@ export async function launchProxy(
 		await stop();
 		throw new Error(`${program} does not forward requests:\n${proxy.output}`, { cause });
 	});
-	return { url, plainUrl: `http://localhost:${site.http}`, stop };
+	return stop;
 }
 
 const PROGRAMS = {
@@ -103,6 +118,10 @@ function nginx({ directory, http, https, pem, servers }: Site): string {
 		["sensocto.example", "localhost"],
 		[/\/etc\/ssl\/sensocto\/\w+\.pem/g, pem],
 	]);
+	return nginxWith(site, directory);
+}
+
+function nginxWith(site: string, directory: string): string {
 	const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
 		.map((kind) => `${kind}_temp_path ${directory}/${kind};`)
 		.join("\n");

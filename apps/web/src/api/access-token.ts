@@ -23,7 +23,11 @@ export function storeAccessToken(token: string | null): void {
 
 let remembered: string | null = null;
 
-/** Returns the headers of a request with an access token. The app takes all sensor ids from the server's lists. */
+/**
+ * Returns the headers of an API request. The app takes all sensor ids from the server's lists. That header also lets
+ * the server recognise its own page behind a proxy, so it is sent without a token too.
+ */
 export function tokenHeaders(token: string | null): Record<string, string> {
-	return token === null ? {} : { authorization: `Bearer ${token}`, "sensor-ids": "listed" };
+	const headers = { "sensor-ids": "listed" };
+	return token === null ? headers : { ...headers, authorization: `Bearer ${token}` };
 }

@@ -38,6 +38,8 @@ interface AuthRoutesContext {
 	readonly mail: MailDelivery;
 	readonly signup: SignupMode;
 	readonly guestMode: GuestMode;
+	/** Whether open mode has ended, because the server has closed itself. */
+	readonly isExposed: () => boolean;
 	readonly canRemember: boolean;
 	readonly rememberDays: number;
 	readonly retentionDays: number | null;
@@ -133,6 +135,7 @@ export async function authRoutes(app: TypedApp, context: AuthRoutesContext): Pro
 			mail,
 			signup,
 			guests: guestMode,
+			is_exposed: context.isExposed(),
 			remember_days: context.rememberDays,
 			can_remember: context.canRemember,
 			retention_days: context.retentionDays,

@@ -55,6 +55,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				mail: mail.delivery,
 				signup: settings.SIGNUP,
 				guestMode: settings.GUESTS,
+				isExposed: () => config.authMode === "open" && accounts.exposure.isClosed,
 				retentionDays: retentionDays(settings),
 				roles: { reload: accounts.reloadRoles },
 			});

@@ -1,10 +1,15 @@
 import { SensoctoError } from "@sensocto/protocol";
-import { isAtThisMachine } from "../../infrastructure/at-this-machine.ts";
+import type { FastifyRequest } from "fastify";
 import type { Mailbox } from "../../infrastructure/mail/mailbox.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
+interface MailboxRoutesContext {
+	readonly mailbox: Mailbox;
+	readonly mayRead: (request: FastifyRequest) => Promise<boolean>;
+}
+
 /** Serves the stored emails for `/dev/mailbox`. They contain sign-in links, so only local callers have access. */
-export async function mailboxRoutes(app: TypedApp, { mailbox }: { mailbox: Mailbox }): Promise<void> {
+export async function mailboxRoutes(app: TypedApp, { mailbox, mayRead }: MailboxRoutesContext): Promise<void> {
 	app.get(
 		"/api/dev/mailbox",
 		{
@@ -15,8 +20,8 @@ export async function mailboxRoutes(app: TypedApp, { mailbox }: { mailbox: Mailb
 			},
 			schema: { hide: true },
 		},
-		(request) => {
-			if (!isAtThisMachine(request)) throw new SensoctoError("not_found", { path: "/api/dev/mailbox" });
+		async (request) => {
+			if (!(await mayRead(request))) throw new SensoctoError("not_found", { path: "/api/dev/mailbox" });
 			return { mails: mailbox.mails };
 		},
 	);

@@ -1,5 +1,5 @@
 import type { FastifyRequest } from "fastify";
-import { proximityOf } from "../../infrastructure/at-this-machine.ts";
+import { isAtThisMachine, type Proximity, proximityOf } from "../../infrastructure/at-this-machine.ts";
 import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import { MIN_FREE_BYTES } from "../../infrastructure/database/embedded/disk-space.ts";
 import { dataDiskUsage } from "../../infrastructure/disk-usage.ts";
@@ -25,20 +25,26 @@ export function adminRoutesPart({ breakers, clock, config, parts }: Base, server
 	const { accounts, admin, audit, backup, bio, cluster, database, documents, iroh, mail, mirrors, sockets } =
 		server;
 	const { load } = server.load;
-	const trustsLoopback = config.settings.METRICS_LOCAL ?? config.environment !== "production";
+	const { authenticator, exposure } = accounts;
+	const trustsLoopback = (): boolean =>
+		config.settings.METRICS_LOCAL ?? (config.environment !== "production" && !exposure.isClosed);
+	const isOperator = async (request: FastifyRequest, proximity: Proximity): Promise<boolean> => {
+		const who = await authenticator.request(request.headers, proximity);
+		return may(who ?? ANONYMOUS, "see", { kind: "operations" });
+	};
 	const mayMeasure = async (request: FastifyRequest): Promise<boolean> => {
 		const proximity = proximityOf(request);
-		if (trustsLoopback && proximity === "machine") return true;
+		if (trustsLoopback() && proximity === "machine") return true;
 		// Without METRICS_LOCAL, this machine has no more access than the rest of the network.
-		const who = await accounts.authenticator.request(
-			request.headers,
-			proximity === "machine" ? "network" : proximity,
-		);
-		return may(who ?? ANONYMOUS, "see", { kind: "operations" });
+		return isOperator(request, proximity === "machine" ? "network" : proximity);
+	};
+	const mayReadMail = async (request: FastifyRequest): Promise<boolean> => {
+		if (!isAtThisMachine(request)) return false;
+		return !exposure.isClosed || isOperator(request, "machine");
 	};
 	return parts.make({
 		openRoutes: async (app) => {
-			if (mail.delivery === "mailbox") await mailboxRoutes(app, { mailbox: mail.mailbox });
+			if (mail.delivery === "mailbox") await mailboxRoutes(app, { mailbox: mail.mailbox, mayRead: mayReadMail });
 			await healthRoutes(app, {
 				breakers,
 				cluster,

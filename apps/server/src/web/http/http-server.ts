@@ -114,6 +114,8 @@ export class HttpServer implements Worker {
 		await describeApi(app);
 		await app.register(async (routes) => registerRoutes(routes, this.#context, listRoutes));
 		await this.#serveUi(app);
+		// Not a hook, which would also see the requests that other nodes and the HTTPS server pass on.
+		app.server.prependListener("request", (request) => this.#context.exposure.observe(request));
 		app.server.maxConnections = this.#options.maxConnections;
 		this.#app = app;
 		await app.ready();

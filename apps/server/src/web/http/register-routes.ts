@@ -2,6 +2,7 @@ import { Readable } from "node:stream";
 import { SensoctoError } from "@sensocto/protocol";
 import type { FastifyRequest } from "fastify";
 import type { Authenticator } from "../../accounts/authenticator.ts";
+import type { Exposure } from "../../accounts/exposure/exposure.ts";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Parts } from "../../part.ts";
@@ -17,6 +18,7 @@ import { type DeclaredRoute, type RouteResource, splitPermission } from "./route
 /** Dependencies of the REST API. */
 export interface HttpContext {
 	readonly authenticator: Authenticator;
+	readonly exposure: Pick<Exposure, "observe">;
 	/** Calls `end` when the caller's credential becomes invalid. Returns a function that stops watching. */
 	readonly whileValid: (who: Identity, end: () => void) => () => void;
 	readonly parts: Parts;

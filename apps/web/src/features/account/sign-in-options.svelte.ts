@@ -13,6 +13,7 @@ class SignInOptions {
 		mail: "smtp",
 		signup: "open",
 		guests: "open",
+		is_exposed: false,
 		can_remember: false,
 		remember_days: 0,
 		retention_days: null,

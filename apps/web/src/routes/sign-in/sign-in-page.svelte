@@ -101,6 +101,11 @@ const useToken = (event: SubmitEvent) => {
 {:else}
 	<AccountForm title="Sign in" action={password === "" && hasMail ? "Email me a link" : "Sign in"} {send}>
 		<SignedOutNotice />
+		{#if signInOptions.current.is_exposed}
+			<p role="status" data-testid="exposed-notice">
+				This server was opened through a proxy, so it now requires a sign-in. If it is your server, open the link that it printed in the terminal.
+			</p>
+		{/if}
 		{#if router.query.get("password") === "new"}
 			<p role="status">Your new password is saved. Sign in with it.</p>
 		{/if}

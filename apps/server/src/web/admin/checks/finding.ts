@@ -1,5 +1,6 @@
 import type { Phrase } from "@sensocto/protocol";
 import type { BackupStatus, Check, StorageState } from "@sensocto/protocol/schemas";
+import type { ExposureRecord } from "../../../accounts/exposure/exposure-record.ts";
 import type { BundledRuntime } from "../../../infrastructure/bundled-runtimes.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import type { Config } from "../../../part.ts";
@@ -35,6 +36,8 @@ export interface Observations {
 	/** The time of the last run, if the clock contradicts it. */
 	readonly lastRunAt?: number | undefined;
 	readonly clockSkewMs?: number | undefined;
+	/** Set if the server has closed itself. */
+	readonly exposure?: ExposureRecord | undefined;
 	readonly callFailure?: string | undefined;
 	readonly mailFailure?: string | undefined;
 	readonly publicCertificate?: ServedCertificate | undefined;

@@ -1,4 +1,5 @@
 import { phrase } from "@sensocto/protocol";
+import { closingCause, wayBack } from "../../../accounts/exposure/exposure-record.ts";
 import { openTo } from "../../../accounts/open-mode.ts";
 import { mediaHosts } from "../../../domain/calls/part.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
@@ -45,8 +46,9 @@ export function checkEmail({ config, mailFailure }: Observations): Finding {
 }
 
 /** Checks who can use the server without signing in. */
-export function checkExposure({ config }: Observations): Finding {
+export function checkExposure({ config, exposure }: Observations): Finding {
 	const open = openTo(config);
+	if (exposure !== undefined && open.length > 0) return warning(closingCause(exposure), wayBack(exposure));
 	const isOnNetwork = !isLoopback(config.host);
 	const requireSignIn = phrase`Set AUTH_MODE=required and restart the server.`;
 	if (open.includes("foreign") && (isOnNetwork || isPublished(config)))

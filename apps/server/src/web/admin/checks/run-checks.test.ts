@@ -19,6 +19,7 @@ const backups = (ageDays: number) => ({ backups: [{ name: "b", at: now - ageDays
 const certificate = (from: number, to: number) => ({
 	publicCertificate: { validFrom: now + from * DAY_MS, validTo: now + to * DAY_MS },
 });
+const exposure = { origin: "http://sensors.example", file: path.join(folder, "exposed.json") };
 const runtimes = (published: string) => ({ runtimes: () => [{ name: "Node 24.1.0", published }] });
 
 async function check(env: Record<string, string>, observed: Partial<Observations> = {}) {
@@ -62,6 +63,8 @@ describe("the checks", () => {
 		["exposure", "error", { ...PUBLIC, AUTH_MODE: "open" }, {}],
 		["exposure", "warning", { HOST: "0.0.0.0" }, {}],
 		["exposure", "ok", { HOST: "0.0.0.0", SHARE_ENABLED: "true" }, {}],
+		["exposure", "warning", {}, { exposure }],
+		["exposure", "ok", { AUTH_MODE: "required" }, { exposure }],
 		["runtimes", "ok", {}, { ...runtimes("2026-01-21"), storage: undefined }],
 		["runtimes", "warning", {}, { ...runtimes("2026-01-19"), storage: undefined }],
 		["runtimes", "notice", {}, runtimes("2026-01-19")],
