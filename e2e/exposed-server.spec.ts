@@ -48,7 +48,10 @@ test("another site cannot lock the local user out", async ({ context, platform }
 	expect(await platform.api("/api/me")).toMatchObject({ user: { role: "admin" } });
 });
 
-test("a visit through a bare proxy closes the server, and the printed link signs in", async ({ context, platform }) => {
+test("a visit through a bare proxy closes the server, and the printed link signs in", async ({
+	context,
+	platform,
+}) => {
 	test.skip(findProgram("nginx") === undefined, "nginx is not installed");
 	await platform.api("/api/rooms", "POST", { name: "Tuesday" });
 	const proxy = await launchBareNginx(Number(new URL(platform.url).port));

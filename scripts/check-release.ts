@@ -10,7 +10,9 @@ for (const [name, version] of Object.entries<string>(manifest.optionalDependenci
 	if (runtime === undefined) continue;
 	const isRecent = runtime.published !== undefined && !isOutdated(runtime, now);
 	const status = isRecent ? "ok" : "outdated";
-	console.log(`${status.padEnd(10)}${name} ${version}, published ${runtime.published ?? "on an unknown day"}`);
+	console.log(
+		`${status.padEnd(10)}${name} ${version}, published ${runtime.published ?? "on an unknown day"}`,
+	);
 	if (!isRecent) process.exitCode = 1;
 }
 

@@ -17,7 +17,13 @@ const FOREIGN: Headers[] = [
 	{ forwarded: "for=203.0.113.9" },
 	{ "cf-connecting-ip": "203.0.113.9" },
 ];
-const DIRECT: Headers[] = [{}, { host: "pi.speedport.ip:4000" }, { host: "pi.tail1234.ts.net" }, { host: "pi.lan" }, { host: "sensocto:4000" }];
+const DIRECT: Headers[] = [
+	{},
+	{ host: "pi.speedport.ip:4000" },
+	{ host: "pi.tail1234.ts.net" },
+	{ host: "pi.lan" },
+	{ host: "sensocto:4000" },
+];
 
 describe.each([
 	{ mode: "", admitsForeign: false, warning: "through a proxy or tunnel, or under another host name" },

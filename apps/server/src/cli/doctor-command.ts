@@ -65,7 +65,16 @@ async function observe(config: Config): Promise<Observations> {
 		publicOrigin?.startsWith("https:") ? fetchCertificate(publicOrigin) : undefined,
 	]);
 	const runtimes = () => runtimesInUse(config);
-	return { config, now, backups, exposure: readExposureRecord(config), runtimes, mailFailure, publicCertificate, ...database };
+	return {
+		config,
+		now,
+		backups,
+		exposure: readExposureRecord(config),
+		runtimes,
+		mailFailure,
+		publicCertificate,
+		...database,
+	};
 }
 
 /** Reads the time of the last run from a file, so that a stopped database is not started. */

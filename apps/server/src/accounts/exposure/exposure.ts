@@ -87,7 +87,10 @@ export class Exposure implements Worker {
 		const record = { origin, file: exposureFile(config) };
 		this.#record = record;
 		this.#unsaved = record;
-		log.warn({ origin }, "the server is exposed through a proxy, and now requires credentials; run `sensocto doctor`");
+		log.warn(
+			{ origin },
+			"the server is exposed through a proxy, and now requires credentials; run `sensocto doctor`",
+		);
 		this.#save();
 		this.#listeners.emit(record);
 	}

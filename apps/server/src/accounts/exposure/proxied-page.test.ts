@@ -34,7 +34,11 @@ it.each<[string, Headers, Connection]>([
 	["https://sensors.example", { referer: "https://sensors.example/", "sec-fetch-site": "same-origin" }, {}],
 	["http://192.168.1.20:8080", { referer: "http://192.168.1.20:8080/" }, {}],
 	["http://pi.lan", { referer: "http://pi.lan/", host: "pi.lan", ...OWN_HEADER }, {}],
-	["https://pi.ts.net", { referer: "https://pi.ts.net/", host: "pi.ts.net", "sec-fetch-site": "same-origin" }, {}],
+	[
+		"https://pi.ts.net",
+		{ referer: "https://pi.ts.net/", host: "pi.ts.net", "sec-fetch-site": "same-origin" },
+		{},
+	],
 ])("finds the own page at %s in %j and %j", (origin, headers, connection) => {
 	expect(originOf(headers, connection)).toBe(origin);
 });

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import { DAY_MS } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
-import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "@prometheus-io/client";
 import type { ViewerMetrics } from "./viewer-metrics.ts";
 
 /** Sampling interval of the event-loop lag in ms: while the metrics are scraped, and before the first scrape. */
@@ -33,7 +33,7 @@ export class Telemetry implements Worker, ViewerMetrics {
 	#sampling: Promise<void> | undefined;
 
 	constructor() {
-		collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: UNSCRAPED_MS });
+		addProcessMetrics(this.registry, UNSCRAPED_MS);
 	}
 
 	/** Clears the registry, which releases its references to the parts. */
@@ -98,7 +98,7 @@ export class Telemetry implements Worker, ViewerMetrics {
 	/** Starts sampling the event-loop lag. That wakes the process 100 times per second, so it waits for the first scrape. */
 	async #sampleLag(): Promise<void> {
 		const sampled = new Registry();
-		collectDefaultMetrics({ register: sampled, eventLoopMonitoringPrecision: LAG_SAMPLE_MS });
+		addProcessMetrics(sampled, LAG_SAMPLE_MS);
 		for (const { name } of sampled.getMetricsAsArray()) {
 			if (!name.startsWith("nodejs_eventloop_lag")) continue;
 			this.registry.removeSingleMetric(name);
@@ -119,8 +119,18 @@ export class Telemetry implements Worker, ViewerMetrics {
 		this.#sampling ??= this.#sampleLag();
 		await this.#sampling;
 		const others = (await this.siblings?.()) ?? [];
-		const registry =
-			others.length === 0 ? this.registry : AggregatorRegistry.aggregate([await this.json(), ...others]);
+		const registry = others.length === 0 ? this.registry : Registry.aggregate([await this.json(), ...others]);
 		return { body: await registry.metrics(), contentType: this.registry.contentType };
 	}
+}
+
+/** Adds the library's default metrics, except the event-loop utilisation, which wakes the process 10 times per second. */
+function addProcessMetrics(register: Registry, lagSampleMs: number): void {
+	collectDefaultMetrics({
+		register,
+		eventLoopMonitoringPrecision: lagSampleMs,
+		eventLoopUtilizationTimeout: UNSCRAPED_MS,
+	});
+	register.removeSingleMetric("nodejs_eventloop_utilization_summary");
+	register.removeSingleMetric("nodejs_eventloop_utilization_histogram");
 }

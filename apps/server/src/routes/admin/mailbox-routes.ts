@@ -9,7 +9,10 @@ interface MailboxRoutesContext {
 }
 
 /** Serves the stored emails for `/dev/mailbox`. They contain sign-in links, so only local callers have access. */
-export async function mailboxRoutes(app: TypedApp, { mailbox, mayRead }: MailboxRoutesContext): Promise<void> {
+export async function mailboxRoutes(
+	app: TypedApp,
+	{ mailbox, mayRead }: MailboxRoutesContext,
+): Promise<void> {
 	app.get(
 		"/api/dev/mailbox",
 		{

@@ -44,7 +44,8 @@ export function adminRoutesPart({ breakers, clock, config, parts }: Base, server
 	};
 	return parts.make({
 		openRoutes: async (app) => {
-			if (mail.delivery === "mailbox") await mailboxRoutes(app, { mailbox: mail.mailbox, mayRead: mayReadMail });
+			if (mail.delivery === "mailbox")
+				await mailboxRoutes(app, { mailbox: mail.mailbox, mayRead: mayReadMail });
 			await healthRoutes(app, {
 				breakers,
 				cluster,

@@ -103,7 +103,8 @@ const useToken = (event: SubmitEvent) => {
 		<SignedOutNotice />
 		{#if signInOptions.current.is_exposed}
 			<p role="status" data-testid="exposed-notice">
-				This server was opened through a proxy, so it now requires a sign-in. If it is your server, open the link that it printed in the terminal.
+				This server was opened through a proxy, so it now requires a sign-in. If it is your server, open the
+				link that it printed in the terminal.
 			</p>
 		{/if}
 		{#if router.query.get("password") === "new"}

@@ -171,7 +171,9 @@ export const signInOptionsSchema = z.object({
 		.describe("How email is delivered: through a mail server, to the development mailbox, or not at all."),
 	signup: signupModeSchema.describe("Registration mode of the server."),
 	guests: guestModeSchema.describe("Guest access of the server."),
-	is_exposed: z.boolean().describe("Whether open mode has ended, because the server was opened through a proxy."),
+	is_exposed: z
+		.boolean()
+		.describe("Whether open mode has ended, because the server was opened through a proxy."),
 	can_remember: z.boolean().describe("Whether guests can choose to be remembered."),
 	remember_days: z.int().describe("Days without activity after which a remembered guest expires."),
 	retention_days: z

@@ -99,7 +99,8 @@ export class BrokerClient implements Worker {
 					log.error({ err: error, topic: packet.topic }, "failed to read an MQTT message"),
 				)
 				.then(() => done());
-		const revocation = identity.kind === "open" ? "the server has closed its connections without a token" : INVALID_TOKEN;
+		const revocation =
+			identity.kind === "open" ? "the server has closed its connections without a token" : INVALID_TOKEN;
 		const releases = [whileValid(identity, () => end(revocation)), scope.defer(() => end(""))];
 		try {
 			return await ended;
