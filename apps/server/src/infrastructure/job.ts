@@ -10,6 +10,12 @@ export interface JobOptions {
 	readonly log: { warn(fields: object, message: string): void };
 }
 
+/** Runs one step of a job, and may sleep afterwards. */
+export type Pace = <T>(step: () => Promise<T>) => Promise<T>;
+
+/** Runs steps without a pause, for tests and tools. */
+export const unpaced: Pace = (step) => step();
+
 /**
  * A periodic background job and the result of its last run.
  *
@@ -33,6 +39,22 @@ export class Job {
 			this.plan();
 			await this.run(work).catch((error: unknown) => log.warn({ err: error, job: name }, "a job failed"));
 		});
+	}
+
+	/**
+	 * Returns a function that sleeps after each step, in proportion to the step's duration. Once the scope has closed, the
+	 * sleep never ends, which stops the job.
+	 * @param share the fraction of time that the steps may take
+	 */
+	pace(scope: Scope, share: number): Pace {
+		const { clock } = this.#options;
+		return async (step) => {
+			const startedAt = clock.monotonic();
+			const result = await step();
+			const sleepMs = (clock.monotonic() - startedAt) * (1 / share - 1);
+			await new Promise<void>((resolve) => void scope.after(sleepMs, resolve));
+			return result;
+		};
 	}
 
 	/** Records that the next run is one interval after `from`. */

@@ -2,7 +2,7 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
-import { Job } from "../../../infrastructure/job.ts";
+import { Job, type Pace, unpaced } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
 import { HISTORY, SECTION_MS } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
@@ -45,17 +45,14 @@ export class DayMover implements Worker {
 
 	start(scope: Scope): void {
 		if (this.#options.afterDays === 0) return;
-		// The promise never resolves once the scope has closed.
-		const sleep = (ms: number) => new Promise<void>((resolve) => void scope.after(ms, resolve));
-		this.job.start(scope, () => this.run(sleep));
+		this.job.start(scope, () => this.run(this.job.pace(scope, HISTORY.moveShare)));
 	}
 
 	/**
 	 * Moves all days that are old enough.
-	 * @param sleep sleeps for the given ms after each day of a series, which leaves most of the time to other work
 	 * @returns the number of (series, day) pairs moved
 	 */
-	async run(sleep: (ms: number) => Promise<void> = async () => {}): Promise<number> {
+	async run(pace: Pace = unpaced): Promise<number> {
 		const { afterDays, clock, database, log } = this.#options;
 		const end = (Math.floor(clock.now() / DAY_MS) - afterDays) * DAY_MS;
 		if (end <= this.#movedUntil) return 0;
@@ -74,11 +71,7 @@ export class DayMover implements Worker {
 		let moved = 0;
 		for (const { day, series } of rows) {
 			const before = moved;
-			for (const seriesId of series) {
-				const startedAt = clock.monotonic();
-				if (await this.#move(seriesId, day.getTime())) moved++;
-				await sleep((clock.monotonic() - startedAt) * (1 / HISTORY.moveShare - 1));
-			}
+			for (const seriesId of series) if (await pace(() => this.#move(seriesId, day.getTime()))) moved++;
 			if (moved > before) await reclaimSpace(database.get().pool, partitionName(day.getTime() / DAY_MS), log);
 		}
 		this.#movedUntil = end;

@@ -2,7 +2,7 @@ import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { isConnectionLost } from "../../../infrastructure/database/connection-lost.ts";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
-import { Job } from "../../../infrastructure/job.ts";
+import { Job, type Pace } from "../../../infrastructure/job.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
@@ -89,12 +89,13 @@ export class HistoryMaintenance implements Worker {
 	async #poll(scope: Scope): Promise<number> {
 		const { clock, logger } = this.#options;
 		if (this.#mustWait()) return HISTORY.maintenancePauseMs;
+		const pace: Pace = (step) => this.retention.pace(scope, maintenanceShare(this.backlog))(step);
 		try {
-			await this.#timed(scope, () => this.#expireWhenDue());
-			await this.#timed(scope, () => this.#count());
+			await pace(() => this.#expireWhenDue());
+			await pace(() => this.#count());
 			while (this.backlog > 0 && clock.monotonic() < this.#expireAt) {
 				if (scope.signal.aborted || this.#mustWait()) break;
-				const done = await this.#timed(scope, () => this.#workOnce());
+				const done = await pace(() => this.#workOnce());
 				if (done === 0) break;
 			}
 			if (this.backlog === 0) this.#deferredSince = undefined;
@@ -114,20 +115,6 @@ export class HistoryMaintenance implements Worker {
 		if (mayRun === undefined || mayRun()) return false;
 		this.#deferredSince ??= clock.monotonic();
 		return clock.monotonic() - this.#deferredSince < HISTORY.maintenanceDeferMs;
-	}
-
-	/** Runs `work`, then sleeps long enough to stay within the time budget. */
-	async #timed<T>(scope: Scope, work: () => Promise<T>): Promise<T> {
-		const { clock } = this.#options;
-		const share = maintenanceShare(this.backlog);
-		const startedAt = clock.monotonic();
-		const result = await work();
-		const sleepMs = (clock.monotonic() - startedAt) * (1 / share - 1);
-		// The promise never resolves once the scope has closed.
-		await new Promise<void>((resolve) => {
-			scope.after(sleepMs, resolve);
-		});
-		return result;
 	}
 
 	/** Returns the latest start time of a closed hour, as an SQL timestamp. */

@@ -109,7 +109,7 @@ it("loses no sample when it is killed, continues afterwards, and returns the spa
 		import { HistoryPacker } from "./history-packer.ts";
 		const pool = new pg.Pool(JSON.parse(process.env.POOL));
 		const options = { database: { get: () => ({ pool }) }, clock: systemClock, log: console };
-		await new HistoryPacker(options).run(async () => console.log("hour"));
+		await new HistoryPacker(options).run((step) => step().finally(() => console.log("hour")));
 		await pool.end();`;
 	await withSeed(async (rng) => {
 		for (let kill = 0; kill < 5; kill++) {

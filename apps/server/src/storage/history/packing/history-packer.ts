@@ -2,7 +2,7 @@ import { DAY_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
-import { Job } from "../../../infrastructure/job.ts";
+import { Job, type Pace, unpaced } from "../../../infrastructure/job.ts";
 import { HISTORY } from "../history-limits.ts";
 import { isDataError } from "../hours/maintenance.ts";
 import { packHour } from "../hours/process-hours.ts";
@@ -34,22 +34,19 @@ export class HistoryPacker implements Worker {
 	}
 
 	start(scope: Scope): void {
-		// The promise never resolves once the scope has closed.
-		const sleep = (ms: number) => new Promise<void>((resolve) => void scope.after(ms, resolve));
-		this.job.start(scope, () => this.run(sleep));
+		this.job.start(scope, () => this.run(this.job.pace(scope, HISTORY.moveShare)));
 	}
 
 	/**
 	 * Packs the remaining days.
-	 * @param sleep sleeps for the given ms after each transaction, which leaves most of the time to other work
 	 * @returns the number of (series, hour) pairs rewritten
 	 */
-	async run(sleep: (ms: number) => Promise<void> = async () => {}): Promise<number> {
+	async run(pace: Pace = unpaced): Promise<number> {
 		const { clock, database, log } = this.#options;
 		if (this.#isComplete) return 0;
 		let packed = 0;
 		for (let day = await this.#nextDay(); day !== undefined; day = await this.#nextDay()) {
-			packed += await this.#packDay(day, sleep);
+			packed += await this.#packDay(day, pace);
 			// Rewriting today's partition would block new samples. They reuse its space.
 			if (day + DAY_MS <= clock.now())
 				await reclaimSpace(database.get().pool, partitionName(day / DAY_MS), log);
@@ -75,8 +72,8 @@ export class HistoryPacker implements Worker {
 		return rows[0]!.day?.getTime();
 	}
 
-	async #packDay(day: number, sleep: (ms: number) => Promise<void>): Promise<number> {
-		const { clock, database, log } = this.#options;
+	async #packDay(day: number, pace: Pace): Promise<number> {
+		const { database } = this.#options;
 		const { rows } = await database.get().pool.query<{ series_id: number; hour: Date }>(
 			`select series_id, hour from history_hours h
 			where hour >= $1::timestamptz and hour < $2::timestamptz and not dirty and expired_at is null
@@ -85,21 +82,19 @@ export class HistoryPacker implements Worker {
 			[timestamp(day), timestamp(day + DAY_MS)],
 		);
 		let packed = 0;
-		for (const { hour, series_id } of rows) {
-			const startedAt = clock.monotonic();
-			try {
-				if (await inTransaction(database.get().pool, (client) => packHour(client, series_id, hour.getTime())))
-					packed++;
-			} catch (error) {
-				if (!isDataError(error as Error)) throw error;
-				log.warn(
-					{ series: series_id, hour, error: (error as Error).message },
-					"an hour of history was not packed",
-				);
-			}
-			await sleep((clock.monotonic() - startedAt) * (1 / HISTORY.moveShare - 1));
-		}
+		for (const { hour, series_id } of rows) if (await pace(() => this.#packHour(series_id, hour))) packed++;
 		return packed;
+	}
+
+	async #packHour(series: number, hour: Date): Promise<boolean> {
+		const { database, log } = this.#options;
+		try {
+			return await inTransaction(database.get().pool, (client) => packHour(client, series, hour.getTime()));
+		} catch (error) {
+			if (!isDataError(error as Error)) throw error;
+			log.warn({ series, hour, error: (error as Error).message }, "an hour of history was not packed");
+			return false;
+		}
 	}
 
 	async #advance(until: string): Promise<void> {
