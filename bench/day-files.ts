@@ -8,6 +8,7 @@ import { BlobFiles } from "../apps/server/src/storage/blobs/blob-files.ts";
 import { BlobStore } from "../apps/server/src/storage/blobs/blob-store.ts";
 import { DayMover } from "../apps/server/src/storage/history/files/day-mover.ts";
 import type { FetchFile } from "../apps/server/src/storage/history/files/restore-day.ts";
+import { reclaimSpace } from "../apps/server/src/storage/history/testing/reclaim-space.ts";
 
 /** The result of {@link moveToFiles}. */
 interface DayFiles {
@@ -33,6 +34,7 @@ export async function moveToFiles(database: TemporaryDatabase): Promise<DayFiles
 	});
 	const startedAt = performance.now();
 	const moved = await mover.run();
+	await reclaimSpace(database);
 	return {
 		moved,
 		moveMs: performance.now() - startedAt,

@@ -18,6 +18,7 @@ import { BlobStore } from "../src/storage/blobs/blob-store.ts";
 import { DayMover } from "../src/storage/history/files/day-mover.ts";
 import { HistoryMaintenance } from "../src/storage/history/hours/maintenance.ts";
 import { HistoryReader } from "../src/storage/history/read/history-reader.ts";
+import { reclaimSpace } from "../src/storage/history/testing/reclaim-space.ts";
 import { partitionName } from "../src/storage/history/write/chunk-partitions.ts";
 import { RepoReplicatorPool } from "../src/storage/history/write/repo-replicator-pool.ts";
 import { BrowserSession, register } from "./harness/browser-session.ts";
@@ -163,6 +164,7 @@ describe.skipIf(PGBOUNCER === undefined && !process.env.CI)("PgBouncer in transa
 		await new HistoryMaintenance({ ...context, logger, retention, waiting: () => 0 }).runOnce();
 		const mover = new DayMover({ ...context, log: logger, afterDays: 2, store: (body) => blobs.store(body) });
 		expect(await mover.run()).toBe(1);
+		await reclaimSpace(context.database);
 		expect((await reader.read(query))?.v).toEqual([7, 7]);
 		expect(warnings).toEqual([]);
 		await expectCleanConnections();

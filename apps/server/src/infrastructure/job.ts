@@ -1,13 +1,23 @@
-import type { DashboardJob } from "@sensocto/protocol";
-import type { Clock, Scope } from "@sensocto/supervision";
+import { type Backoff, backoffMs, type DashboardJob, MINUTE_MS } from "@sensocto/protocol";
+import type { Clock, Release, Scope } from "@sensocto/supervision";
 
 /** Options of a {@link Job}. */
 export interface JobOptions {
 	/** Name on the dashboard, e.g. "Delete expired sessions". */
 	readonly name: string;
 	readonly everyMs: number;
+	/** Delays between the retries of a failed run. Default: from a minute up to `everyMs`. */
+	readonly retry?: Backoff;
 	readonly clock: Clock;
 	readonly log: { warn(fields: object, message: string): void };
+}
+
+/** The schedule of a job that runs on a condition. */
+export interface JobCondition {
+	/** Interval between calls of `isDue`, in ms. */
+	readonly pollMs: number;
+	/** Returns whether the job should run now. A retry also waits for this. It must not throw. */
+	readonly isDue: () => boolean | Promise<boolean>;
 }
 
 /** Runs one step of a job, and may sleep afterwards. */
@@ -19,39 +29,61 @@ export const unpaced: Pace = (step) => step();
 /**
  * A periodic background job and the result of its last run.
  *
+ * 1. A job reports a failure by throwing. The log, the dashboard and `sensocto doctor` show it until a run succeeds.
+ * 2. A failed run is retried with a growing delay, during which no scheduled run starts.
+ * 3. A scheduled run never starts while the job is running.
+ *
  * Create it in an object that outlives the worker that runs it, so that its status survives a restart.
  */
 export class Job {
 	readonly #options: JobOptions;
 	#last: DashboardJob["last"] = null;
 	#nextAt: number | null = null;
-	#isRunning = false;
+	#running = 0;
+	#failures = 0;
+	#schedule: { readonly scope: Scope; readonly runIfDue: () => Promise<void> } | undefined;
+	#retry: { readonly at: number; readonly cancel: Release } | undefined;
 
 	constructor(options: JobOptions) {
 		this.#options = options;
 	}
 
-	/** Runs `work` at each interval. A failure is logged and does not affect the schedule. */
-	start(scope: Scope, work: () => Promise<unknown>): void {
-		const { everyMs, log, name } = this.#options;
+	get isRunning(): boolean {
+		return this.#running > 0;
+	}
+
+	/** The reason why the last run failed. */
+	get error(): string | null {
+		return this.#last?.error ?? null;
+	}
+
+	/** Runs `work` at each interval, or whenever a condition holds, until the scope closes. */
+	start(scope: Scope, work: () => Promise<unknown>, condition?: JobCondition): void {
+		const runIfDue = async (): Promise<void> => {
+			if (condition !== undefined && !(await condition.isDue())) return;
+			if (scope.signal.aborted || this.isRunning || this.#retry !== undefined) return;
+			await this.run(work);
+		};
+		this.#schedule = { scope, runIfDue };
+		scope.defer(() => this.#reset());
 		this.plan();
-		scope.every(everyMs, async () => {
-			this.plan();
-			await this.run(work).catch((error: unknown) => log.warn({ err: error, job: name }, "a job failed"));
+		scope.every(condition?.pollMs ?? this.#options.everyMs, () => {
+			if (condition === undefined) this.plan();
+			return runIfDue();
 		});
 	}
 
 	/**
 	 * Returns a function that sleeps after each step, in proportion to the step's duration. Once the scope has closed, the
 	 * sleep never ends, which stops the job.
-	 * @param share the fraction of time that the steps may take
+	 * @param share returns the fraction of time that the steps may take
 	 */
-	pace(scope: Scope, share: number): Pace {
+	pace(scope: Scope, share: () => number): Pace {
 		const { clock } = this.#options;
 		return async (step) => {
 			const startedAt = clock.monotonic();
 			const result = await step();
-			const sleepMs = (clock.monotonic() - startedAt) * (1 / share - 1);
+			const sleepMs = (clock.monotonic() - startedAt) * (1 / share() - 1);
 			await new Promise<void>((resolve) => void scope.after(sleepMs, resolve));
 			return result;
 		};
@@ -62,26 +94,72 @@ export class Job {
 		this.#nextAt = from + this.#options.everyMs;
 	}
 
-	/** Runs `work` now. @param work may return the number of processed items @throws the error from `work` */
+	/**
+	 * Runs `work` now. Never rejects: a failure is recorded, and retried with the work of {@link start}.
+	 * @param work may return the number of processed items
+	 */
 	async run(work: () => Promise<unknown>): Promise<void> {
 		const { clock } = this.#options;
+		const scope = this.#schedule?.scope;
 		const at = clock.now();
 		const began = clock.monotonic();
 		const ended = () => ({ at, took_ms: Math.round(clock.monotonic() - began) });
-		this.#isRunning = true;
+		this.#cancelRetry();
+		this.#running++;
 		try {
 			const done = await work();
 			this.#last = { ...ended(), done: typeof done === "number" ? done : null, error: null };
+			this.#failures = 0;
 		} catch (error) {
+			// A run that its worker's stop has interrupted has not failed.
+			if (scope?.signal.aborted) return;
+			this.#report(error as Error);
 			this.#last = { ...ended(), done: null, error: (error as Error).message };
-			throw error;
+			this.#planRetry();
 		} finally {
-			this.#isRunning = false;
+			if (!scope?.signal.aborted) this.#running--;
 		}
 	}
 
 	/** Returns the job's status for the dashboard. */
 	view(): DashboardJob {
-		return { name: this.#options.name, running: this.#isRunning, last: this.#last, next_at: this.#nextAt };
+		return {
+			name: this.#options.name,
+			running: this.isRunning,
+			last: this.#last,
+			next_at: this.#retry?.at ?? this.#nextAt,
+		};
+	}
+
+	/** Logs a failure, unless the previous run had the same one. */
+	#report(error: Error): void {
+		const { log, name } = this.#options;
+		if (error.message !== this.error) log.warn({ err: error, job: name }, "a job failed");
+	}
+
+	#planRetry(): void {
+		if (this.#schedule === undefined) return;
+		const { runIfDue, scope } = this.#schedule;
+		const { clock, everyMs, retry = { firstMs: MINUTE_MS, maxMs: everyMs } } = this.#options;
+		const delayMs = backoffMs(retry, this.#failures++);
+		this.#cancelRetry();
+		const cancel = scope.after(delayMs, () => {
+			this.#retry = undefined;
+			return runIfDue();
+		});
+		this.#retry = { at: clock.now() + delayMs, cancel };
+	}
+
+	#cancelRetry(): void {
+		this.#retry?.cancel();
+		this.#retry = undefined;
+	}
+
+	/** Forgets the runs of a closed scope, which may never end, and its failure, which this node no longer retries. */
+	#reset(): void {
+		this.#cancelRetry();
+		this.#schedule = undefined;
+		this.#running = 0;
+		if (this.error !== null) this.#last = null;
 	}
 }

@@ -48,8 +48,7 @@ export class TokenExpiryWarner implements Worker {
 	}
 
 	start(scope: Scope): void {
-		// The error is ignored here: the job records it for the dashboard and retries on its next run.
-		scope.after(FIRST_CHECK_MS, () => this.job.run(() => this.#warnAll()).catch(() => {}));
+		scope.after(FIRST_CHECK_MS, () => this.job.run(() => this.#warnAll()));
 		this.job.start(scope, () => this.#warnAll());
 	}
 

@@ -24,6 +24,7 @@ const SERVER_TIMES: Record<string, string> = {
 	nodes: "alive_until started_at",
 	outbox: "at",
 	owned_connectors: "forgotten_at",
+	partition_rewrites: "due_at",
 	recordings: "from_at pauses phases to_at",
 	removals: "purge_at",
 	room_annotations: "at data",

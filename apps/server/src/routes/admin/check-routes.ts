@@ -10,7 +10,8 @@ export function checkRoutes(app: TypedApp, checks: ServerChecks): void {
 		{
 			config: { permission: "operations:see", audit: { exempt: "no personal data" } },
 			schema: {
-				summary: "Check the disk, storage, backups, certificate, calls, email, clock, exposure and runtimes",
+				summary:
+					"Check the disk, storage, backups, jobs, certificate, calls, email, clock, exposure and runtimes",
 				tags: ["operations"],
 				response: { 200: z.object({ checks: z.array(checkSchema) }) },
 			},

@@ -17,8 +17,8 @@ export function auditPart(base: Base, { database }: { database: DatabasePart }) 
 	const expire = (): Promise<number> => log.deleteBefore(database.expiryClock.now() - days * DAY_MS);
 	const start = (scope: Scope): void => {
 		job.start(scope, expire);
-		// A server may never run for a whole hour. The job records a failure, and tries again.
-		void job.run(expire).catch(() => {});
+		// A server may never run for a whole hour.
+		void job.run(expire);
 	};
 	const workers = [worker("AuditRetention", () => ({ start }))];
 	return base.parts.make({ resources, workers, jobs: [job] }, { log });

@@ -4,14 +4,16 @@ import { to as copyTo } from "pg-copy-streams";
 import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import { appliedMigrations, installationSchema } from "../../infrastructure/database/migrate.ts";
 import type { BackupEntry, DatabaseDescription, SequenceState, TableDescription } from "./backup-entry.ts";
+import { announceBackup } from "./backup-lock.ts";
 import { listTables, NO_TRANSACTION_TIMEOUT, quote, TRANSACTION_SETTINGS } from "./long-transaction.ts";
 
-/** Tables whose rows describe running processes. */
+/** Tables whose rows describe running processes, or the files of this particular database. */
 const TRANSIENT: readonly string[] = [
 	"server_lease",
 	"nodes",
 	"claims",
 	"row_changes",
+	"partition_rewrites",
 	"kysely_migration_lock",
 ];
 
@@ -53,6 +55,7 @@ export class DatabaseSnapshot {
 				await client.query(`begin isolation level repeatable read read only; ${TRANSACTION_SETTINGS};
 					set local search_path = ${quote(schema)}; lock table ${locked.join()} in access share mode`);
 				await client.query(NO_TRANSACTION_TIMEOUT);
+				await announceBackup(client);
 				if (isDeepStrictEqual(await listTables(client, schema), tables))
 					return new DatabaseSnapshot(client, schema, tables);
 			} catch (error) {

@@ -54,7 +54,7 @@ export class BlobStorageWorker implements Worker {
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { clock, files, log, nodes, store } = this.#options;
+		const { clock, files, nodes, store } = this.#options;
 		// Remove only incomplete files from before the first start. If this worker was restarted, newer ones belong to
 		// uploads that are still in progress.
 		this.#firstStart ??= this.#options.startedAt ?? clock.now();
@@ -65,12 +65,10 @@ export class BlobStorageWorker implements Worker {
 		const { cache } = this;
 		if (cache === undefined) return;
 		const maintain = () => cache.maintain(scope.signal);
+		this.#maintenance.start(scope, maintain);
 		// Run maintenance now to report wrong settings early. Startup does not wait for it, because live data needs no
 		// files.
-		void this.#maintenance
-			.run(maintain)
-			.catch((error: unknown) => log.debug({ err: error }, "failed to maintain the file cache; will retry"))
-			.then(() => scope.signal.aborted || this.#maintenance.start(scope, maintain));
+		void this.#maintenance.run(maintain);
 	}
 
 	/**

@@ -74,6 +74,7 @@ const IMPERSONAL: Record<string, string> = {
 	kysely_migration: "name timestamp version",
 	nodes: "id version address fingerprint gate",
 	outbox: "topic subject",
+	partition_rewrites: "name",
 	room_doc_changes: "hash",
 	room_docs: "doc_id heads secret ticket roster peer_list",
 	room_sensor_types: "sensor_type settings",

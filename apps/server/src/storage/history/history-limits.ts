@@ -85,6 +85,8 @@ export const HISTORY = {
 	moveShare: 0.25,
 	/** Interval between checks for history of earlier releases to pack, in ms. Packing also takes `moveShare` of the time. */
 	packMs: 60_000,
+	/** Interval between checks for partitions to rewrite, in ms. Rewriting also takes `moveShare` of the time. */
+	reclaimMs: 15_000,
 	/** Days of inactivity after which rows of writers, device sessions, spill files and learned sensor state are deleted. */
 	inactiveDays: { writers: 7, sessions: 30, spills: 90, learned: 30 },
 	/** Maximum number of cached sensor handles. Above it, handles of offline sensors are evicted, oldest first. */

@@ -13,6 +13,7 @@ const TITLES: Readonly<Record<Check["id"], string>> = {
 	disk: "Disk",
 	storage: "Storage",
 	backup: "Backup",
+	jobs: "Jobs",
 	certificate: "Certificate",
 	calls: "Calls",
 	email: "Email",

@@ -44,7 +44,18 @@ const phraseSchema = z.object({ pattern: z.string(), values: z.array(z.string())
 
 /** The result of one check of a server. */
 export const checkSchema = z.object({
-	id: z.enum(["disk", "storage", "backup", "certificate", "calls", "email", "clock", "exposure", "runtimes"]),
+	id: z.enum([
+		"disk",
+		"storage",
+		"backup",
+		"jobs",
+		"certificate",
+		"calls",
+		"email",
+		"clock",
+		"exposure",
+		"runtimes",
+	]),
 	status: z
 		.enum(["ok", "notice", "warning", "error"])
 		.describe("A `notice` describes a limitation that may be intended."),

@@ -11,6 +11,7 @@ import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
 import { Removals, UNDO_MS } from "../removal/removals.ts";
 import { rescaleSamples, undoRescale } from "../removal/rescale-samples.ts";
+import { reclaimSpace } from "../testing/reclaim-space.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { HistorySample } from "../write/series-handle.ts";
@@ -124,6 +125,7 @@ it("moves old days of every series type, returns the same responses, and frees t
 	expect(before.map(([, , , all]) => all?.samples)).toEqual([120_000, 4_800, 480, 480]);
 	expect(await move()).toBe(4);
 	expect(await rowsOf(sensor)).toEqual([]);
+	await reclaimSpace(history.temporary);
 	const name = `sensor_attribute_chunks_p${new Date(OLD).toISOString().slice(0, 10).replaceAll("-", "")}`;
 	expect(await history.rows("select pg_relation_size($1)::int as bytes", [name])).toEqual([{ bytes: 0 }]);
 	expect(await readEach()).toEqual(before);
@@ -148,10 +150,14 @@ it("stores the samples exactly once if the server is killed between writing the 
 		);
 		return blob;
 	};
-	expect(await move(killed)).toBe(0);
+	let isKilled = true;
+	const store = (body: AsyncIterable<Uint8Array>) => (isKilled ? killed(body) : blobs.store(body));
+	const mover = new DayMover({ database: history.temporary, clock, log: silentLogger, afterDays: 2, store });
+	await expect(mover.run()).rejects.toThrow("Days that could not be moved: 1.");
 	expect(await rowsOf(sensor)).not.toEqual([]);
 	expect(await readAll(sensor, "x")).toEqual(before);
-	expect(await move()).toBe(1);
+	isKilled = false;
+	expect(await mover.run()).toBe(1);
 	expect(await readAll(sensor, "x")).toEqual(before);
 });
 

@@ -2,11 +2,13 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { Job, type Pace, unpaced } from "../../../infrastructure/job.ts";
 import type { Blob } from "../../blobs/blob-files.ts";
 import { HISTORY, SECTION_MS } from "../history-limits.ts";
+import { requestRewrite } from "../hours/space-reclaimer.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { partitionName, reclaimSpace } from "../write/chunk-partitions.ts";
+import { partitionName } from "../write/chunk-partitions.ts";
 import { packSection } from "./chunk-file.ts";
 
 /** Number of sections per hour in a file. */
@@ -34,7 +36,7 @@ export interface DayMoverOptions {
  */
 export class DayMover implements Worker {
 	readonly #options: DayMoverOptions;
-	/** Days before this time (ms) have been processed. Any that could not be moved are retried a day later. */
+	/** Days before this time (ms) have been processed. Any that were not ready are moved a day later. */
 	#movedUntil = Number.NEGATIVE_INFINITY;
 	readonly job: Job;
 
@@ -45,15 +47,16 @@ export class DayMover implements Worker {
 
 	start(scope: Scope): void {
 		if (this.#options.afterDays === 0) return;
-		this.job.start(scope, () => this.run(this.job.pace(scope, HISTORY.moveShare)));
+		this.job.start(scope, () => this.run(this.job.pace(scope, () => HISTORY.moveShare)));
 	}
 
 	/**
 	 * Moves all days that are old enough.
 	 * @returns the number of (series, day) pairs moved
+	 * @throws Error after the other days have been moved, if one has failed
 	 */
 	async run(pace: Pace = unpaced): Promise<number> {
-		const { afterDays, clock, database, log } = this.#options;
+		const { afterDays, clock, database } = this.#options;
 		const end = (Math.floor(clock.now() / DAY_MS) - afterDays) * DAY_MS;
 		if (end <= this.#movedUntil) return 0;
 		const { rows } = await database.get().pool.query<{ day: Date; series: number[] }>(
@@ -69,27 +72,30 @@ export class DayMover implements Worker {
 			[timestamp(end)],
 		);
 		let moved = 0;
+		const failures: string[] = [];
 		for (const { day, series } of rows) {
 			const before = moved;
-			for (const seriesId of series) if (await pace(() => this.#move(seriesId, day.getTime()))) moved++;
-			if (moved > before) await reclaimSpace(database.get().pool, partitionName(day.getTime() / DAY_MS), log);
+			for (const seriesId of series) {
+				const onFailure = ({ message }: Error): boolean => {
+					failures.push(`series ${seriesId} on ${timestamp(day.getTime())}: ${message}`);
+					return false;
+				};
+				if (await pace(() => this.#move(seriesId, day.getTime()).catch(onFailure))) moved++;
+			}
+			if (moved > before) await requestRewrite(database.get().pool, partitionName(day.getTime() / DAY_MS));
 		}
+		if (failures.length > 0)
+			throw new Error(`Days that could not be moved: ${failures.length}. The first is of ${failures[0]}`);
 		this.#movedUntil = end;
 		return moved;
 	}
 
 	/** @returns whether the day was moved */
-	async #move(seriesId: number, day: number): Promise<boolean> {
-		const { database, log, store } = this.#options;
-		const client = await database.get().pool.connect();
-		let failure: Error | undefined;
-		try {
-			await client.query("begin");
+	#move(seriesId: number, day: number): Promise<boolean> {
+		const { database, store } = this.#options;
+		return inTransaction(database.get().pool, async (client) => {
 			const locked = await lockDay(client, seriesId, day);
-			if (locked === undefined) {
-				await client.query("rollback");
-				return false;
-			}
+			if (locked === undefined) return false;
 			const starts: number[] = [];
 			const { hash, size } = await store(packDay(client, seriesId, day, locked, starts));
 			const chunks = Array.from({ length: 24 }, (_, hour) =>
@@ -106,19 +112,10 @@ export class DayMover implements Worker {
 				timestamp(day + DAY_MS),
 				hours,
 			]);
-			await client.query("commit");
+			// This request takes effect only if the server stops before it has finished the day.
+			await requestRewrite(client, partitionName(day / DAY_MS), HOUR_MS);
 			return true;
-		} catch (error) {
-			failure = error as Error;
-			log.warn(
-				{ series: seriesId, day: timestamp(day), error: failure.message },
-				"failed to move a day of history into a file",
-			);
-			return false;
-		} finally {
-			// After a failure this closes the connection, which aborts the transaction.
-			client.release(failure);
-		}
+		});
 	}
 }
 

@@ -2,6 +2,7 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
+import { reclaimSpace } from "../testing/reclaim-space.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import { partitionName } from "../write/chunk-partitions.ts";
 import type { SensorDescriptor } from "../write/descriptors.ts";
@@ -66,5 +67,6 @@ it("deletes only the demo's old, unrecorded samples, and returns their space", a
 	expect(
 		await history.rows("select from sensor_attribute_data where ts >= $1", [new Date(T + DAY_MS)]),
 	).toHaveLength(10);
+	await reclaimSpace(history.temporary);
 	expect(await bytes()).toBeLessThan(before / 4);
 });

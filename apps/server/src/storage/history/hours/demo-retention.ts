@@ -1,8 +1,8 @@
 import { DAY_MS } from "@sensocto/protocol";
 import type pg from "pg";
-import type { DatabaseLogger } from "../../../infrastructure/database/database.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { partitionName, reclaimSpace } from "../write/chunk-partitions.ts";
+import { partitionName } from "../write/chunk-partitions.ts";
+import { requestRewrite } from "./space-reclaimer.ts";
 
 /** The times in which the demo's samples expire, in ms since 1970. */
 export interface ExpiredRange {
@@ -22,10 +22,10 @@ const UNRECORDED = `h.hour >= $1::timestamptz and h.hour < $2::timestamptz and e
 /**
  * Deletes the history of the demo's sensors, in two runs.
  *
- * The first run flags the hours, and maintenance deletes their samples. The next run returns the space to the disk, which
- * other days cannot reuse otherwise, and deletes the summaries.
+ * The first run flags the hours, and maintenance deletes their samples. The next run requests a rewrite of the partition,
+ * whose space other days cannot reuse otherwise, and deletes the summaries.
  */
-export async function expireDemo(pool: pg.Pool, range: ExpiredRange, logger: DatabaseLogger): Promise<void> {
+export async function expireDemo(pool: pg.Pool, range: ExpiredRange): Promise<void> {
 	const times = [timestamp(range.from), timestamp(range.before)];
 	const { rows: days } = await pool.query<{ day: Date }>(
 		`select date_trunc('day', hour, 'UTC') as day from history_hours h where expired_at is not null and ${UNRECORDED}
@@ -33,7 +33,7 @@ export async function expireDemo(pool: pg.Pool, range: ExpiredRange, logger: Dat
 		times,
 	);
 	for (const { day } of days) {
-		if (!(await reclaimSpace(pool, partitionName(day.getTime() / DAY_MS), logger))) continue;
+		await requestRewrite(pool, partitionName(day.getTime() / DAY_MS));
 		await pool.query(
 			`with gone as (
 				delete from history_hours h where date_trunc('day', hour, 'UTC') = $3 and expired_at is not null and not dirty

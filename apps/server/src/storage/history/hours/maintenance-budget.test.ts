@@ -11,7 +11,7 @@ const QUERY_MS = 10;
 const HOURS = 3;
 
 /** Starts maintenance on a fake database in which each query takes `QUERY_MS`. It yields expired hours one at a time. */
-function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
+function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS, failing?: RegExp) {
 	let nowMs = 0;
 	const timers: { dueMs: number; fn: () => unknown }[] = [];
 	const pauses: number[] = [];
@@ -20,6 +20,7 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 	const query = async (text: string) => {
 		queries.push(text);
 		nowMs += QUERY_MS;
+		if (failing?.test(text)) throw new Error("failed");
 		const total = wanted - maintenance.processed;
 		const [mark] = [{ series_id: maintenance.processed, hour: new Date(0), span_ms: 0, expired: true }];
 		const returnsMark = /order by series_id limit|skip locked/.test(text) && total > 0;
@@ -34,12 +35,23 @@ function start(waiting: () => number, mayRun?: () => boolean, hours = HOURS) {
 		clock: { ...systemClock, now: () => nowMs, monotonic: () => nowMs },
 		database: { get: () => ({ pool }) as DatabaseAccess },
 	});
+	const setTimer = (ms: number, fn: () => unknown) => {
+		timers.push({ dueMs: nowMs + ms, fn });
+		timers.sort((a, b) => a.dueMs - b.dueMs);
+		return () => {};
+	};
+	const every = (ms: number, fn: () => unknown) =>
+		setTimer(ms, () => {
+			every(ms, fn);
+			fn();
+		});
 	maintenance.start({
 		signal: new AbortController().signal,
+		defer: () => {},
+		every,
 		after: (ms: number, fn: () => unknown) => {
 			pauses.push(ms);
-			timers.push({ dueMs: nowMs + ms, fn });
-			return () => {};
+			return setTimer(ms, fn);
 		},
 	} as unknown as Scope);
 	/** Runs this many timers in sequence. */
@@ -77,7 +89,7 @@ describe("HistoryMaintenance at a busy time of day", () => {
 		await run(20);
 		expect(maintenance.processed).toBe(1);
 		quiet = true;
-		await run(4 + HOURS);
+		await run(6 + HOURS);
 		expect(maintenance.processed).toBe(HOURS);
 	});
 
@@ -112,6 +124,12 @@ describe("HistoryMaintenance at a busy time of day", () => {
 		await runUntil(HISTORY.maintenanceDeferMs + 10 * HISTORY.maintenancePauseMs);
 		expect(maintenance.processed).toBe(HOURS);
 	});
+});
+
+it("merges while retention fails, and reports the failure", async () => {
+	const { maintenance, runUntil } = start(() => 0, undefined, HOURS, /delete from history_writers/);
+	await runUntil(3 * HISTORY.maintenancePauseMs);
+	expect([maintenance.processed, maintenance.retention.error]).toEqual([HOURS, "failed"]);
 });
 
 describe("HistoryMaintenance's time budget", () => {

@@ -298,7 +298,7 @@ describe("HistoryMaintenance", () => {
 			await vacuum.query(
 				`begin; lock table ${partitionName(locked / DAY_MS)} in share update exclusive mode`,
 			);
-			await expire();
+			await expect(expire()).rejects.toThrow(`locked: ${partitionName(locked / DAY_MS)}`);
 			expect([await exists(locked), await exists(free)]).toEqual([true, false]);
 			expect(await history.rows("select from sensor_attribute_rollups where t0 < $1", [new Date(T)])).toEqual(
 				[],

@@ -3,6 +3,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { isConnectionLost } from "../../../infrastructure/database/connection-lost.ts";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job, type Pace } from "../../../infrastructure/job.ts";
+import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
@@ -44,8 +45,9 @@ const MAX_SKIPPED_SERIES = 1_000;
  * 2. After each transaction it sleeps to stay within its time budget, which grows with the backlog
  *    (`HISTORY.maintenanceShare`). Writing new samples has priority.
  * 3. It waits up to `HISTORY.maintenanceDeferMs` for a quiet time of day, then runs until the backlog is empty.
- * 4. A failure is logged and retried at the next poll. A database outage has no other effect.
+ * 4. Merging and retention are separate jobs, so that a failure of one does not stop the other. Their steps never overlap.
  * 5. An unreadable hour is isolated by halving the batch. Its series is skipped and the others continue.
+ *    The job reports it, and retries it every hour.
  */
 export class HistoryMaintenance implements Worker {
 	readonly #options: MaintenanceOptions;
@@ -53,30 +55,41 @@ export class HistoryMaintenance implements Worker {
 	/** When maintenance was first deferred to a quiet time of day since the backlog was last empty. */
 	#deferredSince: number | undefined;
 	#batchSize: number = HISTORY.maintenanceSeries.first;
-	readonly #skipped = new Set<number>();
+	/** The series with an unreadable hour, each with a description of the failure. */
+	readonly #skipped = new Map<number, string>();
+	readonly #steps = new SerialQueue();
 	/** Number of series-hours known to be pending. */
 	backlog = 0;
 	/** Number of series-hours processed. */
 	processed = 0;
+	/** The job that merges and summarises closed hours. */
+	readonly merging: Job;
 	/** The job that deletes expired data. */
 	readonly retention: Job;
 
 	constructor(options: MaintenanceOptions) {
 		this.#options = options;
-		this.retention = new Job({
-			name: "Delete expired history",
-			everyMs: HISTORY.retentionMs,
-			clock: options.clock,
-			log: options.logger,
+		const { clock, logger: log } = options;
+		this.merging = new Job({
+			name: "Merge and summarise history",
+			everyMs: HISTORY.maintenancePauseMs,
+			clock,
+			log,
 		});
+		this.retention = new Job({ name: "Delete expired history", everyMs: HISTORY.retentionMs, clock, log });
 	}
 
 	start(scope: Scope): void {
-		const next = async () => {
-			const pauseMs = await this.#poll(scope);
-			if (!scope.signal.aborted) scope.after(pauseMs, next);
+		const pollMs = HISTORY.maintenancePauseMs;
+		const pace = this.merging.pace(scope, () => maintenanceShare(this.backlog));
+		const expire = async (): Promise<void> => {
+			await this.#steps.run(() => this.#expire());
+			this.retention.plan();
+			this.#expireAt = this.#options.clock.monotonic() + HISTORY.retentionMs;
 		};
-		scope.after(HISTORY.maintenancePauseMs, next);
+		this.retention.start(scope, expire, { pollMs, isDue: () => this.#isRetentionDue() });
+		this.merging.start(scope, () => this.#merge(pace), { pollMs, isDue: () => !this.#mustWait() });
+		scope.every(HISTORY.retentionMs, () => this.#skipped.clear());
 	}
 
 	/** Runs one complete pass without pausing. For tests and tools. */
@@ -85,24 +98,24 @@ export class HistoryMaintenance implements Worker {
 		await this.#expire();
 	}
 
-	/** @returns the delay until the next poll, in ms */
-	async #poll(scope: Scope): Promise<number> {
-		const { clock, logger } = this.#options;
-		if (this.#mustWait()) return HISTORY.maintenancePauseMs;
-		const pace: Pace = (step) => this.retention.pace(scope, maintenanceShare(this.backlog))(step);
-		try {
-			await pace(() => this.#expireWhenDue());
-			await pace(() => this.#count());
-			while (this.backlog > 0 && clock.monotonic() < this.#expireAt) {
-				if (scope.signal.aborted || this.#mustWait()) break;
-				const done = await pace(() => this.#workOnce());
-				if (done === 0) break;
-			}
-			if (this.backlog === 0) this.#deferredSince = undefined;
-		} catch (error) {
-			logger.warn({ error: (error as Error).message }, "history maintenance failed and will be retried");
+	/** @returns the number of series-hours processed */
+	async #merge(pace: Pace): Promise<number> {
+		const before = this.processed;
+		await pace(() => this.#count());
+		while (this.backlog > 0 && !this.#mustWait()) {
+			const done = await pace(() => this.#steps.run(() => this.#workOnce()));
+			if (done === 0) break;
 		}
-		return HISTORY.maintenancePauseMs;
+		if (this.backlog === 0) this.#deferredSince = undefined;
+		const [first] = this.#skipped.values();
+		if (first !== undefined)
+			throw new Error(`Series that could not be merged: ${this.#skipped.size}. The first is ${first}`);
+		return this.processed - before;
+	}
+
+	#isRetentionDue(): boolean {
+		const { clock, mayExpire } = this.#options;
+		return clock.monotonic() >= this.#expireAt && mayExpire?.() !== false && !this.#mustWait();
 	}
 
 	#mustWait(): boolean {
@@ -150,7 +163,7 @@ export class HistoryMaintenance implements Worker {
 			failure = error as Error;
 			if (!isDataError(failure)) throw failure;
 			this.#batchSize = Math.max(1, batch.seriesIds.length >> 1);
-			if (batch.seriesIds.length === 1) this.#skip(batch);
+			if (batch.seriesIds.length === 1) this.#skip(batch, failure);
 			const fields = { hour: timestamp(batch.hour), series: batch.seriesIds.length, error: failure.message };
 			logger.warn(fields, "hours of history could not be merged");
 			return batch.seriesIds.length;
@@ -167,7 +180,7 @@ export class HistoryMaintenance implements Worker {
 				select hour from history_hours where dirty and hour <= $1::timestamptz and series_id <> all($3)
 				order by hour limit 1)
 			order by series_id limit $2`,
-			[this.#closed(), this.#batchSize, [...this.#skipped]],
+			[this.#closed(), this.#batchSize, [...this.#skipped.keys()]],
 		);
 		const [first] = rows;
 		return first && { hour: first.hour.getTime(), seriesIds: rows.map(({ series_id }) => series_id) };
@@ -181,29 +194,22 @@ export class HistoryMaintenance implements Worker {
 		);
 	}
 
-	#skip({ seriesIds }: HourBatch): void {
+	#skip({ hour, seriesIds }: HourBatch, { message }: Error): void {
 		if (this.#skipped.size >= MAX_SKIPPED_SERIES) this.#skipped.clear();
-		for (const seriesId of seriesIds) this.#skipped.add(seriesId);
-	}
-
-	async #expireWhenDue(): Promise<void> {
-		const { clock } = this.#options;
-		if (clock.monotonic() < this.#expireAt) return;
-		if (this.#options.mayExpire?.() !== false) await this.retention.run(() => this.#expire());
-		this.retention.plan();
-		this.#skipped.clear();
-		this.#expireAt = clock.monotonic() + HISTORY.retentionMs;
+		for (const seriesId of seriesIds)
+			this.#skipped.set(seriesId, `series ${seriesId} at ${timestamp(hour)}: ${message}`);
 	}
 
 	async #expire(): Promise<void> {
 		const { clock, database, demoRetention, expiryClock = clock, logger, retention } = this.#options;
 		const { pool } = database.get();
 		const now = expiryClock.now();
-		await expire(pool, retention, now, logger);
+		const locked = await expire(pool, retention, now, logger);
 		await deleteInactiveRows(pool, now);
 		const { days = 0, from = 0 } = demoRetention?.() ?? {};
 		const before = cutoff(days, now);
-		if (before !== undefined) await expireDemo(pool, { from, before }, logger);
+		if (before !== undefined) await expireDemo(pool, { from, before });
+		if (locked.length > 0) throw new Error(`Expired partitions are locked: ${locked.join(", ")}.`);
 	}
 }
 

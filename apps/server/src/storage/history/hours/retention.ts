@@ -2,6 +2,7 @@ import { DAY_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseLogger } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
+import { isBackupRunning } from "../../backup/backup-lock.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 
@@ -22,28 +23,31 @@ export interface RetentionDays {
 /**
  * Applies the retention periods, in full UTC days.
  *
- * 1. If all samples of a day have expired, its partition is dropped immediately.
+ * 1. If all samples of a day have expired, its partition is dropped, unless a backup is running.
  * 2. On other days, the expired hours of each series are flagged. Maintenance deletes them as it processes each hour.
  * 3. The samples of a closed hour do not expire until the hour is summarised, so that no rollup is lost.
  * 4. Rollups have their own retention period. An hour's row is deleted once it has neither samples nor rollups.
  * 5. Pauses and server runs, which explain gaps, are retained as long as any samples or rollups.
+ *
+ * @returns the expired partitions that could not be dropped, because they are locked
  */
 export async function expire(
 	pool: pg.Pool,
 	days: RetentionDays,
 	nowMs: number,
 	logger: DatabaseLogger,
-): Promise<void> {
+): Promise<string[]> {
 	const waveform = cutoff(days.waveform, nowMs);
 	const scalar = cutoff(days.scalar, nowMs);
 	if (waveform !== undefined) await expireClass(pool, true, waveform);
 	if (scalar !== undefined) await expireClass(pool, false, scalar);
 	const newest = Math.max(waveform ?? 0, scalar ?? 0);
-	if (newest > 0) await dropPartitions(pool, newest, logger);
+	const locked = newest > 0 ? await dropPartitions(pool, newest, logger) : [];
 	const rollup = cutoff(days.rollup, nowMs);
 	if (rollup !== undefined) await expireRollups(pool, rollup);
 	if (waveform !== undefined && scalar !== undefined && rollup !== undefined)
 		await expireReasons(pool, Math.min(waveform, scalar, rollup));
+	return locked;
 }
 
 async function expireReasons(pool: pg.Pool, before: number): Promise<void> {
@@ -69,8 +73,10 @@ async function expireClass(pool: pg.Pool, isWaveform: boolean, before: number): 
 /**
  * Drops the partitions of days before a time (ms) whose hours have all expired.
  * Relies on each hour with samples having a `history_hours` row.
+ * @returns the partitions that were locked
  */
-async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLogger): Promise<void> {
+async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLogger): Promise<string[]> {
+	const locked: string[] = [];
 	const { rows } = await pool.query<{ name: string }>(
 		`select c.relname as name from pg_inherits i join pg_class c on c.oid = i.inhrelid
 		where i.inhparent = 'sensor_attribute_chunks'::regclass order by 1`,
@@ -91,6 +97,7 @@ async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLog
 				? `select from ${name} where t0 >= $1::timestamptz and t0 < $2::timestamptz limit 1`
 				: unexpiredHours;
 		if ((await pool.query(isInUse, range)).rowCount !== 0) continue;
+		if (await isBackupRunning(pool)) break;
 		await inTransaction(pool, async (client) => {
 			await client.query("set local lock_timeout = '2s'");
 			// Locking only the parent table is enough to stop all writers. Without ONLY, the statement would lock every
@@ -103,11 +110,10 @@ async function dropPartitions(pool: pg.Pool, before: number, logger: DatabaseLog
 			logger.info({ partition: name }, "a day of samples has expired");
 		}).catch((error: unknown) => {
 			if ((error as { code?: unknown }).code !== LOCK_NOT_AVAILABLE) throw error;
-			// A backup or autovacuum can hold the lock for a long time. Log a warning instead of throwing, so that merging
-			// and the remaining retention steps still run.
-			logger.warn({ partition: name }, "an expired partition is locked; the next retention run will drop it");
+			locked.push(name);
 		});
 	}
+	return locked;
 }
 
 async function expireRollups(pool: pg.Pool, before: number): Promise<void> {

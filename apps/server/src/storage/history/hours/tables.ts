@@ -3,8 +3,17 @@ import type { Generated } from "kysely";
 declare module "../../../infrastructure/database/schema.ts" {
 	interface Schema {
 		history_hours: HistoryHoursTable;
+		partition_rewrites: PartitionRewritesTable;
 		sensor_attribute_rollups: SensorAttributeRollupsTable;
 	}
+}
+
+/** A partition that waits for `SpaceReclaimer`. */
+export interface PartitionRewritesTable {
+	name: string;
+	due_at: Date;
+	/** The transaction of the last request. Older snapshots can still read the deleted rows. */
+	requested_by: Generated<string>;
 }
 
 /** Status of one hour of a series. */

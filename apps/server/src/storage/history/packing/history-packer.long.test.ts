@@ -15,6 +15,7 @@ import { DayMover } from "../files/day-mover.ts";
 import { restoreDay } from "../files/restore-day.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
 import { HistoryReader } from "../read/history-reader.ts";
+import { reclaimSpace } from "../testing/reclaim-space.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import { unpackHistory } from "../testing/unpack-history.ts";
 import { HistoryPacker } from "./history-packer.ts";
@@ -135,9 +136,29 @@ it("loses no sample when it is killed, continues afterwards, and returns the spa
 		await one("select count(*)::int from sensor_attribute_chunks where j is null and samples is null"),
 	).toBe(0);
 	expect({ view: await inView(), responses: await responses() }).toEqual(expected);
+	await reclaimSpace(history.temporary);
 	expect(await bytes()).toBeLessThan(arrayBytes * 0.7);
 	expect(await one("select packed_until::text from history_packing")).toBe("infinity");
 	expect(await new HistoryPacker(context()).run()).toBe(0);
+});
+
+it("packs the other hours if one is unreadable, reports it, and retries it", async () => {
+	await unpackHistory(history.temporary.database.pool);
+	await history.rows("delete from history_packing");
+	await history.rows(
+		`insert into sensor_attribute_chunks (series_id, t0, dt, v)
+		select series_id, $1, '{0,null}', '{1,2}' from sensor_attributes where attribute_id = 'ecg'`,
+		[new Date(DAYS[1] + 200_000)],
+	);
+	const unpackedHours = () =>
+		one(`select count(distinct (series_id, date_trunc('hour', t0)))::int from sensor_attribute_chunks
+			where j is null and samples is null`);
+	const packer = new HistoryPacker(context());
+	await expect(packer.run()).rejects.toThrow("Hours that could not be packed: 1.");
+	expect(await unpackedHours()).toBe(1);
+	await history.rows("delete from sensor_attribute_chunks where dt = '{0,null}'");
+	expect(await packer.run()).toBe(1);
+	expect([await unpackedHours(), await inView()]).toEqual([0, expected.view]);
 });
 
 it("moves packed days into files and back without a change", async () => {

@@ -1,4 +1,4 @@
-import { DAY_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
@@ -6,8 +6,9 @@ import { Job, type Pace, unpaced } from "../../../infrastructure/job.ts";
 import { HISTORY } from "../history-limits.ts";
 import { isDataError } from "../hours/maintenance.ts";
 import { packHour } from "../hours/process-hours.ts";
+import { requestRewrite } from "../hours/space-reclaimer.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { DEFAULT_PARTITION, partitionName, reclaimSpace } from "../write/chunk-partitions.ts";
+import { DEFAULT_PARTITION, partitionName } from "../write/chunk-partitions.ts";
 
 /** Dependencies of {@link HistoryPacker}. */
 export interface HistoryPackerOptions {
@@ -20,42 +21,61 @@ export interface HistoryPackerOptions {
  * Packs the history that earlier releases stored as arrays, once, from the oldest day to the newest.
  *
  * 1. Each hour of a series is rewritten in one transaction. Its summaries do not change.
- * 2. `history_packing` advances after a day's space has been reclaimed. After a crash, that day is repeated.
+ * 2. `history_packing` advances after a day's rewrite has been requested. After a crash, that day is repeated.
  * 3. Dirty hours are left to maintenance, which packs whatever it merges.
+ * 4. An unreadable hour does not stop the others. `history_packing` stays before its day, which is retried.
  */
 export class HistoryPacker implements Worker {
 	readonly #options: HistoryPackerOptions;
 	#isComplete = false;
+	/** The days that this process has packed. A retry skips them. */
+	readonly #packedDays = new Set<number>();
 	readonly job: Job;
 
 	constructor(options: HistoryPackerOptions) {
 		this.#options = options;
-		this.job = new Job({ name: "Pack the history of earlier releases", everyMs: HISTORY.packMs, ...options });
+		this.job = new Job({
+			name: "Pack the history of earlier releases",
+			everyMs: HISTORY.packMs,
+			retry: { firstMs: HISTORY.packMs, maxMs: HOUR_MS },
+			...options,
+		});
 	}
 
 	start(scope: Scope): void {
-		this.job.start(scope, () => this.run(this.job.pace(scope, HISTORY.moveShare)));
+		this.job.start(scope, () => this.run(this.job.pace(scope, () => HISTORY.moveShare)));
 	}
 
 	/**
 	 * Packs the remaining days.
 	 * @returns the number of (series, hour) pairs rewritten
+	 * @throws Error after the other hours have been packed, if one is unreadable
 	 */
 	async run(pace: Pace = unpaced): Promise<number> {
-		const { clock, database, log } = this.#options;
+		const { clock, database } = this.#options;
 		if (this.#isComplete) return 0;
+		const failures: string[] = [];
 		let packed = 0;
-		for (let day = await this.#nextDay(); day !== undefined; day = await this.#nextDay()) {
-			packed += await this.#packDay(day, pace);
-			// Rewriting today's partition would block new samples. They reuse its space.
-			if (day + DAY_MS <= clock.now())
-				await reclaimSpace(database.get().pool, partitionName(day / DAY_MS), log);
-			if ((await this.#nextDay(day + DAY_MS)) === undefined) {
-				await reclaimSpace(database.get().pool, DEFAULT_PARTITION, log);
-				break;
+		let next = await this.#nextDay();
+		while (next !== undefined) {
+			const day = next;
+			const earlierFailures = failures.length;
+			const hours = this.#packedDays.has(day) ? 0 : await this.#packDay(day, pace, failures);
+			packed += hours;
+			next = await this.#nextDay(day + DAY_MS);
+			const isNewlyPacked = failures.length === earlierFailures && !this.#packedDays.has(day);
+			if (isNewlyPacked || hours > 0) {
+				// Rewriting today's partition would block new samples. They reuse its space.
+				if (day + DAY_MS <= clock.now())
+					await requestRewrite(database.get().pool, partitionName(day / DAY_MS));
+				// Many days share the default partition, so its rewrite waits for the last one.
+				await requestRewrite(database.get().pool, DEFAULT_PARTITION, next === undefined ? 0 : DAY_MS);
 			}
-			await this.#advance(timestamp(day + DAY_MS));
+			if (isNewlyPacked) this.#packedDays.add(day);
+			if (failures.length === 0 && next !== undefined) await this.#advance(timestamp(day + DAY_MS));
 		}
+		if (failures.length > 0)
+			throw new Error(`Hours that could not be packed: ${failures.length}. The first is of ${failures[0]}`);
 		await this.#advance("infinity");
 		this.#isComplete = true;
 		return packed;
@@ -72,7 +92,8 @@ export class HistoryPacker implements Worker {
 		return rows[0]!.day?.getTime();
 	}
 
-	async #packDay(day: number, pace: Pace): Promise<number> {
+	/** @param failures receives a description of each unreadable hour */
+	async #packDay(day: number, pace: Pace, failures: string[]): Promise<number> {
 		const { database } = this.#options;
 		const { rows } = await database.get().pool.query<{ series_id: number; hour: Date }>(
 			`select series_id, hour from history_hours h
@@ -82,17 +103,18 @@ export class HistoryPacker implements Worker {
 			[timestamp(day), timestamp(day + DAY_MS)],
 		);
 		let packed = 0;
-		for (const { hour, series_id } of rows) if (await pace(() => this.#packHour(series_id, hour))) packed++;
+		for (const { hour, series_id } of rows)
+			if (await pace(() => this.#packHour(series_id, hour, failures))) packed++;
 		return packed;
 	}
 
-	async #packHour(series: number, hour: Date): Promise<boolean> {
-		const { database, log } = this.#options;
+	async #packHour(series: number, hour: Date, failures: string[]): Promise<boolean> {
+		const { database } = this.#options;
 		try {
 			return await inTransaction(database.get().pool, (client) => packHour(client, series, hour.getTime()));
 		} catch (error) {
 			if (!isDataError(error as Error)) throw error;
-			log.warn({ series, hour, error: (error as Error).message }, "an hour of history was not packed");
+			failures.push(`series ${series} at ${timestamp(hour.getTime())}: ${(error as Error).message}`);
 			return false;
 		}
 	}

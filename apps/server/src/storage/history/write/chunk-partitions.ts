@@ -1,8 +1,6 @@
 import { DAY_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
-import type { DatabaseLogger } from "../../../infrastructure/database/database.ts";
-import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { HISTORY } from "../history-limits.ts";
 
 /**
@@ -54,37 +52,6 @@ export function partitionName(day: number): string {
 
 /** The partition of the days that have none of their own. */
 export const DEFAULT_PARTITION = "sensor_attribute_chunks_default";
-
-/**
- * Returns the disk space of a partition's deleted rows to the OS. PostgreSQL would otherwise reserve it for that
- * partition. A partition that does not exist is ignored, and a failure is logged.
- * @returns false after a failure
- */
-export async function reclaimSpace(pool: pg.Pool, partition: string, log: DatabaseLogger): Promise<boolean> {
-	try {
-		await inTransaction(pool, async (client) => {
-			const { rows } = await client.query<{ name: string; index: string }>(
-				`select x.indrelid::regclass::text as name, quote_ident(c.relname) as index
-				from pg_inherits i join pg_index x on x.indexrelid = i.inhrelid join pg_class c on c.oid = i.inhrelid
-				where i.inhparent = 'sensor_attribute_chunks_series'::regclass and x.indrelid = to_regclass($1)`,
-				[partition],
-			);
-			const [found] = rows;
-			if (found === undefined) return;
-			// CLUSTER rewrites the table as VACUUM FULL does, but can run in a transaction, so the lock timeout can be set
-			// locally.
-			await client.query("set local lock_timeout = '2s'");
-			await client.query(`cluster ${found.name} using ${found.index}`);
-		});
-		return true;
-	} catch (error) {
-		log.warn(
-			{ partition, error: (error as Error).message },
-			"failed to reclaim the disk space of old history",
-		);
-		return false;
-	}
-}
 
 async function create(client: pg.ClientBase, day: number): Promise<void> {
 	const name = partitionName(day);

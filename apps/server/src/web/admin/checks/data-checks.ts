@@ -79,6 +79,18 @@ export function checkBackup({ backups: status, config, now, storage, upgradedAt 
 	return ok(phrase`The last backup is from ${timeText(last.at)}.`);
 }
 
+/** Checks the last run of each background job. */
+export function checkJobs({ jobs }: Observations): Finding {
+	if (jobs === undefined)
+		return notice(phrase`No running server was found.`, phrase`Start it to check its background jobs.`);
+	const failures = jobs.flatMap(({ last, name }) => (last?.error ? [`${name}: ${last.error}`] : []));
+	if (failures.length === 0) return ok(phrase`No background job has failed.`);
+	return warning(
+		phrase`A background job has failed: ${failures.join("; ")}`,
+		phrase`The server retries it. If this warning stays, correct the cause.`,
+	);
+}
+
 /** Compares the system clock with the last run and with the database's clock. */
 export function checkClock({ clockSkewMs = 0, lastRunAt, now }: Observations): Finding {
 	if (lastRunAt !== undefined)

@@ -1,4 +1,4 @@
-import type { Phrase } from "@sensocto/protocol";
+import type { DashboardJob, Phrase } from "@sensocto/protocol";
 import type { BackupStatus, Check, StorageState } from "@sensocto/protocol/schemas";
 import type { ExposureRecord } from "../../../accounts/exposure/exposure-record.ts";
 import type { BundledRuntime } from "../../../infrastructure/bundled-runtimes.ts";
@@ -29,6 +29,7 @@ export interface Observations {
 	readonly runtimes: () => readonly BundledRuntime[];
 	/** Undefined if no server is observed. */
 	readonly storage?: { readonly state: StorageState; readonly lost: number };
+	readonly jobs?: readonly DashboardJob[];
 	readonly databaseFailure?: string | undefined;
 	readonly otherDatabases?: readonly string[];
 	/** When an existing installation got automatic backups, in ms since 1970. */

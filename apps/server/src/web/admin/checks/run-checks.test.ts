@@ -16,6 +16,12 @@ writeFileSync(expired, createAuthority("old", now - 40 * 365 * DAY_MS));
 
 const PUBLIC = { PUBLIC_URL: "https://sensocto.test", AUTH_MODE: "required", SMTP_URL: "smtp://mail.test" };
 const backups = (ageDays: number) => ({ backups: [{ name: "b", at: now - ageDays * DAY_MS, bytes: 1 }] });
+const job = (error: string | null) => ({
+	name: "Delete expired history",
+	running: false,
+	last: { at: now, took_ms: 1, done: null, error },
+	next_at: null,
+});
 const certificate = (from: number, to: number) => ({
 	publicCertificate: { validFrom: now + from * DAY_MS, validTo: now + to * DAY_MS },
 });
@@ -30,6 +36,7 @@ async function check(env: Record<string, string>, observed: Partial<Observations
 		backups: backups(0),
 		runtimes: () => [],
 		storage: { state: "ok", lost: 0 },
+		jobs: [job(null)],
 		...observed,
 	});
 	// The result for the disk depends on the machine. `full-disk.long.test.ts` covers it.
@@ -50,6 +57,8 @@ describe("the checks", () => {
 		["backup", "warning", {}, { upgradedAt: now - DAY_MS }],
 		["backup", "ok", { BACKUP_ENABLED: "true" }, { upgradedAt: now - DAY_MS }],
 		["backup", "notice", { BACKUP_ENABLED: "false" }, {}],
+		["jobs", "warning", {}, { jobs: [job(null), job("lock timeout")] }],
+		["jobs", "notice", {}, { jobs: undefined }],
 		["certificate", "error", { SHARE_ENABLED: "true", SHARE_CERTIFICATE: expired }, {}],
 		["certificate", "warning", { SHARE_ENABLED: "true", SHARE_CERTIFICATE: `${expired}.missing` }, {}],
 		["certificate", "warning", { PUBLIC_URL: "http://sensocto.test" }, {}],

@@ -1,7 +1,7 @@
 import { phrase, phraseText } from "@sensocto/protocol";
 import type { Check } from "@sensocto/protocol/schemas";
 import { checkCertificate } from "./certificate-check.ts";
-import { checkBackup, checkClock, checkDisk, checkStorage } from "./data-checks.ts";
+import { checkBackup, checkClock, checkDisk, checkJobs, checkStorage } from "./data-checks.ts";
 import { type Finding, type Observations, warning } from "./finding.ts";
 import { checkCalls, checkEmail, checkExposure } from "./network-checks.ts";
 import { checkRuntimes } from "./runtime-check.ts";
@@ -11,6 +11,7 @@ const CHECKS: Readonly<Record<Check["id"], (observations: Observations) => Findi
 	disk: checkDisk,
 	storage: checkStorage,
 	backup: checkBackup,
+	jobs: checkJobs,
 	certificate: checkCertificate,
 	calls: checkCalls,
 	email: checkEmail,
