@@ -11,6 +11,7 @@ import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts
 import { connection } from "../infrastructure/database/embedded/embedded-postgres.ts";
 import { externalConnection } from "../infrastructure/database/external-connection.ts";
 import { diskUsage, sizeText } from "../infrastructure/disk-usage.ts";
+import { withTimeout } from "../infrastructure/or-aborted.ts";
 import { syncDirectory } from "../infrastructure/sync-directory.ts";
 import { BackupFile } from "../storage/backup/backup-file.ts";
 import { reservedBytes, UNFINISHED } from "../storage/backup/backup-folder.ts";
@@ -21,6 +22,7 @@ import { readPassphrase } from "../storage/backup/passphrase.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 
 const SPACE_CHECK_MS = 100;
+const PASSPHRASE_TIMEOUT_MS = 20_000;
 /** Maintenance can rewrite a table during a backup, and a connection can time out on a busy machine. */
 const ATTEMPTS = 3;
 
@@ -58,7 +60,11 @@ async function createWithRetries(installation: Installation, passphrase?: string
 }
 
 async function backUp(): Promise<BackupOutcome> {
-	const passphrase = await readPassphrase(config.settings.BACKUP_PASSPHRASE_FILE);
+	const passphrase = await withTimeout(systemClock, PASSPHRASE_TIMEOUT_MS, () =>
+		readPassphrase(config.settings.BACKUP_PASSPHRASE_FILE),
+	).catch(({ message }: Error) => {
+		throw new Error(`BACKUP_PASSPHRASE_FILE cannot be used: ${message}`);
+	});
 	const installation = {
 		pool: await connect(),
 		isEmbedded: !config.databaseUrl,
@@ -84,8 +90,8 @@ try {
 } catch {
 	// The server's own priority is lower already, or its sandbox forbids the call.
 }
-// The server was killed. The next backup removes the unfinished file.
-process.on("disconnect", () => process.exit(1));
+// The server was killed. The next backup removes the unfinished file. A normal exit would wait for a hung disk.
+process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 const outcome = await backUp().catch(
 	(error: Error): BackupOutcome => ({ error: (signal.aborted ? (signal.reason as Error) : error).message }),
 );

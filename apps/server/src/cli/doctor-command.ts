@@ -9,7 +9,7 @@ import { runtimesInUse } from "../infrastructure/bundled-runtimes.ts";
 import { createPool } from "../infrastructure/database/create-pool.ts";
 import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts";
 import { externalConnection } from "../infrastructure/database/external-connection.ts";
-import { BackupFolder } from "../storage/backup/backup-folder.ts";
+import { inspectBackups } from "../storage/backup/backup-watch.ts";
 import { fetchCertificate } from "../web/admin/checks/certificate-check.ts";
 import type { Observations } from "../web/admin/checks/finding.ts";
 import { runChecks } from "../web/admin/checks/run-checks.ts";
@@ -57,9 +57,7 @@ async function observe(config: Config): Promise<Observations> {
 	const { dataDir, databaseUrl, publicOrigin, settings } = config;
 	const now = Date.now();
 	const [backups, database, mailFailure, publicCertificate] = await Promise.all([
-		BackupFolder.of(config, Date.now)
-			.then(async (folder) => ({ backups: await folder.list() }))
-			.catch((error: Error) => ({ backups: [], error: error.message })),
+		inspectBackups(config, Date.now).then((state) => ({ ...state, folder_error: state.problem })),
 		databaseUrl === undefined ? observeEmbedded(dataDir, now) : observeExternal(databaseUrl),
 		settings.SMTP_URL === undefined ? undefined : signInToMailServer(settings.SMTP_URL),
 		publicOrigin?.startsWith("https:") ? fetchCertificate(publicOrigin) : undefined,

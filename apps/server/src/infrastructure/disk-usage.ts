@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, type StatsFs } from "node:fs";
 import { statfs } from "node:fs/promises";
 import path from "node:path";
 import { CLUSTER } from "./database/embedded/cluster-location.ts";
@@ -11,7 +11,11 @@ export interface DiskUsage {
 
 /** Returns the usage of the disk that contains a folder. */
 export async function diskUsage(folder: string): Promise<DiskUsage> {
-	const { bavail, blocks, bsize } = await statfs(folder);
+	return usageOf(await statfs(folder));
+}
+
+/** Converts the result of `statfs`. */
+export function usageOf({ bavail, blocks, bsize }: StatsFs): DiskUsage {
 	return { free: bavail * bsize, size: blocks * bsize };
 }
 

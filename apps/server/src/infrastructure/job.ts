@@ -20,6 +20,12 @@ export interface JobCondition {
 	readonly isDue: () => boolean | Promise<boolean>;
 }
 
+interface Schedule {
+	readonly scope: Scope;
+	readonly work: () => Promise<unknown>;
+	readonly condition: JobCondition | undefined;
+}
+
 /** Runs one step of a job, and may sleep afterwards. */
 export type Pace = <T>(step: () => Promise<T>) => Promise<T>;
 
@@ -41,7 +47,7 @@ export class Job {
 	#nextAt: number | null = null;
 	#running = 0;
 	#failures = 0;
-	#schedule: { readonly scope: Scope; readonly runIfDue: () => Promise<void> } | undefined;
+	#schedule: Schedule | undefined;
 	#retry: { readonly at: number; readonly cancel: Release } | undefined;
 
 	constructor(options: JobOptions) {
@@ -59,18 +65,22 @@ export class Job {
 
 	/** Runs `work` at each interval, or whenever a condition holds, until the scope closes. */
 	start(scope: Scope, work: () => Promise<unknown>, condition?: JobCondition): void {
-		const runIfDue = async (): Promise<void> => {
-			if (condition !== undefined && !(await condition.isDue())) return;
-			if (scope.signal.aborted || this.isRunning || this.#retry !== undefined) return;
-			await this.run(work);
-		};
-		this.#schedule = { scope, runIfDue };
+		this.#schedule = { scope, work, condition };
 		scope.defer(() => this.#reset());
 		this.plan();
 		scope.every(condition?.pollMs ?? this.#options.everyMs, () => {
 			if (condition === undefined) this.plan();
-			return runIfDue();
+			return this.runIfDue();
 		});
+	}
+
+	/** Runs the work of {@link start} now, unless its condition or the delay of a retry prevents that. */
+	async runIfDue(): Promise<void> {
+		if (this.#schedule === undefined) return;
+		const { condition, scope, work } = this.#schedule;
+		if (condition !== undefined && !(await condition.isDue())) return;
+		if (scope.signal.aborted || this.isRunning || this.#retry !== undefined) return;
+		await this.run(work);
 	}
 
 	/**
@@ -139,13 +149,13 @@ export class Job {
 
 	#planRetry(): void {
 		if (this.#schedule === undefined) return;
-		const { runIfDue, scope } = this.#schedule;
+		const { scope } = this.#schedule;
 		const { clock, everyMs, retry = { firstMs: MINUTE_MS, maxMs: everyMs } } = this.#options;
 		const delayMs = backoffMs(retry, this.#failures++);
 		this.#cancelRetry();
 		const cancel = scope.after(delayMs, () => {
 			this.#retry = undefined;
-			return runIfDue();
+			return this.runIfDue();
 		});
 		this.#retry = { at: clock.now() + delayMs, cancel };
 	}

@@ -15,6 +15,9 @@ export const GATE = {
 
 const CHECK_MS = 1_000;
 
+/** SQL condition: a server has run on the database before, so it has data that a rollback would need. */
+const IS_USED = "(exists (select from server_runs) or exists (select from sensors))";
+
 /** Dependencies of an {@link UpgradeGate}. */
 export interface UpgradeGateOptions {
 	readonly database: DatabaseRef;
@@ -32,12 +35,15 @@ export interface UpgradeGateOptions {
  * 1. Opening marks the gate's migration as incompatible, so the previous release no longer starts.
  * 2. An open gate never closes.
  * 3. Nodes notice the opening up to a second apart. Code must therefore read a new form even while the gate is closed.
+ * 4. With automatic backups, the last step before opening is a backup, from which a rollback remains possible.
  */
 export class UpgradeGate implements Worker {
 	readonly #options: UpgradeGateOptions;
 	readonly #listeners = new ListenerSet();
 	#isOpen = false;
 	#waitsFor = "";
+	#needsBackup = false;
+	#awaitsBackup = false;
 
 	constructor(options: UpgradeGateOptions) {
 		this.#options = options;
@@ -45,6 +51,21 @@ export class UpgradeGate implements Worker {
 
 	get isOpen(): boolean {
 		return this.#isOpen;
+	}
+
+	/** Whether a backup is the only thing that keeps the gate closed. */
+	get awaitsBackup(): boolean {
+		return this.#awaitsBackup && this.#needsBackup;
+	}
+
+	/** Keeps this process from opening the gate of a used database until {@link backedUp}. Call it before `start`. */
+	waitForBackup(): void {
+		this.#needsBackup = true;
+	}
+
+	/** Reports that a backup, which started while the gate awaited one, has been verified. */
+	backedUp(): void {
+		this.#needsBackup = false;
 	}
 
 	/** This node's value of `nodes.gate`. A node that holds the gate counts as one of the previous release. */
@@ -102,10 +123,11 @@ export class UpgradeGate implements Worker {
 		// row of a dead node. A single server has the database to itself, so it ignores rows that a cluster left behind.
 		const older = "select address from nodes where gate < $1 and $2";
 		const { pool } = database.get();
+		const mustWait = isHeld || isReloading?.() === true;
 		const { rowCount } = await pool.query(
 			`update kysely_migration set is_compatible = false, version = $4
-			where name = $1::text and is_compatible and not $3 and not exists (${older})`,
-			[GATE.migration, isCluster, isHeld || isReloading?.() === true, GATE.version],
+			where name = $1::text and is_compatible and not $3 and not exists (${older}) and not ($5 and ${IS_USED})`,
+			[GATE.migration, isCluster, mustWait, GATE.version, this.#needsBackup],
 		);
 		if (rowCount === 1) log.info({ minimumVersion: GATE.version }, "opened the upgrade gate");
 		// A second statement also sees that another node has opened the gate concurrently.
@@ -113,7 +135,10 @@ export class UpgradeGate implements Worker {
 			`select array(${older} order by address) as older, is_compatible from kysely_migration where name = $1`,
 			[GATE.migration, isCluster],
 		);
-		this.#waitsFor = isHeld ? "UPGRADE_GATE=auto" : rows[0]!.older.join(", ");
-		return !rows[0]!.is_compatible;
+		const { is_compatible: isClosed, older: nodes } = rows[0]!;
+		this.#awaitsBackup = isClosed && !mustWait && nodes.length === 0;
+		this.#waitsFor = isHeld ? "UPGRADE_GATE=auto" : nodes.join(", ");
+		if (this.awaitsBackup) this.#waitsFor = "Backup";
+		return !isClosed;
 	}
 }

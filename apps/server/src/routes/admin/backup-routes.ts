@@ -1,10 +1,7 @@
-import { open } from "node:fs/promises";
-import path from "node:path";
 import { SensoctoError } from "@sensocto/protocol";
 import { backupStatusSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { Backups } from "../../storage/backup/backups.ts";
 
 const tags = ["operations"];
@@ -32,7 +29,7 @@ export function backupRoutes(app: TypedApp, backups: Backups): void {
 			},
 		},
 		async (_request, reply) => {
-			void backups.backUp();
+			backups.request();
 			return reply.code(202).send(backups.status);
 		},
 	);
@@ -55,16 +52,14 @@ export function backupRoutes(app: TypedApp, backups: Backups): void {
 			},
 		},
 		async ({ params, url }, reply) => {
-			const { backups: stored, folder } = await backups.refresh();
-			const backup = stored.find(({ name }) => name === params.name);
-			const file = backup && (await unlessMissing(open(path.join(folder, backup.name))));
-			if (!backup || !file) throw new SensoctoError("not_found", { path: url });
+			const backup = await backups.open(params.name);
+			if (backup === undefined) throw new SensoctoError("not_found", { path: url });
 			return reply
 				.type("application/octet-stream")
 				.header("content-length", backup.bytes)
-				.header("content-disposition", `attachment; filename="${backup.name}"`)
+				.header("content-disposition", `attachment; filename="${params.name}"`)
 				.header("cache-control", "no-store")
-				.send(file.createReadStream());
+				.send(backup.content);
 		},
 	);
 }

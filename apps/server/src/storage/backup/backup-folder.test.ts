@@ -13,8 +13,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-function add(at: number, { id = "own", bytes = 1, to = directory } = {}): string {
-	const file = new BackupFolder(to, id, () => at).newFile();
+function add(at: number, { id = "own", bytes = 1, to = directory, upgrade = "" } = {}): string {
+	const file = new BackupFolder(to, id, () => at).newFile(upgrade || undefined);
 	writeFileSync(file, Buffer.alloc(bytes));
 	return path.basename(file);
 }
@@ -23,9 +23,22 @@ const names = async (folder = today()) => (await folder.list()).map(({ name }) =
 
 describe("the backup folder", () => {
 	it("keeps the newest backup of each day, however old the days are", async () => {
-		const [newest, , lastMonth] = [0, HOUR_MS, 30 * DAY_MS, 31 * DAY_MS].map((age) => add(TODAY - age));
+		const ages = [10 * DAY_MS, 10 * DAY_MS + HOUR_MS, 30 * DAY_MS, 31 * DAY_MS];
+		const [newest, , lastMonth] = ages.map((age) => add(TODAY - age));
 		await today().rotate(2);
 		expect(await names()).toEqual([newest, lastMonth]);
+	});
+
+	it("keeps every backup for the full number of days, also across midnight", async () => {
+		const all = [0, 1, 2, 23, 24].map((hours) => add(TODAY - hours * HOUR_MS));
+		await today().rotate(1);
+		expect(await names()).toEqual(all.slice(0, 4));
+	});
+
+	it("keeps the backup from before an upgrade for 30 days", async () => {
+		const all = [add(TODAY), ...[29, 30].map((days) => add(TODAY - days * DAY_MS, { upgrade: "1.3.0" }))];
+		await today().rotate(1);
+		expect(await names()).toEqual(all.slice(0, 2));
 	});
 
 	it("treats a backup from the future as the oldest", async () => {
@@ -55,5 +68,13 @@ describe("the backup folder", () => {
 		disk.free();
 		expect(await folder.prepare()).toEqual([all[2]]);
 		expect(await names(folder)).toEqual(all.slice(0, 2));
+	});
+
+	it("does not delete a backup of the last 24 hours for space", async ({ skip }) => {
+		const disk = SmallDisk.mount(155e6) ?? skip("mounting needs root");
+		onTestFinished(() => disk.unmount());
+		const all = [0, 1, 23].map((hours) => add(TODAY - hours * HOUR_MS, { bytes: 7e6, to: disk.directory }));
+		await expect(today(disk.directory).prepare()).rejects.toThrow("Not enough disk space");
+		expect(await names(today(disk.directory))).toEqual(all);
 	});
 });

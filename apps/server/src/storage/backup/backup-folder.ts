@@ -1,8 +1,9 @@
-import { mkdir, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import type { Readable } from "node:stream";
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { StoredBackup } from "@sensocto/protocol/schemas";
-import { type DiskUsage, diskUsage, sizeText } from "../../infrastructure/disk-usage.ts";
+import { DiskProcess } from "../../infrastructure/disk-process.ts";
+import { type DiskUsage, sizeText, usageOf } from "../../infrastructure/disk-usage.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { Config } from "../../part.ts";
 import { localStore } from "../blobs/store-binding.ts";
@@ -10,9 +11,17 @@ import { backupDirectory } from "./backup-settings.ts";
 
 /** Ending of a backup that is not complete and verified yet. */
 export const UNFINISHED = ".partial";
-const TIME = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z\.backup$/;
+const TIME = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z(\.before-[\d.]+)?\.backup$/;
 /** The next backup is expected to be this much larger than the last one. */
 const GROWTH = 1.2;
+/** Minimum retention of the backup that makes the rollback of an upgrade possible, in days. */
+const ROLLBACK_DAYS = 30;
+/** A disk in standby needs some seconds to spin up. */
+const TIMEOUT_MS = 20_000;
+
+const disk = new DiskProcess(TIMEOUT_MS);
+
+const isForRollback = ({ name }: StoredBackup): boolean => name.includes(".before-");
 
 /** Returns the space that backups leave free for the database and other programs, in bytes. */
 export function reservedBytes({ size }: DiskUsage): number {
@@ -26,16 +35,19 @@ export function reservedBytes({ size }: DiskUsage): number {
  *    server cannot rotate away the backups of its predecessor.
  * 2. The newest backup is never deleted.
  * 3. A backup that is dated in the future counts as the oldest. Otherwise one wrong clock would stop all later backups.
+ * 4. No backup of the last 24 hours is deleted, so a backup on request never replaces the one from before a mistake.
+ * 5. Only a {@link DiskProcess} accesses the folder.
  */
 export class BackupFolder {
 	readonly directory: string;
-	readonly #prefix: string;
+	/** The start of the file names. */
+	readonly prefix: string;
 	readonly #now: () => number;
 
 	constructor(directory: string, installationId: string, now: () => number) {
 		this.directory = directory;
 		// The start of a UUID may be a timestamp.
-		this.#prefix = `sensocto-${installationId.slice(-8)}-`;
+		this.prefix = `sensocto-${installationId.slice(-8)}-`;
 		this.#now = now;
 	}
 
@@ -45,20 +57,42 @@ export class BackupFolder {
 		return new BackupFolder(backupDirectory(config), id, now);
 	}
 
-	/** Returns the path for a backup that starts now. */
-	newFile(): string {
+	/**
+	 * Returns the path for a backup that starts now.
+	 * @param upgrade the version whose upgrade gate waits for this backup
+	 */
+	newFile(upgrade?: string): string {
 		const time = new Date(this.#now()).toISOString().slice(0, 19).replaceAll(":", "");
-		return path.join(this.directory, `${this.#prefix}${time}Z.backup`);
+		const label = upgrade === undefined ? "" : `.before-${upgrade}`;
+		return path.join(this.directory, `${this.prefix}${time}Z${label}.backup`);
+	}
+
+	/** Returns the content of a listed backup. */
+	read({ name }: StoredBackup): Readable {
+		return disk.read(path.join(this.directory, name));
+	}
+
+	/** Returns the outermost folder of the path that is on the same disk as the backups. */
+	async mountPoint(): Promise<string> {
+		let mountPoint = this.directory;
+		let device: number | undefined;
+		for (let folder = this.directory; ; folder = path.dirname(folder)) {
+			const stats = await unlessMissing(disk.call("stat", folder));
+			device ??= stats?.dev;
+			if (stats?.dev !== device) return mountPoint;
+			mountPoint = folder;
+			if (folder === path.dirname(folder)) return mountPoint;
+		}
 	}
 
 	/** Returns the backups, newest first. */
 	async list(): Promise<StoredBackup[]> {
 		const backups: StoredBackup[] = [];
 		for (const name of await this.#names()) {
-			const [, hour, minute, second] = TIME.exec(name.slice(this.#prefix.length)) ?? [];
+			const [, hour, minute, second] = TIME.exec(name.slice(this.prefix.length)) ?? [];
 			const at = Date.parse(`${hour}:${minute}:${second}Z`);
-			const stats = await unlessMissing(stat(path.join(this.directory, name)));
-			if (hour !== undefined && !Number.isNaN(at) && stats?.isFile())
+			const stats = await unlessMissing(disk.call("stat", path.join(this.directory, name)));
+			if (hour !== undefined && !Number.isNaN(at) && stats?.isFile)
 				backups.push({ name, at, bytes: stats.size });
 		}
 		const isFuture = ({ at }: StoredBackup): number => Number(at > this.#now() + HOUR_MS);
@@ -71,17 +105,21 @@ export class BackupFolder {
 	 * @throws Error if the disk has too little space
 	 */
 	async prepare(): Promise<string[]> {
-		await mkdir(this.directory, { recursive: true, mode: 0o700 });
+		await disk.call("mkdir", this.directory, { recursive: true, mode: 0o700 });
 		await this.removeUnfinished();
-		const [newest, ...older] = await this.list();
-		const disk = await diskUsage(this.directory);
-		const needed = reservedBytes(disk) + GROWTH * (newest?.bytes ?? 0);
+		const [newest, ...others] = await this.list();
+		const usage = usageOf(await disk.call("statfs", this.directory));
+		const needed = reservedBytes(usage) + GROWTH * (newest?.bytes ?? 0);
+		// Deletion starts at the end of this list.
+		const older = others
+			.filter((backup) => this.#ageMs(backup) >= DAY_MS)
+			.sort((a, b) => Number(isForRollback(b)) - Number(isForRollback(a)));
 		const expendable: string[] = [];
-		for (let free = disk.free; free < needed; ) {
+		for (let free = usage.free; free < needed; ) {
 			const oldest = older.pop();
 			if (oldest === undefined)
 				throw new Error(
-					`Not enough disk space in ${this.directory}: ${sizeText(disk.free)} are free, and ${sizeText(needed)} are needed.`,
+					`Not enough disk space in ${this.directory}: ${sizeText(usage.free)} are free, and ${sizeText(needed)} are needed.`,
 				);
 			expendable.push(oldest.name);
 			free += oldest.bytes;
@@ -95,22 +133,28 @@ export class BackupFolder {
 		for (const name of await this.#names()) if (name.endsWith(UNFINISHED)) await this.#remove(name);
 	}
 
-	/** Keeps the newest backup of each of the last `keep` days that have one, and deletes the others. */
+	/** Deletes the backups that are `keep` days old, except the newest one of each of the last `keep` days that have one. */
 	async rotate(keep: number): Promise<void> {
 		const days = new Set<number>();
-		for (const { at, name } of await this.list()) {
-			const day = Math.floor(at / DAY_MS);
-			if (days.has(day) || days.size >= keep) await this.#remove(name);
-			else days.add(day);
+		for (const backup of await this.list()) {
+			const day = Math.floor(backup.at / DAY_MS);
+			const isNewestOfKeptDay = !days.has(day) && days.size < keep;
+			days.add(day);
+			const minDays = isForRollback(backup) ? Math.max(keep, ROLLBACK_DAYS) : keep;
+			if (!isNewestOfKeptDay && this.#ageMs(backup) >= minDays * DAY_MS) await this.#remove(backup.name);
 		}
 	}
 
+	#ageMs({ at }: StoredBackup): number {
+		return Math.abs(this.#now() - at);
+	}
+
 	async #names(): Promise<string[]> {
-		const names = (await unlessMissing(readdir(this.directory))) ?? [];
-		return names.filter((name) => name.startsWith(this.#prefix));
+		const names = (await unlessMissing(disk.call("readdir", this.directory))) ?? [];
+		return names.filter((name) => name.startsWith(this.prefix));
 	}
 
 	#remove(name: string): Promise<void> {
-		return rm(path.join(this.directory, name), { force: true });
+		return disk.call("rm", path.join(this.directory, name), { force: true });
 	}
 }

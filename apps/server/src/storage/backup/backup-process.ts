@@ -1,7 +1,7 @@
 import { fork } from "node:child_process";
-import { once } from "node:events";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { orAborted } from "../../infrastructure/or-aborted.ts";
 
 /** The program has the same extension as this file, which is `.js` after compilation. */
 const PROGRAM = path.join(
@@ -9,7 +9,7 @@ const PROGRAM = path.join(
 	`../../cli/backup-program${path.extname(import.meta.filename)}`,
 );
 
-/** The message that the backup program sends before it exits. */
+/** The message that the backup program sends when it has finished. */
 export type BackupOutcome = { readonly lostFiles: number } | { readonly error: string };
 
 /**
@@ -24,17 +24,16 @@ export async function runBackupProcess(
 ): Promise<number> {
 	signal.throwIfAborted();
 	const child = fork(PROGRAM, [file], { execArgv: [], stdio: ["ignore", "ignore", "pipe", "ipc"] });
-	const kill = (): boolean => child.kill("SIGKILL");
-	signal.addEventListener("abort", kill);
 	createInterface({ input: child.stderr! }).on("line", warn);
-	let outcome: BackupOutcome | undefined;
-	child.on("message", (message: BackupOutcome) => {
-		outcome = message;
+	const ended = new Promise<BackupOutcome>((resolve, reject) => {
+		child.on("message", resolve);
+		child.on("error", reject);
+		child.on("close", (code, killedBy) =>
+			reject(new Error(`The backup process exited (${killedBy ?? code}).`)),
+		);
 	});
-	const [code, killedBy] = await once(child, "close").finally(() =>
-		signal.removeEventListener("abort", kill),
-	);
-	if (outcome === undefined) throw new Error(`The backup process exited (${killedBy ?? code}).`);
+	// A process that waits for a disk may never exit, so nothing waits for that.
+	const outcome = await orAborted(ended, signal).finally(() => child.kill("SIGKILL"));
 	if ("error" in outcome) throw new Error(outcome.error);
 	return outcome.lostFiles;
 }

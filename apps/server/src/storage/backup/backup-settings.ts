@@ -16,7 +16,7 @@ export const backupSettings = {
 		.min(1)
 		.optional()
 		.describe("Folder for the automatic backups, preferably on another disk. Default: DATA_DIR/backups."),
-	BACKUP_KEEP: integer(1, 365).default(7).describe("Number of daily backups to keep."),
+	BACKUP_KEEP: integer(1, 365).default(7).describe("Number of days for which backups are kept."),
 	BACKUP_PASSPHRASE_FILE: z
 		.string()
 		.min(1)

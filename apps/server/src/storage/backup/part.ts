@@ -1,5 +1,6 @@
 import type { Scope } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import { backupDirectory, hasDailyBackups } from "./backup-settings.ts";
 import { Backups } from "./backups.ts";
@@ -8,10 +9,14 @@ import { Backups } from "./backups.ts";
 export const BACKUP_CLAIM = "backups";
 
 /** Automatic backups. */
-export function backupPart(base: Base, { cluster }: { cluster: ClusterPart }) {
+export function backupPart(
+	base: Base,
+	{ cluster, database }: { cluster: ClusterPart; database: DatabasePart },
+) {
 	const { config, log, parts } = base;
-	const backups = new Backups(base);
+	const backups = new Backups(base, database.gate);
 	const isDaily = hasDailyBackups(config);
+	if (isDaily) database.gate.waitForBackup();
 	const start = (scope: Scope): void => {
 		const { BACKUP_ENABLED, BACKUP_KEEP: keep } = config.settings;
 		if (BACKUP_ENABLED === undefined)
@@ -32,7 +37,7 @@ export function backupPart(base: Base, { cluster }: { cluster: ClusterPart }) {
 				telemetry.gauge(
 					"sensocto_backup_timestamp_seconds",
 					"Time of the last automatic backup; 0 if there is none",
-					() => (backups.status.backups[0]?.at ?? 0) / 1_000,
+					() => (backups.last?.at ?? 0) / 1_000,
 				),
 		},
 		{ backups },

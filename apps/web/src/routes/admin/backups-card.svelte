@@ -33,9 +33,11 @@ const sizeText = (bytes: number): string => `${roundedText(bytes / 1e6, bytes < 
 				{status.running ? "Backing up …" : "Back up now"}
 			</button>
 		</header>
-		<Problem message={attempt.problem || (status.error ?? "")} />
+		<Problem message={attempt.problem || (status.folder_error ?? status.error ?? "")} />
 		{#if status.backups.length === 0}
-			<p class="text-soft">No backups yet.</p>
+			{#if status.folder_error === null}
+				<p class="text-soft">No backups yet.</p>
+			{/if}
 		{:else}
 			<ul class="grid gap-1.5">
 				{#each status.backups as { at, bytes, name } (name)}
@@ -49,7 +51,8 @@ const sizeText = (bytes: number): string => `${roundedText(bytes / 1e6, bytes < 
 		{/if}
 		<p class="note wrap-anywhere">
 			{#if status.daily}
-				The server takes a backup every day, and keeps up to {status.keep} in {status.folder}.
+				The server takes a backup every day, and keeps those of the last {status.keep} days in
+				{status.folder}.
 			{:else}
 				Daily backups are off.
 			{/if}

@@ -13,10 +13,14 @@ export type StoredBackup = z.infer<typeof storedBackupSchema>;
 export const backupStatusSchema = z.object({
 	daily: z.boolean().describe("Whether the server takes a backup every day."),
 	folder: z.string(),
-	keep: z.int().describe("Number of daily backups that are kept."),
+	keep: z.int().describe("Number of days for which backups are kept."),
 	encrypted: z.boolean().describe("Whether new backups are encrypted."),
 	running: z.boolean(),
 	error: z.string().nullable().describe("Why the last attempt failed."),
+	folder_error: z.string().nullable().describe("Why the folder is unavailable. The list is empty then."),
+	missing: storedBackupSchema
+		.nullable()
+		.describe("A backup that disappeared while it was the newest. A backup on request resets it."),
 	lost_files: z.int().describe("Number of stored files that the last backup found missing or damaged."),
 	backups: z.array(storedBackupSchema).describe("Newest first."),
 });

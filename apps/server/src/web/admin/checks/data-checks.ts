@@ -51,6 +51,16 @@ export function checkBackup({ backups: status, config, now, storage, upgradedAt 
 			phrase`The last backup failed: ${status.error}`,
 			phrase`Correct the cause or set BACKUP_DIR to another folder. Then start a backup on the dashboard.`,
 		);
+	if (status.folder_error && (hasDailyBackups(config) || config.settings.BACKUP_DIR !== undefined))
+		return error(
+			phrase`The backup folder is unavailable: ${status.folder_error}`,
+			phrase`Check that its disk is connected and mounted. The server resumes the backups by itself.`,
+		);
+	if (status.missing)
+		return warning(
+			phrase`The backup from ${timeText(status.missing.at)} has disappeared from ${folder}.`,
+			phrase`Check that the right disk is mounted. Then start a backup on the dashboard to end this warning.`,
+		);
 	if (!hasDailyBackups(config))
 		return notice(
 			phrase`Daily backups are off.`,

@@ -54,6 +54,8 @@ describe("the checks", () => {
 		["storage", "warning", {}, { otherDatabases: ["/srv/pg18"] }],
 		["backup", "error", {}, { backups: { ...backups(0), error: "EACCES" } }],
 		["backup", "warning", {}, { backups: backups(3), storage: undefined }],
+		["backup", "error", {}, { backups: { backups: [], folder_error: "No disk is mounted at /mnt." } }],
+		["backup", "warning", {}, { backups: { ...backups(0), missing: backups(1).backups[0]! } }],
 		["backup", "warning", {}, { upgradedAt: now - DAY_MS }],
 		["backup", "ok", { BACKUP_ENABLED: "true" }, { upgradedAt: now - DAY_MS }],
 		["backup", "notice", { BACKUP_ENABLED: "false" }, {}],
