@@ -344,7 +344,11 @@ describe("backup and restore", () => {
 	it("does not count a file as lost that the server deletes during the backup", async () => {
 		const live = await released("3c44080");
 		await live.pool.query("insert into blobs (hash, size) values (repeat('0', 64), 1)");
-		const sharedStorage = new FolderStorage(folder(), { clock: systemClock, cacheFolder: folder() });
+		const sharedStorage = new FolderStorage(folder(), {
+			clock: systemClock,
+			cacheFolder: folder(),
+			timeoutMs: 25_000,
+		});
 		vi.spyOn(sharedStorage, "get").mockImplementation(
 			async (hash) => void (await live.pool.query("delete from blobs where hash = $1", [hash])),
 		);

@@ -7,6 +7,7 @@ export type { FaultPlan, FlowFaults } from "./fault-plan.ts";
 export { FaultProxy, type FaultProxyOptions } from "./fault-proxy.ts";
 export { findProgram } from "./find-program.ts";
 export { freePort } from "./free-port.ts";
+export { hangDisk } from "./hung-disk.ts";
 export { launchMosquitto, launchNats } from "./launch-broker.ts";
 export { launchPostgres, type PostgresOptions } from "./launch-postgres.ts";
 export {

@@ -1,6 +1,6 @@
-import { appendFile, stat } from "node:fs/promises";
 import { roundTo } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
+import { DiskProcess } from "../infrastructure/disk-process.ts";
 import { getOrInsert } from "../infrastructure/get-or-insert.ts";
 import { unlessMissing } from "../infrastructure/unless-missing.ts";
 import type { InterestChange, LoadReading, Wires } from "./wires.ts";
@@ -16,6 +16,9 @@ const BUFFER_BYTES = 1024 * 1024;
 /** Interval between writes, in ms. */
 const WRITE_MS = 1_000;
 
+/** Timeout of an access to the file, in ms. */
+const TIMEOUT_MS = 10_000;
+
 /** Decimal places of recorded values. */
 const DECIMALS = 4;
 
@@ -28,9 +31,10 @@ export interface TraceFile {
 
 /** Returns a trace file with the given name. An existing file is appended to. */
 export function traceFile(name: string): TraceFile {
+	const disk = new DiskProcess(TIMEOUT_MS);
 	return {
-		size: async () => (await unlessMissing(stat(name)))?.size ?? 0,
-		append: (text) => appendFile(name, text),
+		size: async () => (await unlessMissing(disk.call("stat", name)))?.size ?? 0,
+		append: (text) => disk.call("appendFile", name, text),
 	};
 }
 

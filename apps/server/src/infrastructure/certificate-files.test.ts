@@ -20,18 +20,18 @@ function write(cert: string, key: string): void {
 	writeFileSync(files.key, key);
 }
 
-it("names the file that cannot be used", () => {
+it("names the file that cannot be used", async () => {
 	write("", first.key);
-	expect(() => readCertificate(files)).toThrow(/certificate .*chain\.pem/);
+	await expect(readCertificate(files)).rejects.toThrow(/certificate .*chain\.pem/);
 	write(first.cert, first.cert);
-	expect(() => readCertificate(files)).toThrow(/private key .*key\.pem/);
+	await expect(readCertificate(files)).rejects.toThrow(/private key .*key\.pem/);
 	write(first.cert, second.key);
-	expect(() => readCertificate(files)).toThrow(/does not belong/);
+	await expect(readCertificate(files)).rejects.toThrow(/does not belong/);
 });
 
 it("serves a renewed certificate, and the previous one while the renewal is incomplete", async () => {
 	write(first.cert, first.key);
-	const pair = readCertificate(files);
+	const pair = await readCertificate(files);
 	const server = createServer(pair, (socket) => socket.end());
 	await once(server.listen(0, "127.0.0.1"), "listening");
 	const [clock, log] = [new FakeClock(), { info: vi.fn(), warn: vi.fn() }];
@@ -43,6 +43,9 @@ it("serves a renewed certificate, and the previous one while the renewal is inco
 	onTestFinished(() => root.stop().then(() => void server.close()));
 	const served = async () => {
 		await clock.advance(5_000);
+		// The check reads the same files, and has started earlier.
+		await readCertificate(files).catch(() => {});
+		await readCertificate(files).catch(() => {});
 		const { port } = server.address() as AddressInfo;
 		const socket = connect({ port, host: "127.0.0.1", rejectUnauthorized: false });
 		await once(socket, "secureConnect");

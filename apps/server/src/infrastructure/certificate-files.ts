@@ -1,11 +1,15 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { createSecureContext, type Server } from "node:tls";
 import type { Scope } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { DiskProcess } from "./disk-process.ts";
 
 /** Interval between checks for a renewed certificate, in ms. */
 const RENEWAL_CHECK_MS = 5_000;
+/** Timeout for reading a file, in ms. */
+const READ_TIMEOUT_MS = 10_000;
+
+const disk = new DiskProcess(READ_TIMEOUT_MS);
 
 /** Paths of the operator's PEM files. They may be the same file. */
 export interface CertificateFiles {
@@ -19,13 +23,18 @@ export interface KeyPair {
 	readonly key: string;
 }
 
+/** Reads one of the operator's PEM files, which may be on a network disk. */
+export function readPemFile(file: string): Promise<string> {
+	return disk.call("readFile", file, "utf8");
+}
+
 /** Reads a certificate and its key. @throws Error that names the file which cannot be used */
-export function readCertificate(files: CertificateFiles): KeyPair {
-	const cert = readPem(files.certificate, "certificate", (text) => {
+export async function readCertificate(files: CertificateFiles): Promise<KeyPair> {
+	const cert = await readPem(files.certificate, "certificate", (text) => {
 		createSecureContext({ cert: text });
 		return new X509Certificate(text);
 	});
-	const key = readPem(files.key, "private key", createPrivateKey);
+	const key = await readPem(files.key, "private key", createPrivateKey);
 	if (!cert.parsed.checkPrivateKey(key.parsed))
 		throw new Error(`The key in ${files.key} does not belong to the certificate in ${files.certificate}`);
 	return { cert: cert.text, key: key.text };
@@ -48,9 +57,9 @@ export function followCertificate(
 ): void {
 	let served = initial;
 	let reported: string | undefined;
-	scope.every(RENEWAL_CHECK_MS, () => {
+	scope.every(RENEWAL_CHECK_MS, async () => {
 		try {
-			const pair = readCertificate(files);
+			const pair = await readCertificate(files);
 			reported = undefined;
 			if (pair.cert === served.cert) return;
 			server.setSecureContext(pair);
@@ -65,9 +74,13 @@ export function followCertificate(
 	});
 }
 
-function readPem<T>(file: string, kind: string, parse: (text: string) => T): { text: string; parsed: T } {
+async function readPem<T>(
+	file: string,
+	kind: string,
+	parse: (text: string) => T,
+): Promise<{ text: string; parsed: T }> {
 	try {
-		const text = readFileSync(file, "utf8");
+		const text = await readPemFile(file);
 		return { text, parsed: parse(text) };
 	} catch (cause) {
 		throw new Error(`Cannot read a ${kind} in PEM format from ${file}`, { cause });

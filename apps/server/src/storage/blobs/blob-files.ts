@@ -9,7 +9,7 @@ import { syncDirectory } from "../../infrastructure/sync-directory.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 
 /** Subfolder for files that are still being written. */
-const UNFINISHED = "unfinished";
+export const UNFINISHED = "unfinished";
 /** Name of the file that binds a store to its database. */
 export const MARKER = ".installation";
 

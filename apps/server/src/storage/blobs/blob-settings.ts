@@ -20,5 +20,5 @@ export const blobSettings = {
 	// The maximum is below 30 s, because deleting a file holds a database connection, which is closed after 30 s.
 	FILE_STORAGE_TIMEOUT_S: integer(1, 25)
 		.default(10)
-		.describe("An S3 request fails if no data is sent or received for this long."),
+		.describe("An access to shared storage fails if no data is sent or received for this long."),
 };

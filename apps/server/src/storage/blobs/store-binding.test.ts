@@ -59,7 +59,11 @@ async function node(name: string, isShared = false) {
 	const dataDir = path.join(root, name);
 	const files = new BlobFiles(path.join(dataDir, "blobs"));
 	await files.open(0);
-	const storage = new FolderStorage(path.join(root, "shared"), { clock, cacheFolder: files.folder });
+	const storage = new FolderStorage(path.join(root, "shared"), {
+		clock,
+		cacheFolder: files.folder,
+		timeoutMs: 30_000,
+	});
 	const shared = isShared ? new SharedFiles({ files, log, storage }) : undefined;
 	const store = new BlobStore({ clock, database, files, log, shared, local: localStore(dataDir) });
 	const add = async (content: string) => (await store.store(Readable.from([Buffer.from(content)]))).hash;

@@ -67,7 +67,7 @@ export class MqttServer implements Worker {
 		});
 		if (port !== undefined) await this.#listen(scope, createServer(TCP, accept), port, "MQTT");
 		if (tls === undefined) return;
-		const pair = readCertificate(tls);
+		const pair = await readCertificate(tls);
 		const server = createTlsServer({ ...TCP, ...pair, handshakeTimeout: CONNECT_MS }, accept);
 		followCertificate(scope, server, tls, pair, this.#context.log);
 		// Node leaves the socket open after a handshake timeout.

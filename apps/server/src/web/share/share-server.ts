@@ -115,7 +115,7 @@ export class ShareServer implements Worker {
 
 	async #certificate(): Promise<TlsCredentials> {
 		const { clock, dataDir, given, hosts } = this.#context;
-		if (given !== undefined) return { ...readCertificate(given), root: null };
+		if (given !== undefined) return { ...(await readCertificate(given)), root: null };
 		// Imported lazily, so that only servers with sharing enabled load it.
 		const { loadOrCreateCertificate } = await import("./certificates/stored-certificate.ts");
 		const { addresses, names } = hosts();

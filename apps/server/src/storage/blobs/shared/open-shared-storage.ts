@@ -10,11 +10,16 @@ import { parseStorageUrl } from "./storage-url.ts";
 export function openSharedStorage({ dataDir, settings }: Config, clock: Clock): SharedStorage | undefined {
 	if (settings.FILE_STORAGE_URL === undefined) return undefined;
 	const location = parseStorageUrl(settings.FILE_STORAGE_URL);
+	const timeoutMs = settings.FILE_STORAGE_TIMEOUT_S * 1_000;
 	switch (location.kind) {
 		case "s3":
-			return new S3Storage(location, { clock, timeoutMs: settings.FILE_STORAGE_TIMEOUT_S * 1_000 });
+			return new S3Storage(location, { clock, timeoutMs });
 		case "folder":
-			return new FolderStorage(location.folder, { clock, cacheFolder: path.join(dataDir, "blobs") });
+			return new FolderStorage(location.folder, {
+				clock,
+				timeoutMs,
+				cacheFolder: path.join(dataDir, "blobs"),
+			});
 		case "invalid":
 			throw new Error(`FILE_STORAGE_URL: ${location.problem}`);
 	}

@@ -51,7 +51,7 @@ beforeEach(async () => {
 async function startNode(limitBytes = 0) {
 	const files = new BlobFiles(path.join(root, randomUUID()));
 	await files.open(0);
-	const storage = new FolderStorage(folder, { clock, cacheFolder: files.folder });
+	const storage = new FolderStorage(folder, { clock, cacheFolder: files.folder, timeoutMs: 30_000 });
 	const shared = new SharedFiles({ files, log, storage });
 	const store = new BlobStore({ clock, database, files, log, shared });
 	return {
@@ -180,7 +180,9 @@ it("evicts the least recently used files down to the limit, except those in use"
 });
 
 it("refuses the cache folder as shared storage", async () => {
-	await expect(new FolderStorage(folder, { clock, cacheFolder: folder }).check()).rejects.toThrow("outside");
+	await expect(
+		new FolderStorage(folder, { clock, cacheFolder: folder, timeoutMs: 30_000 }).check(),
+	).rejects.toThrow("outside");
 });
 
 it("reads and writes by hash without a server", async () => {

@@ -1,9 +1,9 @@
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
-import { readFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { connect } from "node:tls";
 import { DAY_MS, phrase } from "@sensocto/protocol";
+import { readPemFile } from "../../../infrastructure/certificate-files.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import {
 	error,
@@ -67,7 +67,7 @@ export async function fetchCertificate(origin: string): Promise<ServedCertificat
 
 async function readCertificate(file: string): Promise<ServedCertificate> {
 	try {
-		return validityOf(new X509Certificate(await readFile(file)));
+		return validityOf(new X509Certificate(await readPemFile(file)));
 	} catch (cause) {
 		return { failure: (cause as Error).message };
 	}
