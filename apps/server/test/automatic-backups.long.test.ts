@@ -3,6 +3,8 @@ import path from "node:path";
 import type { BackupStatus } from "@sensocto/protocol/schemas";
 import { CLI_PROGRAM, launchProcess, SmallDisk, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { GATE } from "../src/infrastructure/database/upgrade-gate.ts";
+import { queryDatabase } from "./harness/query-database.ts";
 import { TestServer, temporaryDirectory } from "./launch-server.ts";
 
 const WAIT = { timeoutMs: 120_000 };
@@ -36,6 +38,8 @@ describe("automatic backups", () => {
 			NODE_OPTIONS: `--require ${clock}`,
 		});
 		onTestFinished(async () => void (await server.stop()));
+		// A new installation has nothing to roll back to.
+		expect(JSON.stringify(await server.request("/api/admin/overview"))).not.toContain("Upgrade is waiting");
 		await server.request("/api/sensors/strap/data", { method: "POST", body: '{"level": 7}' });
 		await waitUntil(async () => (await statusOf(server)).backups.length > 0, WAIT);
 		const { name } = (await statusOf(server)).backups[0]!;
@@ -55,6 +59,31 @@ describe("automatic backups", () => {
 		const second = await TestServer.launch(env);
 		onTestFinished(async () => void (await second.stop()));
 		expect((await second.history("strap", "level"))?.v).toEqual([7]);
+	}, 300_000);
+
+	it("precede the opening of the upgrade gate, which a restore closes again", async () => {
+		const gate = `select is_compatible as closed from kysely_migration where name = '${GATE.migration}'`;
+		const isClosed = async ({ dataDir }: TestServer) => (await queryDatabase(dataDir, gate))[0]!.closed;
+		const held = await TestServer.launch({ UPGRADE_GATE: "hold" });
+		await held.process.stop(60_000);
+		// A file in the folder's place lets the first attempt fail.
+		const backups = path.join(folder, "upgrade");
+		writeFileSync(backups, "");
+		const env = { DATA_DIR: held.dataDir, BACKUP_DIR: backups };
+		const server = await TestServer.launch({ ...env, BACKUP_ENABLED: "true" });
+		onTestFinished(async () => void (await server.stop()));
+		await waitUntil(async () => (await statusOf(server)).error !== null, WAIT);
+		expect(await isClosed(server)).toBe(true);
+		rmSync(backups);
+		const { name } = (await backUp(server)).backups[0]!;
+		expect(name).toContain(`.before-${GATE.version}.`);
+		await waitUntil(async () => !(await isClosed(server)), WAIT);
+
+		await server.process.stop(60_000);
+		expect(await server.cli("restore", path.join(backups, name), "--replace")).toContain("Restored");
+		const restored = await TestServer.launch({ ...env, UPGRADE_GATE: "hold" });
+		onTestFinished(async () => void (await restored.stop()));
+		expect(await isClosed(restored)).toBe(true);
 	}, 300_000);
 
 	it("report a full disk, leave nothing behind, and succeed once there is space", async ({ skip }) => {

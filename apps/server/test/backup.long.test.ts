@@ -366,6 +366,18 @@ describe("backup and restore", () => {
 		expect(warnings).toEqual([expect.stringContaining("Set it before"), expect.stringContaining("differs")]);
 	});
 
+	it("restores SECRET_KEY_BASE from an encrypted backup, and stores it only if it is not set", async () => {
+		const configuredSecret = randomBytes(32).toString("hex");
+		const encrypted = path.join(folder(), "encrypted");
+		await createBackup({ ...source, configuredSecret }, encrypted, "correct horse");
+		const backup = await BackupFile.verify(encrypted, undefined, ["wrong", "correct horse"]);
+		const [without, configured] = [await empty(), { ...(await empty()), configuredSecret }];
+		for (const target of [without, configured]) await restoreBackup(target, backup);
+		expect(readFileSync(path.join(without.dataDir, "secret"), "utf8")).toBe(configuredSecret);
+		expect(readdirSync(configured.dataDir)).not.toContain("secret");
+		expect(warnings).toEqual([]);
+	});
+
 	async function expectRoundTrip(sharedStorage: SharedStorage): Promise<void> {
 		const [node, target] = [{ ...(await empty()), sharedStorage }, await empty()];
 		await restore(node);

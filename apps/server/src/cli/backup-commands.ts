@@ -8,11 +8,12 @@ import { BackupFile } from "../storage/backup/backup-file.ts";
 import { createBackup } from "../storage/backup/create-backup.ts";
 import type { Installation } from "../storage/backup/installation.ts";
 import { lostFiles } from "../storage/backup/lost-files.ts";
-import { readPassphrase } from "../storage/backup/passphrase.ts";
+import { readPassphrase, readPassphraseCandidates } from "../storage/backup/passphrase.ts";
 import { type RestoreOptions, readManifest, restoreBackup } from "../storage/backup/restore-backup.ts";
 import { unfinishedRestore } from "../storage/backup/state-files.ts";
 import { openSharedStorage } from "../storage/blobs/shared/open-shared-storage.ts";
 import { bindStore, countUnknown, localStore, TAKEOVER } from "../storage/blobs/store-binding.ts";
+import { type RestoreAttempt, restoreEmbedded } from "./restore-embedded.ts";
 
 const PASSPHRASE_OPTION = { "passphrase-file": { type: "string" } } as const;
 
@@ -28,7 +29,7 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
 		return usage("sensocto backup FILE [--passphrase-file FILE]");
 	return run("backup", async (config, signal) => {
 		requireDatabase();
-		const passphrase = await readPassphrase(values["passphrase-file"]);
+		const passphrase = await readPassphrase(values["passphrase-file"], warn);
 		return withInstallation(config, signal, async (installation) => {
 			const lost = await createBackup(installation, file, passphrase);
 			console.log(
@@ -39,7 +40,7 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
 					? "The file contains health data and secrets, and is not encrypted. To encrypt a backup, add --passphrase-file FILE."
 					: "The file is encrypted. It cannot be restored without the passphrase.",
 			);
-			if (config.secretKeyBase !== undefined)
+			if (config.secretKeyBase !== undefined && passphrase === undefined)
 				console.log("SECRET_KEY_BASE is not in the backup. Store it separately: a restored server needs it.");
 			if (lost === 0) return 0;
 			console.error(`Stored files that were missing or damaged: ${lost}. Everything else is in the backup.`);
@@ -60,8 +61,8 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
 	if (!file || others.length > 0)
 		return usage("sensocto restore FILE [--check | --replace [--drop-unknown]] [--passphrase-file FILE]");
 	return run(values.check ? "check" : "restore", async (config, signal) => {
-		const passphrase = await readPassphrase(values["passphrase-file"]);
-		const backup = await BackupFile.verify(file, signal, passphrase);
+		const passphrases = await readPassphraseCandidates(values["passphrase-file"]);
+		const backup = await BackupFile.verify(file, signal, passphrases);
 		const { createdAt, version } = await readManifest(backup);
 		const lost = await lostFiles(backup, signal);
 		for (const hash of lost)
@@ -71,17 +72,23 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
 		console.log(`${file} is ${state}. Sensocto ${version} created it at ${createdAt}.`);
 		if (values.check) return lost.length === 0 ? 0 : 2;
 		const options: RestoreOptions = { replace: values.replace, dropUnknown: values["drop-unknown"] };
-		return withInstallation(config, signal, async (installation) => {
-			const migrations = await restoreBackup(installation, backup, options).catch((error: unknown) => {
-				const problem = unfinishedRestore(config.dataDir);
-				if (problem !== undefined) console.error(problem);
-				throw error;
+		const attempt: RestoreAttempt = (given, onOpen) =>
+			withInstallation(config, signal, async (installation) => {
+				onOpen();
+				const migrations = await restoreBackup(installation, backup, given);
+				console.log(`Restored ${describe(config)}. Migrations applied afterwards: ${migrations.length}.`);
+				if (lost.length === 0) return 0;
+				console.error(`The backup is ${state}. Everything else was restored.`);
+				return 2;
 			});
-			console.log(`Restored ${describe(config)}. Migrations applied afterwards: ${migrations.length}.`);
-			if (lost.length === 0) return 0;
-			console.error(`The backup is ${state}. Everything else was restored.`);
-			return 2;
-		});
+		try {
+			if (config.databaseUrl) return await attempt(options, () => {});
+			return await restoreEmbedded(config.dataDir, options, attempt, signal);
+		} catch (error) {
+			const problem = unfinishedRestore(config.dataDir);
+			if (problem !== undefined) console.error(problem);
+			throw error;
+		}
 	});
 }
 
@@ -100,6 +107,10 @@ export async function adoptFilesCommand(args: readonly string[]): Promise<number
 			return 0;
 		}),
 	);
+}
+
+function warn(message: string): void {
+	console.error(`Warning: ${message}`);
 }
 
 function usage(synopsis: string): number {
@@ -143,7 +154,7 @@ function withInstallation(
 		dataDir: config.dataDir,
 		sharedStorage: openSharedStorage(config, systemClock),
 		configuredSecret: config.secretKeyBase,
-		warn: (message: string) => console.error(`Warning: ${message}`),
+		warn,
 		signal,
 	};
 	return withDatabase(({ pool }) => work({ ...installation, pool }), { migrates: false });

@@ -61,7 +61,7 @@ async function createWithRetries(installation: Installation, passphrase?: string
 
 async function backUp(): Promise<BackupOutcome> {
 	const passphrase = await withTimeout(systemClock, PASSPHRASE_TIMEOUT_MS, () =>
-		readPassphrase(config.settings.BACKUP_PASSPHRASE_FILE),
+		readPassphrase(config.settings.BACKUP_PASSPHRASE_FILE, console.error),
 	).catch(({ message }: Error) => {
 		throw new Error(`BACKUP_PASSPHRASE_FILE cannot be used: ${message}`);
 	});

@@ -68,6 +68,27 @@ export async function listenForReloads(
  * @returns undefined if no server is listening
  */
 export async function requestReload(dataDir: string): Promise<ReloadResult | undefined> {
+	const server = await connectToServer(dataDir);
+	if (server === undefined) return undefined;
+	const { secret, socket } = server;
+	socket.write(secret);
+	const response = await text(socket).catch(() => "");
+	if (response === "") return { ok: false, message: "The server exited during the reload. See its log." };
+	return JSON.parse(response) as ReloadResult;
+}
+
+/** Returns whether a server on this machine uses `dataDir`. It does not need the database. */
+export async function isServerRunning(dataDir: string): Promise<boolean> {
+	const server = await connectToServer(dataDir).catch((error: unknown) => {
+		// A power cut has damaged the file.
+		if (error instanceof SyntaxError) return undefined;
+		throw error;
+	});
+	server?.socket.destroy();
+	return server !== undefined;
+}
+
+async function connectToServer(dataDir: string): Promise<{ socket: Socket; secret: string } | undefined> {
 	const content = await unlessMissing(readFile(path.join(dataDir, FILE), "utf8"));
 	if (!content) return undefined;
 	const { address, secret } = JSON.parse(content) as ControlFile;
@@ -79,8 +100,5 @@ export async function requestReload(dataDir: string): Promise<ReloadResult | und
 		if (code === "ECONNREFUSED" || code === "ENOENT") return undefined;
 		throw error;
 	}
-	socket.write(secret);
-	const response = await text(socket).catch(() => "");
-	if (response === "") return { ok: false, message: "The server exited during the reload. See its log." };
-	return JSON.parse(response) as ReloadResult;
+	return { socket, secret };
 }

@@ -56,15 +56,23 @@ export class BackupFile {
 		this.#read = read;
 	}
 
-	/** Reads the whole file. @throws Error if it is not a backup, cannot be decrypted, or is damaged or incomplete */
-	static async verify(file: string, signal?: AbortSignal, passphrase?: string): Promise<BackupFile> {
+	/**
+	 * Reads the whole file.
+	 * @param passphrase the passphrase, or several to try
+	 * @throws Error if it is not a backup, cannot be decrypted, or is damaged or incomplete
+	 */
+	static async verify(
+		file: string,
+		signal?: AbortSignal,
+		passphrase?: string | readonly string[],
+	): Promise<BackupFile> {
 		await using handle = await open(file);
 		if (!(await handle.stat()).isFile()) throw new Error(`${file} is not a regular file.`);
 		const { buffer: first } = await handle.read();
 		let read = (): AsyncIterable<Uint8Array> => createReadStream(file, { highWaterMark: CHUNK_BYTES });
 		if (first.toString("latin1").startsWith(AGE_SIGNATURE)) {
 			if (passphrase === undefined) throw new Error(`${file} is encrypted. Add --passphrase-file FILE.`);
-			read = await unlock(file, first, passphrase);
+			read = await unlock(file, first, [passphrase].flat());
 		}
 		for await (const _ of withoutSignatureAndDigest(read(), file)) signal?.throwIfAborted();
 		return new BackupFile(() => withoutSignatureAndDigest(read(), file));

@@ -13,6 +13,7 @@ import { readStateFiles, unfinishedRestore } from "./state-files.ts";
 
 /**
  * Writes a backup of an installation, whose servers may be running. Changes nothing in the installation.
+ * @param passphrase encrypts the backup, which then also contains `SECRET_KEY_BASE`
  * @returns the number of stored files that are missing or damaged; each is reported to `warn`
  */
 export async function createBackup(
@@ -34,7 +35,13 @@ export async function createBackup(
 	async function* entries(client: pg.ClientBase): AsyncGenerator<BackupEntry> {
 		// Read the state files before taking the snapshot, so that data moving from a spill file or journal to the database
 		// is in at least one of the two. The server recognises data that is in both.
-		yield* readStateFiles(dataDir);
+		const addsSecret = passphrase !== undefined && configuredSecret !== undefined;
+		for await (const entry of readStateFiles(dataDir)) {
+			const isSecret = entry.header.kind === "state" && entry.header.path === "secret";
+			if (!(addsSecret && isSecret)) yield entry;
+		}
+		if (addsSecret)
+			yield { header: { kind: "state", path: "secret" }, content: [Buffer.from(configuredSecret)] };
 		const snapshot = await DatabaseSnapshot.take(client);
 		const about = {
 			version: version(),

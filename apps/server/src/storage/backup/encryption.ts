@@ -20,11 +20,16 @@ export async function* encrypt(chunks: Chunks, passphrase: string): Chunks {
 /**
  * Returns a function that reads an encrypted file. Deriving the key is slow by design, so it is done once.
  * @param start the first bytes of the file, including its whole header
+ * @param passphrases are tried in order
  */
-export async function unlock(file: string, start: Uint8Array, passphrase: string): Promise<() => Chunks> {
+export async function unlock(
+	file: string,
+	start: Uint8Array,
+	passphrases: readonly string[],
+): Promise<() => Chunks> {
 	const { Decrypter } = await loadAge();
 	const [header, content] = [new Decrypter(), new Decrypter()];
-	header.addPassphrase(passphrase);
+	for (const passphrase of passphrases) header.addPassphrase(passphrase);
 	const key = await header.decryptHeader(start).catch((cause: unknown) => {
 		throw new Error(`The passphrase does not decrypt ${file}, or the file is damaged.`, { cause });
 	});

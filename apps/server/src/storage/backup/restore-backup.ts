@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { readFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { MIGRATIONS } from "../../infrastructure/database/all-migrations.ts";
 import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
@@ -14,12 +14,14 @@ import { RestoredBlobs } from "./restored-blobs.ts";
 import { secretFingerprint } from "./secret-fingerprint.ts";
 import { readStateFiles, StagedState } from "./state-files.ts";
 
-/** What a restore may delete. */
+/** Options of {@link restoreBackup}. */
 export interface RestoreOptions {
 	/** Whether the restore may replace the current data. */
 	readonly replace?: boolean | undefined;
 	/** With `replace`: whether to drop tables and other objects in the schema that this version does not know. */
 	readonly dropUnknown?: boolean | undefined;
+	/** The store marker of a damaged database that this one replaces. The installation then keeps its identity. */
+	readonly marker?: string | undefined;
 }
 
 /** Returns a backup's manifest. @throws Error that names the required version if this one cannot restore the backup */
@@ -43,7 +45,7 @@ export async function readManifest(backup: BackupFile): Promise<Manifest> {
 export async function restoreBackup(
 	installation: Installation,
 	backup: BackupFile,
-	{ dropUnknown, replace }: RestoreOptions = {},
+	{ dropUnknown, marker, replace }: RestoreOptions = {},
 ): Promise<string[]> {
 	const { dataDir, pool, sharedStorage, signal, warn } = installation;
 	const manifest = await readManifest(backup);
@@ -55,7 +57,9 @@ export async function restoreBackup(
 		await requireAvailable(installation, database, replace);
 		const [kysely, local] = [kyselyOn(client), localStore(dataDir)];
 		const { rowCount } = await client.query("select where to_regclass('store_identity') is not null");
-		const replaced = rowCount ? (await client.query("select * from store_identity")).rows[0] : undefined;
+		const replaced = rowCount
+			? (await client.query("select * from store_identity")).rows[0]
+			: identityIn(marker);
 		staged = await StagedState.create(dataDir);
 		blobs = new RestoredBlobs(installation, staged.folder);
 		for (const name of await database.prepare(manifest))
@@ -97,6 +101,11 @@ export async function restoreBackup(
 	}
 }
 
+function identityIn(marker = ""): { id: string; generation: string } | undefined {
+	const [, id, generation] = /^([0-9a-f-]{36}) (\d+)$/.exec(marker) ?? [];
+	return id === undefined || generation === undefined ? undefined : { id, generation };
+}
+
 async function requireAvailable(
 	{ dataDir, isEmbedded, sharedStorage }: Installation,
 	database: DatabaseRestore,
@@ -118,17 +127,23 @@ async function requireAvailable(
 }
 
 async function checkSecret(
-	{ configuredSecret, warn }: Installation,
+	{ configuredSecret, dataDir, warn }: Installation,
 	{ secret: expected }: Manifest,
 	stagingFolder: string,
 ): Promise<void> {
 	if (expected === null) return;
-	const secret =
-		configuredSecret ?? (await unlessMissing(readFile(path.join(stagingFolder, "secret"), "utf8")));
-	if (secret !== undefined && secretFingerprint(secret, expected.salt).digest === expected.digest) return;
-	const problem =
-		configuredSecret === undefined
-			? "The original server had SECRET_KEY_BASE set, which is not in the backup. Set it before you start the server."
-			: "SECRET_KEY_BASE differs from the secret of the original server.";
+	const file = path.join(stagingFolder, "secret");
+	const restored = await unlessMissing(readFile(file, "utf8"));
+	const isOriginal = (secret: string | undefined): boolean =>
+		secret !== undefined && secretFingerprint(secret, expected.salt).digest === expected.digest;
+	// Later backups would contain the file, also unencrypted ones.
+	if (restored === configuredSecret) await rm(file, { force: true });
+	if (isOriginal(configuredSecret ?? restored)) return;
+	let problem = "SECRET_KEY_BASE differs from the secret of the original server.";
+	if (configuredSecret === undefined)
+		problem =
+			"The original server had SECRET_KEY_BASE set, which is not in the backup. Set it before you start the server.";
+	else if (isOriginal(restored))
+		problem += ` Set it to the content of ${path.join(dataDir, "secret")}, and delete that file.`;
 	warn(`${problem} With another secret, all users are signed out and two-factor codes stop working.`);
 }

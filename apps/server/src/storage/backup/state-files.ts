@@ -34,6 +34,21 @@ export function unfinishedRestore(dataDir: string): string | undefined {
 		: undefined;
 }
 
+/**
+ * Keeps servers from starting until a restore has succeeded.
+ * @returns a function that lifts this again, unless a restore has begun to replace the state files
+ */
+export async function markRestore(dataDir: string): Promise<() => Promise<void>> {
+	const marker = path.join(dataDir, MARKER);
+	if (existsSync(marker)) return async () => {};
+	// `StagedState.install` empties the file.
+	await writeFile(marker, "prepared", { flush: true });
+	await syncDirectory(dataDir);
+	return async () => {
+		if ((await unlessMissing(stat(marker)))?.size) await rm(marker);
+	};
+}
+
 /** Yields the state files. A running server may delete a file in the meantime, once it has stored or sent the content. */
 export async function* readStateFiles(
 	dataDir: string,

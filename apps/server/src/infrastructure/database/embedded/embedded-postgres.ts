@@ -92,9 +92,7 @@ export class EmbeddedPostgres {
 	 * start
 	 */
 	async start(): Promise<Launch> {
-		this.#account ??= accountOf(path.join(this.#dataDir, CLUSTER));
-		this.#location ??= clusterLocation(this.#dataDir, this.#account, this.#options.shared);
-		const location = this.#location;
+		const location = this.locate();
 		return withLaunchLock(location.cluster, this.#clock, READY_TIMEOUT_MS, async () => {
 			const found = await this.#joinOrLock(location.cluster);
 			if (typeof found === "number")
@@ -105,6 +103,13 @@ export class EmbeddedPostgres {
 				found.release();
 			}
 		});
+	}
+
+	/** Finds or creates the place for the cluster. @throws UnusableClusterError */
+	locate(): ClusterLocation {
+		this.#account ??= accountOf(path.join(this.#dataDir, CLUSTER));
+		this.#location ??= clusterLocation(this.#dataDir, this.#account, this.#options.shared);
+		return this.#location;
 	}
 
 	/** The cluster directory; undefined before `start`. */
@@ -189,7 +194,7 @@ export class EmbeddedPostgres {
 		const created = !isInitialised(location.cluster);
 		if (created && existsSync(path.join(location.cluster, "base")))
 			throw new UnusableClusterError(
-				`The database in ${location.cluster} is incomplete: PG_VERSION is missing. Let the copy or synchronisation finish, or restore a backup into an empty folder.`,
+				`The database in ${location.cluster} is incomplete: PG_VERSION is missing. Let the copy or synchronisation finish, or restore a backup with --replace.`,
 			);
 		const binaries = this.#binaries(location);
 		if (created) await initCluster(binaries.initdb, location.cluster, this.#account);
