@@ -4,6 +4,7 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { StoredBackup } from "@sensocto/protocol/schemas";
 import { DiskProcess } from "../../infrastructure/disk-process.ts";
 import { type DiskUsage, sizeText, usageOf } from "../../infrastructure/disk-usage.ts";
+import { mountPointOf } from "../../infrastructure/mount-point.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { Config } from "../../part.ts";
 import { localStore } from "../blobs/store-binding.ts";
@@ -72,17 +73,8 @@ export class BackupFolder {
 		return disk.read(path.join(this.directory, name));
 	}
 
-	/** Returns the outermost folder of the path that is on the same disk as the backups. */
-	async mountPoint(): Promise<string> {
-		let mountPoint = this.directory;
-		let device: number | undefined;
-		for (let folder = this.directory; ; folder = path.dirname(folder)) {
-			const stats = await unlessMissing(disk.call("stat", folder));
-			device ??= stats?.dev;
-			if (stats?.dev !== device) return mountPoint;
-			mountPoint = folder;
-			if (folder === path.dirname(folder)) return mountPoint;
-		}
+	mountPoint(): Promise<string> {
+		return mountPointOf(disk, this.directory);
 	}
 
 	/** Returns the backups, newest first. */

@@ -4,6 +4,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { StoredBackup } from "@sensocto/protocol/schemas";
 import { coalesce } from "../../infrastructure/coalesce.ts";
+import { isUnmounted } from "../../infrastructure/mount-point.ts";
 import type { Config } from "../../part.ts";
 import { BackupFolder } from "./backup-folder.ts";
 
@@ -101,9 +102,8 @@ function requireMounted(
 	found: { readonly backups: readonly StoredBackup[]; readonly mountPoint: string },
 	dataDir: string,
 ): void {
-	if (isWithin(found.mountPoint, known.mountPoint)) return;
-	// The operator has moved the data or the backups to another disk.
-	if (isWithin(dataDir, known.mountPoint)) return;
+	if (!isUnmounted(known.mountPoint, found.mountPoint, dataDir)) return;
+	// The operator has moved the backups to another disk.
 	if (found.backups.some(({ name }) => name === known.last?.name)) return;
 	throw new Error(
 		`No disk is mounted at ${known.mountPoint}. If the backups no longer belong on that disk, change BACKUP_DIR or delete ${path.join(dataDir, FILE)}.`,
@@ -116,10 +116,6 @@ function missingBackup(
 ): StoredBackup | null {
 	if (last !== null && !backups.some(({ at }) => at >= last.at)) return last;
 	return backups.some(({ name }) => name === missing?.name) ? null : missing;
-}
-
-function isWithin(file: string, folder: string): boolean {
-	return path.join(path.resolve(file), path.sep).startsWith(path.join(folder, path.sep));
 }
 
 async function readRecord(dataDir: string, folder: BackupFolder): Promise<BackupRecord | undefined> {

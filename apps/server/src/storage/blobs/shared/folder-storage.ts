@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { realpath } from "node:fs/promises";
+import { mkdir, readFile, realpath, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Readable } from "node:stream";
 import { DAY_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { DiskProcess } from "../../../infrastructure/disk-process.ts";
+import { isUnmounted, mountPointOf } from "../../../infrastructure/mount-point.ts";
 import { isOwnFile } from "../../../infrastructure/own-files.ts";
 import { unlessMissing } from "../../../infrastructure/unless-missing.ts";
 import { type Blob, MARKER, relativePath, UNFINISHED, verified } from "../blob-files.ts";
@@ -13,6 +14,8 @@ import type { SharedStorage } from "./shared-storage.ts";
 
 /** Age at which an incomplete file can no longer belong to a running upload of another node, in ms. */
 const ABANDONED_MS = DAY_MS;
+/** The file in the cache folder whose two lines are the shared folder and the mount point of its disk. */
+const MOUNT_RECORD = ".shared-mount";
 /** Each chunk is flushed, so that the timeout does not depend on the size of a file. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
@@ -44,6 +47,10 @@ export class FolderStorage implements SharedStorage {
 	async check(): Promise<void> {
 		await this.#prepare();
 		await this.#disk.call("writeFile", path.join(this.location, ".write-test"), "ok");
+		const { cacheFolder } = this.#options;
+		const mountPoint = await mountPointOf(this.#disk, this.location);
+		await mkdir(cacheFolder, { recursive: true });
+		await writeFile(path.join(cacheFolder, MOUNT_RECORD), `${this.location}\n${mountPoint}`);
 	}
 
 	async marker(text?: string): Promise<string | undefined> {
@@ -139,5 +146,17 @@ export class FolderStorage implements SharedStorage {
 		// Eviction would otherwise delete the only copy of a file.
 		if ((folder + path.sep).startsWith(cache + path.sep))
 			throw new Error("the folder must be outside DATA_DIR/blobs");
+		await this.#verifyMount();
+	}
+
+	/** A folder that is itself a mount point also exists without its disk, but then has no marker. */
+	async #verifyMount(): Promise<void> {
+		if (await unlessMissing(this.#disk.call("stat", path.join(this.location, MARKER)))) return;
+		const { cacheFolder } = this.#options;
+		const record = path.join(cacheFolder, MOUNT_RECORD);
+		const [folder, known] = (await unlessMissing(readFile(record, "utf8")))?.split("\n") ?? [];
+		if (folder !== this.location || !known) return;
+		if (isUnmounted(known, await mountPointOf(this.#disk, this.location), cacheFolder))
+			throw new Error(`no disk is mounted at ${known}; if that is intended, delete ${record}`);
 	}
 }

@@ -5,6 +5,7 @@ import {
 	mkdirSync,
 	mkdtempSync,
 	renameSync,
+	rmdirSync,
 	rmSync,
 	writeFileSync,
 } from "node:fs";
@@ -12,7 +13,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { FakeClock } from "@sensocto/testkit";
+import { FakeClock, SmallDisk } from "@sensocto/testkit";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { readConfig } from "../../../config.ts";
 import {
@@ -91,6 +92,17 @@ it("rejects uploads during an outage, keeps nothing of them, and recovers", asyn
 	const { hash } = await store.store(bodyOf("film"));
 	await store.collectGarbage();
 	expect([shared.problem, isShared(hash)]).toEqual([undefined, true]);
+});
+
+it("writes nothing to a mount point whose disk is gone", async ({ skip }) => {
+	const disk = SmallDisk.mount(1e6) ?? skip("mounting needs root");
+	const open = () => new FolderStorage(disk.directory, { clock, cacheFolder: root, timeoutMs: 30_000 });
+	await open().check();
+	disk.unmount();
+	mkdirSync(disk.directory);
+	await expect(open().marker("id 1")).rejects.toThrow("no disk is mounted");
+	// This fails if the folder is not empty.
+	rmdirSync(disk.directory);
 });
 
 it("finishes an erasure after an outage, and cleans every cache", async () => {
