@@ -59,7 +59,7 @@ function encodingOf(bytes: Buffer): "utf-8" | "utf-16le" | "utf-16be" | "windows
 /** Returns the text in the encodings of Notepad and PowerShell. In UTF-16, the line ending affects the old reading. */
 function windowsFiles(text: string): Buffer[] {
 	const marked = BYTE_ORDER_MARK + text;
-	const littleEndian = [`${marked}\r\n`, marked].map((content) => Buffer.from(content, "utf16le"));
+	const littleEndian = ["\r\n", "", "\n"].map((ending) => Buffer.from(marked + ending, "utf16le"));
 	const bigEndian = littleEndian.map((content) => Buffer.from(content).swap16());
 	return [Buffer.from(marked), ...littleEndian, inWindows1252(text), ...bigEndian];
 }
