@@ -178,7 +178,7 @@ export function roomsPart(
 				worker("WaitingRooms", () => waiting),
 				worker("RoomFiles", () => files),
 				worker("FileCopies", () => copies),
-				worker("RoomStates", () => savedStates),
+				worker("RoomStates", () => savedStates.unwritten),
 				worker("RoomStatePhase", () => phase),
 				worker(
 					"RoomsDynamicSupervisor",
@@ -193,6 +193,7 @@ export function roomsPart(
 				worker("LiveRooms", () => new LiveRooms({ ...shared, store, supervisor, surfaces: SURFACES }), live),
 			],
 			jobs: [store.purge, ...(isOn ? [copies.repair] : []), ...(ROOM_STATE === "dual" ? [phase.check] : [])],
+			pendingWrites: [savedStates.unwritten],
 			resources: roomResources(store, memberships, sharing, annotations),
 			caches: { outbox: () => outbox.poll((id, event) => store.follow(id, event)) },
 			searchables: [searchableRooms(store)],

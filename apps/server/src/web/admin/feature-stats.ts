@@ -11,6 +11,9 @@ export async function featureStats(parts: readonly Part[], clock: Clock): Promis
 	const late = new AbortController();
 	const timer = clock.setTimeout(() => late.abort(), TIMEOUT_MS);
 	const sources = parts.flatMap(({ statistics }) => statistics ?? []);
+	const pendingWrites = parts.flatMap((part) => part.pendingWrites ?? []);
+	if (pendingWrites.length > 0)
+		sources.push({ title: "Pending writes", read: () => pendingWrites.map((writes) => writes.view()) });
 	const reading = sources.map(async ({ read, title }): Promise<DashboardMetrics> => {
 		try {
 			const values = await orAborted(Promise.resolve(read()), late.signal);

@@ -29,7 +29,7 @@ it("stores the state of every room, despite invalid titles and deleted rooms", a
 		states.keep(room, "object3d", () => ({ title: "a\0b\ud800" }));
 	}
 	expect((await states.read(rooms[7]!)).media).toEqual({ title: "7" });
-	await states.stop();
+	await states.unwritten.flush();
 	const next = new SavedStates(database, pino({ level: "silent" }));
 	for (const [n, room] of rooms.entries())
 		expect(await next.read(room)).toEqual({ media: { title: `${n}` }, object3d: { title: "ab\ufffd" } });
@@ -49,7 +49,7 @@ it("stores one row per playlist item, with its position", async () => {
 	const rows = async (...ids: string[]) => {
 		const items = ids.map((id) => ({ id, kind: "audio", source: `/${id}`, title: id }));
 		states.keep(rooms[0]!, "media", () => ({ items }));
-		await states.stop();
+		await states.unwritten.flush();
 		const { kysely } = database.get();
 		const stored = kysely.selectFrom("playlist_items").selectAll().orderBy("position");
 		return (await stored.execute()).map(({ id, position }) => `${position} ${id}`);
@@ -70,7 +70,7 @@ it("releases a file when the last item that uses it is removed", async () => {
 	const needed = async (...ids: string[]) => {
 		const items = ids.map((id) => ({ id, kind: "audio", source: "/song", title: id }));
 		states.keep(rooms[1]!, "media", () => ({ items }));
-		await states.stop();
+		await states.unwritten.flush();
 		const rows = await kysely.selectFrom("blob_refs").select("name").orderBy("created_at").execute();
 		return rows.map(({ name }) => name);
 	};
@@ -86,13 +86,13 @@ it("returns the pending state to a room that starts during a write", async () =>
 	const slow = await database.get().kysely.startTransaction().execute();
 	await sql`lock table room_states in share mode`.execute(slow);
 	states.keep(room, "media", () => ({ title: "new" }));
-	const writing = states.stop();
+	const writing = states.unwritten.flush();
 	const read = await states.read(room);
 	states.keep(room, "media", () => ({ title: "newer" }));
 	await slow.commit().execute();
 	await writing;
 	expect(read.media).toEqual({ title: "new" });
-	await states.stop();
+	await states.unwritten.flush();
 	const next = new SavedStates(database, pino({ level: "silent" }));
 	expect((await next.read(room)).media).toEqual({ title: "newer" });
 });

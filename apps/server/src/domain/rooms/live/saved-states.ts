@@ -1,16 +1,12 @@
-import type { Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import { batched } from "../../../infrastructure/batched.ts";
 import { type Fence, holdsFence } from "../../../infrastructure/cluster/owners.ts";
-import { coalesce } from "../../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 
-/** Interval for writing changes, in ms. */
-const WRITE_MS = 1_000;
-
-/** Number of states per statement. A long playlist takes a few hundred kB. */
-const BATCH = 50;
+/** Number of rooms per statement. A long playlist takes a few hundred kB. */
+const BATCH = 25;
 
 interface Unwritten {
 	readonly room: string;
@@ -20,42 +16,41 @@ interface Unwritten {
 }
 
 /** Persists the state of room surfaces, so that it is restored when a room becomes live again. */
-export class SavedStates implements Worker {
-	readonly #database: DatabaseRef;
-	readonly #log: Logger;
+export class SavedStates {
 	/** States whose write is not confirmed yet, by room and surface. */
-	readonly #unwritten = new Map<string, Map<string, Unwritten>>();
-
-	readonly #flushing = new Map<string, PromiseWithResolvers<boolean>>();
+	readonly unwritten: PendingWrites<string, ReadonlyMap<string, Unwritten>>;
+	readonly #database: DatabaseRef;
 
 	constructor(database: DatabaseRef, log: Logger) {
 		this.#database = database;
-		this.#log = log;
-	}
-
-	start(scope: Scope): void {
-		scope.every(WRITE_MS, () => this.#write());
-	}
-
-	async stop(): Promise<void> {
-		await this.#write();
+		this.unwritten = new PendingWrites({
+			name: "Room states",
+			log,
+			batchSize: BATCH,
+			write: async (batch) => {
+				const states = [...batch.values()].flatMap((surfaces) => [...surfaces.values()]);
+				const stored = await this.#store(states);
+				return { rejected: [...batch.keys()].filter((roomId) => !stored.has(roomId)) };
+			},
+		});
 	}
 
 	/** Returns a room's saved states by surface. */
 	async read(roomId: string): Promise<Readonly<Record<string, object>>> {
 		// Copy the pending states first: a write may finish during the query, too late to appear in its result.
-		const before = [...(this.#unwritten.get(roomId)?.values() ?? [])];
+		const before = [...(this.unwritten.get(roomId)?.values() ?? [])];
 		const rows = (await this.#rowsOf(roomId)) ?? [];
 		const states = Object.fromEntries(rows.map(({ state, surface }) => [surface, state as object]));
-		for (const { state, surface } of [...before, ...(this.#unwritten.get(roomId)?.values() ?? [])])
+		for (const { state, surface } of [...before, ...(this.unwritten.get(roomId)?.values() ?? [])])
 			states[surface] = state();
 		return states;
 	}
 
 	/** Schedules a write. `state` is called at write time. */
 	keep(roomId: string, surface: string, state: () => object, fence: Fence = null): void {
-		const unwritten = this.#unwritten.get(roomId) ?? new Map<string, Unwritten>();
-		this.#unwritten.set(roomId, unwritten.set(surface, { room: roomId, surface, state, fence }));
+		const surfaces = new Map(this.unwritten.get(roomId));
+		surfaces.set(surface, { room: roomId, surface, state, fence });
+		this.unwritten.mark(roomId, surfaces);
 	}
 
 	/**
@@ -64,11 +59,7 @@ export class SavedStates implements Worker {
 	 * over.
 	 */
 	flush(roomId: string): Promise<boolean> {
-		if (!this.#unwritten.has(roomId)) return Promise.resolve(true);
-		const flushed = this.#flushing.get(roomId) ?? Promise.withResolvers<boolean>();
-		this.#flushing.set(roomId, flushed);
-		void this.#write();
-		return flushed.promise;
+		return this.unwritten.stored(roomId);
 	}
 
 	/**
@@ -80,32 +71,6 @@ export class SavedStates implements Worker {
 		const query = kysely.selectFrom("room_states").select(["room_id", "surface", "state"]);
 		return Map.groupBy(await query.where("room_id", "in", roomIds).execute(), ({ room_id }) => room_id);
 	});
-
-	readonly #write = coalesce(() => this.#writeAll());
-
-	async #writeAll(): Promise<void> {
-		const states = [...this.#unwritten.values()].flatMap((surfaces) => [...surfaces.values()]);
-		for (let start = 0; start < states.length; start += BATCH) {
-			const batch = states.slice(start, start + BATCH);
-			try {
-				const stored = await this.#store(batch);
-				for (const written of batch) this.#forget(written, stored.has(written.room));
-			} catch (error) {
-				this.#log.warn({ err: error, states: batch.length }, "failed to store room states; will retry");
-			}
-		}
-	}
-
-	/** Removes a written state from the queue, unless the state changed again during the write. */
-	#forget(written: Unwritten, isStored: boolean): void {
-		const surfaces = this.#unwritten.get(written.room);
-		if (surfaces?.get(written.surface) !== written) return;
-		surfaces.delete(written.surface);
-		if (surfaces.size > 0) return;
-		this.#unwritten.delete(written.room);
-		this.#flushing.get(written.room)?.resolve(isStored);
-		this.#flushing.delete(written.room);
-	}
 
 	/** Returns the ids of the rooms whose states were stored. */
 	async #store(batch: readonly Unwritten[]): Promise<Set<string>> {
