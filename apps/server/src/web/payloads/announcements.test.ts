@@ -1,11 +1,14 @@
+import pino from "pino";
 import { afterAll, beforeEach, expect, it } from "vitest";
 import { startTemporaryDatabase } from "../../infrastructure/database/temporary-database.ts";
 import { applyErasureRules } from "../../storage/erasure/erasure-rules.ts";
+import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
 import { readDiscovery } from "./discovery.ts";
 
 const CONFIG = "homeassistant/sensor/tank/level/config";
 
+const log = pino({ level: "silent" });
 const database = await startTemporaryDatabase();
 const { pool } = database.get();
 beforeEach(() => pool.query("delete from announcements"));
@@ -13,9 +16,10 @@ afterAll(() => database.stop());
 
 async function node(access: Pick<typeof database, "get"> = database) {
 	const announcements = new Announcements(() => {});
+	const stored = new AnnouncementStore(announcements, access, log);
 	const store = {
-		load: (ids?: string[]) => announcements.load(database.get().kysely, ids),
-		save: () => announcements.save(access),
+		load: (ids?: string[]) => stored.load(ids),
+		save: () => stored.unsaved.flush(),
 		find: () => announcements.find(() => true),
 		release: (owner: string) => announcements.release(owner),
 	};
@@ -63,16 +67,14 @@ it("keeps a change through a database outage and a reload", async () => {
 
 it("forgets the announcements of a purged sensor, but not those of another owner", async () => {
 	const announcements = new Announcements(() => {});
+	const stored = new AnnouncementStore(announcements, database, log);
 	for (const owner of [null, "ann"]) announcements.set(owner, CONFIG, readDiscovery(CONFIG, { stat_t: "t" }));
-	await announcements.save(database);
+	await stored.unsaved.flush();
 	await pool.query(
 		"insert into sensors (id, external_id, name, sensor_type, provenance) values (gen_random_uuid(), 'tank', 'T', 'x', 'simulated')",
 	);
 	await applyErasureRules(pool, "sensor", ["tank"]);
-	await announcements.load(
-		database.get().kysely,
-		announcements.find(() => true),
-	);
+	await stored.load(announcements.find(() => true));
 	expect([null, "ann"].map((owner) => announcements.on(owner, "t").length)).toEqual([0, 1]);
 });
 

@@ -1,15 +1,12 @@
 import { hash } from "node:crypto";
 import { unreadable } from "@sensocto/formats/messages";
 import { BoundedMap } from "@sensocto/protocol";
-import type { Kysely } from "kysely";
-import type { Schema } from "../../infrastructure/database/schema.ts";
 import { matchesFilter } from "../mqtt/topic-filter.ts";
 import type { Entity } from "./discovery.ts";
 import type { AnnouncementsTable } from "./tables.ts";
 
 const MAX_PER_OWNER = 5_000;
 const MAX_TOTAL = 50_000;
-const ROWS_PER_WRITE = 1_000;
 
 /** Limits on the unread messages that wait for an announcement: their number, their length, and their age in ms. */
 const HELD = { messages: 2_000, length: 4_096, ms: 30_000 };
@@ -29,12 +26,11 @@ interface Announced {
 export class Announcements {
 	readonly #byId = new Map<string, { row: AnnouncementsTable; entities: readonly Entity[] }>();
 	readonly #byOwner = new Map<string | null, Announced>();
-	readonly #unsaved = new Set<string>();
 	readonly #held = new BoundedMap<string, { readonly text: string; readonly at: number }>(HELD.messages);
 	readonly #onAnnounced: (owner: string | null, topic: string) => void;
 	#count = 0;
-	/** Called when there is a change to {@link save}. */
-	onUnsaved: (() => void) | undefined;
+	/** Called with the id of a row that a device has changed. */
+	onChanged: ((id: string) => void) | undefined;
 
 	/** @param onAnnounced Called with the state topic of each announced entity. */
 	constructor(onAnnounced: (owner: string | null, topic: string) => void) {
@@ -56,9 +52,8 @@ export class Announcements {
 			);
 		const sensor_id = (entities[0]?.feeds ?? entities[0]?.sensorId ?? "").replaceAll("\0", "");
 		const row = { id, owner, sensor_id, entities: JSON.stringify(entities) };
-		if (row.entities !== (before?.row.entities ?? "[]")) this.#unsaved.add(id);
-		if (this.#unsaved.size > 0) this.onUnsaved?.();
 		this.#replace(row, entities);
+		if (row.entities !== (before?.row.entities ?? "[]")) this.onChanged?.(id);
 		for (const { stateTopic } of entities) this.#onAnnounced(owner, stateTopic);
 		return before === undefined;
 	}
@@ -98,30 +93,26 @@ export class Announcements {
 		for (const { row } of this.#byId.values()) if (row.owner === owner) this.#replace(row, []);
 	}
 
-	/** Loads the rows with these ids, or all of them. A change made here in the meantime takes precedence. */
-	async load(kysely: Kysely<Schema>, ids?: readonly string[]): Promise<void> {
-		const [all, before] = [kysely.selectFrom("announcements").selectAll(), new Map(this.#byId)];
-		const unsaved = new Set(this.#unsaved);
-		const rows = await (ids === undefined ? all : all.where("id", "in", ids)).execute();
-		const isOld = (id: string): boolean => !unsaved.has(id) && this.#byId.get(id) === before.get(id);
-		const [gone, stored] = [(ids ?? [...before.keys()]).filter(isOld), rows.filter(({ id }) => isOld(id))];
-		for (const id of gone) if (before.has(id)) this.#replace(before.get(id)!.row, []);
-		for (const row of stored) this.#replace(row, JSON.parse(row.entities));
+	row(id: string): AnnouncementsTable | undefined {
+		return this.#byId.get(id)?.row;
 	}
 
-	/** Writes the changes. They remain unsaved if that fails. */
-	async save(database: { get(): { kysely: Kysely<Schema> } }): Promise<void> {
-		while (this.#unsaved.size > 0) {
-			const ids = [...this.#unsaved].slice(0, ROWS_PER_WRITE);
-			const saved = ids.map((id) => this.#byId.get(id)?.row);
-			const rows = saved.filter((row) => row !== undefined);
-			const { kysely } = database.get();
-			await kysely.transaction().execute(async (transaction) => {
-				await transaction.deleteFrom("announcements").where("id", "in", ids).execute();
-				if (rows.length > 0) await transaction.insertInto("announcements").values(rows).execute();
-			});
-			for (const [k, id] of ids.entries()) if (this.#byId.get(id)?.row === saved[k]) this.#unsaved.delete(id);
-		}
+	/**
+	 * Replaces the rows with these ids, or all of them, with those that `read` returns. A change that is `unsaved`, or made
+	 * here in the meantime, takes precedence.
+	 */
+	async load(
+		read: () => Promise<AnnouncementsTable[]>,
+		unsaved: ReadonlySet<string>,
+		ids?: readonly string[],
+	): Promise<void> {
+		const before = new Map(this.#byId);
+		const rows = await read();
+		const isOld = (id: string): boolean => !unsaved.has(id) && this.#byId.get(id) === before.get(id);
+		const gone = (ids ?? [...before.keys()]).filter(isOld);
+		const stored = rows.filter(({ id }) => isOld(id));
+		for (const id of gone) if (before.has(id)) this.#replace(before.get(id)!.row, []);
+		for (const row of stored) this.#replace(row, JSON.parse(row.entities));
 	}
 
 	#replace(row: AnnouncementsTable, entities: readonly Entity[]): void {

@@ -1,6 +1,7 @@
-import type { Release, Scope } from "@sensocto/supervision";
+import type { Scope } from "@sensocto/supervision";
 import { type Base, worker } from "../../part.ts";
 import type { WebParts } from "../web-parts.ts";
+import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
 import { knownAttributes } from "./known-attributes.ts";
 import { Mappings } from "./mappings.ts";
@@ -13,17 +14,17 @@ import { UnrecognisedMessages } from "./unrecognised.ts";
 type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex">;
 
 const EXPIRE_MS = 600_000;
-const SAVE_MS = 1_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
 export function payloadsPart({ clock, log, parts }: Base, { accounts, database, sensorIndex }: Dependencies) {
+	const { given, ownership, registry, idResolver } = sensorIndex;
 	const mappings = new Mappings(database.ref, clock);
 	const unrecognised = new UnrecognisedMessages();
 	const announcements = new Announcements((owner, topic) => unrecognised.remove(owner, topic));
-	const recipes = new Recipes(database.ref);
+	const announcementStore = new AnnouncementStore(announcements, database.ref, log);
+	const recipes = new Recipes(database.ref, log, (id) => !ownership.resource(id).isNew);
 	const recent = new RecentMessages();
 	const { gate } = database;
-	const { given, ownership, registry, idResolver } = sensorIndex;
 	const shared = { gate, given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
 		announcements,
@@ -38,7 +39,7 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 		unrecognised.remove(personId);
 		announcements.release(personId);
 	});
-	const load = (ids?: readonly string[]) => announcements.load(database.ref.get().kysely, ids);
+	const load = (ids?: readonly string[]) => announcementStore.load(ids);
 	const reload = (ids: string[], run: typeof load): unknown =>
 		ids.length > 0 && run(ids).catch((err: unknown) => log.warn({ err }, "failed to reload device formats"));
 	sensorIndex.sources.onDeleted(({ sensorId }) => recent.erase(sensorId));
@@ -50,34 +51,22 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 		reload(mapped, (ids) => mappings.load(ids));
 		reload(announced, load);
 	});
-	const failed = (err: unknown): void => log.debug({ err }, "failed to save device formats");
-	const save = async (): Promise<void> => {
-		await recipes.save((id) => !ownership.resource(id).isNew);
-		await announcements.save(database.ref);
-	};
+	const pendingWrites = [recipes.unsaved, announcementStore.unsaved];
 	const start = async (scope: Scope): Promise<void> => {
 		await Promise.all([mappings.load(), recipes.load(), load()]);
-		// The timer runs only while changes are unsaved, so that an idle server does not wake up.
-		let stopSaving: Release | undefined;
-		const saved = (): void => {
-			if (!recipes.isSaved) return;
-			stopSaving?.();
-			stopSaving = undefined;
-		};
-		announcements.onUnsaved = () => {
-			stopSaving ??= scope.every(SAVE_MS, () => save().then(saved, failed));
-		};
-		recipes.onUnsaved = announcements.onUnsaved;
-		announcements.onUnsaved();
+		for (const writes of pendingWrites) writes.start(scope);
 		scope.every(EXPIRE_MS, () => {
 			unrecognised.expire(clock.now());
 			recent.expire(clock.now());
 		});
 	};
-	const stop = () => save().catch(failed);
+	const stop = async (): Promise<void> => {
+		for (const writes of pendingWrites) await writes.stop();
+	};
 	return parts.make(
 		{
 			workers: [worker("MessageMappings", () => ({ start, stop }))],
+			pendingWrites,
 			caches: {
 				message_mappings: (ids) => mappings.load(ids),
 				announcements: load,

@@ -1,9 +1,9 @@
 import type { Recipe } from "@sensocto/formats";
 import { RECIPE_LIMITS } from "@sensocto/protocol/schemas";
 import { sql } from "kysely";
+import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-
-const ROWS_PER_WRITE = 200;
+import { PendingWrites, type Unstored } from "../../infrastructure/pending-writes.ts";
 
 /** Returns a recipe with the columns of `addition` that it lacks. Everything that it has stays as it is. */
 export function extended(recipe: Recipe | undefined, addition: Recipe): Recipe {
@@ -21,18 +21,16 @@ export function extended(recipe: Recipe | undefined, addition: Recipe): Recipe {
  * 3. An addition never replaces a stored part, whichever node has written it.
  */
 export class Recipes {
-	/** Called when there is something to save. */
-	onUnsaved: () => void = () => {};
+	/** The additions that are not stored yet, by sensor id. */
+	readonly unsaved: PendingWrites<string, Recipe>;
 	readonly #database: DatabaseRef;
+	readonly #exists: (sensorId: string) => boolean;
 	readonly #bySensor = new Map<string, Recipe>();
-	readonly #unsaved = new Map<string, Recipe>();
 
-	constructor(database: DatabaseRef) {
+	constructor(database: DatabaseRef, log: Logger, exists: (sensorId: string) => boolean) {
 		this.#database = database;
-	}
-
-	get isSaved(): boolean {
-		return this.#unsaved.size === 0;
+		this.#exists = exists;
+		this.unsaved = new PendingWrites({ name: "Sensor recipes", log, write: (batch) => this.#write(batch) });
 	}
 
 	get(sensorId: string): Recipe | undefined {
@@ -42,22 +40,21 @@ export class Recipes {
 	/** Adds the parts that a message has suggested. */
 	extend(sensorId: string, addition: Recipe): void {
 		this.#bySensor.set(sensorId, extended(this.get(sensorId), addition));
-		this.#unsaved.set(sensorId, extended(this.#unsaved.get(sensorId), addition));
-		this.onUnsaved();
+		this.unsaved.mark(sensorId, extended(this.unsaved.get(sensorId), addition));
 	}
 
 	/** Replaces a sensor's recipe. */
 	async replace(sensorId: string, recipe: Recipe): Promise<void> {
 		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(recipe)})
 			on conflict (sensor_id) do update set recipe = excluded.recipe`.execute(this.#kysely);
-		this.#unsaved.delete(sensorId);
+		this.unsaved.delete(sensorId);
 		this.#bySensor.set(sensorId, recipe);
 	}
 
 	/** Drops the recipe of a sensor that no longer exists. Erasure deletes its row. */
 	forget(sensorId: string): void {
 		this.#bySensor.delete(sensorId);
-		this.#unsaved.delete(sensorId);
+		this.unsaved.delete(sensorId);
 	}
 
 	/** Loads the recipes of these sensors, or of all. */
@@ -67,30 +64,27 @@ export class Recipes {
 			? all
 			: all.where(sql<boolean>`sensor_id = any(${sensorIds})`)
 		).execute();
-		for (const id of sensorIds ?? []) if (!this.#unsaved.has(id)) this.#bySensor.delete(id);
+		for (const id of sensorIds ?? []) if (!this.unsaved.has(id)) this.#bySensor.delete(id);
 		for (const { recipe, sensor_id } of rows) {
-			const unsaved = this.#unsaved.get(sensor_id);
+			const unsaved = this.unsaved.get(sensor_id);
 			this.#bySensor.set(sensor_id, unsaved === undefined ? recipe : extended(recipe, unsaved));
 		}
 	}
 
-	/** Writes the additions. Each remains unsaved until its sensor has a row, or no longer `exists`. */
-	async save(exists: (sensorId: string) => boolean): Promise<void> {
-		for (const id of this.#unsaved.keys()) if (!exists(id)) this.forget(id);
-		const unsaved = [...this.#unsaved];
-		for (let at = 0; at < unsaved.length; at += ROWS_PER_WRITE) {
-			const batch = new Map(unsaved.slice(at, at + ROWS_PER_WRITE));
-			const { rows } = await sql<{ sensor_id: string }>`
-				insert into sensor_recipes as stored
-				select key, value from jsonb_each(${JSON.stringify(Object.fromEntries(batch))}::jsonb)
-				where exists (select from sensors where external_id = key)
-				on conflict (sensor_id) do update set recipe = jsonb_set(
-					stored.recipe, '{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
-				)
-				returning sensor_id`.execute(this.#kysely);
-			for (const { sensor_id: id } of rows)
-				if (this.#unsaved.get(id) === batch.get(id)) this.#unsaved.delete(id);
-		}
+	/** Writes additions. Each remains unsaved until its sensor has a row, or no longer exists. */
+	async #write(batch: ReadonlyMap<string, Recipe>): Promise<Unstored<string>> {
+		for (const id of batch.keys()) if (!this.#exists(id)) this.forget(id);
+		const additions = Object.fromEntries([...batch].filter(([id]) => this.unsaved.has(id)));
+		const { rows } = await sql<{ sensor_id: string }>`
+			insert into sensor_recipes as stored
+			select key, value from jsonb_each(${JSON.stringify(additions)}::jsonb)
+			where exists (select from sensors where external_id = key)
+			on conflict (sensor_id) do update set recipe = jsonb_set(
+				stored.recipe, '{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
+			)
+			returning sensor_id`.execute(this.#kysely);
+		const stored = new Set(rows.map(({ sensor_id }) => sensor_id));
+		return { postponed: [...batch.keys()].filter((id) => !stored.has(id)) };
 	}
 
 	get #kysely() {
