@@ -66,11 +66,12 @@ export function documentsPart(
 		},
 	});
 	const tickets = new TicketRows(database.ref);
-	const issuers = new TicketIssuers({ checkCredentials, clock, database: database.ref, mayIssue });
+	const issuers = new TicketIssuers({ checkCredentials, clock, database: database.ref, log, mayIssue });
 	const rights = new DocumentRights({
 		issuers,
 		bus,
 		clock,
+		log,
 		mesh,
 		call: (...call) => registry.call(...call),
 		node: connection,
@@ -92,6 +93,7 @@ export function documentsPart(
 					supervisor,
 				),
 			],
+			pendingWrites: [issuers.unsaved, rights.unsavedRosters],
 			caches: {
 				room_tickets: (signatures) => issuers.load(signatures),
 				room_docs: async (roomIds) => {

@@ -29,8 +29,10 @@ export interface PeerRosterContext {
 	readonly isRevoked: (ticket: Pick<RoomTicket, "signature">) => boolean;
 	/** Signs a list that is later than `issued_at` and than all lists that were signed before. */
 	readonly sign: (roster: StoredRoster) => PeerList;
+	/** Returns the roster that was last passed to `save`, even if it is not stored yet. */
 	readonly load: () => Promise<StoredRoster | null>;
-	readonly save: (roster: StoredRoster) => Promise<void>;
+	/** Stores the roster in the background. */
+	readonly save: (roster: StoredRoster) => void;
 }
 
 /**
@@ -52,9 +54,7 @@ export class PeerRoster {
 	#roster: StoredRoster | undefined;
 	#list: PeerList | undefined;
 	#listsSinceBeat = 0;
-	#isSaved = true;
-	/** Whether a database query is running. */
-	#isBusy = false;
+	#isLoading = false;
 	#isClosed = false;
 
 	/** @param send Sends a list to a peer, if that peer is connected. */
@@ -83,11 +83,11 @@ export class PeerRoster {
 		this.#evaluate();
 	}
 
-	/** Applies revocations and retries failed queries. Must be called once per second. */
+	/** Applies revocations and retries a failed load. Must be called once per second. */
 	beat(): void {
 		this.#listsSinceBeat = 0;
 		this.#evaluate();
-		if (this.#connected.size > 0 || !this.#isSaved) return;
+		if (this.#connected.size > 0) return;
 		this.#roster = undefined;
 		this.#list = undefined;
 	}
@@ -106,7 +106,7 @@ export class PeerRoster {
 		if (this.#isClosed) return;
 		const before = this.#roster;
 		if (before === undefined) {
-			if (this.#connected.size > 0) this.#query(() => this.#load());
+			if (this.#connected.size > 0) this.#load();
 			return;
 		}
 		const next = { ...before, peers: this.#peers(before), roots: this.#roots ?? before.roots };
@@ -114,14 +114,13 @@ export class PeerRoster {
 		if (this.#list === undefined || isDue || !isDeepStrictEqual(contentOf(next), contentOf(before))) {
 			this.#list = this.#context.sign(next);
 			this.#roster = { ...next, issued_at: this.#list.issued_at };
-			this.#isSaved = false;
+			this.#context.save(this.#roster);
 			this.#listsSinceBeat++;
 			// A removed peer gets the list too, so that it stops connecting to the others.
 			for (const { node_id } of [...before.peers, ...next.peers]) this.#waiting.add(node_id);
 		}
 		for (const peer of this.#waiting) this.#send(peer, this.#list);
 		this.#waiting.clear();
-		if (!this.#isSaved) this.#query(() => this.#save());
 	}
 
 	/** Returns the peers to list, ordered by id. A full list prefers connected peers, then those with write access. */
@@ -138,29 +137,19 @@ export class PeerRoster {
 			.sort((a, b) => (a.node_id < b.node_id ? -1 : 1));
 	}
 
-	async #load(): Promise<void> {
-		const stored = await this.#context.load();
-		// The topic changes when all tickets are revoked.
-		this.#roster = stored?.gossip_topic === this.#topic ? stored : this.#empty();
-	}
-
-	async #save(): Promise<void> {
-		const roster = this.#roster!;
-		await this.#context.save(roster);
-		this.#isSaved = roster === this.#roster;
-	}
-
-	#query(run: () => Promise<void>): void {
-		if (this.#isBusy) return;
-		this.#isBusy = true;
-		run().then(
-			() => {
-				this.#isBusy = false;
+	#load(): void {
+		if (this.#isLoading) return;
+		this.#isLoading = true;
+		this.#context.load().then(
+			(stored) => {
+				this.#isLoading = false;
+				// The topic changes when all tickets are revoked.
+				this.#roster = stored?.gossip_topic === this.#topic ? stored : this.#empty();
 				this.#evaluate();
 			},
 			() => {
 				// The database is down. The next heartbeat retries.
-				this.#isBusy = false;
+				this.#isLoading = false;
 			},
 		);
 	}

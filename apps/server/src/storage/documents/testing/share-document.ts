@@ -64,7 +64,7 @@ export async function shareDocument(
 		isRevoked: () => false,
 		sign: (content: StoredRoster) => signPeerList(content, leader.identity),
 		load: async () => null,
-		save: async () => {},
+		save: () => {},
 	};
 	const context = { bus, mesh: meshes[0], holds: () => true, call, read: readTicket, roster };
 	const endpoint = new DocumentEndpoint({ name: "Shared", roomId }, topicId, context);

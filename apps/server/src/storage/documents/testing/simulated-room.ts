@@ -208,6 +208,7 @@ export class SimulatedServer {
 		});
 		const rights: DocumentRights = new DocumentRights({
 			...shared,
+			log,
 			rows,
 			call: (...call) => registry.call(...call),
 			issuers: {

@@ -53,6 +53,7 @@ beforeEach(async () => {
 		issuers: { add: async () => true, check: async () => {}, isRevoked: () => false },
 		bus,
 		clock,
+		log,
 		mesh,
 		relay: undefined,
 		node: {

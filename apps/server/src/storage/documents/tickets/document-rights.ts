@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
 import { isRecord } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { Logger } from "pino";
+import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import { frame } from "../../iroh/frames.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
@@ -29,6 +31,7 @@ const MAX_ADDRESSES = 16;
 /** Dependencies of {@link DocumentRights}. */
 export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bus" | "call" | "mesh"> {
 	readonly clock: Clock;
+	readonly log: Logger;
 	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
 	/** The relay through which this node is reached when a direct connection is impossible. */
 	readonly relay: string | undefined;
@@ -52,6 +55,8 @@ export interface TicketRequest {
  * 3. Every revocation results in a newer peer list, with which the peers enforce it among themselves.
  */
 export class DocumentRights implements Worker {
+	/** The rosters that are not stored yet, by room. */
+	readonly unsavedRosters: PendingWrites<string, StoredRoster>;
 	readonly #context: DocumentRightsContext;
 	/** Keeps a slow read from closing the endpoint of a ticket that was issued meanwhile. */
 	readonly #updates = new SerialQueue();
@@ -64,9 +69,19 @@ export class DocumentRights implements Worker {
 
 	constructor(context: DocumentRightsContext) {
 		this.#context = context;
+		this.unsavedRosters = new PendingWrites({
+			name: "Peer lists",
+			log: context.log,
+			delayMs: 0,
+			batchSize: 1,
+			write: async (batch) => {
+				for (const [roomId, roster] of batch) await context.rows.storeRoster(roomId, roster);
+			},
+		});
 	}
 
 	start(scope: Scope): void {
+		this.unsavedRosters.start(scope);
 		scope.defer(() => {
 			this.#isLoaded = false;
 			for (const { endpoint } of this.#endpoints.values()) endpoint.close();
@@ -78,6 +93,10 @@ export class DocumentRights implements Worker {
 			for (const { endpoint } of this.#endpoints.values()) endpoint.beat();
 		});
 		scope.run(this.#openAll(scope));
+	}
+
+	stop(): Promise<void> {
+		return this.unsavedRosters.stop();
 	}
 
 	/** Issues a ticket for a room's document. @throws SensoctoError `room_not_found`, `led_elsewhere` */
@@ -249,8 +268,8 @@ export class DocumentRights implements Worker {
 				clock,
 				isRevoked: (ticket) => issuers.isRevoked(ticket),
 				sign: (roster) => this.#signList(roster),
-				load: () => rows.roster(roomId),
-				save: (roster) => rows.storeRoster(roomId, roster),
+				load: async () => this.unsavedRosters.get(roomId) ?? rows.roster(roomId),
+				save: (roster) => this.unsavedRosters.mark(roomId, roster),
 			},
 		});
 		this.#endpoints.set(roomId, { topicId, endpoint });
@@ -261,6 +280,7 @@ export class DocumentRights implements Worker {
 		endpoint?.announceRevocation();
 		endpoint?.close();
 		this.#endpoints.delete(roomId);
+		this.unsavedRosters.delete(roomId);
 	}
 }
 

@@ -1,7 +1,9 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
+import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import type { RoomTicketsTable } from "../tables.ts";
 import type { RoomTicket } from "./room-ticket.ts";
 
@@ -23,6 +25,7 @@ export interface TicketIssuer {
 export interface TicketIssuersContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
+	readonly log: Logger;
 	/** Returns the valid ones among these names of sessions and tokens. */
 	readonly checkCredentials: (names: readonly string[]) => Promise<ReadonlySet<string>>;
 	/** Whether a person may currently issue a ticket with these rights; undefined while the room is deleted. */
@@ -34,21 +37,31 @@ export interface TicketIssuersContext {
  * issue it. Tickets for a room code and those of open mode are not tracked.
  */
 export class TicketIssuers implements Worker {
+	/** Signatures whose revocation is not stored yet. */
+	readonly unsaved: PendingWrites<string>;
 	readonly #context: TicketIssuersContext;
 	/** By signature. */
 	readonly #tickets = new Map<string, Selectable<RoomTicketsTable>>();
-	/** Signatures whose revocation is not stored yet. */
-	readonly #unsaved = new Set<string>();
 
 	constructor(context: TicketIssuersContext) {
 		this.#context = context;
+		this.unsaved = new PendingWrites({
+			name: "Ticket revocations",
+			log: context.log,
+			write: (batch) => this.#storeRevocations([...batch.keys()]),
+		});
 	}
 
 	async start(scope: Scope): Promise<void> {
+		this.unsaved.start(scope);
 		await this.load();
 		await this.check();
-		// A failed write is repeated with the next check.
+		// A failed check is repeated after a second, and `unsaved` reports a failed write.
 		scope.every(CHECK_MS, () => this.check().catch(() => {}));
+	}
+
+	stop(): Promise<void> {
+		return this.unsaved.stop();
 	}
 
 	/** Loads these tickets, or all. A revocation is never undone. */
@@ -112,7 +125,7 @@ export class TicketIssuers implements Worker {
 	 * @throws SensoctoError `storage_unavailable`
 	 */
 	async check(ticket?: Pick<RoomTicket, "signature">): Promise<void> {
-		const { checkCredentials, clock, database } = this.#context;
+		const { checkCredentials, clock } = this.#context;
 		const children: Selectable<RoomTicketsTable>[] = [];
 		for (const signature of ticket === undefined ? this.#tickets.keys() : [ticket.signature]) {
 			const row = this.#tickets.get(signature);
@@ -121,17 +134,17 @@ export class TicketIssuers implements Worker {
 		}
 		const valid = await checkCredentials([...new Set(children.map(({ parent }) => parent!))]);
 		for (const row of children) if (!valid.has(row.parent!)) this.#revoke(row);
-		const signatures = [...this.#unsaved];
-		if (signatures.length === 0) return;
-		await sql`update room_tickets set issuer_id = null where signature = any(${signatures})`.execute(
-			database.get().kysely,
-		);
-		for (const signature of signatures) this.#unsaved.delete(signature);
+		if (this.unsaved.size > 0) await this.unsaved.flush();
+	}
+
+	async #storeRevocations(signatures: readonly string[]): Promise<void> {
+		const { kysely } = this.#context.database.get();
+		await sql`update room_tickets set issuer_id = null where signature = any(${signatures})`.execute(kysely);
 	}
 
 	#revoke(row: Selectable<RoomTicketsTable>): void {
 		// The row may have been reloaded during a check.
 		for (const each of [row, this.#tickets.get(row.signature) ?? row]) each.issuer_id = null;
-		this.#unsaved.add(row.signature);
+		this.unsaved.mark(row.signature);
 	}
 }
