@@ -4,11 +4,9 @@ import { type RawBuilder, type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type GuestEntry, type Guests, hashOf, newSecret } from "./guests.ts";
-
-/** Interval for retrying failed writes, in ms. */
-const SAVE_MS = 1_000;
 
 /** Interval for storing activity and removing expired guests, in ms. After a crash, a guest expires up to this much early. */
 const ACTIVITY_MS = 60_000;
@@ -27,23 +25,31 @@ export interface GuestUserStoreContext {
 
 /** Persists guests, so that they keep their identity, rooms and sensors across a restart. */
 export class GuestUserStore implements Worker {
+	/** The ids of the guests whose changes are not stored yet. */
+	readonly unsaved: PendingWrites<string>;
 	readonly #context: GuestUserStoreContext;
 	readonly #queue = new SerialQueue();
 	#activitySavedAt = 0;
 
 	constructor(context: GuestUserStoreContext) {
 		this.#context = context;
+		this.unsaved = new PendingWrites({
+			name: "Guests",
+			log: context.log,
+			write: (batch) => this.#queue.run(() => this.#write([...batch.keys()])),
+		});
+		context.guests.onChanged = (id) => this.unsaved.mark(id);
 	}
 
 	async start(scope: Scope): Promise<void> {
 		const { areGuestsAllowed, database, guests } = this.#context;
 		for (const row of await database.get().kysely.selectFrom("guests").selectAll().execute()) {
-			guests.restore(entryOf(row));
+			this.#restore(row);
 			if (!areGuestsAllowed) guests.remove(row.id);
 		}
 		guests.removeExpired();
 		this.#activitySavedAt = scope.clock.now();
-		scope.every(SAVE_MS, () => guests.unsaved.size > 0 && this.save());
+		this.unsaved.start(scope);
 		scope.every(ACTIVITY_MS, () => {
 			guests.removeExpired();
 			this.#markActive();
@@ -53,22 +59,12 @@ export class GuestUserStore implements Worker {
 
 	stop(): Promise<void> {
 		this.#markActive();
-		return this.save();
+		return this.unsaved.stop();
 	}
 
 	/** Writes the changed guests. Never rejects: after a failure, they are written again later. */
 	save(): Promise<void> {
-		const { guests, log } = this.#context;
-		return this.#queue.run(async () => {
-			const ids = [...guests.unsaved];
-			guests.unsaved.clear();
-			try {
-				await this.#write(ids);
-			} catch (error) {
-				for (const id of ids) guests.unsaved.add(id);
-				log.debug({ err: error }, "failed to store guests; retrying");
-			}
-		});
+		return this.unsaved.tryFlush();
 	}
 
 	/** Reloads guests that any node has changed. It runs between writes, so it never sees a half-stored state. */
@@ -81,7 +77,7 @@ export class GuestUserStore implements Worker {
 				.selectAll()
 				.where(sql<boolean>`id = any(${ids})`)
 				.execute();
-			for (const row of rows) guests.restore(entryOf(row));
+			for (const row of rows) this.#restore(row);
 			const stored = new Set(rows.map(({ id }) => id));
 			for (const id of ids) if (!stored.has(id) && guests.entries.has(id)) guests.remove(id);
 		});
@@ -146,9 +142,15 @@ export class GuestUserStore implements Worker {
 		await this.reload([id]);
 	}
 
+	#restore(row: Selectable<Schema["guests"]>): void {
+		const { guests } = this.#context;
+		const isRemoved = !guests.entries.has(row.id) && this.unsaved.has(row.id);
+		if (!isRemoved) guests.restore(entryOf(row));
+	}
+
 	#markActive(): void {
 		const { guests } = this.#context;
-		for (const [id, { seen }] of guests.entries) if (seen >= this.#activitySavedAt) guests.unsaved.add(id);
+		for (const [id, { seen }] of guests.entries) if (seen >= this.#activitySavedAt) this.unsaved.mark(id);
 	}
 
 	async #write(ids: readonly string[]): Promise<void> {

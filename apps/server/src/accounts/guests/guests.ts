@@ -49,8 +49,8 @@ export interface GuestLimits {
  * At a limit, new guests are rejected. Existing guests are never evicted.
  */
 export class Guests {
-	/** Ids of guests that were created, got a new secret or were removed since they were last stored. */
-	readonly unsaved = new Set<string>();
+	/** Called with the id of a guest that was created, got a new secret or was removed. */
+	onChanged: ((id: string) => void) | undefined;
 	readonly #clock: Clock;
 	readonly #expiryClock: Pick<Clock, "now">;
 	readonly #limits: GuestLimits;
@@ -85,7 +85,7 @@ export class Guests {
 	restore(stored: GuestEntry): void {
 		const { id } = stored.guest;
 		const entry = this.#entries.get(id);
-		if (entry === undefined) return void (this.unsaved.has(id) || this.#entries.set(id, stored));
+		if (entry === undefined) return void this.#entries.set(id, stored);
 		entry.seen = Math.max(entry.seen, stored.seen);
 		if (entry.unstored === "keys" && signInOf(entry.guest) !== signInOf(stored.guest))
 			entry.unstored = undefined;
@@ -165,7 +165,7 @@ export class Guests {
 
 	remove(id: string): void {
 		this.#entries.delete(id);
-		this.unsaved.add(id);
+		this.onChanged?.(id);
 		this.#onGone(id);
 	}
 
@@ -195,7 +195,7 @@ export class Guests {
 		entry.keys.push(hashOf(secret));
 		entry.unstored ??= "keys";
 		if (entry.keys.length > MAX_KEYS) entry.keys.shift();
-		this.unsaved.add(id);
+		this.onChanged?.(id);
 		return secret;
 	}
 }
