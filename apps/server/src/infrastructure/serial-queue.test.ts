@@ -16,3 +16,14 @@ it("starts a task only after the previous one has finished, even if that one fai
 	expect(await second).toBe(1);
 	await failed;
 });
+
+it("rejects a task beyond its limit without starting it, and accepts one as soon as another has finished", async () => {
+	const queue = new SerialQueue({ tasks: 2, busy: () => new Error("busy") });
+	const started: number[] = [];
+	const run = (n: number) => queue.run(async () => started.push(n));
+	const [first, second, third] = [run(1), run(2), run(3)];
+	await expect(third).rejects.toThrow("busy");
+	await first;
+	await Promise.all([second, run(4)]);
+	expect([started, queue.size]).toEqual([[1, 2, 4], 0]);
+});

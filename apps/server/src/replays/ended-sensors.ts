@@ -2,6 +2,7 @@ import type { Logger } from "pino";
 import type { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
+import { SerialQueue } from "../infrastructure/serial-queue.ts";
 import { PLAYER } from "./open-replay.ts";
 
 /** Dependencies of {@link EndedSensors}. */
@@ -17,7 +18,7 @@ export interface EndedSensorsContext {
 export class EndedSensors {
 	readonly #context: EndedSensorsContext;
 	readonly #ids = new Set<string>();
-	#removing = Promise.resolve();
+	readonly #removals = new SerialQueue();
 
 	constructor(context: EndedSensorsContext) {
 		this.#context = context;
@@ -38,8 +39,7 @@ export class EndedSensors {
 
 	/** Removes the queued sensors. After a database failure, the rest stay queued for the next call. */
 	remove(): Promise<void> {
-		this.#removing = this.#removing.then(() => this.#removeQueued());
-		return this.#removing;
+		return this.#removals.run(() => this.#removeQueued());
 	}
 
 	async #removeQueued(): Promise<void> {

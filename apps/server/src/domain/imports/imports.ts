@@ -4,6 +4,7 @@ import { phrase, phraseText, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
+import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Removals } from "../../storage/history/removal/removals.ts";
 import type { StagedSamples } from "../../storage/history/staging/staged-samples.ts";
@@ -92,7 +93,7 @@ export class Imports implements Worker {
 	readonly #active = new Map<string, ActiveImport>();
 	/** Uploads in progress. */
 	readonly #receiving = new Set<{ readonly owner: string }>();
-	#queue: Promise<unknown> = Promise.resolve();
+	readonly #queue = new SerialQueue();
 	#scope: Scope | undefined;
 
 	constructor(context: ImportsContext) {
@@ -107,7 +108,7 @@ export class Imports implements Worker {
 
 	async stop(): Promise<void> {
 		for (const { abort } of this.#active.values()) abort.abort(new SensoctoError("unavailable"));
-		await this.#queue;
+		await this.#queue.settled;
 	}
 
 	/** Number of unfinished imports. */
@@ -170,8 +171,7 @@ export class Imports implements Worker {
 			finished: Promise.resolve(),
 		};
 		this.#remember(active);
-		active.finished = this.#queue.then(() => this.#process(active, upload, options));
-		this.#queue = active.finished;
+		active.finished = this.#queue.run(() => this.#process(active, upload, options));
 		this.#scope?.run(active.finished);
 		return id;
 	}

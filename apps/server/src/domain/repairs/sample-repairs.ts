@@ -4,6 +4,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
+import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import {
 	type Edit,
@@ -81,8 +82,7 @@ export class SampleRepairs {
 	/** Called on every node after a shift or its undo. */
 	readonly shiftListeners = new ListenerSet<[shift: ShiftedSamples]>();
 	readonly #context: SampleRepairsContext;
-	#last: Promise<unknown> = Promise.resolve();
-	#pending = 0;
+	readonly #queue = new SerialQueue({ tasks: MAX_PENDING, busy: () => new SensoctoError("storage_busy") });
 
 	constructor(context: SampleRepairsContext) {
 		this.#context = context;
@@ -99,7 +99,7 @@ export class SampleRepairs {
 	/** Hides the samples with certain values, as a removal that can be undone. @throws SensoctoError `conflict` if none matches */
 	markMissing(request: RemovalRequest, values: ValueRange): Promise<Removal & ChangedSamples> {
 		const { removals, sensors, sources } = this.#context;
-		return this.#enqueue(async () => {
+		return this.#queue.run(async () => {
 			const record = await sensors.find(request.sensorId);
 			const removal = await removals.removeValues(request, values);
 			const { attributeId, fromMs, sensorId, toMs } = removal;
@@ -136,7 +136,7 @@ export class SampleRepairs {
 	rescale(sensorId: string, rescale: Rescale): Promise<ListedEdit> {
 		const { gate, removals, sensors } = this.#context;
 		gate.require("Rescaling samples");
-		return this.#enqueue(async () => {
+		return this.#queue.run(async () => {
 			await sensors.find(sensorId);
 			const edit = await removals.edit(sensorId, (transaction) =>
 				rescaleSamples(transaction, rescale, transaction.now + UNDO_MS),
@@ -158,7 +158,7 @@ export class SampleRepairs {
 	}
 
 	#undoRescale({ attribute_id: attributeId, id, sensor_id: sensorId }: Edit): Promise<void> {
-		return this.#enqueue(async () => {
+		return this.#queue.run(async () => {
 			const times = await this.#context.removals.edit(sensorId, async (transaction) =>
 				undoRescale(transaction, await undoable(transaction, id)),
 			);
@@ -172,7 +172,7 @@ export class SampleRepairs {
 		move: (transaction: EditTransaction) => Promise<{ edit: Edit; samples: number; isUndo: boolean }>,
 	): Promise<Shifted> {
 		const { clock, grants, ownership, removals, sensors } = this.#context;
-		return this.#enqueue(async () => {
+		return this.#queue.run(async () => {
 			const sensor = await sensors.find(sensorId);
 			const { afterwards, edit, isUndo, samples, shift } = await removals.edit(
 				sensorId,
@@ -209,14 +209,6 @@ export class SampleRepairs {
 		if (shift !== undefined) this.shiftListeners.emit(shift);
 		await sensors.samplesChanged(changed);
 		if (!isRemoved) await sensors.recallLastValues(changed.sensorId);
-	}
-
-	async #enqueue<T>(repair: () => Promise<T>): Promise<T> {
-		if (this.#pending >= MAX_PENDING) throw new SensoctoError("storage_busy");
-		this.#pending++;
-		const result = this.#last.then(repair).finally(() => this.#pending--);
-		this.#last = Promise.allSettled([result]);
-		return result;
 	}
 }
 

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { promisify } from "node:util";
 import { constants, gzip } from "node:zlib";
+import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import { joinChunks, jsonChunks } from "./json-chunks.ts";
 
 const gzipped = promisify(gzip);
@@ -42,8 +43,8 @@ export class SharedList {
 	readonly #items: () => Iterable<unknown>;
 	/** The pending list that new callers share. */
 	#next: Promise<SerialisedList> | undefined;
-	/** Resolves when all earlier callers have received their list. */
-	#queue: Promise<unknown> = Promise.resolve();
+	/** Gives each caller its list in a separate turn of the event loop. */
+	readonly #queue = new SerialQueue();
 
 	/**
 	 * @param name The JSON key of the list.
@@ -61,10 +62,9 @@ export class SharedList {
 
 	/** Resolves with the list when it is the caller's turn. Rejects if serialisation fails. */
 	async get(): Promise<SerialisedList> {
-		this.#next ??= this.#writeAfter(this.#queue);
+		this.#next ??= this.#writeAfter(this.#queue.settled);
 		const list = await this.#next;
-		this.#queue = this.#queue.then(() => nextTurn());
-		await this.#queue;
+		await this.#queue.run(() => nextTurn());
 		return list;
 	}
 
