@@ -4,6 +4,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../infrastructure/job.ts";
+import { KeyedQueue } from "../../infrastructure/keyed-queue.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { isOpenToAll, type RoomResource } from "../../policy/rooms.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
@@ -59,7 +60,7 @@ export class RoomStore implements Worker {
 	readonly #rooms = new RoomIndex();
 	#lobby: Room | undefined;
 	readonly #listeners = new ListenerSet<Parameters<RoomListener>>();
-	readonly #queues = new Map<string, Promise<unknown>>();
+	readonly #queues = new KeyedQueue<string>();
 	#isRead = false;
 
 	constructor(context: RoomStoreContext) {
@@ -368,14 +369,7 @@ export class RoomStore implements Worker {
 
 	/** Runs a change after the earlier changes of a room, which may be deleted. */
 	enqueue<T>(id: string, make: () => Promise<T>): Promise<T> {
-		const turn = (this.#queues.get(id) ?? Promise.resolve()).then(make);
-		const settled = turn
-			.catch(() => {})
-			.then(() => {
-				if (this.#queues.get(id) === settled) this.#queues.delete(id);
-			});
-		this.#queues.set(id, settled);
-		return turn;
+		return this.#queues.run(id, make);
 	}
 
 	#emit(room: Room, event: RoomEvent): void {

@@ -1,5 +1,6 @@
 import { type BackpressureConfig, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import { KeyedQueue } from "../../infrastructure/keyed-queue.ts";
 import { type AdapterDevice, SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { Deliver, SensorPart } from "../payloads/message-reader.ts";
 import type { JoinHandler } from "../socket/channels/channel.ts";
@@ -61,8 +62,7 @@ interface Sender {
 export class DataSenders implements Worker {
 	readonly #context: DataSendersContext;
 	readonly #senders = new Map<string, Sender>();
-	/** The last request of each sensor that has one in progress. It never rejects. */
-	readonly #last = new Map<string, Promise<unknown>>();
+	readonly #requests = new KeyedQueue<string>();
 
 	constructor(context: DataSendersContext) {
 		this.#context = context;
@@ -87,13 +87,7 @@ export class DataSenders implements Worker {
 		deliver: Deliver = (_, send) => send(),
 	): Promise<DataReceipt> {
 		// A sensor's requests run one at a time, because a later one may replace the adapter.
-		const { feeds } = device;
-		const run = () => this.#receive(device, readings, deliver);
-		const receipt = this.#last.get(feeds)?.then(run) ?? run();
-		const forget = (): boolean => this.#last.get(feeds) === settled && this.#last.delete(feeds);
-		const settled: Promise<unknown> = receipt.then(forget, forget);
-		this.#last.set(feeds, settled);
-		return receipt;
+		return this.#requests.run(device.feeds, () => this.#receive(device, readings, deliver));
 	}
 
 	async #receive(device: SendingDevice, readings: SensorPart, deliver: Deliver): Promise<DataReceipt> {
