@@ -3,6 +3,7 @@ import type { ResponseBody, scenarioSchema } from "@sensocto/protocol/schemas";
 import { type ConnectorControl, type SimulationRun, summarise } from "@sensocto/simulator";
 import type { Ref, Scope, Supervisor, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { SingleFlight } from "../infrastructure/single-flight.ts";
 import type { LibraryEntry, ScenarioLibrary } from "./scenario-library.ts";
 import { type SimulationContext, SimulationWorker } from "./simulation-worker.ts";
 
@@ -28,7 +29,7 @@ export interface SimulatorManagerContext extends SimulationContext {
 export class SimulatorManager implements Worker {
 	readonly #context: SimulatorManagerContext;
 	/** Starts in progress, by scenario name. Concurrent requests to start a scenario share one promise. */
-	readonly #starting = new Map<string, Promise<ScenarioStatus>>();
+	readonly #starting = new SingleFlight<string, ScenarioStatus>();
 
 	constructor(context: SimulatorManagerContext) {
 		this.#context = context;
@@ -56,10 +57,7 @@ export class SimulatorManager implements Worker {
 
 	/** Starts a scenario. Does nothing if it is already running. */
 	startScenario(name: string): Promise<ScenarioStatus> {
-		const starting =
-			this.#starting.get(name) ?? this.#startRun(name).finally(() => this.#starting.delete(name));
-		this.#starting.set(name, starting);
-		return starting;
+		return this.#starting.run(name, () => this.#startRun(name));
 	}
 
 	async #startRun(name: string): Promise<ScenarioStatus> {

@@ -1,5 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
+import { SingleFlight } from "../../infrastructure/single-flight.ts";
 import type { ViewingContext } from "../attention/viewing.ts";
 import { LANES_MS } from "../delivery/topics/delivery-class.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
@@ -32,7 +33,7 @@ export interface SensorMovesContext extends ViewingContext {
 /** Moves a sensor to the node that has its newest connection, without losing or repeating a sample. */
 export class SensorMoves {
 	readonly #context: SensorMovesContext;
-	readonly #taking = new Map<string, Promise<void>>();
+	readonly #taking = new SingleFlight<string, void>();
 
 	constructor(context: SensorMovesContext) {
 		this.#context = context;
@@ -47,9 +48,7 @@ export class SensorMoves {
 		const record = registry.lookup(id);
 		if (record === undefined || record.remote === null)
 			return owned.add(id, owned.get(id) ?? { since: clock.now(), evictions: [] });
-		const taking = this.#taking.get(id) ?? this.#takeFromOwner(record).finally(() => this.#taking.delete(id));
-		this.#taking.set(id, taking);
-		await taking;
+		await this.#taking.run(id, () => this.#takeFromOwner(record));
 	}
 
 	/**

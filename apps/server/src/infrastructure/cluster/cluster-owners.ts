@@ -1,5 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock, Release } from "@sensocto/supervision";
+import { SingleFlight } from "../single-flight.ts";
 import type { Data } from "./bus.ts";
 import type { Membership } from "./membership.ts";
 import type { Holder, NodeRows } from "./node-rows.ts";
@@ -44,7 +45,7 @@ export class ClusterOwners implements Owners {
 	readonly #remote: RemoteClaims;
 	readonly #sessions: OwnerSessions;
 	readonly #starters = new Starters();
-	readonly #ensuring = new Map<string, Promise<string | undefined>>();
+	readonly #ensuring = new SingleFlight<string, string | undefined>();
 	/** Nodes that are shutting down and no longer start resources. May include this node. */
 	readonly draining = new Set<string>();
 
@@ -102,13 +103,11 @@ export class ClusterOwners implements Owners {
 
 	async ensure(name: string, node?: string): Promise<string | undefined> {
 		if (this.owns(name)) return undefined;
-		const ensuring = this.#ensuring.get(name);
+		const ensuring = this.#ensuring.running(name);
 		if (ensuring !== undefined) return ensuring;
 		const owner = this.#reachableOwner(name);
 		if (owner !== undefined) return owner;
-		const started = this.#findOrStart(name, node).finally(() => this.#ensuring.delete(name));
-		this.#ensuring.set(name, started);
-		return started;
+		return this.#ensuring.run(name, () => this.#findOrStart(name, node));
 	}
 
 	async claim(

@@ -1,5 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Release } from "@sensocto/supervision";
+import { SingleFlight } from "../single-flight.ts";
 import type { Data } from "./bus.ts";
 import type { CallHandler, Claim, Fence, Owners } from "./owners.ts";
 import { Starters } from "./starters.ts";
@@ -8,7 +9,7 @@ import { Starters } from "./starters.ts";
 export class LocalOwners implements Owners {
 	readonly #owned = new Map<string, { readonly epoch: number; readonly answer: CallHandler }>();
 	readonly #starters = new Starters();
-	readonly #starting = new Map<string, Promise<void>>();
+	readonly #starting = new SingleFlight<string, void>();
 	#epoch = 0;
 
 	provide(kind: string, start: (id: string) => Promise<void>): Release {
@@ -17,13 +18,7 @@ export class LocalOwners implements Owners {
 
 	async ensure(name: string): Promise<undefined> {
 		if (this.#owned.has(name)) return;
-		const starting =
-			this.#starting.get(name) ??
-			this.#starters
-				.of(name)()
-				.finally(() => this.#starting.delete(name));
-		this.#starting.set(name, starting);
-		await starting;
+		await this.#starting.run(name, () => this.#starters.of(name)());
 	}
 
 	async claim(name: string, open: (epoch: number) => CallHandler): Promise<Claim | undefined> {

@@ -1,4 +1,5 @@
 import type { Scope } from "@sensocto/supervision";
+import { SingleFlight } from "../../infrastructure/single-flight.ts";
 import type { Link, LinkListener } from "../iroh/link.ts";
 import { PROTOCOLS } from "../iroh/protocols.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
@@ -18,7 +19,7 @@ export interface BlobExchangeOptions extends FileLinksOptions {
 export class BlobExchange {
 	readonly #options: BlobExchangeOptions;
 	readonly #links: FileLinks;
-	readonly #fetching = new Map<string, Promise<boolean>>();
+	readonly #fetching = new SingleFlight<string, boolean>();
 
 	constructor(options: BlobExchangeOptions) {
 		this.#options = options;
@@ -31,10 +32,7 @@ export class BlobExchange {
 
 	/** Fetches a file from the first peer that has it. @returns whether a peer had it */
 	fetch(blob: Blob): Promise<boolean> {
-		const { hash } = blob;
-		const fetching = this.#fetching.get(hash) ?? this.#fetch(blob).finally(() => this.#fetching.delete(hash));
-		this.#fetching.set(hash, fetching);
-		return fetching;
+		return this.#fetching.run(blob.hash, () => this.#fetch(blob));
 	}
 
 	async #fetch({ hash, size }: Blob): Promise<boolean> {

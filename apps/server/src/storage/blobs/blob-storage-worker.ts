@@ -1,6 +1,7 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { Job } from "../../infrastructure/job.ts";
+import { SingleFlight } from "../../infrastructure/single-flight.ts";
 import { BlobExchange, type BlobExchangeOptions } from "./blob-exchange.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
 import type { BlobStore } from "./blob-store.ts";
@@ -35,7 +36,7 @@ export class BlobStorageWorker implements Worker {
 	readonly #garbage: Job;
 	readonly #maintenance: Job;
 	/** Running downloads, by hash. */
-	readonly #fetching = new Map<string, Promise<boolean>>();
+	readonly #fetching = new SingleFlight<string, boolean>();
 	#firstStart: number | undefined;
 	/** Undefined without shared storage. */
 	readonly cache: FileCache | undefined;
@@ -81,9 +82,8 @@ export class BlobStorageWorker implements Worker {
 		const { hash } = blob;
 		await this.cache?.use(hash);
 		if (await this.#options.files.has(hash)) return true;
-		const fetching = this.#fetching.get(hash) ?? this.#fetch(blob).finally(() => this.#fetching.delete(hash));
-		this.#fetching.set(hash, fetching);
-		if (!(await fetching)) return false;
+		const isFetched = await this.#fetching.run(hash, () => this.#fetch(blob));
+		if (!isFetched) return false;
 		// Renew the file's protection from eviction, which may have expired during the download.
 		await this.cache?.use(hash);
 		return true;

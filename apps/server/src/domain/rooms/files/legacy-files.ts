@@ -2,6 +2,7 @@ import { createReadStream } from "node:fs";
 import { readdir, rm, rmdir, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Logger } from "pino";
+import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 
 /** Dependencies of {@link LegacyFiles}. */
 export interface LegacyFilesOptions {
@@ -17,7 +18,7 @@ export interface LegacyFilesOptions {
 /** Migrates room files from the per-room folders of earlier versions into the blob store. */
 export class LegacyFiles {
 	readonly #options: LegacyFilesOptions;
-	readonly #moving = new Map<string, Promise<boolean>>();
+	readonly #moving = new SingleFlight<string, boolean>();
 
 	constructor(options: LegacyFilesOptions) {
 		this.#options = options;
@@ -50,9 +51,7 @@ export class LegacyFiles {
 	/** Migrates one file. @returns false if the file does not exist */
 	move(roomId: string, file: string): Promise<boolean> {
 		const place = path.join(this.#options.folder, roomId, file);
-		const moving = this.#moving.get(place) ?? this.#move(roomId, file, place);
-		this.#moving.set(place, moving);
-		return moving.finally(() => this.#moving.delete(place));
+		return this.#moving.run(place, () => this.#move(roomId, file, place));
 	}
 
 	async #move(roomId: string, file: string, place: string): Promise<boolean> {

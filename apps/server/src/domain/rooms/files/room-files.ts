@@ -3,6 +3,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { Space } from "../../quotas/space-pools.ts";
@@ -52,7 +53,7 @@ export class RoomFiles implements Worker {
 	readonly #earlier: LegacyFiles;
 	/** Recent lookups by URL path, with the room that has the file. */
 	readonly #cache = new BoundedMap<string, Blob & { readonly roomId: string }>(MAX_CACHED);
-	readonly #fetching = new Map<string, Promise<Blob | undefined>>();
+	readonly #fetching = new SingleFlight<string, Blob | undefined>();
 
 	constructor(context: RoomFilesContext) {
 		this.#context = context;
@@ -165,9 +166,7 @@ export class RoomFiles implements Worker {
 		const key = `${roomId} ${address} ${forPeer}`;
 		// A file that was lost from the disk still counts towards the room's quota, so pass its size to avoid counting it
 		// twice.
-		const fetching = this.#fetching.get(key) ?? this.#fetch(roomId, address, known?.size ?? 0, forPeer);
-		this.#fetching.set(key, fetching);
-		return await fetching.finally(() => this.#fetching.delete(key));
+		return await this.#fetching.run(key, () => this.#fetch(roomId, address, known?.size ?? 0, forPeer));
 	}
 
 	/** Returns a file that a room references, by its content hash. */

@@ -10,7 +10,7 @@ import {
 } from "@sensocto/supervision";
 import type { ModuleModes } from "../../../bio/module-modes.ts";
 import type { LoadReading, Wires } from "../../../bio/wires.ts";
-import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
+import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
@@ -65,7 +65,7 @@ const SENSOR_RESTARTS = { maxRestarts: 5, withinMs: 10_000 } satisfies Partial<S
 export class Sensors implements Worker {
 	readonly #context: SensorsContext;
 	readonly #sensorContext: SensorContext;
-	readonly #starting = new Map<string, Promise<unknown>>();
+	readonly #starting = new SingleFlight<string, unknown>();
 	readonly #stopping = new Map<string, Promise<unknown>>();
 	/** Known sensors without a device and without processes, the longest absent first. */
 	readonly #absent = new Set<SensorRecord>();
@@ -203,9 +203,7 @@ export class Sensors implements Worker {
 		await this.#stopping.get(record.id);
 		const supervisor = this.#context.supervisor.get();
 		if (supervisor.child(record.id) !== undefined) return;
-		await getOrInsert(this.#starting, record.id, () =>
-			supervisor.startChild(this.#spec(record)).finally(() => this.#starting.delete(record.id)),
-		);
+		await this.#starting.run(record.id, () => supervisor.startChild(this.#spec(record)));
 	}
 
 	#spec(record: SensorRecord): ChildSpec {
@@ -246,7 +244,7 @@ export class Sensors implements Worker {
 		const { registry, supervisor } = this.#context;
 		if (record.devices.size > 0 || record.remote !== null || registry.lookup(record.id) !== record)
 			return false;
-		return !this.#starting.has(record.id) && supervisor.peek()?.child(record.id) === undefined;
+		return !this.#starting.running(record.id) && supervisor.peek()?.child(record.id) === undefined;
 	}
 
 	#leave(record: SensorRecord): void {
