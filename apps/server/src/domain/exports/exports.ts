@@ -1,4 +1,3 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import {
 	type ExportedNote,
 	type ExportedSignal,
@@ -10,6 +9,7 @@ import {
 import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { knowsSignal } from "../../policy/computed-values.ts";
 import { clipRanges, type ReadableRange } from "../../policy/grants.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
@@ -153,7 +153,7 @@ export class Exports {
 		}
 		for (const sensorId of offsets.keys())
 			this.#context.audit.recordCopy(who, sensorId, "export", { format });
-		return resumed(first, chunks, clock);
+		return resumed(first, chunks);
 	}
 
 	/**
@@ -321,24 +321,14 @@ export class Exports {
 	}
 }
 
-/** Time after which the export yields to the event loop, in ms. */
-const SLICE_MS = 8;
-
 /** Yields `first` and then the remaining chunks, letting other work run between time slices. */
-async function* resumed<T>(
-	first: IteratorResult<T>,
-	rest: AsyncGenerator<T>,
-	clock: Clock,
-): AsyncGenerator<T> {
+async function* resumed<T>(first: IteratorResult<T>, rest: AsyncGenerator<T>): AsyncGenerator<T> {
 	if (first.done === true) return;
 	try {
 		yield first.value;
-		let began = clock.monotonic();
 		for await (const chunk of rest) {
 			yield chunk;
-			if (clock.monotonic() - began < SLICE_MS) continue;
-			await nextTurn();
-			began = clock.monotonic();
+			await yieldIfBusy();
 		}
 	} finally {
 		await rest.return(undefined);

@@ -1,6 +1,6 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { type AttributeMetadata, typeOfAttribute } from "@sensocto/protocol";
 import { WaveformIntervals } from "@sensocto/signals";
+import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { StagedSamples } from "../../storage/history/staging/staged-samples.ts";
 import type { SeriesHandle } from "../../storage/history/write/series-handle.ts";
 import { storageKind } from "../samples/attribute.ts";
@@ -51,7 +51,7 @@ export async function deriveBeats(
 				detector.push(times.subarray(from, to), (values as Float64Array).subarray(from, to));
 				await staged.waitForCapacity(2 * beats);
 				beats = 0;
-				await nextTurn();
+				await yieldIfBusy();
 			}
 	}
 }

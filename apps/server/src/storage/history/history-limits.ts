@@ -64,8 +64,6 @@ export const HISTORY = {
 	maintenanceShare: { least: 0.05, most: 0.25, fullBacklog: 5_000 },
 	/** Polling interval of maintenance, in ms. Maintenance also pauses this long while the write queue is deep. */
 	maintenancePauseMs: 5_000,
-	/** Number of samples processed before yielding to the event loop. */
-	maintenanceSlice: 8_192,
 	/** Initial and maximum number of series merged per transaction. The batch size adapts to `maintenanceBatchMs`. */
 	maintenanceSeries: { first: 16, most: 1_000 },
 	/** Target duration of one transaction, in ms. It blocks writers that store samples for the same hour. */

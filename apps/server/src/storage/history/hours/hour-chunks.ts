@@ -1,7 +1,7 @@
-import { setImmediate } from "node:timers/promises";
 import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
+import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import { HISTORY } from "../history-limits.ts";
 import { isPacked } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
@@ -150,13 +150,9 @@ export async function inSlices(
 	chunks: readonly HourChunk[],
 	visit: (chunk: HourChunk) => void,
 ): Promise<void> {
-	let samples = 0;
 	for (const chunk of chunks) {
+		await yieldIfBusy();
 		visit(chunk);
-		samples += chunk.dt.length;
-		if (samples < HISTORY.maintenanceSlice) continue;
-		samples = 0;
-		await setImmediate();
 	}
 }
 
