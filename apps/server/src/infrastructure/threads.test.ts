@@ -32,6 +32,6 @@ it("stops a job that is aborted, and throws the reason", async () => {
 		if (n === 2) abort.abort(reason);
 		return n;
 	};
-	await expect(summingThreads.run(1_000, { term }, abort.signal)).rejects.toBe(reason);
+	await expect(summingThreads.run(1_000, { term }, { signal: abort.signal })).rejects.toBe(reason);
 	expect((await summingThreads.run(3, calls)).sum).toBe(3);
 });

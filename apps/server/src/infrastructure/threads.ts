@@ -1,9 +1,9 @@
 import { on } from "node:events";
-import { parentPort, receiveMessageOnPort, Worker, workerData } from "node:worker_threads";
+import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { type ErrorCode, SensoctoError } from "@sensocto/protocol";
-
-/** Time after which an unused thread is stopped to free its memory, in ms. */
-const IDLE_MS = 60_000;
+import { getOrInsert } from "./get-or-insert.ts";
+import { type LaneName, THREAD_LANES } from "./thread-lanes.ts";
+import { ThreadPool } from "./thread-pool.ts";
 
 /** Functions of the main thread that a job may call. Their arguments and results are copied. */
 // biome-ignore lint/suspicious/noExplicitAny: matches functions with any parameters
@@ -20,22 +20,25 @@ export type CopiedError = Pick<SensoctoError, "details"> & { readonly code: Erro
 type Outcome = { readonly value: unknown } | { readonly error: CopiedError };
 type FromThread = Outcome | { readonly call: string; readonly parameters: unknown[] };
 
-interface Thread {
-	readonly worker: Worker;
-	/** Set to 1 when the result of a call has been posted. */
-	readonly isAnswered: Int32Array;
-	timer?: NodeJS.Timeout;
+/** Options of one job. */
+export interface ThreadJobOptions {
+	/** The id of the person who waits for the job. Callers take turns; those without an id count as one. */
+	readonly caller?: string | null | undefined;
+	/** Stops the job's thread. */
+	readonly signal?: AbortSignal;
 }
+
+const pools = new Map<LaneName, ThreadPool>();
 
 /**
  * Runs a function on worker threads, for work whose duration depends on the size of a user's input.
  *
- * Create it at the top level of a module, which each thread loads. A job gets an idle thread or a new one, so the caller
- * must limit the number of concurrent jobs.
+ * Create it at the top level of a module, which each thread loads. A job waits for a thread of its lane in
+ * {@link THREAD_LANES}, so callers need no limit of their own.
  */
 export class Threads<Input, C extends Calls, Result> {
 	readonly #url: string;
-	readonly #idle: Thread[] = [];
+	readonly #pool: ThreadPool;
 
 	/**
 	 * @param url The `import.meta.url` of the module.
@@ -43,10 +46,12 @@ export class Threads<Input, C extends Calls, Result> {
 	 */
 	constructor(
 		url: string,
+		lane: LaneName,
 		job: (input: Input, calls: Blocking<C>) => Result | Promise<Result>,
 		buffersOf: (result: Result) => ArrayBuffer[] = () => [],
 	) {
 		this.#url = url;
+		this.#pool = getOrInsert(pools, lane, () => new ThreadPool(THREAD_LANES[lane]));
 		if (workerData?.url !== url) return;
 		const calls = new Proxy({} as Blocking<C>, {
 			get:
@@ -66,14 +71,28 @@ export class Threads<Input, C extends Calls, Result> {
 	}
 
 	/**
-	 * Runs one job.
-	 * @param signal stops the job's thread
-	 * @throws the error of the job or of one of its calls, or the abort reason
+	 * Runs one job when a thread is free.
+	 * @throws the lane's `busy` error, the error of the job or of one of its calls, or the abort reason
 	 */
-	async run(input: Input, calls: C, signal?: AbortSignal): Promise<Result> {
-		const thread = this.#idle.pop() ?? this.#start();
+	run(input: Input, calls: C, options: ThreadJobOptions = {}): Promise<Result> {
+		return this.withThread(options, (run) => run(input, calls));
+	}
+
+	/**
+	 * Like {@link run}, for a job whose input is read only when a thread is free.
+	 * @param work may call `run` once, and must not start another job of the same lane
+	 */
+	withThread<T>(
+		{ caller, signal }: ThreadJobOptions,
+		work: (run: (input: Input, calls: C) => Promise<Result>) => Promise<T>,
+	): Promise<T> {
+		const run = (input: Input, calls: C): Promise<Result> => this.#run(input, calls, signal);
+		return this.#pool.queue.run(caller ?? "", () => work(run));
+	}
+
+	async #run(input: Input, calls: C, signal: AbortSignal | undefined): Promise<Result> {
+		const thread = this.#pool.acquire(this.#url);
 		const { isAnswered, worker } = thread;
-		clearTimeout(thread.timer);
 		let outcome: Outcome | undefined;
 		try {
 			worker.postMessage(input);
@@ -89,27 +108,10 @@ export class Threads<Input, C extends Calls, Result> {
 		} catch (error) {
 			throw signal?.aborted ? signal.reason : error;
 		} finally {
-			if (outcome === undefined) void worker.terminate();
-			else this.#park(thread);
+			if (outcome === undefined) this.#pool.stop(thread);
+			else this.#pool.release(thread);
 		}
 		return unwrap(outcome!) as Result;
-	}
-
-	#start(): Thread {
-		const isAnswered = new Int32Array(new SharedArrayBuffer(4));
-		return {
-			isAnswered,
-			worker: new Worker(new URL(this.#url), { workerData: { url: this.#url, isAnswered } }),
-		};
-	}
-
-	#park(thread: Thread): void {
-		this.#idle.push(thread);
-		thread.worker.unref();
-		thread.timer = setTimeout(() => {
-			this.#idle.splice(this.#idle.indexOf(thread), 1);
-			void thread.worker.terminate();
-		}, IDLE_MS).unref();
 	}
 }
 

@@ -10,7 +10,7 @@ const MAX_CACHED = 16;
 
 type Outcome = Scenario | Pick<ScenarioError, "problems">;
 
-const threads = new Threads(import.meta.url, (yaml: string): Outcome => {
+const threads = new Threads(import.meta.url, "other", (yaml: string): Outcome => {
 	try {
 		return loadScenario(yaml);
 	} catch (error) {
@@ -21,21 +21,16 @@ const threads = new Threads(import.meta.url, (yaml: string): Outcome => {
 
 const cache = new BoundedMap<string, Outcome>(MAX_CACHED);
 
-/** Runs one job at a time. */
-let queue: Promise<unknown> = Promise.resolve();
-
 /** Like `loadScenario`, but does not block the event loop. @throws ScenarioError */
 export async function parseScenario(yaml: string): Promise<Scenario> {
 	if (yaml.length <= MAX_INLINE_LENGTH) return loadScenario(yaml);
-	const outcome = cache.get(yaml) ?? (await enqueue(yaml));
+	const outcome = cache.get(yaml) ?? (await parseOnThread(yaml));
 	cache.set(yaml, outcome);
 	if ("problems" in outcome) throw new ScenarioError(outcome.problems);
 	return outcome;
 }
 
-function enqueue(yaml: string): Promise<Outcome> {
-	const job = queue.then(() => cache.get(yaml) ?? threads.run(yaml, {}));
-	// The caller gets the error.
-	queue = job.catch(() => {});
-	return job;
+/** Checks the cache again, because an earlier job may have parsed the same text. */
+function parseOnThread(yaml: string): Promise<Outcome> {
+	return threads.withThread({ caller: "scenarios" }, async (run) => cache.get(yaml) ?? run(yaml, {}));
 }

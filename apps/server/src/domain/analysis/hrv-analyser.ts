@@ -1,9 +1,8 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Waveform } from "@sensocto/signals";
-import type { Identity } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import type { Exports } from "../exports/exports.ts";
-import type { AnalysisQueue } from "./analysis-queue.ts";
 import { type HrvJob, type HrvResult, hrvThreads } from "./hrv-thread.ts";
 import { preferCorrected } from "./read-beats.ts";
 import { servePages } from "./signal-pages.ts";
@@ -29,16 +28,14 @@ type SensorHrv = HrvResult & {
 /** Computes heart rate variability from stored signals, for callers who may export them. */
 export class HrvAnalyser {
 	readonly #exports: Pick<Exports, "read">;
-	readonly #queue: AnalysisQueue;
 
-	constructor(exports: Pick<Exports, "read">, queue: AnalysisQueue) {
+	constructor(exports: Pick<Exports, "read">) {
 		this.#exports = exports;
-		this.#queue = queue;
 	}
 
 	/** @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link Exports.read} */
 	analyse(who: Identity, request: HrvRequest): Promise<SensorHrv> {
-		return this.#queue(who, async () => {
+		return hrvThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
 			const { attributeId, range, sensorId, ...job } = request;
 			const all = await this.#exports.read(who, sensorId, attributeId, range, { pageSamples: PAGE_SAMPLES });
 			const signals = await preferCorrected(all);
@@ -54,7 +51,7 @@ export class HrvAnalyser {
 				attribute_id: signal.attributeId,
 				source,
 				corrections: signal.corrections?.length ?? 0,
-				...(await hrvThreads.run({ info: info!, ...job }, calls)),
+				...(await run({ info: info!, ...job }, calls)),
 			};
 		});
 	}

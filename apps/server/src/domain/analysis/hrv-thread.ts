@@ -23,6 +23,7 @@ export type HrvResult = HrvAnalysis & { readonly beats?: BeatList | null };
 /** Computes the heart rate variability of an ECG, a pulse wave or intervals. A job may throw `cannot_analyse`. */
 export const hrvThreads = new Threads<HrvJob & { info: SignalInfo }, PageCalls, HrvResult>(
 	import.meta.url,
+	"analyses",
 	async ({ info, listsBeats, ...options }, calls) => {
 		const { intervals, recorded, tooSlowHz } = await readBeats(withPages(info, calls), MAX_INTERVALS);
 		if (tooSlowHz !== undefined)

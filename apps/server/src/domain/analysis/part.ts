@@ -1,14 +1,12 @@
 import type { Base } from "../../part.ts";
 import type { ExportsPart } from "../exports/part.ts";
-import { analysisQueue } from "./analysis-queue.ts";
 import { HrvAnalyser } from "./hrv-analyser.ts";
 import { SynchronyAnalyser } from "./synchrony-analyser.ts";
 
 /** Analysis of stored signals. */
-export function analysisPart({ clock, parts }: Base, { exports }: { exports: ExportsPart }) {
-	const queue = analysisQueue(clock);
-	const hrv = new HrvAnalyser(exports.signals, queue);
-	const synchrony = new SynchronyAnalyser(exports.signals, queue);
+export function analysisPart({ parts }: Base, { exports }: { exports: ExportsPart }) {
+	const hrv = new HrvAnalyser(exports.signals);
+	const synchrony = new SynchronyAnalyser(exports.signals);
 	return parts.make(
 		{
 			resources: {
@@ -19,7 +17,7 @@ export function analysisPart({ clock, parts }: Base, { exports }: { exports: Exp
 				},
 			},
 		},
-		{ hrv, queue, synchrony },
+		{ hrv, synchrony },
 	);
 }
 

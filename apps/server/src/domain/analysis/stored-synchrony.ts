@@ -124,7 +124,7 @@ export const synchronyThreads = new Threads<
 	},
 	PageCalls,
 	StoredSynchrony
->(import.meta.url, ({ group, kind, parts, range, stepMs }, calls) => {
+>(import.meta.url, "analyses", ({ group, kind, parts, range, stepMs }, calls) => {
 	const members = group.map(([sensorId, info]) => {
 		const signal = info && withPages(info, calls);
 		return { sensorId, signal: signal && kind !== "respiration" ? asIntervals(signal) : signal };

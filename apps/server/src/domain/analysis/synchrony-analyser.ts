@@ -2,11 +2,10 @@ import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } from "@sensocto/protocol";
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import type { SessionPart } from "@sensocto/signals";
-import type { Identity } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import type { Exports } from "../exports/exports.ts";
 import { COMPARED_TYPES } from "../synchrony/phase-input.ts";
-import type { AnalysisQueue } from "./analysis-queue.ts";
 import { preferCorrected } from "./read-beats.ts";
 import { type SignalInfo, servePages } from "./signal-pages.ts";
 import { neededRange, synchronyThreads } from "./stored-synchrony.ts";
@@ -32,11 +31,9 @@ export interface SynchronyRequest {
 /** Computes the synchrony of stored signals, for callers who may export them. */
 export class SynchronyAnalyser {
 	readonly #exports: Pick<Exports, "read">;
-	readonly #queue: AnalysisQueue;
 
-	constructor(exports: Pick<Exports, "read">, queue: AnalysisQueue) {
+	constructor(exports: Pick<Exports, "read">) {
 		this.#exports = exports;
-		this.#queue = queue;
 	}
 
 	/**
@@ -59,7 +56,7 @@ export class SynchronyAnalyser {
 			throw new SensoctoError("cannot_analyse", {
 				received: phrase`The synchrony of ${count} sensors can cover at most ${hours} hours`,
 			});
-		return this.#queue(who, async () => {
+		return synchronyThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
 			for (const requestedId of new Set(sensorIds)) {
 				const all = await this.#exports.read(who, requestedId, undefined, neededRange(range), {
@@ -80,7 +77,7 @@ export class SynchronyAnalyser {
 				sensorId,
 				signal && infos.shift(),
 			]);
-			return synchronyThreads.run({ kind, group, range, stepMs, parts }, calls);
+			return run({ kind, group, range, stepMs, parts }, calls);
 		});
 	}
 }

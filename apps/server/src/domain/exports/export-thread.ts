@@ -13,30 +13,34 @@ type Chunk = string | Uint8Array;
 type Job = Omit<Exported, "signals"> & { readonly format: ExportFormat; readonly infos: SignalInfo[] };
 type Calls = PageCalls & { readonly emit: (chunk: Chunk) => Promise<void> };
 
-const threads = new Threads<Job, Calls, void>(import.meta.url, async ({ format, infos, ...rest }, calls) => {
-	const signals = infos.map((info) => withPages(info, calls));
-	let text = "";
-	for await (const chunk of WRITERS[format].write({ ...rest, signals })) {
-		// A format generates either texts or bytes.
-		if (typeof chunk === "string") text += chunk;
-		else calls.emit(chunk);
-		if (text.length < MIN_TEXT_LENGTH) continue;
-		calls.emit(text);
-		text = "";
-	}
-	if (text !== "") calls.emit(text);
-});
+const threads = new Threads<Job, Calls, void>(
+	import.meta.url,
+	"exports",
+	async ({ format, infos, ...rest }, calls) => {
+		const signals = infos.map((info) => withPages(info, calls));
+		let text = "";
+		for await (const chunk of WRITERS[format].write({ ...rest, signals })) {
+			// A format generates either texts or bytes.
+			if (typeof chunk === "string") text += chunk;
+			else calls.emit(chunk);
+			if (text.length < MIN_TEXT_LENGTH) continue;
+			calls.emit(text);
+			text = "";
+		}
+		if (text !== "") calls.emit(text);
+	},
+);
 
 /**
  * Generates a file on a worker thread, at the pace of the consumer. Closing the generator stops the thread.
  *
- * @param enqueue Runs the job when a thread may be used.
+ * @param caller The id of the person who downloads the file.
  */
 export async function* writeOnThread(
 	format: ExportFormat,
 	{ signals, ...rest }: Exported,
 	clock: Clock,
-	enqueue: (job: () => Promise<void>) => Promise<void>,
+	caller: string | undefined,
 ): AsyncGenerator<Chunk> {
 	let output: TransformStreamDefaultController<Chunk>;
 	const { readable, writable } = new TransformStream<Chunk, Chunk>({
@@ -48,7 +52,8 @@ export async function* writeOnThread(
 		await writer.write(chunk).finally(() => clock.clearTimeout(timer));
 	};
 	const [infos, calls] = servePages(signals);
-	enqueue(() => threads.run({ ...rest, format, infos }, { ...calls, emit }))
+	threads
+		.run({ ...rest, format, infos }, { ...calls, emit }, { caller })
 		.then(() => writer.close())
 		.catch((error) => output.error(error));
 	yield* readable;

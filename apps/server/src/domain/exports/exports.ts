@@ -25,7 +25,6 @@ import {
 	type StoredSignal,
 } from "../../storage/history/read/stored-signals.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
-import { type AnalysisQueue, analysisQueue } from "../analysis/analysis-queue.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
@@ -97,12 +96,9 @@ export interface ExportsContext {
 /** Exports stored signals to files, for callers who may see them. */
 export class Exports {
 	readonly #context: ExportsContext;
-	/** A queue of its own, because a slow download must not delay analyses. */
-	readonly #queue: AnalysisQueue;
 
 	constructor(context: ExportsContext) {
 		this.#context = context;
-		this.#queue = analysisQueue(context.clock);
 	}
 
 	/**
@@ -143,7 +139,7 @@ export class Exports {
 		const people = format === "bids" ? await this.#peopleOf(who, [...offsets.keys()]) : [];
 		const exported = { signals, notes, participants, people, keepsDetails, nowMs: clock.now() };
 		const chunks = ON_THREAD.has(format)
-			? writeOnThread(format, exported, clock, (job) => this.#queue(who, job))
+			? writeOnThread(format, exported, clock, personOf(who)?.id)
 			: WRITERS[format].write({ ...exported, signals: signals.map(inTimeSlices) });
 		// Generate the first chunk now, so that a rejection occurs before the response starts.
 		const first = await chunks.next();

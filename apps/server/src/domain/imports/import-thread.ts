@@ -124,7 +124,7 @@ function copyable(sensor: StagedSensor): StagedSensor {
 	return { ...sensor, attributes };
 }
 
-const threads = new Threads(import.meta.url, parse);
+const threads = new Threads(import.meta.url, "imports", parse);
 
 /**
  * Parses files on a worker thread, and stages their samples. Returns null if all recordings have been imported before.
@@ -158,7 +158,7 @@ export async function parseOnThread(
 		},
 	};
 	try {
-		return await threads.run(job, calls, signal);
+		return await threads.run(job, calls, { signal });
 	} finally {
 		await staging;
 	}

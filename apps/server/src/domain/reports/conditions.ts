@@ -3,8 +3,7 @@ import { HOUR_MS } from "@sensocto/protocol";
 import type { ConditionReport } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { withListedIds } from "../../policy/identity.ts";
+import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
@@ -33,7 +32,7 @@ type Job = ConditionQuery & { readonly infos: SignalInfo[]; readonly notes: Name
 type Calls = PageCalls & { readonly open: (from: number, to: number) => Promise<SignalInfo[]> };
 type Result = { events: string[]; rows: Omit<ConditionReport["rows"][number], "sensor" | "sensor_id">[] };
 
-const threads = new Threads<Job, Calls, Result>(import.meta.url, async (job, calls) => {
+const threads = new Threads<Job, Calls, Result>(import.meta.url, "analyses", async (job, calls) => {
 	const { detrend, event, infos, length_s, notes: all, sensors } = job;
 	for (const info of infos) all.push(...(await readEvents(withPages(info, calls))));
 	all.sort((a, b) => a.from - b.from);
@@ -70,14 +69,14 @@ const threads = new Threads<Job, Calls, Result>(import.meta.url, async (job, cal
 const iso = (ms: number): string => new Date(ms).toISOString();
 
 /** Dependencies of {@link conditionReport}. */
-export interface ConditionsContext extends Pick<ReportsContext, "exports" | "queue"> {
+export interface ConditionsContext extends Pick<ReportsContext, "exports"> {
 	readonly annotations: Pick<Annotations, "ofSensor">;
 	readonly imports: Pick<ImportStore, "sensorsOfSameFile">;
 }
 
 /** Measures sensors in the phases that events mark. The caller must be allowed to export the sensors and the events. */
 export async function conditionReport(
-	{ annotations, exports, imports, queue }: ConditionsContext,
+	{ annotations, exports, imports }: ConditionsContext,
 	who: Identity,
 	query: ConditionQuery,
 	range: TimeRange,
@@ -104,8 +103,9 @@ export async function conditionReport(
 			[infos, pages] = servePages(await read(id, within));
 			return infos;
 		};
+		const caller = personOf(who)?.id;
 		const calls: Calls = { open, page: (number, isFirst) => pages.page(number, isFirst) };
-		const { events, rows } = await queue(who, () => threads.run({ ...query, infos, notes }, calls));
+		const { events, rows } = await threads.run({ ...query, infos, notes }, calls, { caller });
 		report.events = [...new Set([...report.events, ...events])];
 		report.rows.push(...rows.map((row) => ({ sensor_id: id, sensor: own[0]?.sensorName ?? id, ...row })));
 	}

@@ -38,8 +38,8 @@ export function reportsPart(
 		sessions: sessions.sessions,
 		store: rooms.store,
 	});
-	const { queue, synchrony } = analysis;
-	const context = { queue, synchrony, annotations: rooms.annotations, exports: exports.signals };
+	const { synchrony } = analysis;
+	const context = { synchrony, annotations: rooms.annotations, exports: exports.signals };
 	const reports = new Reports({ ...context, access });
 	return parts.make({}, { context, reports });
 }

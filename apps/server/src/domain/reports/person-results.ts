@@ -3,6 +3,7 @@ import { MINUTE_MS } from "@sensocto/protocol";
 import type { Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
 import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import { phaseCoherence } from "./coherence-results.ts";
@@ -34,6 +35,7 @@ interface Job extends Pick<Report, "detrend" | "step_ms"> {
 
 const threads = new Threads<Job, PageCalls, { results: Results; hasSignals: boolean }>(
 	import.meta.url,
+	"analyses",
 	async (job, calls) => {
 		const tracks: Track[] = [];
 		for (const infos of Map.groupBy(job.infos, ({ sensorId }) => sensorId).values())
@@ -47,13 +49,16 @@ const threads = new Threads<Job, PageCalls, { results: Results; hasSignals: bool
 
 /** Reads a person's signals and measures them on a worker thread. `hasSignals` is false if none of them is relevant. */
 export function analysePerson(
+	who: Identity,
 	{ id, name }: Member,
-	signals: readonly ExportedSignal[],
+	read: () => Promise<readonly ExportedSignal[]>,
 	outline: Subject["outline"],
 	options: Pick<Job, "detrend" | "step_ms">,
 ): ReturnType<typeof threads.run> {
-	const [infos, calls] = servePages(signals);
-	return threads.run({ member: { id, name }, infos, outline, ...options }, calls);
+	return threads.withThread({ caller: personOf(who)?.id }, async (run) => {
+		const [infos, calls] = servePages(await read());
+		return run({ member: { id, name }, infos, outline, ...options }, calls);
+	});
 }
 
 /** Measures a person in each phase and each step. */

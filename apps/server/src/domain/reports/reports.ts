@@ -3,7 +3,6 @@ import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } f
 import type { Comparison, Progress, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import { withListedIds } from "../../policy/identity.ts";
-import type { AnalysisQueue } from "../analysis/analysis-queue.ts";
 import { hasSamples } from "../analysis/read-beats.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
 import type { Exports } from "../exports/exports.ts";
@@ -34,7 +33,6 @@ export const LEAD_IN_MS = 45_000;
 export interface ReportsContext {
 	readonly access: ReportAccess;
 	readonly exports: Pick<Exports, "read">;
-	readonly queue: AnalysisQueue;
 	readonly synchrony: Pick<SynchronyAnalyser, "analyse">;
 }
 
@@ -161,9 +159,8 @@ export class Reports {
 	}
 
 	#analyse(who: Identity, member: Member, subject: Subject, options: Pick<Report, "detrend" | "step_ms">) {
-		return this.#context.queue(who, async () =>
-			analysePerson(member, (await this.#signals(who, member, subject)).flat(), subject.outline, options),
-		);
+		const read = async () => (await this.#signals(who, member, subject)).flat();
+		return analysePerson(who, member, read, subject.outline, options);
 	}
 
 	/** Leaves out a sensor that has been deleted, has stored nothing or is no longer shared. */

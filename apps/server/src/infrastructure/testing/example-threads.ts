@@ -6,7 +6,7 @@ export const summingThreads = new Threads<
 	number,
 	{ term: (n: number) => Promise<number> },
 	{ sum: number; threadId: number }
->(import.meta.url, (count, { term }) => ({
+>(import.meta.url, "analyses", (count, { term }) => ({
 	sum: [...Array(count).keys()].reduce((sum, n) => sum + term(n), 0),
 	threadId,
 }));

@@ -19,15 +19,19 @@ interface Job {
 }
 
 /** The library needs an application to describe, so the thread builds one that never listens. */
-const renderers = new Threads(import.meta.url, async ({ format, header, routes }: Job): Promise<string> => {
-	const app = Fastify();
-	app.setValidatorCompiler(() => () => true);
-	app.setSerializerCompiler(() => JSON.stringify);
-	await app.register(swagger, { openapi: header });
-	for (const route of routes) app.route({ ...route, handler: () => {} });
-	await app.ready();
-	return format === "yaml" ? app.swagger({ yaml: true }) : JSON.stringify(app.swagger());
-});
+const renderers = new Threads(
+	import.meta.url,
+	"other",
+	async ({ format, header, routes }: Job): Promise<string> => {
+		const app = Fastify();
+		app.setValidatorCompiler(() => () => true);
+		app.setSerializerCompiler(() => JSON.stringify);
+		await app.register(swagger, { openapi: header });
+		for (const route of routes) app.route({ ...route, handler: () => {} });
+		await app.ready();
+		return format === "yaml" ? app.swagger({ yaml: true }) : JSON.stringify(app.swagger());
+	},
+);
 
 /**
  * The OpenAPI document of an application, which is generated on first use.

@@ -24,7 +24,6 @@ import type { Clock } from "@sensocto/supervision";
 import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
 import { type Blocking, type CopiedError, Threads } from "../../infrastructure/threads.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
-import { FairQueue } from "../../storage/history/read/fair-queue.ts";
 import { type Announced, type Publication, readPublication } from "../mqtt/publication.ts";
 import { isRepetition } from "../mqtt/retained.ts";
 import type { Announcements } from "./announcements.ts";
@@ -225,7 +224,7 @@ function* restored(events: readonly Uint8Array[]): Generator<SensorEvent> {
 	for (const event of events) yield deserialize(event);
 }
 
-const threads = new Threads(import.meta.url, readInThread, ({ sensors }) =>
+const threads = new Threads(import.meta.url, "messages", readInThread, ({ sensors }) =>
 	sensors.flatMap(({ events }) => events.map(({ buffer }) => buffer)),
 );
 
@@ -249,19 +248,10 @@ export interface MessageReaderContext extends InboxContext {
 /** Reads the messages of HTTP and MQTT devices. Large ones are read on worker threads, where their senders take turns. */
 export class MessageReader {
 	readonly #context: MessageReaderContext;
-	readonly #queue: FairQueue;
 	readonly #zones = timeZones(() => this.#context.clock.now());
 
 	constructor(context: MessageReaderContext) {
 		this.#context = context;
-		const busy = () => new SensoctoError("server_full", { of: phrase`memory`, retry_after: 5 });
-		this.#queue = new FairQueue({
-			clock: context.clock,
-			concurrency: 2,
-			limit: 1_000,
-			waitMs: 120_000,
-			busy,
-		});
 	}
 
 	/** Reads a message. @throws SensoctoError as {@link Inbox.read} does, or `server_full` if too many are waiting */
@@ -352,18 +342,17 @@ export class MessageReader {
 		}
 		const stored = attributesOf(sender);
 		const job = { topic, payload, format, at, mappings: mappings.of(owner, topic) };
-		const message = await this.#queue.run(owner ?? "", () =>
-			threads.run(job, {
-				...announced,
-				offsetOf,
-				setupOf,
-				known: (sensorId, name) => {
-					const found = stored(sensorId, name) ?? declared?.(sensorId, name);
-					return found && { ...found, type: found.type.type };
-				},
-				unrecognised: (sample) => unrecognised.put({ ...sample, owner }),
-			}),
-		);
+		const calls: JobCalls = {
+			...announced,
+			offsetOf,
+			setupOf,
+			known: (sensorId, name) => {
+				const found = stored(sensorId, name) ?? declared?.(sensorId, name);
+				return found && { ...found, type: found.type.type };
+			},
+			unrecognised: (sample) => unrecognised.put({ ...sample, owner }),
+		};
+		const message = await threads.run(job, calls, { caller: owner });
 		const sensors = message.sensors.map((sensor) => ({
 			...sensor,
 			events: restored(sensor.events),
