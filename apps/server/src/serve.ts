@@ -4,6 +4,7 @@ import { importAuthLibrary } from "./accounts/users/auth.ts";
 import { type Config, ConfigError, readConfig } from "./config.ts";
 import { drainLimitMs, FINISH_LIMIT_MS } from "./drain.ts";
 import { createLog } from "./infrastructure/log/create-log.ts";
+import { rememberOwnCode } from "./infrastructure/own-code.ts";
 import { followParent } from "./multi-process/follow-parent.ts";
 import { LocalServer } from "./multi-process/local-server.ts";
 import { SUCCESSOR_VARIABLE } from "./multi-process/messages.ts";
@@ -27,6 +28,7 @@ const PROGRAM = path.join(import.meta.dirname, `main${path.extname(import.meta.f
  */
 export async function serve(readEnvironment: () => Environment): Promise<void> {
 	const config = configOrExit();
+	rememberOwnCode();
 	const log = createLog(config.logLevel, config.logFormat);
 	// There is nowhere to report that the error output of a child process could not be forwarded.
 	process.stderr.on("error", () => {});

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { freePort, waitUntil } from "@sensocto/testkit";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { isAlive } from "../src/infrastructure/database/embedded/postmaster-pid.ts";
 import { connect, RoomClient } from "./harness/cluster-clients.ts";
 import { LACKS_NATS } from "./harness/cluster-rig.ts";
@@ -111,6 +111,25 @@ describe.skipIf(process.platform !== "linux")("reloading a single server", { tim
 		await expectFailure("A change of WEB_CONCURRENCY needs a restart.");
 		expect([client.joins, client.channel.state]).toEqual([1, "joined"]);
 		await socket.close();
+	});
+
+	it("runs its threads and its backup program from the previous code after a failed reload", async () => {
+		const broken = "infrastructure/threads.ts";
+		const deleted = ["domain/imports/import-thread.ts", "cli/backup-program.ts"];
+		onTestFinished(() => {
+			for (const file of [broken, ...deleted]) installation.edit(file, (code) => code);
+		});
+		installation.edit(broken, (code) => `${code}\nthrow new Error("broken build");`);
+		for (const file of deleted) installation.delete(file);
+		await expectFailure("The new code could not load");
+
+		const upload = { method: "POST", body: "time,level\n1700000000000,1\n1700000001000,2\n" };
+		const imported = await server.request("/api/imports?name=tank.csv&wait=60", upload);
+		expect(imported.body).toMatchObject({ import: { state: "done" } });
+		const backups = async () => (await server.request("/api/admin/backups")).body;
+		await post("/api/admin/backups", {});
+		await expect.poll(backups, WITHIN).toMatchObject({ running: false });
+		expect(await backups()).toMatchObject({ backups: [expect.anything()] });
 	});
 
 	it("continues a session, playback and a slow request across a further reload", async () => {

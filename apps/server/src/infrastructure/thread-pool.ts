@@ -1,6 +1,7 @@
 import { Worker } from "node:worker_threads";
 import { systemClock } from "@sensocto/supervision";
 import { FairQueue } from "./fair-queue.ts";
+import { ownCodeOptions } from "./own-code.ts";
 import type { LaneLimits } from "./thread-lanes.ts";
 
 /** Time after which an unused thread is stopped to free its memory, in ms. */
@@ -61,7 +62,7 @@ export class ThreadPool {
 
 	#start(url: string): Thread {
 		const isAnswered = new Int32Array(new SharedArrayBuffer(4));
-		const worker = new Worker(new URL(url), { workerData: { url, isAnswered } });
+		const worker = new Worker(new URL(url), { execArgv: ownCodeOptions(), workerData: { url, isAnswered } });
 		this.#size += 1;
 		return { url, worker, isAnswered };
 	}

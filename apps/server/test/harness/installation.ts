@@ -42,6 +42,12 @@ export class Installation {
 		writeFileSync(target, change(original));
 	}
 
+	/** Deletes a file below `apps/server/src`. {@link edit} restores it. */
+	delete(file: string): void {
+		this.edit(file, (code) => code);
+		rmSync(path.join(this.#folder, "apps/server/src", file));
+	}
+
 	/** Installs code whose HTTP responses have the header `x-build`. */
 	install(build: string): void {
 		this.edit("web/http/http-server.ts", (code) =>

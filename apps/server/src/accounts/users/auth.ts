@@ -5,12 +5,14 @@ import type { FastifyRequest } from "fastify";
 import type { Kysely } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { pinOwnImports } from "../../infrastructure/own-code.ts";
 import type { User } from "../../policy/identity.ts";
 import type { AuthContext } from "./auth-options.ts";
 import type { Endpoints } from "./openid-provider.ts";
 
 /** Imports the authentication library. The first call blocks the event loop for about half a second. */
 export function importAuthLibrary() {
+	pinOwnImports();
 	return Promise.all([import("better-auth"), import("./auth-options.ts")]);
 }
 

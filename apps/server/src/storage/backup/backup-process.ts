@@ -2,6 +2,7 @@ import { fork } from "node:child_process";
 import path from "node:path";
 import { createInterface } from "node:readline";
 import { orAborted } from "../../infrastructure/or-aborted.ts";
+import { ownCodeOptions } from "../../infrastructure/own-code.ts";
 
 /** The program has the same extension as this file, which is `.js` after compilation. */
 const PROGRAM = path.join(
@@ -23,7 +24,10 @@ export async function runBackupProcess(
 	warn: (line: string) => void,
 ): Promise<number> {
 	signal.throwIfAborted();
-	const child = fork(PROGRAM, [file], { execArgv: [], stdio: ["ignore", "ignore", "pipe", "ipc"] });
+	const child = fork(PROGRAM, [file], {
+		execArgv: ownCodeOptions() ?? [],
+		stdio: ["ignore", "ignore", "pipe", "ipc"],
+	});
 	createInterface({ input: child.stderr! }).on("line", warn);
 	const ended = new Promise<BackupOutcome>((resolve, reject) => {
 		child.on("message", resolve);

@@ -9,6 +9,7 @@ import {
 	readCertificate,
 } from "../../infrastructure/certificate-files.ts";
 import type { Listeners } from "../../infrastructure/listeners.ts";
+import { pinOwnImports } from "../../infrastructure/own-code.ts";
 import type { HttpServer } from "../http/http-server.ts";
 import { HttpsListener } from "./https-listener.ts";
 import type { Hosts } from "./share-urls.ts";
@@ -116,6 +117,7 @@ export class ShareServer implements Worker {
 	async #certificate(): Promise<TlsCredentials> {
 		const { clock, dataDir, given, hosts } = this.#context;
 		if (given !== undefined) return { ...(await readCertificate(given)), root: null };
+		pinOwnImports();
 		// Imported lazily, so that only servers with sharing enabled load it.
 		const { loadOrCreateCertificate } = await import("./certificates/stored-certificate.ts");
 		const { addresses, names } = hosts();

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import path from "node:path";
 import type { Duplex } from "node:stream";
 import type { Scope } from "@sensocto/supervision";
+import { ownCodeOptions } from "../../../infrastructure/own-code.ts";
 import { FrameReader, frame } from "../frames.ts";
 import type { OpenLink } from "../link.ts";
 import {
@@ -33,7 +34,7 @@ export interface EndpointExit {
 export type LaunchProgram = (program: string, lockFd: number) => ChildProcess;
 
 export const launchProgram: LaunchProgram = (program, lockFd) =>
-	spawn(process.execPath, [program], {
+	spawn(process.execPath, [...(ownCodeOptions() ?? []), program], {
 		// On Windows, a pending read blocks writes on a plain pipe. Elsewhere, "overlapped" is the same as "pipe".
 		stdio: ["ignore", "ignore", "pipe", "overlapped", lockFd],
 		// Do not pass on the server's settings and secrets. Windows is the exception: programs cannot start there without
