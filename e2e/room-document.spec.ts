@@ -32,12 +32,16 @@ test.use({
 /** Extra time for adding annotations during the outage, in s. Set it for a soak test. */
 const ALONE_SECONDS = Number(process.env.ALONE_SECONDS ?? 0);
 
+const ON_DEVICE = "Saved on this device until the server is reachable";
+
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 declare global {
 	interface Window {
 		/** Data channels that the page created. */
 		dataChannels: RTCDataChannel[];
+		/** What happens to the page's writes of changes. */
+		storage: "works" | "waits" | "fails";
 	}
 }
 
@@ -125,15 +129,15 @@ test("annotations sync between browsers while the server is down, and survive a 
 	await expect(ann.getByTestId("marked").filter({ hasText: "by Bob" })).toBeVisible();
 	await bob.getByRole("button", { name: "Remove before" }).click();
 	await expect(ann.getByTestId("marked")).toHaveCount(2);
-	await expect(ann.getByTestId("marks-saved")).toHaveText(
-		"Saved on this device until the server is reachable",
-	);
+	await expect(ann.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
 	test.setTimeout(test.info().timeout + ALONE_SECONDS * 2_000);
 	const more = await markFor(ALONE_SECONDS, [ann, bob]);
 	await mark(eve, "alone");
+	await expect(eve.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
 	await eve.reload();
 	await expect(eve.getByTestId("marked")).toHaveCount(2);
 	await mark(eve, "after a reload");
+	await expect(eve.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
 	await eve.goto("about:blank");
 
 	const looks: string[] = [];
@@ -163,6 +167,48 @@ test("annotations sync between browsers while the server is down, and survive a 
 	await eve.goto(`/rooms/${lonely}`);
 	await expect(eve.getByTestId("marked")).toHaveCount(3);
 	await expect.poll(() => stored(platform, lonely)).toEqual(["after a reload", "alone", "before"]);
+});
+
+test("an annotation counts as saved on this device only after the browser has committed it", async ({
+	browser,
+	platform,
+}) => {
+	const page = await enter(browser, platform, await makeRoom(platform, "Attic"));
+	const status = page.getByTestId("marks-saved");
+	await mark(page, "online");
+	await expect(status).toHaveText("Saved");
+	await page.waitForFunction(async () => (await caches.match("/")) !== undefined);
+	await platform.halt("SIGKILL");
+	await expect(page.getByTestId("connection-banner")).toBeVisible();
+
+	await page.evaluate(async () => {
+		window.storage = "waits";
+		const opening = indexedDB.open("sensocto-documents");
+		await new Promise((resolve) => opening.addEventListener("success", resolve));
+		// A running transaction delays the later ones.
+		const changes = opening.result.transaction("changes", "readwrite").objectStore("changes");
+		const hold = () => window.storage === "waits" && changes.count().addEventListener("success", hold);
+		hold();
+		const { commit } = IDBTransaction.prototype;
+		IDBTransaction.prototype.commit = function () {
+			if (window.storage === "fails") this.abort();
+			else commit.call(this);
+		};
+	});
+	const setStorage = (storage: Window["storage"]) =>
+		page.evaluate((each) => Object.assign(window, { storage: each }).storage, storage);
+	await mark(page, "slow");
+	await expect(status).toHaveText("Saving");
+	await setStorage("fails");
+	await expect(status).toHaveText(ON_DEVICE);
+	await mark(page, "disk full");
+	await expect(status).toHaveText("Not saved yet. Keep this page open until the server is reachable.");
+	await page.screenshot({ path: "/tmp/q/unsaved.png" });
+	await setStorage("works");
+	await mark(page, "later");
+	await expect(status).toHaveText(ON_DEVICE);
+	await page.reload();
+	await expect(page.getByTestId("marked")).toHaveCount(4);
 });
 
 test("an annotation about a sensor is shown live, and keeps its text while the server is down", async ({

@@ -27,7 +27,7 @@ let listed = $state(PAGE_SIZE);
 /** The annotation that was selected last, if it has no signals to open. */
 let withoutSignals = $state<string>();
 const attempt = new Attempt();
-const { isSaved } = $derived(live.annotations);
+const { isSaved, storageState } = $derived(live.annotations);
 const newest = $derived([...live.annotations.values()].toSorted((a, b) => b.at - a.at));
 
 /** Freezes all plots with the given time in the centre. */
@@ -64,11 +64,15 @@ const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 			<h2>Annotations</h2>
 			{#if isSaved !== undefined}
 				<small data-testid="marks-saved">
-					{isSaved
-						? "Saved"
-						: session.announced
-							? "Saved on this device until the server is reachable"
-							: "Saving"}
+					{#if isSaved}
+						Saved
+					{:else if !session.announced || storageState === "writing"}
+						Saving
+					{:else if storageState === "stored"}
+						Saved on this device until the server is reachable
+					{:else}
+						<span class="text-warn">Not saved yet. Keep this page open until the server is reachable.</span>
+					{/if}
 				</small>
 			{/if}
 		</header>

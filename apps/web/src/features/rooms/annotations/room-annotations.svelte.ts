@@ -5,6 +5,7 @@ import { person as self } from "../../../stores/account/me.svelte.ts";
 import { offlineWork } from "../../../stores/offline-work.svelte.ts";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
+import type { StorageState } from "../document/document-store.ts";
 import type { RoomDocument } from "../document/room-document.ts";
 import { roomApi } from "../room-api.ts";
 import { throttleLatest } from "../throttle-latest.ts";
@@ -17,6 +18,7 @@ interface Shared {
 	readonly annotations: readonly Annotation[];
 	/** Whether the server has stored all changes. */
 	readonly isSaved: boolean;
+	readonly storageState: StorageState;
 }
 
 /** The document loads this long after the first samples, in ms, so that the tiles are drawn first. */
@@ -79,6 +81,11 @@ export class RoomAnnotations {
 	/** Whether the server has stored all annotations; undefined if annotations only appear once they are stored. */
 	get isSaved(): boolean | undefined {
 		return this.#mayWrite() ? this.#shared?.isSaved : undefined;
+	}
+
+	/** Whether this browser has stored all annotations; undefined without a document. */
+	get storageState(): StorageState | undefined {
+		return this.#shared?.storageState;
 	}
 
 	/** Allows the room document to be opened. Returns a function that closes it. */
@@ -175,7 +182,7 @@ export class RoomAnnotations {
 		if (this.#shared === undefined && this.#isListed && !document.isCurrent) return;
 		// A browser with an earlier version can send an annotation about a sensor directly.
 		const annotations = Object.values(document.annotations).filter(({ sensor_id }) => sensor_id === null);
-		this.#shared = { annotations, isSaved: document.isSaved };
+		this.#shared = { annotations, isSaved: document.isSaved, storageState: document.storageState };
 		offlineWork.offer(this.#mayWrite() ? "You can still add annotations." : undefined);
 	}
 }

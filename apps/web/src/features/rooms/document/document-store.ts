@@ -24,6 +24,18 @@ function settled<T>(request: IDBRequest<T>): Promise<T> {
 	});
 }
 
+/** Commits without waiting for the requests' results, which a page that is being closed never receives. */
+function commit(transaction: IDBTransaction): Promise<void> {
+	return new Promise((resolve, reject) => {
+		transaction.addEventListener("complete", () => resolve());
+		transaction.addEventListener("abort", () => reject(transaction.error));
+		transaction.commit();
+	});
+}
+
+/** Whether the browser has committed all changes of a document. */
+export type StorageState = "stored" | "writing" | "failed";
+
 const changesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name, []]);
 
 /**
@@ -34,6 +46,9 @@ const changesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name
 export class DocumentStore {
 	readonly #database: IDBDatabase;
 	readonly #name: string;
+	/** The changes whose transaction has not committed. */
+	readonly #unstored = new Set<DocChange>();
+	#hasFailed = false;
 	#isOpen = true;
 	/** The key for signing annotations, from the last time this browser was connected. */
 	signer: Signer | undefined;
@@ -54,6 +69,11 @@ export class DocumentStore {
 			request.result.createObjectStore("changes", { keyPath: ["name", "hash"] });
 		});
 		return new DocumentStore(await settled(request), name);
+	}
+
+	get state(): StorageState {
+		if (this.#hasFailed) return "failed";
+		return this.#unstored.size === 0 ? "stored" : "writing";
 	}
 
 	/** Opens the document from its stored data. */
@@ -94,10 +114,26 @@ export class DocumentStore {
 		);
 	}
 
-	add(changes: readonly DocChange[]): void {
-		if (!this.#isOpen) return;
-		const stored = this.#database.transaction("changes", "readwrite").objectStore("changes");
-		for (const change of changes) stored.put({ name: this.#name, ...change } satisfies StoredChange);
+	/**
+	 * Stores changes, and retries those that have failed. Resolves when the transaction has ended. {@link state} reports
+	 * the outcome.
+	 */
+	async add(changes: readonly DocChange[]): Promise<void> {
+		for (const change of changes) this.#unstored.add(change);
+		// A change is useless without the earlier ones, so each write includes all that are not committed yet.
+		const batch = [...this.#unstored];
+		if (batch.length === 0) return;
+		try {
+			const transaction = this.#database.transaction("changes", "readwrite");
+			const stored = transaction.objectStore("changes");
+			for (const change of batch) stored.put({ name: this.#name, ...change } satisfies StoredChange);
+			await commit(transaction);
+			for (const change of batch) this.#unstored.delete(change);
+			this.#hasFailed = false;
+		} catch {
+			// The storage is full, or another tab has deleted the database.
+			this.#hasFailed = true;
+		}
 	}
 
 	/** Deletes the document's stored data. */

@@ -1,14 +1,21 @@
 import wasm from "@automerge/automerge/automerge.wasm?url";
 import type { Channel } from "@sensocto/client";
 import { type Annotation, documentTopic } from "@sensocto/protocol";
-import { loadAutomerge, RoomDoc, type SavedDoc, type Signer, syncOverChannel } from "@sensocto/room-doc";
+import {
+	type DocChange,
+	loadAutomerge,
+	RoomDoc,
+	type SavedDoc,
+	type Signer,
+	syncOverChannel,
+} from "@sensocto/room-doc";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { cachePage } from "./cache-page.ts";
-import { DocumentStore } from "./document-store.ts";
+import { DocumentStore, type StorageState } from "./document-store.ts";
 import { PeerConnections } from "./peer-connections.ts";
 
-/** Heartbeat interval for detecting lost messages, in ms. */
+/** Heartbeat interval for detecting lost messages and retrying failed writes, in ms. */
 const HEARTBEAT_MS = 10_000;
 
 interface Callbacks {
@@ -21,6 +28,7 @@ interface Callbacks {
 /** The client's copy of a room document, stored in the browser and synced with the server and with peers. */
 export class RoomDocument {
 	readonly #doc: RoomDoc;
+	readonly #store: DocumentStore | undefined;
 	readonly #channel: Channel;
 	#signer: Signer | undefined;
 	readonly #ends: readonly (() => void)[];
@@ -32,6 +40,7 @@ export class RoomDocument {
 		{ changed, refused }: Callbacks,
 	) {
 		this.#doc = doc;
+		this.#store = store;
 		this.#signer = store?.signer;
 		this.#channel = session.socket.channel(documentTopic(roomId), {
 			// Some browsers have WebRTC disabled.
@@ -39,7 +48,11 @@ export class RoomDocument {
 			signs: true,
 		});
 		const neighbours = new PeerConnections(doc, this.#channel);
-		const beat = setInterval(() => doc.beat(), HEARTBEAT_MS);
+		const write = (changes: readonly DocChange[]): void => void store?.add(changes).then(changed);
+		const beat = setInterval(() => {
+			doc.beat();
+			if (store?.state === "failed") write([]);
+		}, HEARTBEAT_MS);
 		this.#ends = [
 			this.#channel.onJoin((response) => {
 				this.#signer = (response as { signer?: Signer }).signer;
@@ -49,7 +62,7 @@ export class RoomDocument {
 			() => neighbours.close(),
 			() => clearInterval(beat),
 			doc.onChanges((changes) => {
-				store?.add(changes);
+				write(changes);
 				// Notify in a microtask, because the document applies the changes only after this callback returns.
 				queueMicrotask(changed);
 			}),
@@ -107,6 +120,11 @@ export class RoomDocument {
 	/** Whether the server has stored all local changes. */
 	get isSaved(): boolean {
 		return this.#doc.unsaved === 0;
+	}
+
+	/** Whether all changes would survive a reload without the server. */
+	get storageState(): StorageState {
+		return this.#store?.state ?? "failed";
 	}
 
 	/** Whether this browser has a key to sign changes. The server undoes unsigned ones. */
