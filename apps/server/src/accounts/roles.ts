@@ -1,6 +1,7 @@
 import type { Scope, Worker } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../infrastructure/database/database.ts";
+import type { Retries } from "../infrastructure/retries.ts";
 import { ANONYMOUS, type Identity, isGuestId, personOf, withoutAdminRole } from "../policy/identity.ts";
 import type { Guests } from "./guests/guests.ts";
 
@@ -13,6 +14,7 @@ export interface RolesContext {
 	readonly guests: Pick<Guests, "nameOf">;
 	/** Whether admin rights require two-factor authentication. */
 	readonly isTotpRequired: boolean;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /**
@@ -31,8 +33,7 @@ export class Roles implements Worker {
 
 	async start(scope: Scope): Promise<void> {
 		await this.reload();
-		// The database layer logs the outage.
-		scope.every(RELOAD_MS, () => this.reload().catch(() => {}));
+		scope.every(RELOAD_MS, () => this.#context.retries.run("reload roles", () => this.reload()));
 	}
 
 	/** @throws SensoctoError `storage_unavailable` */

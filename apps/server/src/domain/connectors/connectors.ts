@@ -1,9 +1,9 @@
 import { BoundedMap, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
-import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import type { Person } from "../../policy/identity.ts";
 import type { ConnectorsTable } from "../../storage/history/tables.ts";
 import { storable } from "../../storage/history/write/describe-sensors.ts";
@@ -27,10 +27,10 @@ interface ConnectorRow extends Selectable<ConnectorsTable> {
 /** Dependencies of {@link Connectors}. */
 export interface ConnectorsContext {
 	readonly clock: Clock;
-	readonly log: Logger;
 	readonly database: DatabaseRef;
 	readonly names: Pick<ConnectorNames, "renamed">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /** Default names of connectors that report none. */
@@ -94,13 +94,9 @@ export class Connectors {
 		const key = `${ownerId} ${connectorId}`;
 		if (this.#lastTokens.get(key) === tokenId) return;
 		this.#lastTokens.set(key, tokenId);
-		this.#saveSettings(
-			{ external_id: storable(connectorId), owners: [ownerId] },
-			{ token_id: tokenId },
-		).catch((error: unknown) => {
-			this.#lastTokens.delete(key);
-			this.#context.log.warn({ err: error }, "failed to store which token a device uses");
-		});
+		const connector = { external_id: storable(connectorId), owners: [ownerId] };
+		const save = () => this.#saveSettings(connector, { token_id: tokenId });
+		void this.#context.retries.run(`store the access token id of connector ${key}`, save);
 	}
 
 	async #saveSettings(

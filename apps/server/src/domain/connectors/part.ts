@@ -8,7 +8,7 @@ type Dependencies = Pick<DomainParts, "database" | "sensorIndex" | "sensors">;
 
 /** The devices and apps that send sensor data, as shown to their owners. */
 export function connectorsPart(
-	{ clock, log, parts }: Base,
+	{ clock, parts, retries }: Base,
 	{ database: { ref: database }, sensorIndex: { ownership, registry }, sensors }: Dependencies,
 ) {
 	const { directory, onChange } = sensors;
@@ -19,7 +19,7 @@ export function connectorsPart(
 		onChange,
 		changed: (record) => directory.peek()?.changed(record, "state"),
 	});
-	const connectors = new Connectors({ clock, log, database, names: connectorNames, registry });
+	const connectors = new Connectors({ clock, database, names: connectorNames, registry, retries });
 	return parts.make(
 		{
 			workers: [worker("ConnectorNames", () => connectorNames)],

@@ -14,12 +14,13 @@ interface Dependencies extends Pick<DomainParts, "database" | "sensorIndex"> {
 
 /** Keeps one person from using up the memory, disk space and connections that all share. */
 export function quotasPart(
-	{ clock, config: { dataDir, settings }, parts }: Base,
+	{ clock, config: { dataDir, settings }, parts, retries }: Base,
 	{ accounts, database, sensorIndex }: Dependencies,
 ) {
 	const maxHeapBytes = (heapLimit() * settings.HEAP_LIMIT_PERCENT) / 100;
 	const quotas = new Quotas({
 		clock,
+		retries,
 		limits: {
 			user: {
 				sensors: settings.QUOTA_SENSORS,

@@ -1,6 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { myDataSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import type { Retries } from "../../infrastructure/retries.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
@@ -32,6 +33,7 @@ export interface QuotasContext {
 	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 	readonly storedBytes: (personIds: readonly string[]) => Promise<ReadonlyMap<string, number>>;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /**
@@ -53,7 +55,7 @@ export class Quotas implements Worker {
 	start(scope: Scope): void {
 		const next = async (): Promise<void> => {
 			// During a database outage, the last measurement applies.
-			await this.#checkStorage().catch(() => {});
+			await this.#context.retries.run("measure storage quotas", () => this.#checkStorage());
 			if (!scope.signal.aborted) scope.after(CHECK_MS, next);
 		};
 		scope.after(CHECK_MS, next);

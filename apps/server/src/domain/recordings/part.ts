@@ -12,7 +12,7 @@ interface Dependencies extends Pick<DomainParts, "attention" | "database" | "roo
 
 /** Recordings: named time ranges of sensors. */
 export function recordingsPart(
-	{ clock, log, parts }: Base,
+	{ clock, log, parts, retries }: Base,
 	{
 		accounts: { onGone, roles },
 		attention,
@@ -32,9 +32,7 @@ export function recordingsPart(
 		identityOf: (id) => roles.identityOf(id),
 	});
 	onGone((personId) => recordings.release(personId));
-	ownership.onPurged(() => {
-		recordings.load().catch((err: unknown) => log.warn({ err }, "failed to reload recordings"));
-	});
+	ownership.onPurged(() => void retries.run("reload recordings", () => recordings.load()));
 	return parts.make(
 		{
 			workers: [worker("Recordings", () => recordings)],

@@ -50,7 +50,7 @@ interface Dependencies
 
 /** Rooms: their members, sensors and live state. */
 export function roomsPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, log, parts, retries }: Base,
 	{
 		mirrors,
 		accounts,
@@ -88,7 +88,9 @@ export function roomsPart(
 		store,
 		firstStored: (sensorId, range) => firstTimeOfSensor(history.reader, sensorId, range),
 	});
-	sensors.clockListeners.add((record) => void grants.clockSet(record));
+	sensors.clockListeners.add((record) => {
+		void retries.run(`shorten the grants of sensor ${record.id}`, () => grants.clockSet(record));
+	});
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
 	const memberships = new Memberships({ clock, log, rows, store });
 	const practice = new PracticeRooms({ rows, store });
@@ -215,7 +217,11 @@ export function roomsPart(
 			memberships,
 			phase,
 			practice,
-			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, { clock, owners }),
+			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
+				clock,
+				owners,
+				retries,
+			}),
 			notePermissions,
 			rows,
 			store,

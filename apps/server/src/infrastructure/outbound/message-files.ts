@@ -27,7 +27,11 @@ export function messageFiles(directory: string, log: Logger): MessageStore {
 	};
 	const load = async (): Promise<unknown[]> => {
 		const entries: unknown[] = [];
-		for (const name of await listOwnFiles(directory).catch(() => [])) {
+		const names = await listOwnFiles(directory).catch((error: unknown) => {
+			log.warn({ err: error, directory }, "failed to list the queued messages; the next start sends them");
+			return [];
+		});
+		for (const name of names) {
 			try {
 				if (name.endsWith(".tmp")) throw new Error("the write was interrupted");
 				entries.push(JSON.parse(await readFile(path.join(directory, name), "utf8")));

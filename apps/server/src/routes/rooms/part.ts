@@ -16,7 +16,7 @@ import { roomSimulations } from "./simulation-routes.ts";
 import { openTicketRoutes, ticketRoutes } from "./ticket-routes.ts";
 
 /** Mounts the routes for rooms, their members, files, tickets and sessions. */
-export function roomRoutesPart({ clock, config, log, parts }: Base, server: ServerParts): Part {
+export function roomRoutesPart({ clock, config, parts, retries }: Base, server: ServerParts): Part {
 	const {
 		blobs,
 		cluster,
@@ -64,7 +64,7 @@ export function roomRoutesPart({ clock, config, log, parts }: Base, server: Serv
 			practiceRoutes(app, { me, participants, practice, sessions, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {
-					log,
+					retries,
 					sharing,
 					store,
 					database: database.ref,

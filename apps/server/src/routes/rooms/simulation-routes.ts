@@ -1,10 +1,10 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
-import type { Logger } from "pino";
 import { z } from "zod";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { parseScenario } from "../../simulator/parse-scenario.ts";
 import type { SimulatorControl } from "../../simulator/simulator-control.ts";
@@ -19,18 +19,18 @@ const name = z.string().min(1).max(64).describe("Scenario name.");
 /** Dependencies of the room simulation routes. */
 export interface RoomSimulationsContext {
 	readonly database: DatabaseRef;
-	readonly log: Logger;
 	readonly store: Pick<RoomStore, "get" | "onChange">;
 	readonly sharing: Pick<RoomSharing, "addUnowned" | "remove">;
 	readonly simulator: () => SimulatorControl;
 	/** False while another node runs the simulator. */
 	readonly runsHere: () => boolean;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /** Registers the routes that let users with the `simulate` permission add a scenario's sensors to a room. */
 export async function roomSimulations(
 	app: TypedApp,
-	{ database, log, runsHere, sharing, simulator, store }: RoomSimulationsContext,
+	{ database, retries, runsHere, sharing, simulator, store }: RoomSimulationsContext,
 ): Promise<void> {
 	/** Returns whether the scenario runs only because it was added to a room. */
 	const runsForRooms = async (scenario: string): Promise<boolean> => {
@@ -48,9 +48,7 @@ export async function roomSimulations(
 
 	const unsubscribe = store.onChange(({ id }, { kind }) => {
 		if (kind === "closed" && runsHere())
-			release(id).catch((error) =>
-				log.warn({ err: error, room: id }, "failed to stop the scenarios of a deleted room"),
-			);
+			void retries.run(`stop the scenarios of room ${id}`, () => release(id));
 	});
 	app.addHook("onClose", async () => unsubscribe());
 

@@ -16,7 +16,10 @@ type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex">;
 const EXPIRE_MS = 600_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
-export function payloadsPart({ clock, log, parts }: Base, { accounts, database, sensorIndex }: Dependencies) {
+export function payloadsPart(
+	{ clock, log, parts, retries }: Base,
+	{ accounts, database, sensorIndex }: Dependencies,
+) {
 	const { given, ownership, registry, idResolver } = sensorIndex;
 	const mappings = new Mappings(database.ref, clock);
 	const unrecognised = new UnrecognisedMessages();
@@ -40,16 +43,16 @@ export function payloadsPart({ clock, log, parts }: Base, { accounts, database, 
 		announcements.release(personId);
 	});
 	const load = (ids?: readonly string[]) => announcementStore.load(ids);
-	const reload = (ids: string[], run: typeof load): unknown =>
-		ids.length > 0 && run(ids).catch((err: unknown) => log.warn({ err }, "failed to reload device formats"));
+	const reloadAfterPurge = async (sensorId: string): Promise<void> => {
+		const mapped = mappings.all().map(({ id }) => id);
+		const announced = announcements.find(({ sensor_id }) => sensorId.startsWith(sensor_id));
+		await Promise.all([mapped.length > 0 && mappings.load(mapped), announced.length > 0 && load(announced)]);
+	};
 	sensorIndex.sources.onDeleted(({ sensorId }) => recent.erase(sensorId));
 	ownership.onPurged((sensorId) => {
 		recipes.forget(sensorId);
 		recent.erase(sensorId);
-		const mapped = mappings.all().map(({ id }) => id);
-		const announced = announcements.find(({ sensor_id }) => sensorId.startsWith(sensor_id));
-		reload(mapped, (ids) => mappings.load(ids));
-		reload(announced, load);
+		void retries.run(`reload the device formats of sensor ${sensorId}`, () => reloadAfterPurge(sensorId));
 	});
 	const pendingWrites = [recipes.unsaved, announcementStore.unsaved];
 	const start = async (scope: Scope): Promise<void> => {

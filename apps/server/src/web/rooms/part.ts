@@ -21,7 +21,7 @@ type Dependencies = Pick<
 
 /** The channels of rooms, and the views of rooms that clients receive. */
 export function roomEndpointsPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, parts, retries }: Base,
 	{ accounts, cluster, documents, iroh, sensorIndex, rooms, sensors, sessions }: Dependencies,
 ) {
 	const { me } = accounts;
@@ -58,7 +58,7 @@ export function roomEndpointsPart(
 		// Reload the room's tickets. A revocation event can be delivered twice, and tickets issued since the first delivery
 		// must keep working.
 		if (event.kind === "made" || revokesTickets(event))
-			rights.follow(room.id).catch((error) => log.warn({ err: error }, "failed to load a room's tickets"));
+			void retries.run(`load the tickets of room ${room.id}`, () => rights.follow(room.id));
 		if (event.kind === "changed") rights.rename(room.id, room.details.name);
 		if (room.offers("listing")) for (const channel of inLobby) channel.happened(room, event);
 	});

@@ -1,6 +1,7 @@
 import { type Annotation, roomTopic } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import type { AnnotationRights, ListReview } from "../../../storage/documents/document-guard.ts";
 import type { ListState } from "../../../storage/documents/document-messages.ts";
 import { LISTS } from "../../../storage/documents/list-changes.ts";
@@ -16,6 +17,12 @@ import { SURFACES } from "../surfaces/registry.ts";
 import { reviewList, validList } from "../surfaces/review-list.ts";
 import { surfaceOf } from "./shared-list.ts";
 
+interface Services {
+	readonly clock: Clock;
+	readonly owners: Owners;
+	readonly retries: Pick<Retries, "run">;
+}
+
 /** Reads and writes shared room state in the tables `room_states` and `room_annotations`. */
 export class TablesOfRooms implements RoomTables {
 	readonly #annotations: Annotations;
@@ -23,7 +30,7 @@ export class TablesOfRooms implements RoomTables {
 	readonly #permissions: AnnotationPermissions;
 	readonly #copies: Pick<FileCopies, "listed">;
 	readonly #store: Pick<RoomStore, "change" | "find">;
-	readonly #live: { readonly clock: Clock; readonly owners: Owners };
+	readonly #live: Services;
 
 	constructor(
 		annotations: Annotations,
@@ -31,7 +38,7 @@ export class TablesOfRooms implements RoomTables {
 		savedStates: SavedStates,
 		copies: Pick<FileCopies, "listed">,
 		store: Pick<RoomStore, "change" | "find">,
-		live: { readonly clock: Clock; readonly owners: Owners },
+		live: Services,
 	) {
 		this.#annotations = annotations;
 		this.#savedStates = savedStates;
@@ -81,11 +88,12 @@ export class TablesOfRooms implements RoomTables {
 	}
 
 	storeName(roomId: string, text: string): void {
-		const room = this.#store.find(roomId);
 		const { data: name } = roomDetails.shape.name.safeParse(text);
-		if (room === undefined || name === undefined || name === room.details.name) return;
-		// If the database is down, the room keeps its old name. The leader resends the name on the next connection.
-		this.#store.change(room, { name }).catch(() => {});
+		if (name === undefined) return;
+		void this.#live.retries.run(`rename room ${roomId}`, async () => {
+			const room = this.#store.find(roomId);
+			if (room !== undefined && name !== room.details.name) await this.#store.change(room, { name });
+		});
 	}
 
 	storeList(roomId: string, { item_id, items, list, player }: StoredList): void {

@@ -65,9 +65,9 @@ export class FileCopies implements Worker {
 		});
 	}
 
-	/** Returns the number of files checked. */
+	/** Returns the number of files checked. @throws the first error, after it has tried all files */
 	async #repair(scope: Scope): Promise<number> {
-		const { database, exchange } = this.#context;
+		const { database, exchange, files } = this.#context;
 		const played = await database
 			.get()
 			.kysely.selectFrom("playlist_items")
@@ -78,14 +78,16 @@ export class FileCopies implements Worker {
 			.where(({ eb, or }) => or([eb("ticket", "is not", null), eb("secret", "is not", null)]))
 			.execute();
 		let looked = 0;
-		for (const [roomId, files] of Map.groupBy(played, ({ room_id }) => room_id)) {
+		const errors: unknown[] = [];
+		for (const [roomId, items] of Map.groupBy(played, ({ room_id }) => room_id)) {
 			if (!(await exchange.reaches(roomId))) continue;
-			for (const { source } of files) {
+			for (const { source } of items) {
 				if (scope.signal.aborted) return looked;
-				await this.#copy({ roomId, address: source });
+				await files.ensureLocal(roomId, source).catch((error: unknown) => errors.push(error));
 				looked += 1;
 			}
 		}
+		if (errors.length > 0) throw errors[0];
 		return looked;
 	}
 }

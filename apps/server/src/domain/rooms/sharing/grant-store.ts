@@ -97,17 +97,13 @@ export class GrantStore {
 
 	/** Keeps the samples of a stopped sensor out of its closed grants, after its device's clock was set. */
 	async clockSet({ clock: deviceClock, id }: SensorRecord): Promise<void> {
-		const { clock, log, ownership } = this.#context;
+		const { clock, ownership } = this.#context;
 		const { publicSharing, rooms } = ownership.resource(id);
 		const now = { serverMs: clock.now(), provenOffsetMs: deviceClock?.provenOffsetMs ?? null };
 		const all = [publicSharing, ...Array.from(rooms, ([, sharing]) => sharing)];
 		if (all.every((sharing) => sharing === undefined || followClock(sharing, now) === sharing)) return;
-		try {
-			// Any change of a sensor settles all of its grants.
-			await ownership.change(id, {});
-		} catch (error) {
-			log.warn({ err: error, sensor: id }, "failed to shorten grants after a clock was set back");
-		}
+		// Any change of a sensor settles all of its grants.
+		await ownership.change(id, {});
 	}
 
 	/** Stores a change of a sensor's owner or visibility together with its effect on all grants. */

@@ -1,4 +1,6 @@
+import { SensoctoError } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRemovals } from "../removal/sensor-removals.ts";
@@ -8,6 +10,7 @@ export interface SpilledSensorsContext {
 	readonly ownership: Pick<Ownership, "recover">;
 	readonly pool: Pick<RepoReplicatorPool, "drain" | "spilledSensors">;
 	readonly removals: Pick<SensorRemovals, "find">;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /** Restores sensors that first appeared during a database outage and exist only in spill files after a restart. */
@@ -19,17 +22,20 @@ export class SpilledSensors implements Worker {
 	}
 
 	start(scope: Scope): void {
-		const { ownership, pool } = this.#context;
+		const { ownership, pool, retries } = this.#context;
 		if (pool.spilledSensors.length === 0) return;
 		ownership.recover(pool.spilledSensors);
-		// If the database fails again, these sensors are listed when their device reconnects or the server next starts.
-		scope.run(this.#register().catch(() => {}));
+		scope.run(retries.run("list the sensors of spill files", () => this.#register()));
 	}
 
 	async #register(): Promise<void> {
 		const { pool, removals } = this.#context;
 		await pool.drain();
-		// `find` rejects for a sensor that has been removed since.
-		for (const { sensorId } of pool.spilledSensors) await removals.find(sensorId).catch(() => {});
+		for (const { sensorId } of pool.spilledSensors) {
+			await removals.find(sensorId).catch((error: unknown) => {
+				const isRemoved = error instanceof SensoctoError && error.code === "sensor_not_found";
+				if (!isRemoved) throw error;
+			});
+		}
 	}
 }
