@@ -1,8 +1,8 @@
 import { ListenerSet } from "@sensocto/protocol";
-import type { Scope, Worker } from "@sensocto/supervision";
 import type { Kysely } from "kysely";
 import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
@@ -54,9 +54,6 @@ export type ChangeWithGrants = (
 	write: (db: Kysely<Schema>) => Promise<void>,
 ) => Promise<{ readonly publicSharing: Sharing | undefined; load(): Promise<void> }>;
 
-/** Retry interval for failed database writes, in ms. */
-const RETRY_MS = 5_000;
-
 /**
  * Tracks the owner and visibility of each sensor, and reports their changes to its {@link SensorAudience}.
  *
@@ -68,13 +65,14 @@ const RETRY_MS = 5_000;
  *    see {@link accessOf}.
  * 4. A change of owner or visibility is stored before it takes effect.
  */
-export class Ownership implements Worker {
+export class Ownership {
+	/** The ids of claimed sensors whose owner is not stored yet. */
+	readonly unsaved: PendingWrites<string>;
 	readonly audience = new SensorAudience(this);
 	readonly idResolver: SensorIdResolver;
 	readonly #context: OwnershipContext;
 	readonly #owned = new Map<string, Owned>();
 	readonly #byOwner = new Map<string, Set<string>>();
-	readonly #unsaved = new Set<string>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
@@ -86,6 +84,14 @@ export class Ownership implements Worker {
 	constructor(context: OwnershipContext) {
 		this.#context = context;
 		this.idResolver = new SensorIdResolver(this, context.areIdsSecret);
+		this.unsaved = new PendingWrites({
+			name: "Sensor owners",
+			log: context.log,
+			batchSize: 1,
+			write: async (batch) => {
+				for (const id of batch.keys()) await this.store(id);
+			},
+		});
 	}
 
 	/** Loads all owners and visibilities from the database. */
@@ -103,7 +109,7 @@ export class Ownership implements Worker {
 			const [owner, before] = [row.owner_id ?? row.guest_id, this.resource(id).owner];
 			// The history writer inserts the row of a guest's sensor without an owner. Keep the owner in memory, since it is
 			// about to be stored.
-			if (owner === null && this.#unsaved.has(id)) continue;
+			if (owner === null && this.unsaved.has(id)) continue;
 			this.#apply(row);
 			if (owner !== before) this.#ownerListeners.emit(id);
 			this.audience.sensorChanged(id);
@@ -124,7 +130,7 @@ export class Ownership implements Worker {
 		for (const { name, ownerId = null, provenance, sensorId: id, type, visibility = "room" } of sensors)
 			if (provenance !== "derived" && (this.#owned.get(id)?.isUnclaimed ?? true)) {
 				this.#assign(id, ownerId, visibility).introduced = { id, name, type, provenance };
-				if (ownerId !== null && isGuestId(ownerId)) this.#unsaved.add(id);
+				if (ownerId !== null && isGuestId(ownerId)) this.unsaved.mark(id);
 			}
 	}
 
@@ -143,10 +149,6 @@ export class Ownership implements Worker {
 		if (sensor === undefined || sensor.introduced === null) return;
 		if (isStored) sensor.introduced = null;
 		else if (sensor.owner === null && sensor.rooms.size === 0) this.#drop(sensor);
-	}
-
-	start(scope: Scope): void {
-		scope.every(RETRY_MS, () => this.#unsaved.size > 0 && this.#save([...this.#unsaved]));
 	}
 
 	/** Sets the function that describes server-computed sensors. It must return undefined for all other sensors. */
@@ -183,8 +185,14 @@ export class Ownership implements Worker {
 		this.audience.sensorChanged(sensor.id);
 		// The row of an unowned sensor is inserted with its first sample, so a device that only joins leaves no trace.
 		if (person === null) return;
-		this.#unsaved.add(sensor.id);
-		await this.#save([sensor.id]);
+		this.unsaved.mark(sensor.id);
+		try {
+			// Claims are stored concurrently, because many devices join at the same time after a start.
+			await this.store(sensor.id);
+			this.unsaved.delete(sensor.id);
+		} catch {
+			// `unsaved` repeats the write, and reports it if it fails again.
+		}
 	}
 
 	#initialVisibility({ provenance }: Introduced, who: Identity): Visibility {
@@ -296,7 +304,7 @@ export class Ownership implements Worker {
 		unfollow?.();
 		this.#own(sensor, null);
 		this.#owned.delete(id);
-		this.#unsaved.delete(id);
+		this.unsaved.delete(id);
 		this.audience.sensorRemoved(id);
 	}
 
@@ -378,22 +386,6 @@ export class Ownership implements Worker {
 			this.#owned.set(id, owned);
 		}
 		return owned;
-	}
-
-	/** Inserts the rows of claimed sensors. After a failure, the remaining ones are retried later. */
-	async #save(ids: readonly string[]): Promise<void> {
-		try {
-			for (const id of ids) {
-				const sensor = this.#owned.get(id);
-				if (sensor !== undefined) await this.#insert(sensor);
-				this.#unsaved.delete(id);
-			}
-		} catch (error) {
-			this.#context.log.warn(
-				{ err: error, sensors: this.#unsaved.size },
-				"failed to store sensor owners; retrying",
-			);
-		}
 	}
 
 	/** Inserts a sensor's row unless it exists. A claim never overwrites a stored owner. */

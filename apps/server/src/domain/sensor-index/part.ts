@@ -48,8 +48,9 @@ export function sensorIndexPart(
 		{
 			workers: [
 				worker("SensorRegistry", () => new RegistryWorker(registry, load)),
-				worker("SensorOwnership", () => ownership),
+				worker("SensorOwnership", () => ownership.unsaved),
 			],
+			pendingWrites: [ownership.unsaved],
 			caches: {
 				sensors: async (ids) => {
 					for (const id of await ownership.reload(ids.filter((each) => !each.startsWith(STAGING)))) {
