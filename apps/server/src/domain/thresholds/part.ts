@@ -38,7 +38,7 @@ interface Dependencies
 
 /** User-defined limits for signals, and notifications when one is crossed. */
 export function thresholdsPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, log, parts, retries }: Base,
 	{
 		mirrors,
 		cluster,
@@ -130,16 +130,17 @@ export function thresholdsPart(
 				);
 				telemetry.counter(`${name}_failed_total`, "Alarm notifications that failed", () => notices.failed);
 			},
+			pendingWrites: [thresholds.unsaved],
 			workers: [
 				worker("ThresholdBook", () => ({
 					start: async (scope: Scope) => {
 						await adoptWorkerFolders(config.dataDir, QUEUE_FOLDER, config.worker);
 						await thresholds.load();
-						scope.every(1_000, () => thresholds.retry());
+						thresholds.unsaved.start(scope);
 						await findDeleted();
-						// The database layer logs an outage.
-						scope.every(2_000, () => findDeleted().catch(() => {}));
+						scope.every(2_000, () => retries.run("find the deleted sensors of alarms", findDeleted));
 					},
+					stop: () => thresholds.unsaved.stop(),
 				})),
 				// Starts before ThresholdWatch, so that no alarm is raised while the notification queue is still opening.
 				worker("AlarmNotices", () => notices),

@@ -8,6 +8,7 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { CHANNEL_NAMES, type Channel, noDeliveries } from "./alarm-channels.ts";
 import {
 	type Alarm,
@@ -84,20 +85,26 @@ const MAX_PER_USER = 100;
  */
 export class Thresholds {
 	readonly listeners = new ListenerSet<Parameters<ThresholdListener>>();
+	/** The columns that are not stored yet, by threshold id. One node may deliver while another evaluates. */
+	readonly unsaved: PendingWrites<string, ReadonlySet<Columns>>;
 	readonly #byId = new Map<string, Threshold>();
 	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
-	readonly #log: Logger;
 	readonly #peers: Peers;
-	/** The columns that are not stored yet, by threshold id. One node may deliver while another evaluates. */
-	readonly #unsaved = new Map<string, Set<Columns>>();
-	#saving: Promise<void> | undefined;
 
 	constructor(database: DatabaseRef, clock: Clock, log: Logger, peers: Peers) {
 		this.#database = database;
 		this.#clock = clock;
-		this.#log = log;
 		this.#peers = peers;
+		this.unsaved = new PendingWrites({
+			name: "Alarm states",
+			log,
+			delayMs: 0,
+			batchSize: 1,
+			write: async (batch) => {
+				for (const [id, groups] of batch) await this.#save(id, groups);
+			},
+		});
 		peers.on<Partial<AlarmState> & { id: string }>("thresholds.state", (other) => {
 			const known = this.#byId.get(other.id);
 			if (known === undefined) return;
@@ -115,7 +122,7 @@ export class Thresholds {
 
 	/** Reloads thresholds that any node has changed. Listeners get `reloaded` for each difference. */
 	async reload(ids: readonly string[]): Promise<void> {
-		await this.#saving;
+		if (this.unsaved.size > 0) await this.unsaved.tryFlush();
 		const before = new Map(ids.map((id) => [id, this.#byId.get(id)]));
 		const rows = await this.#kysely
 			.selectFrom("thresholds")
@@ -314,14 +321,6 @@ export class Thresholds {
 		this.#saveLater(id, deliveryColumns);
 	}
 
-	/** Retries the writes that failed during a database outage. */
-	retry(): void {
-		if (this.#unsaved.size === 0) return;
-		this.#saving ??= this.#save().finally(() => {
-			this.#saving = undefined;
-		});
-	}
-
 	/** Raises an alarm. It replaces one with another cause. */
 	raise(id: string, start: Omit<Alarm, "endedAt" | "isAcknowledged" | "isSilent">): void {
 		const threshold = this.#byId.get(id);
@@ -364,7 +363,7 @@ export class Thresholds {
 			...stored,
 			alarm: alarm && { ...(isSameAlarm && known?.alarm), ...alarm, isSilent },
 		};
-		const unsaved = this.#unsaved.get(stored.id);
+		const unsaved = this.unsaved.get(stored.id);
 		if (known && known.version > stored.version) merged = { ...merged, ...stateOf(known) };
 		// A node of version 1.1 stores a state that it has received without these fields.
 		if (known?.version === stored.version)
@@ -382,23 +381,14 @@ export class Thresholds {
 
 	/** Queues a write of the alarm state. Writes run sequentially, and each stores the latest state. */
 	#saveLater(id: string, columns: Columns = stateColumns): void {
-		this.#unsaved.set(id, (this.#unsaved.get(id) ?? new Set()).add(columns));
-		this.retry();
+		this.unsaved.mark(id, new Set(this.unsaved.get(id)).add(columns));
 	}
 
-	async #save(): Promise<void> {
-		for (const [id, groups] of this.#unsaved) {
-			this.#unsaved.delete(id);
-			const threshold = this.#byId.get(id);
-			if (threshold === undefined) continue;
-			try {
-				await this.#update(id, Object.assign({}, ...[...groups].map((columns) => columns(threshold))));
-			} catch (error) {
-				this.#log.debug({ err: error, threshold: id }, "failed to store the state of an alarm; retrying");
-				this.#unsaved.set(id, new Set([...groups, ...(this.#unsaved.get(id) ?? [])]));
-				return;
-			}
-		}
+	async #save(id: string, groups: ReadonlySet<Columns>): Promise<void> {
+		const threshold = this.#byId.get(id);
+		if (threshold === undefined) return;
+		const values = [...groups].map((columns) => columns(threshold));
+		await this.#update(id, Object.assign({}, ...values));
 	}
 
 	async #update(id: string, columns: Updateable<ThresholdsTable>): Promise<void> {

@@ -164,7 +164,7 @@ export class AlarmCluster {
 			isResponsible: () => (this.#owner ?? this.nodes[0])?.live === live,
 		});
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
-			{ id: "book", create: () => ({ start: (scope) => void scope.every(1_000, () => thresholds.retry()) }) },
+			{ id: "book", create: () => ({ start: (scope) => thresholds.unsaved.start(scope) }) },
 			{ id: "notices", create: () => notices },
 			{ id: "watch", create: () => watch },
 		]);
