@@ -47,9 +47,10 @@ export const PATTERNS = {
 		intervalMs: 300,
 	}),
 
-	// Only a send time distinguishes this from the live samples of a slow clock.
+	// Only a send time distinguishes this from the live samples of a slow clock. It is older than the other backlogs,
+	// because two uploads that have the same delay by chance would overrule the send time.
 	"a backlog at the pace of its samples": (device) => ({
-		messages: split(backlog(device, 5, 600, hoursAgo(device)), 1),
+		messages: split(backlog(device, 5, 600, 7 * HOUR_MS + hoursAgo(device)), 1),
 		intervalMs: 600,
 	}),
 
