@@ -68,8 +68,11 @@ export class Job {
 		this.#schedule = { scope, work, condition };
 		scope.defer(() => this.#reset());
 		this.plan();
-		scope.every(condition?.pollMs ?? this.#options.everyMs, () => {
-			if (condition === undefined) this.plan();
+		const { everyMs } = this.#options;
+		const pollMs = condition?.pollMs ?? everyMs;
+		scope.every(pollMs, () => {
+			// A job that polls more often than it runs plans its runs itself.
+			if (pollMs === everyMs) this.plan();
 			return this.runIfDue();
 		});
 	}
