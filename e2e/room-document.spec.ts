@@ -203,7 +203,6 @@ test("an annotation counts as saved on this device only after the browser has co
 	await expect(status).toHaveText(ON_DEVICE);
 	await mark(page, "disk full");
 	await expect(status).toHaveText("Not saved yet. Keep this page open until the server is reachable.");
-	await page.screenshot({ path: "/tmp/q/unsaved.png" });
 	await setStorage("works");
 	await mark(page, "later");
 	await expect(status).toHaveText(ON_DEVICE);
