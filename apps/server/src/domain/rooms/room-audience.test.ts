@@ -72,7 +72,7 @@ async function open(unrelatedPeople = 0) {
 	} as unknown as RoomStoreContext;
 	const store = new RoomStore(context);
 	const memberships = new Memberships({ ...context, store });
-	await store.start({ every: () => {} } as never);
+	await store.start({ defer: () => {}, every: () => {} } as never);
 	ownership.audience.onAnyChange((id) => work.notified.push(id));
 	for (const { sharing } of unrelated)
 		for (const id of sharing.keys()) {

@@ -84,7 +84,7 @@ async function open(clock = new FakeClock(), isAlone = true) {
 			},
 		},
 	});
-	await store.start({ every: () => {} } as never);
+	await store.start({ defer: () => {}, every: () => {} } as never);
 	/** Polls the outbox for changes by other servers, as a running server does every two seconds. */
 	const follow = () => outbox.poll((id, event) => store.follow(id, event));
 	const sensors = {
