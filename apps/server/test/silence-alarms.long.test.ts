@@ -196,6 +196,9 @@ it("reports a device that does not come back after a restart, and not one that h
 			WITHIN,
 		)
 		.toEqual([]);
+	// A device that sends by HTTP has no connection to lose, and stays online until its next request is overdue.
+	await ann.feed("cellar", { temperature: 4 });
+	const slow = await set("cellar", "temperature", { above: 8 });
 	// A room member's alarm whose pause ends while the server is down is due as soon as the server starts.
 	const bob = await Caller.user(server, "Bob");
 	await ann.feed("shared", { level: 200 });
@@ -214,4 +217,5 @@ it("reports a device that does not come back after a restart, and not one that h
 	expect((await bobs()).deliveries.mail).toMatchObject({ status: "delivered" });
 	await expect.poll(subjects, WITHIN).toContain("lost is offline");
 	expect(await subjects()).not.toContain("belt is offline");
+	expect(await read(slow)).toMatchObject({ status: { state: "ok" }, alarm: null });
 });

@@ -1,3 +1,5 @@
+import { DAY_MS } from "./time-units.ts";
+
 /** The reasons why a threshold cannot be checked. */
 export const UNCHECKED_REASONS = [
 	"no_value",
@@ -7,6 +9,7 @@ export const UNCHECKED_REASONS = [
 	"other_unit",
 	"not_shared",
 	"sensor_gone",
+	"overdue",
 ] as const;
 
 /** Why a threshold cannot be checked. */
@@ -28,6 +31,16 @@ export interface AlarmConditions {
 	readonly onOffline: boolean;
 }
 
+/** How long a signal has not arrived. Times are server times in ms. */
+export interface AlarmSilence {
+	/** The last arrival of a sample, or the start of watching. */
+	readonly since: number;
+	/** The signal's usual interval. Null if it reports only changes, or if its interval is not known yet. */
+	readonly usualMs: number | null;
+	/** The grace period does not start earlier, for example because the server has only just started. */
+	readonly excusedUntil: number;
+}
+
 /** The facts about a threshold's signal. Times are server times in ms. */
 export interface AlarmFacts {
 	/** The last known value. On and open count as 1, off and closed as 0. */
@@ -43,6 +56,8 @@ export interface AlarmFacts {
 	readonly graceMs: number;
 	/** The condition that has been firing so far. */
 	readonly firing: AlarmLimit | "offline" | "no_data" | null;
+	/** Without it, the signal is never overdue. */
+	readonly silence?: AlarmSilence | undefined;
 }
 
 /** The state of a threshold. `isDue` means that the user must be notified. */
@@ -57,6 +72,24 @@ const DROPOUT_MS = 2_000;
 
 /** The reasons that do not matter to a threshold without limits. */
 const LIMITS_ONLY: readonly UncheckedReason[] = ["no_value", "not_a_number", "other_unit"];
+
+/** Number of usual intervals after which a signal is overdue. */
+export const OVERDUE_INTERVALS = 4;
+
+/** Time after which a signal without a usual interval is overdue, unless the threshold has a no-data condition, in ms. */
+export const DEFAULT_OVERDUE_MS = 7 * DAY_MS;
+
+/** Shortest silence after which a signal is overdue, in ms. */
+const MIN_OVERDUE_MS = 15_000;
+
+/**
+ * Returns the silence after which a signal is overdue, in ms. For a signal without a usual interval, a no-data
+ * condition takes the place of this rule.
+ */
+export function overdueAfterMs(usualMs: number | null, noDataS: number | null): number {
+	if (usualMs !== null) return Math.max(MIN_OVERDUE_MS, OVERDUE_INTERVALS * usualMs);
+	return noDataS === null ? DEFAULT_OVERDUE_MS : Number.POSITIVE_INFINITY;
+}
 
 /** Whether a reason prevents all checks, including those for an offline sensor and for missing data. */
 export function isOutOfReach(reason: UncheckedReason | null | undefined): boolean {
@@ -99,7 +132,20 @@ export function alarmStatus(conditions: AlarmConditions, facts: AlarmFacts, now:
 		const isRecent = value !== null && blockedMs < (side === null ? DROPOUT_MS : graceMs);
 		if (!isRecent) return { state: "cannot_check", reason: obstacle.reason, isDue };
 	}
-	if (side === null) return { state: "ok" };
+	if (side === null) return statusWithinLimits(conditions, facts, now);
 	const hasLasted = side === firingLimit?.side || crossedForMs >= (forS ?? 0) * 1_000;
 	return { state: hasLasted ? "firing" : "pending", cause: side };
+}
+
+/** A value within the limits is OK only until the next one is overdue. */
+function statusWithinLimits(conditions: AlarmConditions, facts: AlarmFacts, now: number): AlarmStatus {
+	const { noDataS, onOffline } = conditions;
+	const { graceMs, silence } = facts;
+	if (silence === undefined) return { state: "ok" };
+	const overdueAt = silence.since + overdueAfterMs(silence.usualMs, noDataS);
+	if (now < overdueAt) return { state: "ok" };
+	// With a no-data condition, the user has chosen the silence after which to be notified.
+	const isWanted = onOffline && noDataS === null;
+	const isDue = isWanted && now >= Math.max(overdueAt, silence.excusedUntil) + graceMs;
+	return { state: "cannot_check", reason: "overdue", isDue };
 }

@@ -83,6 +83,7 @@ const OTHER_JSON: Record<string, string> = {
 	sensors: "configuration replay",
 	simulator_battery_states: "state",
 	simulator_track_positions: "state",
+	threshold_arrivals: "arrivals",
 	thresholds: "deliveries failure notified quiet",
 	tokens: "claims",
 	user_preferences: "ui_state",

@@ -11,6 +11,7 @@ import { AttributeRing, type RingLimits } from "./attribute-ring.ts";
 import { type ByteLedger, NO_LEDGER } from "./budget/byte-ledger.ts";
 import type { DevicePauses } from "./device-pauses.ts";
 import { LeftOutMarks } from "./left-out-marks.ts";
+import { RecentArrivals } from "./recent-arrivals.ts";
 import type { SampleListener } from "./sample-listener.ts";
 import { IntervalEstimator } from "./times/interval-estimator.ts";
 import { SampleTimes } from "./times/sample-times.ts";
@@ -73,6 +74,8 @@ export class Attribute {
 	readonly past: AttributePast | null;
 	/** Server time at which the newest sample arrived, in ms. */
 	arrivedAt = 0;
+	/** Lets a new alarm know how often the attribute arrives. */
+	readonly arrivals = new RecentArrivals();
 	/** Marks the samples that follow samples the device skipped. Null if there are none. */
 	leftOut: LeftOutMarks | null = null;
 	/** The delivery topic, while the attribute has live viewers. */
@@ -169,6 +172,7 @@ export class Attribute {
 				this.#pauses?.leftGap(gap, this.intervalMs, this.arrivedAt, arrived);
 		}
 		this.arrivedAt = arrived;
+		this.arrivals.add(arrived);
 		const position = ring.append(time, sample);
 		if (isAfterHole) this.#mark(position);
 		else if (this.leftOut !== null && position >= 0 && position < ring.head - 1)

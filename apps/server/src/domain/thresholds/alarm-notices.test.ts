@@ -41,13 +41,15 @@ let posts: string[];
 let postTimes: number[];
 let mails: string[];
 let respond: () => Promise<unknown>;
-let profile: () => Promise<Recipient>;
+let barrier: "not_shared" | null;
+let profile: () => Promise<Recipient | undefined>;
 
 beforeEach(() => {
 	cluster = new MemoryCluster();
 	[posts, postTimes, mails] = [[], [], []];
 	respond = async () => {};
 	profile = async () => ANN;
+	barrier = null;
 });
 
 const advance = (seconds: number) => cluster.clock.advance(seconds * 1_000);
@@ -57,7 +59,10 @@ const failWith = (error: Error) => (respond = () => Promise.reject(error));
 async function start(peers: Peers = cluster.create().peers) {
 	const { clock } = cluster;
 	const query = { selectAll: () => query, orderBy: () => query, execute: async () => [ROW] };
-	const database = { kysely: { selectFrom: () => query } } as unknown as DatabaseAccess;
+	const deletion = { where: () => deletion, execute: async () => {} };
+	const database = {
+		kysely: { selectFrom: () => query, deleteFrom: () => deletion },
+	} as unknown as DatabaseAccess;
 	const thresholds = new Thresholds({ get: () => database }, clock, log, peers);
 	await thresholds.load();
 	const files = new Map<string, string>();
@@ -65,15 +70,17 @@ async function start(peers: Peers = cluster.create().peers) {
 		clock,
 		thresholds,
 		identityOf: (id) => ({ kind: "token", name: "", person: { id, role: "user" } }),
-		access: { barrier: () => null, knowsSensor: () => true, sampleFilter: () => () => true },
+		access: { barrier: () => barrier, knowsSensor: () => true, sampleFilter: () => () => true },
 		nameOf: () => "Oven",
 		unitOf: () => "°C",
 		publicUrl: () => "https://example.org",
 		profile: () => profile(),
 		sendMail: async ({ subject, to }) => void mails.push(`${to}: ${subject}`),
 		post: async ({ body }) => {
-			const { count = "", event, threshold } = JSON.parse(body);
-			posts.push(`${event} ${threshold.alarm?.cause} ${threshold.alarm?.value} ${count}`.trim());
+			const { count = "", deleted, event, threshold } = JSON.parse(body);
+			posts.push(
+				`${event} ${threshold.alarm?.cause} ${threshold.alarm?.value} ${deleted ? "deleted" : count}`.trim(),
+			);
 			postTimes.push(clock.now());
 			await respond();
 		},
@@ -149,8 +156,9 @@ it("pauses each cause separately, and gives no all-clear while another alarm is 
 	await node.raise(102, "offline");
 	expect(posts.slice(2)).toEqual(["raised offline 102"]);
 	await advance(60);
+	expect(posts.slice(3)).toEqual(["raised value 102"]);
 	await node.end();
-	expect(posts.slice(3)).toEqual(["raised value 102", "ended offline 102"]);
+	expect(posts.slice(4)).toEqual(["ended offline 102", "ended value 102"]);
 });
 
 it("reports the end of an alarm from before a restart, and not its start again", async () => {
@@ -254,11 +262,64 @@ it("does not retry a permanent failure, and clears it after a successful test", 
 	expect([posts, node.state().failure]).toEqual([["raised value 101", "test value 101"], null]);
 });
 
-it("deletes the queued notifications of a deleted threshold", async () => {
+it("reports the end of a replaced alarm with the all-clear, also after a restart", async () => {
+	const node = await start();
+	await node.raise(101);
+	await node.raise(101, "offline");
+	await node.raise(101, "no_data");
+	await advance(600);
+	await node.restart();
+	expect(posts).toHaveLength(3);
+	await node.end();
+	expect(posts.slice(3)).toEqual(["ended no_data 101", "ended value 101", "ended offline 101"]);
+});
+
+it("ends all alarms of a deleted threshold without their values, and retries until they are delivered", async () => {
+	const node = await start();
+	await node.raise(101);
+	await node.raise(101, "offline");
+	failWith(new Error("status 503"));
+	await node.thresholds.remove("ann", ID);
+	await advance(5);
+	expect([...node.files.values()].join()).not.toContain('"value":101');
+	await node.restart();
+	[posts, respond] = [[], async () => {}];
+	await advance(600);
+	expect([posts, node.files.size]).toEqual([["ended offline null deleted", "ended value null deleted"], 0]);
+});
+
+it("reports no end for a deleted threshold whose alarm was not reported", async () => {
+	const node = await start();
+	await node.raise(101);
+	await node.end();
+	await node.raise(102);
+	await node.thresholds.remove("ann", ID);
+	await advance(600);
+	expect([posts, node.files.size]).toEqual([["raised value 101", "ended value 101"], 0]);
+});
+
+it("reports an end without its value after access has ended", async () => {
+	const node = await start();
+	await node.raise(101);
+	barrier = "not_shared";
+	await node.end();
+	expect(posts).toEqual(["raised value 101", "ended value null"]);
+});
+
+it("ends the alarm of a purged sensor", async () => {
+	const node = await start();
+	await node.raise(101);
+	node.thresholds.forget("oven");
+	await advance(1);
+	expect([posts, node.files.size]).toEqual([["raised value 101", "ended value null"], 0]);
+});
+
+it("deletes the queued notifications of a deleted account", async () => {
 	const node = await start();
 	failWith(Object.assign(new Error("status 429"), { retryAfterMs: 3_600_000 }));
 	await node.raise(101);
 	await node.end();
+	profile = async () => undefined;
 	node.thresholds.release("ann");
 	await advance(0);
 	expect([posts.length, node.files.size]).toEqual([1, 0]);

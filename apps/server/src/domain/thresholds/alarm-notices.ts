@@ -44,12 +44,7 @@ export class AlarmNotices implements Worker {
 		const { log, peers, sender, store, thresholds } = this.#context;
 		const queue = new DeliveryQueue<Notice>(scope, {
 			store,
-			deliver: async (notice) => {
-				const [{ by }, current] = [notice, thresholds.find(notice.threshold.id)];
-				if (current?.sensorId !== notice.threshold.sensorId) return;
-				if (by === "pause") pacer.endPause(notice, current);
-				else if (current[by]) await sender.send(by, notice, current);
-			},
+			deliver: (notice) => this.#deliver(notice, pacer),
 			onFailure: ({ by, threshold }, error, willRetry) => {
 				if (by === "pause") return;
 				const reason = sender.recordFailure(threshold.id, by, error, willRetry);
@@ -63,7 +58,10 @@ export class AlarmNotices implements Worker {
 		await queue.open();
 		scope.defer(thresholds.listeners.add(scope.bind(pacer.take)));
 		scope.defer(thresholds.listeners.add(({ owner }) => void sender.remember(owner)));
-		const adopt = (entry: Entry<Notice>) => thresholds.find(entry.message.threshold.id) && queue.adopt(entry);
+		const adopt = (entry: Entry<Notice>) => {
+			const { is, threshold } = entry.message;
+			return (is === "ended" || thresholds.find(threshold.id) !== undefined) && queue.adopt(entry);
+		};
 		scope.defer(peers.on(HAND_OVER, adopt));
 		scope.run(async () => {
 			for (const { id } of [...thresholds.all()]) if (!scope.signal.aborted) await sender.check(id);
@@ -113,5 +111,18 @@ export class AlarmNotices implements Worker {
 			);
 		await Promise.all(channelsOf(threshold).map(attempt));
 		return (thresholds.find(id) ?? threshold).deliveries;
+	}
+
+	/** Only ends outlive their threshold or sensor, and nothing outlives its account. */
+	async #deliver(notice: Notice, pacer: NoticePacer): Promise<void> {
+		const { sender, thresholds } = this.#context;
+		const { by, is, threshold } = notice;
+		const current = thresholds.find(threshold.id);
+		if (is !== "ended" && current?.sensorId !== threshold.sensorId) return;
+		if (current === undefined && !(await sender.hasAccount(threshold.owner))) return;
+		const settings = current ?? threshold;
+		if (by === "pause" && is === "ended") pacer.releaseEnd(notice, current);
+		else if (by === "pause") pacer.endPause(notice, settings);
+		else if (settings[by]) await sender.send(by, notice, settings);
 	}
 }

@@ -11,6 +11,7 @@ import {
 	type Recipient,
 	type Transports,
 } from "./alarm-channels.ts";
+import { withoutValue } from "./alarm-state.ts";
 import { alarmText } from "./alarm-text.ts";
 import type { Notice } from "./notice-pacer.ts";
 import { type ThresholdAccess, visiblePart } from "./threshold-access.ts";
@@ -58,6 +59,11 @@ export class AlarmSender {
 		if (this.#recipients.has(owner)) await this.#load(owner);
 	}
 
+	/** Whether a user still exists. */
+	async hasAccount(owner: string): Promise<boolean> {
+		return (await this.#load(owner)) !== undefined;
+	}
+
 	/** Marks the channels of a threshold that cannot work as failed. */
 	async check(id: string): Promise<void> {
 		const { thresholds } = this.#context;
@@ -79,8 +85,12 @@ export class AlarmSender {
 		const person = await this.#load(current.owner);
 		// Access is checked at every attempt, because it can end while a notification waits. Notifications that an older
 		// version has queued lack the newer fields.
-		const threshold = visiblePart({ ...current, ...notice.threshold }, access);
+		const visible = visiblePart({ ...current, ...notice.threshold }, access);
+		// The receiver needs the start time and the cause to match an end with its alarm, even after access has ended.
+		const ended = notice.is === "ended" ? notice.threshold.alarm : null;
+		const threshold = { ...visible, alarm: visible.alarm ?? (ended && withoutValue(ended)) };
 		const isHidden = notice.is !== "test" && threshold.alarm === null && access.barrier(current) !== null;
+		const isDeleted = thresholds.find(current.id) === undefined;
 		const isBanned = personOf(identityOf(current.owner)) === null;
 		if (isHidden || isBanned) throw new PermanentFailure("no access to the sensor");
 		const channel = CHANNELS[by];
@@ -89,12 +99,17 @@ export class AlarmSender {
 		if (obstacle !== undefined) throw new PermanentFailure(obstacle);
 		const name = nameOf(threshold.sensorId);
 		const text = alarmText(
-			{ ...notice, threshold },
+			{ ...notice, threshold, isDeleted },
 			{ name, unit: unitOf(threshold), url: publicUrl() },
 			person,
 		);
 		const { count = 1, is } = notice;
-		const payload = { event: is, threshold: thresholdView(threshold, name), ...(count > 1 && { count }) };
+		const payload = {
+			event: is,
+			threshold: thresholdView(threshold, name),
+			...(count > 1 && { count }),
+			...(isDeleted && { deleted: true }),
+		};
 		await withTimeout(clock, TIMEOUT_MS, (signal) =>
 			channel.send({ payload, text }, destination, this.#context, signal),
 		);

@@ -8,6 +8,9 @@ const HOUR_MS = 3_600_000;
 const CALM = 50;
 /** A limit above all samples. */
 const HIGH = 10_000;
+/** Time for which only one node knows of an arrival. */
+const UNSHARED_MS = 10_000;
+const OVERDUE = "cannot_check overdue";
 
 type Samples = [time: number, value: number][];
 
@@ -15,6 +18,8 @@ type Samples = [time: number, value: number][];
 interface Expected {
 	readonly cause: "value" | "offline" | "no_data";
 	readonly at: number;
+	/** The latest time for the alarm, if the model leaves the server a choice. */
+	readonly until?: number;
 	/** Unique to each crossing. */
 	readonly value?: number;
 	readonly isLate: boolean;
@@ -29,6 +34,16 @@ function crossings(samples: Samples, forMs: number): Omit<Expected, "isLate">[] 
 		const [end] = samples.slice(k).find(([, each]) => each === CALM)!;
 		return end - time >= forMs ? { cause: "value", at: time + forMs, value } : [];
 	});
+}
+
+/**
+ * The reference model of silence, which leaves the estimate of the usual interval to the server. A signal may be overdue
+ * after `minMs`, and is overdue after `maxMs`: a few of the longest intervals that it has ever had.
+ */
+function patience(arrivals: readonly number[]): { minMs: number; maxMs: number } {
+	const longestMs = Math.max(...arrivals.slice(1).map((time, k) => time - arrivals[k]!));
+	// A node that is killed loses the arrivals of its last seconds.
+	return { minMs: 15_000 - UNSHARED_MS, maxMs: 5 * (longestMs + UNSHARED_MS) };
 }
 
 /** One device and one threshold on two nodes, with random faults. */
@@ -60,6 +75,8 @@ class Scenario {
 			mute: () => this.#mute(),
 			unknown: () => this.#unknownValues(),
 			access: () => this.#lossOfAccess(),
+			silence: () => this.#silence(),
+			recipe: () => this.#recipeChange(),
 		};
 		const kinds = ["live", "live", "live", "absence", ...Object.keys(episodes)] as (keyof typeof episodes)[];
 		for (let step = 0; step < 12; step++) {
@@ -186,11 +203,84 @@ class Scenario {
 		await this.#expectStatus("ok");
 	}
 
+	/** The signal stops, alone or with its whole sensor, while the connection stays open. */
+	async #silence(): Promise<void> {
+		const { cluster } = this;
+		const { clock } = cluster;
+		const rng = this.#rng;
+		const isFieldMissing = rng.chance(0.7);
+		const isFiring = rng.chance(0.25);
+		await this.#calm(30);
+		if (isFiring) {
+			const value = this.#nextValue++;
+			await this.#send(value);
+			await this.#expectFiring("above", value, clock.now());
+		}
+		const lastAt = cluster.arrivals.at(-1)!;
+		const { maxMs, minMs } = patience(cluster.arrivals);
+		const raisedBefore = cluster.raised.length;
+		const faultAt = lastAt + rng.pick([0, 12_000, 60_000]);
+		let until = lastAt + Math.max(maxMs, 100_000) + GRACE_MS;
+		let hasFaulted = false;
+		let wasOverdue = false;
+		const endsAt = (): number => (isFiring ? lastAt + 2 * GRACE_MS : until + 5_000);
+		while (cluster.raised.length === raisedBefore && clock.now() < endsAt()) {
+			if (!hasFaulted && clock.now() >= faultAt) {
+				hasFaulted = true;
+				if (rng.chance(0.25)) this.#correctClock();
+				else await this.#fault();
+				// A node that has just started gives the device the time to send.
+				until = Math.max(until, clock.now() + maxMs / 3 + GRACE_MS);
+			}
+			if (isFieldMissing) await cluster.sendOther();
+			await clock.advance(4_000);
+			if (isFiring) await this.#expectStatus("firing above");
+			else await this.#expectStatus(wasOverdue ? OVERDUE : "ok");
+			wasOverdue = cluster.nodes.every((node) => cluster.status(node) === OVERDUE);
+		}
+		if (!isFiring) {
+			this.expected.push({ cause: "no_data", at: lastAt + minMs + GRACE_MS, until, isLate: false });
+			await this.#expectStatus(OVERDUE);
+			await this.#fault();
+			await this.#expectStatus(OVERDUE);
+		}
+		await this.#calm(3);
+		await this.#expectStatus("ok");
+	}
+
+	/** The device's clock is set, and the owner shifts the samples that it has sent so far. */
+	#correctClock(): void {
+		const { cluster } = this;
+		const byMs = this.#rng.int(-HOUR_MS, HOUR_MS);
+		const now = cluster.clock.now();
+		this.#note("clock correction");
+		const shift = { sensorId: "tank", fromMs: 0, toMs: now + cluster.skewMs, byMs, arrivedBefore: now };
+		cluster.skewMs += byMs;
+		for (const { watch } of cluster.nodes) watch.followShift(shift);
+	}
+
+	/** A recipe rescales the signal. No value is compared until the user confirms the limits. */
+	async #recipeChange(): Promise<void> {
+		const { cluster } = this;
+		await this.#settle();
+		await this.#edit({});
+		const since = cluster.clock.now();
+		await cluster.rescale(0.1);
+		await cluster.clock.advance(600);
+		await this.#send(this.#nextValue++);
+		await this.#cannotCheck("other_unit", since);
+		await this.#calm(1);
+		const { rescaling } = cluster.nodes[0]!.thresholds.find(ID)!;
+		await this.#edit({ rescaling: { ...rescaling!, isPending: false } });
+		await this.#calm(1);
+		await this.#expectStatus("ok");
+	}
+
 	/** Lets a period without checks last for less or more than the grace period. */
-	async #cannotCheck(reason: string): Promise<void> {
+	async #cannotCheck(reason: string, since = this.cluster.clock.now()): Promise<void> {
 		const { clock } = this.cluster;
 		const isLong = this.#rng.chance(0.5);
-		if (isLong) this.expected.push({ cause: "no_data", at: clock.now() + GRACE_MS, isLate: false });
+		if (isLong) this.expected.push({ cause: "no_data", at: since + GRACE_MS, isLate: false });
 		await clock.advance(isLong ? GRACE_MS + 1_000 : 3_000);
 		await this.#fault();
 		await this.#expectStatus(`cannot_check ${reason}`);
@@ -225,7 +315,14 @@ class Scenario {
 	async #expectStatus(status: string): Promise<void> {
 		const { cluster } = this;
 		await cluster.clock.advance(600);
-		for (const node of cluster.nodes) expect(cluster.status(node), this.steps.join(", ")).toBe(status);
+		const silentMs = cluster.clock.now() - cluster.arrivals.at(-1)!;
+		const { maxMs, minMs } = patience(cluster.arrivals);
+		const allowed = new Set([status]);
+		if (status === "ok" && silentMs >= minMs) allowed.add(OVERDUE);
+		// No alarm is OK while its signal is overdue. An irregular signal gets longer, but `#silence` has none.
+		if (silentMs > maxMs) allowed.delete("ok");
+		for (const node of cluster.nodes)
+			expect([...allowed], this.steps.join(", ")).toContain(cluster.status(node));
 	}
 
 	/** Any change of the clock. The server needs two frames to tell a clock that was set back from a backlog. */
@@ -287,11 +384,11 @@ async function simulate(rng: SeededRng): Promise<void> {
 	const identity = ({ cause, isLate, value }: { cause: string; isLate?: boolean; value?: number | null }) =>
 		`${isLate ? "late " : ""}${cause === "value" ? value : cause}`;
 	expect(cluster.raised.map(identity), steps).toEqual(expected.map(identity));
-	for (const [k, { at, isLate }] of expected.entries()) {
+	for (const [k, { at, isLate, until = at }] of expected.entries()) {
 		const delayMs = cluster.raised[k]!.at - at;
 		// A live alarm waits at most for a restart or for the end of a backlog.
 		expect(delayMs, steps).toBeGreaterThanOrEqual(isLate ? -1_000 : -300);
-		expect(delayMs, steps).toBeLessThanOrEqual(isLate ? 1_000 : 8_000);
+		expect(delayMs, steps).toBeLessThanOrEqual(until - at + (isLate ? 1_000 : 8_000));
 	}
 
 	// A notification may arrive twice, and may stand for several alarms of one pause.
@@ -305,6 +402,8 @@ async function simulate(rng: SeededRng): Promise<void> {
 		cluster.raised.map(({ at }) => at),
 		steps,
 	).toEqual(expect.arrayContaining([...notified.keys()]));
+	const ended = cluster.posts.filter(({ event }) => event === "ended").map(({ at }) => at);
+	expect(ended, steps).toEqual(expect.arrayContaining([...notified.keys()]));
 	if (cluster.posts.some(({ isRejected }) => isRejected))
 		expect(cluster.shownFailures, steps).toBeGreaterThan(0);
 	for (const { thresholds } of cluster.nodes)

@@ -49,6 +49,8 @@ export interface AlarmState {
 	readonly pending: Crossing | null;
 	/** Set while the threshold cannot be checked. */
 	readonly reason: UncheckedReason | null;
+	/** When the last value arrived, while the signal is overdue. Null otherwise, or if that is not known. */
+	readonly lastValueAt: number | null;
 	/** Whether the sensor has been online since it was last offline. Version 1.1 needs it to raise an offline alarm. */
 	readonly isArmed: boolean;
 	/** Grows with each change of the state, on any node. See {@link nextVersion} and {@link changedAt}. */
@@ -56,8 +58,16 @@ export interface AlarmState {
 }
 
 /** Returns only the state of a threshold. */
-export function stateOf({ alarm, isArmed, notified, pending, reason, version }: AlarmState): AlarmState {
-	return { alarm, isArmed, notified, pending, reason, version };
+export function stateOf({
+	alarm,
+	isArmed,
+	lastValueAt,
+	notified,
+	pending,
+	reason,
+	version,
+}: AlarmState): AlarmState {
+	return { alarm, isArmed, lastValueAt, notified, pending, reason, version };
 }
 
 /** Returns the server time of a state's last change in ms, or null if it has never changed. */

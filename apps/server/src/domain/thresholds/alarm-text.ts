@@ -16,7 +16,7 @@ export type AlarmText = Readonly<Record<"title" | "body" | "link", string>>;
 
 /** Words a notification, given the sensor's name, the signal's unit and the public URL. */
 export function alarmText(
-	{ count = 1, is, threshold }: Omit<Notice, "by">,
+	{ count = 1, is, isDeleted, threshold }: Omit<Notice, "by"> & { readonly isDeleted?: boolean },
 	{ name, unit, url }: Readonly<Record<"name" | "unit" | "url", string>>,
 	{ language, time_zone }: Locale = { language: "en", time_zone: null },
 ): AlarmText {
@@ -46,16 +46,19 @@ export function alarmText(
 		cause === "value" && alarm.value !== null
 			? words.crossed(signal, sensor, `${measure(value)}, ${beyond}`, time(alarm.at))
 			: `${title}. ${words.raised(time(alarm.at))}`;
+	const lastValueAt = alarm.reason === "overdue" ? threshold.lastValueAt : null;
 	const sentences = [
 		is === "raised" && start,
 		is === "raised" && alarm.reason && words.reasons[alarm.reason],
+		is === "raised" && lastValueAt !== null && words.lastValue(time(lastValueAt)),
 		is === "raised" && alarm.isLate && words.late,
 		alarm.endedAt !== null && words.ended(time(alarm.endedAt)),
+		isDeleted && words.deleted,
 		count > 1 && words.repeated(count),
 	];
 	const moment = `window=${AROUND_MS}&at=${Math.round(alarm.at + AROUND_MS / 2)}`;
 	return {
-		title: is === "ended" ? `${words.resolved}: ${title}` : title,
+		title: is === "ended" ? `${isDeleted ? words.removed : words.resolved}: ${title}` : title,
 		body: sentences.filter(Boolean).join(" "),
 		link: alarm.reason
 			? `${url}/alarms`
@@ -89,8 +92,12 @@ const ENGLISH = {
 		other_unit: "The signal's unit, scale or states have changed. Set the alarm's condition again.",
 		not_shared: "Sharing of the sensor is paused or has ended.",
 		sensor_gone: "The sensor was deleted.",
+		overdue: "The signal has stopped arriving.",
 	},
+	lastValue: (time: string) => `Its last value arrived on ${time}.`,
 	resolved: "Resolved",
+	removed: "Alarm deleted",
+	deleted: "It was deleted, so its condition may still hold.",
 	late: "The data arrived late, so it may be out of date.",
 	crossed: (signal: string, sensor: string, value: string, time: string) =>
 		`${signal} of ${sensor} is ${value}, since ${time}.`,
@@ -120,8 +127,12 @@ const WORDS: Readonly<Record<MailLanguage, typeof ENGLISH>> = {
 				"Die Einheit oder die Zustände des Signals haben sich geändert. Bitte die Bedingung des Alarms neu festlegen.",
 			not_shared: "Die Freigabe des Sensors ist pausiert oder beendet.",
 			sensor_gone: "Der Sensor wurde gelöscht.",
+			overdue: "Das Signal kommt nicht mehr an.",
 		},
+		lastValue: (time) => `Der letzte Wert kam am ${time} an.`,
 		resolved: "Beendet",
+		removed: "Alarm gelöscht",
+		deleted: "Er wurde gelöscht; seine Bedingung kann weiterhin zutreffen.",
 		late: "Die Daten kamen verspätet an und sind vielleicht nicht mehr aktuell.",
 		crossed: (signal, sensor, value, time) => `${signal} von ${sensor} ist ${value}, seit ${time}.`,
 		raised: (time) => `Der Alarm wurde am ${time} ausgelöst.`,

@@ -11,6 +11,7 @@ import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender } from "./alarm-sender.ts";
 import { DeletedSensors } from "./deleted-sensors.ts";
+import { arrivalsTable, SharedArrivals } from "./shared-arrivals.ts";
 import { storedUnit } from "./signal-level.ts";
 import { policyAccess, visiblePart } from "./threshold-access.ts";
 import { feedAlarms } from "./threshold-feed.ts";
@@ -100,7 +101,11 @@ export function thresholdsPart(
 		store: messageFiles(workerFolder(config.dataDir, QUEUE_FOLDER, config.worker), log),
 		peers: cluster.peers,
 	});
+	const arrivals = new SharedArrivals({ table: arrivalsTable(database.ref), peers: cluster.peers, log });
 	const watch = new ThresholdWatch({
+		clock,
+		arrivals,
+		isUpgraded: () => database.gate.isOpen,
 		thresholds,
 		registry,
 		access,
@@ -130,7 +135,7 @@ export function thresholdsPart(
 				);
 				telemetry.counter(`${name}_failed_total`, "Alarm notifications that failed", () => notices.failed);
 			},
-			pendingWrites: [thresholds.unsaved],
+			pendingWrites: [thresholds.unsaved, arrivals.writes],
 			workers: [
 				worker("ThresholdBook", () => ({
 					start: async (scope: Scope) => {
@@ -142,6 +147,7 @@ export function thresholdsPart(
 					},
 					stop: () => thresholds.unsaved.stop(),
 				})),
+				worker("SharedArrivals", () => arrivals),
 				// Starts before ThresholdWatch, so that no alarm is raised while the notification queue is still opening.
 				worker("AlarmNotices", () => notices),
 				worker("ThresholdWatch", () => watch),

@@ -44,16 +44,19 @@ export function recordStatus(
 	thresholds: Thresholds,
 	id: string,
 	status: AlarmStatus,
-	findings: Findings,
+	findings: Findings & { readonly lastArrival: number | null },
 	now: number,
 ): void {
 	const threshold = thresholds.find(id)!;
-	const { last, returnedAt, run } = findings;
+	const { last, lastArrival, returnedAt, run } = findings;
 	const active = activeAlarm(threshold);
 	const pending = status.state === "pending" ? run.start : null;
 	const reason = status.state === "cannot_check" ? status.reason : null;
 	const isUnchanged = active !== null && continues(threshold, active, status, run.holds);
 
+	// This comes first, because the notification of an overdue signal quotes it.
+	const lastValueAt = reason === "overdue" ? lastArrival : null;
+	if (lastValueAt !== threshold.lastValueAt) thresholds.setState(id, { lastValueAt });
 	if (!isUnchanged && !awaitsBacklog(threshold, status, findings)) {
 		if (isSilence(status))
 			thresholds.raise(id, {

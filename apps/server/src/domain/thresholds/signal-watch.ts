@@ -108,11 +108,16 @@ export class SignalWatch implements SensorWatcher {
 		if (attributeId === this.#attributeId) this.#isRejected = true;
 	}
 
-	/** Reads the new samples. Returns null if another node evaluates the threshold. */
-	observe(observation: Observation): Findings | null {
+	/**
+	 * Reads the new samples. Returns null if another node evaluates the threshold.
+	 *
+	 * @param knownAt When any node last received a usable value. It applies if this node takes over.
+	 */
+	observe(observation: Observation, knownAt: number): Findings | null {
 		const { barrier, isOffline, isResponsible, isSeen, now, onlineAt, record, threshold } = observation;
 		const before = this.#mode;
 		const isBlocked = barrier !== null;
+		if (before.kind === "owned elsewhere") this.#knownAt = knownAt;
 		if (isBlocked) this.#skip(now);
 		const samples = this.#take(isSeen);
 		const hasData = samples.times.length > 0;
@@ -121,7 +126,6 @@ export class SignalWatch implements SensorWatcher {
 		if (!hasData && !isResponsible) {
 			this.#mode = { kind: "owned elsewhere", isBlocked };
 			this.#newestTime = Number.NEGATIVE_INFINITY;
-			this.#knownAt = onlineAt;
 			return null;
 		}
 
@@ -226,7 +230,7 @@ export class SignalWatch implements SensorWatcher {
 		if (isNew || isOutOfReach(reason) || reason === "other_unit") {
 			this.#last = reading;
 			cause = unusable;
-		} else if (reason !== null) {
+		} else if (reason !== null && reason !== "overdue") {
 			this.#last = null;
 			cause = reason;
 		} else {

@@ -4,10 +4,12 @@ import type { ColumnType, Generated } from "kysely";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
 import type { Alarm, AlarmState, Crossing } from "./alarm-state.ts";
 import type { Rescaling } from "./rescaled-limits.ts";
+import type { ArrivalsRow } from "./shared-arrivals.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
 		thresholds: ThresholdsTable;
+		threshold_arrivals: ArrivalsRow;
 	}
 }
 
@@ -52,4 +54,6 @@ export interface ThresholdsTable extends Stamped {
 /** The state that version 1.1 does not update. It applies only while `version` and `alarm.at` match the other columns. */
 interface StateDetails extends Pick<AlarmState, "notified" | "reason" | "version"> {
 	readonly alarm: Pick<Alarm, "at" | "limit" | "reason" | "sampleTime"> | null;
+	/** Version 1.2 does not write it. */
+	readonly lastValueAt?: number | null;
 }

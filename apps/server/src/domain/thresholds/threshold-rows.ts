@@ -34,7 +34,7 @@ export function deliveryColumns({ deliveries, failure }: Threshold) {
 }
 
 /** Returns the columns of a threshold's state. */
-export function stateColumns({ alarm, isArmed, notified, pending, reason, version }: Threshold) {
+export function stateColumns({ alarm, isArmed, lastValueAt, notified, pending, reason, version }: Threshold) {
 	const details = alarm && {
 		at: alarm.at,
 		limit: alarm.limit,
@@ -42,7 +42,7 @@ export function stateColumns({ alarm, isArmed, notified, pending, reason, versio
 		sampleTime: alarm.sampleTime,
 	};
 	return {
-		state_details: JSON.stringify({ alarm: details, notified, reason, version }),
+		state_details: JSON.stringify({ alarm: details, lastValueAt, notified, reason, version }),
 		pending: pending && JSON.stringify(pending),
 		state_version: version,
 		is_armed: isArmed,
@@ -100,6 +100,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		rescaling: row.rescaling,
 		notified: details?.notified ?? null,
 		reason: details?.reason ?? null,
+		lastValueAt: details?.lastValueAt ?? null,
 	};
 	return details?.version === row.state_version ? threshold : fromOlderVersion(threshold);
 }

@@ -47,9 +47,11 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 }
 
 function statusView(threshold: Threshold): ThresholdAnswer["status"] {
-	const { pending, reason } = threshold;
+	const { lastValueAt, pending, reason } = threshold;
 	const active = activeAlarm(threshold);
 	const crossing = active ?? pending;
+	if (reason === "overdue" && lastValueAt !== null)
+		return { state: "cannot_check", cause: null, reason, last_value_at: new Date(lastValueAt).toISOString() };
 	if (reason !== null) return { state: "cannot_check", cause: null, reason };
 	if (crossing === null) return { state: "ok", cause: null, reason };
 	const kind = active?.cause ?? (crossing.state ? "state" : "value");

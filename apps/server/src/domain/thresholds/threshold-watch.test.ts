@@ -153,7 +153,7 @@ it("does not raise an alarm for the old value of a device that returns", async (
 	await cluster.connect(cluster.nodes[0]!);
 	await clock.advance(1_000);
 	await send(50);
-	expect(events(cluster)).toEqual(["raised value", "raised offline", "ended offline"]);
+	expect(events(cluster)).toEqual(["raised value", "raised offline", "ended offline", "ended value"]);
 });
 
 it("reports an alarm at the end of the quiet hours, and its end after a mute", async () => {

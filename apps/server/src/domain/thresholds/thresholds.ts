@@ -67,10 +67,10 @@ export type ThresholdChange = Partial<ThresholdSettings & Pick<Threshold, "muted
 	isAcknowledged?: true;
 };
 
-/** Called when a threshold changes. `is` gives the kind of change. */
+/** Called when a threshold changes. `is` gives the kind of change. Only the node that deletes it gets `deleted`; the others get `gone`. */
 export type ThresholdListener = (
 	threshold: Threshold,
-	is: "raised" | "ended" | "changed" | "reloaded" | "gone",
+	is: "raised" | "ended" | "changed" | "reloaded" | "deleted" | "gone",
 	before?: Threshold,
 ) => void;
 
@@ -183,6 +183,7 @@ export class Thresholds {
 			pending: null,
 			notified: null,
 			reason: null,
+			lastValueAt: null,
 			version: 0,
 			failure: null,
 			deliveries: noDeliveries(),
@@ -256,7 +257,7 @@ export class Thresholds {
 	async remove(owner: string, id: string): Promise<void> {
 		const threshold = this.#get(owner, id);
 		await this.#kysely.deleteFrom("thresholds").where("id", "=", id).execute();
-		this.#drop(threshold);
+		this.#drop(this.#byId.get(id) ?? threshold, "deleted");
 	}
 
 	/** Removes everything about a purged sensor from its thresholds, which remain listed until their owners delete them. */
@@ -273,7 +274,7 @@ export class Thresholds {
 			};
 			const kept = { alarm: alarm?.reason ? alarm : null, notified: notified?.reason ? notified : null };
 			const detached = { ...threshold, ...settings, ...kept, sensorId: "", attributeId: "" };
-			this.#take({ ...detached, pending: null, isArmed: false }, "reloaded");
+			this.#take({ ...detached, pending: null, lastValueAt: null, isArmed: false }, "reloaded");
 			this.#saveLater(id, (each) => ({
 				...choiceColumns(each),
 				...stateColumns(each),
@@ -406,9 +407,9 @@ export class Thresholds {
 		return threshold;
 	}
 
-	#drop(threshold: Threshold): void {
+	#drop(threshold: Threshold, is: "deleted" | "gone" = "gone"): void {
 		this.#byId.delete(threshold.id);
-		this.listeners.emit(threshold, "gone");
+		this.listeners.emit(threshold, is);
 	}
 
 	get #kysely() {

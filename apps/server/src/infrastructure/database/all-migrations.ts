@@ -83,6 +83,7 @@ import { demoRoomMigration } from "./migrations/0176-demo-room.ts";
 import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
 import { upgradeGateOf13Migration } from "./migrations/0200-upgrade-gate.ts";
 import { sampleEditsMigration } from "./migrations/0205-sample-edits.ts";
+import { thresholdArrivalsMigration } from "./migrations/0210-threshold-arrivals.ts";
 import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites.ts";
 
 /** Migrations by name. */
@@ -182,5 +183,6 @@ export const MIGRATIONS: Migrations = {
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
 	"0200-upgrade-gate": { ...upgradeGateOf13Migration, isCompatible: true },
 	"0205-sample-edits": { ...sampleEditsMigration, isCompatible: true },
+	"0210-threshold-arrivals": { ...thresholdArrivalsMigration, isCompatible: true },
 	"0225-partition-rewrites": { ...partitionRewritesMigration, isCompatible: true },
 };

@@ -104,7 +104,7 @@ export class DeliveryQueue<Message> {
 
 	/** Retries a lane immediately, even if the previous recipient asked for a delay. */
 	retry(lane: string): void {
-		delete this.#lanes.get(lane)?.[0]?.notBefore;
+		for (const entry of this.#lanes.get(lane) ?? []) delete entry.notBefore;
 		this.#schedule(lane, 0);
 	}
 

@@ -38,6 +38,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	sensors:
 		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing",
 	sessions: "token ip_address user_agent impersonated_by",
+	threshold_arrivals: "arrivals",
 	thresholds:
 		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format deliveries unit state_details rescaling",
 	tokens: "token_hash claims parent",

@@ -46,6 +46,7 @@ export const ERASURE_RULES = {
 				state_details = case when state_details #>> '{notified,reason}' is not null then state_details end,
 				raised_value = null, raised_state = null, pending = null, state_version = state_version + 1
 			where sensor_id = any($1)`,
+		"threshold_arrivals.sensor_id": DELETE,
 		"room_sensors.sensor_id": DELETE,
 		"sensor_grants.sensor_id": DELETE,
 		"computed_sources.sensor_id": DELETE,

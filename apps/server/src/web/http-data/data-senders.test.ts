@@ -20,7 +20,8 @@ async function launch({ rateLimit = 0 } = {}) {
 		return { channel: { receive: () => null, left: () => open.delete(topic.id) } };
 	};
 	const ref = new Ref<DataSenders>("senders");
-	const create = () => new DataSenders({ clock, join, rateLimit, configOf: () => undefined });
+	const create = () =>
+		new DataSenders({ clock, join, rateLimit, configOf: () => undefined, noteRequest: () => {} });
 	const root = new Supervisor("root", { strategy: "one_for_one", clock }, [worker("Senders", create, ref)]);
 	await root.start();
 	const events = [{ event: "data", payload: { data: { temp: 1, hum: 2 } } }];

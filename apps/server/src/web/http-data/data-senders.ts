@@ -1,5 +1,6 @@
 import { type BackpressureConfig, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import { idleTimeoutMs } from "../../domain/sensors/live/last-request.ts";
 import { KeyedQueue } from "../../infrastructure/keyed-queue.ts";
 import { type AdapterDevice, SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { Deliver, SensorPart } from "../payloads/message-reader.ts";
@@ -13,6 +14,8 @@ export interface DataSendersContext {
 	readonly join: JoinHandler;
 	/** Returns a sensor's current backpressure configuration, or undefined if the sensor is not running. */
 	readonly configOf: (sensorId: string) => BackpressureConfig | undefined;
+	/** Reports a request, with the time since the previous one in ms, or 0 if that is unknown. */
+	readonly noteRequest: (sensorId: string, intervalMs: number) => void;
 	/** Requests per second for one sensor on average; 0 means no limit. */
 	readonly rateLimit: number;
 }
@@ -35,9 +38,6 @@ export interface DataReceipt {
 
 /** Maximum number of sensors fed by HTTP concurrently. Beyond that, the least recently active one is evicted. */
 const MAX_SENDERS = 10_000;
-
-/** A device counts as connected for this many of its own send intervals after a request, within these bounds in ms. */
-const IDLE_TIMEOUT = { intervals: 2.5, min: 60_000, max: 7_200_000 };
 
 const SWEEP_MS = 2_500;
 
@@ -93,6 +93,7 @@ export class DataSenders implements Worker {
 	async #receive(device: SendingDevice, readings: SensorPart, deliver: Deliver): Promise<DataReceipt> {
 		const { clock, configOf } = this.#context;
 		const sender = await this.#sender(device);
+		this.#context.noteRequest(device.feeds, sender.intervalMs);
 		if (!sender.bucket.take(clock.monotonic()))
 			throw new SensoctoError("rate_limited", {
 				limit: `${this.#context.rateLimit} requests per second`,
@@ -148,11 +149,7 @@ export class DataSenders implements Worker {
 	#sweep(): void {
 		const now = this.#context.clock.monotonic();
 		for (const { lastPostAt, intervalMs, line } of this.#senders.values()) {
-			const patience = Math.min(
-				IDLE_TIMEOUT.max,
-				Math.max(IDLE_TIMEOUT.min, intervalMs * IDLE_TIMEOUT.intervals),
-			);
-			if (now - lastPostAt > patience) line.close();
+			if (now - lastPostAt > idleTimeoutMs(intervalMs)) line.close();
 		}
 	}
 }

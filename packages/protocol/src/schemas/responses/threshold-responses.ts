@@ -66,6 +66,10 @@ const status = z.object({
 		.nullable()
 		.describe("Set while the state is `pending` or `firing`."),
 	reason: reason.describe("Set while the state is `cannot_check`."),
+	last_value_at: z.iso
+		.datetime()
+		.optional()
+		.describe("When the last value arrived. Set while the reason is `overdue`, if that time is known."),
 });
 
 /** A user-defined threshold for a signal, with its latest alarm. */

@@ -2,6 +2,7 @@ import type { BackpressureConfig, SensorRefusal, SensorSummary } from "@sensocto
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
+import type { LastRequest } from "./last-request.ts";
 import type { Sensor } from "./sensor.ts";
 
 /** A sensor's identity, as reported by its device. */
@@ -105,6 +106,8 @@ export class SensorRecord {
 	onlineSince: number | null = null;
 	/** Server time of the newest sample in ms, or null. */
 	lastSeenAt: number | null = null;
+	/** Null unless this node has received its data by HTTP. */
+	lastRequest: LastRequest | null = null;
 	/**
 	 * Whether any of its data is stored or queued for storage. If so, it stays registered after its devices disconnect.
 	 */

@@ -1,3 +1,4 @@
+import type { Measurement } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import type { SeededRng } from "@sensocto/testkit";
 import { pino } from "pino";
@@ -11,6 +12,7 @@ import { at, liveSensors, TestDevice } from "../../sensors/testing/live-sensors.
 import { AlarmNotices } from "../alarm-notices.ts";
 import { AlarmSender } from "../alarm-sender.ts";
 import type { Alarm } from "../alarm-state.ts";
+import { type ArrivalsRow, SharedArrivals } from "../shared-arrivals.ts";
 import type { Barrier, ThresholdAccess } from "../threshold-access.ts";
 import { thresholdView } from "../threshold-view.ts";
 import { ThresholdWatch } from "../threshold-watch.ts";
@@ -48,6 +50,8 @@ export class AlarmCluster {
 	/** Every alarm that a node has raised. */
 	readonly raised: Alarm[] = [];
 	readonly posts: Post[] = [];
+	/** The times at which the frames with the watched signal have arrived. */
+	readonly arrivals: number[] = [];
 	/** Number of times that the threshold has shown a failed webhook call. */
 	shownFailures = 0;
 	isDatabaseDown = false;
@@ -56,6 +60,8 @@ export class AlarmCluster {
 	skewMs = 0;
 	isSeen: (deviceMs: number) => boolean = () => true;
 	barrier: Barrier | null = null;
+	isUpgraded = true;
+	#arrivalsRow: ArrivalsRow | undefined;
 	readonly #access: ThresholdAccess = {
 		barrier: () => this.barrier,
 		knowsSensor: () => false,
@@ -154,7 +160,19 @@ export class AlarmCluster {
 			const { clockOffsetMs, lastSeenAt, status } = record;
 			return { clockOffsetMs, lastSeenAt, status, sensor: null };
 		};
+		const table = {
+			read: () => this.#query(life, () => (this.#arrivalsRow ? [this.#arrivalsRow] : [])),
+			write: ([row]: readonly ArrivalsRow[]) =>
+				this.#query(life, () => {
+					if (row!.arrivals.version > (this.#arrivalsRow?.arrivals.version ?? -1))
+						this.#arrivalsRow = JSON.parse(JSON.stringify(row));
+				}),
+		};
+		const arrivals = new SharedArrivals({ log, peers, table });
 		const watch = new ThresholdWatch({
+			clock,
+			arrivals,
+			isUpgraded: () => this.isUpgraded,
 			thresholds,
 			registry: { lookup } as Registry<SensorRecord>,
 			attention: live.attention,
@@ -165,10 +183,11 @@ export class AlarmCluster {
 		});
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
 			{ id: "book", create: () => ({ start: (scope) => thresholds.unsaved.start(scope) }) },
+			{ id: "arrivals", create: () => arrivals },
 			{ id: "notices", create: () => notices },
 			{ id: "watch", create: () => watch },
 		]);
-		await supervisor.start();
+		await this.#cluster.finish(supervisor.start());
 		const node = { disk, life, live, member, notices, supervisor, thresholds, watch };
 		(this.nodes as (typeof node)[]).push(node);
 		// Like `RowChanges`, whose cursor is set before any cache loads.
@@ -229,9 +248,25 @@ export class AlarmCluster {
 		if (record !== undefined) this.#owner!.live.sensors.get().detach(record, this.#device);
 	}
 
-	/** Sends one frame. The times are the server's. */
-	async send(samples: readonly (readonly [time: number, value: unknown])[], isValid = true): Promise<void> {
+	/** Sends one frame of the watched signal. The times are the server's. */
+	send(samples: readonly (readonly [time: number, value: unknown])[], isValid = true): Promise<void> {
+		if (isValid) this.arrivals.push(this.clock.now());
 		const measurements = samples.map(([time, value]) => at("level", value, time + this.skewMs));
+		return this.#ingest(measurements, isValid);
+	}
+
+	/** Sends one frame that lacks the watched signal. */
+	sendOther(): Promise<void> {
+		return this.#ingest([at("power", 60, this.clock.now() + this.skewMs)], true);
+	}
+
+	/** Converts the signal's scale through any node, as a change of its recipe does. */
+	async rescale(factor: number): Promise<void> {
+		const conversion = { attributeId: "level", factor, offset: 0, oldUnit: null, unit: null };
+		await this.#cluster.finish(this.#rng.pick(this.nodes).thresholds.rescale("tank", conversion));
+	}
+
+	async #ingest(measurements: Measurement[], isValid: boolean): Promise<void> {
 		const { sensor } = this.#owner!.live.registry.lookup("tank")!;
 		const refusal = sensor!.ingest(measurements, this.clock.now(), { clock: this.#deviceClock! });
 		if ((refusal === null) !== isValid) throw new Error(`a frame was ${isValid ? "rejected" : "accepted"}`);
