@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { setTimeout } from "node:timers/promises";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -119,7 +120,7 @@ test("the Alarms page offers conditions by signal type, and edits, mutes and del
 	const card = (name: string) => page.getByRole("region", { name, exact: true });
 	const [battery, door] = [card("Battery of shed"), card("Door of shed")];
 	await expect(battery).toContainText("Condition: below 20 %");
-	await expect(door).toContainText("Condition: open");
+	await expect(door).toContainText("Condition: open or no data for 7 days");
 	await expect(card("shed")).toContainText("Condition: offline");
 
 	await send({ door: "open" });
@@ -206,6 +207,40 @@ test("a channel that cannot work fails on saving, and a test shows the result of
 	} finally {
 		receiver.close();
 	}
+});
+
+test("the form replaces the offline condition with a no-data time, and a vanished signal is not OK", async ({
+	page,
+	platform,
+}) => {
+	const send = (data: object) => platform.api("/api/sensors/cold-room/data", "POST", data);
+	// The server learns the interval from the arrivals, so this test needs real time.
+	for (let k = 0; k < 10; k++) {
+		await send({ temperature: -18 });
+		await setTimeout(700);
+	}
+	await page.goto("/sensors/cold-room");
+	await page.getByTestId("alarm-temperature").click();
+	await page.getByTestId("threshold-above").fill("-10");
+	const dialog = page.getByRole("dialog");
+	const noData = dialog.getByLabel("When no data arrives for");
+	await expect(dialog).toContainText("or after 7 days if it reports only changes");
+	await dialog.getByLabel("When the sensor goes offline").uncheck();
+	await expect(noData).toHaveValue("120");
+	await noData.clear();
+	await expect(dialog).toContainText("You are not notified if the device stops sending.");
+	await noData.fill("30");
+	await expect(dialog).toContainText("You are notified after 30 min without data.");
+	await page.getByTestId("threshold-save").click();
+	await expect(dialog).toHaveCount(0);
+
+	await page.goto("/alarms");
+	await expect(page.getByTestId("threshold-status")).toContainText(
+		/Cannot check · The signal has stopped arriving\.\s+Last value: \d+ sec/,
+		{ timeout: 30_000 },
+	);
+	await send({ temperature: -18 });
+	await expect(page.getByTestId("threshold-status")).toContainText("OK");
 });
 
 test("a late alarm names the time of its sample, and can be edited while its sensor is offline", async ({

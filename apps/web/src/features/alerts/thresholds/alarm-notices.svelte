@@ -8,7 +8,7 @@ import { pulse } from "../../../stores/pulse.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { agoText } from "../../../text/ago-text.ts";
 import Problem from "../../../ui/problem.svelte";
-import { alarmText, reasonText } from "./alarm-text.ts";
+import { alarmText, lastValueText, reasonText } from "./alarm-text.ts";
 import { alarms } from "./alarms.svelte.ts";
 
 const isSmall = new MediaQuery("(max-width: 760px), (max-height: 600px)");
@@ -40,7 +40,7 @@ const seen = (id: string, more: ThresholdChange = {}) =>
 					{alarmText(threshold, directory.get(threshold.sensor_id))}
 				</p>
 				{#if threshold.alarm!.reason && threshold.status.reason}
-					<p>{reasonText(threshold.status.reason)}</p>
+					<p>{reasonText(threshold.status.reason)} <span>{lastValueText(threshold.status, now)}</span></p>
 				{/if}
 				<small class="text-muted">{agoText(now - at)}</small>
 				<div class="actions flex flex-wrap gap-1.5">

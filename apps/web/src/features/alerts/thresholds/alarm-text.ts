@@ -7,6 +7,7 @@ import {
 import type { Threshold } from "@sensocto/protocol/schemas";
 import { fieldUnit } from "../../../charts/readout/field-unit.ts";
 import { attributeLabel, catalogued } from "../../../charts/readout/primary-attribute.ts";
+import { agoText } from "../../../text/ago-text.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import { significantText } from "../../../text/number-text.ts";
 import { asTyped, type ShownUnit, shownUnit, toShown } from "../../../text/shown-unit.ts";
@@ -56,8 +57,12 @@ export function conditionsText(threshold: Threshold, sensor: SensorSummary | und
 	return `Condition: ${conditions.filter(Boolean).join(word(" or "))}`;
 }
 
-const exactDuration = (seconds: number): string =>
-	seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
+/** Formats a duration in the largest unit of which it is a multiple: "90 s", "30 min", "2 h" or "7 days". */
+export function exactDuration(seconds: number): string {
+	if (seconds % 86_400 === 0 && seconds > 86_400) return `${seconds / 86_400} days`;
+	if (seconds % 3_600 === 0) return `${seconds / 3_600} h`;
+	return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
+}
 
 /** Formats an alarm message: "Heart rate of Ada is 121 bpm, above 120". A late alarm names the time of its sample. */
 export function alarmText(threshold: Threshold, sensor: SensorSummary | undefined): string {
@@ -101,5 +106,11 @@ export function reasonText(reason: UncheckedReason): string {
 		other_unit: "The signal's unit, scale or states have changed. Set the alarm's condition again.",
 		not_shared: "Sharing of the sensor is paused or has ended.",
 		sensor_gone: "The sensor was deleted.",
+		overdue: "The signal has stopped arriving.",
 	}[reason];
+}
+
+/** Formats the age of an overdue signal's last value: "Last value: 5 minutes ago". Empty if it is not known. */
+export function lastValueText({ last_value_at }: Threshold["status"], now: number): string {
+	return last_value_at === undefined ? "" : `Last value: ${agoText(now - Date.parse(last_value_at))}`;
 }

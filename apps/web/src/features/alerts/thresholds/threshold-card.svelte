@@ -12,7 +12,7 @@ import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import SettingsCard from "../../../ui/settings-card.svelte";
 import { AlarmSound } from "./alarm-sound.svelte.ts";
-import { alarmText, conditionsText, reasonText, signalOf } from "./alarm-text.ts";
+import { alarmText, conditionsText, lastValueText, reasonText, signalOf } from "./alarm-text.ts";
 import LimitConversion from "./limit-conversion.svelte";
 import { testNotification, whyNoNotifications } from "./show-notification.ts";
 import ThresholdForm from "./threshold-form.svelte";
@@ -64,6 +64,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 		<b class="state" data-state={status.state}>{stateText()}</b>
 		{#if status.reason}
 			· {reasonText(status.reason)}
+			<span>{lastValueText(status, session.serverNow())}</span>
 		{:else if status.state === "firing"}
 			· {alarmText(threshold, sensor)}
 		{:else if status.state === "pending"}

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { AttributeSummary, SensorSummary } from "@sensocto/protocol";
+import { type AttributeSummary, DEFAULT_OVERDUE_MS, type SensorSummary } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type Threshold, thresholdApi } from "../../../api/threshold-api.ts";
@@ -8,7 +8,8 @@ import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import AlarmPreview from "./alarm-preview.svelte";
-import { STATES, scaleOf } from "./alarm-text.ts";
+import { exactDuration, STATES, scaleOf } from "./alarm-text.ts";
+import { defaultNoDataS, reportsChanges } from "./no-data-default.ts";
 import { whyNoNotifications } from "./show-notification.ts";
 
 interface Props {
@@ -26,6 +27,7 @@ const LOW_BATTERY_PERCENT = 20;
 const MAX_AWAKE_INTERVAL_MS = 120_000;
 
 const props: Props = $props();
+const hintId = $props.id();
 // Updates of the props must not overwrite the user's input or change its unit.
 const { attribute, threshold: old } = untrack(() => ({ ...props }));
 const attribute_id = old?.attribute_id ?? attribute?.attribute_id ?? "";
@@ -48,7 +50,7 @@ let below = $state(isBattery && !old ? LOW_BATTERY_PERCENT : typed(old?.below));
 let side = $state(old?.above !== null ? "above" : old.below !== null ? "below" : "");
 let for_s = $state(old?.for_s ?? null);
 let offline = $state(old?.offline ?? !sleeps);
-let noDataMin = $state(old?.no_data_s ? old.no_data_s / 60 : null);
+let noDataMin = $state(initialNoDataMin());
 let pauseMin = $state((old?.pause_s ?? 60) / 60);
 let margin = $state(typed(old?.margin, difference));
 let sound = $state(old?.sound ?? true);
@@ -65,6 +67,24 @@ const bounds = $derived({
 const hasLimit = $derived((bounds.above ?? bounds.below) !== null);
 const noDataS = $derived(noDataMin ? Math.round(noDataMin * 60) : null);
 const conditions = $derived({ ...bounds, noDataS, forS: for_s, margin: 0, onOffline: offline });
+
+function initialNoDataMin(): number | null {
+	if (old !== undefined) return old.no_data_s ? old.no_data_s / 60 : null;
+	return sleeps || reportsChanges(attribute) ? defaultNoDataS(attribute) / 60 : null;
+}
+
+/** Without the offline condition, only the no-data condition notices a dead device. */
+function setOffline(isOn: boolean): void {
+	offline = isOn;
+	if (!isOn && attribute_id !== "") noDataMin ||= defaultNoDataS(attribute) / 60;
+}
+
+function silenceHint(): string {
+	if (noDataS) return `You are notified after ${exactDuration(noDataS)} without data.`;
+	if (!offline) return "You are not notified if the device stops sending.";
+	const longest = exactDuration(DEFAULT_OVERDUE_MS / 1_000);
+	return `You are notified if the signal misses several of its usual intervals, or after ${longest} if it reports only changes.`;
+}
 
 const attempt = new Attempt();
 const save = (event: SubmitEvent) => {
@@ -124,7 +144,12 @@ const save = (event: SubmitEvent) => {
 		</label>
 	{/if}
 	<label class="check"
-		><input type="checkbox" class="checkbox" required={!hasLimit && !noDataMin} bind:checked={offline}>
+		><input
+			type="checkbox"
+			class="checkbox"
+			required={!hasLimit && !noDataMin}
+			bind:checked={() => offline, setOffline}
+		>
 		When the sensor goes offline</label
 	>
 	{#if attribute_id !== ""}
@@ -137,9 +162,13 @@ const save = (event: SubmitEvent) => {
 				min="0.01"
 				max="43200"
 				placeholder="Optional"
+				aria-describedby={hintId}
 				bind:value={noDataMin}
 			>
 		</label>
+		<small id={hintId} class={offline || noDataS ? "text-muted" : "warning"} aria-live="polite"
+			>{silenceHint()}</small
+		>
 	{/if}
 	<details open={old !== undefined}>
 		<summary>Notifications</summary>
@@ -207,6 +236,10 @@ const save = (event: SubmitEvent) => {
 
 .pair .field {
 	min-width: 0;
+}
+
+.warning {
+	color: var(--crit);
 }
 
 .check {
