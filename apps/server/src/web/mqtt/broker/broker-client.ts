@@ -3,6 +3,7 @@ import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
 import { BrokerSession, type BrokerSessionContext } from "./broker-session.ts";
+import type { Pace } from "./discovery.ts";
 
 const RECONNECT = { firstMs: 1_000, maxMs: 30_000 };
 
@@ -25,6 +26,7 @@ export interface BrokerClientContext extends BrokerSessionContext {
  */
 export class BrokerClient implements Worker {
 	readonly #context: BrokerClientContext;
+	readonly #paces = new Map<string, Pace>();
 	#session: BrokerSession | undefined;
 	#retries = 0;
 	#lastProblem = "";
@@ -84,7 +86,7 @@ export class BrokerClient implements Worker {
 		client.once("close", () => end("the connection was closed"));
 		client.once("connect", () => {
 			try {
-				this.#session = session = new BrokerSession(this.#context, client, identity);
+				this.#session = session = new BrokerSession(this.#context, client, identity, this.#paces);
 				session.start();
 			} catch (error) {
 				return fail(error);

@@ -3,7 +3,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-values/live-values.ts";
 import { matchesFilter } from "../topic-filter.ts";
 import { publishBytes, selectorOf, valueTopic } from "../value-topics.ts";
-import { DISCOVERY_NODE, discoveriesOf, expiryOf } from "./discovery.ts";
+import { DISCOVERY_NODE, discoveriesOf, expiryAfter, expiryOf, type Pace } from "./discovery.ts";
 import { Decline } from "./entity-classes.ts";
 
 /** Differs from the root of incoming values, so that no server reads published values as new samples. */
@@ -15,12 +15,11 @@ const MAX_ANNOUNCED = 4 * LIMITS.subscriptionsPerViewer;
 /** Time that Home Assistant gets to subscribe to the state topic of an announced entity, in ms. */
 const SUBSCRIBE_MS = 2_000;
 
-/** An attribute's last batch, the payloads of its discovery topics, its number of batches and its longest interval. */
+/** An attribute's last batch, the payloads of its discovery topics, and its pace. */
 type Announced = {
 	batch: LiveBatch;
 	configs: Map<string, string>;
-	count: number;
-	longestMs: number;
+	pace: Pace;
 	decline: Decline;
 };
 
@@ -31,6 +30,8 @@ export interface BrokerPublisherContext extends Omit<Subscriber, "receive"> {
 	readonly published: readonly string[];
 	/** Home Assistant's discovery prefix, or null to announce nothing. */
 	readonly discoveryPrefix: string | null;
+	/** The attributes' paces by state topic. They outlive the connection, because a silent attribute cannot show its pace again. */
+	readonly paces: Map<string, Pace>;
 	liveValues(subscriber: Subscriber): LiveValues;
 	publish(topic: string, payload: string): void;
 }
@@ -99,19 +100,24 @@ export class BrokerPublisher {
 	}
 
 	#announce(stateTopic: string, batch: LiveBatch): void {
-		const { discoveryPrefix, publish } = this.#context;
+		const { discoveryPrefix, paces, publish } = this.#context;
 		if (discoveryPrefix === null || batch.samples.length === 0) return;
 		if (this.#announced.size >= MAX_ANNOUNCED) this.#announced.clear();
+		if (paces.size >= MAX_ANNOUNCED) paces.clear();
 		const known = this.#announced.get(stateTopic) ?? {
 			batch,
 			configs: new Map(),
-			count: 0,
-			longestMs: 0,
+			pace: paces.get(stateTopic) ?? { count: 0, longestMs: 0 },
 			decline: new Decline(),
 		};
-		const waitedMs = batch.samples[0]!.timestamp - known.batch.samples.at(-1)!.timestamp;
-		known.longestMs = Math.max(known.longestMs, waitedMs, batch.intervalMs);
-		known.count++;
+		const { pace } = known;
+		// The time since a value from before the connection may be an outage.
+		const waitedMs = known.batch.isPast
+			? 0
+			: batch.samples[0]!.timestamp - known.batch.samples.at(-1)!.timestamp;
+		pace.longestMs = Math.max(pace.longestMs, waitedMs, batch.intervalMs);
+		if (!batch.isPast) pace.count++;
+		paces.set(stateTopic, pace);
 		for (const { value } of batch.samples) if (typeof value === "number") known.decline.add(value);
 		known.batch = { ...batch, samples: batch.samples.slice(-1) };
 		this.#announced.set(stateTopic, known);
@@ -121,7 +127,7 @@ export class BrokerPublisher {
 			discoveryPrefix,
 			stateTopic,
 			batch,
-			expiryOf(known),
+			expiryOf(pace),
 			declines,
 		)) {
 			const payload = JSON.stringify(config);
@@ -137,7 +143,9 @@ export class BrokerPublisher {
 		clock.setTimeout(() => {
 			const sample = known.batch.samples[0]!;
 			const mayExpire = typeof sample.value === "number" && known.batch.type.delivery !== "event";
-			const isExpired = mayExpire && clock.now() - sample.timestamp > 1_000 * (expiryOf(known) ?? Number.NaN);
+			// A value from before the connection does not get the long expiry, because its device may have died since.
+			const expiry = known.batch.isPast ? expiryAfter(known.pace.longestMs) : expiryOf(known.pace);
+			const isExpired = mayExpire && clock.now() - sample.timestamp > 1_000 * expiry;
 			if (!isExpired && this.#values.sees(known.batch.sensorId)) publish(topic, JSON.stringify(sample));
 		}, SUBSCRIBE_MS);
 	}

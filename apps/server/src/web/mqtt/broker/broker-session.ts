@@ -31,13 +31,19 @@ export class BrokerSession {
 	readonly #logged = new Set<string>();
 	#isClosed = false;
 
-	constructor(context: BrokerSessionContext, client: MqttClient, identity: Identity) {
+	constructor(
+		context: BrokerSessionContext,
+		client: MqttClient,
+		identity: Identity,
+		paces: BrokerPublisherContext["paces"],
+	) {
 		this.#context = context;
 		this.#client = client;
 		if (context.published.length > 0) {
 			this.#publisher = new BrokerPublisher({
 				...context,
 				identity,
+				paces,
 				bufferedBytes: () => client.stream.writableLength,
 				publish: (topic, payload) => client.publish(topic, payload),
 				failed: () => client.stream.destroy(),

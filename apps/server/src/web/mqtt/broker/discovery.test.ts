@@ -6,17 +6,22 @@ import { discoveriesOf, expiryOf } from "./discovery.ts";
 import { classesOf, Decline } from "./entity-classes.ts";
 
 function announce(type: string, value: JsonValue, more: Partial<LiveBatch> = {}) {
-	return discoveriesOf("homeassistant", "state", {
-		sensorId: "belt",
-		sensorName: "Belt",
-		attributeId: type,
-		attributeName: null,
-		type: attributeType(type)!,
-		intervalMs: 1_000,
-		isPast: false,
-		samples: [{ timestamp: 1, value }],
-		...more,
-	});
+	return discoveriesOf(
+		"homeassistant",
+		"state",
+		{
+			sensorId: "belt",
+			sensorName: "Belt",
+			attributeId: type,
+			attributeName: null,
+			type: attributeType(type)!,
+			intervalMs: 1_000,
+			isPast: false,
+			samples: [{ timestamp: 1, value }],
+			...more,
+		},
+		120,
+	);
 }
 
 it("gives similar ids different topics that Home Assistant accepts and that the server does not read back", () => {
@@ -46,8 +51,8 @@ it("lets a measurement expire only after it has missed two of its longest interv
 	expect([1_000, 600_000, 610_000].map((longestMs) => expiryOf({ count: 10, longestMs }))).toEqual([
 		120, 1_920, 1_920,
 	]);
-	expect(expiryOf({ count: 3, longestMs: 1_000 })).toBeUndefined();
-	expect(announce("temperature", 20)[0]!.config).not.toHaveProperty("expire_after");
+	expect(expiryOf({ count: 3, longestMs: 1_000 })).toBe(604_800);
+	expect(announce("temperature", 20)[0]!.config).toHaveProperty("expire_after", 120);
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { isRecord, type JsonValue } from "@sensocto/protocol";
+import { DEFAULT_OVERDUE_MS, isRecord, type JsonValue } from "@sensocto/protocol";
 import type { LiveBatch } from "../../live-values/live-values.ts";
 import { classesOf } from "./entity-classes.ts";
 
@@ -12,9 +12,22 @@ const MIN_EXPIRY_S = 120;
 /** Number of deliveries after which their intervals show how often a device sends. */
 const KNOWN_DELIVERIES = 10;
 
-/** Returns the time in s after which a measurement expires, or undefined until the device's intervals are known. */
-export function expiryOf({ count, longestMs }: { count: number; longestMs: number }): number | undefined {
-	if (count < KNOWN_DELIVERIES) return undefined;
+/** An attribute's number of deliveries, and its longest interval in ms. */
+export interface Pace {
+	count: number;
+	longestMs: number;
+}
+
+/**
+ * Returns the time in s after which a measurement expires. It is long until the device's intervals are known. An
+ * announcement without one would make an entity that has already expired available again.
+ */
+export function expiryOf({ count, longestMs }: Pace): number {
+	return count < KNOWN_DELIVERIES ? DEFAULT_OVERDUE_MS / 1_000 : expiryAfter(longestMs);
+}
+
+/** Returns the expiry in s of a measurement whose longest interval is given in ms. */
+export function expiryAfter(longestMs: number): number {
 	// Powers of two, so that the announcement does not change with every longer interval.
 	return MIN_EXPIRY_S * 2 ** Math.max(0, Math.ceil(Math.log2((3 * longestMs) / 1_000 / MIN_EXPIRY_S)));
 }
@@ -33,7 +46,7 @@ export function discoveriesOf(
 	prefix: string,
 	stateTopic: string,
 	batch: LiveBatch,
-	expiry?: number,
+	expiry: number,
 	declines = false,
 ): Discovery[] {
 	const { attributeId, attributeName, samples, sensorId, sensorName, type } = batch;
@@ -61,7 +74,7 @@ export function discoveriesOf(
 					unit: fieldUnit,
 					declines,
 				}),
-				...(type.delivery !== "event" && expiry !== undefined && { expire_after: expiry }),
+				...(type.delivery !== "event" && { expire_after: expiry }),
 			}),
 			device: { identifiers: [`sensocto_${idOf([sensorId])}`], name: sensorName },
 			origin: { name: "Sensocto" },
