@@ -1,5 +1,5 @@
-import { type DashboardMetric, ListenerSet, SensoctoError } from "@sensocto/protocol";
-import type { Release, Scope, Worker } from "@sensocto/supervision";
+import { type DashboardMetric, SensoctoError } from "@sensocto/protocol";
+import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "./database.ts";
 
@@ -39,7 +39,6 @@ export interface UpgradeGateOptions {
  */
 export class UpgradeGate implements Worker {
 	readonly #options: UpgradeGateOptions;
-	readonly #listeners = new ListenerSet();
 	#isOpen = false;
 	#waitsFor = "";
 	#needsBackup = false;
@@ -81,12 +80,6 @@ export class UpgradeGate implements Worker {
 		];
 	}
 
-	/** Calls the listener once when the gate opens, or immediately if it is open. */
-	whenOpen(listener: () => void): Release {
-		if (this.#isOpen) listener();
-		return this.#listeners.add(listener);
-	}
-
 	/** @throws SensoctoError `upgrade_pending` while the gate is closed */
 	require(feature: string): void {
 		if (!this.#isOpen) throw new SensoctoError("upgrade_pending", { feature });
@@ -95,7 +88,8 @@ export class UpgradeGate implements Worker {
 	/** The server must already hold its lease. */
 	async start(scope: Scope): Promise<void> {
 		if (this.#isOpen) return;
-		if (await this.#tryOpen()) return this.#opened();
+		this.#isOpen = await this.#tryOpen();
+		if (this.#isOpen) return;
 		if (!this.#options.isReloading?.())
 			this.#options.log.warn(
 				{ waitsFor: this.#waitsFor },
@@ -105,15 +99,10 @@ export class UpgradeGate implements Worker {
 			// The database layer logs an outage.
 			const isOpen = await this.#tryOpen().catch(() => false);
 			if (scope.signal.aborted) return;
-			if (isOpen) this.#opened();
+			if (isOpen) this.#isOpen = true;
 			else scope.after(CHECK_MS, check);
 		};
 		scope.after(CHECK_MS, check);
-	}
-
-	#opened(): void {
-		this.#isOpen = true;
-		this.#listeners.emit();
 	}
 
 	/** Opens the gate in the database if nothing holds it. Returns whether it is open. */
