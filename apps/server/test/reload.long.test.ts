@@ -129,7 +129,7 @@ describe.skipIf(process.platform !== "linux")("reloading a single server", { tim
 		const backups = async () => (await server.request("/api/admin/backups")).body;
 		await post("/api/admin/backups", {});
 		await expect.poll(backups, WITHIN).toMatchObject({ running: false });
-		expect(await backups()).toMatchObject({ backups: [expect.anything()] });
+		expect(await backups()).toMatchObject({ error: null, backups: [expect.anything()] });
 	});
 
 	it("continues a session, playback and a slow request across a further reload", async () => {
