@@ -1,5 +1,6 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import type { Retries } from "../../infrastructure/retries.ts";
 import { mustWait } from "../../policy/rooms.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import type { RoomRows } from "./room-rows.ts";
@@ -11,11 +12,11 @@ const MAX_MEMBERS = 1_000;
 /** Dependencies of {@link Memberships}. */
 export interface MembershipsContext {
 	readonly clock: Clock;
-	readonly log: { warn(fields: object, message: string): void };
+	readonly retries: Pick<Retries, "run">;
 	readonly rows: Pick<RoomRows, "departure" | "guests" | "removeMember" | "setMember" | "setOwner">;
 	readonly store: Pick<
 		RoomStore,
-		"all" | "enqueueFor" | "forget" | "membersChanged" | "of" | "practiceRoomsOf"
+		"all" | "enqueue" | "find" | "enqueueFor" | "forget" | "membersChanged" | "of" | "practiceRoomsOf"
 	>;
 }
 
@@ -146,21 +147,37 @@ export class Memberships {
 		}
 	}
 
-	/**
-	 * Waits for a write, and logs a failure instead of throwing. The change then still applies in memory, until the next
-	 * restart.
-	 */
+	/** Waits for the write of a guest's change. After a failure, the change applies in memory, and is stored later. */
 	async #tryToStore(room: Room, id: string, write: Promise<void>): Promise<void> {
 		try {
 			await write;
 			room.unstored.delete(id);
-		} catch (error) {
+		} catch {
 			room.unstored.add(id);
-			this.#context.log.warn(
-				{ err: error },
-				"failed to store a room change; it applies on this node until its next restart",
+			const { retries, store } = this.#context;
+			// Awaiting the step would deadlock, because it queues behind the running change.
+			void retries.run(`store the membership of guest ${id} in room ${room.id}`, () =>
+				store.enqueue(room.id, () => this.#storeLate(room, id)),
 			);
 		}
+	}
+
+	/** Stores a guest's current membership. It never lifts a restriction that another node has stored meanwhile. */
+	async #storeLate(room: Room, id: string): Promise<void> {
+		const { rows, store } = this.#context;
+		if (!room.unstored.has(id) || store.find(room.id) !== room) return;
+		const role = room.members.get(id);
+		const departure = room.guestDepartures.get(id);
+		const event: RoomEvent = { kind: "changed" };
+		if (role === "member" || role === "viewer") {
+			const membership = { role, is_uninvited: room.uninvited.has(id), shares_practice: false };
+			const isReadable = await rows.guests.addUnlessRestricted(room.id, id, membership, event);
+			if (!isReadable) return;
+		} else if (role === undefined && departure !== undefined) {
+			const restriction = departure.wasViewer ? { was_viewer: true } : {};
+			await rows.guests.set(room.id, id, { role: null, ...restriction }, event);
+		}
+		room.unstored.delete(id);
 	}
 
 	#setRole(room: Room, personId: string, role: RoomRole, event: RoomEvent): void {

@@ -92,7 +92,7 @@ export function roomsPart(
 		void retries.run(`shorten the grants of sensor ${record.id}`, () => grants.clockSet(record));
 	});
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
-	const memberships = new Memberships({ clock, log, rows, store });
+	const memberships = new Memberships({ clock, retries, rows, store });
 	const practice = new PracticeRooms({ rows, store });
 	const sharing = new RoomSharing({ ...sensorIndex, grants, memberships, practice, rows, store });
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, memberships, rows, store });

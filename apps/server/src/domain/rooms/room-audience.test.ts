@@ -1,6 +1,7 @@
 import { FakeClock } from "@sensocto/testkit";
 import { pino } from "pino";
 import { describe, expect, it } from "vitest";
+import { Retries } from "../../infrastructure/retries.ts";
 import { shared, user } from "../../policy/testing/fixtures.ts";
 import type { OwnerRows } from "../sensor-index/owner-rows.ts";
 import { Ownership } from "../sensor-index/ownership.ts";
@@ -71,7 +72,7 @@ async function open(unrelatedPeople = 0) {
 		},
 	} as unknown as RoomStoreContext;
 	const store = new RoomStore(context);
-	const memberships = new Memberships({ ...context, store });
+	const memberships = new Memberships({ ...context, retries: new Retries(log), store });
 	await store.start({ defer: () => {}, every: () => {} } as never);
 	ownership.audience.onAnyChange((id) => work.notified.push(id));
 	for (const { sharing } of unrelated)

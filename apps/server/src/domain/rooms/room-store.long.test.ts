@@ -100,9 +100,12 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		store,
 		stored: { find: async () => [] },
 	});
-	const memberships = new Memberships({ clock, log: { warn: () => {} }, rows, store });
+	/** The background steps, which a test runs when its outage is over. */
+	const steps: (() => Promise<unknown>)[] = [];
+	const retries = { run: async (_name: string, step: () => Promise<unknown>) => void steps.push(step) };
+	const memberships = new Memberships({ clock, retries, rows, store });
 	const sharing = new RoomSharing({ ...sensors, grants, memberships, rows, store });
-	return { clock, codes, follow, memberships, rows, shared, sharing, store };
+	return { clock, codes, follow, memberships, rows, shared, sharing, steps, store };
 }
 
 /** Returns the fields of a room that must be equal in memory and in the database. */
@@ -340,6 +343,32 @@ describe("RoomStore", () => {
 		const deleted = await near.make(accounts[0]!, DETAILS);
 		await near.remove(deleted);
 		expect(await far.loadByCode(deleted.joinCode)).toBeUndefined();
+	});
+
+	it("stores the guests who joined or left during an outage, except one that another node has removed", async () => {
+		const near = await open();
+		const room = await near.store.make(accounts[0]!, DETAILS);
+		const guest = (name: string) => ({ id: `guest_${name}`, isGuest: true });
+		await database
+			.get()
+			.pool.query(
+				"insert into guests (id, name, key_hashes, network_hash, seen_at) select unnest($1::text[]), 'Guest', '{}', '', now()",
+				[["guest_leaves", "guest_joins", "guest_removed"]],
+			);
+		await near.memberships.join(room, guest("leaves"));
+		const outage = vi
+			.spyOn(near.rows.guests, "set")
+			.mockRejectedValue(new SensoctoError("storage_unavailable"));
+		await near.memberships.leave(room, "guest_leaves");
+		for (const name of ["joins", "removed"]) await near.memberships.join(room, guest(name));
+		outage.mockRestore();
+		const removal = { role: null, blocked_code: room.joinCode };
+		await near.rows.guests.set(room.id, "guest_removed", removal, { kind: "changed" });
+		const storedGuests = async () => [...(await open()).store.find(room.id)!.guests];
+		expect(await storedGuests()).toEqual(["guest_leaves"]);
+		for (const step of near.steps) await step();
+		expect(await storedGuests()).toEqual(["guest_joins"]);
+		expect([...room.unstored]).toEqual(["guest_removed"]);
 	});
 
 	it("follows another node's event with one query, which restores the whole room", async () => {
