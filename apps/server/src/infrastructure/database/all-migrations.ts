@@ -84,6 +84,7 @@ import { housekeepingMigration } from "./migrations/0185-housekeeping.ts";
 import { upgradeGateOf13Migration } from "./migrations/0200-upgrade-gate.ts";
 import { sampleEditsMigration } from "./migrations/0205-sample-edits.ts";
 import { thresholdArrivalsMigration } from "./migrations/0210-threshold-arrivals.ts";
+import { dayFileErasureMigration } from "./migrations/0215-day-file-erasure.ts";
 import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites.ts";
 
 /** Migrations by name. */
@@ -184,5 +185,6 @@ export const MIGRATIONS: Migrations = {
 	"0200-upgrade-gate": { ...upgradeGateOf13Migration, isCompatible: true },
 	"0205-sample-edits": { ...sampleEditsMigration, isCompatible: true },
 	"0210-threshold-arrivals": { ...thresholdArrivalsMigration, isCompatible: true },
+	"0215-day-file-erasure": { ...dayFileErasureMigration, isCompatible: true },
 	"0225-partition-rewrites": { ...partitionRewritesMigration, isCompatible: true },
 };

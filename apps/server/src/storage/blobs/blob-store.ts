@@ -41,7 +41,8 @@ export interface BlobReference {
 /**
  * Deduplicated storage for large files.
  *
- * 1. A referenced file is never deleted. Any other file is deleted 24 h after it was last referenced.
+ * 1. A referenced file is never deleted. Any other file is deleted 24 h after it was last referenced, unless it is
+ *    erased earlier.
  * 2. The database lists the files of all servers. The disk determines which of them this server has.
  * 3. With shared storage, a file is uploaded before its row is written, and deleted while its row is locked. An upload
  *    checks the storage again after writing the row, when any concurrent deletion has finished.
@@ -176,6 +177,16 @@ export class BlobStore {
 		onErased?.(hash);
 		await this.dropLocal(hash);
 		return true;
+	}
+
+	/** Erases the day files that the history no longer uses, because they may contain deleted samples. */
+	async eraseUnusedDayFiles(): Promise<void> {
+		const files = await this.#kysely
+			.selectFrom("blobs")
+			.select("hash")
+			.where(sql<boolean>`was_day_file and not ${IS_REFERENCED}`)
+			.execute();
+		for (const { hash } of files) await this.erase(hash);
 	}
 
 	/** Deletes this node's copy of a file, unless the file is stored or being stored. @returns whether it was deleted */

@@ -1,3 +1,4 @@
+import type { Generated } from "kysely";
 import type { Stamp } from "../../infrastructure/database/schema.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
@@ -16,6 +17,8 @@ export interface BlobsTable {
 	size: number;
 	/** When the last reference was removed; null while the file is referenced. */
 	unreferenced_at: Date | null;
+	/** Whether the history has unregistered the file. A trigger sets it. */
+	was_day_file: Generated<boolean>;
 	created_at: Stamp;
 }
 

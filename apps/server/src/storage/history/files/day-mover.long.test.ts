@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { Readable } from "node:stream";
 import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -65,6 +66,7 @@ const removals = () =>
 		database: history.temporary,
 		log: silentLogger as never,
 		obtain,
+		eraseUnusedFiles: () => blobs.eraseUnusedDayFiles(),
 		stored: () => history.pool.drain(),
 	});
 
@@ -207,14 +209,13 @@ it("removes samples of moved days, restores them, and permanently deletes them w
 		);
 	const [file] = await stored();
 	await removals().remove({ ...request, fromMs: OLD, toMs: OLD + 10_000 });
+	const upload = await blobs.store(Readable.from([Buffer.from("awaits its reference")]));
 	aheadMs = UNDO_MS + 1;
 	await removals().purge();
-	expect(await stored()).toEqual([]);
-	aheadMs = 3 * DAY_MS;
-	await blobs.collectGarbage();
-	await blobs.collectGarbage();
 	aheadMs = 0;
+	expect(await stored()).toEqual([]);
 	expect(await files.has(file!.hash as string)).toBe(false);
+	expect(await files.has(upload.hash)).toBe(true);
 	expect((await read(sensor, "x", OLD, TODAY, 20_000))?.samples).toBe(479);
 });
 

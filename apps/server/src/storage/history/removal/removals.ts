@@ -50,6 +50,8 @@ export interface RemovalsContext {
 	readonly stored: () => Promise<void>;
 	/** Fetches the file of a day that was moved out of the database. See `DayMover`. */
 	readonly obtain?: FetchFile;
+	/** Deletes the day files that no series uses any more. */
+	readonly eraseUnusedFiles?: () => Promise<void>;
 	/** Notified of changes, to keep replica reads consistent. */
 	readonly written?: Pick<WrittenPositions, "changed"> | undefined;
 }
@@ -65,6 +67,8 @@ export class Removals implements Worker {
 	readonly #context: RemovalsContext;
 	readonly job: Job;
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
+	/** Whether day files may contain purged samples. It starts as true, because a crash may have interrupted a purge. */
+	#hasFilesToErase = true;
 	/** Erases the data about a sensor that is outside the tables. If it throws, the sensor is purged later. */
 	beforePurge: (sensorId: string) => Promise<void> = async () => {};
 
@@ -213,9 +217,26 @@ export class Removals implements Worker {
 			);
 			await client.query("delete from removals where id = any($1::uuid[])", [ids]);
 		});
+		if (purged > 0) this.#hasFilesToErase = true;
 		await this.#transaction((client) => purgeOriginals(client, this.#context.clock.now()));
 		await this.#purgeSensors("removed_at <= $1", new Date(this.#context.clock.now() - UNDO_MS));
+		await this.#eraseFiles();
 		return purged;
+	}
+
+	/**
+	 * Erases all unused day files, because an edit unpacks a day and leaves its file behind, with all of its samples.
+	 * Without a purge, such a file keeps the grace period that protects a running backup.
+	 */
+	async #eraseFiles(): Promise<void> {
+		if (!this.#hasFilesToErase) return;
+		this.#hasFilesToErase = false;
+		try {
+			await this.#context.eraseUnusedFiles?.();
+		} catch (error) {
+			this.#hasFilesToErase = true;
+			throw error;
+		}
 	}
 
 	/** Purges removed sensors early, so that an import can reuse their ids. A real device's sensor stays restorable. */
@@ -247,6 +268,7 @@ export class Removals implements Worker {
 			await applyErasureRules(client, "sensor", gone);
 			await deleteSensors(client, gone);
 		});
+		if (gone.length > 0) this.#hasFilesToErase = true;
 		for (const id of gone) this.#goneListeners.emit(id);
 	}
 
