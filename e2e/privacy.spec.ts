@@ -192,3 +192,59 @@ test("a user sets up two-factor authentication and an alarm for an on/off signal
 	await send("ON");
 	await expect(page.getByTestId("alarm")).toContainText("Turned on");
 });
+
+test("a guest is asked again if the audience widens before the tap, and sees an admin's access", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	const headers = { origin: platform.url };
+	await page.goto(await platform.printed(/(\/first-admin\/\S+)/));
+	await page.getByLabel("Name").fill("Boss");
+	await page.getByLabel("Email address").fill("founder@example.org");
+	await page.getByLabel(/Password/).fill("correct horse");
+	await page.getByTestId("send").click();
+	await expect(page.getByTestId("person")).toHaveText("Boss");
+	const created = await page.request.post("/api/rooms", {
+		data: { name: "Friday", live_audience: "hosts" },
+		headers,
+	});
+	const { room } = await created.json();
+	const phone = await browser.newContext({ baseURL: platform.url, viewport: { width: 390, height: 844 } });
+	await emulatePhone(phone);
+	const guest = await phone.newPage();
+	await guest.goto(`/R/${room.join_code}`);
+	await guest.getByTestId("guest-name").fill("Bo");
+	await guest.getByTestId("measure-breath").check();
+	await expect(guest.getByTestId("consent")).toContainText("Only the room's hosts");
+	await page.request.patch(`/api/rooms/${room.id}`, { data: { live_audience: "everyone" }, headers });
+	await guest.getByTestId("send").click();
+	await expect(guest.getByTestId("consent-request")).toContainText("All people in this room");
+	await inspect(guest, "asked-again");
+	await guest.getByRole("button", { name: "Allow" }).click();
+	await expect(guest.getByTestId("consent-request")).toBeHidden();
+
+	await guest.request.put(`/api/rooms/${room.id}/practice`, { headers });
+	await guest.getByRole("button", { name: "My signals" }).click();
+	await expect(guest.getByRole("dialog").getByTestId("admin-access")).toBeVisible();
+	await inspect(guest, "pause-control");
+	await guest.getByRole("button", { name: "Pause sharing" }).click();
+	const myData = async () => (await guest.request.get("/api/me/data")).json();
+	await expect.poll(myData).toMatchObject({ sensors: [{ rooms: [{ paused: true }] }] });
+	const [{ sensor_id }] = (await myData()).sensors;
+
+	await page.goto(`/sensors/${encodeURIComponent(sensor_id)}`);
+	await expect(page.getByTestId("export")).toBeVisible();
+	await inspect(page, "admin-opens-sensor");
+	await expect.poll(async () => JSON.stringify(await myData())).toContain("as_admin");
+	await guest.goto("/my-data");
+	await expect(guest.getByTestId("reads")).toContainText("With admin access");
+	await inspect(guest, "admin-access");
+
+	await guest.goto("/");
+	await expect(guest.getByTestId("practice-paused")).toBeVisible();
+	await inspect(guest, "practice-paused");
+	await guest.getByRole("button", { name: "Share all my practice" }).click();
+	await expect(guest.getByTestId("practice-paused")).toBeHidden();
+	await phone.close();
+});

@@ -118,6 +118,11 @@ test("a paired phone shows an interruption and a pause, and stops its camera wit
 	await phone.getByRole("button", { name: "Tap to resume" }).click();
 	await expect.poll(() => cameraState(phone)).toBe("live");
 
+	await platform.api(`/api/rooms/${room.id}`, "PATCH", { is_public: true });
+	await expect(phone.getByTestId("phone-needs-consent")).toBeVisible();
+	await expect(phone.getByTestId("consent")).toContainText("All people on this server");
+	await phone.screenshot({ path: test.info().outputPath("needs-consent.png") });
+
 	await endSession(platform, session);
 	await expect(state).toContainText("Pulse: Camera off");
 	expect(await cameraState(phone)).toBe("ended");

@@ -100,11 +100,31 @@ it("disconnects a phone for a newer one, on request, and when its person signs o
 	await third.expectDisconnected();
 });
 
-it("does not let the phone of a removed member share again", async () => {
-	const guest = await Caller.guest(rig.server, "Bo");
-	const room = await host.room(guest);
-	const { share } = await connectPhone(guest, room.path);
+it.each([
+	["guest", "leaves"],
+	["user", "leaves"],
+	["guest", "is removed"],
+	["user", "becomes a viewer"],
+	["guest", "loses the room"],
+] as const)("revokes the phone and the code of a %s who %s, for good", async (kind, event) => {
+	const member = await Caller[kind](rig.server, "Di");
+	const room = await host.room(member);
+	const memberPath = `${room.path}/members/${member.id}`;
+	const { expectDisconnected, share } = await connectPhone(member, room.path);
 	await share();
-	await host.ok("DELETE", `${room.path}/members/${guest.id}`);
-	expect((await share()).body.error).toBe("not_room_member");
+	const code = (await member.ok("POST", `${room.path}/phone`)).path.split("/").at(-1);
+
+	if (event === "leaves") await member.ok("POST", `${room.path}/leave`);
+	else if (event === "is removed") await host.ok("DELETE", memberPath);
+	else if (event === "becomes a viewer") await host.ok("PUT", memberPath, { role: "viewer" });
+	else {
+		await host.ok("DELETE", room.path);
+		await host.ok("POST", `${room.path}/restore`);
+	}
+	const { join_code } = await host.ok("POST", `${room.path}/code`);
+	await member.ok("POST", "/api/rooms/join", { code: join_code });
+	await host.ok("PUT", memberPath, { role: "member" });
+
+	await expectDisconnected();
+	expect((await new BrowserSession(rig.server).post("/api/auth/phone", { code })).status).toBe(410);
 });

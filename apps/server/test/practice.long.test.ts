@@ -143,6 +143,53 @@ it.each([
 	);
 });
 
+it("ends the sharing when one sensor is withdrawn, also from a deleted room", async () => {
+	const other = await host.room(gil);
+	await gil.ok("PUT", `${other.path}/practice`);
+	await host.ok("DELETE", other.path);
+	await gil.ok("DELETE", `/api/sensors/in-group/rooms/${other.id}`);
+	await host.ok("POST", `${other.path}/restore`);
+	expect(await namesFor(host)).not.toContain("Practice");
+});
+
+it.each([
+	["one sensor", "PATCH", (roomId: string) => `/api/sensors/strap/rooms/${roomId}`],
+	["all sensors", "PATCH", (roomId: string) => `/api/me/rooms/${roomId}/sensors`],
+	["all rooms", "POST", () => "/api/sensors/strap/pause"],
+])(
+	"keeps the practice of a pause of %s from the hosts, but not that before or after it",
+	async (_, method, path) => {
+		const lea = await Caller.guest(server, "Lea");
+		const group = await host.room(lea);
+		await lea.feed("strap");
+		await lea.feed("phone");
+		await lea.ok("POST", `${group.path}/sensors/strap`);
+		const sessionIds: string[] = [];
+		async function practise(heartrate: number): Promise<void> {
+			const { id, room_id } = await start(lea);
+			await lea.ok("POST", `/api/rooms/${room_id}/sensors/phone`);
+			await lea.feed("phone", { heartrate });
+			sessionIds.push(id);
+		}
+		await practise(101);
+		await lea.ok("PUT", `${group.path}/practice`);
+		await lea.ok(method, path(group.id), method === "PATCH" ? { paused: true } : undefined);
+		expect((await lea.ok("GET", group.path)).room).toMatchObject({
+			shares_practice: true,
+			practice_paused: true,
+		});
+		await practise(102);
+		await lea.ok("POST", `${group.path}/sensors/strap`);
+		await practise(103);
+
+		const { sensor } = await lea.ok("GET", "/api/sensors/phone");
+		const file: string = await host.ok("GET", `/api/export?sensors=${sensor.sensor_id}`);
+		expect(file.match(/(?<=,)10\d$/gm)).toEqual(["101", "103"]);
+		const statuses = await Promise.all(sessionIds.map((id) => host.status(`/api/sessions/${id}`)));
+		expect(statuses).toEqual([200, 404, 200]);
+	},
+);
+
 it("remembers the last resonance rate that a report has named", async () => {
 	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: null });
 	const phases = RESONANCE_RATES.map((rate) => ({

@@ -1,4 +1,4 @@
-import { it } from "vitest";
+import { expect, it } from "vitest";
 import { Caller } from "./harness/access-fixture.ts";
 import { BrowserSession } from "./harness/browser-session.ts";
 import { expectTwins, HIDDEN, WARM_S } from "./harness/twin/expect-twins.ts";
@@ -115,5 +115,33 @@ it("hides what a paired phone sends before it shares and during a pause, even if
 		await run.pause(true);
 		await run.pairPhone();
 		await run.send(10, HIDDEN);
+	}, "guest");
+});
+
+it("applies a pause to a host who is an admin", async () => {
+	const text = await expectTwins(async (run) => {
+		await run.makeAnnAdmin();
+		await run.share();
+		await run.watch();
+		await run.setAlarm();
+		await run.send(11);
+		await run.pause(true);
+		await run.send(WARM_S, HIDDEN);
+		await run.probe();
+		await run.pause(false);
+		await run.send(11);
+	}, "guest");
+	expect(text).toMatch(/^email,.*temperature/im);
+});
+
+it("applies a withdrawal to a host who is an admin", async () => {
+	await expectTwins(async (run) => {
+		await run.makeAnnAdmin();
+		await run.share();
+		await run.watch();
+		await run.send(WARM_S, HIDDEN);
+		await run.request(run.zoe, "DELETE", run.sharingPath);
+		await run.watch();
+		await run.send(5, HIDDEN);
 	}, "guest");
 });

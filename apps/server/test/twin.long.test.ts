@@ -8,6 +8,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		// The latest values count as live when sharing starts, so the twins share only after a private period.
 		await run.setVisibility("private");
 		await run.share();
+		await run.setAlarm();
 		await run.send(11);
 		await run.pause(true);
 		await run.send(5, HIDDEN);
@@ -20,6 +21,9 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	// Equal runs prove nothing unless the computations have produced values.
 	expect(text).toMatch(/^alert,.*"spike"/m);
 	expect(text).toMatch(/^synchrony,.*"index":-?\d/m);
+	expect(text).toMatch(/^email,.*temperature/im);
+	for (const source of ["MQTT", "HTTP stream"])
+		expect(text).toMatch(new RegExp(`^${source},[^]*ecg_hrv`, "m"));
 	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });

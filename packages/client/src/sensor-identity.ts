@@ -1,3 +1,5 @@
+import type { RoomAudience } from "@sensocto/protocol";
+
 /** An attribute that a sensor declares. */
 export interface AttributeDescription {
 	/** Type from the attribute catalogue, e.g. `ecg`. */
@@ -30,6 +32,8 @@ export interface SensorIdentity {
 	bearerToken?: string;
 	/** ID of a room that the sensor belongs to while it is connected. */
 	roomId?: string;
+	/** The room's settings that were shown to the user. Their consent covers no wider audience. */
+	audience?: RoomAudience;
 }
 
 /** Sampling rate above which an attribute counts as a waveform, in Hz. */
@@ -58,5 +62,6 @@ export function sensorJoinParams(identity: SensorIdentity): Record<string, unkno
 		...(identity.source === undefined ? {} : { source: identity.source }),
 		...(identity.macAddress === undefined ? {} : { mac_address: identity.macAddress }),
 		...(identity.roomId === undefined ? {} : { room_id: identity.roomId }),
+		...(identity.audience === undefined ? {} : { audience: identity.audience }),
 	};
 }

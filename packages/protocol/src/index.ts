@@ -76,6 +76,7 @@ export { isMissing, type NumberText, readNumberText } from "./reading/number-tex
 export { type Unfolded, unfold } from "./reading/unfold.ts";
 export { ValueReader, valueReader } from "./reading/value-reader.ts";
 export * from "./room.ts";
+export type { RoomAudience } from "./room-audience.ts";
 export { roundTo } from "./round-to.ts";
 export * from "./scene.ts";
 export * from "./screen-columns.ts";

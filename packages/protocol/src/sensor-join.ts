@@ -2,6 +2,7 @@ import { isEntityId, readText } from "./ids.ts";
 import { isRecord, type JsonRecord } from "./json.ts";
 import { LIMITS } from "./limits.ts";
 import { readMacAddress } from "./mac-address.ts";
+import { type RoomAudience, readRoomAudience } from "./room-audience.ts";
 import { type AttributeMap, readAttributes } from "./sensor-attributes.ts";
 
 /** Where the samples of a sensor come from. */
@@ -27,6 +28,8 @@ export interface SensorJoin {
 	/** Empty when the device sent none. */
 	bearerToken: string;
 	roomId?: string;
+	/** The room's settings that the device has shown to its user. */
+	audience?: RoomAudience;
 	provenance: Provenance;
 	/** Human-readable attribution of a recording or other source. */
 	source?: string;
@@ -85,6 +88,8 @@ export function readSensorJoin(topicId: string, params: unknown): SensorJoin | J
 	const macAddress = readMacAddress(input.mac_address);
 	if (macAddress !== undefined) join.macAddress = macAddress;
 	if (isEntityId(input.room_id)) join.roomId = input.room_id;
+	const audience = readRoomAudience(input.audience);
+	if (audience !== undefined) join.audience = audience;
 	const source = readText(input.source, LIMITS.sourceLength);
 	if (source !== undefined) join.source = source;
 	if (isEntityId(input.session)) join.session = input.session;

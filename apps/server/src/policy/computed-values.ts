@@ -1,8 +1,8 @@
 /** Rules for what is computed from samples: where a computation must start, and who learns the name of a signal. */
 
 import { type Grant, grantsFor, isWithheld, someResumed } from "./grants.ts";
-import { type Identity, personOf } from "./identity.ts";
-import { may } from "./may.ts";
+import { type Identity, readerOf } from "./identity.ts";
+import { may, readsAsOwner } from "./may.ts";
 import type { SensorResource } from "./resources.ts";
 
 /** The start or end of a grant, in ms. */
@@ -56,7 +56,7 @@ export function listsSignal(
 	attributeId: string,
 	lastMs: number | undefined,
 ): boolean {
-	return !isSignalWithheld(sensor, attributeId, lastMs) || may(who, "share", sensor);
+	return !isSignalWithheld(sensor, attributeId, lastMs) || readsAsOwner(who, sensor);
 }
 
 /**
@@ -71,7 +71,7 @@ export function knowsSignal(
 	attributeId: string,
 	lastMs: number | undefined,
 ): boolean {
-	const person = personOf(who);
+	const person = readerOf(who);
 	if (person === null) return true;
 	if (may(who, "see", sensor) && listsSignal(who, sensor, attributeId, lastMs)) return true;
 	return grantsFor(person, sensor).some((grant) => names(grant, attributeId));

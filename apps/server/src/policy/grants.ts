@@ -92,10 +92,10 @@ export function isSharedLive(person: Person, sensor: SensorResource): boolean {
 /** Returns the grants that let a person read a sensor's history. */
 export function grantsFor(person: Person, sensor: SensorResource): Grant[] {
 	const ofRooms = usableSharing(sensor).flatMap(([room, { grants, terms }]) =>
-		grants.filter(({ audience }) =>
+		grants.filter((grant) =>
 			room.practiceOf === undefined
-				? isInAudience(person, effectiveTerms(room, { ...terms, history: audience }).history, room)
-				: audience !== "none" && readsPractice(person, room),
+				? isInAudience(person, effectiveTerms(room, { ...terms, history: grant.audience }).history, room)
+				: grant.audience !== "none" && readsPractice(person, room, grant),
 		),
 	);
 	if (sensor.visibility !== "public") return ofRooms;
@@ -150,6 +150,14 @@ export function clipRanges(ranges: readonly ReadableRange[], limits: ReadableRan
 	return ranges
 		.map(({ from, to }) => ({ from: Math.max(from, limits.from), to: Math.min(to, limits.to) }))
 		.filter(({ from, to }) => from <= to);
+}
+
+/** Returns the times that are in both lists. The ranges must be in order. */
+export function intersectRanges(
+	ranges: readonly ReadableRange[],
+	others: readonly ReadableRange[],
+): ReadableRange[] {
+	return ranges.flatMap((range) => clipRanges(others, range));
 }
 
 /** Returns the parts of `ranges` that lie outside all `holes`. The ranges must be in order. */

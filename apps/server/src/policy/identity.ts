@@ -1,13 +1,17 @@
+import type { RoomAudience } from "@sensocto/protocol";
+
 /** The caller of a connection or request. */
 export type Identity = Credential & {
 	/** Set if the caller's sensor ids come from the server's lists; see `SensorIdResolver.resolveForReading`. */
 	readonly usesListedIds?: true;
+	/** Set if an admin also reads the samples that their owners have stopped sharing; see `admins.ts`. */
+	readonly ignoresStops?: true;
 };
 
 type Credential =
 	/** No token: may only join sensor channels by sending a valid token with the join. */
 	| { readonly kind: "anonymous" }
-	/** `AUTH_MODE=open`: everyone may do everything. */
+	/** `AUTH_MODE=open`: the caller is the server's admin. */
 	| { readonly kind: "open" }
 	/** An access token: either a personal token with its owner's permissions, or an operator token. */
 	| {
@@ -34,6 +38,8 @@ export interface Pairing {
 	readonly roomId: string;
 	/** Name of the credential that paired the phone. The phone's access ends with it. */
 	readonly parent: string | null;
+	/** The room's settings that the phone got when it was paired. Absent in the keys of version 1.2. */
+	readonly audience?: RoomAudience | undefined;
 }
 
 /** A signed-in user. */
@@ -67,6 +73,8 @@ export interface Person {
 	readonly role: "user" | "admin" | "guest";
 	/** See {@link Guest.restrictedTo}. */
 	readonly restrictedTo?: string;
+	/** Set in open mode, where the caller has no id and counts as a host of every room. */
+	readonly hostsAllRooms?: true;
 }
 
 export const GUEST_ID_PREFIX = "guest_";
@@ -76,11 +84,36 @@ export const isGuestId = (id: string): boolean => id.startsWith(GUEST_ID_PREFIX)
 
 export const ANONYMOUS: Identity = { kind: "anonymous" };
 export const OPEN: Identity = { kind: "open" };
+/** The server itself, or a caller with the same unrestricted access. */
+export const UNRESTRICTED: Identity = { kind: "open", ignoresStops: true };
+
+const LOCAL_ADMIN: Person = { id: "", role: "admin", hostsAllRooms: true };
+
+/** Returns the person whose permissions limit what a caller reads, or null if nothing does. */
+export function readerOf(who: Identity): Person | null {
+	const person = who.kind === "open" ? LOCAL_ADMIN : personOf(who);
+	return person?.role === "admin" && who.ignoresStops ? null : person;
+}
+
+/** Whether a caller is an admin, by role or in open mode. An operator token is not. */
+export function isAdmin(who: Identity): boolean {
+	return who.kind === "open" || personOf(who)?.role === "admin";
+}
+
+/** Returns an identity with which an admin reads all samples. It changes nothing for other callers. */
+export function ignoringStops(who: Identity): Identity {
+	return isAdmin(who) ? { ...who, ignoresStops: true } : who;
+}
 
 /** Returns an identity without its person's admin role. */
 export function withoutAdminRole(who: Identity): Identity {
 	if (who.kind === "user") return { ...who, role: "user" };
 	return who.kind === "token" && who.person ? { ...who, person: { id: who.person.id, role: "user" } } : who;
+}
+
+/** Returns the pairing of a phone, or undefined for any other caller. */
+export function pairingOf(who: Identity): Pairing | undefined {
+	return who.kind === "token" ? who.pairing : undefined;
 }
 
 /** Returns an identity for which a sensor id refers to the sensor that is listed under it. */

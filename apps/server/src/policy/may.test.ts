@@ -1,7 +1,7 @@
 import type { RoomRole } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ANONYMOUS, type Identity, OPEN, personOf } from "./identity.ts";
+import { ANONYMOUS, type Identity, ignoringStops, OPEN, personOf } from "./identity.ts";
 import { type Action, may, mayKnowName, mayRemoveMember, maySeeInLobby, seesEverything } from "./may.ts";
 import { type NoteResource, PLATFORM, type Resource, type SensorResource } from "./resources.ts";
 import { mayKick } from "./rooms.ts";
@@ -24,7 +24,7 @@ describe("may", () => {
 		const trusted: Identity[] = [OPEN, { kind: "token", name: "lab" }, user("eve", "admin")];
 		for (const resource of RESOURCES) {
 			expect(allowed(ANONYMOUS, resource)).toBe("");
-			for (const who of trusted) expect(allowed(who, resource)).toBe("see feed change");
+			for (const who of trusted.map(ignoringStops)) expect(allowed(who, resource)).toBe("see feed change");
 		}
 		expect(trusted.every(seesEverything)).toBe(true);
 		expect([ANONYMOUS, user("ann"), GUEST].some(seesEverything)).toBe(false);

@@ -1,3 +1,4 @@
+import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
 import {
 	coveredBy,
 	grantsFor,
@@ -7,9 +8,15 @@ import {
 	type ReadableRange,
 	subtractRanges,
 } from "./grants.ts";
-import { type Identity, type Person, personOf } from "./identity.ts";
+import { type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
 import { pairingAllows } from "./pairing.ts";
-import type { NoteResource, ProfileResource, Resource, SensorResource } from "./resources.ts";
+import type {
+	NoteResource,
+	ProfileResource,
+	Resource,
+	SensorResource,
+	SessionResource,
+} from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
 import { mayInRoom, mayKick, type RoomAction, type RoomResource, readsPractice } from "./rooms.ts";
 
@@ -25,7 +32,8 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
 /**
  * Whether a caller may perform an action on a resource. This is the only permission check, for every transport.
  *
- * 1. Open mode, operator tokens and admins have full access. Anonymous callers have none.
+ * 1. Operator tokens have full access. So have admins and open mode, except to the samples that an owner has stopped
+ *    sharing. Anonymous callers have none.
  * 2. A person sees their own resources, public resources, and sensors shared in their rooms, and can change their own
  *    resources. The first person to send data to a new sensor becomes its owner. A replay is visible only to callers
  *    who can also see the original sensor.
@@ -36,8 +44,13 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 	const isRead = action === "see" || action === "see past";
 	if (who.kind === "view" && (!isRead || resource.kind !== "sensor" || !isNamed(who, resource.id)))
 		return false;
-	const person = personOf(who);
-	return person === null || person.role === "admin" || mayPerson(person, action, resource);
+	const reader = readerOf(who);
+	if (reader === null) return true;
+	if (reader.role !== "admin") return mayPerson(reader, action, resource);
+	if (!isRead) return true;
+	if (resource.kind === "sensor") return mayWithSensor(reader, action, resource);
+	if (resource.kind !== "note" || resource.sensor === undefined) return true;
+	return mayWithSensor(reader, "see past", resource.sensor);
 }
 
 /** Result of {@link historyStart} without a restriction. */
@@ -59,8 +72,8 @@ export function readableRanges(
 	clockOffsetMs?: number,
 ): readonly ReadableRange[] {
 	if (!may(who, "see past", sensor)) return [];
-	const person = personOf(who);
-	return person === null || person.role === "admin" ? ALL_TIME : rangesFor(person, sensor, clockOffsetMs);
+	const reader = readerOf(who);
+	return reader === null ? ALL_TIME : rangesFor(reader, sensor, clockOffsetMs);
 }
 
 /** Whether a caller may read any of a sensor's samples between two server times in ms. */
@@ -81,7 +94,32 @@ export function historyStart(who: Identity, sensor: SensorResource, clockOffsetM
 
 /** Whether a caller who sees a sensor live gets a signal's newest sample, which has this device time in ms. */
 export function seesLatest(who: Identity, sensor: SensorResource, deviceMs: number): boolean {
-	return may(who, "share", sensor) || !isWithheld(sensor, deviceMs);
+	if (readsAsOwner(who, sensor)) return true;
+	if (isWithheld(sensor, deviceMs)) return false;
+	// An admin also sees a sensor that is in no room, and whose stops only the grants to everyone have recorded.
+	return !isAdmin(who) || !isWithheld({ ...sensor, visibility: "public" }, deviceMs);
+}
+
+/** Whether no stop keeps a sensor's samples from a caller. */
+export function readsAsOwner(who: Identity, sensor: SensorResource): boolean {
+	const reader = readerOf(who);
+	return may(who, "share", sensor) && (reader === null || owns(reader, sensor));
+}
+
+/** Whether a caller gets more of a sensor than its owner shares, because the caller is an admin on a route with full access. */
+export function usesAdminAccess(who: Identity, sensor: SensorResource): boolean {
+	return who.ignoresStops === true && sensor.owner !== personOf(who)?.id && wasStopped(sensor);
+}
+
+/**
+ * Whether a caller may start or resume sharing a sensor. An admin may do so for its owner, but cannot undo a stop.
+ *
+ * @param includesPast Whether all earlier samples are to be shared too.
+ */
+export function mayConsent(who: Identity, sensor: SensorResource, includesPast: boolean): boolean {
+	if (!may(who, "share", sensor)) return false;
+	if (!isAdmin(who) || sensor.owner === personOf(who)?.id || !wasStopped(sensor)) return true;
+	return !includesPast && isLiveForAdmins(sensor);
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */
@@ -123,7 +161,7 @@ export function maySeeInLobby(
 	);
 }
 
-/** Whether a caller can see everything, so that results need no filtering. */
+/** Whether a caller can see every room, person and device. Sensors still need their own check. */
 export function seesEverything(who: Identity): boolean {
 	const person = personOf(who);
 	return who.kind !== "anonymous" && who.kind !== "view" && (person === null || person.role === "admin");
@@ -145,7 +183,7 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 		case "session":
 			// A participant keeps access after leaving the room.
 			if (action === "see" && resource.sensors.some(({ owner }) => owner === person.id)) return true;
-			if (action === "see" && readsPractice(person, resource.room)) return true;
+			if (action === "see" && readsPracticeSession(person, resource)) return true;
 			return mayInRoom(person, action === "see" ? "see" : "guide", resource.room);
 		case "connector":
 			return resource.owner === person.id || (resource.owner === null && action === "feed");
@@ -163,14 +201,25 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 	}
 }
 
+function readsPracticeSession(person: Person, { room, startedAt }: SessionResource): boolean {
+	const start = startedAt === undefined ? undefined : { from: startedAt, until: startedAt + 1 };
+	return readsPractice(person, room, start);
+}
+
+/** Admins act for the platform, whose sensors have no owner. */
+function owns(person: Person, { owner }: SensorResource): boolean {
+	return owner === null ? person.role === "admin" : owner === person.id;
+}
+
 function mayWithSensor(person: Person, action: Action, sensor: SensorResource): boolean {
 	if (action === "see past")
 		return mayWithSensor(person, "see", sensor) || rangesFor(person, sensor, undefined).length > 0;
 	if (action === "see" && !seesOriginal(person, sensor)) return false;
 	if (action === "see" && sensor.inputs?.some((input) => !mayWithSensor(person, "see", input))) return false;
-	if (sensor.owner === person.id) return true;
+	if (owns(person, sensor)) return true;
 	if (action === "feed") return sensor.isNew === true;
 	if (action !== "see" || sensor.visibility === "private") return false;
+	if (person.role === "admin" && isLiveForAdmins(sensor)) return true;
 	return sensor.visibility === "public" || isSharedLive(person, sensor);
 }
 
@@ -191,12 +240,21 @@ function rangesFor(
 	if (!seesOriginal(person, sensor)) return [];
 	// A computed sensor only contains values from the time in which its inputs were in the room.
 	if (sensor.inputs?.some((input) => rangesFor(person, input, undefined).length === 0)) return [];
-	if (sensor.owner === person.id) return ALL_TIME;
-	const granted = mergeRanges(grantsFor(person, sensor).flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	const granted = owns(person, sensor) ? ALL_TIME : grantedRanges(person, sensor, clockOffsetMs);
 	const unreadable = sensor.sources?.flatMap((source) =>
 		subtractRanges(source.periods, rangesFor(person, source.sensor, undefined)),
 	);
 	return unreadable === undefined ? granted : subtractRanges(granted, unreadable);
+}
+
+function grantedRanges(
+	person: Person,
+	sensor: SensorResource,
+	clockOffsetMs: number | undefined,
+): ReadableRange[] {
+	const ranges = grantsFor(person, sensor).flatMap((grant) => coveredBy(grant, clockOffsetMs));
+	if (person.role === "admin") ranges.push(...rangesForAdmins(sensor, clockOffsetMs));
+	return mergeRanges(ranges);
 }
 
 /** The author and the hosts may delete a note that they can read. */

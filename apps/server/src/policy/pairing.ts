@@ -1,4 +1,4 @@
-import type { Identity } from "./identity.ts";
+import { type Identity, pairingOf } from "./identity.ts";
 import type { Action } from "./may.ts";
 import type { Resource } from "./resources.ts";
 
@@ -9,7 +9,7 @@ import type { Resource } from "./resources.ts";
  * shares them with one room.
  */
 export function pairingAllows(who: Identity, action: Action, resource: Resource): boolean {
-	const pairing = who.kind === "token" ? who.pairing : undefined;
+	const pairing = pairingOf(who);
 	if (pairing === undefined) return true;
 	if (resource.kind === "room") return action === "share" && resource.id === pairing.roomId;
 	return (

@@ -16,6 +16,8 @@ export interface SensorResource {
 	readonly rooms: Iterable<readonly [RoomResource, Sharing]>;
 	/** The grants to everyone, which count while the sensor is public. Without them, a public sensor shares all times. */
 	readonly publicSharing?: Sharing | undefined;
+	/** Whether the sensor was ever withdrawn from a room. */
+	readonly wasWithdrawn?: boolean;
 	/** True if the sensor has never received data. The first sender becomes its owner. */
 	readonly isNew?: boolean;
 	/** For a replay, the original sensor. A caller must be able to see it too. */
@@ -45,10 +47,12 @@ export interface NoteResource {
 }
 
 /** A guided session. Seeing it gives access to its name and phases, but not to its sensors. */
-interface SessionResource {
+export interface SessionResource {
 	readonly kind: "session";
 	readonly room: RoomResource;
 	readonly sensors: readonly SensorResource[];
+	/** Server time in ms. Without it, the check is about any of the room's sessions. */
+	readonly startedAt?: number;
 }
 
 /** A user's profile in a permission check. */

@@ -19,7 +19,21 @@ export interface RoomResource {
 	/** Set for a practice room: the id of the person who practises in it, and who is its only member. */
 	readonly practiceOf?: string | undefined;
 	/** For a practice room, returns the rooms with whose hosts the person shares their practice. */
-	readonly sharedWith?: () => readonly RoomResource[];
+	readonly sharedWith?: () => readonly SharedPractice[];
+}
+
+/** A period of a person's practice that a room's hosts may read. Both ends are server times in ms. */
+export interface PracticeGrant {
+	/** Null if all earlier practice is shared. */
+	readonly from: number | null;
+	/** Null while the grant is open. */
+	readonly until: number | null;
+}
+
+/** A room, and a person's grants of practice to it. */
+export interface SharedPractice {
+	readonly room: RoomResource;
+	readonly grants: readonly PracticeGrant[];
 }
 
 /** Actions in a room. */
@@ -59,18 +73,35 @@ export const mustWait = (personId: string | null, { hasWaitingRoom, members }: R
 /** Whether everyone can see a room. */
 export const isOpenToAll = (room: RoomResource): boolean => room.isPublic && !mustWait(null, room);
 
+/** Returns a person's role in a room, or undefined for a person who is not a member. */
+export function roleIn({ hostsAllRooms, id }: Person, room: RoomResource): RoomRole | undefined {
+	return hostsAllRooms ? "admin" : room.members.get(id);
+}
+
 /** Whether a person may perform an action in a room. */
 export function mayInRoom(person: Person, action: RoomAction, room: RoomResource): boolean {
 	if (!restrictionAllows(person, action, room)) return false;
-	const role = room.members.get(person.id);
+	const role = roleIn(person, room);
 	if (room.isLobby === true) return action === "see" || action === "take part";
 	if (role === undefined) return action === "see" && isOpenToAll(room);
 	return ALLOWED[role].includes(action) || (action === "guide" && room.practiceOf === person.id);
 }
 
-/** Whether a person may read the history and the sessions of someone else's practice room. It gives no live access. */
-export function readsPractice(person: Person, room: RoomResource): boolean {
-	return room.sharedWith?.().some((group) => mayInRoom(person, "change", group)) === true;
+/**
+ * Whether a person may read the history and the sessions of someone else's practice room. It gives no live access.
+ *
+ * @param period The time that one grant must cover entirely. Default: any time.
+ */
+export function readsPractice(person: Person, room: RoomResource, period?: PracticeGrant): boolean {
+	const covers = (grant: PracticeGrant): boolean => period === undefined || contains(grant, period);
+	const shared = room.sharedWith?.() ?? [];
+	return shared.some(({ grants, room: group }) => mayInRoom(person, "change", group) && grants.some(covers));
+}
+
+function contains(outer: PracticeGrant, inner: PracticeGrant): boolean {
+	const startsWithin = (outer.from ?? -Infinity) <= (inner.from ?? -Infinity);
+	const endsWithin = (inner.until ?? Infinity) <= (outer.until ?? Infinity);
+	return startsWithin && endsWithin;
 }
 
 /** Whether a person may remove a member. The owner can remove anyone else; an admin can remove members and viewers. */

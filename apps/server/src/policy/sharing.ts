@@ -1,7 +1,8 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
 import { isGuestId } from "./identity.ts";
-import { mustWait, type RoomResource } from "./rooms.ts";
+import { mustWait, type RoomResource, roleIn } from "./rooms.ts";
 
 /** Sharing terms: either those that a room's settings ask for, or those that a sensor's owner agreed to. */
 export interface Terms {
@@ -18,8 +19,10 @@ const WIDTH: Readonly<Record<Audience, number>> = { none: 0, hosts: 1, members: 
 
 const narrower = (a: Audience, b: Audience): Audience => (WIDTH[a] <= WIDTH[b] ? a : b);
 
+type Settings = Pick<RoomResource, "isPublic" | "privacy">;
+
 /** Returns the terms that a room's current settings ask for. */
-export function termsOf({ isPublic, privacy }: RoomResource): Terms {
+export function termsOf({ isPublic, privacy }: Settings): Terms {
 	const everyone = isPublic ? "public" : "members";
 	const live = privacy?.live_audience === "hosts" ? "hosts" : everyone;
 	return {
@@ -30,13 +33,18 @@ export function termsOf({ isPublic, privacy }: RoomResource): Terms {
 }
 
 /** Returns the terms in force. Stricter room settings apply immediately; wider ones need the owner's consent. */
-export function effectiveTerms(room: RoomResource, agreed: Terms): Terms {
+export function effectiveTerms(room: Settings, agreed: Terms): Terms {
 	const { history, isStored, live } = termsOf(room);
 	return {
 		live: narrower(live, agreed.live),
 		history: narrower(history, agreed.history),
 		isStored: isStored && agreed.isStored,
 	};
+}
+
+/** Limits terms to the settings that a person was shown. Without those, the terms stay as they are. */
+export function withinShown(terms: Terms, shown: RoomAudience | undefined): Terms {
+	return shown === undefined ? terms : effectiveTerms({ isPublic: shown.is_public, privacy: shown }, terms);
 }
 
 /** Whether a room's settings ask for more than the owner of a sensor agreed to. */
@@ -50,11 +58,12 @@ export function needsConsent(room: RoomResource, agreed: Terms, owner: string | 
 }
 
 /** Whether a person belongs to an audience. Joining a public room without its code does not make a stranger one of its `members`. */
-export function isInAudience({ id, restrictedTo }: Person, audience: Audience, room: RoomResource): boolean {
+export function isInAudience(person: Person, audience: Audience, room: RoomResource): boolean {
+	const { id, restrictedTo } = person;
 	if (restrictedTo !== undefined && restrictedTo !== room.id) return false;
-	if (mustWait(id, room)) return false;
-	const role = room.members.get(id);
+	const role = roleIn(person, room);
 	if (role === "owner" || role === "admin") return audience !== "none";
+	if (mustWait(id, room)) return false;
 	return (
 		WIDTH[audience] >= WIDTH[role === undefined || room.uninvited?.has(id) === true ? "public" : "members"]
 	);

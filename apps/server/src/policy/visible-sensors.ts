@@ -22,7 +22,9 @@ let lastSerial = 0;
  * Invariant: {@link sees} returns the same result as `may` would, with a single set lookup.
  */
 export class VisibleSensors {
-	readonly #visible: Set<string>;
+	/** Whether the viewer sees the sensors that are not in {@link #exceptions}, as an admin does. */
+	readonly seesByDefault: boolean;
+	readonly #exceptions: Set<string>;
 	readonly #listeners = new ListenerSet<Parameters<VisibilityListener>>();
 	readonly #release: (visibleSensors: VisibleSensors) => void;
 	#key: string | null = null;
@@ -35,9 +37,9 @@ export class VisibleSensors {
 	readonly seesLatest: (sensorId: string, deviceMs: number) => boolean;
 	readonly signals: SignalAccess;
 
-	/** @param visible Sensors that the viewer may see. Unknown sensors are hidden. */
+	/** @param visible The only sensors that the viewer may see, or the only ones that are hidden. */
 	constructor(
-		visible: Iterable<string>,
+		visible: Iterable<string> | { readonly allExcept: Iterable<string> },
 		release: (visibleSensors: VisibleSensors) => void,
 		historyStart: VisibleSensors["historyStart"],
 		seesLatest: VisibleSensors["seesLatest"] = () => false,
@@ -46,7 +48,8 @@ export class VisibleSensors {
 		this.signals = signals;
 		this.historyStart = historyStart;
 		this.seesLatest = seesLatest;
-		this.#visible = new Set(visible);
+		this.seesByDefault = "allExcept" in visible;
+		this.#exceptions = new Set("allExcept" in visible ? visible.allExcept : visible);
 		this.#release = release;
 	}
 
@@ -54,22 +57,32 @@ export class VisibleSensors {
 	get key(): string {
 		if (this.signals.isPersonal()) return String(this.serial);
 		this.#key ??= createHash("sha256")
-			.update(JSON.stringify([...this.#visible].sort()))
+			.update(JSON.stringify([this.seesByDefault, ...[...this.#exceptions].sort()]))
 			.digest("base64");
 		return this.#key;
 	}
 
+	get seesAll(): boolean {
+		return this.seesByDefault && this.#exceptions.size === 0;
+	}
+
 	sees(sensorId: string): boolean {
-		return this.#visible.has(sensorId);
+		return this.#exceptions.has(sensorId) !== this.seesByDefault;
 	}
 
 	/** Sets whether a sensor is visible, and notifies the listeners of a change. */
 	set(sensorId: string, isSeen: boolean): void {
 		if (isSeen === this.sees(sensorId)) return;
-		if (isSeen) this.#visible.add(sensorId);
-		else this.#visible.delete(sensorId);
+		if (isSeen === this.seesByDefault) this.#exceptions.delete(sensorId);
+		else this.#exceptions.add(sensorId);
 		this.#key = null;
 		this.#listeners.emit(sensorId, isSeen);
+	}
+
+	/** Drops a sensor that no longer exists. */
+	forget(sensorId: string): void {
+		if (!this.seesByDefault) this.set(sensorId, false);
+		else if (this.#exceptions.delete(sensorId)) this.#key = null;
 	}
 
 	/** Calls `listener` on every change. Returns a function that unsubscribes. */

@@ -1,4 +1,5 @@
 import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
+import { limitAdminAccess } from "./admin-access.ts";
 import { type RestClient, rest } from "./rest-client.ts";
 
 /**
@@ -31,7 +32,7 @@ export async function readHistory(query: HistoryQuery, client: RestClient = rest
 	});
 	const sensor = encodeURIComponent(query.sensorId);
 	const attribute = encodeURIComponent(query.attributeId);
-	const path = `/api/sensors/${sensor}/attributes/${attribute}/history?${search}`;
+	const path = `/api/sensors/${sensor}/attributes/${attribute}/history?${limitAdminAccess(search)}`;
 	return client.request<HistoryResponse>(path, { signal: query.signal });
 }
 

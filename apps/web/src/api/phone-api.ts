@@ -1,3 +1,4 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import type { pairedPhoneSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { rest } from "./rest-client.ts";
 
@@ -13,12 +14,15 @@ export const phoneApi = {
 	disconnect: (roomId: string) => rest.request(pathOf(roomId), { method: "DELETE" }),
 	useCode: (code: string) =>
 		rest.request<PhonePairing>("/api/auth/phone", { method: "POST", body: { code } }),
-	share: (key: string) => rest.request("/api/auth/phone/share", { method: "POST", body: { key } }),
+	share: (key: string, audience: RoomAudience) =>
+		rest.request("/api/auth/phone/share", { method: "POST", body: { key, audience } }),
 	state: (key: string) =>
 		rest.request<{
 			has_session: boolean;
 			session_end_ms: number | null;
 			is_paused: boolean;
+			audience?: RoomAudience;
+			needs_consent?: boolean;
 			server_time_ms: number;
 		}>("/api/auth/phone/state", {
 			method: "POST",

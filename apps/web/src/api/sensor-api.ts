@@ -1,4 +1,4 @@
-import type { Scale, SensorSummary } from "@sensocto/protocol";
+import type { RoomAudience, Scale, SensorSummary } from "@sensocto/protocol";
 import type {
 	linkedSensorSchema,
 	ResponseBody,
@@ -68,7 +68,12 @@ export const sensorApi = {
 	changeSharing: (
 		id: string,
 		roomId: string,
-		body: { agree?: true; paused?: boolean; history?: "all" | "since_added" },
+		body: {
+			agree?: true;
+			paused?: boolean;
+			history?: "all" | "since_added";
+			audience?: RoomAudience | undefined;
+		},
 	) => rest.request(at(id, `/rooms/${roomId}`), { method: "PATCH", body }),
 	pauseEverywhere: (id: string) => rest.request(at(id, "/pause"), { method: "POST" }),
 	withdraw: (id: string, roomId: string) => rest.request(at(id, `/rooms/${roomId}`), { method: "DELETE" }),

@@ -1,4 +1,5 @@
 import type { SensorSummary } from "@sensocto/protocol";
+import { limitAdminAccess } from "../api/admin-access.ts";
 import { ApiError } from "../api/api-error.ts";
 import { rest } from "../api/rest-client.ts";
 import { withShownNames } from "./shown-names.ts";
@@ -26,7 +27,8 @@ export class PastSensor {
 		};
 		const read = async (): Promise<void> => {
 			try {
-				const path = `/api/sensors/${encodeURIComponent(id)}`;
+				const query = limitAdminAccess();
+				const path = `/api/sensors/${encodeURIComponent(id)}${query.size === 0 ? "" : `?${query}`}`;
 				const { signal } = abort;
 				const { sensor } = await rest.request<{ sensor: SensorSummary }>(path, { signal });
 				answered(withShownNames(sensor));

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { isRecord } from "../json.ts";
 import { LIMITS } from "../limits.ts";
 import { readMacAddress } from "../mac-address.ts";
+import { readRoomAudience } from "../room-audience.ts";
 import { readAttributes } from "../sensor-attributes.ts";
 import { samplingRateSchema } from "./attribute-schemas.ts";
 import { entityIdSchema, textSchema } from "./text-schemas.ts";
@@ -44,6 +45,7 @@ export function sensorJoinSchema(topicId: string) {
 		batch_size: z.int().min(1).max(LIMITS.batchMeasurements).catch(5),
 		bearer_token: tokenSchema,
 		room_id: entityIdSchema.optional().catch(undefined),
+		audience: z.unknown().transform(readRoomAudience).optional(),
 		provenance: z.enum(["real", "simulated", "replayed"]).optional().catch(undefined),
 		source: textSchema(LIMITS.sourceLength).optional().catch(undefined),
 		session: entityIdSchema.optional().catch(undefined),
@@ -61,6 +63,7 @@ export function sensorJoinSchema(topicId: string) {
 		batchSize: params.batch_size,
 		bearerToken: params.bearer_token,
 		roomId: params.room_id,
+		audience: params.audience,
 		provenance: params.provenance ?? (params.connector_type === "simulator" ? "simulated" : "real"),
 		source: params.source,
 		session: params.session,

@@ -7,7 +7,7 @@ import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { isGuestId, OPEN } from "../../policy/identity.ts";
+import { isGuestId, UNRESTRICTED } from "../../policy/identity.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
 import { applyErasureRules } from "../../storage/erasure/erasure-rules.ts";
 import type { ErasuresTable } from "../../storage/erasure/tables.ts";
@@ -159,7 +159,7 @@ export class Erasure {
 			await this.#changeDocument(roomId, async () => {
 				for (const { id } of own)
 					await this.#context.annotations
-						.remove(OPEN, roomId, id)
+						.remove(UNRESTRICTED, roomId, id)
 						.catch(ignore("not_in_room", "looking_only"));
 			});
 	}

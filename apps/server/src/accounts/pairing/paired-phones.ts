@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { HOUR_MS, MINUTE_MS, SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, MINUTE_MS, type RoomAudience, SensoctoError } from "@sensocto/protocol";
 import { sql } from "kysely";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -7,8 +7,9 @@ import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { type Identity, isGuestId } from "../../policy/identity.ts";
+import { type Identity, isGuestId, pairingOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { needsConsent } from "../../policy/sharing.ts";
 import { credentialOf } from "../credentials.ts";
 import { identifyPhone, PHONE_KEY_PREFIX, type PhoneClaims, phoneIdentity } from "../tokens/phone-keys.ts";
 import type { TokenStore } from "../tokens/token-store.ts";
@@ -38,6 +39,15 @@ export interface PairedPhone {
 	readonly room: Room;
 }
 
+/** What a paired phone shows about its room and its own sharing. */
+export interface PhoneState {
+	readonly sessionEnd: number | null;
+	readonly isPaused: boolean;
+	readonly audience: RoomAudience;
+	/** Whether the room's settings ask for more than the person has agreed to. */
+	readonly needsConsent: boolean;
+}
+
 /** A person has the same sensor in a room every week, whichever phone they pair. */
 const sensorIdOf = (personId: string, roomId: string): string =>
 	`paired-${hash("sha256", `${personId} ${roomId}`).slice(0, 16)}`;
@@ -47,9 +57,10 @@ const sensorIdOf = (personId: string, roomId: string): string =>
  *
  * Invariants:
  * 1. A code works once. The phone's key only sends one sensor's samples, and shares them with the code's room. It
- *    learns only whether that sharing is paused, and until when a session is running.
+ *    learns only the room's audience, the state of that sharing, and until when a session is running.
  * 2. A person has one paired phone per room. Pairing another disconnects it.
- * 3. The code and the key end with the sign-in that created the code.
+ * 3. The code and the key end with the sign-in that created the code, and with the person's right to share in the
+ *    room. Triggers on the memberships delete them.
  */
 export class PairedPhones {
 	readonly #context: PairedPhonesContext;
@@ -96,7 +107,7 @@ export class PairedPhones {
 		const { secret } = await tokens.issue({
 			purpose: "phone_key",
 			subject,
-			claims,
+			claims: { ...claims, audience: room.audience },
 			parent: claims.parent,
 			ttlMs: KEY_MS,
 		});
@@ -106,14 +117,19 @@ export class PairedPhones {
 
 	/**
 	 * Keeps a phone's connected sensor in its room, so that reports can read it, and resumes sharing.
+	 *
+	 * @param shown The settings that the phone shows. Default: those that it got when it was paired.
 	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`, `sensor_not_found`, and the errors of `RoomSharing.add`
 	 */
-	async share(key: string): Promise<{ who: Identity; roomId: string; sensorId: string }> {
+	async share(
+		key: string,
+		shown?: RoomAudience,
+	): Promise<{ who: Identity; roomId: string; sensorId: string }> {
 		const { ownership, sharing } = this.#context;
 		const { room, sensorId, who } = await this.#authorise(key);
 		if (!may(who, "share", ownership.resource(sensorId)))
 			throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
-		await sharing.add(who, room, sensorId);
+		await sharing.add(who, room, sensorId, { audience: shown ?? pairingOf(who)?.audience });
 		return { who, roomId: room.id, sensorId };
 	}
 
@@ -121,11 +137,14 @@ export class PairedPhones {
 	 * Returns what a phone needs to show its state and to stop its camera. It reveals nothing about other people.
 	 * @throws SensoctoError `invalid_phone_code`, `not_room_member`
 	 */
-	async state(key: string): Promise<{ sessionEnd: number | null; isPaused: boolean }> {
+	async state(key: string): Promise<PhoneState> {
 		const { room, sensorId } = await this.#authorise(key);
+		const sharing = room.sharing.get(sensorId);
 		return {
 			sessionEnd: this.#context.sessionEnd(room.id),
-			isPaused: room.sharing.get(sensorId)?.isPaused === true,
+			isPaused: sharing?.isPaused === true,
+			audience: room.audience,
+			needsConsent: sharing?.isPaused === false && needsConsent(room, sharing.terms, sharing.owner),
 		};
 	}
 

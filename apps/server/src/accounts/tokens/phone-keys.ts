@@ -17,13 +17,13 @@ export function phoneIdentity({
 	id,
 	subject,
 }: Pick<StoredToken, "claims" | "id" | "subject">): Identity {
-	const { parent, roomId, sensorId } = claims as PhoneClaims;
+	const { audience, parent, roomId, sensorId } = claims as PhoneClaims;
 	return {
 		kind: "token",
 		name: "paired phone",
 		tokenId: id,
 		person: { id: subject, role: isGuestId(subject) ? "guest" : "user" },
-		pairing: { parent, roomId, sensorId },
+		pairing: { audience, parent, roomId, sensorId },
 	};
 }
 

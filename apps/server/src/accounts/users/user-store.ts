@@ -241,6 +241,8 @@ export class UserStore {
 			.selectFrom("sensors")
 			.select(["external_id as id", "name", "created_at", "last_seen_at"])
 			.where("owner_id", "=", userId)
+			// The temporary sensor of a replay has the name of its original, which can be another person's.
+			.where(sql<boolean>`not (provenance = 'replayed' and external_id ~ '^replay-[0-9a-f]{12}-')`)
 			.execute();
 		// Other users may have devices with the same id and name, so the times come from this user's sensors.
 		const connectorRows = this.#kysely

@@ -148,7 +148,7 @@ export class Exports {
 			return chunks;
 		}
 		for (const sensorId of offsets.keys())
-			this.#context.audit.recordCopy(who, sensorId, "export", { format });
+			this.#context.audit.recordCopy(who, this.#context.ownership.resource(sensorId), "export", { format });
 		return resumed(first, chunks);
 	}
 

@@ -93,13 +93,22 @@ export class Recordings implements Worker {
 	}
 
 	/** Whether a caller may see or change a recording of theirs or a session. A session has the permissions of its room. */
-	allows(who: Identity, action: "see" | "change", { kind, room_id, sensors }: RecordingRow): boolean {
+	allows(
+		who: Identity,
+		action: "see" | "change",
+		{ from_at, kind, room_id, sensors }: RecordingRow,
+	): boolean {
 		if (kind === "plain") return true;
 		const { ownership, store } = this.#context;
 		const room = store.find(room_id);
 		return (
 			room !== undefined &&
-			may(who, action, { kind: "session", room, sensors: sensors.map((id) => ownership.resource(id)) })
+			may(who, action, {
+				kind: "session",
+				room,
+				sensors: sensors.map((id) => ownership.resource(id)),
+				startedAt: from_at.getTime(),
+			})
 		);
 	}
 

@@ -71,7 +71,7 @@ export class Memberships {
 				await this.#tryToStore(
 					room,
 					id,
-					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, shares_practice: false }, event),
+					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, practice_grants: "[]" }, event),
 				);
 				room.guests.add(id);
 			} else await rows.setMember(room.id, id, { role, isUninvited, now: this.#now, event });
@@ -189,7 +189,7 @@ export class Memberships {
 		room.members.delete(personId);
 		room.guests.delete(personId);
 		room.uninvited.delete(personId);
-		const wasSharer = room.practiceSharers.delete(personId);
+		const wasSharer = room.practiceGrants.delete(personId);
 		this.#context.store.membersChanged(room, event, wasSharer ? [personId] : []);
 	}
 

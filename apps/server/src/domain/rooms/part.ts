@@ -25,6 +25,7 @@ import { RoomRows } from "./room-rows.ts";
 import { RoomStore } from "./room-store.ts";
 import { searchableRooms } from "./searchable-rooms.ts";
 import { GrantStore } from "./sharing/grant-store.ts";
+import { PracticeSharing } from "./sharing/practice-sharing.ts";
 import { RoomSharing } from "./sharing/room-sharing.ts";
 import { SURFACES } from "./surfaces/registry.ts";
 import { VisitingSensors } from "./visiting-sensors.ts";
@@ -93,8 +94,16 @@ export function roomsPart(
 	});
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
 	const memberships = new Memberships({ clock, retries, rows, store });
-	const practice = new PracticeRooms({ rows, store });
-	const sharing = new RoomSharing({ ...sensorIndex, grants, memberships, practice, rows, store });
+	const practiceSharing = new PracticeSharing({ clock, database: database.ref, grants, rows, store });
+	const practice = new PracticeRooms({ rows, sharing: practiceSharing, store });
+	const sharing = new RoomSharing({
+		...sensorIndex,
+		grants,
+		memberships,
+		practice: practiceSharing,
+		rows,
+		store,
+	});
 	const waiting = new WaitingRooms({ clock, database: database.ref, log, memberships, rows, store });
 	const exchange = new FileExchange({
 		clock,
@@ -217,6 +226,7 @@ export function roomsPart(
 			memberships,
 			phase,
 			practice,
+			practiceSharing,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
 				clock,
 				owners,

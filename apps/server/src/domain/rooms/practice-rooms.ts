@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { SensoctoError } from "@sensocto/protocol";
 import { isGuestId } from "../../policy/identity.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import { DEFAULT_DETAILS, type RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
 import type { RoomStore } from "./room-store.ts";
+import type { PracticeSharing } from "./sharing/practice-sharing.ts";
 
 /** The waiting room, from which no host can admit anyone, also rules out tickets. */
 const DETAILS: RoomDetails = {
@@ -21,14 +21,14 @@ const DETAILS: RoomDetails = {
 /** Dependencies of {@link PracticeRooms}. */
 export interface PracticeRoomsContext {
 	readonly rows: Pick<RoomRows, "with">;
-	readonly store: Pick<RoomStore, "find" | "follow" | "get" | "of" | "practiceRoomsOf">;
+	readonly sharing: Pick<PracticeSharing, "transfer">;
+	readonly store: Pick<RoomStore, "find" | "follow" | "get" | "practiceRoomsOf">;
 }
 
 /**
  * The rooms in which people practise alone.
  *
- * 1. A practice room has one member, no host and no code. Its settings never change, and it is deleted with its person.
- * 2. The choice to share practice with a room's hosts is part of the membership in that room, and ends with it.
+ * A practice room has one member, no host and no code. Its settings never change, and it is deleted with its person.
  */
 export class PracticeRooms {
 	readonly #context: PracticeRoomsContext;
@@ -54,39 +54,12 @@ export class PracticeRooms {
 		return store.get(id);
 	}
 
-	/** Starts or stops sharing a member's practice with a room's hosts. @throws SensoctoError `not_in_room` */
-	async share(room: Room, personId: string, isShared: boolean): Promise<void> {
-		const { rows, store } = this.#context;
-		const event: RoomEvent = { kind: "practice sharing changed" };
-		const statement = rows.with(room.id, event);
-		const change = { shares_practice: isShared };
-		const { numUpdatedRows } = await (isGuestId(personId)
-			? statement
-					.updateTable("room_guests")
-					.set(change)
-					.where("room_id", "=", room.id)
-					.where("guest_id", "=", personId)
-					.where("role", "is not", null)
-			: statement
-					.updateTable("room_memberships")
-					.set(change)
-					.where("room_id", "=", room.id)
-					.where("user_id", "=", personId)
-		).executeTakeFirstOrThrow();
-		if (numUpdatedRows === 0n) throw new SensoctoError("not_in_room", { id: personId });
-		await store.follow(room.id, event);
-	}
-
-	/** Moves a guest's practice to an account. If both have practised, only the rooms that both share it with keep access. */
+	/** Moves a guest's practice to an account, together with its grants. */
 	async transfer(guestId: string, userId: string): Promise<void> {
-		const { rows, store } = this.#context;
+		const { rows, sharing, store } = this.#context;
 		const moved = store.practiceRoomsOf(guestId);
 		if (moved.length === 0) return;
-		const practitioners = store.practiceRoomsOf(userId).length === 0 ? [guestId] : [guestId, userId];
-		for (const room of store.of(userId)) {
-			const isShared = practitioners.every((id) => room.practiceSharers.has(id));
-			if (isShared !== room.practiceSharers.has(userId)) await this.share(room, userId, isShared);
-		}
+		await sharing.transfer(guestId, userId);
 		for (const { id } of moved) {
 			const event: RoomEvent = { kind: "changed" };
 			await rows.with(id, event).updateTable("rooms").set(columnsOf(userId)).where("id", "=", id).execute();

@@ -26,7 +26,7 @@ function classRoom(sharers: readonly string[]): Room {
 	const room = makeRoom("class", "ann");
 	room.members.set("ann", "owner").set("hal", "admin").set("bob", "member").set("eve", "member");
 	room.setSharing("ann's strap", shared("ann"));
-	for (const id of sharers) room.practiceSharers.add(id);
+	for (const id of sharers) room.practiceGrants.set(id, [{ from: null, until: null }]);
 	return room;
 }
 

@@ -70,7 +70,7 @@ export class RoomRows {
 				selectFrom("room_docs").select("ticket").where(isInRoom("room_docs")).as("ticket"),
 				jsonArrayFrom(
 					selectFrom("room_memberships as m")
-						.select(["user_id", "role", "is_uninvited", "shares_practice"])
+						.select(["user_id", "role", "is_uninvited", "practice_grants"])
 						.where(isInRoom("m")),
 				).as("members"),
 				jsonArrayFrom(
@@ -98,10 +98,10 @@ export class RoomRows {
 				ledElsewhere: ticket === null ? null : (readTicket(ticket)?.rights ?? null),
 			});
 			room.updatedAt = updated_at;
-			for (const { is_uninvited, role, shares_practice, user_id } of members) {
+			for (const { is_uninvited, practice_grants, role, user_id } of members) {
 				room.members.set(user_id, role);
 				if (is_uninvited) room.uninvited.add(user_id);
-				if (shares_practice) room.practiceSharers.add(user_id);
+				if (practice_grants.length > 0) room.practiceGrants.set(user_id, practice_grants);
 			}
 			if (practice_of !== null) addPractitioner(room, practice_of);
 			for (const guest of guests) addGuest(room, guest);
@@ -336,7 +336,7 @@ function addGuest(room: Room, row: Selectable<RoomGuestsTable>): void {
 	room.members.set(guest_id, role);
 	room.guests.add(guest_id);
 	if (is_uninvited) room.uninvited.add(guest_id);
-	if (row.shares_practice) room.practiceSharers.add(guest_id);
+	if (row.practice_grants.length > 0) room.practiceGrants.set(guest_id, row.practice_grants);
 }
 
 function addPractitioner(room: Room, personId: string): void {

@@ -294,7 +294,7 @@ export class RoomStore implements Worker {
 	}
 
 	#refresh(room: Room, now: Room, event: RoomEvent): void {
-		const formerSharers = [...room.practiceSharers];
+		const formerSharers = [...room.practiceGrants.keys()];
 		const { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt } = now;
 		Object.assign(room, { details, joinRequests, ledElsewhere, ownerId, updatedAt });
 		this.#rooms.rekey(room, { joinCode, practiceOf });
@@ -317,7 +317,7 @@ export class RoomStore implements Worker {
 	/** Re-evaluates who can see a room's sensors, and the practice that is or was shared with its hosts. */
 	#accessChanged(room: Room, formerSharers: readonly string[]): void {
 		this.#context.audience.roomChanged(room);
-		this.#practiceAccessChanged(new Set([...formerSharers, ...room.practiceSharers]));
+		this.#practiceAccessChanged(new Set([...formerSharers, ...room.practiceGrants.keys()]));
 	}
 
 	/** A running replay of practice must stop when its viewer is no longer a host, or the person stops sharing. */
@@ -330,14 +330,17 @@ export class RoomStore implements Worker {
 		this.#rooms.add(room);
 		if (room.practiceOf !== undefined)
 			room.sharedWith = () =>
-				this.of(room.practiceOf!).filter(({ practiceSharers }) => practiceSharers.has(room.practiceOf!));
+				this.of(room.practiceOf!).flatMap((group) => {
+					const grants = group.practiceGrants.get(room.practiceOf!);
+					return grants === undefined ? [] : { room: group, grants };
+				});
 		for (const [sensorId, sharing] of room.sharing) this.#share(room, sensorId, sharing);
-		this.#practiceAccessChanged(room.practiceSharers);
+		this.#practiceAccessChanged(room.practiceGrants.keys());
 	}
 
 	#dismiss(room: Room, event: RoomEvent): void {
 		if (!this.#rooms.delete(room)) return;
-		this.#practiceAccessChanged(room.practiceSharers);
+		this.#practiceAccessChanged(room.practiceGrants.keys());
 		this.#emit(room, event);
 		for (const sensorId of room.sharing.keys()) this.#context.ownership.share(sensorId, room, undefined);
 	}

@@ -1,9 +1,15 @@
-import { LOBBY_ROOM_ID, type RoomRole, roomTopic, SensoctoError } from "@sensocto/protocol";
+import {
+	LOBBY_ROOM_ID,
+	type RoomAudience,
+	type RoomRole,
+	roomTopic,
+	SensoctoError,
+} from "@sensocto/protocol";
 import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import type { QueryCreator } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { isActive, type Sharing } from "../../policy/grants.ts";
-import type { RoomResource } from "../../policy/rooms.ts";
+import type { PracticeGrant, RoomResource, SharedPractice } from "../../policy/rooms.ts";
 import type { RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { MISSING_FEATURES, type RoomFeature, type RoomKind } from "./room-kinds.ts";
 import type { RoomDetails } from "./room-resources.ts";
@@ -33,8 +39,8 @@ export class Room implements RoomResource {
 	readonly guests = new Set<string>();
 	/** Members who joined while the room was public, without its code. */
 	readonly uninvited = new Set<string>();
-	/** Members who share their practice with the room's hosts. */
-	readonly practiceSharers = new Set<string>();
+	/** The members' grants of practice to the room's hosts, by person id. A member without grants has no entry. */
+	readonly practiceGrants = new Map<string, readonly PracticeGrant[]>();
 	/** Departures of guests, by id. Those of users are read from the database when needed. */
 	readonly guestDepartures = new Map<string, Departure>();
 	/** The requests in the waiting room by person id, oldest first. */
@@ -51,7 +57,7 @@ export class Room implements RoomResource {
 	 */
 	readonly unstored = new Set<string>();
 	practiceOf: string | undefined;
-	sharedWith: () => readonly RoomResource[] = () => [];
+	sharedWith: () => readonly SharedPractice[] = () => [];
 	details: RoomDetails;
 	ownerId: string;
 	joinCode: string;
@@ -81,6 +87,10 @@ export class Room implements RoomResource {
 	get privacy(): RoomPrivacy {
 		const { guest_retention, history_audience, live_audience } = this.details;
 		return { guest_retention, history_audience, live_audience };
+	}
+
+	get audience(): RoomAudience {
+		return { ...this.privacy, is_public: this.isPublic };
 	}
 
 	get isLobby(): boolean {
@@ -132,7 +142,8 @@ export class Room implements RoomResource {
 			if (this.unstored.has(id)) continue;
 			copyEntry(members, this.members, id);
 			copyEntry(guestDepartures, this.guestDepartures, id);
-			for (const set of ["guests", "uninvited", "practiceSharers"] as const)
+			copyEntry(newer.practiceGrants, this.practiceGrants, id);
+			for (const set of ["guests", "uninvited"] as const)
 				this[set][newer[set].has(id) ? "add" : "delete"](id);
 		}
 		if (!this.isPublic) this.uninvited.clear();
@@ -156,7 +167,7 @@ export type RoomEvent =
 	| { readonly kind: "made" | "closed" }
 	| { readonly kind: "changed"; readonly revokesTickets?: true }
 	| { readonly kind: "join requests changed" }
-	/** A member has started or stopped sharing their practice. */
+	/** A member has started, paused or stopped sharing their practice. */
 	| { readonly kind: "practice sharing changed" }
 	/** The display settings of a sensor type changed. */
 	| { readonly kind: "sensor types changed" }

@@ -2,6 +2,7 @@ import type { RoomTypeSettings } from "@sensocto/protocol/schemas";
 import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
 import type { Grant } from "../../policy/grants.ts";
+import type { PracticeGrant } from "../../policy/rooms.ts";
 import type { Terms } from "../../policy/sharing.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
@@ -43,6 +44,9 @@ export interface RoomsTable extends Stamped {
 	guest_retention: Generated<"always" | "recordings">;
 }
 
+/** The times of a member's practice that the room's hosts may read. */
+type PracticeGrantsColumn = ColumnType<PracticeGrant[], string | undefined, string>;
+
 export interface RoomMembershipsTable {
 	room_id: string;
 	user_id: string;
@@ -50,8 +54,9 @@ export interface RoomMembershipsTable {
 	joined_at: Stamp;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
-	/** Whether the room's hosts may read the member's practice. */
+	/** For version 1.2: whether `practice_grants` covers all times. Writing it replaces the grants. */
 	shares_practice: Generated<boolean>;
+	practice_grants: PracticeGrantsColumn;
 }
 
 /** How a former member last left a room. */
@@ -73,8 +78,9 @@ export interface RoomGuestsTable {
 	blocked_code: string | null;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
-	/** Whether the room's hosts may read the guest's practice. */
+	/** See {@link RoomMembershipsTable.shares_practice}. */
 	shares_practice: Generated<boolean>;
+	practice_grants: PracticeGrantsColumn;
 }
 
 /** A newcomer in a room's waiting room. */

@@ -1,3 +1,4 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Room } from "./room.ts";
@@ -42,7 +43,7 @@ export class VisitingSensors {
 	}
 
 	/** Adds a sensor for the duration of its device's connection. Returns a function that ends the visit. */
-	async begin(room: Room, sensorId: string): Promise<() => void> {
+	async begin(room: Room, sensorId: string, shown?: RoomAudience): Promise<() => void> {
 		const visits = this.#visits.get(room.id) ?? new Map<string, number>();
 		const before = visits.get(sensorId);
 		// A permanent sensor of the room stays in it.
@@ -50,7 +51,7 @@ export class VisitingSensors {
 			return () => {};
 		this.#visits.set(room.id, visits.set(sensorId, (before ?? 0) + 1));
 		const { clock, sharing } = this.#context;
-		if (before === undefined || !room.visitors.has(sensorId)) await sharing.beginVisit(room, sensorId);
+		if (before === undefined || !room.visitors.has(sensorId)) await sharing.beginVisit(room, sensorId, shown);
 		return () => clock.setTimeout(() => this.#end(room, sensorId), LOST_MS);
 	}
 

@@ -17,7 +17,14 @@ export interface Introduced {
 /** The columns of a sensor that determine access to it. */
 export type OwnerRow = Pick<
 	Selectable<Schema["sensors"]>,
-	"id" | "external_id" | "guest_id" | "owner_id" | "public_sharing" | "replay" | "visibility"
+	| "id"
+	| "external_id"
+	| "guest_id"
+	| "owner_id"
+	| "public_sharing"
+	| "replay"
+	| "visibility"
+	| "was_withdrawn"
 >;
 
 /** The original sensor of a replay, and the part of its history that is replayed. */
@@ -53,7 +60,16 @@ export class OwnerRows {
 		const all = this.#database
 			.get()
 			.kysely.selectFrom("sensors")
-			.select(["id", "external_id", "owner_id", "guest_id", "visibility", "public_sharing", "replay"]);
+			.select([
+				"id",
+				"external_id",
+				"owner_id",
+				"guest_id",
+				"visibility",
+				"public_sharing",
+				"replay",
+				"was_withdrawn",
+			]);
 		return (ids === undefined ? all : all.where(sql<boolean>`external_id = any(${ids})`)).execute();
 	}
 

@@ -18,6 +18,7 @@ interface Owned extends SensorResource {
 	visibility: Visibility;
 	readonly rooms: Map<RoomResource, Sharing>;
 	publicSharing?: Sharing | undefined;
+	wasWithdrawn?: boolean;
 	original?: SensorResource;
 	replayed?: NonNullable<SensorResource["replayed"]>;
 	/** For a replay, unsubscribes from visibility changes of the original sensor. */
@@ -318,11 +319,13 @@ export class Ownership {
 		return this.#ownerListeners.add(listener);
 	}
 
-	#apply({ external_id, guest_id, id, owner_id, public_sharing, replay, visibility }: OwnerRow): void {
+	#apply(row: OwnerRow): void {
+		const { external_id, guest_id, id, owner_id, public_sharing, replay, visibility } = row;
 		const sensor = this.#assign(external_id, owner_id ?? guest_id, visibility);
 		sensor.introduced = null;
 		sensor.rowId = id;
 		sensor.publicSharing = public_sharing ?? undefined;
+		sensor.wasWithdrawn = row.was_withdrawn;
 		if (replay !== null) this.#link(sensor, replay as ReplayLink);
 	}
 

@@ -1,7 +1,7 @@
 import { ListenerSet } from "@sensocto/protocol";
 import { listsSignal } from "../../policy/computed-values.ts";
 import { type Sharing, someResumed } from "../../policy/grants.ts";
-import { type Identity, personOf } from "../../policy/identity.ts";
+import { type Identity, personOf, readerOf } from "../../policy/identity.ts";
 import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.ts";
@@ -30,10 +30,13 @@ export class SensorAudience {
 
 	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
 	visibleTo(who: Identity): VisibleSensors | null {
-		if (seesEverything(who)) return null;
+		if (seesEverything(who) && readerOf(who) === null) return null;
 		const sensors = this.#sensors;
+		const ids = [...sensors.ids()];
+		const sees = (id: string): boolean => may(who, "see", sensors.resource(id));
 		const visibleSensors = new VisibleSensors(
-			[...sensors.ids()].filter((id) => may(who, "see", sensors.resource(id))),
+			// An admin also sees the sensors that `Ownership` has no entry for.
+			seesEverything(who) ? { allExcept: ids.filter((id) => !sees(id)) } : ids.filter(sees),
 			(closed) => this.#visibleSets.delete(closed),
 			(id, clockOffsetMs) => historyStart(who, sensors.resource(id), clockOffsetMs),
 			(id, deviceMs) => seesLatest(who, sensors.resource(id), deviceMs),
@@ -69,7 +72,7 @@ export class SensorAudience {
 
 	/** Hides a sensor that no longer exists from all viewers. */
 	sensorRemoved(id: string): void {
-		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.set(id, false);
+		for (const visibleSensors of this.#visibleSets.keys()) visibleSensors.forget(id);
 	}
 
 	/** Re-evaluates the sensors that are in a room, after its members or settings have changed. */

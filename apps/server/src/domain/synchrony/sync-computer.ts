@@ -114,6 +114,7 @@ export class SyncComputer implements Worker {
 		if (watched.size === 0) return this.#sleep();
 		const lookUp = this.#steps % MEMBERS_EVERY === 0;
 		const used = new Set<Attribute>();
+		const publishedForLobby = new Set<SynchronyKind>();
 		for (const each of watched) {
 			const running = this.#runningOf(each, lookUp);
 			const members = this.#membersOf(each.kind, running.sensors);
@@ -126,10 +127,15 @@ export class SyncComputer implements Worker {
 			}
 			const json = JSON.stringify(update);
 			for (const listener of each.listeners) listener(json);
-			const { sensors, visibleSensors } = each;
-			// Publish only the index of a complete lobby or room, not that of the subset of sensors that one viewer may see.
-			if (this.#steps % WIRE_EVERY === 0 && visibleSensors === null && (sensors === null || "id" in sensors))
-				this.#publish(update, sensors, clock.now());
+			if (this.#steps % WIRE_EVERY !== 0) continue;
+			// Publish only the index of a complete room, or of the lobby as an admin sees it.
+			const { kind, sensors, visibleSensors } = each;
+			if (sensors !== null) {
+				if (visibleSensors === null && "id" in sensors) this.#publish(update, sensors, clock.now());
+			} else if (visibleSensors?.seesByDefault !== false && !publishedForLobby.has(kind)) {
+				publishedForLobby.add(kind);
+				this.#publish(update, null, clock.now());
+			}
 		}
 		for (const attribute of this.#members.keys()) if (!used.has(attribute)) this.#members.delete(attribute);
 		this.#steps++;

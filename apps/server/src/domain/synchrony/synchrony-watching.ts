@@ -10,6 +10,8 @@ export class SynchronyWatching {
 	readonly #unlisten: (() => void) | undefined;
 	#watched: SynchronyWatch | null = null;
 	#releases: (() => void)[] = [];
+	/** Whether the viewer uses the group of all sensors, which it shares with other viewers. */
+	#isUnfiltered = false;
 
 	/** @param visibleSensors The sensors that the viewer may see, or null for all. */
 	constructor(
@@ -21,7 +23,12 @@ export class SynchronyWatching {
 		this.#listener = listener;
 		this.#visibleSensors = visibleSensors;
 		this.#unlisten = visibleSensors?.onChange((sensorId) => {
-			if (this.#watched?.sensors?.includes(sensorId) === true) this.replace(this.#watched);
+			const watched = this.#watched;
+			if (watched === null) return;
+			if (this.#isUnfiltered) {
+				// Without a group of its own, the viewer must get nothing.
+				if (!this.replace(watched)) this.#release();
+			} else if (watched.sensors?.includes(sensorId) === true) this.replace(watched);
 		});
 	}
 
@@ -35,16 +42,13 @@ export class SynchronyWatching {
 		const visibleSensors = this.#visibleSensors;
 		// Viewers that request a list of sensors share a group if they may see the same subset of that list.
 		const sensors = room ?? watch.sensors?.filter((id) => visibleSensors?.sees(id) ?? true) ?? null;
+		const isUnfiltered = sensors === null && visibleSensors?.seesAll === true;
+		const needsFilter = (sensors === null && !isUnfiltered) || isFiltered;
 		const begun: (() => void)[] = [];
 		for (const kind of watch.kinds) {
 			// Each request gets its own listener, so that releasing the old subscription does not remove the new one.
 			const listener: SynchronyListener = (json) => this.#listener(json);
-			const release = this.#watches.watch(
-				kind,
-				sensors,
-				listener,
-				sensors === null || isFiltered ? visibleSensors : null,
-			);
+			const release = this.#watches.watch(kind, sensors, listener, needsFilter ? visibleSensors : null);
 			if (release === undefined) {
 				for (const each of begun) each();
 				return false;
@@ -53,6 +57,7 @@ export class SynchronyWatching {
 		}
 		this.#release();
 		this.#watched = watch;
+		this.#isUnfiltered = isUnfiltered;
 		this.#releases = begun;
 		return true;
 	}

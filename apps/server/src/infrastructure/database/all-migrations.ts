@@ -85,6 +85,9 @@ import { upgradeGateOf13Migration } from "./migrations/0200-upgrade-gate.ts";
 import { sampleEditsMigration } from "./migrations/0205-sample-edits.ts";
 import { thresholdArrivalsMigration } from "./migrations/0210-threshold-arrivals.ts";
 import { dayFileErasureMigration } from "./migrations/0215-day-file-erasure.ts";
+import { phoneMembershipsMigration } from "./migrations/0216-phone-memberships.ts";
+import { withdrawnSensorsMigration } from "./migrations/0217-withdrawn-sensors.ts";
+import { practiceGrantsMigration } from "./migrations/0218-practice-grants.ts";
 import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites.ts";
 
 /** Migrations by name. */
@@ -186,5 +189,8 @@ export const MIGRATIONS: Migrations = {
 	"0205-sample-edits": { ...sampleEditsMigration, isCompatible: true },
 	"0210-threshold-arrivals": { ...thresholdArrivalsMigration, isCompatible: true },
 	"0215-day-file-erasure": { ...dayFileErasureMigration, isCompatible: true },
+	"0216-phone-memberships": { ...phoneMembershipsMigration, isCompatible: true },
+	"0217-withdrawn-sensors": { ...withdrawnSensorsMigration, isCompatible: true },
+	"0218-practice-grants": { ...practiceGrantsMigration, isCompatible: true },
 	"0225-partition-rewrites": { ...partitionRewritesMigration, isCompatible: true },
 };

@@ -1,4 +1,4 @@
-import { pairedPhoneSchema } from "@sensocto/protocol/schemas";
+import { pairedPhoneSchema, roomAudienceSchema, shownAudienceSchema } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
@@ -85,7 +85,7 @@ export function openPairedPhoneRoutes(
 				key,
 				sensor_id: sensorId,
 				person: { name: person.name, is_guest: isGuestId(person.id) },
-				room: { ...room.privacy, id: room.id, name: room.details.name, is_public: room.isPublic },
+				room: { ...room.audience, id: room.id, name: room.details.name },
 			};
 		},
 	);
@@ -103,17 +103,21 @@ export function openPairedPhoneRoutes(
 						has_session: z.boolean(),
 						session_end_ms: z.number().nullable(),
 						is_paused: z.boolean(),
+						audience: roomAudienceSchema.describe("The room's current settings."),
+						needs_consent: z.boolean().describe("Whether they ask for more than the person has agreed to."),
 						server_time_ms: z.number(),
 					}),
 				},
 			},
 		},
 		async ({ body }) => {
-			const { isPaused, sessionEnd } = await phones.state(body.key);
+			const { audience, isPaused, needsConsent, sessionEnd } = await phones.state(body.key);
 			return {
 				has_session: sessionEnd !== null,
 				session_end_ms: sessionEnd,
 				is_paused: isPaused,
+				audience,
+				needs_consent: needsConsent,
 				server_time_ms: clock.now(),
 			};
 		},
@@ -126,12 +130,17 @@ export function openPairedPhoneRoutes(
 			schema: {
 				summary: "Share a paired phone's connected sensor with its room",
 				tags,
-				body: z.object({ key: secret }),
+				body: z.object({
+					key: secret,
+					audience: shownAudienceSchema.describe(
+						"The room's settings as the phone shows them. Default: those that it got with its key.",
+					),
+				}),
 				response: done,
 			},
 		},
 		async ({ body }) => {
-			const { roomId, sensorId, who } = await phones.share(body.key);
+			const { roomId, sensorId, who } = await phones.share(body.key, body.audience);
 			audit.record(who, {
 				action: "share a paired phone",
 				entity: "rooms",

@@ -166,7 +166,14 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 			const data = await users.exportOf(await me.account(identity));
 			const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 			const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));
-			return { ...data, recordings };
+			// The ID of another person's sensor can contain their name.
+			const annotations = data.annotations.map((each) =>
+				each.sensor_id === null || isShown(each.sensor_id) ? each : { ...each, sensor_id: null },
+			);
+			const thresholds = data.thresholds.map((each) =>
+				isShown(each.sensor_id) ? each : { ...each, sensor_id: "" },
+			);
+			return { ...data, annotations, favorites: data.favorites.filter(isShown), recordings, thresholds };
 		},
 	);
 

@@ -5,7 +5,7 @@ import { z } from "zod";
 import type { Exports } from "../../domain/exports/exports.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { rangeParameters, readRange } from "./requested-range.ts";
+import { rangeParameters, readRange, sharedOnly } from "./requested-range.ts";
 
 /** Maximum number of sensors per file. */
 const MAX_SENSORS = 500;
@@ -25,6 +25,7 @@ const querystring = z.object({
 			"For `bids`: whether to keep free texts, signal names, positions and JSON values, which may identify people.",
 		),
 	...rangeParameters,
+	shared_only: sharedOnly,
 	beats: z
 		.enum(["corrected", "stored"])
 		.default("corrected")

@@ -27,7 +27,12 @@ export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): 
 			await correctionRoutes(app, { clock, database: database.ref, exports: exports.signals });
 			await reportRoutes(app, reports.reports, { ...reports.context, imports: imports.store });
 			progressRoutes(app, { me, reports: reports.reports });
-			await replayRoutes(app, { audit: audit.log, clock, replays: replays.ref });
+			await replayRoutes(app, {
+				audit: audit.log,
+				clock,
+				ownership: sensorIndex.ownership,
+				replays: replays.ref,
+			});
 		},
 	});
 }

@@ -7,6 +7,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Clock, Ref } from "@sensocto/supervision";
 import { z } from "zod";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -17,6 +18,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 interface ReplayRoutesContext {
 	readonly clock: Clock;
 	readonly audit: Pick<AuditLog, "recordCopy">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly replays: Ref<Replays>;
 }
 
@@ -27,7 +29,7 @@ const answer = { 200: z.object({ replay: replaySchema }) };
 /** Routes for replaying stored data as live sensors. */
 export async function replayRoutes(
 	app: TypedApp,
-	{ audit, clock, replays }: ReplayRoutesContext,
+	{ audit, clock, ownership, replays }: ReplayRoutesContext,
 ): Promise<void> {
 	const view = (who: Identity, replay: Replay): ReplayAnswer => {
 		const { from, id, isLoop, name, room, speed, to } = replay.options;
@@ -93,7 +95,8 @@ export async function replayRoutes(
 			};
 			const request = { sensors, range, speed, isLoop: loop, roomId: room_id, name };
 			const replay = await replays.get().play(identity, request);
-			for (const { originalId } of replay.sensors) audit.recordCopy(identity, originalId, "replay", {});
+			for (const { originalId } of replay.sensors)
+				audit.recordCopy(identity, ownership.resource(originalId), "replay", {});
 			return { replay: view(identity, replay) };
 		},
 	);

@@ -1,4 +1,5 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { z } from "zod";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import { instant } from "./instant.ts";
 
@@ -26,3 +27,9 @@ export function checkRange(from: number, to: number): void {
 		to: new Date(to).toISOString(),
 	});
 }
+
+/** The query parameter with which an admin gives up full access. `registerRoutes` applies it. */
+export const sharedOnly = z
+	.stringbool({ truthy: ["true"], falsy: ["false"], case: "sensitive" })
+	.optional()
+	.describe("For admins: with `true`, the samples that their owner has stopped sharing are left out.");

@@ -28,7 +28,8 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 		simulator,
 	} = server;
 	const { guests, me } = server.accounts;
-	const { annotations, files, memberships, practice, rows, sharing, store, waiting } = server.rooms;
+	const { annotations, files, memberships, practice, practiceSharing, rows, sharing, store, waiting } =
+		server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { participants, sessions } = server.sessions;
 	const { ownership, idResolver } = server.sensorIndex;
@@ -61,7 +62,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
 			await sessionRoutes(app, { me, sessions, store });
-			practiceRoutes(app, { me, participants, practice, sessions, store });
+			practiceRoutes(app, { me, participants, practice, practiceSharing, sessions, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {
 					retries,

@@ -2,13 +2,15 @@ import { doneSchema, guidedSessionSchema, newSessionSchema } from "@sensocto/pro
 import { z } from "zod";
 import type { Participants } from "../../domain/recordings/sessions/participants.ts";
 import type { PracticeRooms } from "../../domain/rooms/practice-rooms.ts";
+import type { PracticeSharing } from "../../domain/rooms/sharing/practice-sharing.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";
 
 interface PracticeRoutesContext extends Pick<SessionRoutesContext, "me" | "sessions" | "store"> {
 	readonly participants: Pick<Participants, "names">;
-	readonly practice: Pick<PracticeRooms, "open" | "share">;
+	readonly practice: Pick<PracticeRooms, "open">;
+	readonly practiceSharing: Pick<PracticeSharing, "set">;
 }
 
 const tags = ["sessions"];
@@ -17,7 +19,7 @@ const people = z.object({ people: z.array(z.object({ id: z.string(), name: z.str
 
 /** Registers the routes that start practice and share it. A running practice is controlled like any session. */
 export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): void {
-	const { me, participants, practice, sessions, store } = context;
+	const { me, participants, practice, practiceSharing, sessions, store } = context;
 	const personIdOf = async (who: Identity): Promise<string> =>
 		who.kind === "guest" ? who.id : me.account(who);
 
@@ -54,7 +56,7 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			},
 		},
 		async ({ params: { id } }) => {
-			const names = await participants.names([...store.get(id).practiceSharers]);
+			const names = await participants.names([...store.get(id).practiceGrants.keys()]);
 			const sharers = Array.from(names, ([personId, name]) => ({ id: personId, name }));
 			return { people: sharers.sort((a, b) => a.name.localeCompare(b.name)) };
 		},
@@ -70,7 +72,7 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			config: { permission: "room:see", audit: "change sharing" },
 			schema: { summary, tags, params, response: { 200: doneSchema } },
 			handler: async ({ identity, params: { id } }) => {
-				await practice.share(store.get(id), await personIdOf(identity), method === "PUT");
+				await practiceSharing.set(store.get(id).id, await personIdOf(identity), method === "PUT");
 				return { ok: true as const };
 			},
 		});

@@ -1,5 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
-import { doneSchema } from "@sensocto/protocol/schemas";
+import { doneSchema, shownAudienceSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -50,13 +50,13 @@ export function sharingRoutes(
 				summary: "Add a sensor to a room, or resume sharing it",
 				tags,
 				params: inRoom,
-				body: z.object({ history }).nullish(),
+				body: z.object({ history, audience: shownAudienceSchema }).nullish(),
 				response: done,
 			},
 		},
 		async ({ body, identity, params }) => {
 			const sensorId = idResolver.resolveVisible(identity, params.sensor);
-			await sharing.add(identity, store.get(params.id), sensorId, body?.history);
+			await sharing.add(identity, store.get(params.id), sensorId, body ?? {});
 			return { ok: true };
 		},
 	);
@@ -77,6 +77,7 @@ export function sharingRoutes(
 						.describe("Consents to the room's current privacy settings, and resumes sharing."),
 					paused: paused.optional(),
 					history,
+					audience: shownAudienceSchema,
 				}),
 				response: done,
 			},

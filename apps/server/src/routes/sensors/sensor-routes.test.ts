@@ -30,8 +30,8 @@ it("rejects history requests with a retry delay while memory is critical, and se
 	await sensorRoutes(app, {
 		directory,
 		audience: { visibleTo: () => null },
-		ownership: { resource: (id) => ({ ...PUBLIC, id }) },
-		audit: { recordRead: () => {} },
+		ownership: { ids: () => [], resource: (id) => ({ ...PUBLIC, id }) },
+		audit: { recordAdminAccess: () => {}, recordRead: () => {} },
 		clockOffset: () => 0,
 		load,
 		sensorStore: { find: async () => [] },
@@ -88,8 +88,8 @@ it("returns an evicted sensor with its stored last values, but not one that was 
 	await sensorRoutes(app, {
 		directory,
 		audience: { visibleTo: () => null },
-		ownership: { resource: (id) => ({ ...PUBLIC, id }) },
-		audit: { recordRead: () => {} },
+		ownership: { ids: () => [], resource: (id) => ({ ...PUBLIC, id }) },
+		audit: { recordAdminAccess: () => {}, recordRead: () => {} },
 		clockOffset: () => 0,
 		load: new SystemLoad("production"),
 		now: () => 5_000,

@@ -21,7 +21,7 @@ import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { instant } from "../history/instant.ts";
-import { checkRange } from "../history/requested-range.ts";
+import { checkRange, sharedOnly } from "../history/requested-range.ts";
 
 interface SensorRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
@@ -32,8 +32,8 @@ interface SensorRoutesContext {
 	readonly load: SystemLoad;
 	readonly now: () => number;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
-	readonly ownership: Pick<Ownership, "resource">;
-	readonly audit: Pick<AuditLog, "recordRead">;
+	readonly ownership: Pick<Ownership, "ids" | "resource">;
+	readonly audit: Pick<AuditLog, "recordAdminAccess" | "recordRead">;
 	/** Server time minus device time of a sensor in ms; 0 if unknown. */
 	readonly clockOffset: (sensorId: string) => number;
 	/** Returns the offsets between a sensor's sample times and server time during the last hour, in ms. */
@@ -78,6 +78,7 @@ const historyQuery = z.object({
 		.max(LIMITS.historyPoints)
 		.default(DEFAULT_POINTS)
 		.describe("A range with more samples is downsampled to the minimum and maximum of equal intervals."),
+	shared_only: sharedOnly,
 });
 
 const HISTORY_TEXT =
@@ -107,7 +108,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 	app.get<{ Reply: Buffer }>(
 		"/api/sensors",
 		{
-			config: { permission: "platform:see", audit: { exempt: "no past samples" }, listsSensors: true },
+			config: { permission: "platform:see", audit: { inHandler: "read history" }, listsSensors: true },
 			schema: {
 				summary: "List all sensors",
 				tags: ["sensors"],
@@ -124,6 +125,10 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			},
 		},
 		async ({ headers, identity }, reply) => {
+			// The list has every sensor's latest values.
+			if (identity.ignoresStops)
+				for (const id of context.ownership.ids())
+					context.audit.recordAdminAccess(identity, context.ownership.resource(id));
 			const omitted = await context.older.count(identity);
 			const listed = await listFor(identity);
 			const written = omitted === 0 ? listed : listed.with({ omitted, next: OLDER_URL });
@@ -167,7 +172,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 	app.get(
 		"/api/sensors/:id",
 		{
-			config: { permission: "sensor:see", audit: { exempt: "no past samples" } },
+			config: { permission: "sensor:see", audit: { inHandler: "read history" } },
 			schema: {
 				summary: "Get a sensor",
 				tags: ["sensors"],
@@ -179,7 +184,9 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			const { id } = request.params;
 			const sensor = context.directory.get().get(id) ?? (await findStoredSensor(context.sensorStore, id));
 			if (sensor === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
-			return { sensor: shownTo(request.identity, sensor, context.ownership.resource(id)) };
+			const resource = context.ownership.resource(id);
+			context.audit.recordAdminAccess(request.identity, resource);
+			return { sensor: shownTo(request.identity, sensor, resource) };
 		},
 	);
 

@@ -6,7 +6,9 @@ import type { Logger } from "pino";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { isLiveForAdmins } from "../../policy/admins.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
+import { usesAdminAccess } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { DELETED_USER } from "../erasure/erasure-rules.ts";
 
@@ -41,6 +43,8 @@ export interface SensorRead {
 	readonly reader: string;
 	readonly action: "read history" | "export" | "replay";
 	readonly sensor_id: string;
+	/** Set if an admin had access to samples that the owner does not share. */
+	readonly as_admin?: true;
 }
 
 /** Logs that a caller has received past samples of a sensor, or values computed from them. */
@@ -52,6 +56,19 @@ interface NewEntry extends AuditAction {
 	readonly who: Identity;
 }
 
+/** A history read that is not stored yet. */
+interface PendingRead {
+	readonly key: string;
+	readonly who: Identity;
+	readonly sensorId: string;
+	readonly hour: number;
+	readonly changes: object;
+}
+
+/** Returns the fields that mark an entry as the use of an admin's full access. */
+const adminMark = (who: Identity, sensor: SensorResource): { as_admin?: true } =>
+	usesAdminAccess(who, sensor) ? { as_admin: true } : {};
+
 const OPEN_MODE_ACTOR = "this machine";
 
 /** Records changes and who made them. */
@@ -62,7 +79,7 @@ export class AuditLog {
 	/** The pairs of reader and sensor that are logged for the current hour. */
 	#reads = { hour: 0, keys: new Set<string>() };
 	/** History reads that are not stored yet. One subscription can read thousands of sensors, so they are batched. */
-	readonly #pendingReads: { key: string; who: Identity; sensorId: string; hour: number }[] = [];
+	readonly #pendingReads: PendingRead[] = [];
 
 	constructor({ clock, log }: { clock: Clock; log: Pick<Logger, "warn"> }, database: DatabaseRef) {
 		this.#clock = clock;
@@ -86,21 +103,29 @@ export class AuditLog {
 		const hour = Math.floor(this.#clock.now() / HOUR_MS) * HOUR_MS;
 		if (this.#reads.hour !== hour || this.#reads.keys.size >= MAX_CACHED_READS)
 			this.#reads = { hour, keys: new Set() };
-		const key = JSON.stringify([personOf(who)?.id ?? nameOf(who), sensor.id, sensor.owner]);
+		const changes = adminMark(who, sensor);
+		const reader = personOf(who)?.id ?? nameOf(who);
+		// An ordinary read in the same hour must not hide the use of full access.
+		const key = JSON.stringify([reader, sensor.id, sensor.owner, ...Object.keys(changes)]);
 		if (this.#reads.keys.has(key)) return;
 		this.#reads.keys.add(key);
-		this.#pendingReads.push({ key, who, sensorId: sensor.id, hour });
+		this.#pendingReads.push({ key, who, sensorId: sensor.id, hour, changes });
 		void this.#storeReads();
+	}
+
+	/** Logs that a caller got a sensor's latest values, if that took an admin's full access. */
+	recordAdminAccess(who: Identity, sensor: SensorResource): void {
+		if (usesAdminAccess(who, sensor) && !isLiveForAdmins(sensor)) this.recordRead(who, sensor);
 	}
 
 	readonly #storeReads = coalesce(async () => {
 		while (this.#pendingReads.length > 0) {
 			const reads = this.#pendingReads.splice(0, BATCH_SIZE);
-			const entries = reads.map(({ hour, key, sensorId, who }): NewEntry => {
+			const entries = reads.map(({ changes, hour, key, sensorId, who }): NewEntry => {
 				// The id is derived from the reader, the sensor and the hour, so a restart cannot duplicate the entry.
 				const hash = createHash("sha256").update(key).digest("hex");
 				const id = `${uuidV7(hour).slice(0, 15)}${hash.slice(0, 3)}-8${hash.slice(3, 6)}-${hash.slice(6, 18)}`;
-				return { id, who, action: "read history", entity: "sensors", entityId: sensorId };
+				return { id, who, action: "read history", entity: "sensors", entityId: sensorId, changes };
 			});
 			if (!(await this.#insert(entries))) for (const { key } of reads) this.#reads.keys.delete(key);
 		}
@@ -112,8 +137,9 @@ export class AuditLog {
 	}
 
 	/** Logs that a caller exported or replayed a sensor's history. */
-	recordCopy(who: Identity, sensorId: string, action: "export" | "replay", changes: object): void {
-		this.record(who, { action, entity: "sensors", entityId: sensorId, changes });
+	recordCopy(who: Identity, sensor: SensorResource, action: "export" | "replay", details: object): void {
+		const changes = { ...details, ...adminMark(who, sensor) };
+		this.record(who, { action, entity: "sensors", entityId: sensor.id, changes });
 	}
 
 	/**
@@ -121,19 +147,25 @@ export class AuditLog {
 	 * Repeated actions are omitted first, so that a frequent reader cannot push a rare one out of the list.
 	 */
 	async readsOf(sensorIds: readonly string[], ownerId: string, limit: number): Promise<SensorRead[]> {
-		const { rows } = await sql<SensorRead>`
+		const { rows } = await sql<Omit<SensorRead, "as_admin"> & { as_admin: boolean }>`
 			select * from (
-				select at, actor as reader, action, entity_id as sensor_id from audit_log
+				select at, actor as reader, action, entity_id as sensor_id, changes ? 'as_admin' as as_admin
+				from audit_log
 				where entity = 'sensors' and entity_id = any(${sensorIds}) and action in ('read history', 'export', 'replay')
 					and sensor_owner = any(${ownerId}::text || (select guest_ids from users where id::text = ${ownerId}))
 					and coalesce(actor_id::text, actor_guest_id) is distinct from ${ownerId}
 				order by row_number() over (
-					partition by coalesce(actor_id::text, actor_guest_id, actor), action, entity_id order by at desc
+					partition by coalesce(actor_id::text, actor_guest_id, actor), action, entity_id, changes ? 'as_admin'
+					order by at desc
 				), at desc
 				limit ${limit}
 			) as reads order by at desc`.execute(this.#database.get().kysely);
 		// On a participant's phone, "this machine" would mean the phone. Rooms call that person "Host".
-		return rows.map((row) => (row.reader === OPEN_MODE_ACTOR ? { ...row, reader: "Host" } : row));
+		return rows.map(({ as_admin, ...row }) => ({
+			...row,
+			reader: row.reader === OPEN_MODE_ACTOR ? "Host" : row.reader,
+			...(as_admin && { as_admin }),
+		}));
 	}
 
 	/** Logs an action. Returns false, after a warning in the server log, if the entry could not be stored. */

@@ -60,6 +60,8 @@ export interface SensorsTable extends Stamped {
 	visibility: Generated<"private" | "room" | "public">;
 	/** The grants to everyone. Null means one grant of all times. */
 	public_sharing: ColumnType<Sharing | null, never, string | null>;
+	/** Whether the sensor was ever withdrawn from a room. A trigger sets it. */
+	was_withdrawn: ColumnType<boolean, never, never>;
 	provenance: Provenance;
 	/** Attribution text for replayed or third-party data. */
 	source: string | null;

@@ -6,7 +6,8 @@ import type { Exposure } from "../../accounts/exposure/exposure.ts";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Parts } from "../../part.ts";
-import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";
+import { hasFullAccess } from "../../policy/admins.ts";
+import { type Identity, ignoringStops, personOf, withListedIds } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { isOriginAllowed } from "../../policy/origin.ts";
 import type { Resource } from "../../policy/resources.ts";
@@ -59,7 +60,9 @@ export async function registerRoutes(
 			// The web app's download links cannot send a header. They authenticate with a cookie.
 			const isListed =
 				request.headers["sensor-ids"] === "listed" || request.headers.authorization === undefined;
-			const who = isListed ? withListedIds(caller) : caller;
+			const listed = isListed ? withListedIds(caller) : caller;
+			const isSharedOnly = (request.query as { shared_only?: unknown }).shared_only === "true";
+			const who = hasFullAccess(request.routeOptions.url!) && !isSharedOnly ? ignoringStops(listed) : listed;
 			if (!mayCallRoute(who, request.method, request.routeOptions.url!))
 				throw new SensoctoError("restricted_sign_in");
 			const [kind, action] = splitPermission(request.routeOptions.config.permission);

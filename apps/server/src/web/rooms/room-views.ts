@@ -12,7 +12,7 @@ import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-sta
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
-import { may } from "../../policy/may.ts";
+import { may, readsAsOwner } from "../../policy/may.ts";
 
 /** A sensor as represented to room clients. */
 export type RoomSensor = ResponseBody<typeof roomSensorSchema>;
@@ -39,6 +39,7 @@ export class RoomViews {
 	/** Returns a room as one person sees it. Only members get the code, and hidden sensors are not counted. */
 	room(room: Room, who: Identity, personId: string): RoomView {
 		const role = room.isLobby ? roleInLobby(room, who) : (room.members.get(personId) ?? null);
+		const practiceEnd = room.practiceGrants.get(personId)?.at(-1)?.until;
 		return {
 			id: room.id,
 			...room.details,
@@ -47,7 +48,8 @@ export class RoomViews {
 					waiting: waitingIn(room).map(({ name, person_id }) => ({ id: person_id, name })),
 				}),
 			...(room.practiceOf !== undefined && { is_practice: true }),
-			...(room.practiceSharers.has(personId) && { shares_practice: true }),
+			...(practiceEnd !== undefined && { shares_practice: true }),
+			...(typeof practiceEnd === "number" && { practice_paused: true }),
 			owner_id: room.ownerId,
 			join_code: role === null || !this.#seesCode(who, room, personId) ? null : room.joinCode,
 			my_role: role,
@@ -73,6 +75,7 @@ export class RoomViews {
 			sensor.visibility === "private" &&
 			sharing?.leftAt === null &&
 			!sharing.isPaused &&
+			readsAsOwner(who, sensor) &&
 			may(who, "change", sensor)
 		);
 	}

@@ -20,16 +20,21 @@ function readable({ markers, model }: World, name: string, sensor: string, from 
 export async function checkSensors(world: World, name: string): Promise<void> {
 	const [{ markers, model }, caller] = [world, world.as(name)];
 	const visible = NAMES.filter((sensor) => model.sees(name, sensor)).sort();
-	expect(world.sensorsOf(idsOf((await caller.ok("GET", "/api/sensors")).sensors)), "list").toEqual(visible);
+	// Without this parameter, an admin has full access on the routes of sensors and exports.
+	const limit = `shared_only=${model.isAdmin(name)}`;
+	const { sensors } = await caller.ok("GET", `/api/sensors?${limit}`);
+	expect(world.sensorsOf(idsOf(sensors)), "list").toEqual(visible);
 	for (const sensor of NAMES) {
 		const [id, values] = [world.idOf(sensor), readable(world, name, sensor)];
 		const path = `/api/sensors/${id}`;
-		expect(await caller.status(path), `sensor ${sensor}`).toBe(visible.includes(sensor) ? 200 : 404);
-		const history = await caller.send("GET", `${path}/attributes/${SIGNAL}/history?from=0`);
+		expect(await caller.status(`${path}?${limit}`), `sensor ${sensor}`).toBe(
+			visible.includes(sensor) ? 200 : 404,
+		);
+		const history = await caller.send("GET", `${path}/attributes/${SIGNAL}/history?from=0&${limit}`);
 		expect(history.body.v ?? history.status, `history of ${sensor}`).toEqual(
 			model.knows(name, sensor) ? values : 404,
 		);
-		const file = await caller.send("GET", `/api/export?sensors=${id}&attributes=${SIGNAL}`);
+		const file = await caller.send("GET", `/api/export?sensors=${id}&attributes=${SIGNAL}&${limit}`);
 		const exported = markers
 			.find(String(file.body))
 			.flatMap(([, each]) => ("value" in each ? each.value : []));
@@ -37,9 +42,10 @@ export async function checkSensors(world: World, name: string): Promise<void> {
 		// 422 reports that the signal is no ECG, which only a caller who may read it learns.
 		const refusal = model.knows(name, sensor) ? 403 : 404;
 		const isRead = model.readsAny(name, sensor);
-		expect(await caller.status(`${path}/analysis/hrv?attribute=${SIGNAL}`), `analysis of ${sensor}`).toBe(
-			isRead ? 422 : refusal,
-		);
+		expect(
+			await caller.status(`${path}/analysis/hrv?attribute=${SIGNAL}&${limit}`),
+			`analysis of ${sensor}`,
+		).toBe(isRead ? 422 : refusal);
 		const other = NAMES.find((each) => each !== sensor && model.readsAny(name, each));
 		if (other !== undefined)
 			expect(
@@ -48,6 +54,25 @@ export async function checkSensors(world: World, name: string): Promise<void> {
 			).toBe(isRead ? 200 : refusal);
 		const found = JSON.stringify(await caller.ok("GET", `/api/search?q=${id}`));
 		expect(found.includes(`/sensors/${id}"`), `search for ${sensor}`).toBe(visible.includes(sensor));
+	}
+}
+
+/** An admin exports all samples, and the owner learns if that included any that are not shared. */
+export async function checkFullAccess(world: World, name: string): Promise<void> {
+	const [{ markers, model }, caller] = [world, world.as(name)];
+	for (const sensor of world.fed) {
+		const id = world.idOf(sensor);
+		const all = markers.samples(sensor, SIGNAL).map(({ value }) => value);
+		const file = await caller.ok("GET", `/api/export?sensors=${id}&attributes=${SIGNAL}`);
+		const exported = markers.find(file).flatMap(([, each]) => ("value" in each ? each.value : []));
+		expect(exported, `full export of ${sensor}`).toEqual(all);
+		if (markers.samples(sensor, SIGNAL).every(({ step }) => model.reads(name, sensor, step))) continue;
+		const reads = async () => (await world.ownerOf(sensor).ok("GET", "/api/me/data")).reads;
+		await expect
+			.poll(reads, { ...WITHIN, message: `My data after the full export of ${sensor}` })
+			.toContainEqual(
+				expect.objectContaining({ reader: name, action: "export", sensor_id: id, as_admin: true }),
+			);
 	}
 }
 
@@ -113,7 +138,7 @@ export async function checkPractice(world: World, name: string): Promise<void> {
 	if (practice === undefined) return;
 	const isOwn = name === practice.person || model.isAdmin(name);
 	expect(await caller.status(`/api/rooms/${practice.roomId}`), "practice room").toBe(isOwn ? 200 : 404);
-	const isRead = isOwn || model.readsPracticeOf(name, practice.person);
+	const isRead = isOwn || model.readsPracticeOf(name, practice.person, practice.step);
 	expect(await caller.status(`/api/reports/${practice.id}`), "report of practice").toBe(isRead ? 200 : 404);
 }
 

@@ -22,6 +22,8 @@ export interface ModelSensor {
 	readonly unpublished: Set<number>;
 	/** Whether a pause or a withdrawal keeps new steps from the visibility `public`. */
 	isPublicStopped: boolean;
+	/** Whether the sensor was ever withdrawn from a room. */
+	wasWithdrawn: boolean;
 }
 
 /** The relation between a sensor and its owner's practice room. */
@@ -43,6 +45,8 @@ export interface Share {
 	/** Whether the room has never lost the sensor, so that an older latest value counts as live. */
 	isFirst: boolean;
 	isPaused: boolean;
+	/** Whether samples were ever kept from the room after it had the sensor. */
+	wasStopped: boolean;
 	/** Whether the sensor was made private, and has not been shared with this room again. */
 	isHidden: boolean;
 	/** Whether the sensor is in the room only while its device is connected with the room's ID. */
@@ -66,7 +70,8 @@ export class ModelRoom {
 	codeVersion = 0;
 	readonly roles = new Map<string, Role>([["host", "owner"]]);
 	readonly uninvited = new Set<string>();
-	readonly practiceSharers = new Set<string>();
+	/** By person: the steps of their practice that the hosts may read, and whether new steps are added. */
+	readonly sharedPractice = new Map<string, { readonly steps: Set<number>; isOpen: boolean }>();
 	readonly formerViewers = new Set<string>();
 	/** Version of the code at the time of each removal. */
 	readonly removedAt = new Map<string, number>();
@@ -116,8 +121,14 @@ export class ModelRoom {
 		else this.formerViewers.delete(name);
 		this.roles.delete(name);
 		this.uninvited.delete(name);
-		this.practiceSharers.delete(name);
+		this.sharedPractice.delete(name);
 		this.removedAt.delete(name);
+	}
+
+	/** Pauses or resumes the practice that a person shares, if any. */
+	setPracticeOpen(name: string, isOpen: boolean): void {
+		const shared = this.sharedPractice.get(name);
+		if (shared !== undefined) shared.isOpen = isOpen;
 	}
 
 	revokeTickets(): void {
@@ -132,6 +143,7 @@ export class ModelRoom {
 			openedAt: undefined,
 			isFirst: true,
 			isPaused: false,
+			wasStopped: false,
 			isHidden: false,
 			isVisit,
 		};
@@ -172,6 +184,7 @@ export class AccessModel {
 					privateSteps: new Set(),
 					unpublished: new Set(),
 					isPublicStopped: false,
+					wasWithdrawn: false,
 				},
 			]),
 		);
@@ -207,6 +220,10 @@ export class AccessModel {
 
 	/** Whether a person may get a sample of this step as the sensor's latest value. */
 	seesLatest(name: string, sensor: string, step: number): boolean {
+		if (this.#seesAsAdmin(name, sensor)) {
+			// A latest value from a stop is withheld only where a room has resumed.
+			if (this.#stoppedShares(sensor).every(({ openedAt }) => step >= openedAt!)) return true;
+		}
 		return this.#decide(name, sensor, step, (room, { consent, isFirst, openedAt }) => {
 			if (openedAt === undefined || !room.reaches(name, "live", consent.live)) return false;
 			return step >= openedAt || (isFirst && !this.sensors.get(sensor)!.privateSteps.has(step));
@@ -216,6 +233,7 @@ export class AccessModel {
 	/** Whether a person may read the samples of a step from the history. */
 	reads(name: string, sensor: string, step: number): boolean {
 		if (this.#practiceSteps(name, sensor).has(step)) return true;
+		if (this.#readsAsAdmin(name, sensor, step)) return true;
 		return this.#decide(name, sensor, step, (room, { covered }) =>
 			room.reaches(name, "history", covered.get(step)),
 		);
@@ -223,22 +241,53 @@ export class AccessModel {
 
 	readsAny(name: string, sensor: string): boolean {
 		if (this.#practiceSteps(name, sensor).size > 0) return true;
+		for (let step = 0; step <= this.step; step++) if (this.#readsAsAdmin(name, sensor, step)) return true;
 		return this.#decide(name, sensor, Number.POSITIVE_INFINITY, (room, { covered }) =>
 			[...covered.values()].some((audience) => room.reaches(name, "history", audience)),
 		);
 	}
 
-	/** Whether a person hosts a room with which another person shares their practice. */
-	readsPracticeOf(name: string, other: string): boolean {
-		return this.rooms.some((room) => room.practiceSharers.has(other) && this.manages(name, room));
+	/** Whether a person hosts a room with which another person shares their practice of a step. */
+	readsPracticeOf(name: string, other: string, step: number): boolean {
+		return this.rooms.some(
+			(room) =>
+				room.sharedPractice.get(other)?.steps.has(step) && this.seesRoom(name, room) && room.isHost(name),
+		);
 	}
 
 	/** Returns the steps that a person may read because the sensor's owner shares their practice. */
 	#practiceSteps(name: string, sensor: string): ReadonlySet<number> {
 		const practice = this.practice.get(sensor);
-		const isRead =
-			practice?.isHidden === false && this.readsPracticeOf(name, this.sensors.get(sensor)!.owner);
-		return isRead ? practice.steps : new Set();
+		if (practice?.isHidden !== false) return new Set();
+		const { owner } = this.sensors.get(sensor)!;
+		return new Set([...practice.steps].filter((step) => this.readsPracticeOf(name, owner, step)));
+	}
+
+	/** Whether the admin role applies to a sensor at all. */
+	#isOpenToAdmin(name: string, sensor: string): boolean {
+		const { visibility, wasWithdrawn } = this.sensors.get(sensor)!;
+		if (visibility === "private" || wasWithdrawn || this.practice.has(sensor)) return false;
+		return this.isActive(name) && this.isAdmin(name);
+	}
+
+	#seesAsAdmin(name: string, sensor: string): boolean {
+		if (!this.#isOpenToAdmin(name, sensor) || this.sensors.get(sensor)!.isPublicStopped) return false;
+		return this.#stoppedShares(sensor).every(({ openedAt }) => openedAt !== undefined);
+	}
+
+	/** The admin role covers the steps that no stop has kept from anyone. */
+	#readsAsAdmin(name: string, sensor: string, step: number): boolean {
+		if (!this.#isOpenToAdmin(name, sensor) || this.sensors.get(sensor)!.unpublished.has(step)) return false;
+		return this.#stoppedShares(sensor).every(({ covered }) => covered.has(step));
+	}
+
+	/** Returns the shares that have had a stop, in the rooms that the sensor is in. */
+	#stoppedShares(sensor: string): Share[] {
+		return this.rooms.flatMap((room) => {
+			const share = room.shares.get(sensor);
+			if (!share?.wasStopped || room.isDeleted) return [];
+			return share.isVisit && !this.isVisiting(sensor, room) ? [] : share;
+		});
 	}
 
 	/** Whether a person may learn a sensor's name and ID. */
@@ -281,7 +330,10 @@ export class AccessModel {
 				const share = room.shares.get(sensor);
 				if (share === undefined) continue;
 				if (visibility === "private") share.isHidden = true;
+				if (share.isPaused || share.isHidden || room.isDeleted) share.wasStopped = true;
 				if (this.#counts(room, sensor) && !share.isPaused) {
+					// A visiting sensor has sent samples while it was away.
+					if (share.openedAt === undefined && share.isVisit && !share.isFirst) share.wasStopped = true;
 					share.openedAt ??= this.step;
 					share.covered.set(this.step, share.consent.history);
 				} else Object.assign(share, { openedAt: undefined, isFirst: false });
@@ -293,6 +345,8 @@ export class AccessModel {
 			practice.isOpen &&= this.sharesOf(sensor).every(({ isPaused }) => isPaused);
 			if (practice.isOpen && !practice.isHidden) practice.steps.add(this.step);
 		}
+		for (const room of this.rooms)
+			for (const { isOpen, steps } of room.sharedPractice.values()) if (isOpen) steps.add(this.step);
 		// A ticket ends for good when its issuer cannot see the room.
 		for (const room of this.rooms)
 			for (const ticket of room.tickets) ticket.isValid &&= this.seesRoom(ticket.issuer, room);
@@ -307,7 +361,7 @@ export class AccessModel {
 	): boolean {
 		const { owner, unpublished, visibility } = this.sensors.get(sensor)!;
 		if (!this.isActive(name)) return false;
-		if (this.isAdmin(name) || name === owner) return true;
+		if (name === owner) return true;
 		if (visibility === "public" && !unpublished.has(step)) return true;
 		return this.rooms.some((room) => this.#counts(room, sensor) && allows(room, room.shares.get(sensor)!));
 	}

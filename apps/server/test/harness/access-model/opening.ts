@@ -22,6 +22,7 @@ export const SET_UP: readonly ScriptedStep[] = [
 	["pair a phone", { name: "host" }],
 	["pair a phone", { name: "bob", index: 1 }],
 	["make a host", { name: "bob" }],
+	["pair a phone", { name: "bob" }],
 	["hold a session", { name: "bob" }],
 	["write a note", { name: "gil" }],
 	["write a note for hosts", { name: "host" }],
@@ -49,6 +50,7 @@ export const STOPS: readonly ScriptedStep[] = [
 	// An open grant does not cover practice. Only the hosts of a room with which it is shared read it.
 	["practise", { sensor: "ann", check: ["bob"] }],
 	["share practice", { name: "ann", check: ["bob", "gil"] }],
+	["pause all own sensors", { name: "ann", check: ["bob"] }],
 	["resume", { sensor: "ann" }],
 	["stop sharing practice", { name: "ann", check: ["host"] }],
 
@@ -93,4 +95,15 @@ export const STOPS: readonly ScriptedStep[] = [
 
 	// The public gets all samples before and after the private period.
 	["make public", { sensor: "bob", check: ["gil"] }],
+
+	// A stop applies to a host who is an admin. Bob's sensor is the only one that was never withdrawn.
+	["share", { sensor: "bob" }],
+	["make a host", { name: "ann" }],
+	["promote or demote", { name: "ann" }],
+	["hold a session", { name: "ann" }],
+	["pause", { sensor: "bob", check: ["ann"] }],
+	["resume", { sensor: "bob" }],
+	["withdraw", { sensor: "bob", check: ["ann"] }],
+	["promote or demote", { name: "ann" }],
+	["share", { sensor: "bob" }],
 ];

@@ -80,19 +80,26 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 	const resume = (resumed: Share): void => {
 		Object.assign(resumed, { isPaused: false, isHidden: false });
 		state.isPublicStopped = false;
+		room.setPracticeOpen(state.owner, true);
+		if (state.visibility === "private") resumed.wasStopped = true;
 		if (state.visibility === "private") state.visibility = "room";
 	};
 	const pause = (paused: string): void => {
 		const closed = room.shares.get(paused);
 		if (closed === undefined) return;
 		closed.isPaused = true;
+		room.setPracticeOpen(model.sensors.get(paused)!.owner, false);
 		model.stopPublic(paused);
 	};
 	const withdraw = (withdrawn: string): void => {
 		const ended = room.shares.get(withdrawn);
-		if (ended !== undefined) model.stopPublic(withdrawn, true);
-		ended?.covered.clear();
-		Object.assign(ended ?? {}, { isPaused: true, isVisit: true });
+		const withdrawnState = model.sensors.get(withdrawn)!;
+		room.sharedPractice.delete(withdrawnState.owner);
+		if (ended === undefined) return;
+		model.stopPublic(withdrawn, true);
+		withdrawnState.wasWithdrawn = true;
+		ended.covered.clear();
+		Object.assign(ended, { isPaused: true, isVisit: true });
 	};
 	const annotate = (audience: ModelNote["audience"], about?: string): Plan | false => {
 		if (!model.takesPart(name, room) || (about !== undefined && !model.sees(name, about))) return false;
@@ -212,12 +219,16 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			},
 		"pause all own sensors": () => ({
 			request: [by, "PATCH", `/api/me/rooms/${real.id}/sensors`, { paused: true }],
-			apply: () => ownedBy(name).map(pause),
+			apply: () => {
+				ownedBy(name).map(pause);
+				room.setPracticeOpen(name, false);
+			},
 		}),
 		"pause in all rooms": () => ({
 			request: [owner, "POST", `${sensorPath}/pause`],
 			apply: () => {
 				for (const each of model.sharesOf(sensor)) each.isPaused = true;
+				for (const each of model.rooms) if (each.shares.has(sensor)) each.setPracticeOpen(state.owner, false);
 				if (practice !== undefined) practice.isOpen = false;
 				model.stopPublic(sensor);
 			},
@@ -231,6 +242,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 				apply: () => {
 					Object.assign(share, { isPaused: false, isHidden: false });
 					state.isPublicStopped = false;
+					room.setPracticeOpen(state.owner, true);
 				},
 			},
 		agree: () =>
@@ -255,7 +267,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			request: [by, "DELETE", `/api/me/rooms/${real.id}/sensors`],
 			apply: () => {
 				ownedBy(name).map(withdraw);
-				room.practiceSharers.delete(name);
+				room.sharedPractice.delete(name);
 			},
 		}),
 		"take the sensor out": () =>
@@ -288,18 +300,18 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 					model.stopPublic(sensor);
 					if (state.visibility === "private") state.visibility = "room";
 					model.practice.set(sensor, { steps: practice?.steps ?? new Set(), isOpen: true, isHidden: false });
-					world.practices.push({ id: sessionId, person: state.owner, roomId: room_id });
+					world.practices.push({ id: sessionId, person: state.owner, roomId: room_id, step: model.step });
 				},
 			},
 		"share practice": () => ({
 			request: [by, "PUT", `${real.path}/practice`],
 			allowed: model.seesRoom(name, room) && room.roles.has(name),
-			apply: () => room.practiceSharers.add(name),
+			apply: () => room.sharedPractice.set(name, { steps: new Set(Array(model.step).keys()), isOpen: true }),
 		}),
 		"stop sharing practice": () => ({
 			request: [by, "DELETE", `${real.path}/practice`],
 			allowed: model.seesRoom(name, room) && room.roles.has(name),
-			apply: () => room.practiceSharers.delete(name),
+			apply: () => room.sharedPractice.delete(name),
 		}),
 
 		// Sensors
@@ -354,7 +366,9 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 				request: [by, "POST", `${real.path}/sessions`, { name: "Session", plan: [{ name: "Phase" }] }],
 				allowed: model.manages(name, room),
 				apply: async ({ session: { id } }) => {
-					const sensors = NAMES.filter((each) => room.shares.get(each)?.openedAt !== undefined).sort();
+					const isRecorded = (each: string): boolean =>
+						room.shares.get(each)?.openedAt !== undefined && model.reads(name, each, model.step - 1);
+					const sensors = NAMES.filter(isRecorded).sort();
 					const recorded = async () => participantsOf(world, await operator.ok("GET", `/api/sessions/${id}`));
 					await expect.poll(recorded, WITHIN).toEqual(sensors);
 					await by.ok("PATCH", `${real.path}/sessions/${id}`, { ended: true });
@@ -379,7 +393,9 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			const isMember = room.roles.has(GUEST) && model.manages(name, room);
 			const isCertain = name === "host" && model.sharesOf(GUEST).every(({ openedAt }) => openedAt === 0);
 			// In the remaining cases, the server may refuse for what the guest could see earlier.
-			if (isMember && !isRevealing && !isCertain && !person.isAdmin) return false;
+			if (isMember && !isRevealing && !isCertain) return false;
+			// An admin's link is refused only for the guest's own hidden samples, which the markers do not tell apart.
+			if (isMember && person.isAdmin) return false;
 			return {
 				request: [by, "POST", `${real.path}/members/${world.as(GUEST).id}/device-link`],
 				allowed: isMember && !isRevealing,
@@ -395,7 +411,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			request: [by, "POST", `${real.path}/phone`],
 			// The phone does not get an admin's role.
 			allowed: !room.isDeleted && (room.isHost(name) || room.roles.get(name) === "member"),
-			apply: ({ path }) => checkPairedPhone(world, name, path),
+			apply: ({ path }) => checkPairedPhone(world, name, index, path),
 		}),
 		ban: () =>
 			hasAccount &&

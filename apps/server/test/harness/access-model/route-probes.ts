@@ -28,6 +28,9 @@ const UNKNOWN_ID = "0192d3f0-0000-7000-8000-000000000000";
 /** Secondary probes are the majority, so each of them is sent only at every so many steps. */
 const SECONDARY_INTERVAL = 5;
 
+/** The routes on which an admin has full access. */
+const FULL_ACCESS = /^\/api\/(admin|sensors|older-sensors|export)\b/;
+
 const agent = new Agent({ keepAlive: true, maxSockets: 4 });
 
 /** The IDs and times with which the probes fill their parameters. */
@@ -109,6 +112,8 @@ export function probesFor(world: World, name: string): Probe[] {
 	return world.routes.flatMap((route) => {
 		// A public route does not depend on the caller.
 		if (route.permission === "public" && name !== GUEST) return [];
+		const isForAdmins = FULL_ACCESS.test(route.url) || route.permission.startsWith("operations:");
+		if (isForAdmins && model.isAdmin(name)) return [];
 		if (route.permission.startsWith("operations:") && route.method === "GET")
 			return fill(route, known).map((probe, index) => ({ ...probe, isSecondary: index > 0 }));
 		if (route.method === "GET" || readsByPost(route)) return fill(route, known);
@@ -224,12 +229,11 @@ export async function probeRoutes(world: World, name: string, caller = world.as(
 		const source = `${route.method} ${path} ${body ? JSON.stringify(body) : ""} (${status})`;
 		const isChange = route.method !== "GET" && !readsByPost(route);
 		if (status === 500 || (isChange && status !== 403 && status !== 404)) return `${source} responds ${text}`;
-		// An error may repeat the IDs of the request. The personal export has what the person has stored: notes, and the
-		// IDs and names in thresholds and replays.
-		const repeated = markers
-			.find(status >= 400 ? source : route.url === "/api/me/export" ? text : "")
-			.filter(([, marker]) => (marker.kind === "note" ? marker.author === name : marker.kind !== "sample"))
-			.map(([found]) => found);
+		// An error may repeat the IDs of the request. The personal export has the notes that the person has written.
+		const inRequest = markers.find(status >= 400 ? source : "").map(([found]) => found);
+		const notes = route.url === "/api/me/export" ? markers.notes() : [];
+		const ownNotes = notes.filter(([, { author }]) => author === name).map(([found]) => found);
+		const repeated = [...inRequest, ...ownNotes];
 		return markers.leaks(source, text, repeated.length === 0 ? allowed : new Set([...allowed, ...repeated]));
 	});
 }

@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
 import {
+	checkFullAccess,
 	checkMail,
 	checkMessages,
 	checkPractice,
@@ -14,6 +15,7 @@ import {
 import { Listener } from "./listener.ts";
 import { type Choice, type Operation, operations, type Plan } from "./operations.ts";
 import { probeRoutes } from "./route-probes.ts";
+import { checkPhoneStates } from "./scenes.ts";
 import { GUEST, NAMES, WITHIN, type World } from "./world.ts";
 
 /** An event that accompanies an operation, and must not change who sees what. */
@@ -61,6 +63,7 @@ export class Runner {
 		if (fault === "revocation") await this.#revokeToken(choice.name);
 		await world.reconnectDevices();
 		model.settle();
+		await checkPhoneStates(world);
 		await this.#reopenListeners();
 		await world.feed();
 		this.#allow();
@@ -100,8 +103,8 @@ export class Runner {
 		const listener = await Listener.open(world, world.as(name));
 		listener.allow(name);
 		await listener.subscribe();
-		// An admin may see everything.
-		if (!world.model.isAdmin(name)) expect(await probeRoutes(world, name)).toEqual([]);
+		expect(await probeRoutes(world, name)).toEqual([]);
+		if (world.model.isAdmin(name)) await checkFullAccess(world, name);
 		await checkSensors(world, name);
 		await checkSession(world, name);
 		await checkPractice(world, name);

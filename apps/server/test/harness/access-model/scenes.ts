@@ -140,10 +140,18 @@ export async function checkDeviceLink(world: World, path: string, index: number)
 }
 
 /** A paired phone can read nothing, not even what its person may, and cannot send data for the person's other sensors. */
-export async function checkPairedPhone(world: World, name: string, path: string): Promise<void> {
+export async function checkPairedPhone(
+	world: World,
+	name: string,
+	index: number,
+	path: string,
+): Promise<void> {
 	const { server } = world.as(name);
 	const { body } = await new BrowserSession(server).post("/api/auth/phone", { code: path.split("/").at(-1) });
 	const phone = new Caller(server, body.key);
+	// A new phone replaces the person's earlier one in that room.
+	world.phones = world.phones.filter((each) => each.person !== name || each.index !== index);
+	world.phones.push({ key: body.key, person: name, index, caller: world.as(name), isValid: true });
 	const probes = probesFor(world, name).filter(({ isSecondary }) => !isSecondary);
 	for (const { path, route, status, text } of await Promise.all(
 		probes.map((probe) => sendProbe(phone, probe)),
@@ -165,4 +173,36 @@ export async function checkPairedPhone(world: World, name: string, path: string)
 				`paired phone: ${topic}`,
 			).toHaveProperty("error");
 	await socket.close();
+}
+
+/**
+ * A paired phone gets its state while its person may share in the room, and never again afterwards. The state has the
+ * room's settings, and nothing about other people or sensors.
+ */
+export async function checkPhoneStates(world: World): Promise<void> {
+	const { model } = world;
+	for (const phone of world.phones) {
+		const { caller, index, key, person } = phone;
+		const room = model.rooms[index]!;
+		const mayShare = !room.isDeleted && (room.roles.get(person) ?? "viewer") !== "viewer";
+		phone.isValid &&= mayShare && model.isActive(person) && world.as(person) === caller;
+		const { body, status } = await new Caller(world.rig.server, key).send("POST", "/api/auth/phone/state", {
+			key,
+		});
+		expect(status === 200, `state of the phone of ${person}: ${JSON.stringify(body)}`).toBe(phone.isValid);
+		if (!phone.isValid) continue;
+		expect(body).toEqual({
+			has_session: false,
+			session_end_ms: null,
+			is_paused: false,
+			needs_consent: false,
+			server_time_ms: expect.any(Number),
+			audience: {
+				is_public: room.isPublic,
+				live_audience: room.live,
+				history_audience: room.history,
+				guest_retention: "always",
+			},
+		});
+	}
 }

@@ -3,6 +3,9 @@ import { SeededRng } from "@sensocto/testkit";
 /** The signals that a {@link Body} declares. */
 export const ATTRIBUTES = { ecg: { sampling_rate: 125, unit: "mV" }, respiration: { sampling_rate: 10 } };
 
+/** A temperature that only an outlier and the more aroused of the hidden bodies exceed. */
+export const ALARM_LIMIT = 34.5;
+
 /** The P, Q, R, S and T waves: height in mV, and centre and width in ms. */
 const WAVES = [
 	[0.12, -180, 35],

@@ -41,6 +41,7 @@ export async function expectTwins(
 		await run.start(owner);
 		await scenario(run);
 		await run.probe();
+		await run.collectLive();
 		await run.close();
 	};
 	await Promise.all(runs.map(play));

@@ -44,6 +44,7 @@ export class SteppedServer {
 		const { database, password, port, user } = this.#database.database.pool.options;
 		const env = serverSettings({
 			...AUTH_REQUIRED,
+			MQTT_PORT: "0",
 			DATA_DIR: `${this.#database.dataDir}/server`,
 			DATABASE_URL: `postgres://${user}:${encodeURIComponent(String(password))}@127.0.0.1:${port}/${database}`,
 		});
@@ -60,6 +61,13 @@ export class SteppedServer {
 		await this.during(this.#application.start());
 		const launched = { waitForOutput: async () => ["", String(this.#application.port)] };
 		this.server = await TestServer.ready(launched as unknown as LaunchedProcess, env);
+	}
+
+	/** Gives a user the admin role. */
+	async makeAdmin(userId: string): Promise<void> {
+		await this.#database.database.pool.query("update users set role = 'admin' where id = $1", [userId]);
+		// The server reloads the roles every second.
+		await this.advance(1_000);
 	}
 
 	async stop(): Promise<void> {

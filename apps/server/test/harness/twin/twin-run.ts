@@ -1,10 +1,12 @@
 import { expect } from "vitest";
-import { Caller, push } from "../access-fixture.ts";
-import { probesOf, readsByPost, sendProbe } from "../access-model/route-probes.ts";
+import { Caller, mailsTo, push } from "../access-fixture.ts";
+import { type Probe, probesOf, readsByPost, sendProbe } from "../access-model/route-probes.ts";
 import type { Route } from "../access-model/routes.ts";
+import { WITHIN } from "../access-model/world.ts";
 import type { Answer } from "../browser-session.ts";
+import { MqttSubscriber, SampleStream } from "../live-clients.ts";
 import type { RawSocket } from "../raw-socket.ts";
-import { ATTRIBUTES, Body } from "./body.ts";
+import { ALARM_LIMIT, ATTRIBUTES, Body } from "./body.ts";
 import type { SteppedServer } from "./stepped-server.ts";
 
 /** The signal that each twin sends only among its hidden samples. */
@@ -21,6 +23,9 @@ const UNCOMPARABLE = ["/api/rooms/:id/ticket", "/api/stream"];
 
 /** A route that returns its rows in no defined order. */
 const UNORDERED = "/api/me/export";
+
+/** A value of Bob's that marks the end of the MQTT subscription and the HTTP stream. */
+const LAST_VALUE = 987_654;
 
 interface SendOptions {
 	/** Whether the samples differ between the twins. */
@@ -51,6 +56,10 @@ export class TwinRun {
 	readonly #devices = new Map<string, RawSocket>();
 	#reader!: Caller;
 	#viewer: RawSocket | undefined;
+	#mqtt: MqttSubscriber | undefined;
+	readonly #streams: SampleStream[] = [];
+	#openStream: SampleStream | undefined;
+	#isAnnAdmin = false;
 	#second = 0;
 
 	constructor(stepped: SteppedServer, twin: number, seed: number, routes: readonly Route[]) {
@@ -112,6 +121,18 @@ export class TwinRun {
 		return this.request(this.zoe, "PATCH", this.sensorPath, { visibility });
 	}
 
+	/** Makes Ann a server admin. */
+	async makeAnnAdmin(): Promise<void> {
+		await this.#stepped.makeAdmin(this.ann.id);
+		this.#isAnnAdmin = true;
+	}
+
+	/** Lets Ann set an alarm on Zoe's temperature, which only one twin's hidden samples exceed most of the time. */
+	async setAlarm(): Promise<void> {
+		const threshold = { attribute_id: "temperature", above: ALARM_LIMIT, mail: true, pause_s: 1 };
+		await this.request(this.ann, "POST", "/api/me/thresholds", { ...threshold, sensor_id: this.sensorId });
+	}
+
 	/** Connects Zoe's device again, with further join parameters. */
 	reconnect(params = {}): Promise<void> {
 		return this.#connect(this.zoe, this.sensorId, params);
@@ -143,6 +164,10 @@ export class TwinRun {
 		});
 		await push(socket, "viewer:twin", "scene", { every_ms: 1_000 });
 		await push(socket, `room:${this.room.id}`, "phx_join");
+		await this.#closeLive();
+		const { server, token } = reader;
+		const url = `ws://127.0.0.1:${server.port}/mqtt`;
+		this.#mqtt = await this.#stepped.during(MqttSubscriber.open(url, ["#"], token, { keepalive: 0 }));
 	}
 
 	/** Lets both devices send for some seconds. Zoe's temperature has an outlier near the end. */
@@ -155,6 +180,7 @@ export class TwinRun {
 			: new Body(this.#seed, 0.2);
 		const bob = new Body(this.#seed, 0);
 		const secret = isHidden && hasSecretSignal && { [SECRET_SIGNALS[this.#twin]!]: { dt: [999], v: [1] } };
+		await this.#followStream();
 		for (let left = seconds; left > 0; left--) {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
@@ -193,14 +219,54 @@ export class TwinRun {
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
 		for (const probe of probes.filter(({ isSecondary, path }) => !isSecondary && !isAboutBob(path))) {
-			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, probe));
+			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, this.#limited(probe)));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);
 			this.#add(`${probe.route.method} ${probe.path}`, `${status} ${text.slice(text.indexOf("\n"))}`);
 		}
 	}
 
+	/** Adds what the reader has received by MQTT, as an HTTP stream and by email. */
+	async collectLive(): Promise<void> {
+		await this.#frame(this.#bobsId, this.now, { temperature: { dt: [0], v: [LAST_VALUE] } });
+		await this.#stepped.advance(2_000);
+		const published = (): string =>
+			this.#mqtt!.messages.map(({ text, topic }) => `${topic} ${text}`).join("\n");
+		await expect.poll(published, WITHIN).toContain(String(LAST_VALUE));
+		await expect.poll(() => this.#openStream?.text.includes(String(LAST_VALUE)) ?? true, WITHIN).toBe(true);
+		this.#add("MQTT", published());
+		for (const { text } of this.#streams) this.#add("HTTP stream", text);
+		this.#add("email", (await mailsTo(this.#reader.server, this.#reader.email)).join("\n"));
+	}
+
+	/** Opens an HTTP stream of both sensors, unless one is open or the reader cannot see them. */
+	async #followStream(): Promise<void> {
+		if (this.#viewer === undefined || this.#openStream !== undefined) return;
+		const { server, token } = this.#reader;
+		const query = `sensors=${this.sensorId},${this.#bobsId}`;
+		const stream = await this.#stepped.during(SampleStream.open(server, query, token));
+		if (stream.status !== 200) return;
+		this.#streams.push(stream);
+		this.#openStream = stream;
+		void stream.ended.then(() => {
+			if (this.#openStream === stream) this.#openStream = undefined;
+		});
+	}
+
+	/** An admin's full access is no leak, so the probes turn it off, as the web UI does. */
+	#limited(probe: Probe): Probe {
+		if (!this.#isAnnAdmin || !/^\/api\/(sensors|export)\b/.test(probe.path)) return probe;
+		return { ...probe, path: `${probe.path}${probe.path.includes("?") ? "&" : "?"}shared_only=true` };
+	}
+
+	async #closeLive(): Promise<void> {
+		for (const stream of this.#streams.splice(0)) stream.close();
+		this.#openStream = undefined;
+		await this.#mqtt?.close();
+	}
+
 	async close(): Promise<void> {
 		await this.#viewer?.close();
+		await this.#closeLive();
 		for (const socket of this.#devices.values()) await socket.close();
 		// Hides the sensor from the next scenario's reader. A restricted sign-in may not do so, and has no public sensor.
 		await this.#stepped.during(this.zoe.send("PATCH", this.sensorPath, { visibility: "private" }));

@@ -61,7 +61,7 @@ function toggle(id: SourceId): void {
 
 function send(): Promise<void> {
 	if (!takesPart && sources.length > 0) meeting.sources = [];
-	meeting.begin();
+	meeting.begin(room);
 	hasBegun = true;
 	return enter();
 }

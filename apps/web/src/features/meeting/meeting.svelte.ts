@@ -1,3 +1,4 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { audio } from "../../stores/audio.svelte.ts";
@@ -6,6 +7,7 @@ import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 import type { Call } from "../calls/call.svelte.ts";
 import type { LocalMedia } from "../calls/local-media.svelte.ts";
+import { acceptAudience } from "../privacy/shown-audience.ts";
 import type { deviceSensor } from "../sensing/device-sensor.svelte.ts";
 import { remember, remembered } from "../sensing/remembered.ts";
 import type { SourceId } from "../sensing/sensing.ts";
@@ -38,6 +40,8 @@ class Meeting {
 		BODY_SOURCES.filter((id) => remembered("sources").split(",").includes(id)),
 	);
 	#hasSelfView = $state(remembered("call:self-view") !== "off");
+	/** The audience that the user saw when joining, until the room's id is known. */
+	#shown: RoomAudience | undefined;
 	#measuring: Promise<unknown> = Promise.resolve();
 	/** Counts the ends of calls, so that a call whose code was still loading does not start afterwards. */
 	#hangUps = 0;
@@ -117,8 +121,13 @@ class Meeting {
 		this.sensor = (await import("../sensing/device-sensor.svelte.ts")).deviceSensor;
 	}
 
-	/** Turns on sound and starts measuring, without sharing. Call it while handling the tap. */
-	begin(): void {
+	/**
+	 * Turns on sound and starts measuring, without sharing. Call it while handling the tap.
+	 *
+	 * @param shown The room's settings that the user sees at the tap.
+	 */
+	begin(shown?: RoomAudience): void {
+		this.#shown = shown ?? this.#shown;
 		audio.unlock();
 		const sources = this.#sources;
 		if (sources.length === 0) return;
@@ -129,6 +138,7 @@ class Meeting {
 
 	/** Undoes {@link begin} and the preview, unless the user is in a meeting. */
 	cancel(): void {
+		this.#shown = undefined;
 		if (callNow.room !== undefined) return;
 		this.closeMedia();
 		for (const id of this.#sources) if (!this.sensor?.view(id).isShared) this.sensor?.end(id);
@@ -142,6 +152,8 @@ class Meeting {
 			callNow.setRoom(undefined);
 		}
 		this.roomId = room.id;
+		if (this.#shown !== undefined) acceptAudience(room.id, this.#shown);
+		this.#shown = undefined;
 		const isSending = this.#usesMedia && MEDIA_KEYS.some((key) => remembered(key) === "on");
 		if (isSending || this.#sources.length > 0) this.open(room);
 		void this.#measuring.then(() => {

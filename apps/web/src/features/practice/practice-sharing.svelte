@@ -9,11 +9,13 @@ const { room }: { room: RoomView } = $props();
 
 const attempt = new Attempt();
 let isShared = $derived(room.shares_practice === true);
+let isPaused = $derived(room.practice_paused === true);
 
 async function save(): Promise<void> {
 	const wanted = isShared;
 	await attempt.run(() => practiceApi.share(room.id, wanted));
 	if (attempt.problem !== "") isShared = !wanted;
+	else isPaused = false;
 }
 </script>
 
@@ -28,4 +30,10 @@ async function save(): Promise<void> {
 	>
 	<span class="min-w-0 wrap-anywhere">Share my practice with the hosts of {room.name}</span>
 </label>
+{#if isShared && isPaused}
+	<p class="text-xs text-soft" role="status" data-testid="practice-paused">
+		Paused until you share with this room again. The hosts keep your earlier practice.
+	</p>
+	<button type="button" class="btn btn-sm w-fit" onclick={save}>Share all my practice</button>
+{/if}
 <Problem message={attempt.problem} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { PrivacyNotices } from "@sensocto/protocol/schemas";
 import { SvelteSet } from "svelte/reactivity";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
@@ -8,8 +9,10 @@ import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { sharingNow } from "../../stores/sharing-now.svelte.ts";
 import { sharedSources } from "../../stores/source-quality.ts";
+import AdminAccessNote from "./admin-access-note.svelte";
 import ConsentText from "./consent-text.svelte";
 import { privacy } from "./privacy.svelte.ts";
+import { acceptAudience } from "./shown-audience.ts";
 
 const attempt = new Attempt();
 /** Rooms whose notices the user has dismissed in this tab. */
@@ -44,10 +47,13 @@ const resume = () =>
 			paused.map(({ room_id, sensor_id }) => sensorApi.changeSharing(sensor_id, room_id, { paused: false })),
 		),
 	);
-const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
-	attempt.run(() =>
-		Promise.all(sensors.map(({ sensor_id }) => sensorApi.changeSharing(sensor_id, roomId, { agree: true }))),
+
+function agree(roomId: string, sensors: PrivacyNotices["consent_needed"]): Promise<void> {
+	const consent = { agree: true, audience: acceptAudience(roomId, sensors[0]!) } as const;
+	return attempt.run(() =>
+		Promise.all(sensors.map(({ sensor_id }) => sensorApi.changeSharing(sensor_id, roomId, consent))),
 	);
+}
 </script>
 
 <!-- The stage has its own recording notice. -->
@@ -63,7 +69,7 @@ const agree = (roomId: string, sensors: readonly { sensor_id: string }[]) =>
 {/if}
 {#if paused.length > 0}
 	<div class="notice page-banner gap-y-1.5" role="status" data-testid="sharing-paused">
-		<p><b>Sharing is paused:</b> {names(paused)}</p>
+		<p><b>Sharing is paused:</b> {names(paused)} <AdminAccessNote /></p>
 		<button type="button" class="btn btn-sm btn-primary" onclick={resume}>Resume sharing</button>
 		<button type="button" class="btn btn-sm" onclick={() => dismissed.add(paused[0]!.room_id)}>
 			Not now

@@ -1,3 +1,4 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import {
 	type Annotation,
 	LOBBY_ROOM_ID,
@@ -115,8 +116,11 @@ export const roomApi = {
 		rest.request(pathOf(id, "/simulations"), { method: "POST", body: { scenario } }),
 	endSimulation: (id: string, scenario: string) =>
 		rest.request(pathOf(id, `/simulations/${encodeURIComponent(scenario)}`), { method: "DELETE" }),
-	bring: (id: string, sensor: string) =>
-		rest.request(pathOf(id, `/sensors/${encodeURIComponent(sensor)}`), { method: "POST" }),
+	bring: (id: string, sensor: string, audience?: RoomAudience) =>
+		rest.request(pathOf(id, `/sensors/${encodeURIComponent(sensor)}`), {
+			method: "POST",
+			body: { audience },
+		}),
 	pauseMine: (id: string) =>
 		rest.request(`/api/me/rooms/${encodeURIComponent(id)}/sensors`, {
 			method: "PATCH",

@@ -1,3 +1,4 @@
+import type { RoomAudience } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
@@ -9,6 +10,7 @@ import { type RoomShare, sharingNow } from "../../stores/sharing-now.svelte.ts";
 import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 import { privacy } from "../privacy/privacy.svelte.ts";
+import { acceptedAudience } from "../privacy/shown-audience.ts";
 import { roomApi } from "../rooms/room-api.ts";
 import { sessionApi } from "../sessions/session-api.ts";
 import { browserSensing } from "./browser-sensing.ts";
@@ -61,7 +63,7 @@ class DeviceSensor {
 	constructor() {
 		this.#share = new SensorShare(
 			session.socket,
-			() => ({ id: this.sensorId, name: this.name, roomId: this.#roomId }),
+			() => ({ id: this.sensorId, name: this.name, roomId: this.#roomId, audience: this.#audience }),
 			(text) => {
 				this.#problem = text;
 				if (text === "") this.#sendConsent();
@@ -226,6 +228,10 @@ class DeviceSensor {
 		if (roomId !== this.#roomId) this.#move(roomId, false);
 	}
 
+	get #audience(): RoomAudience | undefined {
+		return this.#roomId === undefined ? undefined : acceptedAudience(this.#roomId);
+	}
+
 	#move(roomId: string | undefined, isKept: boolean): void {
 		if (this.#roomId !== undefined && !this.#isKept && this.isSharing)
 			roomApi.takeOut(this.#roomId, this.sensorId).catch(() => {
@@ -247,8 +253,8 @@ class DeviceSensor {
 		if (!this.#isConsentPending || !this.isSharing || roomId === undefined) return;
 		this.#isConsentPending = false;
 		const request = this.#isKept
-			? roomApi.bring(roomId, sensorId)
-			: sensorApi.changeSharing(sensorId, roomId, { paused: false });
+			? roomApi.bring(roomId, sensorId, this.#audience)
+			: sensorApi.changeSharing(sensorId, roomId, { paused: false, audience: this.#audience });
 		request.catch((error: unknown) => {
 			this.#isConsentPending = true;
 			this.#problem = ApiError.from(error).message;

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Download from "@lucide/svelte/icons/download";
 import type { SensorSummary } from "@sensocto/protocol";
+import { limitAdminAccess } from "../../api/admin-access.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { EXPORT_FORMATS, type ExportFormat, saveDownload } from "../../api/export-api.ts";
 import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
@@ -70,7 +71,7 @@ async function save(close: () => void): Promise<void> {
 				people.map((each) => String(distinct.indexOf(each) + 1).padStart(2, "0")).join(","),
 			);
 		}
-		await saveDownload(`/api/export?${query}`);
+		await saveDownload(`/api/export?${limitAdminAccess(query)}`);
 		close();
 	});
 	isBusy = false;

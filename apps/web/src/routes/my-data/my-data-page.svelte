@@ -52,13 +52,22 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 			<ul data-testid="reads">
 				{#each data.reads as entry}
 					<li>
-						<span>{readText(entry)}<small>{timeText(entry.at)}</small></span>
+						<span>
+							{readText(entry)}
+							<small>{timeText(entry.at)}</small>
+							{#if entry.as_admin}
+								<small>With admin access, which includes paused and withdrawn data</small>
+							{/if}
+						</span>
 					</li>
 				{:else}
 					<li>No one else has read or exported your history.</li>
 				{/each}
 			</ul>
-			<p>The server's admins can see all sensors.</p>
+			<p>
+				The server's admins can open and export all sensors. In rooms, reports and alarms, a pause or a
+				withdrawal applies to them too.
+			</p>
 		</SettingsCard>
 		<SettingsCard title="Usage">
 			<ul>

@@ -2,6 +2,9 @@
 import type { SensorSharing } from "@sensocto/protocol/schemas";
 import type { MyData } from "../../api/account-api.ts";
 import { sensorApi, type Visibility } from "../../api/sensor-api.ts";
+import AdminAccessNote from "../../features/privacy/admin-access-note.svelte";
+import ConsentText from "../../features/privacy/consent-text.svelte";
+import { acceptAudience } from "../../features/privacy/shown-audience.ts";
 import WithdrawData from "../../features/privacy/withdraw-data.svelte";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import SettingsCard from "../../ui/settings-card.svelte";
@@ -37,6 +40,11 @@ function periodText({ from, until }: SensorSharing["periods"][number]): string {
 
 const update = ({ room_id }: SensorSharing, body: Parameters<typeof sensorApi.changeSharing>[2]): void =>
 	change(() => sensorApi.changeSharing(id, room_id, body));
+
+function resume(room: SensorSharing): void {
+	if (room.requested === undefined) update(room, { paused: false });
+	else update(room, { agree: true, audience: acceptAudience(room.room_id, room.requested) });
+}
 
 /** The option for a public sensor states that it shares all history. */
 const setVisibility = (visibility: Visibility): void =>
@@ -88,13 +96,10 @@ const setVisibility = (visibility: Visibility): void =>
 					Pause sharing
 				</button>
 			{:else if !room.is_deleted && sensor.visibility !== "private"}
-				<button
-					type="button"
-					class="btn"
-					onclick={() => update(room, room.paused ? { paused: false } : { agree: true })}
-				>
-					Resume sharing
-				</button>
+				{#if room.requested}
+					<small class="basis-full"><ConsentText room={room.requested} /></small>
+				{/if}
+				<button type="button" class="btn" onclick={() => resume(room)}>Resume sharing</button>
 			{/if}
 			{#if room.live !== "none"}
 				<button
@@ -110,6 +115,9 @@ const setVisibility = (visibility: Visibility): void =>
 			{/if}
 		</div>
 	{/each}
+	{#if sensor.rooms.length > 0}
+		<AdminAccessNote />
+	{/if}
 	<p><a href={sensorHref(id)}>View, export or delete its data</a></p>
 </SettingsCard>
 

@@ -1,5 +1,5 @@
 import { SensoctoSocket, type SocketState } from "@sensocto/client";
-import { SensoctoError } from "@sensocto/protocol";
+import { type RoomAudience, SensoctoError } from "@sensocto/protocol";
 import { createSubscriber } from "svelte/reactivity";
 import { ApiError } from "../../api/api-error.ts";
 import { type PhonePairing, phoneApi } from "../../api/phone-api.ts";
@@ -22,6 +22,10 @@ export class PairedSensor {
 	/** Why the signals do not reach the room; "" if they do. */
 	problem = $state("");
 	isConnected = $state(false);
+	/** The room's settings that the page shows. */
+	audience: RoomAudience;
+	/** Whether the room asks for more than the person has agreed to. */
+	needsConsent = $state(false);
 	readonly #subscribe = createSubscriber((update) => {
 		this.#update = update;
 	});
@@ -34,20 +38,21 @@ export class PairedSensor {
 	readonly #poll = setInterval(() => {
 		if (BODY_SOURCES.some((id) => this.#sensing.view(id).phase !== "off")) void this.#followRoom();
 	}, POLL_MS);
-	/** Whether the user has chosen to share, and the server has not learned of it yet. */
-	#isConsentPending = false;
+	/** The audience that the user saw when choosing to share, until the server has learned of it. */
+	#pendingConsent: RoomAudience | undefined;
 	/** The planned end of the room's session in server time, as last received. */
 	#sessionEndMs: number | null = null;
 
 	constructor({ key, person, room, sensor_id: id }: PhonePairing) {
 		this.#key = key;
+		this.audience = $state.raw(room);
 		this.#socket = new SensoctoSocket(location.origin, { params: { token: key } });
 		this.#socket.onState((state) => this.#setState(state));
 		this.#socket.onSilence((isSilent) => this.#setState(isSilent ? "waiting" : this.#socket.state));
 		const identity = { id, name: sensorName(person.name, word("phone")), roomId: room.id, bearerToken: key };
 		this.#share = new SensorShare(
 			this.#socket,
-			() => identity,
+			() => ({ ...identity, audience: this.#pendingConsent }),
 			(problem, cause) => this.#joined(problem, cause),
 		);
 		this.#sensing = browserSensing(this.#share, {
@@ -67,7 +72,7 @@ export class PairedSensor {
 	/** Measures and shares a source. Call it while handling a tap, which permission prompts require. */
 	async start(id: SourceId): Promise<void> {
 		this.problem = "";
-		this.#isConsentPending = true;
+		this.#pendingConsent = this.audience;
 		await this.#sensing.start(id);
 		this.#socket.connect();
 		this.#sensing.share(id);
@@ -102,6 +107,9 @@ export class PairedSensor {
 		if (state === undefined) return;
 		this.#serverClock.observe(state.server_time_ms);
 		this.#sessionEndMs = state.session_end_ms;
+		// A node of version 1.2 does not send the settings.
+		this.audience = state.audience ?? this.audience;
+		this.needsConsent = state.needs_consent === true;
 		this.#sensing.setCondition("paused", state.is_paused);
 		this.#sensing.followSession(state.has_session);
 	}
@@ -114,9 +122,10 @@ export class PairedSensor {
 				isRefused ? "This phone was disconnected. To continue, scan a new QR code." : problem,
 			);
 		}
-		if (!this.#isConsentPending) return;
-		this.#isConsentPending = false;
-		phoneApi.share(this.#key).then(
+		const audience = this.#pendingConsent;
+		if (audience === undefined) return;
+		this.#pendingConsent = undefined;
+		phoneApi.share(this.#key, audience).then(
 			() => this.#followRoom(),
 			(error: unknown) => this.#fail(ApiError.from(error).message),
 		);

@@ -37,4 +37,9 @@ const isSharing = $derived(BODY_SOURCES.some((id) => sensor.view(id).isShared));
 		Connecting …
 	{/if}
 </p>
-<p class="text-sm text-soft"><ConsentText room={paired.room} isGuest={paired.person.is_guest} /></p>
+{#if sensor.needsConsent}
+	<p class="notice" role="status" data-testid="phone-needs-consent">
+		The room's privacy settings have changed. They apply to this phone once you allow it on your other device.
+	</p>
+{/if}
+<p class="text-sm text-soft"><ConsentText room={sensor.audience} isGuest={paired.person.is_guest} /></p>

@@ -3,6 +3,7 @@ import Plus from "@lucide/svelte/icons/plus";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
+import { acceptAudience } from "../../features/privacy/shown-audience.ts";
 import { roomApi } from "../../features/rooms/room-api.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import SimulatedPeople from "../../features/rooms/simulated-people.svelte";
@@ -33,7 +34,7 @@ async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
 	const roomId = live.room?.id ?? "";
 	const isOwn = directory.get(sensorId)?.owner_id === person.me?.id;
 	await attempt.run(() => {
-		if (box.checked) return roomApi.bring(roomId, sensorId);
+		if (box.checked) return roomApi.bring(roomId, sensorId, live.room && acceptAudience(roomId, live.room));
 		// Removing a sensor would also take it out of the room's earlier reports.
 		return isOwn
 			? sensorApi.changeSharing(sensorId, roomId, { paused: true })

@@ -3,8 +3,10 @@ import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
+import AdminAccessNote from "../../features/privacy/admin-access-note.svelte";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
+import { acceptAudience } from "../../features/privacy/shown-audience.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import LensChoice from "../../features/sensing/pulse/lens-choice.svelte";
@@ -25,8 +27,10 @@ const isHere = $derived(deviceSensor.roomId === room.id && deviceSensor.isSharin
 const phone = $derived(pairedPhone(live, room.id));
 meeting.sensor = deviceSensor;
 
-const share = (...sources: SourceId[]): void =>
+function share(...sources: SourceId[]): void {
+	acceptAudience(room.id, room);
 	deviceSensor.shareIn({ roomId: room.id, isKept: true, sources });
+}
 
 function toggle(id: SourceId, isOn: boolean): void {
 	meeting.sources = [...meeting.sources.filter((each) => each !== id), ...(isOn ? [] : [id])];
@@ -38,8 +42,9 @@ function pause(): Promise<void> {
 	meeting.sources = [];
 	return pausing.run(() =>
 		Promise.all([
-			privacy.pauseRecorded(),
+			// This comes first, because `pauseRecorded` stops the device, which makes `isHere` false.
 			isHere && deviceSensor.pause(),
+			privacy.pauseRecorded(),
 			phone && sensorApi.pauseEverywhere(phone.sensorId),
 		]),
 	);
@@ -76,6 +81,7 @@ function pause(): Promise<void> {
 	<p><ConsentText {room} /></p>
 {:else}
 	<p><ConsentText {room} /> The room keeps access for its reports until you remove the sensor in My data.</p>
+	<AdminAccessNote />
 {/if}
 <Problem message={pausing.problem || deviceSensor.problem} />
 <div class="modal-action flex-wrap">

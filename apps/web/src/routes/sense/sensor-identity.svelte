@@ -2,6 +2,7 @@
 import { LIMITS, type RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
+import { acceptAudience } from "../../features/privacy/shown-audience.ts";
 import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -20,6 +21,10 @@ void reading.run(async () => {
 });
 
 const room = $derived(rooms?.find(({ id }) => id === deviceSensor.roomId));
+// The buttons that share are beside the text that names this audience.
+$effect(() => {
+	if (room !== undefined) acceptAudience(room.id, room);
+});
 /**
  * Whether the user is a guest or has an account. False on a server without accounts, where all sensors are visible to
  * everyone.

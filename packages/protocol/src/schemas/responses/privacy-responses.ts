@@ -22,6 +22,10 @@ export const myDataSchema = z.object({
 				reader: z.string(),
 				action: z.enum(["read history", "export", "replay"]),
 				sensor_id: z.string(),
+				as_admin: z
+					.literal(true)
+					.optional()
+					.describe("Set if a server admin also had access to the times in which sharing was stopped."),
 			}),
 		)
 		.describe(

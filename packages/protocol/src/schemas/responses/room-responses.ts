@@ -18,12 +18,22 @@ export const roomPrivacySchema = z.object({
 
 export type RoomPrivacy = z.infer<typeof roomPrivacySchema>;
 
+/** The settings of a room that decide who gets a shared sensor. */
+export const roomAudienceSchema = roomPrivacySchema.extend({ is_public: z.boolean() });
+
+/** The field of a request that shares a sensor. */
+export const shownAudienceSchema = roomAudienceSchema
+	.optional()
+	.describe(
+		"The room's settings as they were shown to the person. The consent covers no wider audience. Default: the current settings.",
+	);
+
 /** The response to a code that pairs a phone with a person in a room. */
 export const pairedPhoneSchema = z.object({
 	key: z.string().describe("The `bearer_token` of the sensor's channel. It grants nothing else."),
 	sensor_id: z.string().describe("The only sensor id that the phone can send data for."),
 	person: z.object({ name: z.string(), is_guest: z.boolean() }),
-	room: roomPrivacySchema.extend({ id: z.string(), name: z.string(), is_public: z.boolean() }),
+	room: roomAudienceSchema.extend({ id: z.string(), name: z.string() }),
 });
 
 const audience = z.enum(["none", "hosts", "members", "public"]);
@@ -51,6 +61,9 @@ export const sensorSharingSchema = z.object({
 		.boolean()
 		.describe("Whether the room is deleted. If it is restored, sharing resumes unless paused."),
 	stored: z.boolean().describe("False if samples are stored only during recordings."),
+	requested: roomAudienceSchema
+		.optional()
+		.describe("The room's settings, if the room does not see the sensor until its owner agrees to them."),
 	needs_consent: z
 		.boolean()
 		.describe("Whether the room's settings allow more than the sensor's owner agreed to."),
@@ -75,6 +88,10 @@ export const roomSchema = z.object({
 		.literal(true)
 		.optional()
 		.describe("Set if you share your practice with the room's hosts."),
+	practice_paused: z
+		.literal(true)
+		.optional()
+		.describe("Set if that sharing is paused. The hosts keep your earlier practice."),
 	led_elsewhere: z
 		.enum(["read", "write"])
 		.nullable()

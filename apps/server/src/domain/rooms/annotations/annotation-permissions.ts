@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import type { Annotation } from "@sensocto/protocol";
-import { type Identity, OPEN } from "../../../policy/identity.ts";
+import { type Identity, UNRESTRICTED } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
@@ -57,7 +57,7 @@ export class AnnotationPermissions {
 	rightsIn(roomId: string): AnnotationRights {
 		const { identityOf, ownership, store } = this.#context;
 		// Only operator tokens get a signing key for an id that starts with `token:`, so such an author has full access.
-		const whoIs = (id: string): Identity => (id.startsWith("token:") ? OPEN : identityOf(id));
+		const whoIs = (id: string): Identity => (id.startsWith("token:") ? UNRESTRICTED : identityOf(id));
 		return {
 			mayAdd: ({ author, sensor_id }) => {
 				const who = whoIs(author.id);

@@ -33,16 +33,20 @@ export function describeSharing(
 	const terms = settings === undefined ? agreed : termsInForce(settings, agreed);
 	const shown = (audience: Audience): Audience => (isHidden || settings === undefined ? "none" : audience);
 	const asksForMore = settings !== undefined && needsConsent(settings, sharing.terms, owner);
+	const live = isActive(sharing) ? shown(terms.live) : "none";
+	const awaitsConsent = live === "none" && !isPaused && settings?.practiceOf === undefined;
+	const requested = settings?.privacy && { ...settings.privacy, is_public: settings.isPublic };
 	return {
 		room_id: id,
 		room_name: name,
-		live: isActive(sharing) ? shown(terms.live) : "none",
+		live,
 		history: shown(terms.history),
 		history_from: toIso(grants[0]?.from ?? null),
 		periods: grants.map(({ from, until }) => ({ from: toIso(from), until: toIso(until) })),
 		paused: isPaused,
 		is_deleted: settings === undefined,
 		stored: terms.isStored || owner === null || !isGuestId(owner),
+		...(awaitsConsent && requested && { requested }),
 		needs_consent: !isPaused && (isHidden || (visibility === "room" && asksForMore)),
 	};
 }

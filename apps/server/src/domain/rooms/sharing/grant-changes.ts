@@ -4,7 +4,7 @@ import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { Moment } from "./moment.ts";
 
 /** Maximum number of grants per sensor and room. Beyond it, the room loses the oldest. */
-const MAX_GRANTS = 1_000;
+export const MAX_GRANTS = 1_000;
 
 /** A visiting sensor that returns within this time keeps its grants, in ms. */
 const RETURN_MS = 600_000;

@@ -1,14 +1,13 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { type RoomAudience, SensoctoError } from "@sensocto/protocol";
 import { isActive, type Sharing } from "../../../policy/grants.ts";
-import { type Identity, personOf } from "../../../policy/identity.ts";
-import { may } from "../../../policy/may.ts";
-import { NO_CONSENT, needsConsent, termsOf } from "../../../policy/sharing.ts";
+import { type Identity, pairingOf, personOf } from "../../../policy/identity.ts";
+import { may, mayConsent } from "../../../policy/may.ts";
+import { NO_CONSENT, needsConsent, termsOf, withinShown } from "../../../policy/sharing.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { Memberships } from "../memberships.ts";
-import type { PracticeRooms } from "../practice-rooms.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -21,24 +20,31 @@ import {
 	withTerms,
 } from "./grant-changes.ts";
 import type { GrantStore } from "./grant-store.ts";
+import type { PracticeSharing } from "./practice-sharing.ts";
 
 /** How much of a sensor's history a room can read. */
 export type SharedHistory = "all" | "since_added";
 
+/** What an owner agrees to when sharing a sensor. */
+export interface Consent {
+	readonly history?: SharedHistory | undefined;
+	/** The room's settings that the owner was shown. If the room asks for more by now, the owner is asked again. */
+	readonly audience?: RoomAudience | undefined;
+}
+
 /** An owner's changes to how a sensor is shared with a room. */
-export interface SharingUpdate {
+export interface SharingUpdate extends Consent {
 	/** Consents to the room's current settings, and resumes sharing. */
 	readonly agree?: true | undefined;
 	readonly paused?: boolean | undefined;
-	readonly history?: SharedHistory | undefined;
 }
 
 /** Dependencies of {@link RoomSharing}. */
 export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
 	readonly memberships: Pick<Memberships, "leave">;
-	readonly ownership: Pick<Ownership, "change" | "resource">;
-	readonly practice: Pick<PracticeRooms, "share">;
+	readonly ownership: Pick<Ownership, "change" | "reload" | "resource">;
+	readonly practice: Pick<PracticeSharing, "pause" | "resume" | "withdraw">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
 	readonly store: Pick<RoomStore, "find" | "get" | "restore">;
@@ -46,7 +52,11 @@ export interface RoomSharingContext {
 
 const RESUMED = { isPaused: false, isHidden: false } as const;
 
-/** The effect of each event on a sensor's grants. Only a caller who may share a sensor gives consent for it. */
+/**
+ * The effect of each event on a sensor's grants. Only a caller who may share a sensor gives consent for it.
+ *
+ * Pausing, resuming or withdrawing a sensor has the same effect on its owner's grants of practice to that room.
+ */
 export class RoomSharing {
 	readonly #context: RoomSharingContext;
 
@@ -55,11 +65,11 @@ export class RoomSharing {
 	}
 
 	/** Adds a sensor permanently, or resumes sharing it. @throws SensoctoError `forbidden`, `room_full`, `lobby_is_open` */
-	async add(who: Identity, room: Room, sensorId: string, history?: SharedHistory): Promise<void> {
+	async add(who: Identity, room: Room, sensorId: string, { audience, history }: Consent = {}): Promise<void> {
 		const { grants, ownership, registry } = this.#context;
 		this.#checkChangeable(room);
 		const sensor = ownership.resource(sensorId);
-		if (!may(who, "share", sensor))
+		if (!mayConsent(who, sensor, history === "all"))
 			// Without its owner's consent, the room loses access as soon as the sensor is no longer public.
 			return grants.change(room.id, sensorId, (before) => {
 				if (sensor.visibility !== "public" || before?.isPaused) throw new SensoctoError("forbidden");
@@ -76,7 +86,7 @@ export class RoomSharing {
 		await this.#reveal(sensorId);
 		const isImported =
 			!isRestricted && registry.lookup(sensorId)?.identity.connectorId === IMPORTER.connectorId;
-		await grants.change(room.id, sensorId, (before) => {
+		const share = (before: Sharing | undefined): Sharing => {
 			const fresh = {
 				...newSharing(sensor.owner, termsOf(room), true),
 				wasStopped,
@@ -87,8 +97,10 @@ export class RoomSharing {
 			if (before.leftAt !== null)
 				return withHistory({ ...fresh, terms, wasStopped: wasStopped || before.wasStopped }, history);
 			return withHistory({ ...before, ...RESUMED, terms, isPermanent: true }, history, !isActive(before));
-		});
+		};
+		await grants.change(room.id, sensorId, (before) => limitedTo(share(before), audience));
 		if (room.practiceOf === undefined) await this.#resumePublic(sensorId);
+		await this.#resumePractice(who, room.id, sensor.owner);
 	}
 
 	/** Adds a sensor of the platform permanently, such as a simulated one. @throws SensoctoError `room_full`, `lobby_is_open` */
@@ -107,7 +119,10 @@ export class RoomSharing {
 	 */
 	async update(who: Identity, roomId: string, sensorId: string, update: SharingUpdate): Promise<void> {
 		const { grants, ownership, store } = this.#context;
-		const { agree, history, paused } = update;
+		const { agree, audience, history, paused } = update;
+		const widens = agree === true || paused === false || history === "all";
+		if (widens && !mayConsent(who, ownership.resource(sensorId), history === "all"))
+			throw new SensoctoError("forbidden");
 		const room = store.find(roomId);
 		// Resuming also reopens a room that lost the sensor when it was private. A sensor that is still private stays hidden.
 		const unhides = agree || (paused === false && may(who, "change", ownership.resource(sensorId)));
@@ -118,7 +133,8 @@ export class RoomSharing {
 			const after = { ...before, ...stops };
 			const resumes = (before.isPaused && !after.isPaused) || (before.isHidden && !after.isHidden);
 			if (resumes && (room === undefined || !may(who, "share", room))) throw new SensoctoError("forbidden");
-			return withHistory(agree && room ? withTerms(after, termsOf(room)) : after, history, resumes);
+			const agreed = agree && room ? withTerms(after, termsOf(room)) : after;
+			return withHistory(limitedTo(agreed, audience), history, resumes);
 		};
 		const isResuming = paused === undefined ? agree : !paused;
 		if (agree) {
@@ -130,44 +146,59 @@ export class RoomSharing {
 		if (paused) await this.#endPublic(sensorId, "pause", roomId);
 		await grants.change(roomId, sensorId, change);
 		if (isResuming && room?.practiceOf === undefined) await this.#resumePublic(sensorId);
+		const { owner } = ownership.resource(sensorId);
+		if (isResuming) await this.#resumePractice(who, roomId, owner);
+		else if (paused && owner !== null) await this.#context.practice.pause(roomId, owner);
 	}
 
-	/** Pauses or resumes all of a person's sensors in a room. Withdrawn sensors stay withdrawn. */
+	/** Pauses or resumes all of a person's sensors and their practice in a room. Withdrawn sensors stay withdrawn. */
 	async pauseAll(who: Identity, personId: string, roomId: string, paused: boolean): Promise<void> {
+		if (paused) await this.#context.practice.pause(roomId, personId);
 		for (const [sensorId, { isWithdrawn }] of await this.#sharingOf(personId, roomId))
 			if (paused || !isWithdrawn) await this.update(who, roomId, sensorId, { paused });
+		if (!paused) await this.#resumePractice(who, roomId, personId);
 	}
 
 	/** Withdraws all of a person's sensors from a room, and stops sharing their practice with it. */
 	async withdrawAll(personId: string, roomId: string): Promise<void> {
-		const { practice, store } = this.#context;
-		const room = store.find(roomId);
-		if (room?.practiceSharers.has(personId)) await practice.share(room, personId, false);
+		await this.#context.practice.withdraw(roomId, personId);
 		for (const [sensorId] of await this.#sharingOf(personId, roomId)) await this.withdraw(roomId, sensorId);
 	}
 
 	/** Pauses a sensor in all rooms, including deleted ones, and ends its public visibility. */
-	async pauseEverywhere(sensorId: string, exceptRoomId?: string): Promise<void> {
+	async pauseEverywhere(sensorId: string): Promise<void> {
+		const { ownership, practice } = this.#context;
+		const roomIds = await this.#pauseGrants(sensorId);
+		const { owner } = ownership.resource(sensorId);
+		if (owner !== null) for (const roomId of roomIds) await practice.pause(roomId, owner);
+	}
+
+	/** Closes all of a sensor's grants, except those to one room. Returns the ids of the rooms. */
+	async #pauseGrants(sensorId: string, exceptRoomId?: string): Promise<Set<string>> {
 		const { ownership, rows } = this.#context;
 		const { rooms } = ownership.resource(sensorId);
 		await this.#endPublic(sensorId, "pause");
 		const stored = await rows.grants.read({ sensorId });
-		for (const roomId of new Set([
-			...Array.from(rooms, ([{ id }]) => id),
-			...stored.map((row) => row.roomId),
-		]))
-			if (roomId !== exceptRoomId) await this.#pause(roomId, sensorId);
+		const roomIds = new Set([...Array.from(rooms, ([{ id }]) => id), ...stored.map((row) => row.roomId)]);
+		if (exceptRoomId !== undefined) roomIds.delete(exceptRoomId);
+		for (const roomId of roomIds) await this.#pause(roomId, sensorId);
+		return roomIds;
 	}
 
 	/** Deletes a room's grants at the owner's request. A device that reconnects with the room's id does not share again. */
 	async withdraw(roomId: string, sensorId: string): Promise<void> {
+		const { grants, ownership, practice } = this.#context;
+		const { owner } = ownership.resource(sensorId);
+		if (owner !== null) await practice.withdraw(roomId, owner);
 		await this.#endPublic(sensorId, "withdraw", roomId);
-		await this.#context.grants.change(roomId, sensorId, (before, now) => {
+		await grants.change(roomId, sensorId, (before, now) => {
 			if (before === undefined) return undefined;
 			// A running visit continues, so that the owner can resume without reconnecting the device.
 			const leftAt = before.isPermanent ? now.serverMs : before.leftAt;
 			return { ...before, grants: [], isPaused: true, isWithdrawn: true, isPermanent: false, leftAt };
 		});
+		// The database has marked the sensor as withdrawn.
+		await ownership.reload([sensorId]);
 	}
 
 	/** Removes a sensor from a room, and deletes its grants. The owner's stop, and a visiting sensor's terms, remain. */
@@ -181,9 +212,9 @@ export class RoomSharing {
 	}
 
 	/** Starts the visit of a device that connects with a room's id. Reconnecting neither resumes sharing nor is consent. */
-	async beginVisit(room: Room, sensorId: string): Promise<void> {
+	async beginVisit(room: Room, sensorId: string, shown?: RoomAudience): Promise<void> {
 		const { grants, ownership } = this.#context;
-		const first = newSharing(ownership.resource(sensorId).owner, termsOf(room), false);
+		const first = newSharing(ownership.resource(sensorId).owner, withinShown(termsOf(room), shown), false);
 		if (!room.sharing.get(sensorId)?.isPaused) await this.#separatePractice(room, sensorId);
 		await grants.change(room.id, sensorId, (before, now) => (before ? comeBack(before, now) : first), true);
 	}
@@ -264,12 +295,22 @@ export class RoomSharing {
 			await ownership.change(sensorId, { publicGrants: "resume" });
 	}
 
+	/** Only the person resumes their practice: not an admin, a paired phone or a sign-in with a host's link. */
+	async #resumePractice(who: Identity, roomId: string, owner: string | null): Promise<void> {
+		const person = personOf(who);
+		if (person?.id !== owner || person.restrictedTo !== undefined || pairingOf(who) !== undefined) return;
+		await this.#context.practice.resume(roomId, person.id);
+	}
+
 	/**
 	 * Prepares a sensor for sharing with a room. A sensor is shared either with a practice room or with anyone else, so
 	 * that no other grant covers practice.
 	 */
 	async #separatePractice(room: Room, sensorId: string): Promise<void> {
-		if (room.practiceOf !== undefined) return this.pauseEverywhere(sensorId, room.id);
+		if (room.practiceOf !== undefined) {
+			await this.#pauseGrants(sensorId, room.id);
+			return;
+		}
 		for (const [other, sharing] of [...this.#context.ownership.resource(sensorId).rooms])
 			if (other.practiceOf !== undefined && isActive(sharing)) await this.#pause(other.id, sensorId);
 	}
@@ -288,6 +329,11 @@ export class RoomSharing {
 		if (ownership.resource(sensorId).visibility === "private")
 			await ownership.change(sensorId, { visibility: "room", keepsRoomsHidden: true });
 	}
+}
+
+/** Limits a consent, including an earlier one, to the audience that was shown. */
+function limitedTo(sharing: Sharing, shown: RoomAudience | undefined): Sharing {
+	return shown === undefined ? sharing : withTerms(sharing, withinShown(sharing.terms, shown));
 }
 
 /** @param resumes Whether sharing resumes in the same request, so that all history reaches up to now. */

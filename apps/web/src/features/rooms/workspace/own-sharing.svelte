@@ -3,6 +3,7 @@ import { accountApi } from "../../../api/account-api.ts";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sharingNow } from "../../../stores/sharing-now.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
+import AdminAccessNote from "../../privacy/admin-access-note.svelte";
 import WithdrawData from "../../privacy/withdraw-data.svelte";
 import { roomApi } from "../room-api.ts";
 
@@ -44,5 +45,6 @@ function stop(
 		<button type="button" class="btn" onclick={() => stop(roomApi.pauseMine, "paused")}>Pause sharing</button>
 	{/if}
 	<WithdrawData withdraw={() => stop(roomApi.withdrawMine, "withdrawn")} />
+	<AdminAccessNote />
 {/if}
 <Problem message={attempt.problem} />

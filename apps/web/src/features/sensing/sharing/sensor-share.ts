@@ -4,6 +4,7 @@ import {
 	type SensoctoSocket,
 	type SensorIdentity,
 } from "@sensocto/client";
+import type { RoomAudience } from "@sensocto/protocol";
 import { type JsonValue, SensoctoError } from "@sensocto/protocol";
 import { ApiError } from "../../../api/api-error.ts";
 import { type Charge, Downsampler, sendingRate } from "./sending-rate.ts";
@@ -21,6 +22,8 @@ export interface ShareIdentity {
 	readonly name: string;
 	/** The room that the sensor is in while it is connected. */
 	readonly roomId: string | undefined;
+	/** The room's settings that the user has seen. */
+	readonly audience?: RoomAudience | undefined;
 	/** The credential for this sensor, if the socket has none. */
 	readonly bearerToken?: string;
 }
@@ -127,7 +130,7 @@ export class SensorShare {
 	}
 
 	#open(): void {
-		const { bearerToken, id, name, roomId } = this.#identity();
+		const { audience, bearerToken, id, name, roomId } = this.#identity();
 		const identity: SensorIdentity = {
 			sensorId: id,
 			sensorName: name,
@@ -139,6 +142,7 @@ export class SensorShare {
 			provenance: "real",
 			...(bearerToken === undefined ? {} : { bearerToken }),
 			...(roomId === undefined ? {} : { roomId }),
+			...(audience === undefined ? {} : { audience }),
 		};
 		// The samples are in server time already, so this device's clock would mislead the server.
 		const options = { bufferSamples: BUFFER_SAMPLES, deviceTime: null };

@@ -1,0 +1,61 @@
+/** What the admin role adds to a person's access to sensors. It never overrides the owner's stop. */
+
+import {
+	coveredBy,
+	type Grant,
+	intersectRanges,
+	isActive,
+	mergeRanges,
+	openGrant,
+	type ReadableRange,
+	type Sharing,
+	UNLIMITED,
+} from "./grants.ts";
+import type { SensorResource } from "./resources.ts";
+
+/** The admin pages, and the routes for sensors and exports. */
+const FULL_ACCESS_ROUTES = /^\/api\/(admin|sensors|older-sensors|export)(\/|$)/;
+
+/** Whether an admin reads all samples on a route, even if their owner has stopped sharing. */
+export function hasFullAccess(routeUrl: string): boolean {
+	return FULL_ACCESS_ROUTES.test(routeUrl);
+}
+
+/** Whether the owner of a sensor has ever kept samples from others. */
+export function wasStopped(sensor: SensorResource): boolean {
+	return sensor.owner !== null && (isClosed(sensor) || stoppedSharing(sensor).length > 0);
+}
+
+/** Whether the admin role shows a person's sensor live. A pause in any room prevents it. */
+export function isLiveForAdmins(sensor: SensorResource): boolean {
+	if (isClosed(sensor)) return false;
+	return stoppedSharing(sensor).every((sharing) => isActive(sharing) && openGrant(sharing) !== undefined);
+}
+
+/**
+ * Returns the times of a person's sensor that the admin role covers: those that no stop has kept from anyone.
+ *
+ * @param clockOffsetMs See `rangeOf`.
+ */
+export function rangesForAdmins(sensor: SensorResource, clockOffsetMs?: number): ReadableRange[] {
+	if (isClosed(sensor)) return [];
+	const rangesOf = (grants: readonly Grant[]): ReadableRange[] =>
+		mergeRanges(grants.flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	let ranges = rangesOf([UNLIMITED]);
+	for (const { grants } of stoppedSharing(sensor)) ranges = intersectRanges(ranges, rangesOf(grants));
+	return ranges;
+}
+
+/** Whether the admin role covers no time at all, because the sensor is private, withdrawn or used for practice. */
+function isClosed({ rooms, visibility, wasWithdrawn }: SensorResource): boolean {
+	if (visibility === "private" || wasWithdrawn === true) return true;
+	for (const [room] of rooms) if (room.practiceOf !== undefined) return true;
+	return false;
+}
+
+/** Returns each sharing that has had a stop. The grants to everyone keep a pause even after its room is deleted. */
+function stoppedSharing({ owner, publicSharing, rooms }: SensorResource): Sharing[] {
+	const stopped = publicSharing === undefined ? [] : [publicSharing];
+	for (const [, sharing] of rooms) if (sharing.wasStopped && sharing.owner === owner) stopped.push(sharing);
+	return stopped;
+}
