@@ -387,7 +387,9 @@ describe("backup and restore", () => {
 	}
 
 	it("writes to and reads from a shared folder", () =>
-		expectRoundTrip(new FolderStorage(folder(), { clock: systemClock, cacheFolder: folder() })));
+		expectRoundTrip(
+			new FolderStorage(folder(), { clock: systemClock, cacheFolder: folder(), timeoutMs: 25_000 }),
+		));
 
 	it.skipIf(SEAWEEDFS === undefined && !process.env.CI)("writes to and reads from S3", async () => {
 		const s3 = await launchSeaweedFs();
