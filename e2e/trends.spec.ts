@@ -6,6 +6,9 @@ const RAMP = { attribute_type: "respiration", sampling_rate: 10 };
 const HUMIDITY = { attribute_type: "humidity", sampling_rate: 10 };
 const SLOW = { attribute_type: "temperature", sampling_rate: 2 };
 
+/** The page also plots the derived breathing rate, which may be drawn first. */
+const SEAM = "breathing of seam";
+
 async function trendOf(page: Page, part: string): Promise<TrendReading | undefined> {
 	for (const [label, reading] of await readTrends(page)) if (label.includes(part)) return reading;
 	return undefined;
@@ -17,27 +20,28 @@ test("stored history and live samples join without gaps or duplicates", async ({
 	platform,
 }) => {
 	const sensor = await device({ id: "seam", attributes: { respiration: RAMP } });
-	const from = Date.now() - 240_000;
+	// The first sample must stay in the window of five minutes for as long as the test may take.
+	const from = Date.now() - 150_000;
 	// The server keeps one minute of a waveform in memory. Older samples come from the database.
 	sensor.play("respiration", (index) => index, from);
 	const path = "/api/sensors/seam/attributes/respiration/history";
 	const stored = async () => (await platform.api<{ samples: number }>(`${path}?from=${from}`)).samples;
-	await expect.poll(() => stored().catch(() => 0)).toBeGreaterThan(2390);
+	await expect.poll(() => stored().catch(() => 0)).toBeGreaterThan(1490);
 
 	await watchTrends(page);
 	await page.goto("/sensors/seam?window=300000");
-	await expect.poll(async () => (await trendOf(page, "of seam"))?.x.length ?? 0).toBeGreaterThan(2390);
+	await expect.poll(async () => (await trendOf(page, SEAM))?.x.length ?? 0).toBeGreaterThan(1490);
 	await page.reload();
-	await expect.poll(async () => (await trendOf(page, "of seam"))?.x.length ?? 0).toBeGreaterThan(2395);
-
-	const { x, y, gaps } = (await trendOf(page, "of seam"))!;
-	expect(gaps).toBe(0);
-	expect(y).toEqual(x.map((_, index) => index));
-	const steps = x.slice(1).map((time, index) => time - x[index]!);
-	expect(new Set(steps)).toEqual(new Set([100]));
-	await expect
-		.poll(async () => (await trendOf(page, "of seam"))?.y.at(-1) ?? 0)
-		.toBeGreaterThan(y.length + 10);
+	// The history and the live samples arrive in either order, and delayed live samples are briefly shown as a gap.
+	const indexAtReload = (Date.now() - from) / 100;
+	await expect(async () => {
+		const { x, y, gaps } = (await trendOf(page, SEAM))!;
+		expect(y.at(-1)).toBeGreaterThan(indexAtReload + 10);
+		expect(gaps).toBe(0);
+		expect(y).toEqual(x.map((_, index) => index));
+		const steps = x.slice(1).map((time, index) => time - x[index]!);
+		expect(new Set(steps)).toEqual(new Set([100]));
+	}).toPass({ timeout: 30_000 });
 });
 
 test("a trend breaks at a gap and counts it", async ({ page, device }) => {
