@@ -14,7 +14,7 @@ const SECRET_SIGNALS = ["fetal_movement", "tremor"];
 
 /** Generated IDs and codes, the server's address, and times from the database's clock. */
 const GENERATED = [
-	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|paired-[\w~.-]+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|127\.0\.0\.1:\d+/g,
+	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|paired-[\w~.-]+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|(127\.0\.0\.1|localhost):\d+/g,
 	/"(ip_address|expires_at|\w+ed_at)":"[^"]*"/g,
 ];
 
