@@ -20,6 +20,9 @@ type EditOf = (device: Device) => Edit | undefined;
 const ALL_TIME: Range = { from: 0, to: Number.MAX_SAFE_INTEGER };
 const SHIFTS_MS = [-2 * DAY_MS, -HOUR_MS, -3 * MINUTE_MS, -20_000, -1, 20_000, 3 * MINUTE_MS, HOUR_MS];
 
+/** The server retains the original samples of this many rescalings per signal, and refuses another one. */
+const MAX_RESCALINGS = 5;
+
 const SCALES = [
 	{ factor: 0.1, offset: 0 },
 	{ factor: 1.8, offset: 0.25 },
@@ -84,6 +87,7 @@ export const EDITS: Readonly<Record<string, EditOf>> = {
 		const samples = ledger.within(range ?? ALL_TIME, signal);
 		return {
 			body: { attribute: signal, ...range, factor, offset },
+			mayConflict: ledger.entries.filter(({ kind }) => kind === "rescale").length >= MAX_RESCALINGS,
 			apply: ({ edit }) => ledger.rescale(edit.id, samples, factor, offset),
 		};
 	},

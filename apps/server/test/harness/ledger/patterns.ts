@@ -97,7 +97,14 @@ export const PATTERNS = {
 		const byTime = Map.groupBy(levels, ({ time }) => Math.floor(time));
 		const times = [...byTime].filter(([, samples]) => samples.every(({ isEdited }) => isEdited));
 		const chosen = times.slice(0, 8).map(([time]) => time);
-		return { messages: [chosen.sort((a, b) => a - b).map((time) => level(device, time))] };
+		// A device that repeats its newest timestamp has a coarse clock, so the server spaces that sample.
+		const sent = ledger.samples.filter(({ signal }) => signal === "level").map(({ reading }) => reading.time);
+		const newest = Math.floor(Math.max(...sent));
+		const readingAt = (time: number): Reading => ({
+			...level(device, time),
+			...(time === newest && { slackMs: SPACING_MS }),
+		});
+		return { messages: [chosen.sort((a, b) => a - b).map(readingAt)] };
 	},
 } satisfies Record<string, (device: Device) => Upload>;
 
