@@ -21,9 +21,9 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	// Equal runs prove nothing unless the computations have produced values.
 	expect(text).toMatch(/^alert,.*"spike"/m);
 	expect(text).toMatch(/^synchrony,.*"index":-?\d/m);
-	expect(text).toMatch(/^email,[^]*above 34\.5 °C/m);
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
 	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
-	expect(text).toMatch(/^HTTP stream,[^]*"ecg_hrv"/m);
+	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);
 	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });
