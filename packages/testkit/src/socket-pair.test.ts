@@ -18,7 +18,9 @@ describe("socketPair", () => {
 		const [a, b] = socketPair();
 		a.end("question");
 		const received: string[] = [];
-		for await (const chunk of b) received.push(String(chunk));
+		// Async iteration would destroy the stream at its end.
+		b.on("data", (chunk) => received.push(String(chunk)));
+		await once(b, "end");
 		b.end("answer");
 		for await (const chunk of a) received.push(String(chunk));
 		expect(received).toEqual(["question", "answer"]);

@@ -14,9 +14,9 @@ it("lists every entry of DATA_DIR that the server's source names", () => {
 		),
 	);
 	// Stored files are backed up by their rows. Imports, the disk reserve and the NATS configuration do not survive a restart.
-	// A backup does not contain earlier backups.
+	// A backup does not contain earlier backups. The record of an exposure applies to this machine's proxy only.
 	expect(new Set(names)).toEqual(
-		new Set([...STATE, "backups", "blobs", "disk-reserve", "imports", "nats.conf"]),
+		new Set([...STATE, "backups", "blobs", "disk-reserve", "exposed.json", "imports", "nats.conf"]),
 	);
 });
 
