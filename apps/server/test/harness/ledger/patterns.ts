@@ -73,7 +73,9 @@ export const PATTERNS = {
 
 	"overlapping windows": (device) => {
 		const readings = backlog(device, 16, MINUTE_MS, device.rng.pick([0, hoursAgo(device)]));
-		return { messages: [0, 4, 8].map((first) => readings.slice(first, first + 8)) };
+		const windows = [0, 4, 8].map((first) => readings.slice(first, first + 8));
+		// A message that only repeats the newest sample is a new sample from a coarse clock.
+		return { messages: windows.filter(({ length }) => length > 1) };
 	},
 
 	"repeated points": (device) => {

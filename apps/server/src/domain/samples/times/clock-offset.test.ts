@@ -88,4 +88,10 @@ describe("send times", () => {
 		offset.observeSendTime(0, NOW + 10_000);
 		expect(offset.ms).toBe(offsetMs);
 	});
+
+	it("outweigh a few messages of a backlog that have the same delay by chance", () => {
+		const offset = new ClockOffset();
+		offset.observeSendTime(0, NOW);
+		expect(offsets(offset, Array(4).fill(HOUR_MS), 6_000)).toEqual([0, 0, 0, HOUR_MS]);
+	});
 });

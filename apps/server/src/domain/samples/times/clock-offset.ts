@@ -13,6 +13,9 @@ const ZONES_MS = 26 * HOUR_MS;
 /** For how many ms a delay must be steady to overrule a device's send times, or to change them. */
 const OVERRULE_MS = 5_000;
 
+/** How many frames must have that delay to overrule send times. Two messages of a backlog can have it by chance. */
+const OVERRULE_FRAMES = 4;
+
 /**
  * Server time minus device time, as far as there is evidence for it. An old sample is none. The evidence is:
  *
@@ -105,7 +108,8 @@ export class ClockOffset {
 
 	#isSetBack(delayMs: number, arrived: number): boolean {
 		const steadyMs = this.#late.observe(delayMs, arrived);
-		if (this.#sendTimes === "believed") return steadyMs >= OVERRULE_MS;
+		const overrules = steadyMs >= OVERRULE_MS && this.#late.frames >= OVERRULE_FRAMES;
+		if (this.#sendTimes === "believed") return overrules;
 		// A backlog also passes through the present time of other zones, but rarely starts there.
 		const isFirst = !this.#wasLate;
 		this.#wasLate = true;

@@ -34,6 +34,11 @@ export class SteadyDelay {
 		this.#frames = before.#frames;
 	}
 
+	/** The number of frames in the current run. */
+	get frames(): number {
+		return this.#frames;
+	}
+
 	/** Ends the current run. */
 	reset(): void {
 		this.#frames = 0;
