@@ -82,7 +82,10 @@ describe.skipIf(problem !== undefined)(
 			expect((await fetchFiles(link, "../secret")).code).toBe(64);
 		});
 
-		it.skipIf(!hasCommit(RELEASE_1_1))("serves a peer of version 1.1 through the home server", async () => {
+		// The release has other dependencies, so the test installs them.
+		const withRelease = { skip: !hasCommit(RELEASE_1_1), timeout: 300_000 };
+
+		it("serves a peer of version 1.1 through the home server", withRelease, async () => {
 			const folder = path.join(home.rig.dataDir, "release");
 			mkdirSync(folder);
 			installRelease(RELEASE_1_1, folder);
