@@ -99,13 +99,8 @@ export const PATTERNS = {
 		const byTime = Map.groupBy(levels, ({ time }) => Math.floor(time));
 		const times = [...byTime].filter(([, samples]) => samples.every(({ isEdited }) => isEdited));
 		const chosen = times.slice(0, 8).map(([time]) => time);
-		// A device that repeats its newest timestamp has a coarse clock, so the server spaces that sample.
-		const sent = ledger.samples.filter(({ signal }) => signal === "level").map(({ reading }) => reading.time);
-		const newest = Math.floor(Math.max(...sent));
-		const readingAt = (time: number): Reading => ({
-			...level(device, time),
-			...(time === newest && { slackMs: SPACING_MS }),
-		});
+		// The server spaces a sample that has the timestamp of the newest sample, or of the last late one.
+		const readingAt = (time: number): Reading => ({ ...level(device, time), slackMs: SPACING_MS });
 		return { messages: [chosen.sort((a, b) => a - b).map(readingAt)] };
 	},
 } satisfies Record<string, (device: Device) => Upload>;
