@@ -208,6 +208,8 @@ test("an annotation counts as saved on this device only after the browser has co
 	await expect(status).toHaveText(ON_DEVICE);
 	await page.reload();
 	await expect(page.getByTestId("marked")).toHaveCount(4);
+	await platform.launch();
+	await expect(status).toHaveText("Saved");
 });
 
 test("an annotation about a sensor is shown live, and keeps its text while the server is down", async ({
