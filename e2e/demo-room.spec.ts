@@ -13,7 +13,9 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 	await page.goto("/");
 	await page.getByRole("link", { name: "Open a report" }).click();
 	const outcome = page.getByTestId("report-outcome");
-	await expect(outcome.getByRole("link", { name: /Simulated \d.*% was \d+/ })).toHaveCount(6);
+	await expect(outcome.getByRole("link", { name: /Simulated \d \d+.%/ })).toHaveCount(6);
+	// The simulated signals depend on the time. The fourth person may not have followed the pacer in any earlier session.
+	await expect(outcome.getByRole("link", { name: /Simulated [12356] \d+.% was \d+/ })).toHaveCount(5);
 	expect(await graveFindings(page)).toEqual([]);
 	await outcome.getByRole("link", { name: "Simulated 3" }).click();
 	await expect(outcome).toContainText(/Coherence: High.*Last time/s);
