@@ -99,8 +99,12 @@ export const PATTERNS = {
 		const byTime = Map.groupBy(levels, ({ time }) => Math.floor(time));
 		const times = [...byTime].filter(([, samples]) => samples.every(({ isEdited }) => isEdited));
 		const chosen = times.slice(0, 8).map(([time]) => time);
-		// The server spaces a sample that has the timestamp of the newest sample, or of the last late one.
-		const readingAt = (time: number): Reading => ({ ...level(device, time), slackMs: SPACING_MS });
+		const newest = Math.floor(Math.max(...levels.map(({ reading }) => reading.time)));
+		// The server spaces a sample that has the timestamp of the last late sample, or of the newest one.
+		const readingAt = (time: number, index: number): Reading => {
+			const mayBeSpaced = index === 0 || time >= newest;
+			return { ...level(device, time), ...(mayBeSpaced && { slackMs: SPACING_MS }) };
+		};
 		return { messages: [chosen.sort((a, b) => a - b).map(readingAt)] };
 	},
 } satisfies Record<string, (device: Device) => Upload>;
