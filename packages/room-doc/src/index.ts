@@ -6,6 +6,7 @@ export { namesSensor, RoomDoc } from "./room-doc.ts";
 export type {
 	EphemeralRoom,
 	Listed,
+	ListedRecording,
 	Participant,
 	Playlist,
 	Register,

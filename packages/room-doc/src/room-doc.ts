@@ -10,7 +10,7 @@ import { proofOfRemoval, proofOfWriting, type Signer } from "./annotation-proof.
 import { keysOfNewMaps, writesText } from "./epochs/automerge-doc.ts";
 import type { DocChange } from "./epochs/take-changes.ts";
 import { isAnnotation, ROOM_MODEL } from "./room-model.ts";
-import type { EphemeralRoom, Listed, SharedRoom } from "./room-state.ts";
+import type { EphemeralRoom, Listed, ListedRecording, RecordingEntry, SharedRoom } from "./room-state.ts";
 import { type DocOptions, SyncedDoc } from "./synced-doc.ts";
 import type { Difference } from "./values/differences.ts";
 import type { Json } from "./values/json.ts";
@@ -98,6 +98,21 @@ export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom> {
 						return isAnnotation(value) ? value : undefined;
 					});
 		return created;
+	}
+
+	/** The attached recordings by id, without the removed ones. */
+	get recordings(): Map<string, ListedRecording> {
+		const listed = new Map<string, ListedRecording>();
+		for (const [id, entry] of Object.entries(this.state.recordings ?? {}))
+			if (!("is_removed" in entry)) listed.set(id, entry);
+		return listed;
+	}
+
+	/** Sets the entry of an attached recording, or deletes it if undefined. */
+	setRecording(id: string, entry: RecordingEntry | undefined): void {
+		const value = entry as Json | undefined;
+		if (this.state.recordings !== undefined) this.set(["recordings", id], value);
+		else if (value !== undefined) this.set(["recordings"], { [id]: value });
 	}
 
 	/** Returns the items of a playlist in order. */

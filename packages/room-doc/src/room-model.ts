@@ -7,7 +7,15 @@ import type {
 	PlayerState,
 	Point,
 } from "@sensocto/protocol";
-import type { EphemeralRoom, Listed, Participant, Register, SharedRoom } from "./room-state.ts";
+import type {
+	EphemeralRoom,
+	Listed,
+	ListedRecording,
+	Participant,
+	RecordingEntry,
+	Register,
+	SharedRoom,
+} from "./room-state.ts";
 import type { DocModel } from "./synced-doc.ts";
 import {
 	type Guard,
@@ -19,6 +27,7 @@ import {
 	isOptional,
 	isText,
 } from "./values/guards.ts";
+import { isMap } from "./values/json.ts";
 import { readEntries, readOnce } from "./values/read-once.ts";
 
 const NEVER = { updated_by: null, updated_at: 0 };
@@ -96,6 +105,22 @@ const isParticipant = isObject<Participant>({
 	last_seen: isNumber,
 });
 
+const isListedRecording = isObject<ListedRecording>({
+	source: isText,
+	name: isText,
+	author_name: isText,
+	from: isNumber,
+	to: isNumber,
+	hash: isText,
+	size: isNumber,
+});
+
+const isRecordingEntry: Guard<RecordingEntry> = (value): value is RecordingEntry =>
+	isMap(value) && "is_removed" in value
+		? value.is_removed === true && isText(value.source)
+		: isListedRecording(value);
+
+const readRecordings = readEntries(isRecordingEntry);
 const readMediaItems = readEntries(isMediaItem);
 const readObject3DItems = readEntries(isObject3DItem);
 const readAnnotations = readEntries(isAnnotation);
@@ -114,10 +139,11 @@ const readObject3D = readOnce(({ items, player }) => ({
 
 /** Reads and validates a room's document. */
 export const ROOM_MODEL: DocModel<SharedRoom, EphemeralRoom> = {
-	read: ({ annotations, media, object_3d }) => ({
+	read: ({ annotations, media, object_3d, recordings }) => ({
 		media: readMedia(media),
 		object_3d: readObject3D(object_3d),
 		annotations: readAnnotations(annotations),
+		...(isMap(recordings) && { recordings: readRecordings(recordings) }),
 	}),
 	readEphemeral: ({ participants, ticks }) => ({
 		participants: readParticipants(participants),

@@ -33,12 +33,31 @@ export interface Participant extends Omit<PresentPerson, "id"> {
 	readonly last_seen: number;
 }
 
+/** A file with one person's part of a recording. It names no sensor. */
+export interface ListedRecording {
+	/** URL path of the file. It contains the room's id on the server that has attached the file. */
+	readonly source: string;
+	readonly name: string;
+	readonly author_name: string;
+	/** Milliseconds since 1970. */
+	readonly from: number;
+	readonly to: number;
+	/** The BLAKE3 hash of the file, and its size in bytes. */
+	readonly hash: string;
+	readonly size: number;
+}
+
+/** An attached recording, or the marker of a removed one. The server that has attached it deletes the marker. */
+export type RecordingEntry = ListedRecording | { readonly source: string; readonly is_removed: true };
+
 /** The persistent shared state of a room. */
 export interface SharedRoom {
 	readonly media: Playlist<MediaItem, PlayerState>;
 	readonly object_3d: Playlist<Object3DItem, Object3DState>;
 	/** By id. */
 	readonly annotations: Readonly<Record<string, Annotation>>;
+	/** By id. Absent until the first one is attached, because a new document must be the same in every version. */
+	readonly recordings?: Readonly<Record<string, RecordingEntry>>;
 }
 
 /** Shared state that expires and is never stored in the document. */

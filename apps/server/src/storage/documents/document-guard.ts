@@ -6,6 +6,7 @@ import { proofOfRemoval, proofOfWriting } from "@sensocto/room-doc";
 import { z } from "zod";
 import type { ListState } from "./document-messages.ts";
 import { changeList, LISTS, listChange, readList } from "./list-changes.ts";
+import { restoreRecordings } from "./recording-changes.ts";
 
 /** Maximum number of annotations in a room. */
 export const MAX_ANNOTATIONS = 10_000;
@@ -82,6 +83,8 @@ export class DocumentGuard {
 		} finally {
 			for (const end of ends) end();
 		}
+		// Clients attach and remove recordings through the REST API, which checks their sensors.
+		if (writer.kind !== "peer") restoreRecordings(doc, before.recordings);
 		const parts = this.#checkAnnotations(writer, before.annotations, ids, changes);
 		for (const old of lists)
 			if (doc.state[old.list] !== before[old.list]) parts.set(old.list, this.#checkList(writer, review, old));

@@ -8,6 +8,7 @@ import type {
 } from "@sensocto/protocol";
 import type { Access } from "@sensocto/room-doc";
 import type { DocumentWriter } from "./document-guard.ts";
+import type { OwnRecordings } from "./recording-changes.ts";
 import type { RoomTicket } from "./tickets/room-ticket.ts";
 
 /** A playlist and its player state. */
@@ -37,7 +38,9 @@ export type DocumentCall =
 	| { readonly kind: "change list"; readonly change: ListChange }
 	| { readonly kind: "put annotations"; readonly annotations: readonly Annotation[] }
 	| { readonly kind: "remove annotation"; readonly id: string }
-	/** Removes the playlist entries that play these files. */
+	/** Returns the attached recordings by id, after it has made this server's entries equal to `own`, if given. */
+	| { readonly kind: "list recordings"; readonly own?: OwnRecordings }
+	/** Removes the playlist entries and the attached recordings that use these files. */
 	| { readonly kind: "remove files"; readonly sources: readonly string[] }
 	/** Discards the change history, which still contains deleted content. */
 	| { readonly kind: "forget history" }

@@ -16,6 +16,12 @@ import { changeList, LISTS, readList, removeSources, storedList } from "./list-c
 import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
 import { rootDigest } from "./peers/peer-list.ts";
 import { Quarantine } from "./quarantine.ts";
+import {
+	type ListedRecordings,
+	type OwnRecordings,
+	projectRecordings,
+	removeRecordings,
+} from "./recording-changes.ts";
 import type { RoomTables } from "./room-tables.ts";
 import { SharedPresence } from "./shared-presence.ts";
 import { TableMirror } from "./table-mirror.ts";
@@ -150,6 +156,7 @@ export class DocumentSyncWorker implements Worker {
 		if (claim === undefined) return scope.done();
 		scope.defer(() => void claim.release(this.#storing));
 		scope.defer(() => this.#peers?.close());
+		tables.followRecordings?.(this.#roomId, this.#doc.state.recordings !== undefined);
 		if (ticket !== undefined) this.#follow(ticket, peerList);
 	}
 
@@ -238,6 +245,8 @@ export class DocumentSyncWorker implements Worker {
 				this.#guard.removed(call.id);
 				doc.removeAnnotation(call.id);
 				return this.#storing;
+			case "list recordings":
+				return this.#listRecordings(call.own);
 			case "remove files":
 				return this.#removeFiles(call.sources);
 			case "forget history":
@@ -291,6 +300,7 @@ export class DocumentSyncWorker implements Worker {
 		for (const key of this.#changedParts) {
 			const [part, id] = key.split("/");
 			if (part === "participants") this.#publish({ kind: "people", people: this.#presence.elsewhere });
+			if (part === "recordings") tables.followRecordings?.(this.#roomId, true);
 			const list = LISTS.find((each) => each === part);
 			if (list !== undefined) {
 				const state = this.#readList(list);
@@ -369,7 +379,17 @@ export class DocumentSyncWorker implements Worker {
 	#removeFiles(sources: readonly string[]): Promise<void> {
 		if (this.#ticket?.rights === "read") return this.#storing;
 		for (const list of LISTS) if (removeSources(this.#doc, list, sources)) this.#markChanged([list]);
+		if (removeRecordings(this.#doc, sources)) this.#markChanged(["recordings"]);
 		return this.#storing;
+	}
+
+	async #listRecordings(own: OwnRecordings | undefined): Promise<ListedRecordings> {
+		// Another node may have changed the caller's list meanwhile, so every change causes one more comparison.
+		if (own !== undefined && this.#ticket?.rights !== "read" && projectRecordings(this.#doc, own))
+			this.#markChanged(["recordings"]);
+		const listed = Object.fromEntries(this.#doc.recordings);
+		await this.#storing;
+		return listed;
 	}
 
 	#store(changes: readonly DocChange[]): void {

@@ -30,6 +30,8 @@ export interface RoomTables {
 	validList(state: ListState): ListState;
 	/** Stores the name that the room has on its leader. */
 	storeName(roomId: string, name: string): void;
+	/** Reports that a document was opened, or that its attached recordings have changed. */
+	followRecordings?(roomId: string, hasRecordings: boolean): void;
 	storeList(roomId: string, list: StoredList): void;
 	/**
 	 * Stores an annotation, or deletes it if null. An annotation about a sensor is not deleted, because it outlives its
