@@ -1,5 +1,5 @@
 import type { AttributeSummary } from "@sensocto/protocol";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { AUTH_REQUIRED, Caller } from "./harness/access-fixture.ts";
 import { queryDatabase } from "./harness/query-database.ts";
 import { TestServer, temporaryDirectory } from "./launch-server.ts";
@@ -102,4 +102,13 @@ it("offers the recipe of a device with the same fields to its owner alone", asyn
 	expect(await offers(ann, "tank-2")).toMatchObject([{ sensor_name: "tank-1", recipe: { columns } }]);
 	expect(await offers(ann, "scale")).toEqual([]);
 	expect(await offers(bob, "tank-3")).toEqual([]);
+});
+
+it("stores the recipe of a sensor whose first message arrives just before a shutdown", async () => {
+	const first = await TestServer.launch();
+	await new Caller(first, "").ok("POST", "/api/sensors/last/data", { gap_mm: 3 });
+	const second = await first.restart();
+	onTestFinished(() => second.stop());
+	const { recipe } = await new Caller(second, "").ok("GET", "/api/sensors/last/recipe");
+	expect(recipe).toMatchObject({ rules: "1.3", columns: { gap_mm: { unit: "mm" } } });
 });

@@ -30,7 +30,7 @@ describe.each<Identity>([
 		const inOutage = async (afterMs = 0) => {
 			database.isUp = false;
 			await clock.advance(afterMs);
-			await recent.maintain();
+			await recent.maintain().catch((error) => expect(error.code).toBe(DOWN));
 			return recent.verify("a=", read).catch((error) => error.code);
 		};
 		return { clock, database, inOutage, recent, revocations, row };

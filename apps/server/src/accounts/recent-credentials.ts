@@ -121,32 +121,31 @@ export class RecentCredentials {
 	/** Forgets the credentials that have become invalid. Await it before acknowledging a revocation. Never rejects. */
 	recheck(): Promise<void> {
 		this.#requested++;
-		return this.#check();
+		// `maintain` repeats a failed check.
+		return this.#check().catch(() => {});
 	}
 
-	/** Forgets the credentials that are no longer recent, and retries the work that an outage has prevented. */
+	/**
+	 * Forgets the credentials that are no longer recent, and retries the work that an outage has prevented.
+	 * @throws SensoctoError `storage_unavailable`
+	 */
 	readonly maintain: () => Promise<void> = coalesce(async () => {
 		for (const [key, usedAt] of this.#idle) {
 			if (usedAt + RECENT_MS > this.#context.clock.now() && this.#idle.size <= MAX_IDLE) break;
 			this.#forget(key);
 		}
 		if (this.#checked < this.#requested) await this.#check();
-		try {
-			for (const [key, who] of this.#signedOut) {
-				await this.#context.deleteSession(who);
-				this.#forget(key);
-				this.#signedOut.delete(key);
-			}
-		} catch {
-			// The database layer logs the outage, and the next call retries.
+		for (const [key, who] of this.#signedOut) {
+			await this.#context.deleteSession(who);
+			this.#forget(key);
+			this.#signedOut.delete(key);
 		}
 	});
 
 	readonly #check = coalesce(async () => {
 		const requested = this.#requested;
 		const entries = [...this.#entries];
-		const valid = await this.#context.validOf(entries.map(([, { name }]) => name)).catch(() => undefined);
-		if (valid === undefined) return;
+		const valid = await this.#context.validOf(entries.map(([, { name }]) => name));
 		for (const [key, { name }] of entries) if (!valid.has(name)) this.#forget(key);
 		this.#checked = requested;
 	});

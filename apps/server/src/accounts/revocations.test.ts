@@ -30,7 +30,7 @@ it("drops unused tokens, and keeps connections open while validity cannot be che
 	const ended: string[] = [];
 	const revocations = new Revocations(() => Promise.reject(new Error("the database is away")));
 	const release = revocations.watch("a", () => ended.push("a"));
-	await revocations.check();
+	await expect(revocations.check()).rejects.toThrow("the database is away");
 	expect(ended).toEqual([]);
 	release();
 	release();

@@ -40,16 +40,11 @@ export class Revocations {
 		return (await this.#validOf([token])).has(token);
 	}
 
-	/** Checks all tokens in use. */
+	/** Checks all tokens in use. @throws SensoctoError `storage_unavailable` */
 	async check(): Promise<void> {
 		const tokens = [...this.#opened.keys()];
 		if (tokens.length === 0) return;
-		let valid: ReadonlySet<string>;
-		try {
-			valid = await this.#validOf(tokens);
-		} catch {
-			return; // The database layer logs the outage, and the next check retries.
-		}
+		const valid = await this.#validOf(tokens);
 		for (const token of tokens) {
 			if (valid.has(token)) continue;
 			for (const end of [...(this.#opened.get(token) ?? [])]) end();

@@ -1,7 +1,6 @@
 import { LOBBY_ROOM_ID, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
-import type { Logger } from "pino";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
@@ -25,7 +24,6 @@ export interface ErasureContext {
 	readonly files: Pick<FileErasure, "erase">;
 	/** Resolves once all nodes have stored what their devices have sent. */
 	readonly flushHistory: () => Promise<void>;
-	readonly log: Logger;
 	readonly mailbox: { forget(email: string): void };
 	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
 	/** Reloads the cached rows that the rules have changed, given the person's sensors. */
@@ -75,19 +73,21 @@ export class Erasure {
 		await this.#removeAnnotations("sensor_id", [sensorId]);
 	}
 
-	/** Runs the queued erasures that are due. One that fails stays in the queue. */
-	readonly run = coalesce(async () => {
-		const { clock, log } = this.#context;
+	/** Runs the queued erasures that are due. Returns the errors of those that failed, which stay in the queue. */
+	readonly run = coalesce(async (): Promise<unknown[]> => {
+		const { clock } = this.#context;
 		const due = this.#kysely
 			.selectFrom("erasures")
 			.selectAll()
 			.where((is) => is("repeat_at", "is", null).or("repeat_at", "<=", new Date(clock.now())));
-		const failed = (err: unknown): void => log.warn({ err }, "failed to complete an erasure; will retry");
+		const errors: unknown[] = [];
+		const failed = (error: unknown): void => void errors.push(error);
 		for (const erasure of await due.where("kind", "<>", "document history").execute())
 			await this.#pass(erasure).catch(failed);
 		const rooms = await due.where("kind", "=", "document history").execute();
 		for (const [roomId, rows] of Map.groupBy(rooms, ({ subject_ids }) => subject_ids[0]!))
 			await this.#forgetHistory(roomId, rows).catch(failed);
+		return errors;
 	});
 
 	async #pass({

@@ -43,7 +43,6 @@ export function erasurePart({ clock, log, parts }: Base, dependencies: Dependenc
 		ownership,
 		annotations: rooms.annotations,
 		clock,
-		log,
 		database: database.ref,
 		flushHistory: mirrors.flushHistory,
 		mailbox: mail.mailbox,
@@ -55,7 +54,11 @@ export function erasurePart({ clock, log, parts }: Base, dependencies: Dependenc
 		},
 	});
 	const job = new Job({ name: "Erase deleted users and guests", everyMs: ERASE_EVERY_MS, clock, log });
-	const eraseQueued = async (): Promise<void> => (cluster.isLeader() ? erasure.run() : undefined);
+	const eraseQueued = async (): Promise<void> => {
+		if (!cluster.isLeader()) return;
+		const errors = await erasure.run();
+		if (errors.length > 0) throw errors[0];
+	};
 	/** After a failure, the job repeats the erasure. */
 	const eraseSoon = (): void => {
 		accounts.guestStore

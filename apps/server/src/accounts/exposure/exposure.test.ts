@@ -7,6 +7,7 @@ import { FakeClock } from "@sensocto/testkit";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { readConfig } from "../../config.ts";
 import { LocalBus } from "../../infrastructure/cluster/local-bus.ts";
+import { Retries } from "../../infrastructure/retries.ts";
 import { Exposure } from "./exposure.ts";
 import { readExposureRecord } from "./exposure-record.ts";
 
@@ -27,9 +28,13 @@ function temporaryFolder(): string {
 async function start(env: Record<string, string> = {}, bus = new LocalBus()) {
 	const clock = new FakeClock();
 	const config = readConfig({ DATA_DIR: temporaryFolder(), ...env });
-	const log = { error: vi.fn(), warn: vi.fn() };
-	const exposure = new Exposure({ bus, clock, config, log });
-	const children = [{ id: "Exposure", create: () => exposure }];
+	const log = { warn: vi.fn() };
+	const retries = new Retries(log);
+	const exposure = new Exposure({ bus, clock, config, log, retries });
+	const children = [
+		{ id: "Retries", create: () => retries },
+		{ id: "Exposure", create: () => exposure },
+	];
 	const supervisor = new Supervisor("test", { strategy: "one_for_one", clock }, children);
 	await supervisor.start();
 	onTestFinished(() => supervisor.stop());
@@ -70,7 +75,8 @@ it("closes although the record cannot be stored, and stores it later", async () 
 	const { clock, config, exposure, log } = await start({ DATA_DIR });
 	exposure.observe(proxied());
 	expect(exposure.isClosed).toBe(true);
-	expect(log.error).toHaveBeenCalledOnce();
+	await clock.advance(MINUTE_MS);
+	expect(log.warn).toHaveBeenLastCalledWith(expect.anything(), "a background step failed; retrying");
 	mkdirSync(DATA_DIR);
 	await clock.advance(MINUTE_MS);
 	expect(readExposureRecord(config)?.origin).toBe(ORIGIN);

@@ -3,6 +3,7 @@ import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import { openTo } from "../open-mode.ts";
 import {
 	type ExposureConfig,
@@ -15,15 +16,13 @@ import { type ObservedRequest, proxiedOriginOf } from "./proxied-page.ts";
 
 const TOPIC = "exposure";
 
-/** Interval at which a record that could not be stored is written again, in ms. */
-const RETRY_MS = 10_000;
-
 /** Dependencies of {@link Exposure}. */
 export interface ExposureContext {
 	readonly bus: Bus;
 	readonly clock: Clock;
 	readonly config: ExposureConfig;
-	readonly log: Pick<Logger, "error" | "warn">;
+	readonly log: Pick<Logger, "warn">;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /**
@@ -40,7 +39,6 @@ export class Exposure implements Worker {
 	/** False if every client needs a credential anyway, or if the operator has opened the server to all. */
 	readonly #canClose: boolean;
 	#record: ExposureRecord | undefined;
-	#unsaved: ExposureRecord | undefined;
 
 	constructor(context: ExposureContext) {
 		const open = openTo(context.config);
@@ -62,7 +60,6 @@ export class Exposure implements Worker {
 		const { bus, config } = this.#context;
 		this.#record ??= readExposureRecord(config);
 		scope.defer(bus.subscribe(TOPIC, (message) => this.#close((message as { origin: string }).origin)));
-		scope.every(RETRY_MS, () => this.#save());
 	}
 
 	/** Closes the server if a request reveals a proxy. */
@@ -83,26 +80,16 @@ export class Exposure implements Worker {
 
 	#close(origin: string): void {
 		if (!this.#canClose || this.isClosed) return;
-		const { config, log } = this.#context;
+		const { clock, config, log, retries } = this.#context;
 		const record = { origin, file: exposureFile(config) };
 		this.#record = record;
-		this.#unsaved = record;
 		log.warn(
 			{ origin },
 			"the server is exposed through a proxy, and now requires credentials; run `sensocto doctor`",
 		);
-		this.#save();
+		void retries.run("store that the server is exposed", async () =>
+			writeExposureRecord(record, clock.now()),
+		);
 		this.#listeners.emit(record);
-	}
-
-	#save(): void {
-		if (this.#unsaved === undefined) return;
-		const { clock, log } = this.#context;
-		try {
-			writeExposureRecord(this.#unsaved, clock.now());
-			this.#unsaved = undefined;
-		} catch (error) {
-			log.error({ err: error }, "failed to store that the server is exposed; a restart may open it again");
-		}
 	}
 }

@@ -12,7 +12,7 @@ interface Dependencies extends Pick<DomainParts, "attention" | "database" | "roo
 
 /** Recordings: named time ranges of sensors. */
 export function recordingsPart(
-	{ clock, log, parts, retries }: Base,
+	{ clock, parts, retries }: Base,
 	{
 		accounts: { onGone, roles },
 		attention,
@@ -25,9 +25,9 @@ export function recordingsPart(
 		clock,
 		database: database.ref,
 		attention: attention.table,
-		log,
 		ownership,
 		registry,
+		retries,
 		store,
 		identityOf: (id) => roles.identityOf(id),
 	});

@@ -4,6 +4,7 @@ import type { Recording } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, may, NO_HISTORY } from "../../policy/may.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
@@ -26,8 +27,8 @@ export interface RecordingsContext {
 	readonly database: DatabaseRef;
 	readonly attention: AttentionTable;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly log: { warn(fields: object, message: string): void };
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+	readonly retries: Pick<Retries, "run">;
 	readonly store: Pick<RoomStore, "find">;
 	/** Returns the current permissions of a user. */
 	readonly identityOf: (userId: string) => Identity;
@@ -60,9 +61,7 @@ export class Recordings implements Worker {
 		scope.defer(() => this.#setRunning([]));
 		scope.every(CHECK_MS, () => {
 			this.#update();
-			this.#storeOffsets().catch((err: unknown) =>
-				this.#context.log.warn({ err }, "failed to store clock offsets; retrying"),
-			);
+			void this.#context.retries.run("store the clock offsets of recordings", this.#storeOffsets);
 		});
 		await this.load();
 	}

@@ -84,7 +84,7 @@ export function roomsPart(
 	const grants = new GrantStore({
 		...sensorIndex,
 		clock,
-		log,
+		retries,
 		rows: rows.grants,
 		store,
 		firstStored: (sensorId, range) => firstTimeOfSensor(history.reader, sensorId, range),

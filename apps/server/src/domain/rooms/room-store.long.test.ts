@@ -91,21 +91,21 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		ownership: { ...ownedBy({}), change: async () => {} },
 		registry: { lookup: () => undefined },
 	};
+	/** The background steps, which a test runs when its outage is over. */
+	const steps: (() => Promise<unknown>)[] = [];
+	const retries = { run: async (_name: string, step: () => Promise<unknown>) => void steps.push(step) };
 	const grants = new GrantStore({
 		firstStored: async () => Number.POSITIVE_INFINITY,
 		...sensors,
 		clock,
-		log: { warn: () => {} },
+		retries,
 		rows: rows.grants,
 		store,
 		stored: { find: async () => [] },
 	});
-	/** The background steps, which a test runs when its outage is over. */
-	const steps: (() => Promise<unknown>)[] = [];
-	const retries = { run: async (_name: string, step: () => Promise<unknown>) => void steps.push(step) };
 	const memberships = new Memberships({ clock, retries, rows, store });
 	const sharing = new RoomSharing({ ...sensors, grants, memberships, rows, store });
-	return { clock, codes, follow, memberships, rows, shared, sharing, steps, store };
+	return { clock, codes, follow, grants, memberships, rows, shared, sharing, steps, store };
 }
 
 /** Returns the fields of a room that must be equal in memory and in the database. */
@@ -369,6 +369,28 @@ describe("RoomStore", () => {
 		for (const step of near.steps) await step();
 		expect(await storedGuests()).toEqual(["guest_joins"]);
 		expect([...room.unstored]).toEqual(["guest_removed"]);
+	});
+
+	it("stores the visits that began or ended during an outage, unless another node has stored a pause", async () => {
+		const [near, far] = [await open(undefined, false), await open(undefined, false)];
+		const room = await near.store.make(accounts[0]!, DETAILS);
+		for (const sensorId of ["lamp", "clock"]) await near.sharing.beginVisit(room, sensorId);
+		const outage = vi
+			.spyOn(near.rows.grants, "lock")
+			.mockRejectedValue(new SensoctoError("storage_unavailable"));
+		await near.sharing.beginVisit(room, "belt");
+		for (const sensorId of ["lamp", "clock"]) await near.sharing.endVisit(room, sensorId);
+		outage.mockRestore();
+		await far.follow();
+		await far.grants.change(room.id, "clock", (before) => before && { ...before, isPaused: true });
+		for (const step of near.steps) await step();
+
+		const { sensors, sharing } = (await near.rows.read(room.id))[0]!;
+		expect([...room.unstored]).toEqual([]);
+		expect(room.sharing).toEqual(sharing);
+		expect([...sensors.keys()]).toEqual(["belt"]);
+		expect(sharing.get("lamp")?.leftAt).toEqual(expect.any(Number));
+		expect(sharing.get("clock")?.isPaused).toBe(true);
 	});
 
 	it("follows another node's event with one query, which restores the whole room", async () => {

@@ -96,8 +96,10 @@ export class UpgradeGate implements Worker {
 				"some new features stay off until the upgrade gate opens",
 			);
 		const check = async (): Promise<void> => {
-			// The database layer logs an outage.
-			const isOpen = await this.#tryOpen().catch(() => false);
+			const isOpen = await this.#tryOpen().catch((error: Error) => {
+				this.#waitsFor = error.message;
+				return false;
+			});
 			if (scope.signal.aborted) return;
 			if (isOpen) this.#isOpen = true;
 			else scope.after(CHECK_MS, check);

@@ -93,6 +93,7 @@ export function documentsPart(
 					supervisor,
 				),
 			],
+			jobs: [issuers.job],
 			pendingWrites: [issuers.unsaved, rights.unsavedRosters],
 			caches: {
 				room_tickets: (signatures) => issuers.load(signatures),

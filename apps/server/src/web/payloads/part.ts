@@ -1,4 +1,5 @@
 import type { Scope } from "@sensocto/supervision";
+import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { type Base, worker } from "../../part.ts";
 import type { WebParts } from "../web-parts.ts";
 import { AnnouncementStore } from "./announcement-store.ts";
@@ -11,14 +12,17 @@ import { Recipes } from "./recipes.ts";
 import { senderRecipes } from "./sender-recipes.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 
-type Dependencies = Pick<WebParts, "accounts" | "database" | "sensorIndex">;
+type Dependencies = Pick<WebParts, "accounts" | "database" | "history" | "sensorIndex">;
 
 const EXPIRE_MS = 600_000;
+
+/** Time for which a stopping server waits for the rows of new sensors, in ms. */
+const DRAIN_MS = 2_000;
 
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
 export function payloadsPart(
 	{ clock, log, parts, retries }: Base,
-	{ accounts, database, sensorIndex }: Dependencies,
+	{ accounts, database, history, sensorIndex }: Dependencies,
 ) {
 	const { given, ownership, registry, idResolver } = sensorIndex;
 	const mappings = new Mappings(database.ref, clock);
@@ -64,6 +68,9 @@ export function payloadsPart(
 		});
 	};
 	const stop = async (): Promise<void> => {
+		// A recipe needs its sensor's row, which the history inserts. If that fails, `writes.stop` reports the loss.
+		if (recipes.unsaved.size > 0)
+			await withTimeout(clock, DRAIN_MS, () => history.pool.drain()).catch(() => {});
 		for (const writes of pendingWrites) await writes.stop();
 	};
 	return parts.make(

@@ -16,7 +16,7 @@ interface Dependencies
 }
 
 /** Guided sessions: recordings in a room, with named phases. */
-export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependencies) {
+export function sessionsPart({ clock, log, parts, retries }: Base, dependencies: Dependencies) {
 	const { accounts, cluster, sensorIndex, rooms, sensors } = dependencies;
 	const { guests, roles, users } = accounts;
 	const { ownership, registry } = sensorIndex;
@@ -34,7 +34,7 @@ export function sessionsPart({ clock, log, parts }: Base, dependencies: Dependen
 	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
 	const sessions = new Sessions({ ...shared, ownership });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
-	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, log, recordings });
+	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
 	return parts.make(
 		{
 			workers: [worker("RunningSessions", () => running)],

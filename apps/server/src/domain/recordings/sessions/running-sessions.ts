@@ -1,8 +1,8 @@
 import { ListenerSet, progressOf, timelineOf } from "@sensocto/protocol";
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
-import type { Logger } from "pino";
 import { coalesce } from "../../../infrastructure/coalesce.ts";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { Room } from "../../rooms/room.ts";
@@ -11,16 +11,16 @@ import type { Recordings } from "../recordings.ts";
 import type { SessionRow } from "../tables.ts";
 import type { SessionEffects } from "./session-effects.ts";
 
-/** Interval for adding sensors that started late and for retrying failed writes, in ms. */
+/** Interval for adding sensors that started late, in ms. */
 const CHECK_MS = 1_000;
 
 /** Dependencies of {@link RunningSessions}. */
 export interface RunningSessionsContext {
 	readonly clock: Clock;
-	readonly log: Logger;
 	readonly effects: SessionEffects;
 	readonly isLeader: () => boolean;
 	readonly recordings: Pick<Recordings, "loaded" | "running">;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /** Follows the running sessions. Every node notifies its own clients; only the cluster's leader applies the effects. */
@@ -62,7 +62,7 @@ export class RunningSessions implements Worker {
 	}
 
 	#check(scope: Scope): void {
-		const { clock, effects, isLeader, log, recordings } = this.#context;
+		const { clock, isLeader, recordings, retries } = this.#context;
 		const before = this.#rows;
 		const rows = recordings.running.filter(isSession);
 		const now = clock.now();
@@ -75,10 +75,15 @@ export class RunningSessions implements Worker {
 		if (!isLeader()) return;
 		for (const row of before.values())
 			if (this.#rows.get(row.room_id)?.id !== row.id)
-				effects
-					.ended(row)
-					.catch((error: unknown) => log.warn({ err: error, id: row.id }, "failed to stop the pacer"));
+				void retries.run(`stop the pacer of session ${row.id}`, () => this.#stopPacer(row));
 		scope.run(this.#applyEffects());
+	}
+
+	async #stopPacer(ended: SessionRow): Promise<void> {
+		const next = this.#rows.get(ended.room_id);
+		// A late retry must not stop a pacer that the room's next session has started.
+		if (next !== undefined && next.announced_phases > 0) return;
+		await this.#context.effects.ended(ended);
 	}
 
 	/** Reports the rooms whose session was reloaded, or has entered another phase or ended since the last check. */
@@ -95,15 +100,16 @@ export class RunningSessions implements Worker {
 	}
 
 	readonly #applyEffects = coalesce(async () => {
-		const { effects, log } = this.#context;
-		await Promise.all(
-			Array.from(this.#rows.values(), (row) =>
-				effects
-					.apply(row)
-					.catch((error: unknown) =>
-						log.warn({ err: error, id: row.id }, "failed to update a session; retrying"),
-					),
-			),
+		const { retries } = this.#context;
+		const steps = Array.from(this.#rows.values(), ({ id, room_id }) =>
+			retries.run(`update session ${id}`, () => this.#update(room_id, id)),
 		);
+		await Promise.all(steps);
 	});
+
+	async #update(roomId: string, sessionId: string): Promise<void> {
+		const { effects, isLeader } = this.#context;
+		const row = this.#rows.get(roomId);
+		if (row?.id === sessionId && isLeader()) await effects.apply(row);
+	}
 }

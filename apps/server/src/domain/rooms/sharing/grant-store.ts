@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Kysely } from "kysely";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { ChangeWithGrants, Ownership } from "../../sensor-index/ownership.ts";
@@ -20,8 +21,8 @@ export type SharingChange = (sharing: Sharing | undefined, now: Moment) => Shari
 
 /** Dependencies of {@link GrantStore}. */
 export interface GrantStoreContext extends MomentContext {
-	readonly log: { warn(fields: object, message: string): void };
 	readonly ownership: Pick<Ownership, "change" | "resource">;
+	readonly retries: Pick<Retries, "run">;
 	readonly rows: GrantRows;
 	readonly store: Pick<RoomStore, "all" | "enqueue" | "find" | "follow" | "setSharing">;
 }
@@ -50,7 +51,8 @@ export class GrantStore {
 	/**
 	 * Changes a sensor's state in one room.
 	 *
-	 * @param worksInOutage Whether the change applies in memory if it cannot be stored, as a device's visit must.
+	 * @param worksInOutage Whether the change applies in memory and is stored later if it cannot be stored now, as a
+	 * device's visit must.
 	 * @throws SensoctoError `room_full`, `storage_unavailable`, or the error thrown by `change`
 	 */
 	async change(
@@ -59,7 +61,7 @@ export class GrantStore {
 		change: SharingChange,
 		worksInOutage = false,
 	): Promise<void> {
-		const { log, rows, store } = this.#context;
+		const { retries, rows, store } = this.#context;
 		await store.enqueue(roomId, async () => {
 			const now = await momentOf(this.#context, sensorId);
 			const room = store.find(roomId);
@@ -84,9 +86,9 @@ export class GrantStore {
 				result = next(inMemory(room, sensorId), false);
 				if (result[1] === undefined) return;
 				room.unstored.add(sensorId);
-				log.warn(
-					{ err: error },
-					"failed to store a sensor's visit; it applies on this node until its next restart",
+				// Awaiting the step would deadlock, because it queues behind this change.
+				void retries.run(`store the visit of sensor ${sensorId} in room ${roomId}`, () =>
+					store.enqueue(roomId, () => this.#storeLate(roomId, sensorId)),
 				);
 			}
 			// The stored state can differ from this node's memory even if the change did nothing.
@@ -170,6 +172,25 @@ export class GrantStore {
 			return changesPublic || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
 		};
 		return this.#context.rows.lock(sensorId, write, db);
+	}
+
+	/** Stores a visit that applies only in memory. A stop that another node has stored meanwhile wins. */
+	async #storeLate(roomId: string, sensorId: string): Promise<void> {
+		const { rows, store } = this.#context;
+		const room = store.find(roomId);
+		if (!room?.unstored.has(sensorId)) return;
+		const now = await momentOf(this.#context, sensorId);
+		const sharing = await rows.lock(sensorId, async (transaction) => {
+			const [stored] = await transaction.read(roomId);
+			const before = (await this.#read(transaction, sensorId, roomId)).get(roomId) ?? NONE;
+			const after = this.#apply(sensorId, before, (same) => same, now, transaction.isPrivate);
+			const event = eventOf(sensorId, stored?.sharing, after);
+			if (event !== undefined) await transaction.write(roomId, after, event);
+			return after;
+		});
+		room.unstored.delete(sensorId);
+		const event = eventOf(sensorId, room.sharing.get(sensorId), sharing);
+		if (event !== undefined) await store.setSharing(room, sensorId, sharing, event);
 	}
 
 	async #load(sensorId: string, events: ReadonlyMap<string, RoomEvent>): Promise<void> {

@@ -3,6 +3,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { Job } from "../../../infrastructure/job.ts";
 import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import type { RoomTicketsTable } from "../tables.ts";
 import type { RoomTicket } from "./room-ticket.ts";
@@ -39,12 +40,14 @@ export interface TicketIssuersContext {
 export class TicketIssuers implements Worker {
 	/** Signatures whose revocation is not stored yet. */
 	readonly unsaved: PendingWrites<string>;
+	readonly job: Job;
 	readonly #context: TicketIssuersContext;
 	/** By signature. */
 	readonly #tickets = new Map<string, Selectable<RoomTicketsTable>>();
 
 	constructor(context: TicketIssuersContext) {
 		this.#context = context;
+		this.job = new Job({ name: "Check the issuers of room tickets", everyMs: CHECK_MS, ...context });
 		this.unsaved = new PendingWrites({
 			name: "Ticket revocations",
 			log: context.log,
@@ -56,8 +59,7 @@ export class TicketIssuers implements Worker {
 		this.unsaved.start(scope);
 		await this.load();
 		await this.check();
-		// A failed check is repeated after a second, and `unsaved` reports a failed write.
-		scope.every(CHECK_MS, () => this.check().catch(() => {}));
+		this.job.start(scope, () => this.check());
 	}
 
 	stop(): Promise<void> {
