@@ -1,5 +1,4 @@
-import path from "node:path";
-import { launchProcess } from "@sensocto/testkit";
+import { CLI_PROGRAM, launchProcess } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { BrowserSession, lastPart, register } from "./harness/browser-session.ts";
 import { TestServer } from "./launch-server.ts";
@@ -81,9 +80,8 @@ it("lets the operator invite the first admin and reset a password without email"
 	});
 	onTestFinished(() => other.stop());
 	const admin = async (...args: string[]): Promise<string> => {
-		const cli = path.join(import.meta.dirname, "../src/cli/sensocto.ts");
 		const env = { DATA_DIR: other.dataDir, PUBLIC_URL: "https://clinic.example" };
-		const command = await launchProcess(process.execPath, [cli, "admin", ...args], { env });
+		const command = await launchProcess(process.execPath, [CLI_PROGRAM, "admin", ...args], { env });
 		await command.exited;
 		return command.output.trim();
 	};

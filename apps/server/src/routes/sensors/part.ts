@@ -32,7 +32,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	return parts.make({
 		routes: async (app) => {
 			await displayRoutes(app, { directory, hardware, ownership, registry, givenNames: given });
-			await removalRoutes(app, { directory, ownership, sensorRemovals, removals: history.removals });
+			await removalRoutes(app, { directory, ownership, sensorRemovals });
 			await sensorRoutes(app, {
 				audience,
 				directory,

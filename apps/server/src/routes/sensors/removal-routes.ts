@@ -9,7 +9,7 @@ import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removal
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
-import type { Removal, Removals } from "../../storage/history/removal/removals.ts";
+import type { Removal } from "../../storage/history/removal/removals.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange } from "../history/requested-range.ts";
 import { sensorParams } from "./sensor-routes.ts";
@@ -17,7 +17,6 @@ import { sensorParams } from "./sensor-routes.ts";
 interface RemovalRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly ownership: Ownership;
-	readonly removals: Removals;
 	readonly sensorRemovals: SensorRemovals;
 }
 
@@ -37,7 +36,7 @@ const undoUntil = removalSchema.pick({ undo_until: true });
 
 /** Registers the routes for deleting and restoring samples and sensors. */
 export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
-	const { directory, ownership, removals, sensorRemovals } = context;
+	const { directory, ownership, sensorRemovals } = context;
 	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
 		const { id } = params as z.infer<typeof sensorParams>;
 		const { attribute, from, to } = query as z.infer<typeof range>;
@@ -131,7 +130,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 		},
 		async ({ identity, params }) => {
 			if (!may(identity, "change", ownership.resource(params.id))) return { removals: [] };
-			return { removals: (await removals.of(params.id)).map(view) };
+			return { removals: (await sensorRemovals.restorable(params.id)).map(view) };
 		},
 	);
 

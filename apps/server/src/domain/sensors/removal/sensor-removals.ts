@@ -1,5 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Ref } from "@sensocto/supervision";
+import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import {
 	affectedRange,
 	FOR_EVER,
@@ -42,6 +43,7 @@ export class SensorRemovals {
 	readonly #context: SensorRemovalsContext;
 	/** Sensors that are no longer listed but whose deletion has not reached the database yet. */
 	readonly #leaving = new Set<string>();
+	readonly #deletions = new KeyedQueue<string>();
 
 	constructor(context: SensorRemovalsContext) {
 		this.#context = context;
@@ -108,7 +110,16 @@ export class SensorRemovals {
 	}
 
 	/** Deletes a sensor and all its stored data. A device that keeps sending recreates it. */
-	async removeSensor(record: SensorRecord, actorId: string | null): Promise<Removal> {
+	removeSensor(record: SensorRecord, actorId: string | null): Promise<Removal> {
+		return this.#deletions.run(record.id, () => this.#removeSensor(record, actorId));
+	}
+
+	/** Returns the removals that can be undone. A sensor is unlisted before its removal is stored, so this waits for that. */
+	restorable(sensorId: string): Promise<Removal[]> {
+		return this.#deletions.run(sensorId, () => this.#context.removals.of(sensorId));
+	}
+
+	async #removeSensor(record: SensorRecord, actorId: string | null): Promise<Removal> {
 		const { history, registry, removals, sensors, sources } = this.#context;
 		const { id } = record;
 		// If the database is unavailable, this throws before anything is changed.
