@@ -1,8 +1,8 @@
 import type { JsonValue } from "@sensocto/protocol";
 import type { ExportedSignal } from "../export/exported-signals.ts";
 import { type Cursor, mergeRows } from "../export/merged-rows.ts";
-import { shortNumber } from "../export/number-text.ts";
 import { type Sampling, slotsOf } from "../export/sample-grid.ts";
+import { Snippet, TextBytes } from "../export/text-bytes.ts";
 import { cellOf } from "../table/cells.ts";
 import { LIKE_JSON } from "../table/write-table.ts";
 import { MISSING, type SignalOrigin } from "./bids-origin.ts";
@@ -15,6 +15,13 @@ const ON_GRID_MS = 0.001_5;
 
 /** White space other than a space. BIDS tools split at tabs and line breaks even inside quotes. */
 const BREAKS = /[^\S ]/g;
+
+const TAB = new Snippet("\t");
+const LINE_END = new Snippet("\n");
+const MISSING_CELL = new Snippet(MISSING);
+
+/** Appends the cells of the sample at a cursor, without the line's end. */
+type WriteCells = (out: TextBytes, cursor: Cursor) => void;
 
 /** Encodes a row of numbers and texts. Tabs and line breaks become spaces. */
 export function row(cells: readonly (number | string)[]): string {
@@ -40,26 +47,39 @@ function jsonCell(value: JsonValue): string {
 	return JSON.stringify(value).replace(BREAKS, escaped);
 }
 
-/** Returns the cells of the numeric sample at a cursor. */
-export function numbersAt({ index, page, signal: { fields, precision } }: Cursor): number[] {
-	const cellAt = (at: number): number => shortNumber(page.values[at] as number, precision);
-	return fields.length === 0 ? [cellAt(index)] : fields.map((_, at) => cellAt(index * fields.length + at));
+function writeNumber(out: TextBytes, value: number, precision: ExportedSignal["precision"]): void {
+	if (Number.isFinite(value)) out.number(value, precision);
+	else out.snippet(MISSING_CELL);
+}
+
+/** Appends the cells of the numeric sample at a cursor. */
+export function writeNumbers(out: TextBytes, { index, page, signal }: Cursor): void {
+	const width = Math.max(1, signal.fields.length);
+	for (let at = 0; at < width; at++) {
+		if (at > 0) out.snippet(TAB);
+		writeNumber(out, page.values[index * width + at] as number, signal.precision);
+	}
 }
 
 /** Generates a header and one row per sample, which starts with its time. */
-export async function* timedRows(
+export function timedRows(
 	signal: ExportedSignal,
 	names: readonly string[],
 	kind: SignalOrigin["cells"],
 	secondsOf: (ms: number) => number,
-): AsyncGenerator<string> {
-	const cellsAt = (cursor: Cursor): (number | string)[] => {
-		if (kind === "number") return numbersAt(cursor);
+): AsyncGenerator<Uint8Array> {
+	return mergeRows(row(["time", ...names]), [signal], (out, ms, cursors) => {
+		const cursor = cursors[0]!;
+		writeNumber(out, secondsOf(ms), 64);
+		out.snippet(TAB);
+		if (kind === "number") {
+			writeNumbers(out, cursor);
+			out.snippet(LINE_END);
+			return;
+		}
 		const value = cursor.page.values[cursor.index] as JsonValue;
-		return [kind === "text" ? String(value) : jsonCell(value)];
-	};
-	yield row(["time", ...names]);
-	yield* mergeRows([signal], (ms, [cursor]) => row([secondsOf(ms), ...cellsAt(cursor!)]));
+		out.text(row([kind === "text" ? String(value) : jsonCell(value)]));
+	});
 }
 
 /**
@@ -89,20 +109,22 @@ export async function gridFitOf(sampling: Sampling): Promise<"exact" | "approxim
 export async function* evenRows(
 	sampling: Sampling,
 	width: number,
-	cellsAt: (cursor: Cursor) => number[],
-): AsyncGenerator<string> {
+	writeCells: WriteCells,
+): AsyncGenerator<Uint8Array> {
 	const { firstMs, rateHz, signal } = sampling;
 	const slotOf = slotsOf(sampling, firstMs, 1_000 / rateHz);
-	const empty = row(Array(width).fill(Number.NaN));
+	const empty = new Snippet(row(Array(width).fill(Number.NaN)));
+	const out = new TextBytes();
 	let written = 0;
-	let text = "";
 	for await (const page of signal.read())
-		for (const [index, time] of page.times.entries())
-			for (const slot = slotOf(time); written <= slot; written++) {
-				text += written < slot ? empty : row(cellsAt({ index, page, signal }));
-				if (written % 2_000 > 0) continue;
-				yield text;
-				text = "";
+		for (let index = 0; index < page.times.length; index++)
+			for (const slot = slotOf(page.times[index]!); written <= slot; written++) {
+				if (written < slot) out.snippet(empty);
+				else {
+					writeCells(out, { index, page, signal });
+					out.snippet(LINE_END);
+				}
+				if (out.isFull) yield out.take();
 			}
-	yield text;
+	yield out.take();
 }

@@ -6,7 +6,7 @@ import { forSharing } from "../export/for-sharing.ts";
 import { samplingOf } from "../export/sample-grid.ts";
 import { type EventsOrigin, MISSING, type SignalOrigin, timesPathOf } from "./bids-origin.ts";
 import { readmeOf } from "./bids-readme.ts";
-import { cellKindOf, evenRows, gridFitOf, numbersAt, row, timedRows } from "./bids-tables.ts";
+import { cellKindOf, evenRows, gridFitOf, row, timedRows, writeNumbers } from "./bids-tables.ts";
 
 /** The files of a dataset, and the conversions that they share. */
 interface Dataset {
@@ -102,9 +102,11 @@ async function addSignal(
 		Columns: names,
 	};
 	describe(files, path, { ...about, ...timing });
-	files.set(`${path}.tsv.gz`, evenRows(sampling, names.length, numbersAt));
+	files.set(`${path}.tsv.gz`, evenRows(sampling, names.length, writeNumbers));
 	if (fit === "exact") return;
-	const times = evenRows(sampling, 1, ({ index, page }) => [secondsOf(page.times[index]!)]);
+	const times = evenRows(sampling, 1, (out, { index, page }) =>
+		out.number(secondsOf(page.times[index]!), 64),
+	);
 	files.set(`${timesPathOf(`${path}.tsv`)}.gz`, times);
 }
 

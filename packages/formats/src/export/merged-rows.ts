@@ -1,4 +1,5 @@
 import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
+import { TextBytes } from "./text-bytes.ts";
 
 /** A read position in a signal's samples. */
 export interface Cursor {
@@ -8,8 +9,8 @@ export interface Cursor {
 	readonly index: number;
 }
 
-/** Number of characters between flushes. A row can hold one value or hundreds. */
-const FLUSH_LENGTH = 65_536;
+/** Appends the row of one timestamp. The cursors are those at that time, in the order of the signals. */
+export type WriteRow = (out: TextBytes, time: number, cursors: readonly Cursor[]) => void;
 
 class Position implements Cursor {
 	readonly signal: ExportedSignal;
@@ -17,25 +18,36 @@ class Position implements Cursor {
 	page: SamplePage = { times: new Float64Array(0), values: [] };
 	index = 0;
 	time = Number.POSITIVE_INFINITY;
+	#hasEnded = false;
 
 	constructor(signal: ExportedSignal) {
 		this.signal = signal;
 		this.#pages = signal.read()[Symbol.asyncIterator]();
 	}
 
-	/** Loads the next non-empty page. Returns false if there is none. */
-	async turn(): Promise<boolean> {
+	/** Whether the page has no further sample. Call {@link turn} then. */
+	get needsPage(): boolean {
+		return this.index >= this.page.times.length && !this.#hasEnded;
+	}
+
+	advance(): void {
+		this.index++;
+		if (!this.needsPage) this.time = this.page.times[this.index]!;
+	}
+
+	/** Loads the next non-empty page, if there is one. */
+	async turn(): Promise<void> {
 		do {
 			const next = await this.#pages.next();
 			if (next.done === true) {
 				this.time = Number.POSITIVE_INFINITY;
-				return false;
+				this.#hasEnded = true;
+				return;
 			}
 			this.page = next.value;
 		} while (this.page.times.length === 0);
 		this.index = 0;
 		this.time = this.page.times[0]!;
-		return true;
 	}
 
 	async close(): Promise<void> {
@@ -43,43 +55,43 @@ class Position implements Cursor {
 	}
 }
 
-/**
- * Merges the samples of several signals in time order.
- *
- * Calls `row` once per timestamp with the cursors at that time, in the order of the signals. Yields the returned
- * text every FLUSH_LENGTH characters, before reading another page, and at the end.
- */
+/** Merges the samples of several signals in time order. Yields `head` and the rows in chunks of UTF-8. */
 export async function* mergeRows(
+	head: string,
 	signals: readonly ExportedSignal[],
-	row: (time: number, cursors: readonly Cursor[]) => string,
-): AsyncGenerator<string> {
+	writeRow: WriteRow,
+): AsyncGenerator<Uint8Array> {
 	const all = signals.map((signal) => new Position(signal));
+	const out = new TextBytes();
+	out.text(head);
 	try {
-		for (const position of all) await position.turn();
-		let text = "";
-		const flush = (): string => {
-			const rows = text;
-			text = "";
-			return rows;
-		};
-		for (;;) {
-			let time = Number.POSITIVE_INFINITY;
-			for (const position of all) if (position.time < time) time = position.time;
-			if (time === Number.POSITIVE_INFINITY) break;
-			const same = all.length === 1 ? all : all.filter((position) => position.time === time);
-			text += row(time, same);
-			if (text.length >= FLUSH_LENGTH) yield flush();
-			for (const position of same) {
-				position.index++;
-				if (position.index < position.page.times.length) position.time = position.page.times[position.index]!;
-				else {
-					yield flush();
-					await position.turn();
-				}
-			}
+		for (let hasMore = true; hasMore; ) {
+			for (const position of all) if (position.needsPage) await position.turn();
+			hasMore = writeRows(out, all, writeRow);
+			const chunk = out.take();
+			if (chunk.length > 0) yield chunk;
 		}
-		yield flush();
 	} finally {
 		for (const position of all) await position.close();
 	}
+}
+
+/** Appends rows until a chunk is full or a page has ended. Returns false after the last row. */
+function writeRows(out: TextBytes, all: readonly Position[], writeRow: WriteRow): boolean {
+	for (let needsPage = false; !needsPage && !out.isFull; ) {
+		let time = Number.POSITIVE_INFINITY;
+		for (const position of all) if (position.time < time) time = position.time;
+		if (time === Number.POSITIVE_INFINITY) return false;
+		const same = all.length === 1 ? all : positionsAt(all, time);
+		writeRow(out, time, same);
+		for (const position of same) {
+			position.advance();
+			needsPage ||= position.needsPage;
+		}
+	}
+	return true;
+}
+
+function positionsAt(all: readonly Position[], time: number): Position[] {
+	return all.filter((position) => position.time === time);
 }

@@ -18,26 +18,3 @@ export function utcText(ms: number): string {
 	const digits = Math.round((ms - integerMs) * 10_000);
 	return `${text.slice(0, -1)}${String(Math.min(digits, 9_999)).padStart(4, "0")}Z`;
 }
-
-/** The three digits of each millisecond of a second. */
-const MILLISECONDS = Array.from({ length: 1_000 }, (_, ms) => String(ms).padStart(3, "0"));
-
-/**
- * Returns a function that formats a time as two cells: {@link utcText}, and the number of ms. It reuses the text of the
- * previous second, because formatting both from scratch takes longer than the rest of a row.
- */
-export function timeCells(): (ms: number) => string {
-	let second = Number.NaN;
-	let utcStart = "";
-	let numberStart = "";
-	return (ms) => {
-		if (!Number.isInteger(ms) || ms < 1_000) return `${utcText(ms)},${ms}`;
-		if (Math.floor(ms / 1_000) !== second) {
-			second = Math.floor(ms / 1_000);
-			utcStart = utcText(ms).slice(0, -4);
-			numberStart = `Z,${second}`;
-		}
-		const digits = MILLISECONDS[ms - 1_000 * second];
-		return `${utcStart}${digits}${numberStart}${digits}`;
-	};
-}

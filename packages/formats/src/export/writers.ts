@@ -5,7 +5,7 @@ import { writeNdjson } from "../json/write-ndjson.ts";
 import { writeLongTable, writeTable } from "../table/write-table.ts";
 import { writeGpx } from "../xml/write-gpx.ts";
 import { writeEvents } from "./events.ts";
-import type { WriteFile } from "./exported-signals.ts";
+import type { Exported, WriteFile } from "./exported-signals.ts";
 
 /** The supported export formats. */
 export const EXPORT_FORMATS = ["csv", "csv-long", "ndjson", "edf", "rr", "gpx", "events", "bids"] as const;
@@ -16,6 +16,8 @@ export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 /** A format's writer, content type and file extension. */
 export interface FileWriter {
 	readonly write: WriteFile;
+	/** Generates the texts of `write` as UTF-8, which is faster. Only the formats for long numeric signals have it. */
+	readonly writeBytes?: WriteFile;
 	readonly contentType: string;
 	readonly extension: string;
 }
@@ -24,12 +26,23 @@ const CSV = { contentType: "text/csv; charset=utf-8", extension: "csv" } as cons
 
 /** The writer of each format. */
 export const WRITERS: Readonly<Record<ExportFormat, FileWriter>> = {
-	csv: { write: writeTable, ...CSV },
-	"csv-long": { write: writeLongTable, ...CSV },
-	ndjson: { write: writeNdjson, contentType: "application/x-ndjson", extension: "ndjson" },
+	csv: { ...textWriter(writeTable), ...CSV },
+	"csv-long": { ...textWriter(writeLongTable), ...CSV },
+	ndjson: { ...textWriter(writeNdjson), contentType: "application/x-ndjson", extension: "ndjson" },
 	edf: { write: writeEdf, contentType: "application/octet-stream", extension: "edf" },
 	rr: { write: writeRr, contentType: "text/plain; charset=utf-8", extension: "txt" },
 	gpx: { write: writeGpx, contentType: "application/gpx+xml", extension: "gpx" },
 	events: { write: writeEvents, ...CSV, extension: "events.csv" },
 	bids: { write: writeBids, contentType: "application/zip", extension: "zip" },
 };
+
+function textWriter(
+	writeBytes: (exported: Exported) => AsyncGenerator<Uint8Array>,
+): Pick<FileWriter, "write" | "writeBytes"> {
+	async function* write(exported: Exported): AsyncGenerator<string> {
+		// Each chunk consists of whole rows.
+		const decoder = new TextDecoder();
+		for await (const chunk of writeBytes(exported)) yield decoder.decode(chunk);
+	}
+	return { write, writeBytes };
+}

@@ -1,61 +1,60 @@
 import { type JsonValue, present, typeOfAttribute } from "@sensocto/protocol";
 import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
 import { type Cursor, mergeRows } from "../export/merged-rows.ts";
-import { shortNumber, timeCells, utcText } from "../export/number-text.ts";
+import { shortNumber, utcText } from "../export/number-text.ts";
+import { Snippet, type TextBytes } from "../export/text-bytes.ts";
 import { cellOf, commentOf, jsonCommentOf } from "./cells.ts";
 import type { ColumnOrigin } from "./table-layout.ts";
 
 const LINE_END = "\r\n";
-
-/** An output column, with the index of its field within the signal. */
-interface OutColumn {
-	readonly signal: ExportedSignal;
-	readonly field: number | null;
-	readonly origin: ColumnOrigin;
-}
+const COMMA = new Snippet(",");
+const ROW_END = new Snippet(LINE_END);
 
 /** Writes a wide table: one row per timestamp, and one column per signal or field. */
-export async function* writeTable(exported: Exported): AsyncGenerator<string> {
-	const columns = columnsOf(exported.signals);
-	yield headOf(
-		exported,
-		columns.map(({ origin }) => origin),
-	);
-	yield line(["time_utc", "time_ms", ...columns.map(({ origin }) => cellOf(origin.column))]);
-	const firstColumns = new Map(
-		exported.signals.map((signal) => [signal, columns.findIndex((column) => column.signal === signal)]),
-	);
-	const cells = columns.map(() => "");
-	const timeText = timeCells();
-	yield* mergeRows(exported.signals, (time, cursors) => {
-		for (let at = 0; at < cells.length; at++) cells[at] = "";
-		for (const cursor of cursors) fill(cells, firstColumns.get(cursor.signal)!, cursor);
-		return `${timeText(time)},${cells.length === 1 ? cells[0] : cells.join(",")}${LINE_END}`;
+export function writeTable(exported: Exported): AsyncGenerator<Uint8Array> {
+	const { signals } = exported;
+	const origins = columnsOf(signals);
+	const titles = line(["time_utc", "time_ms", ...origins.map(({ column }) => cellOf(column))]);
+	const emptyCells = signals.map(({ fields }) => new Snippet(",".repeat(Math.max(1, fields.length))));
+	return mergeRows(headOf(exported, origins) + titles, signals, (out, time, cursors) => {
+		writeTime(out, time);
+		let next = 0;
+		for (let at = 0; at < signals.length; at++) {
+			if (cursors[next]?.signal === signals[at]) writeCells(out, cursors[next++]!);
+			else out.snippet(emptyCells[at]!);
+		}
+		out.snippet(ROW_END);
 	});
 }
 
 /** Writes a long table: one row per value. */
-export async function* writeLongTable(exported: Exported): AsyncGenerator<string> {
-	yield headOf(
-		exported,
-		exported.signals.map((signal) => originOf(signal, signal.attributeId)),
+export function writeLongTable(exported: Exported): AsyncGenerator<Uint8Array> {
+	const { signals } = exported;
+	const origins = signals.map((signal) => originOf(signal, signal.attributeId));
+	const titles = line(["time_utc", "time_ms", "sensor_id", "attribute_id", "value", "unit"]);
+	const surroundings = new Map(
+		signals.map((signal) => {
+			const before = new Snippet(`,${cellOf(signal.sensorId)},${cellOf(signal.attributeId)},`);
+			const after = new Snippet(`,${cellOf(signal.unit ?? "")}${LINE_END}`);
+			return [signal, { before, after }];
+		}),
 	);
-	yield line(["time_utc", "time_ms", "sensor_id", "attribute_id", "value", "unit"]);
-	const ends = new Map(
-		exported.signals.map((signal) => [
-			signal,
-			{ ids: `${cellOf(signal.sensorId)},${cellOf(signal.attributeId)}`, unit: cellOf(signal.unit ?? "") },
-		]),
-	);
-	const timeText = timeCells();
-	yield* mergeRows(exported.signals, (time, cursors) => {
-		let text = "";
+	return mergeRows(headOf(exported, origins) + titles, signals, (out, time, cursors) => {
 		for (const cursor of cursors) {
-			const { ids, unit } = ends.get(cursor.signal)!;
-			text += `${timeText(time)},${ids},${cellOfValue(valueAt(cursor))},${unit}${LINE_END}`;
+			const { index, page, signal } = cursor;
+			const { after, before } = surroundings.get(signal)!;
+			writeTime(out, time);
+			out.snippet(before);
+			if (isScalar(signal)) out.number(page.values[index] as number, signal.precision);
+			else out.text(cellOfValue(valueAt(cursor)));
+			out.snippet(after);
 		}
-		return text;
 	});
+}
+
+/** Returns whether each sample of a signal is one number. */
+export function isScalar({ fields, precision }: ExportedSignal): boolean {
+	return precision !== "json" && fields.length === 0;
 }
 
 /** Returns the sample at a cursor as a JSON value. A gap in a numeric signal is NaN. */
@@ -72,37 +71,41 @@ export function valueAt({ index, page, signal }: Cursor): JsonValue {
 	);
 }
 
-function columnsOf(signals: readonly ExportedSignal[]): OutColumn[] {
+function columnsOf(signals: readonly ExportedSignal[]): ColumnOrigin[] {
 	const isOne = new Set(signals.map(({ sensorId }) => sensorId)).size === 1;
-	return signals.flatMap((signal): OutColumn[] => {
+	return signals.flatMap((signal) => {
 		const name = isOne ? signal.attributeId : `${signal.sensorId}/${signal.attributeId}`;
 		const title = (text: string, unit: string | null): string =>
 			unit === null || unit === "" ? text : `${text} [${unit}]`;
-		if (signal.fields.length === 0)
-			return [{ signal, field: null, origin: originOf(signal, title(name, signal.unit)) }];
-		return signal.fields.map((field, index) => ({
-			signal,
-			field: index,
-			origin: originOf(signal, title(`${name}.${field.name}`, field.unit ?? signal.unit), field.name),
-		}));
+		if (signal.fields.length === 0) return [originOf(signal, title(name, signal.unit))];
+		return signal.fields.map((field) =>
+			originOf(signal, title(`${name}.${field.name}`, field.unit ?? signal.unit), field.name),
+		);
 	});
 }
 
-function fill(cells: string[], firstColumn: number, { index, page, signal }: Cursor): void {
+function writeTime(out: TextBytes, ms: number): void {
+	out.utc(ms);
+	out.snippet(COMMA);
+	out.milliseconds(ms);
+}
+
+/** Appends the cells of one sample, each after a comma. */
+function writeCells(out: TextBytes, { index, page, signal }: Cursor): void {
 	const { fields, precision } = signal;
-	if (precision === "json") cells[firstColumn] = cellOfValue(page.values[index] as JsonValue);
-	else if (fields.length === 0)
-		cells[firstColumn] = String(shortNumber(page.values[index] as number, precision));
-	else {
-		let isEmpty = true;
-		for (let field = 0; field < fields.length; field++) {
-			const value = page.values[index * fields.length + field] as number;
-			if (Number.isNaN(value)) continue;
-			cells[firstColumn + field] = String(shortNumber(value, precision));
-			isEmpty = false;
-		}
+	if (precision === "json") {
+		out.text(`,${cellOfValue(page.values[index] as JsonValue)}${",".repeat(Math.max(0, fields.length - 1))}`);
+		return;
+	}
+	const values = page.values as Float64Array;
+	const from = index * Math.max(1, fields.length);
+	const to = from + Math.max(1, fields.length);
+	let isEmpty = true;
+	for (let at = from; at < to && isEmpty; at++) isEmpty = Number.isNaN(values[at]);
+	for (let at = from; at < to; at++) {
+		out.snippet(COMMA);
 		// Write NaN, so that a sample without any value is not lost.
-		if (isEmpty) cells[firstColumn] = "NaN";
+		if (!Number.isNaN(values[at]) || (isEmpty && at === from)) out.number(values[at]!, precision);
 	}
 }
 

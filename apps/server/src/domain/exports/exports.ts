@@ -138,9 +138,10 @@ export class Exports {
 		const participants = new Map([...labels].map(([id, to]) => [idResolver.resolveForReading(who, id), to]));
 		const people = format === "bids" ? await this.#peopleOf(who, [...offsets.keys()]) : [];
 		const exported = { signals, notes, participants, people, keepsDetails, nowMs: clock.now() };
+		const { write, writeBytes = write } = WRITERS[format];
 		const chunks = ON_THREAD.has(format)
 			? writeOnThread(format, exported, clock, personOf(who)?.id)
-			: WRITERS[format].write({ ...exported, signals: signals.map(inTimeSlices) });
+			: writeBytes({ ...exported, signals: signals.map(inTimeSlices) });
 		// Generate the first chunk now, so that a rejection occurs before the response starts.
 		const first = await chunks.next();
 		if (isCheck) {
