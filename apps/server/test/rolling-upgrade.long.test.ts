@@ -14,30 +14,29 @@ import { connect, RoomClient, SampleWatcher } from "./harness/cluster-clients.ts
 import { ClusterRig, LACKS_NATS, metric } from "./harness/cluster-rig.ts";
 import { DurableWriter } from "./harness/durable-writer.ts";
 import { launchProxy, localhostCertificate } from "./harness/launch-proxy.ts";
-import { hasCommit, installRelease } from "./harness/previous-release.ts";
+import { hasCommit, installRelease, PREVIOUS_RELEASE } from "./harness/previous-release.ts";
 import { BATCH_SAMPLES } from "./harness/sample-plan.ts";
 import { differences } from "./harness/stored-samples.ts";
 import { spawnServer, type TestServer, temporaryDirectory } from "./launch-server.ts";
 
-const PREVIOUS = "9881cf1c";
 const WITHIN = { timeout: 60_000, interval: 100 };
 
-const canRun = hasCommit(PREVIOUS) && !LACKS_NATS && findProgram("haproxy") !== undefined;
+const canRun = hasCommit(PREVIOUS_RELEASE) && !LACKS_NATS && findProgram("haproxy") !== undefined;
 if (!canRun)
 	process.stderr.write(
-		`Skipping the rolling upgrade: it needs commit ${PREVIOUS}, nats-server and haproxy.\n`,
+		`Skipping the rolling upgrade: it needs commit ${PREVIOUS_RELEASE}, nats-server and haproxy.\n`,
 	);
 
 const gateOf = (server: TestServer) => metric(server, "sensocto_upgrade_gate_open");
 
-describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS}`, { timeout: 400_000 }, () => {
+describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_000 }, () => {
 	let directory: string;
 	let previous: [string, string[]];
 	let rig: ClusterRig;
 
 	beforeAll(() => {
 		directory = temporaryDirectory();
-		previous = installRelease(PREVIOUS, directory);
+		previous = installRelease(PREVIOUS_RELEASE, directory);
 	});
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 	beforeEach(async () => {

@@ -4,6 +4,9 @@ import path from "node:path";
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
 
+/** The commit of the latest release. */
+export const PREVIOUS_RELEASE = "9881cf1c";
+
 /** Whether the repository has a commit. A shallow clone or a source archive may not. */
 export function hasCommit(commit: string): boolean {
 	return spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT }).status === 0;
