@@ -28,7 +28,9 @@ export const PATTERNS = {
 
 	"one timestamp for many samples": (device) => {
 		const start = nextMs();
-		const size = device.rng.pick([3, 60]);
+		// The large batch shows a rate of 3 Hz, at which the server would spread 60 samples over 20 s.
+		const isSlow = device.ledger.samples.some(({ signal }) => signal === "emg");
+		const size = device.rng.pick([3, isSlow ? 3 : 60]);
 		const times = steps(start, 3, device.rng.pick([1, 100])).flatMap((time) => steps(time, size, 0));
 		return { messages: split(readingsAt(device, times, SPACING_MS), size) };
 	},
