@@ -2,6 +2,7 @@ import { loadAutomerge } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED } from "./harness/access-fixture.ts";
+import { checkAttaching } from "./harness/access-model/attached-recordings.ts";
 import { type ScriptedStep, SET_UP, STOPS } from "./harness/access-model/opening.ts";
 import { type Choice, type Operation, operations } from "./harness/access-model/operations.ts";
 import { type Fault, Runner } from "./harness/access-model/runner.ts";
@@ -78,6 +79,7 @@ it(
 			await checkLibraryRoutes(world);
 			await checkPlaylistControl(world);
 			await checkReadsAreLogged(world);
+			await checkAttaching(world);
 			await play(STOPS);
 			await takeRandomSteps(new SeededRng(seed));
 		} catch (error) {

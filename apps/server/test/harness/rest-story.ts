@@ -217,6 +217,13 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	await ask("PATCH", guided, { body: { ended: true } });
 	for (const path of [`${at}/sessions`, "/api/sessions", `/api/sessions/${session.id}`])
 		await ask("GET", path);
+	const span = { from: new Date(Date.now() - 3_600_000).toISOString(), to: new Date().toISOString() };
+	const past = await ask("POST", "/api/recordings", { body: { name: "Past", sensors: ["there"], ...span } });
+	const attached = await ask("POST", `${at}/recordings`, { body: { recording_id: past.recording.id } });
+	await ask("GET", `${at}/recordings`);
+	await ask("GET", `${at}/recordings/${attached.recording.id}/file`);
+	await ask("POST", `${at}/recordings/${attached.recording.id}/import`);
+	await ask("DELETE", `${at}/recordings/${attached.recording.id}`);
 	for (const part of ["", "/csv"]) await ask("GET", `/api/reports/${session.id}${part}`);
 	const person = session.participants[0].user_id ?? "sensor:there";
 	await ask("GET", `/api/reports/${session.id}/comparison?person=${person}`);

@@ -143,6 +143,34 @@ export const ROOM_ERRORS = defineErrors({
 		expected: "You were removed from this room.",
 		advice: "Ask the host to create a new code and invite you again.",
 	},
+	nothing_to_attach: {
+		status: 409,
+		expected: "The recording has no samples of yours that you share with everyone in this room.",
+		advice:
+			"Add your sensor to the room and share its history under My data, or agree to the room's current settings.",
+	},
+	history_for_hosts: {
+		status: 409,
+		expected: "In this room, only hosts can read past data, but everyone could read an attached recording.",
+		advice: "A host can change this in the room's settings.",
+	},
+	recording_not_attached: {
+		status: 404,
+		expected: "The room has no attached recording with this id.",
+		received: "The id was {id}.",
+		advice: "It may have been removed or withdrawn.",
+	},
+	recording_unreachable: {
+		status: 503,
+		expected: "The recording's file is not on this server, and no connected server has sent it.",
+		advice:
+			"Try again when the server on which it was attached is connected, and check the room's storage limit.",
+	},
+	recording_running: {
+		status: 409,
+		expected: "The recording is still running.",
+		advice: "Try again when it has ended.",
+	},
 	history_not_shared: {
 		status: 403,
 		expected: "You can see this sensor live, but its history is not shared with you.",

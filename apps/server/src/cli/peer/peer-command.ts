@@ -189,7 +189,7 @@ async function addNote(node: PeerNode, text: string): Promise<boolean> {
 async function fetchFiles(node: PeerNode, { fetch, json, output = "." }: FetchOptions): Promise<boolean> {
 	const addresses = new Set(fetch.flatMap((text) => readFileAddress(text) ?? listedFiles(node.doc)));
 	if (fetch.length > 0 && addresses.size === 0)
-		console.error("The room's playlists contain no uploaded files.");
+		console.error("The room's playlists contain no uploaded files, and no recording is attached.");
 	let areFetched = true;
 	for (const address of addresses) {
 		try {

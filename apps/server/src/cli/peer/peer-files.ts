@@ -10,7 +10,7 @@ import type { PeerNode } from "./peer-node.ts";
 const HASH = /^[\da-f]{64}$/;
 const UPLOAD = /^\/api\/media\/[\w-]+\/[\w-]+\.\w+$/;
 
-/** The value of `--fetch` that selects every upload in the room's playlists. */
+/** The value of `--fetch` that selects every upload in the room's playlists, and every attached recording. */
 export const ALL_FILES = "all";
 
 /** Returns the URL path or the content hash that a value of `--fetch` names, or undefined if it names neither. */
@@ -21,11 +21,11 @@ export function readFileAddress(text: string): string | undefined {
 	return HASH.test(hash) ? hash : undefined;
 }
 
-/** Returns the URL paths of the uploads in a room's playlists. */
-export const listedFiles = (doc: RoomDoc): string[] =>
-	LISTS.flatMap((list) => doc.items(list).map(({ source }) => source)).filter((source) =>
-		UPLOAD.test(source),
-	);
+/** Returns the URL paths of the uploads in a room's playlists, and of its attached recordings. */
+export function listedFiles(doc: RoomDoc): string[] {
+	const entries = [...LISTS.flatMap((list) => doc.items(list)), ...doc.recordings.values()];
+	return entries.map(({ source }) => source).filter((source) => UPLOAD.test(source));
+}
 
 /**
  * Downloads a room's file into a folder. The file gets its name only after its hash has been verified.

@@ -158,7 +158,7 @@ export class PeerNode {
 		this.#replacements.add(() => open(this.doc));
 	}
 
-	/** Stores the uploads of the room's playlists from now on, so that the other peers can fetch them here. */
+	/** Stores the room's uploads and recordings from now on, so that the other peers can fetch them here. */
 	copyFiles(): void {
 		const { signal } = this.#stopping;
 		const update = coalesce(async () => {
@@ -174,9 +174,10 @@ export class PeerNode {
 			);
 		};
 		this.withDocument((doc) =>
-			doc.subscribe(
-				([part, field]) => LISTS.some((list) => list === part) && field === "items" && schedule(),
-			),
+			doc.subscribe(([part, field]) => {
+				const isPlaylist = LISTS.some((list) => list === part) && field === "items";
+				if (isPlaylist || part === "recordings") schedule();
+			}),
 		);
 		const timer = setInterval(schedule, BEAT_MS);
 		signal.addEventListener("abort", () => clearInterval(timer));

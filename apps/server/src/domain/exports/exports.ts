@@ -11,7 +11,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { knowsSignal } from "../../policy/computed-values.ts";
-import { clipRanges, type ReadableRange } from "../../policy/grants.ts";
+import { clipRanges, intersectRanges, type ReadableRange } from "../../policy/grants.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readableRanges } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -123,16 +123,7 @@ export class Exports {
 		const { found, offsets } = await this.#find(who, sensorIds, attributeIds);
 		if (found.length === 0)
 			throw new SensoctoError("nothing_to_export", { received: phrase`These sensors have no stored data` });
-		if (found.length > MAX_SIGNALS)
-			throw new SensoctoError("nothing_to_export", {
-				received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${found.length} were selected`,
-			});
-		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
-		const stored: ExportedSignal[] = [];
-		for (const readable of found) {
-			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES));
-			stored.push({ ...this.#exported(readable, range, pageSamples), rateHz });
-		}
+		const stored = await this.#forFile(found, range);
 		const signals = isCorrected ? stored.map(withCorrectedBeats) : stored;
 		const notes = await this.#notesOf(who, offsets, range);
 		const participants = new Map([...labels].map(([id, to]) => [idResolver.resolveForReading(who, id), to]));
@@ -176,6 +167,50 @@ export class Exports {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
 			return this.#exported(readable, { from: range.from - shiftMs, to: range.to - shiftMs }, pageSamples);
 		});
+	}
+
+	/**
+	 * Opens the signals that have samples in some of their sensors' times, for one file. Deleted sensors are omitted.
+	 *
+	 * @param select Returns a sensor's device times in order, given its clock offset in ms.
+	 * @throws SensoctoError `nothing_to_export` if there are too many signals, `storage_unavailable`
+	 */
+	async readSelected(
+		who: Identity,
+		sensorIds: readonly string[],
+		select: (sensorId: string, clockOffsetMs: number) => readonly ReadableRange[],
+		clockOffsets: ReadonlyMap<string, number>,
+	): Promise<ExportedSignal[]> {
+		if (sensorIds.length === 0) return [];
+		// A sensor has no row before its first samples are stored. The first query fails if the database is down.
+		await this.#context.stored.find(sensorIds.slice(0, 1));
+		await this.#context.settled();
+		const stored = await this.#context.stored.find(sensorIds);
+		const existing = stored.map(({ sensorId }) => sensorId);
+		if (existing.length === 0) return [];
+		const { found } = await this.#find(who, existing, undefined, clockOffsets);
+		const selected: Readable[] = [];
+		for (const { offsetMs, ranges: readable, signal } of found) {
+			const ranges = intersectRanges(readable, select(signal.sensor_id, Math.round(offsetMs ?? 0)));
+			if ((await firstTime(this.#context.reader, signal, ranges)) !== undefined)
+				selected.push({ signal, offsetMs, ranges });
+		}
+		return (await this.#forFile(selected, ALL_TIME)).map(withCorrectedBeats).map(inTimeSlices);
+	}
+
+	/** Opens the signals of one file, with the rates that it may state. */
+	async #forFile(found: readonly Readable[], range: TimeRange): Promise<ExportedSignal[]> {
+		if (found.length > MAX_SIGNALS)
+			throw new SensoctoError("nothing_to_export", {
+				received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${found.length} were selected`,
+			});
+		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
+		const signals: ExportedSignal[] = [];
+		for (const readable of found) {
+			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES));
+			signals.push({ ...this.#exported(readable, range, pageSamples), rateHz });
+		}
+		return signals;
 	}
 
 	/** Returns the names of the caller and of the sensors' owners. */

@@ -1,9 +1,13 @@
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { DomainParts } from "../domain-parts.ts";
+import type { ExportsPart } from "../exports/part.ts";
+import { RecordingAttacher } from "./recording-attacher.ts";
 import { Recordings } from "./recordings.ts";
 
-interface Dependencies extends Pick<DomainParts, "attention" | "database" | "rooms" | "sensorIndex"> {
+interface Dependencies
+	extends Pick<DomainParts, "attention" | "blobs" | "database" | "quotas" | "rooms" | "sensorIndex"> {
+	readonly exports: ExportsPart;
 	readonly accounts: {
 		readonly roles: { identityOf(id: string): Identity };
 		readonly onGone: (listener: (personId: string) => void) => void;
@@ -16,9 +20,12 @@ export function recordingsPart(
 	{
 		accounts: { onGone, roles },
 		attention,
+		blobs,
 		database,
+		exports,
+		quotas,
 		sensorIndex: { ownership, registry },
-		rooms: { store },
+		rooms: { attached, attachedRows, files, store },
 	}: Dependencies,
 ) {
 	const recordings = new Recordings({
@@ -30,6 +37,18 @@ export function recordingsPart(
 		retries,
 		store,
 		identityOf: (id) => roles.identityOf(id),
+	});
+	const attacher = new RecordingAttacher({
+		attached,
+		attachedRows,
+		blobs: blobs.blobs,
+		clock,
+		exports: exports.signals,
+		files,
+		gate: database.gate,
+		ownership,
+		recordings,
+		uploads: quotas.uploads,
 	});
 	onGone((personId) => recordings.release(personId));
 	ownership.onPurged(() => void retries.run("reload recordings", () => recordings.load()));
@@ -47,7 +66,7 @@ export function recordingsPart(
 				},
 			},
 		},
-		{ recordings },
+		{ attacher, recordings },
 	);
 }
 

@@ -12,6 +12,7 @@ import { TIME_RULES } from "./time-rules.ts";
 /** Columns with times on the server's clock. They say when something happened, which a wrong device clock does not change. */
 const SERVER_TIMES: Record<string, string> = {
 	accounts: "access_token_expires_at refresh_token_expires_at",
+	attached_recordings: "from_at to_at",
 	audit_log: "at",
 	blobs: "unreferenced_at",
 	computed_sources: "from_ms",
@@ -62,8 +63,9 @@ const RELATIVE: Record<string, string> = {
 	sensor_attribute_rollups: "at first_ms gap_from gap_to hi_ms last_ms lo_ms",
 };
 
-/** Columns that record the times that samples had when they were imported or edited. */
+/** Columns that record the times that samples had when they were imported, attached or edited. */
 const RECORDS: Record<string, string> = {
+	attached_recordings: "sensors",
 	imports: "sensors",
 	sample_edits: "from_at to_at",
 };

@@ -12,6 +12,8 @@ import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
 import { type AnnotationEvent, Annotations } from "./annotations/annotations.ts";
 import { RoomStatePhase } from "./documents/room-state-phase.ts";
 import { TablesOfRooms } from "./documents/tables-of-rooms.ts";
+import { AttachedRecordingRows } from "./files/attached-recording-rows.ts";
+import { AttachedRecordings } from "./files/attached-recordings.ts";
 import { FileCopies } from "./files/file-copies.ts";
 import { FileExchange } from "./files/file-exchange.ts";
 import { RoomFiles } from "./files/room-files.ts";
@@ -36,6 +38,7 @@ const VISIT_SWEEP_MS = 5_000;
 interface Dependencies
 	extends Pick<
 		DomainParts,
+		| "audit"
 		| "blobs"
 		| "cluster"
 		| "database"
@@ -55,6 +58,7 @@ export function roomsPart(
 	{
 		mirrors,
 		accounts,
+		audit,
 		blobs,
 		cluster,
 		database,
@@ -117,7 +121,7 @@ export function roomsPart(
 		rights: documents.rights,
 		rows: documents.tickets,
 	});
-	const files = new RoomFiles({
+	const files: RoomFiles = new RoomFiles({
 		clock,
 		log,
 		blobs: blobs.blobs,
@@ -135,6 +139,7 @@ export function roomsPart(
 		},
 		earlierFolder: path.join(config.dataDir, "room-files"),
 		limit: config.settings.ROOM_FILES_MB * 1e6,
+		recordings: () => attached,
 		rooms: () => rows.ids(),
 	});
 	peers.on<{ roomId: string; address: string }>("rooms.fetch file", ({ address, roomId }) =>
@@ -149,6 +154,24 @@ export function roomsPart(
 		database: database.ref,
 		documents: documents.registry,
 		phase: ROOM_STATE,
+	});
+	const attachedRows = new AttachedRecordingRows(database.ref);
+	const attached = new AttachedRecordings({
+		audit: audit.log,
+		blobs: blobs.blobs,
+		copies,
+		documents: phase,
+		files,
+		ownership: sensorIndex.ownership,
+		retries,
+		roomRows: rows,
+		rows: attachedRows,
+		store,
+	});
+	store.onChange((room) => attached.check(room.id));
+	// A deletion or a repair of samples restarts the sensor's computations.
+	sensorIndex.sources.onRestart((sensorId) => {
+		for (const [room] of sensorIndex.ownership.resource(sensorId).rooms) attached.check(room.id);
 	});
 	const notePermissions = new AnnotationPermissions({
 		identityOf: (id) => accounts.roles.identityOf(id),
@@ -191,6 +214,7 @@ export function roomsPart(
 				worker("FileCopies", () => copies),
 				worker("RoomStates", () => savedStates.unwritten),
 				worker("RoomStatePhase", () => phase),
+				worker("AttachedRecordings", () => attached),
 				worker(
 					"RoomsDynamicSupervisor",
 					() =>
@@ -206,7 +230,10 @@ export function roomsPart(
 			jobs: [store.purge, ...(isOn ? [copies.repair] : []), ...(ROOM_STATE === "dual" ? [phase.check] : [])],
 			pendingWrites: [savedStates.unwritten],
 			resources: roomResources(store, memberships, sharing, annotations),
-			caches: { outbox: () => outbox.poll((id, event) => store.follow(id, event)) },
+			caches: {
+				outbox: () => outbox.poll((id, event) => store.follow(id, event)),
+				attached_recordings: async (roomIds) => attached.reload(roomIds),
+			},
 			searchables: [searchableRooms(store)],
 			resourceLookups: { room: (id) => store.resource(id) },
 			metrics: (telemetry) => {
@@ -220,6 +247,8 @@ export function roomsPart(
 		},
 		{
 			annotations,
+			attached,
+			attachedRows,
 			files,
 			grants,
 			live,
@@ -228,6 +257,7 @@ export function roomsPart(
 			practice,
 			practiceSharing,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
+				attached,
 				clock,
 				owners,
 				retries,

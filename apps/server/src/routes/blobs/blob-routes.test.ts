@@ -40,7 +40,7 @@ beforeEach(async () => {
 			files,
 			store: {
 				find: async (hash) => (isIt(hash) ? blob : undefined),
-				roomsWith: async (hash) => (isIt(hash) ? ["studio"] : []),
+				referencesTo: async (hash) => (isIt(hash) ? [{ roomId: "studio", name: "a.mp3" }] : []),
 			},
 			worker: { obtain: async () => isReachable },
 			publicUrl: undefined,

@@ -1,6 +1,7 @@
 import fastifyStatic from "@fastify/static";
 import { SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
+import { isRecordingFile } from "../../domain/rooms/files/file-kinds.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -28,7 +29,7 @@ const blobTicket = blobParams.extend({
 
 interface BlobRoutesContext {
 	readonly files: BlobFiles;
-	readonly store: Pick<BlobStore, "find" | "roomsWith">;
+	readonly store: Pick<BlobStore, "find" | "referencesTo">;
 	readonly worker: Pick<BlobStorageWorker, "obtain">;
 	/** Public base URL of this server. If undefined, it is derived from the request. */
 	readonly publicUrl: string | undefined;
@@ -43,8 +44,11 @@ export async function blobRoutes(app: TypedApp, context: BlobRoutesContext): Pro
 	await app.register(fastifyStatic, { root: files.folder, serve: false });
 	/** A file that the caller may not see is reported as not found. */
 	const find = async (who: Identity, hash: string) => {
-		const rooms = await store.roomsWith(hash);
-		const blob = rooms.some((id) => may(who, "see", room(id))) ? await store.find(hash) : undefined;
+		// An attached recording has its own route, which checks the grants of its samples.
+		const uploads = (await store.referencesTo(hash)).filter(({ name }) => !isRecordingFile(name));
+		const blob = uploads.some(({ roomId }) => may(who, "see", room(roomId)))
+			? await store.find(hash)
+			: undefined;
 		if (blob === undefined) throw new SensoctoError("not_found", { path: BLOBS_PATH + hash });
 		return blob;
 	};

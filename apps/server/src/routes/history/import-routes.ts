@@ -142,7 +142,7 @@ export async function importRoutes(app: TypedApp, imports: Imports): Promise<voi
 				},
 			});
 			await imports.settled(id, wait * 1_000);
-			return { import: view(await imports.view(identity, id)) };
+			return { import: importView(await imports.view(identity, id)) };
 		},
 	);
 
@@ -158,7 +158,7 @@ export async function importRoutes(app: TypedApp, imports: Imports): Promise<voi
 				response: { 200: importListResponseSchema },
 			},
 		},
-		async ({ identity, query }) => ({ imports: (await imports.list(identity, query)).map(view) }),
+		async ({ identity, query }) => ({ imports: (await imports.list(identity, query)).map(importView) }),
 	);
 
 	app.get(
@@ -167,7 +167,7 @@ export async function importRoutes(app: TypedApp, imports: Imports): Promise<voi
 			config: { permission: "self:see", audit: { exempt: "own data" }, node: "of id" },
 			schema: { summary: "Get the status of an import", tags, params, response },
 		},
-		async ({ identity, params: { id } }) => ({ import: view(await imports.view(identity, id)) }),
+		async ({ identity, params: { id } }) => ({ import: importView(await imports.view(identity, id)) }),
 	);
 
 	app.delete(
@@ -183,7 +183,7 @@ export async function importRoutes(app: TypedApp, imports: Imports): Promise<voi
 				response,
 			},
 		},
-		async ({ identity, params: { id } }) => ({ import: view(await imports.cancel(identity, id)) }),
+		async ({ identity, params: { id } }) => ({ import: importView(await imports.cancel(identity, id)) }),
 	);
 }
 
@@ -265,7 +265,18 @@ function readCorrections(json: string): z.infer<typeof corrections> {
 	}
 }
 
-const view = ({ createdAt, files, id, problems, progress, recipe, samples, sensors, state }: ImportView) => ({
+/** Returns an import as the API describes it. */
+export const importView = ({
+	createdAt,
+	files,
+	id,
+	problems,
+	progress,
+	recipe,
+	samples,
+	sensors,
+	state,
+}: ImportView) => ({
 	id,
 	state,
 	files: [...files],

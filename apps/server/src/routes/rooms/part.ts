@@ -5,6 +5,7 @@ import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import { simulatorOf } from "../devices/simulator-routes.ts";
 import type { ServerParts } from "../server-parts.ts";
 import { annotationRoutes } from "./annotation-routes.ts";
+import { attachedRecordingRoutes } from "./attached-recording-routes.ts";
 import { fileRoutes } from "./file-routes.ts";
 import { memberRoutes } from "./member-routes.ts";
 import { practiceRoutes } from "./practice-routes.ts";
@@ -57,6 +58,14 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			await app.register((own) =>
 				fileRoutes(own, { files, store, stored: blobs.files, uploads: quotas.uploads }),
 			);
+			attachedRecordingRoutes(app, {
+				attached: server.rooms.attached,
+				attacher: server.recordings.attacher,
+				imports: server.imports.imports,
+				me,
+				store,
+				stored: blobs.files,
+			});
 			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
 			await memberRoutes(app, { guests, me, memberships, rows, sharing, store, waiting });
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });

@@ -105,5 +105,5 @@ it("deletes a file 24 h after it was last referenced, and never a referenced one
 
 it("rejects a reference to an unknown file", async () => {
 	await expect(store.addReference("0".repeat(64), { roomId, name: "film" })).rejects.toThrow(/stored file/);
-	expect(await store.roomsWith("0".repeat(64))).toEqual([]);
+	expect(await store.referencesTo("0".repeat(64))).toEqual([]);
 });

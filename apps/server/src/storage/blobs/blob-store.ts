@@ -225,15 +225,13 @@ export class BlobStore {
 		return Number(bytes ?? 0);
 	}
 
-	/** Returns the ids of the rooms that reference a file. */
-	async roomsWith(hash: string): Promise<string[]> {
-		const rows = await this.#kysely
+	/** Returns the rooms' references to a file. */
+	referencesTo(hash: string): Promise<BlobReference[]> {
+		return this.#kysely
 			.selectFrom("blob_refs")
-			.select("room_id")
-			.distinct()
+			.select(["room_id as roomId", "name"])
 			.where("hash", "=", hash)
 			.execute();
-		return rows.map(({ room_id }) => room_id);
 	}
 
 	/** Deletes files that have been unreferenced for 24 h. @returns the number deleted from this server's disk */

@@ -14,6 +14,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	accounts: "account_id provider_id access_token refresh_token id_token scope password",
 	beat_corrections: "attribute_id",
 	announcements: "id entities",
+	attached_recordings: "room_id source recording_id name author_id author_name",
 	blob_refs: "name",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",

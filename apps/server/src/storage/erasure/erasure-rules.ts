@@ -60,6 +60,9 @@ export const ERASURE_RULES = {
 		"sample_edits.sensor_id": `with gone as (delete from sample_edits where sensor_id = any($1) and kept_as is null)
 			update sample_edits set sensor_id = '', attribute_id = null, undo_until = 'epoch'
 			where sensor_id = any($1) and kept_as is not null`,
+		// The deletion of the sensor has removed these files already, unless the server has failed since.
+		"attached_recordings.sensors": `delete from blob_refs f using attached_recordings r
+			where f.room_id = r.room_id and f.name = r.source and jsonb_path_query_array(r.sensors, '$[*].sensor_id') ?| $1`,
 		"recordings.sensors": "update recordings set sensors = sensors - $1::text[] where sensors ?| $1",
 		"recordings.clock_offsets":
 			"update recordings set clock_offsets = clock_offsets - $1::text[] where clock_offsets ?| $1",

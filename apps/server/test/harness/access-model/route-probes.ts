@@ -85,7 +85,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		// Ends a streaming response.
 		...all("duration_s", [0.02]),
 		// The test creates nothing that these parameters could name.
-		...all("imports/:id removal edit annotation correction guest/:id", [UNKNOWN_ID]),
+		...all("imports/:id removal edit annotation attached correction guest/:id", [UNKNOWN_ID]),
 		...all("hash", ["0".repeat(64)]),
 		...all("file", [`${"0".repeat(64)}.mp3`]),
 		...all("* name token secret type scenario after", ["unknown"]),

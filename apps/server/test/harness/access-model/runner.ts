@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
+import { attachPast, checkAttachedRecordings } from "./attached-recordings.ts";
 import {
 	checkFullAccess,
 	checkMail,
@@ -82,6 +83,8 @@ export class Runner {
 		world.pickNodes();
 		await world.raiseAlarms();
 		await world.flush();
+		// These recordings stay, so that later checks show whether they end with their grants.
+		await attachPast(world, sensor);
 		this.#allow();
 		await Promise.all([
 			...names.map((name) => labelled(name, () => this.#checkPerson(name))),
@@ -108,6 +111,7 @@ export class Runner {
 		await checkSensors(world, name);
 		await checkSession(world, name);
 		await checkPractice(world, name);
+		await checkAttachedRecordings(world, name);
 		await checkMessages(world, name);
 		await checkRooms(world, name, listener);
 		await this.#receives(listener, name);

@@ -17,9 +17,9 @@ function confirm(): void {
 {#if isAsking}
 	<div role="alertdialog" aria-label="Withdraw my data" aria-describedby="withdraw-effect">
 		<p id="withdraw-effect">
-			The room loses everything you shared with it, including your practice, and your results disappear from
-			its earlier reports. You keep your data. Files that others have already exported remain. A public sensor
-			stops being public.
+			The room loses everything you shared with it, including your practice and attached recordings, and your
+			results disappear from its earlier reports. You keep your data. Files that others have already exported
+			remain. A public sensor stops being public.
 		</p>
 		<button type="button" class="btn btn-error" onclick={confirm}>Withdraw</button>
 		<button type="button" class="btn" {@attach (button) => button.focus()} onclick={() => (isAsking = false)}>

@@ -6,6 +6,7 @@ import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import PracticeSharers from "../practice/practice-sharers.svelte";
+import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
 import { reportHref, sessionApi } from "./session-api.ts";
@@ -25,11 +26,11 @@ let own = $state.raw<readonly Recording[]>([]);
 const hasAccount = $derived(person.me?.is_guest === false);
 const isHost = $derived(live.mayChange && live.mayWrite);
 const runningId = $derived(live.guided?.id);
-const recordings = $derived(
-	own
-		.filter(({ room_id, sensors }) => room_id === undefined && sensors.some((id) => live.sensorIds.has(id)))
-		.slice(0, MAX_RECORDINGS),
+const ofRoom = $derived(
+	own.filter(({ room_id, sensors }) => room_id === undefined && sensors.some((id) => live.sensorIds.has(id))),
 );
+const recordings = $derived(ofRoom.slice(0, MAX_RECORDINGS));
+const mayAttach = $derived(live.mayWrite && room.history_audience !== "hosts" && !person.me?.restricted_to);
 
 async function read(): Promise<void> {
 	[sessions, own] = await Promise.all([sessionApi.inRoom(room.id), hasAccount ? recordingApi.list() : []]);
@@ -75,6 +76,7 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 			{/each}
 		</ul>
 	{/if}
+	<AttachedRecordings roomId={room.id} attachable={mayAttach ? [...sessions, ...ofRoom] : []} />
 {/if}
 <Problem message={attempt.problem} />
 <div class="modal-action flex-wrap">

@@ -11,6 +11,7 @@ import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
+import AttachButton from "../../features/rooms/attached/attach-button.svelte";
 import { sessionApi } from "../../features/sessions/session-api.ts";
 import { person as reader } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
@@ -83,6 +84,13 @@ const attempt = new Attempt();
 const messageOf = ({ error }: { error: unknown }) => (error ? ApiError.from(error).message : undefined);
 const signalsHref = (each: Report): string =>
 	timeRangeHref(each, (sensorId) => directory.get(sensorId), session.serverNow());
+
+const mayAttach = $derived(
+	report?.is_running === false &&
+		!reader.me?.restricted_to &&
+		report.people.some(({ id }) => id === reader.me?.id),
+);
+let attachedId = $state<string>();
 
 let isDeleting = $state(false);
 
@@ -203,6 +211,15 @@ function remove(): void {
 				<a class="btn" href="/">Home</a>
 			{:else if report.room_id}
 				<a class="btn" href="/rooms/{report.room_id}">Open room</a>
+				{#if attachedId === id}
+					<p role="status">Attached. The room lists it under Sessions.</p>
+				{:else if mayAttach}
+					<AttachButton
+						roomId={report.room_id}
+						recordings={[{ id, name: report.name, from: report.from }]}
+						attached={() => (attachedId = id)}
+					/>
+				{/if}
 			{/if}
 			{#if report.is_practice && isParticipant}
 				<button

@@ -4,6 +4,7 @@ import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { numberText } from "../../text/number-text.ts";
+import { sizeText } from "../../text/size-text.ts";
 
 const ATTENTION_LABELS = {
 	high: "being viewed in detail",
@@ -13,10 +14,6 @@ const ATTENTION_LABELS = {
 } as const;
 
 const stats = $derived(deviceSensor.stats);
-
-function sizeText(bytes: number): string {
-	return bytes < 1e6 ? `${numberText(bytes / 1e3, 0)} kB` : `${numberText(bytes / 1e6, 1)} MB`;
-}
 </script>
 
 {#if deviceSensor.isSharing}

@@ -28,3 +28,21 @@ export const newRecordingSchema = recordingSchema
 export const recordingChangeSchema = z
 	.object({ name: recordingSchema.shape.name, ended: z.literal(true).describe("Stops the recording now.") })
 	.partial();
+
+/** A file with one person's part of a recording, which everyone who sees the room can download. */
+export const attachedRecordingSchema = z.object({
+	id: z.uuid(),
+	name: recordingSchema.shape.name,
+	author_name: z.string().max(200).describe("Name of the person who attached it."),
+	from: z.iso.datetime(),
+	to: z.iso.datetime(),
+	size: z.int().min(0).describe("Bytes."),
+	hash: z
+		.string()
+		.regex(/^[\da-f]{64}$/)
+		.describe("BLAKE3 hash of the file, which `sensocto peer --fetch` accepts."),
+	is_remote: z.boolean().describe("Whether it was attached on another server."),
+	may_remove: z.boolean(),
+});
+
+export type AttachedRecording = z.infer<typeof attachedRecordingSchema>;

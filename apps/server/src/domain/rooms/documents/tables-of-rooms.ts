@@ -8,6 +8,7 @@ import { LISTS } from "../../../storage/documents/list-changes.ts";
 import type { RoomTables, StoredList } from "../../../storage/documents/room-tables.ts";
 import type { AnnotationPermissions } from "../annotations/annotation-permissions.ts";
 import type { Annotations } from "../annotations/annotations.ts";
+import type { AttachedRecordings } from "../files/attached-recordings.ts";
 import type { FileCopies } from "../files/file-copies.ts";
 import type { RoomCall } from "../live/room-messages.ts";
 import type { SavedStates } from "../live/saved-states.ts";
@@ -18,6 +19,7 @@ import { reviewList, validList } from "../surfaces/review-list.ts";
 import { surfaceOf } from "./shared-list.ts";
 
 interface Services {
+	readonly attached: Pick<AttachedRecordings, "check" | "follow">;
 	readonly clock: Clock;
 	readonly owners: Owners;
 	readonly retries: Pick<Retries, "run">;
@@ -94,6 +96,11 @@ export class TablesOfRooms implements RoomTables {
 			const room = this.#store.find(roomId);
 			if (room !== undefined && name !== room.details.name) await this.#store.change(room, { name });
 		});
+	}
+
+	followRecordings(roomId: string, hasRecordings: boolean): void {
+		if (hasRecordings) this.#live.attached.follow(roomId);
+		else this.#live.attached.check(roomId);
 	}
 
 	storeList(roomId: string, { item_id, items, list, player }: StoredList): void {

@@ -52,7 +52,7 @@ export class FileCopies implements Worker {
 		this.repair.start(scope, () => this.#repair(scope));
 	}
 
-	/** Queues the files of a playlist that a peer has changed. */
+	/** Queues the files of a playlist or of the recordings that a peer has changed. */
 	listed(roomId: string, items: readonly { readonly source: string }[]): void {
 		for (const { source } of items)
 			if (source.startsWith(FILES_PATH)) this.#waiting?.push({ roomId, address: source });

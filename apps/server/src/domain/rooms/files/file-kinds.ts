@@ -37,3 +37,9 @@ export function readFileKind(name: string): { readonly ending: string; readonly 
 	const kind = name.includes(".") ? KINDS.get(ending) : undefined;
 	return kind && { ending, kind };
 }
+
+/** Extension of an attached recording, which is an export as JSON Lines with gzip. No upload can have it. */
+export const RECORDING_EXTENSION = ".gz";
+
+/** Whether a room's file is an attached recording. Seeing the room is not enough to read one. */
+export const isRecordingFile = (address: string): boolean => address.endsWith(RECORDING_EXTENSION);

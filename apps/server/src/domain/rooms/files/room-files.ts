@@ -8,7 +8,7 @@ import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { Space } from "../../quotas/space-pools.ts";
 import type { FileExchange } from "./file-exchange.ts";
-import { readFileKind } from "./file-kinds.ts";
+import { isRecordingFile, readFileKind } from "./file-kinds.ts";
 import { LegacyFiles } from "./legacy-files.ts";
 
 /** URL prefix of room files. It is followed by the id of the room of the upload and the file name. */
@@ -19,7 +19,17 @@ const MAX_CACHED = 1_000;
 
 const ADDRESS = /^\/api\/media\/([\w-]+)\/([\w-]+\.\w+)$/;
 
+/** Whether a text has the form of a room file's URL path. */
+export const isFileAddress = (text: string): boolean => ADDRESS.test(text);
+
 const HASH = /^[\da-f]{64}$/;
+
+/** Decides about the files of attached recordings; see `AttachedRecordings`. */
+export interface RecordingFiles {
+	has(roomId: string, address: string): Promise<boolean>;
+	sent(roomId: string, address: string): Promise<void>;
+	follow(roomId: string): void;
+}
 
 /** Dependencies of {@link RoomFiles}. */
 export interface RoomFilesContext {
@@ -28,11 +38,13 @@ export interface RoomFilesContext {
 	readonly log: Logger;
 	readonly blobs: Pick<
 		BlobStore,
-		"addReference" | "find" | "named" | "removeReference" | "roomsWith" | "sizeOf" | "store"
+		"addReference" | "named" | "referencesTo" | "removeReference" | "sizeOf" | "store"
 	>;
 	/** Fetches a stored file to this server. Returns false if no server has it. */
 	readonly obtain: (blob: Blob) => Promise<boolean>;
 	readonly exchange: Pick<FileExchange, "fetch" | "start">;
+	/** Without it, no recording is fetched or sent. */
+	readonly recordings?: () => RecordingFiles;
 	/** Maximum total size of one room's files, in bytes. */
 	readonly limit: number;
 	/** Folder in which earlier versions stored room files. */
@@ -67,9 +79,7 @@ export class RoomFiles implements Worker {
 
 	start(scope: Scope): void {
 		const { exchange, log } = this.#context;
-		exchange.start(scope, (roomId, address, peer) =>
-			HASH.test(address) ? this.#byHash(roomId, address) : this.ensureLocal(roomId, address, peer),
-		);
+		exchange.start(scope, (roomId, address, peer) => this.#forPeer(roomId, address, peer));
 		this.#earlier.moveAll().catch((error: Error) => {
 			log.warn(
 				{ err: error },
@@ -122,12 +132,13 @@ export class RoomFiles implements Worker {
 	}
 
 	/**
-	 * Finds a file by its URL path, and fetches it from another server if necessary.
+	 * Finds an upload by its URL path, and fetches it from another server if necessary.
 	 *
 	 * @param maySee Whether the caller may see a room.
 	 * @returns undefined if no room that the caller may see has the file
 	 */
 	async find(address: string, maySee: (roomId: string) => boolean): Promise<Blob | undefined> {
+		if (isRecordingFile(address)) return undefined;
 		try {
 			for (const roomId of await this.#roomsWith(address)) {
 				const file = maySee(roomId) ? await this.ensureLocal(roomId, address) : undefined;
@@ -153,7 +164,8 @@ export class RoomFiles implements Worker {
 	 * @returns undefined if no reachable server has the file
 	 */
 	async ensureLocal(roomId: string, address: string, forPeer?: string): Promise<Blob | undefined> {
-		const { blobs, obtain } = this.#context;
+		const { blobs, obtain, recordings } = this.#context;
+		if (isRecordingFile(address) && !(await recordings?.().has(roomId, address))) return undefined;
 		const find = async () => (await blobs.named(address)).find((file) => file.roomId === roomId);
 		let known = await find();
 		if (known === undefined) {
@@ -169,11 +181,16 @@ export class RoomFiles implements Worker {
 		return await this.#fetching.run(key, () => this.#fetch(roomId, address, known?.size ?? 0, forPeer));
 	}
 
-	/** Returns a file that a room references, by its content hash. */
-	async #byHash(roomId: string, hash: string): Promise<Blob | undefined> {
-		const { blobs, obtain } = this.#context;
-		const file = (await blobs.roomsWith(hash)).includes(roomId) ? await blobs.find(hash) : undefined;
-		return file !== undefined && (await obtain(file)) ? file : undefined;
+	/** Returns a room's file for another server. @param requested The file's URL path or content hash. */
+	async #forPeer(roomId: string, requested: string, peer: string): Promise<Blob | undefined> {
+		const { blobs, recordings } = this.#context;
+		const address = HASH.test(requested)
+			? (await blobs.referencesTo(requested)).find((each) => each.roomId === roomId)?.name
+			: requested;
+		if (address === undefined) return undefined;
+		const file = await this.ensureLocal(roomId, address, peer);
+		if (file !== undefined && isRecordingFile(address)) await recordings?.().sent(roomId, address);
+		return file;
 	}
 
 	/** Returns the rooms that may have a file: those that reference or list it, and the room of the upload. */
@@ -216,6 +233,8 @@ export class RoomFiles implements Worker {
 		const { blobs } = this.#context;
 		const file = await blobs.store(body, expected);
 		await blobs.addReference(file.hash, { roomId, name: address });
+		// The recording may have been removed during the transfer.
+		if (isRecordingFile(address)) this.#context.recordings?.().follow(roomId);
 		return file;
 	}
 

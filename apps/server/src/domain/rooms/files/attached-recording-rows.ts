@@ -1,0 +1,84 @@
+import { type Kysely, type Selectable, sql } from "kysely";
+import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import type { Schema } from "../../../infrastructure/database/schema.ts";
+import type { Blob } from "../../../storage/blobs/blob-files.ts";
+import { RECORDING_EXTENSION } from "./file-kinds.ts";
+import type { AttachedRecordingsTable } from "./tables.ts";
+
+/** An attached recording with its file. */
+export interface NewAttachedRow extends Omit<Selectable<AttachedRecordingsTable>, "created_at">, Blob {
+	/** Null for an operator token and in open mode. */
+	readonly uploader_id: string | null;
+}
+
+/** A stored {@link NewAttachedRow}. */
+export interface AttachedRow extends NewAttachedRow {
+	/** Whether samples in the file have been deleted or repaired since it was written. */
+	readonly is_outdated: boolean;
+}
+
+const IS_OUTDATED = sql<boolean>`exists (
+	select from jsonb_to_recordset(r.sensors) as s (sensor_id text, from_ms float8, to_ms float8, last_edit bigint)
+	join sample_edits e on e.sensor_id = s.sensor_id and e.number > s.last_edit
+	where extract(epoch from e.from_at) * 1000 <= s.to_ms and extract(epoch from e.to_at) * 1000 >= s.from_ms)`;
+
+/** Reads and writes the table of attached recordings. It checks no permissions. */
+export class AttachedRecordingRows {
+	readonly #database: DatabaseRef;
+
+	constructor(database: DatabaseRef) {
+		this.#database = database;
+	}
+
+	/** Returns the rows of one room, or of all. */
+	read(roomId?: string): Promise<AttachedRow[]> {
+		return this.#kysely
+			.selectFrom("attached_recordings as r")
+			.innerJoin("blob_refs as f", (join) =>
+				join.onRef("f.room_id", "=", "r.room_id").onRef("f.name", "=", "r.source"),
+			)
+			.innerJoin("blobs", "blobs.hash", "f.hash")
+			.selectAll("r")
+			.select(["f.hash", "f.uploader_id", "blobs.size", IS_OUTDATED.as("is_outdated")])
+			.$if(roomId !== undefined, (query) => query.where("r.room_id", "=", roomId!))
+			.execute();
+	}
+
+	/** Returns a room's files of recordings, including the copies from other servers. */
+	files(roomId: string): Promise<{ name: string; hash: string }[]> {
+		return this.#kysely
+			.selectFrom("blob_refs")
+			.select(["name", "hash"])
+			.where("room_id", "=", roomId)
+			.where("name", "like", `%${RECORDING_EXTENSION}`)
+			.execute();
+	}
+
+	/** Returns the number of a sensor's last edit, or 0. */
+	async lastEdit(sensorId: string): Promise<number> {
+		const { last } = await this.#kysely
+			.selectFrom("sample_edits")
+			.select(({ fn }) => fn.max<number | null>("number").as("last"))
+			.where("sensor_id", "=", sensorId)
+			.executeTakeFirstOrThrow();
+		return Number(last ?? 0);
+	}
+
+	/** Stores a row together with the reference to its file, so that a crash leaves no samples without their grants. */
+	async insert({ hash, sensors, size: _, uploader_id, ...row }: NewAttachedRow): Promise<void> {
+		await this.#kysely.transaction().execute(async (transaction) => {
+			await transaction
+				.insertInto("blob_refs")
+				.values({ room_id: row.room_id, name: row.source, hash, uploader_id })
+				.execute();
+			await transaction
+				.insertInto("attached_recordings")
+				.values({ ...row, sensors: JSON.stringify(sensors) })
+				.execute();
+		});
+	}
+
+	get #kysely(): Kysely<Schema> {
+		return this.#database.get().kysely;
+	}
+}
