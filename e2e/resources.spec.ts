@@ -50,12 +50,17 @@ test("an operator defines a sensor type, sets a MAC address and links two sensor
 	await page.goto("/admin/resources/sensor_types");
 	await page.getByTestId("resource-new").click();
 	const form = page.getByRole("form", { name: "New row" });
-	await form.getByLabel("Name").fill(type);
+	await form.getByLabel("Name", { exact: true }).fill(type);
 	await form.getByLabel("Title").fill("Climate board");
 	await form.getByLabel("Allowed attributes").fill("humidity, pressure");
+	await form.getByRole("button", { name: "Add", exact: true }).click();
+	const defaults = { Attribute: "flour", "Display name": "Flour left", Unit: "kg", Min: "0", Max: "2,5" };
+	for (const [label, text] of Object.entries(defaults))
+		await form.getByLabel(label, { exact: true }).fill(text);
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByTestId("resource-save").click();
 	await expect(definitions.filter({ hasText: '["humidity","pressure"]' })).toBeVisible();
+	await expect(page.getByLabel("Max", { exact: true })).toHaveValue("2.5");
 	await page.getByRole("region", { name: "Related rows" }).getByText("Sensors").click();
 	await expect(page.getByRole("row", { name: "Pantry" })).toContainText("A4:C1:38:0B:5E:ED");
 

@@ -1,6 +1,6 @@
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { push } from "./harness/access-fixture.ts";
+import { Caller, push } from "./harness/access-fixture.ts";
 import { type BrowserSession, deviceToken, register } from "./harness/browser-session.ts";
 import { RawSocket } from "./harness/raw-socket.ts";
 import { TestServer } from "./launch-server.ts";
@@ -165,6 +165,29 @@ describe("the admin tables", () => {
 		expect((await boss.send("POST", types, { name: " " })).status).toBe(400);
 		const unused = (await boss.send("POST", types, { name: "scale" })).body;
 		expect((await boss.send("DELETE", `${types}/${unused.id}`)).status).toBe(200);
+	});
+
+	it("give new signals the names, units and ranges of their sensor type", async () => {
+		const types = `${TABLES}/sensor_types`;
+		const depth = { attribute_id: "depth", display_name: "Water depth", unit: "cm", min: 0, max: 200 };
+		for (const attributes of [[depth, depth], [{ ...depth, min: 200 }], [{ ...depth, units: "m" }]])
+			expect((await boss.send("POST", types, { name: "gauge", attributes })).status).toBe(400);
+		const { id } = (await boss.send("POST", types, { name: "gauge", attributes: [depth] })).body;
+		const device = new Caller(server, await deviceToken(ann));
+		const feed = (values: object) => device.feed("well", values, "?sensor_type=gauge");
+		const signals = async () => (await ann.get("/api/sensors/well")).body.sensor.attributes;
+		await feed({ depth: 250, flow: 1 });
+		await expect.poll(signals, WITHIN).toMatchObject([depth, { display_name: null, unit: null }]);
+
+		const attributes = ["depth", "flow", "fill"].map((attribute_id) => ({ attribute_id, unit: "m", max: 2 }));
+		expect((await boss.send("PATCH", `${types}/${id}`, { attributes })).body.values.title).toBe("gauge");
+		await feed({ depth: 251, flow: 2, fill: 1 });
+		await expect
+			.poll(signals, WITHIN)
+			.toMatchObject([depth, { unit: null }, { unit: "m", min: null, max: 2 }]);
+		expect((await ann.get("/api/export?sensors=well&attributes=depth")).body).toMatch(/\bcm\b/);
+		const cleared = await ann.send("PATCH", "/api/sensors/well/attributes/depth", { max: null });
+		expect(cleared.body.sensor.attributes[0]).toMatchObject({ min: 0, max: null });
 	});
 
 	it("create rooms, members and links, which take effect immediately", async () => {

@@ -26,6 +26,8 @@ export interface EditableField {
 	readonly type?: string | readonly string[];
 	readonly enum?: readonly string[];
 	readonly anyOf?: readonly EditableField[];
+	readonly items?: EditableField;
+	readonly properties?: EditableFields;
 }
 
 /** The fields of a form, by column. */

@@ -83,6 +83,7 @@ const OTHER_JSON: Record<string, string> = {
 	sensor_attribute_chunks: "j",
 	sensor_grants: "terms",
 	sensor_recipes: "recipe",
+	sensor_types: "attributes",
 	sensors: "configuration replay",
 	simulator_battery_states: "state",
 	simulator_track_positions: "state",

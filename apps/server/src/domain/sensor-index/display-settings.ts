@@ -13,6 +13,9 @@ export interface AttributeDisplaySettings {
 	readonly color: string | null;
 }
 
+/** The limits of a chart axis. */
+export type AxisRange = Pick<AttributeDisplaySettings, "max" | "min">;
+
 /** User-defined display settings of a sensor. */
 export interface DisplaySettings {
 	readonly name: string | null;
@@ -110,6 +113,22 @@ export class DisplaySettingsStore {
 		const given = this.#given.get(sensorId);
 		const before = attributeId === "" ? given : given?.attributes.get(attributeId);
 		this.#remember(sensorId, attributeId, { ...NOTHING, ...before, ...change });
+	}
+
+	/** Sets the chart axis of an attribute, unless it has display settings already. */
+	async setInitialRange(sensorId: string, attributeId: string, { max, min }: AxisRange): Promise<void> {
+		await this.#kysely
+			.insertInto("given_names")
+			.values({
+				sensor_id: sensorId,
+				attribute_id: attributeId,
+				is_hidden: false,
+				min_value: min,
+				max_value: max,
+			})
+			.onConflict((conflict) => conflict.columns(["sensor_id", "attribute_id"]).doNothing())
+			.execute();
+		await this.load([sensorId]);
 	}
 
 	#remember(sensorId: string, attributeId: string, now: typeof NOTHING): void {

@@ -39,6 +39,7 @@ export function sensorIndexPart(
 	ownership.onPurged((id) => given.forget(id));
 	const load = async (target: typeof registry): Promise<void> => {
 		await given.load();
+		await hardware.load();
 		await ownership.load();
 		if (cluster.isAlone()) await stored.closeOpenConnections();
 		await loadKnownSensors(stored, target, given);
@@ -52,6 +53,7 @@ export function sensorIndexPart(
 			],
 			pendingWrites: [ownership.unsaved],
 			caches: {
+				sensor_types: () => hardware.load(),
 				sensors: async (ids) => {
 					for (const id of await ownership.reload(ids.filter((each) => !each.startsWith(STAGING)))) {
 						given.forget(id);

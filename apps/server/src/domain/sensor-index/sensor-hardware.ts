@@ -1,8 +1,11 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { ResponseBody, sensorHardwareSchema } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
+import { sql } from "kysely";
+import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import type { AttributeDefaults } from "../../storage/history/tables.ts";
 import type { Ownership } from "./ownership.ts";
 
 /** An admin's definition of a sensor type. */
@@ -10,6 +13,7 @@ export interface SensorTypeDefinition {
 	readonly name: string;
 	readonly title?: string | null | undefined;
 	readonly allowed_attributes?: string[] | undefined;
+	readonly attributes?: AttributeDefaults[] | undefined;
 }
 
 /**
@@ -22,11 +26,30 @@ export class SensorHardware {
 	readonly #database: DatabaseRef;
 	readonly #ownership: Pick<Ownership, "store">;
 	readonly #clock: Clock;
+	/** By type name and attribute id. Types without defaults have no entry. */
+	#defaults = new Map<string, ReadonlyMap<string, AttributeDefaults>>();
 
 	constructor(database: DatabaseRef, ownership: Pick<Ownership, "store">, clock: Clock) {
 		this.#database = database;
 		this.#ownership = ownership;
 		this.#clock = clock;
+	}
+
+	/** Loads the attribute defaults of all types, which ingestion reads from memory. */
+	readonly load = coalesce(async () => {
+		const types = await this.#kysely
+			.selectFrom("sensor_types")
+			.select(["name", "attributes"])
+			.where(sql<boolean>`attributes <> '[]'`)
+			.execute();
+		const byId = (attributes: AttributeDefaults[]) =>
+			new Map(attributes.map((each) => [each.attribute_id, each]));
+		this.#defaults = new Map(types.map(({ attributes, name }) => [name, byId(attributes)]));
+	});
+
+	/** Returns a type's defaults by attribute id, or undefined if it has none. */
+	defaultsOf(type: string): ReadonlyMap<string, AttributeDefaults> | undefined {
+		return this.#defaults.get(type);
 	}
 
 	/** @throws SensoctoError `sensor_not_found` */
@@ -39,9 +62,13 @@ export class SensorHardware {
 			.where("s.external_id", "=", sensorId)
 			.executeTakeFirst();
 		if (row === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
+		const listed = row.allowed_attributes ?? [];
+		const defined = this.defaultsOf(row.sensor_type)?.keys() ?? [];
+		// An empty list allows every attribute.
+		const allowed_attributes = listed.length === 0 ? [] : [...new Set([...listed, ...defined])];
 		return {
 			mac_address: row.mac_address,
-			type: { name: row.sensor_type, title: row.title, allowed_attributes: row.allowed_attributes ?? [] },
+			type: { name: row.sensor_type, title: row.title, allowed_attributes },
 		};
 	}
 
@@ -57,9 +84,19 @@ export class SensorHardware {
 	}
 
 	/** Defines a type, which devices may already use, and returns its id. @throws SensoctoError `conflict` */
-	async defineType({ allowed_attributes = [], name, title }: SensorTypeDefinition): Promise<string> {
+	async defineType({
+		allowed_attributes = [],
+		attributes,
+		name,
+		title,
+	}: SensorTypeDefinition): Promise<string> {
 		const now = this.#clock.now();
-		const definition = { title: title ?? name, allowed_attributes, updated_at: new Date(now) };
+		const definition = {
+			title: title ?? name,
+			allowed_attributes,
+			...(attributes && { attributes: JSON.stringify(attributes) }),
+			updated_at: new Date(now),
+		};
 		const row = await this.#kysely
 			.insertInto("sensor_types")
 			.values({ id: uuidV7(now), name, ...definition })
@@ -70,7 +107,22 @@ export class SensorHardware {
 			.executeTakeFirst();
 		if (row === undefined)
 			throw new SensoctoError("conflict", { received: phrase`this sensor type exists already` });
+		await this.load();
 		return row.id;
+	}
+
+	/** Changes the given fields of a type. Existing attributes keep what they have. */
+	async changeType({ attributes, name, ...fields }: SensorTypeDefinition): Promise<void> {
+		await this.#kysely
+			.updateTable("sensor_types")
+			.set({
+				...fields,
+				attributes: attributes && JSON.stringify(attributes),
+				updated_at: new Date(this.#clock.now()),
+			})
+			.where("name", "=", name)
+			.execute();
+		await this.load();
 	}
 
 	/** @throws SensoctoError `conflict` while a sensor has the type */
@@ -83,6 +135,7 @@ export class SensorHardware {
 			.executeTakeFirst();
 		if (numDeletedRows === 0n)
 			throw new SensoctoError("conflict", { received: phrase`sensors still have this type` });
+		await this.load();
 	}
 
 	get #kysely() {

@@ -25,12 +25,29 @@ export const macAddress = z
 
 const name = z.string().trim().min(1).max(LIMITS.nameLength);
 
+const attributeId = z.string().regex(ATTRIBUTE_ID, "expected a signal ID such as heartrate");
+
+const attributeDefaults = z
+	.strictObject({
+		attribute_id: attributeId,
+		display_name: name.nullable().default(null),
+		unit: z.string().trim().min(1).max(LIMITS.unitLength).nullable().default(null),
+		min: z.number().nullable().default(null),
+		max: z.number().nullable().default(null),
+	})
+	.refine(({ max, min }) => min === null || max === null || min < max, "min must be less than max");
+
+const hasUniqueIds = (all: readonly { attribute_id: string }[]): boolean =>
+	new Set(all.map(({ attribute_id }) => attribute_id)).size === all.length;
+
 const sensorType = z
 	.object({
 		title: name.nullable(),
-		allowed_attributes: z
-			.array(z.string().regex(ATTRIBUTE_ID, "expected a signal ID such as heartrate"))
-			.max(LIMITS.attributesPerSensor),
+		allowed_attributes: z.array(attributeId).max(LIMITS.attributesPerSensor),
+		attributes: z
+			.array(attributeDefaults)
+			.max(LIMITS.attributesPerSensor)
+			.refine(hasUniqueIds, "expected each signal ID only once"),
 	})
 	.partial();
 
@@ -62,6 +79,7 @@ export function sensorResources(ownership: Ownership, hardware: SensorHardware):
 				id: await hardware.defineType(type),
 			})),
 			edit: sensorType,
+			change: (type, change) => hardware.changeType({ ...change, name: type.name }),
 			canRemove: true,
 			remove: (type) => hardware.removeType(type.name),
 		},

@@ -90,6 +90,7 @@ import { withdrawnSensorsMigration } from "./migrations/0217-withdrawn-sensors.t
 import { practiceGrantsMigration } from "./migrations/0218-practice-grants.ts";
 import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites.ts";
 import { attachedRecordingsMigration } from "./migrations/0245-attached-recordings.ts";
+import { typeAttributesMigration } from "./migrations/0246-type-attributes.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -195,4 +196,5 @@ export const MIGRATIONS: Migrations = {
 	"0218-practice-grants": { ...practiceGrantsMigration, isCompatible: true },
 	"0225-partition-rewrites": { ...partitionRewritesMigration, isCompatible: true },
 	"0245-attached-recordings": { ...attachedRecordingsMigration, isCompatible: true },
+	"0246-type-attributes": { ...typeAttributesMigration, isCompatible: true },
 };

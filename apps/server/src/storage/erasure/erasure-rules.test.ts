@@ -83,7 +83,7 @@ const IMPERSONAL: Record<string, string> = {
 	room_sensor_types: "sensor_type settings",
 	room_simulations: "scenario",
 	room_states: "surface",
-	sensor_types: "title allowed_attributes",
+	sensor_types: "title allowed_attributes attributes",
 	server_lease: "holder address machine",
 	simulator_battery_states: "sensor_id attribute_id state",
 	simulator_connectors: "connector_id",

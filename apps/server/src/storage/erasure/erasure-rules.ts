@@ -94,7 +94,7 @@ export const ERASURE_RULES = {
 		"connectors.name": UNUSED_CONNECTORS,
 		// A type that no admin has defined is text from a device.
 		"sensor_types.name": `delete from sensor_types where id in (
-			select id from sensor_types t where title is null and allowed_attributes = '{}'
+			select id from sensor_types t where title is null and allowed_attributes = '{}' and attributes = '[]'
 				and not exists (select from sensors where sensor_type = t.name and external_id <> all($1))
 			for update skip locked)`,
 	},

@@ -41,6 +41,17 @@ export interface SensorTypesTable extends Stamped {
 	name: string;
 	title: string | null;
 	allowed_attributes: Generated<string[]>;
+	attributes: ColumnType<AttributeDefaults[], string | undefined, string>;
+}
+
+/** What a sensor type defines for one of its attributes. Null leaves a field open. */
+export interface AttributeDefaults {
+	readonly attribute_id: string;
+	readonly display_name: string | null;
+	readonly unit: string | null;
+	/** The limits of the chart axis, in `unit`. */
+	readonly min: number | null;
+	readonly max: number | null;
 }
 
 export interface SensorsTable extends Stamped {

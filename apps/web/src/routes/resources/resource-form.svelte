@@ -5,7 +5,8 @@ import type { EditableFields, ResourceColumn, ResourceDetail } from "../../api/r
 import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 import { columnTitle } from "./cell-text.ts";
-import { fieldValue, inputOf, kindOf, mayBeEmpty } from "./field-values.ts";
+import { fieldValue, type ItemInputs, inputsOf, kindOf, mayBeEmpty } from "./field-values.ts";
+import ItemsField from "./items-field.svelte";
 import ReferenceField from "./reference-field.svelte";
 
 interface Props {
@@ -20,17 +21,13 @@ interface Props {
 const { fields, columns, row, save }: Props = $props();
 
 const attempt = new Attempt();
-const before = untrack(() =>
-	Object.fromEntries(
-		Object.entries(fields).map(([name, field]) => [name, inputOf(field, row?.values[name])]),
-	),
-);
-let inputs = $state({ ...before });
+const before = untrack(() => inputsOf(fields, row?.values));
+let inputs = $state(structuredClone(before));
 
 function submit(event: SubmitEvent): void {
 	event.preventDefault();
 	const values = Object.entries(fields)
-		.filter(([name]) => row === undefined || inputs[name] !== before[name])
+		.filter(([name]) => row === undefined || JSON.stringify(inputs[name]) !== JSON.stringify(before[name]))
 		.map(([name, field]) => [name, fieldValue(field, inputs[name]!)]);
 	void attempt.run(() => save(Object.fromEntries(values)));
 }
@@ -49,6 +46,12 @@ function submit(event: SubmitEvent): void {
 				<input type="checkbox" class="checkbox" bind:checked={inputs[name] as boolean}>
 				{columnTitle(name)}
 			</label>
+		{:else if kind.items?.properties}
+			<ItemsField
+				title={columnTitle(name)}
+				fields={kind.items.properties}
+				bind:items={inputs[name] as ItemInputs[]}
+			/>
 		{:else}
 			<label for="field-{name}">{columnTitle(name)}</label>
 			{#if target}

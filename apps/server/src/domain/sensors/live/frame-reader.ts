@@ -3,6 +3,7 @@ import {
 	type AttributeSummary,
 	type AttributeType,
 	attributeType,
+	convertUnit,
 	describeExpected,
 	describeReceived,
 	inferredAttribute,
@@ -19,6 +20,7 @@ import {
 	typeOfAttribute,
 	unfold,
 	unitByValue,
+	unitSymbol,
 	type ValueReader,
 	valueReader,
 } from "@sensocto/protocol";
@@ -26,6 +28,7 @@ import { countWellFormed, ILL_FORMED } from "../../../infrastructure/database/st
 import type { Attribute, Sample } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import { registered, registeredLive } from "./register-again.ts";
+import { type DefaultsOf, withDefaults } from "./type-defaults.ts";
 
 /** One measurement, ready to be stored. */
 export interface ReadSample {
@@ -110,11 +113,18 @@ export class FrameReader {
 	readonly #store: AttributeStore;
 	readonly #past: PastAttributes;
 	readonly #measurements: readonly Measurement[];
+	readonly #defaultsOf: DefaultsOf;
 	readonly #targets = new Map<string, Target>();
 	/** The sum of the samples' `extraWork`, and the like for rejected values. */
 	#extraWork = 0;
 
-	constructor(store: AttributeStore, past: PastAttributes, measurements: readonly Measurement[]) {
+	constructor(
+		store: AttributeStore,
+		past: PastAttributes,
+		measurements: readonly Measurement[],
+		defaultsOf: DefaultsOf = () => undefined,
+	) {
+		this.#defaultsOf = defaultsOf;
 		this.#store = store;
 		this.#past = past;
 		this.#measurements = measurements;
@@ -187,7 +197,10 @@ export class FrameReader {
 				attribute_type: typeByValue(promised, payload).type,
 			};
 			const unit = like === undefined ? declared.unit : (from.unit ?? undefined);
-			this.#add(id, unit === undefined ? declared : { ...declared, unit });
+			this.#add(
+				id,
+				withDefaults(unit === undefined ? declared : { ...declared, unit }, this.#defaultsOf(id)),
+			);
 		}
 		this.#take({ attribute_id: id, payload, timestamp }, index);
 	}
@@ -195,6 +208,7 @@ export class FrameReader {
 	#value(target: Target, given: ReceivedValue): void {
 		const { event, index, isPart, payload, stepMs, time } = given;
 		if (target.unit === null && target.type.shape === "scalar") this.#adoptUnit(target, payload);
+		else if (target.values === 0 && target.type.unit === null) this.#replaceDefaultUnit(target, payload);
 		let sample = target.reader.sample(payload, event);
 		if (sample === undefined && this.#changeType(target, payload))
 			sample = target.reader.sample(payload, event);
@@ -235,7 +249,8 @@ export class FrameReader {
 		const past = this.#past.find((each) => each.attribute_id === id && each.provenance !== "derived");
 		const metadata = past === undefined ? this.#infer(id, payload) : registered(past);
 		const name = readText(display_name, LIMITS.nameLength);
-		const target = this.#add(id, name === undefined ? metadata : { ...metadata, display_name: name });
+		const named = name === undefined ? metadata : { ...metadata, display_name: name };
+		const target = this.#add(id, withDefaults(named, this.#defaultsOf(id)));
 		if (past?.last_value?.payload !== undefined && past.last_value.payload !== null) target.values = SETTLED;
 		return target;
 	}
@@ -273,6 +288,14 @@ export class FrameReader {
 	#adoptUnit(target: Target, payload: unknown): void {
 		const unit = unitByValue(payload);
 		if (unit !== undefined) this.#change(target, target.type, unit);
+	}
+
+	/** Lets the unit of a first value replace the default of the sensor's type, which would reject or mislabel it. */
+	#replaceDefaultUnit(target: Target, payload: unknown): void {
+		const unit = this.#defaultsOf(target.id)?.unit ?? null;
+		if (unit === null || unitSymbol(unit) !== target.unit) return;
+		const own = unitByValue(payload);
+		if (own !== undefined && convertUnit(0, own, unit) === undefined) this.#change(target, target.type, own);
 	}
 
 	/** Changes an attribute's type to fit a value, if the type is not fixed yet. Returns whether it changed. */

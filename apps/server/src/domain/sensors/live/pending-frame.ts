@@ -17,6 +17,7 @@ import {
 	type Registration,
 	STEP_SAMPLES,
 } from "./frame-reader.ts";
+import type { DefaultsOf } from "./type-defaults.ts";
 
 /** What the sender knows about a frame. */
 export interface FrameOptions {
@@ -70,12 +71,16 @@ export class PendingFrame {
 	 * @param past Attributes that the sensor had before its processes started.
 	 * @returns A rejection of the entire frame if the sensor would have too many attributes.
 	 */
-	*read(store: AttributeStore, past: PastAttributes): Generator<void, SampleRefusal | null> {
+	*read(
+		store: AttributeStore,
+		past: PastAttributes,
+		defaultsOf?: DefaultsOf,
+	): Generator<void, SampleRefusal | null> {
 		for (const [index, value] of this.#values.entries()) {
 			const measurement = this.#validate(value, index);
 			if (this.#options.isLarge && typeof measurement?.payload !== "number") yield;
 		}
-		const reader = new FrameReader(store, past, this.#measurements);
+		const reader = new FrameReader(store, past, this.#measurements, defaultsOf);
 		yield* reader.read();
 		const count = store.size + reader.fresh;
 		if (count > LIMITS.attributesPerSensor) return { code: "too_many_attributes", details: { count } };

@@ -126,6 +126,8 @@ export class SensorRecord {
 	wasShared = false;
 	/** Last known state, used while the sensor's processes are not running. */
 	lastSummary: LastSummary | null = null;
+	/** False while the sensor may have stored attributes that {@link lastSummary} lacks. */
+	isPastKnown = true;
 
 	constructor(id: string, order: number, identity: SensorIdentity) {
 		this.id = id;

@@ -6,11 +6,13 @@ import {
 	type SensoctoError,
 	typeOfAttribute,
 } from "@sensocto/protocol";
+import type { AttributeDefaults } from "../../../storage/history/tables.ts";
 import type { TopicTable } from "../../delivery/topics/topic-table.ts";
 import type { Attribute, Sample } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { SensorWatcher } from "../../samples/sample-listener.ts";
 import { type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
+import type { AxisRange } from "../../sensor-index/display-settings.ts";
 import { type Derivation, mayFollowBeats } from "../derived/derivation.ts";
 import { derive } from "../derived/derive.ts";
 import type { SampleRefusal } from "./pending-frame.ts";
@@ -18,6 +20,7 @@ import { registerAgain, registeredLive } from "./register-again.ts";
 import type { SensorDevicesContext } from "./sensor-devices.ts";
 import type { SensorHistory } from "./sensor-history.ts";
 import type { SensorRecord } from "./sensor-record.ts";
+import { type DefaultsOf, defaultRange, withDefaults } from "./type-defaults.ts";
 
 /** Dependencies of {@link SensorSignals}. */
 export interface SensorSignalsContext extends Pick<SensorDevicesContext, "changed"> {
@@ -29,6 +32,10 @@ export interface SensorSignalsContext extends Pick<SensorDevicesContext, "change
 	refuseSignals(sensorId: string, attributeIds: readonly string[]): SensoctoError | null;
 	/** Returns the device time in ms of the earliest sample that may affect later derived values; see `Sources`. */
 	computationStart(record: SensorRecord): number;
+	/** Returns the defaults of a sensor type by attribute id, or undefined if it has none. */
+	defaultsOf(sensorType: string): ReadonlyMap<string, AttributeDefaults> | undefined;
+	/** Stores the chart axis of a new attribute in the background. */
+	setInitialRange(record: SensorRecord, attributeId: string, range: AxisRange): void;
 }
 
 /** The attributes of a running sensor. Passes each of their samples to the ring, the history, the watchers and the derivations. */
@@ -58,6 +65,16 @@ export class SensorSignals {
 		const error = this.#context.refuseSignals(this.#record.id, attributeIds);
 		return error && { code: error.code, details: error.details ?? {} };
 	}
+
+	/** An attribute counts as new only if it certainly has no samples, because a default would relabel stored ones. */
+	readonly defaultsOf: DefaultsOf = (attributeId) => {
+		const { identity, isPastKnown, lastSummary } = this.#record;
+		const defaults = this.#context.defaultsOf(identity.type)?.get(attributeId);
+		// A replay has the attributes of its original.
+		if (defaults === undefined || !isPastKnown || identity.provenance === "replayed") return undefined;
+		const isKnown = lastSummary?.attributes.some(({ attribute_id }) => attribute_id === attributeId);
+		return isKnown || this.#store.get(attributeId)?.ring.length ? undefined : defaults;
+	};
 
 	/**
 	 * Registers an attribute. Fields that the device omits keep their previous values.
@@ -128,7 +145,8 @@ export class SensorSignals {
 	}
 
 	#registerOver(before: Attribute | AttributeSummary | undefined, declared: AttributeMetadata): void {
-		const { deviceUnit, metadata } = registerAgain(declared, before);
+		const defaults = before === undefined ? this.defaultsOf(declared.attribute_id) : undefined;
+		const { deviceUnit, metadata } = registerAgain(withDefaults(declared, defaults), before);
 		this.define(metadata, typeOfAttribute(metadata), null, deviceUnit);
 	}
 
@@ -144,6 +162,7 @@ export class SensorSignals {
 		derivedFrom: string | null = null,
 		deviceUnit: string | null = null,
 	): Attribute {
+		const isAdded = this.#store.get(metadata.attribute_id) === undefined;
 		const attribute = this.#store.define(metadata.attribute_id, type, {
 			unit: metadata.unit ?? type.unit,
 			...(deviceUnit !== null && { deviceUnit }),
@@ -153,6 +172,9 @@ export class SensorSignals {
 				derivedFrom === null ? (metadata.provenance ?? this.#record.identity.provenance) : "derived",
 			derivedFrom,
 		});
+		const defaults = isAdded && derivedFrom === null ? this.defaultsOf(attribute.id) : undefined;
+		const range = defaults && defaultRange(defaults, attribute.meta.unit);
+		if (range !== undefined) this.#context.setInitialRange(this.#record, attribute.id, range);
 		const past = this.#record.lastSummary?.attributes.find(
 			({ attribute_id }) => attribute_id === attribute.id,
 		);

@@ -215,7 +215,8 @@ export class Sensor implements Worker {
 	*#ingest(frame: PendingFrame, arrived: number, options: IngestOptions): Generator<void, Decision> {
 		const { clock = SERVER_CLOCK, isResolved, onCommit } = options;
 		const { history, watchers } = this.#context;
-		const tooMany = yield* frame.read(this.#store, this.#record.lastSummary?.attributes ?? []);
+		const past = this.#record.lastSummary?.attributes ?? [];
+		const tooMany = yield* frame.read(this.#store, past, this.signals.defaultsOf);
 		if (tooMany !== null) return tooMany;
 		const { registrations, samples } = frame;
 		const ids = registrations.map(({ metadata }) => metadata.attribute_id);

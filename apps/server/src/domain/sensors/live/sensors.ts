@@ -10,6 +10,7 @@ import {
 } from "@sensocto/supervision";
 import type { ModuleModes } from "../../../bio/module-modes.ts";
 import type { LoadReading, Wires } from "../../../bio/wires.ts";
+import { withTimeout } from "../../../infrastructure/or-aborted.ts";
 import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
@@ -48,6 +49,9 @@ export interface SensorsContext extends Omit<SensorContext, "retire" | "dropped"
 
 /** A rejection within this many ms of the previous one is not published as a state change. */
 const REFUSAL_INTERVAL_MS = 1_000;
+
+/** Longest time that a join waits for the stored attributes of its sensor, in ms. */
+const RECALL_WAIT_MS = 2_000;
 
 /** A sensor may crash this often within ten seconds before the failure escalates to its supervisor. */
 const SENSOR_RESTARTS = { maxRestarts: 5, withinMs: 10_000 } satisfies Partial<SupervisorOptions>;
@@ -131,6 +135,7 @@ export class Sensors implements Worker {
 		record.devices.add(device);
 		try {
 			await this.#ensureRunning(record);
+			if (!record.isPastKnown && this.#context.defaultsOf(record.identity.type)) await this.#awaitRecall();
 			// Parallel joins may have used up the quota since this one was admitted.
 			const overQuota = record.sensor?.signals.refuse(Object.keys(join.attributes));
 			if (overQuota) throw new SensoctoError(overQuota.code, overQuota.details);
@@ -197,6 +202,11 @@ export class Sensors implements Worker {
 		given.apply(record);
 		this.#absent.delete(record);
 		return record;
+	}
+
+	/** A type's defaults apply only to attributes that are known to be new. After a timeout, the device joins without them. */
+	async #awaitRecall(): Promise<void> {
+		await withTimeout(this.#context.clock, RECALL_WAIT_MS, () => this.#recall.settled).catch(() => {});
 	}
 
 	async #ensureRunning(record: SensorRecord): Promise<void> {

@@ -36,6 +36,8 @@ export class SensorRecall {
 	readonly #context: SensorRecallContext;
 	readonly #waiting = new Map<string, SensorRecord>();
 	#runs = false;
+	/** Resolves when the queue is empty, or a query has failed. */
+	settled: Promise<void> = Promise.resolve();
 
 	constructor(scope: Scope, context: SensorRecallContext) {
 		this.#scope = scope;
@@ -44,11 +46,13 @@ export class SensorRecall {
 
 	/** Queues a sensor that has just connected. */
 	enqueue(record: SensorRecord): void {
+		record.isPastKnown = false;
 		if (this.#waiting.size >= RECALLS_WAITING) return;
 		this.#waiting.set(record.id, record);
 		if (this.#runs) return;
 		this.#runs = true;
-		this.#scope.run(this.#drain());
+		this.settled = this.#drain();
+		this.#scope.run(this.settled);
 	}
 
 	async #drain(): Promise<void> {
@@ -64,7 +68,11 @@ export class SensorRecall {
 			}
 			if (this.#scope.signal.aborted) return;
 			for (const sensor of stored) this.#recall(sensor);
-			for (const id of ids) this.#waiting.delete(id);
+			for (const id of ids) {
+				const record = this.#waiting.get(id);
+				if (record !== undefined) record.isPastKnown = true;
+				this.#waiting.delete(id);
+			}
 		}
 		this.#runs = false;
 	}

@@ -4,11 +4,13 @@ import { FakeClock } from "@sensocto/testkit";
 import { ModuleModes } from "../../../bio/module-modes.ts";
 import { Wires } from "../../../bio/wires.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
+import type { AttributeDefaults } from "../../../storage/history/tables.ts";
 import { AttentionTable } from "../../attention/attention-table.ts";
 import { TopicTable } from "../../delivery/topics/topic-table.ts";
 import type { Sample } from "../../samples/attribute.ts";
 import { ByteLedger } from "../../samples/budget/byte-ledger.ts";
 import type { SensorWatcher } from "../../samples/sample-listener.ts";
+import type { AxisRange } from "../../sensor-index/display-settings.ts";
 import { Registry } from "../../sensor-index/registry.ts";
 import { summarise } from "../listing/summarise.ts";
 import type { DeviceLink, SensorRecord } from "../live/sensor-record.ts";
@@ -52,6 +54,8 @@ export async function liveSensors(
 	const withdrawn: string[] = [];
 	const changed: string[] = [];
 	const watchers = new Map<string, readonly SensorWatcher[]>();
+	const defaults = new Map<string, AttributeDefaults>();
+	const ranges = new Map<string, AxisRange>();
 	let poison = false;
 	const wires = new Wires();
 	const modes = new ModuleModes();
@@ -59,6 +63,9 @@ export async function liveSensors(
 		watchers,
 		refuseSignals: () => null,
 		computationStart: () => Number.NEGATIVE_INFINITY,
+		defaultsOf: () => (defaults.size === 0 ? undefined : defaults),
+		setInitialRange: (_: SensorRecord, attributeId: string, range: AxisRange) =>
+			ranges.set(attributeId, range),
 		clockSet: () => {},
 		clock,
 		attention,
@@ -123,6 +130,8 @@ export async function liveSensors(
 		attention,
 		changed,
 		clock,
+		defaults,
+		ranges,
 		forgotten,
 		join,
 		modes,
