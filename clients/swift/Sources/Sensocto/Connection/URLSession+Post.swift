@@ -1,0 +1,45 @@
+import Foundation
+
+#if canImport(FoundationNetworking)
+	import FoundationNetworking
+#endif
+
+extension URLSession {
+	/// A session that writes no response to disk, because responses contain tokens.
+	static let withoutStorage = URLSession(configuration: .ephemeral)
+
+	/// Posts a body and returns that of the response.
+	/// - Throws: ``SensoctoError`` if the request fails or is rejected.
+	@discardableResult
+	func post(_ body: String, type: String, with request: URLRequest) async throws -> Data {
+		var request = request
+		request.httpMethod = "POST"
+		request.httpBody = Data(body.utf8)
+		request.setValue(type, forHTTPHeaderField: "Content-Type")
+		// `data(for:)` cancels inside a cancellation handler, which can deadlock on Linux with a response that arrives then.
+		let (results, completion) = AsyncStream.makeStream(of: Result<Data, SensoctoError>.self)
+		let task = dataTask(with: request) { data, response, error in
+			if let error {
+				completion.yield(.failure(SensoctoError(error)))
+			} else if let status = response?.errorStatus {
+				completion.yield(.failure(SensoctoError(status: status, body: data ?? Data())))
+			} else {
+				completion.yield(.success(data ?? Data()))
+			}
+		}
+		task.resume()
+		for await result in results {
+			return try result.get()
+		}
+		task.cancel()
+		throw CancellationError()
+	}
+}
+
+extension URLResponse {
+	/// The HTTP status, if it reports neither success nor a change of protocol.
+	var errorStatus: Int? {
+		guard let status = (self as? HTTPURLResponse)?.statusCode, status >= 300 else { return nil }
+		return status
+	}
+}
