@@ -4,6 +4,9 @@ import { PacketTimes } from "./packet-times.ts";
 /** The smallest spacing, in ms. Times this far apart stay distinct in JSON and in SQL, which have microseconds. */
 export const MIN_STEP_MS = 2 * TIME_STEP_MS;
 
+/** Moves a time between those that an earlier run has assigned, which are whole ms or binary fractions of one. */
+const BETWEEN_MS = 0.3;
+
 /** Gives strictly ascending times to samples whose timestamps ascend or repeat. */
 export class SampleRun {
 	/** The newest sample's timestamp, the same without a needless fraction, and its assigned time, in ms. */
@@ -12,6 +15,8 @@ export class SampleRun {
 	time: number;
 	/** Set while samples share timestamps. */
 	packets: PacketTimes | null = null;
+	/** The time until which stored samples that are not in memory may overlap this run, in ms. */
+	overlapsUntil = Number.NEGATIVE_INFINITY;
 
 	/** @param time The time of a sample that precedes the run. */
 	constructor(time = Number.NEGATIVE_INFINITY) {
@@ -45,7 +50,9 @@ export class SampleRun {
 	}
 
 	#assign(wanted: number, isFine: boolean): number {
-		if (isFine) this.time = Math.max(quantiseTime(wanted), this.time + MIN_STEP_MS);
+		const offsetMs = wanted < this.overlapsUntil ? BETWEEN_MS : 0;
+		if (isFine || offsetMs > 0)
+			this.time = Math.max(quantiseTime(wanted + offsetMs), this.time + MIN_STEP_MS);
 		else this.time = Math.max(Math.floor(wanted), Math.floor(this.time) + 1);
 		return this.time;
 	}

@@ -136,6 +136,18 @@ describe("samples with the same timestamp", () => {
 		expect(new Set(times).size).toBe(3);
 	});
 
+	it("get no stored sample's time after a restart, also if a much later sample is stored", () => {
+		const packet = (time: number) => Array.from({ length: 60 }, (_, value) => [time, value] as const);
+		const stored = new Fed("numeric").frame(0, packet(0));
+		const level = new Fed("numeric");
+		level.clock.source = "numbered";
+		level.attribute.times.storedUntil = T + 3_600_000;
+		const resumed = [1, 2].flatMap((time) => level.frame(time, packet(time)));
+		expect(new Set([...stored, ...resumed]).size).toBe(180);
+		expect(Math.max(...(resumed as number[]))).toBeLessThan(200);
+		expect(level.frame(3_000, packet(3_000))[0]).toBe(3_000);
+	});
+
 	it("are not spread over the length of a preceding pause", () => {
 		const level = new Fed("numeric");
 		const packet = (reported: number) => level.frame(reported, Array(10).fill([reported, 1]));

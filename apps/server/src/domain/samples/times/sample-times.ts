@@ -174,8 +174,10 @@ export class SampleTimes {
 
 	/** Samples that shared timestamps before a restart may have run ahead. The next ones must not get their times. */
 	#continueStoredRun(sent: number): void {
-		if (this.storedUntil - sent < ON_TIME_MS)
-			this.#newest.time = Math.max(this.#newest.time, this.storedUntil);
+		const newest = this.#newest;
+		if (this.storedUntil - sent < ON_TIME_MS) newest.time = Math.max(newest.time, this.storedUntil);
+		// A later sample, such as a shifted one, hides how far they ran.
+		else newest.overlapsUntil = sent + ON_TIME_MS;
 	}
 
 	#resolve(sent: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
