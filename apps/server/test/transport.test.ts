@@ -49,6 +49,14 @@ async function responseTo(path: string, options: RequestOptions): Promise<HttpRe
 const upgrade = (path: string, headers: Record<string, string> = {}, method = "GET") =>
 	responseTo(path, { method, headers: { ...UPGRADE, ...headers } });
 
+// This test is the first, because the server logs only ten refusals per minute.
+it("rejects the upgrade of a downloaded page, and logs the cause", async () => {
+	const page = { origin: "file://", "user-agent": "Mozilla/5.0 AppleWebKit/605.1.15" };
+	expect((await upgrade("/socket/websocket", page)).status).toBe(403);
+	await server.process.waitForOutput(/Origin is not allowed/);
+	expect(server.process.output).toContain("file://");
+});
+
 describe("the upgrade", () => {
 	it.each(["", "?vsn=1.0.0", "?vsn=1.0.7", "?vsn=2.0.0", "?vsn=2.0.1", "?user_token=some_token&vsn=2.0.0"])(
 		"succeeds for %j",
@@ -127,6 +135,16 @@ describe("the Origin of an upgrade", () => {
 			expect(await upgrade("/socket/websocket", { origin })).toMatchObject({ status: 403, body: "" });
 		},
 	);
+
+	it('may be file:// in the handshake of the Arduino library "WebSockets" 2.7', async () => {
+		const headers = { origin: "file://", "user-agent": "arduino-WebSocket-Client" };
+		const board = await RawSocket.open(server.socketUrl(), 1, { headers });
+		const topic = "sensor:my-board";
+		await board.ask({ topic, event: "phx_join", ref: "phx_join", payload: { bearer_token: "" } });
+		await board.ask({ topic, event: "data", ref: "data", payload: { data: { temperature: 41.5 } } });
+		expect((await server.sensor("my-board"))!.attributes).toMatchObject([{ last_value: { payload: 41.5 } }]);
+		await board.close();
+	});
 });
 
 describe("an open socket", () => {

@@ -18,6 +18,19 @@ it.each([
 	expect(isOriginAllowed(request, ["https://app.example"])).toBe(expected);
 });
 
+const TINY_WEBSOCKETS = "https://github.com/gilmaimon/TinyWebsockets";
+
+it.each([
+	[{ origin: "file://", upgrade: "websocket", "user-agent": "arduino-WebSocket-Client" }, true],
+	[{ origin: TINY_WEBSOCKETS, upgrade: "websocket", "user-agent": "TinyWebsockets Client" }, true],
+	[{ origin: "file://", upgrade: "websocket", "user-agent": "Mozilla/5.0 AppleWebKit/605.1.15" }, false],
+	[{ origin: "file://", upgrade: "websocket" }, false],
+	// Some browsers let a page set the User-Agent of an ordinary request.
+	[{ origin: "file://", "user-agent": "arduino-WebSocket-Client" }, false],
+])("only a board's handshake may have any origin: %j is allowed: %s", (headers, expected) => {
+	expect(isOriginAllowed({ headers } as IncomingMessage, [])).toBe(expected);
+});
+
 it.each([
 	["cross-site", true],
 	["same-site", true],

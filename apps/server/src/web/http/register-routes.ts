@@ -14,6 +14,7 @@ import type { Resource } from "../../policy/resources.ts";
 import { mayCallRoute, type RouteRequest } from "../../policy/restricted.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Forwarder } from "./forwarder.ts";
+import type { RefusalLog } from "./refusal-log.ts";
 import { type DeclaredRoute, type RouteResource, splitPermission } from "./route-declarations.ts";
 
 /** Dependencies of the REST API. */
@@ -29,6 +30,7 @@ export interface HttpContext {
 	readonly audit: AuditLog;
 	/** Additional origins that may send state-changing requests. */
 	readonly allowedOrigins: readonly string[];
+	readonly refusals: RefusalLog;
 }
 
 /** The entity under which the audit log stores an action on each resource. */
@@ -43,13 +45,17 @@ const ENTITIES: Readonly<Record<RouteResource, string>> = {
 /** Registers the routes of every part. Open routes are public; the others require permission (except in open mode). */
 export async function registerRoutes(
 	app: TypedApp,
-	{ allowedOrigins, resolveSensorId, audit, authenticator, parts, whileValid }: HttpContext,
+	{ allowedOrigins, resolveSensorId, audit, authenticator, parts, refusals, whileValid }: HttpContext,
 	listRoutes: () => DeclaredRoute[],
 ): Promise<void> {
 	// CSRF protection: browsers also send our cookies with requests from other sites.
 	app.addHook("onRequest", async ({ headers, method, raw }) => {
 		if (method !== "GET" && method !== "HEAD" && !isOriginAllowed(raw, allowedOrigins))
 			throw new SensoctoError("origin_not_allowed", { origin: headers.origin });
+	});
+	app.addHook("onError", async ({ headers }, _reply, error) => {
+		if (error.code === "origin_not_allowed" && headers.origin !== undefined)
+			refusals.record("origin", headers);
 	});
 	for (const { openRoutes } of parts.all) await openRoutes?.(app);
 	await app.register(async (api) => {

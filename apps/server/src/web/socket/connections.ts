@@ -8,6 +8,7 @@ import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { Channels } from "../../part.ts";
 import { ANONYMOUS, type Identity } from "../../policy/identity.ts";
 import { isOriginAllowed } from "../../policy/origin.ts";
+import type { RefusalCause, RefusalLog } from "../http/refusal-log.ts";
 import { TopicChannels } from "./channels/topic-channels.ts";
 import { Connection, type ConnectionContext, type Handshake } from "./connection.ts";
 import type { Conn } from "./transports/conn.ts";
@@ -24,6 +25,7 @@ export interface ConnectionsContext {
 	readonly whileValid: (who: Identity, end: () => void) => Release;
 	readonly channels: Channels;
 	readonly allowedOrigins: readonly string[];
+	readonly refusals: RefusalLog;
 	/** Average frames per second that a connection may send. 0 means no limit. */
 	readonly rateLimit: number;
 	/** Maximum number of concurrent connections. */
@@ -98,17 +100,23 @@ export class Connections {
 		if (this.#draining) return new SensoctoError("server_shutdown");
 		if (this.#open.size >= this.#context.maxConnections) return this.#full();
 		const serializer = serializerFor(vsn);
-		if (serializer === undefined || !isOriginAllowed(request, this.#context.allowedOrigins)) return 403;
+		if (serializer === undefined) return this.#refuse("version", request);
+		if (!isOriginAllowed(request, this.#context.allowedOrigins)) return this.#refuse("origin", request);
 		const token = explicitToken ?? tokenOf(request.headers);
 		// An expired cookie is treated as no cookie. An expired token is an error that the client must see.
 		const who = await this.#context.authenticator.socket(token, proximityOf(request));
 		const identity = who ?? (explicitToken === null ? ANONYMOUS : null);
-		if (identity === null) return 403;
+		if (identity === null) return this.#refuse("token", request);
 		const slot = this.#context.quota.open(this.#context.maxConnections, () =>
 			admitted.connection?.close(1013, "too many connections without credentials"),
 		);
 		const admitted: Admitted = { identity, isUnversioned: vsn === undefined, serializer, slot };
 		return slot.assign(identity) ?? admitted;
+	}
+
+	#refuse(cause: RefusalCause, { headers }: IncomingMessage): 403 {
+		this.#context.refusals.record(cause, headers);
+		return 403;
 	}
 
 	#full(): SensoctoError {
