@@ -13,6 +13,7 @@ const PAGE = "http://sensors.example";
 const OWN_HEADER = { "sensor-ids": "listed" };
 const safari = (version: string) =>
 	`Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/${version} Safari/605.1.15`;
+const FIREFOX = { "user-agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0" };
 const OLD_IOS_CHROME =
 	"Mozilla/5.0 (iPhone; CPU iPhone OS 16_1 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/120.0 Safari/604.1";
 
@@ -24,7 +25,8 @@ function originOf(headers: Headers, connection: Connection) {
 
 it.each<[string, Headers, Connection]>([
 	[PAGE, { referer: `${PAGE}/lobby?token=secret` }, {}],
-	[PAGE, { origin: PAGE }, { method: "POST" }],
+	[PAGE, { origin: PAGE, ...FIREFOX }, { method: "POST" }],
+	[PAGE, { origin: PAGE, "sec-fetch-site": "same-origin" }, { method: "POST" }],
 	[PAGE, { referer: PAGE, host: "localhost:4000" }, {}],
 	[PAGE, { referer: PAGE, host: "[::1]:4000" }, { remoteAddress: "::1" }],
 	[PAGE, { referer: PAGE, "user-agent": safari("16.4") }, {}],
@@ -46,8 +48,11 @@ it.each<[string, Headers, Connection]>([
 it.each<[string, Headers, Connection]>([
 	["a program", {}, { httpVersion: "1.0" }],
 	["a board's library", { origin: "file://" }, {}],
-	["a sandboxed page", { origin: "null" }, {}],
-	["an extension", { origin: "chrome-extension://abc" }, {}],
+	["a board that names a site", { origin: PAGE, host: "192.168.1.20:4000" }, { httpVersion: "1.0" }],
+	["a script that names a site", { origin: PAGE, "user-agent": "curl/8.5.0" }, { method: "POST" }],
+	["PowerShell", { origin: PAGE, "user-agent": "Mozilla/5.0 (Windows NT 10.0) PowerShell/7.4.1" }, {}],
+	["a sandboxed page", { origin: "null", ...FIREFOX }, {}],
+	["an extension", { origin: "chrome-extension://abc", ...FIREFOX }, {}],
 	["the own page", { referer: "http://127.0.0.1:4000/", "sec-fetch-site": "same-origin" }, {}],
 	["the development server", { referer: "http://localhost:5173/", "sec-fetch-site": "same-origin" }, {}],
 	["the own page under the host name", { referer: "http://pi:4000/", host: "pi:4000", ...OWN_HEADER }, {}],
@@ -58,7 +63,7 @@ it.each<[string, Headers, Connection]>([
 	],
 	["another site", { referer: PAGE, "sec-fetch-site": "cross-site" }, {}],
 	["another site's prefetch", { referer: PAGE, "sec-fetch-site": "none" }, {}],
-	["another site's preflight", { origin: PAGE }, { method: "OPTIONS" }],
+	["another site's preflight", { origin: PAGE, ...FIREFOX }, { method: "OPTIONS" }],
 	["another site's link", { referer: PAGE, "sec-fetch-site": "same-origin", accept: "text/html,*/*" }, {}],
 	["another site in Safari 16.3", { referer: PAGE, "user-agent": safari("16.3") }, {}],
 	["another site on iOS 16.1", { referer: PAGE, "user-agent": OLD_IOS_CHROME }, {}],
@@ -67,7 +72,7 @@ it.each<[string, Headers, Connection]>([
 	["another site that guesses the host name", { referer: PAGE, host: "raspberrypi.local:4000" }, {}],
 	[
 		"another site that guesses the address",
-		{ origin: PAGE, host: "192.168.1.20:4000" },
+		{ origin: PAGE, host: "192.168.1.20:4000", ...FIREFOX },
 		{ method: "POST", remoteAddress: "192.168.1.2" },
 	],
 ])("finds no evidence in a request of %s", (_sender, headers, connection) => {

@@ -22,9 +22,16 @@ export function proxiedOriginOf(request: ObservedRequest): string | undefined {
 	const { host = "localhost", origin, referer } = request.headers;
 	if (origin === undefined && referer === undefined) return undefined;
 	const name = nameIn(URL.parse(`http://${host}`));
-	const pages = [origin, referer].flatMap((text) => URL.parse(text ?? "") ?? []);
+	// Scripts and boards send whichever `Origin` their library or `ALLOWED_ORIGINS` requires.
+	const named = isFromBrowser(request.headers) ? [origin, referer] : [referer];
+	const pages = named.flatMap((text) => URL.parse(text ?? "") ?? []);
 	const page = pages.find((url) => isElsewhere(url, name, request.socket));
 	return page !== undefined && isFromOwnPage(request, name) ? page.origin : undefined;
+}
+
+/** Whether a request has a browser's mark, or names a browser's engine. PowerShell also calls itself "Mozilla". */
+function isFromBrowser({ "sec-fetch-site": site, "user-agent": agent = "" }: IncomingHttpHeaders): boolean {
+	return site !== undefined || /(AppleWebKit|Gecko)\//.test(agent);
 }
 
 /** Whether a page has an address that other machines can use, and that is not the one at which its request arrived. */
