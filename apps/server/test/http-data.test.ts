@@ -119,11 +119,27 @@ describe("POST /api/sensors/:id/data", () => {
 		]);
 	});
 
+	it("passes the connection checks of InfluxDB clients", async () => {
+		for (const method of ["GET", "HEAD"]) {
+			const { headers, status } = await fetch(`${server.url}/ping`, { method });
+			expect([status, headers.get("x-influxdb-version")]).toEqual([204, "1.8.0"]);
+		}
+		expect(await server.request("/ping?verbose=true")).toEqual({ status: 200, body: { version: "1.8.0" } });
+		expect(await server.request("/health")).toMatchObject({ status: 200, body: { status: "pass" } });
+	});
+
 	it("rejects a malformed body or a foreign origin, with the reason", async () => {
 		expect(await post("hd3", "23.5")).toMatchObject({ status: 422, body: { error: "unreadable_data" } });
 		const page = { origin: "https://elsewhere.example", "sec-fetch-site": "cross-site" };
 		const foreign = await post("hd3", '{"a":1}', page);
 		expect(foreign).toMatchObject({ status: 403, body: { error: "origin_not_allowed" } });
 		expect(await server.sensor("hd3")).toBeUndefined();
+		await server.process.waitForOutput(/Origin is not allowed/);
+	});
+
+	it("stays open after a script's request with a foreign origin", async () => {
+		const headers = { origin: "https://script.example" };
+		expect((await server.request("/api/sensors", { headers })).status).toBe(200);
+		expect((await post("hd8", '{"a":1}')).status).toBe(200);
 	});
 });

@@ -11,6 +11,9 @@ import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 
 const PUBLIC = { permission: "public", audit: { exempt: "no personal data" } } satisfies RouteConfig;
 
+/** The InfluxDB release whose routes for writing and for connection checks the server has. */
+const INFLUXDB_VERSION = "1.8.0";
+
 interface HealthContext {
 	readonly cluster: Pick<Cluster, "node" | "peers">;
 	readonly isDraining: () => boolean;
@@ -26,7 +29,7 @@ interface HealthContext {
 	readonly tree: () => TreeNode;
 }
 
-/** `/health/live`, `/health/serving`, `/health/ready`, `/health/storage` and `/metrics`. */
+/** `/health`, the routes below it, `/ping` and `/metrics`. */
 export async function healthRoutes(app: TypedApp, context: HealthContext): Promise<void> {
 	const timestamp = () => new Date(context.now()).toISOString();
 
@@ -60,6 +63,25 @@ export async function healthRoutes(app: TypedApp, context: HealthContext): Promi
 
 	// The web UI polls this route. It needs no sign-in, because checking one can need the database.
 	app.get("/health/storage", { config: PUBLIC, schema: { hide: true } }, () => context.storage());
+
+	// InfluxDB clients check their connection with these two routes, and expect InfluxDB's responses.
+	app.get("/ping", { config: PUBLIC, schema: { hide: true } }, (request, reply) => {
+		const { verbose = "false" } = request.query as { verbose?: string };
+		reply.headers({ "x-influxdb-version": INFLUXDB_VERSION, "x-influxdb-build": "Sensocto" });
+		if (verbose === "false" || verbose === "0") return reply.code(204).send();
+		return reply.send({ version: INFLUXDB_VERSION });
+	});
+
+	app.get("/health", { config: PUBLIC, schema: { hide: true } }, (_request, reply) => {
+		const isDraining = context.isDraining();
+		return reply.code(isDraining ? 503 : 200).send({
+			name: "sensocto",
+			message: isDraining ? "shutting down" : "ready for writes",
+			status: isDraining ? "fail" : "pass",
+			checks: [],
+			version: INFLUXDB_VERSION,
+		});
+	});
 
 	app.get(
 		"/metrics",
