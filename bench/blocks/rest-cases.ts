@@ -1,4 +1,5 @@
 import { LIMITS } from "@sensocto/protocol";
+import { inlineSchemas } from "@sensocto/testkit";
 import { outcomeOf, type Rig, slowJson, times } from "./rig.ts";
 
 interface Schema {
@@ -28,13 +29,12 @@ const DATA = /\/data$|\/write$/;
 const UPLOADS = ["POST /socket/longpoll", "POST /socket/events"];
 
 const operationsOf = async (rig: Rig): Promise<[string, string, Operation][]> =>
-	Object.entries<Record<string, Operation>>((await rig.ok("GET", "/api/openapi")).paths).flatMap(
-		([path, methods]) =>
-			Object.entries(methods).map(([method, each]): [string, string, Operation] => [
-				method.toUpperCase(),
-				path,
-				each,
-			]),
+	Object.entries(inlineSchemas<Operation>(await rig.ok("GET", "/api/openapi"))).flatMap(([path, methods]) =>
+		Object.entries(methods).map(([method, each]): [string, string, Operation] => [
+			method.toUpperCase(),
+			path,
+			each,
+		]),
 	);
 
 /** Returns the largest value that a schema allows. Optional fields with a format, such as URLs, are left out. */

@@ -174,6 +174,25 @@ describe(`the API description (TEST_SEED=${seed})`, () => {
 		expect(vague.map(({ method, path }) => `${method} ${path}`)).toEqual([]);
 	});
 
+	it("has a unique ID for every operation, and a name for the schema of every JSON body", async () => {
+		const ids = operations.map(({ operationId }) => operationId);
+		expect(ids.filter((id) => !/^[a-z][a-zA-Z0-9]+$/.test(id ?? ""))).toEqual([]);
+		expect(new Set(ids).size).toBe(operations.length);
+
+		const { components, paths } = (await send("GET", { url: "/api/openapi.json" })).body;
+		const unnamed: unknown[] = [];
+		JSON.stringify({ components, paths }, (key, value) => {
+			const isInlineBody = key === "application/json" && "properties" in value.schema;
+			// A schema keeps its title only if a different schema has the same name.
+			if (isInlineBody || typeof value?.title === "string") unnamed.push(value);
+			return value;
+		});
+		expect(unnamed).toEqual([]);
+		expect(Object.keys(components.schemas)).toEqual(
+			expect.arrayContaining(["ErrorResponse", "Room", "NewThresholdInput", "PostRoomsBody"]),
+		);
+	});
+
 	it(
 		"matches the response of every route in normal use",
 		async () => {
@@ -187,6 +206,11 @@ describe(`the API description (TEST_SEED=${seed})`, () => {
 					error === undefined ? answer.status < 400 : JSON.stringify(answer.body).includes(error);
 				const complaint = isExpected ? judgement(operation!)(answer) : JSON.stringify(answer.body);
 				expect(complaint, `${method} ${url}: ${answer.status}`).toBeUndefined();
+				// A generated client can send only a body that the description declares.
+				const types = Object.keys(operation!.requestBody?.content ?? {});
+				const isJson = typeof body !== "string";
+				const isDeclared = types.some((type) => (type === "application/json") === isJson);
+				expect(body === undefined || isDeclared, `${method} ${url} declares its body`).toBe(true);
 				reached.add(operation!);
 				return answer.body;
 			});

@@ -8,6 +8,7 @@ export { FaultProxy, type FaultProxyOptions } from "./fault-proxy.ts";
 export { findProgram } from "./find-program.ts";
 export { freePort } from "./free-port.ts";
 export { hangDisk } from "./hung-disk.ts";
+export { inlineSchemas } from "./inline-schemas.ts";
 export { launchMosquitto, launchNats } from "./launch-broker.ts";
 export { launchPostgres, type PostgresOptions } from "./launch-postgres.ts";
 export {

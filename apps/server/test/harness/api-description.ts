@@ -1,4 +1,5 @@
 import { isRecord } from "@sensocto/protocol";
+import { inlineSchemas } from "@sensocto/testkit";
 import type { TestServer } from "../launch-server.ts";
 import type { JsonSchema } from "./schema-samples.ts";
 
@@ -18,16 +19,17 @@ interface Content {
 export interface ApiOperation {
 	readonly method: string;
 	readonly path: string;
+	readonly operationId?: string;
 	readonly summary?: string;
 	readonly parameters?: readonly ApiParameter[];
 	readonly requestBody?: Content & { readonly required?: boolean };
 	readonly responses: Readonly<Record<string, Content>>;
 }
 
-/** Returns all operations in the server's OpenAPI document. */
+/** Returns all operations in the server's OpenAPI document, with their schemas inlined. */
 export async function operationsOf(server: TestServer): Promise<readonly ApiOperation[]> {
 	const { body } = await server.request("/api/openapi.json");
-	const { paths } = body as { paths: Record<string, Record<string, Omit<ApiOperation, "method" | "path">>> };
+	const paths = inlineSchemas<Omit<ApiOperation, "method" | "path">>(body);
 	return Object.entries(paths).flatMap(([path, methods]) =>
 		Object.entries(methods).map(([method, operation]) => ({
 			...operation,

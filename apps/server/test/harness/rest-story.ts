@@ -54,10 +54,7 @@ async function accountStory(server: TestServer, ask: Ask): Promise<{ token: stri
 	const { code } = await ask("POST", "/api/auth/code", { token, body: {} });
 	const phone = await ask("POST", "/api/auth/exchange", { body: { token: code } });
 	await ask("POST", "/api/auth/refresh", phone);
-	await ask("POST", "/api/auth/sign-out", {
-		...(await ask("POST", "/api/auth/sign-in/email", signIn)),
-		body: {},
-	});
+	await ask("POST", "/api/auth/sign-out", await ask("POST", "/api/auth/sign-in/email", signIn));
 	await ask("GET", "/api/me/providers", { token });
 	const { sessions } = await ask("GET", "/api/me/sessions", { token });
 	const other = sessions.find(({ current }: { current: boolean }) => !current);

@@ -178,7 +178,9 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 							"Each series (a measurement with its tag values) is a sensor, and each field is a signal.",
 						tags: ["sensors"],
 						querystring: writeQuery,
-						body: z.unknown().meta({ examples: ["climate,room=lab temperature=20.5"] }),
+						rawBody: {
+							"text/plain": { schema: { type: "string", examples: ["climate,room=lab temperature=20.5"] } },
+						},
 						response: { 204: z.undefined().describe("All values were accepted.") },
 					},
 				},

@@ -13,7 +13,7 @@ import type { ImportOptions } from "../../domain/imports/import-run.ts";
 import { MAX_LISTED } from "../../domain/imports/import-store.ts";
 import type { Imports, ImportView } from "../../domain/imports/imports.ts";
 import { jsonTextError } from "../../infrastructure/database/storable-json.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { FILE_SCHEMA, type TypedApp } from "../../infrastructure/typed-app.ts";
 import { scalarType } from "../sensors/scalar-type.ts";
 import { instant } from "./instant.ts";
 
@@ -107,6 +107,17 @@ const querystring = options.extend({
 		.describe("Maximum time to wait for the import to finish before responding, in seconds."),
 });
 
+const rawBody = {
+	"application/octet-stream": { schema: FILE_SCHEMA },
+	"multipart/form-data": {
+		schema: {
+			type: "object",
+			properties: { file: { type: "array", items: FILE_SCHEMA } },
+			required: ["file"],
+		},
+	},
+};
+
 const params = z.object({ id: z.uuid() });
 const tags = ["files"];
 const response = { 200: importResponseSchema };
@@ -126,7 +137,7 @@ export async function importRoutes(app: TypedApp, imports: Imports): Promise<voi
 		"/api/imports",
 		{
 			config: { permission: "self:change", audit: "import files" },
-			schema: { summary: "Import files", description: DESCRIPTION, tags, querystring, response },
+			schema: { summary: "Import files", description: DESCRIPTION, tags, querystring, rawBody, response },
 		},
 		async ({ body, headers, identity, query, url }) => {
 			const { name, wait, ...given } = query;

@@ -6,7 +6,7 @@ import type { Uploads } from "../../domain/quotas/uploads.ts";
 import { mediaType } from "../../domain/rooms/files/file-kinds.ts";
 import { FILES_PATH, type RoomFiles } from "../../domain/rooms/files/room-files.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
-import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { FILE_SCHEMA, type TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { BlobFiles } from "../../storage/blobs/blob-files.ts";
@@ -50,6 +50,7 @@ export async function fileRoutes(
 				tags,
 				params: roomParams,
 				querystring: z.object({ name: z.string().min(1).max(255).describe("The file's name.") }),
+				rawBody: { "application/octet-stream": { schema: FILE_SCHEMA } },
 				response: {
 					201: z.object({
 						url: z.string().describe("URL path of the uploaded file."),

@@ -3,6 +3,7 @@ import Fastify, { type FastifySchema, type RouteOptions } from "fastify";
 import { jsonSchemaTransform } from "fastify-type-provider-zod";
 import { Threads } from "../../infrastructure/threads.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
+import { type ApiDocument, nameSchemas, operationIdOf, titleProtocolSchemas } from "./api-names.ts";
 
 /** The parts of an OpenAPI document that do not come from routes. */
 export type ApiHeader = NonNullable<FastifyDynamicSwaggerOptions["openapi"]>;
@@ -26,7 +27,11 @@ const renderers = new Threads(
 		const app = Fastify();
 		app.setValidatorCompiler(() => () => true);
 		app.setSerializerCompiler(() => JSON.stringify);
-		await app.register(swagger, { openapi: header });
+		await app.register(swagger, {
+			openapi: header,
+			transformObject: (document) =>
+				nameSchemas((document as { openapiObject: unknown }).openapiObject as ApiDocument) as ApiHeader,
+		});
 		for (const route of routes) app.route({ ...route, handler: () => {} });
 		await app.ready();
 		return format === "yaml" ? app.swagger({ yaml: true }) : JSON.stringify(app.swagger());
@@ -40,15 +45,28 @@ const renderers = new Threads(
  */
 export class ApiDescription {
 	readonly #header: ApiHeader;
-	readonly #routes: RouteOptions[] = [];
+	/** The described routes, by operation ID. */
+	readonly #routes = new Map<string, RouteOptions>();
 	readonly #texts = new Map<DescriptionFormat, Promise<Buffer>>();
 
 	constructor(header: ApiHeader) {
 		this.#header = header;
 	}
 
+	/** @throws Error if another route has the same operation ID */
 	add(route: RouteOptions): void {
-		if (route.method !== "HEAD") this.#routes.push(route);
+		const { schema, url } = route;
+		if (schema === undefined || schema.hide === true) return;
+		for (const method of [route.method].flat()) {
+			if (method === "HEAD") continue;
+			const id = schema.operationId ?? operationIdOf(method, url);
+			const other = this.#routes.get(id);
+			if (other !== undefined)
+				throw new Error(
+					`${method} ${url} needs an operationId in its schema, because ${other.url} has ${id}.`,
+				);
+			this.#routes.set(id, { ...route, method });
+		}
 	}
 
 	/** Returns the document. Concurrent callers share the work. */
@@ -64,7 +82,8 @@ export class ApiDescription {
 
 	async #render(format: DescriptionFormat): Promise<Buffer> {
 		const routes: PlainRoute[] = [];
-		for (const route of this.#routes) {
+		titleProtocolSchemas();
+		for (const [operationId, route] of this.#routes) {
 			await yieldIfBusy();
 			const { method, url } = route;
 			const { schema } = jsonSchemaTransform({
@@ -73,8 +92,9 @@ export class ApiDescription {
 				schema: route.schema!,
 				openapiObject: this.#header,
 			});
-			if (schema?.hide !== true)
-				routes.push({ method, url, schema: { ...schema, response: responsesOf(schema) } });
+			const described: FastifySchema = { ...schema, operationId, response: responsesOf(schema) };
+			if (described.rawBody !== undefined) described.body = { content: described.rawBody };
+			routes.push({ method, url, schema: described });
 		}
 		return Buffer.from(await renderers.run({ header: this.#header, routes, format }, {}));
 	}
@@ -82,6 +102,7 @@ export class ApiDescription {
 
 /** Schema of the error response of every route. */
 const FAILURE = {
+	title: "ErrorResponse",
 	description: "Error response. `error` is a code from the list of errors.",
 	type: "object",
 	properties: {
