@@ -223,6 +223,42 @@ print(frame[["heartrate", "accelerometer.z", "note"]].to_json(orient="values"))`
 		]);
 	});
 
+	it("returns one signal as a series with its rate, in which pandas.NA is an unknown value", async () => {
+		const output = await python(`
+import json, pandas
+start = pandas.Timestamp.now("UTC").floor("s") - pandas.Timedelta(seconds=9)
+at = lambda n: start + pandas.Timedelta(milliseconds=10 * n)
+values = pandas.Series([None if n == 2 else n for n in range(200)], dtype="Int64")
+with client.sensor("py-series", attributes={"strain": {"unit": "mm"}}) as sensor:
+    for n, value in enumerate(values):
+        sensor.record("strain", value, at(n))
+    sensor.record("accelerometer", {"x": 1, "y": pandas.NA, "z": 3}, at(0.5))
+assert sensor.counts.rejected == 0, sensor.counts
+strain = client.series("py-series", "strain")
+assert list(strain.index) == [at(n) for n in range(200)], strain
+assert strain.equals(values.astype(float).set_axis(strain.index)), strain
+assert len(client.series("py-series", "strain", start=at(10), end=at(19))) == 10
+assert client.series("py-series", "strain", start=at(300), end=at(400)).empty
+assert list(client.series("py-series", "accelerometer", field="z")) == [3]
+errors = []
+for attribute, field in (("accelerometer", None), ("strain", "x"), ("unknown", None)):
+    try:
+        client.series("py-series", attribute, field=field)
+    except (ValueError, SensoctoError) as error:
+        errors.append(str(error))
+print(json.dumps({"name": strain.name, "errors": errors, **strain.attrs}))`);
+		expect(JSON.parse(output)).toMatchObject({
+			name: "strain",
+			unit: "mm",
+			sampling_rate_hz: expect.closeTo(100, 6),
+			errors: [
+				expect.stringContaining("needs one of the fields x,"),
+				expect.stringContaining("strain has no fields"),
+				expect.stringContaining("(attribute_not_found)"),
+			],
+		});
+	});
+
 	it("takes times as ISO strings, and names the cause of an invalid one", async () => {
 		const output = await python(`
 import datetime

@@ -5,11 +5,11 @@ from __future__ import annotations
 import math
 import os
 import re
-from collections.abc import Generator, Iterable, Mapping
-from typing import TYPE_CHECKING, Literal
+from collections.abc import Generator, Iterable, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, Literal
 
 from ._common import Time, unix_ms
-from ._history import data_frame
+from ._history import data_frame, series
 from ._http import Server, id_list
 from ._sensor import Attribute, Sensor, WhenFull
 from ._watch import Sample, watch
@@ -76,6 +76,26 @@ class Client:
 
         A vector has a column per field, such as `accelerometer.x`. `attrs["signals"]` has each signal's unit and origin.
         """
+        return data_frame(self._export(sensor_id, attributes, start, end))
+
+    def series(
+        self,
+        sensor_id: str,
+        attribute: str,
+        *,
+        field: str | None = None,
+        start: Time | None = None,
+        end: Time | None = None,
+    ) -> pandas.Series:
+        """Returns the stored samples of one signal, indexed by time (UTC). `field` selects a part of a vector.
+
+        `attrs` has the signal's `sampling_rate_hz`, which is None if it has no known rate, and its unit and origin.
+        """
+        return series(self._export(sensor_id, attribute, start, end), attribute, field)
+
+    def _export(
+        self, sensor_id: str, attributes: str | Iterable[str] | None, start: Time | None, end: Time | None
+    ) -> Iterator[dict[str, Any]]:
         query = {
             "sensors": id_list(sensor_id),
             "attributes": id_list(attributes),
@@ -83,4 +103,4 @@ class Client:
             "to": None if end is None else math.ceil(unix_ms(end)),
             "format": "ndjson",
         }
-        return data_frame(self._server.records("/api/export", query))
+        return self._server.records("/api/export", query)

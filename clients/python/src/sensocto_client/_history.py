@@ -1,4 +1,4 @@
-"""Stored samples as a DataFrame."""
+"""Stored samples as a DataFrame or a Series."""
 
 from __future__ import annotations
 
@@ -33,6 +33,21 @@ def data_frame(records: Iterator[dict[str, Any]]) -> pandas.DataFrame:
     frame.index = pandas.to_datetime(times_us, unit="us", utc=True).rename("time")
     frame.attrs["signals"] = {signal["attribute_id"]: signal for signal in header["signals"]}
     return frame
+
+
+def series(records: Iterator[dict[str, Any]], attribute: str, field: str | None) -> pandas.Series:
+    """Converts an NDJSON export of one signal. An unknown value is NaN, so that the rate still applies."""
+    frame = data_frame(records)
+    name = attribute if field is None else f"{attribute}.{field}"
+    if name not in frame and len(frame.columns) > 0:
+        fields = [column.removeprefix(f"{attribute}.") for column in frame.columns if column != attribute]
+        if not fields:
+            raise ValueError(f"{attribute} has no fields, but the field {field!r} was requested")
+        raise ValueError(f"{attribute} needs one of the fields {', '.join(fields)}, got {field!r}")
+    signal = frame.attrs["signals"][attribute]
+    result = frame.reindex(columns=[name])[name]
+    result.attrs = signal
+    return result
 
 
 def _cells(name: str, value: Any) -> Iterator[tuple[str, Any]]:

@@ -7,6 +7,7 @@ import contextlib
 import json
 import math
 import secrets
+import sys
 import threading
 import time
 from types import TracebackType
@@ -93,7 +94,8 @@ class Sensor:
     def record(self, attribute: str, value: object, timestamp: Time | None = None, *, event: str | None = None) -> None:
         """Buffers a sample. A sample with an `event`, such as "press", is sent immediately.
 
-        `value` is a JSON value, or a NumPy number or array. `timestamp` is in ms since 1970, and defaults to now.
+        `value` is a JSON value, or a NumPy number or array. NaN, None and `pandas.NA` are unknown values.
+        `timestamp` is in ms since 1970, and defaults to now.
         Raises SensoctoError if the server has rejected the sensor for good.
         """
         at = round(time.time() * 1000, 3) if timestamp is None else unix_ms(timestamp)
@@ -257,7 +259,10 @@ class Sensor:
 
 
 def _plain(value: Any) -> Any:
-    """Converts NumPy values without importing NumPy."""
+    """Converts NumPy and pandas values without importing these packages."""
+    pandas = sys.modules.get("pandas")
+    if pandas is not None and (value is pandas.NA or value is pandas.NaT):
+        return None
     if hasattr(value, "tolist"):
         return value.tolist()
     raise TypeError(f"a value of type {type(value).__name__} cannot be sent as JSON")
