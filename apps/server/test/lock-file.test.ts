@@ -7,9 +7,10 @@ interface LockedPackage {
 	readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
-const { packages } = JSON.parse(
-	readFileSync(new URL("../../../package-lock.json", import.meta.url), "utf8"),
-) as { packages: Record<string, LockedPackage> };
+const packagesIn = (file: string): Record<string, LockedPackage> =>
+	JSON.parse(readFileSync(new URL(`../../../${file}`, import.meta.url), "utf8")).packages;
+
+const packages = packagesIn("package-lock.json");
 
 /** Follows Node's resolution: the dependent's own `node_modules`, then that of each parent directory. */
 function isLocked(name: string, dependent: string): boolean {
@@ -28,9 +29,12 @@ it("locks every optional dependency of every locked package", () => {
 	expect(missing, "see 'Updating the lock file' in DEPENDENCIES.md").toEqual([]);
 });
 
-it("records no download URLs, so that the lock file works with any registry", () => {
-	const withUrl = Object.entries(packages).filter(
-		([, { link, resolved }]) => !link && resolved !== undefined,
-	);
-	expect(withUrl.map(([name]) => name)).toEqual([]);
-});
+it.each(["package-lock.json", ".ci/programs/package-lock.json"])(
+	"%s records no download URLs, so that it works with any registry",
+	(file) => {
+		const withUrl = Object.entries(packagesIn(file)).filter(
+			([, { link, resolved }]) => !link && resolved !== undefined,
+		);
+		expect(withUrl.map(([name]) => name)).toEqual([]);
+	},
+);
