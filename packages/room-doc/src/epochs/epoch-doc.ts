@@ -162,7 +162,12 @@ export class EpochDoc {
 	receiveSync(state: A.SyncState, message: Uint8Array): A.SyncState {
 		if (A.decodeSyncMessage(message).changes.length > 0)
 			throw new Error("expected changes in separate frames, not in a sync message");
-		return this.#epochs.doc.receiveSync(state, message);
+		const { doc } = this.#epochs;
+		const next = doc.receiveSync(state, message);
+		if (!isStalled(state, next)) return next;
+		// Send all that the peer may lack, without its Bloom filter.
+		const lastSync = [...next.sharedHeads, ...next.theirHeads!].filter((hash) => doc.has(hash));
+		return { ...next, sentHashes: [], theirHave: [{ lastSync, bloom: new Uint8Array() }] };
 	}
 
 	/** Returns the next sync message, if any, and the changes to send before it. */
@@ -268,4 +273,15 @@ function restore(snapshot: Uint8Array, actor: string): Epochs {
 	openRoot(root).free();
 	const ended = before.length > 0 ? EndedEpoch.restore(before, root) : undefined;
 	return { ...epochTarget(AutomergeDoc.open(saved, actor), root.epoch), root, roots, ended };
+}
+
+/**
+ * Returns whether a peer repeats its request. That happens when a false positive of its Bloom filter has withheld a
+ * change: the peer skips the descendants, and Automerge would never send them again.
+ */
+function isStalled(before: A.SyncState, after: A.SyncState): boolean {
+	// Automerge's types misspell this field.
+	const needOf = (state: A.SyncState): string => String(Reflect.get(state, "theirNeed") ?? []);
+	if (needOf(after) === "" || needOf(after) !== needOf(before)) return false;
+	return String(after.theirHeads) === String(before.theirHeads);
 }

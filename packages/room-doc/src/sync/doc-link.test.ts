@@ -9,9 +9,8 @@ import { encodeFrame, encodeJson, encodeNumber, MAX_FRAME_BYTES } from "./frame.
 await loadAutomerge();
 
 let opened = 0;
-function open(): RoomDoc {
-	opened += 1;
-	return new RoomDoc({ session: String(opened).padStart(32, "0"), now: () => 0 });
+function open(session = ++opened): RoomDoc {
+	return new RoomDoc({ session: String(session).padStart(32, "0"), now: () => 0 });
 }
 
 /** Connects two documents with ordered queues. `run` delivers frames until none is left. */
@@ -24,6 +23,7 @@ function connect(a: RoomDoc, b: RoomDoc, [aMay, bMay]: readonly [Access, Access]
 		for (let frame = frames.shift(); frame !== undefined; frame = frames.shift()) {
 			expect(frame.receive(frame.bytes)).toBeUndefined();
 			sizes.push(frame.bytes.length);
+			expect(sizes.length, "frames without a pause").toBeLessThan(5_000);
 		}
 		return sizes;
 	};
@@ -56,6 +56,18 @@ describe("DocLink", () => {
 		a.beat();
 		expect(run()).toHaveLength(1);
 	});
+
+	// With these sessions, a Bloom filter wrongly contains the first change of the other side.
+	it.each([1074, 1094, 1246])(
+		"converges after a false positive of a Bloom filter, in session %i",
+		(session) => {
+			const [a, b] = [open(session), open(session + 1)];
+			for (const id of ["x", "y"]) a.putAnnotation(sampleAnnotation(id));
+			for (const id of ["own 0", "own 1"]) b.putAnnotation(sampleAnnotation(id));
+			connect(a, b, ["write", "write"]);
+			expect(b.heads).toEqual(a.heads);
+		},
+	);
 
 	it("immediately requests the missing parents of a change", () => {
 		const [a, b] = [open(), open()];
