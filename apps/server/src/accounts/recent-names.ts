@@ -1,6 +1,7 @@
 import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { type Identity, personOf } from "../policy/identity.ts";
+import { type Guest, type Identity, personOf } from "../policy/identity.ts";
+import type { Guests } from "./guests/guests.ts";
 import type { Me } from "./me.ts";
 
 /** A person as shown to others in a room. */
@@ -23,20 +24,34 @@ const MAX_NAMES = 1_000;
  */
 export class RecentNames {
 	readonly #clock: Pick<Clock, "monotonic">;
+	readonly #guests: Pick<Guests, "nameOf">;
 	readonly #me: Pick<Me, "view">;
 	readonly #names = new BoundedMap<string, { readonly at: number; readonly named: Named }>(MAX_NAMES);
 
-	constructor(clock: Pick<Clock, "monotonic">, me: Pick<Me, "view">) {
+	constructor(clock: Pick<Clock, "monotonic">, me: Pick<Me, "view">, guests: Pick<Guests, "nameOf">) {
+		this.#guests = guests;
 		this.#clock = clock;
 		this.#me = me;
 	}
 
 	/** Returns a cached name synchronously, otherwise a promise. @throws SensoctoError `account_needed` */
 	of(who: Identity): Named | Promise<Named> {
+		if (who.kind === "guest") return this.#ofGuest(who);
 		const key = who.kind === "open" ? "" : personOf(who)?.id;
 		const known = key === undefined ? undefined : this.#names.get(key);
 		if (known !== undefined && this.#clock.monotonic() - known.at < CACHE_MS) return known.named;
 		return this.#load(who, key);
+	}
+
+	/** A guest can change their name while their connection, whose identity has the old one, stays open. */
+	#ofGuest({ id, name }: Guest): Named {
+		const guests = this.#guests;
+		return {
+			id,
+			get name() {
+				return guests.nameOf(id) ?? name;
+			},
+		};
 	}
 
 	async #load(who: Identity, key: string | undefined): Promise<Named> {

@@ -89,6 +89,11 @@ export class GuestUserStore implements Worker {
 		await this.#update(id, sql`is_remembered = true`);
 	}
 
+	/** Changes a guest's display name. @throws SensoctoError `storage_unavailable` */
+	rename(id: string, name: string): Promise<void> {
+		return this.#update(id, sql`name = ${name.toWellFormed()}`);
+	}
+
 	/**
 	 * Signs a guest out on all devices, and returns the token for a new one.
 	 *

@@ -11,9 +11,12 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { networkOf } from "../../policy/network.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
 
+/** A guest's display name. */
+export const guestName = z.string().trim().min(1).max(50);
+
 const body = z
 	.object({
-		name: z.string().trim().min(1).max(50).optional(),
+		name: guestName.optional(),
 		code: z.string().max(40).optional().describe("A room code. Required with `GUESTS=room-code`."),
 	})
 	.nullish();

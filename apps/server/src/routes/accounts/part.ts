@@ -78,7 +78,14 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		routes: async (app) => {
 			await viewerRoutes(app, { ownership, viewerTokens: accounts.viewerTokens });
 			await profileRoutes(app, { ...accounts, ownership });
-			rememberRoutes(app, { canRemember, endRevoked, erase, guests, guestStore });
+			rememberRoutes(app, {
+				canRemember,
+				endRevoked,
+				erase,
+				guests,
+				guestStore,
+				announceName: (person) => rooms.live.peek()?.rename(person),
+			});
 			await tokenRoutes(app, { me, store: tokens });
 			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });
 			invitationRoutes(app, inviting);

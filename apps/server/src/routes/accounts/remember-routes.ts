@@ -1,5 +1,6 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
 import { tokenOf } from "../../accounts/authenticator.ts";
 import { setCookie } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
@@ -8,11 +9,14 @@ import { setTokenCookie } from "../../accounts/users/session.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { DELETED_USER } from "../../storage/erasure/erasure-rules.ts";
+import { guestName } from "./guest-routes.ts";
 
 interface RememberRoutesContext {
 	readonly canRemember: boolean;
 	readonly guests: Pick<Guests, "remove">;
-	readonly guestStore: Pick<GuestUserStore, "remember" | "save">;
+	readonly guestStore: Pick<GuestUserStore, "remember" | "rename" | "save">;
+	/** Shows a new name in the rooms in which the guest is present. */
+	readonly announceName: (person: { readonly id: string; readonly name: string }) => void;
 	/** Immediately closes the connections whose credential is no longer valid. */
 	readonly endRevoked: () => Promise<void>;
 	/** Erases the data that other features store about a person. */
@@ -27,9 +31,23 @@ function guestId(who: Identity): string {
 	return who.id;
 }
 
-/** Registers the routes with which a guest asks to be remembered, or to be deleted. */
+/** Registers the routes with which a guest changes their name, or asks to be remembered or deleted. */
 export function rememberRoutes(app: TypedApp, context: RememberRoutesContext): void {
-	const { canRemember, endRevoked, erase, guests, guestStore } = context;
+	const { announceName, canRemember, endRevoked, erase, guests, guestStore } = context;
+
+	app.put(
+		"/api/me/name",
+		{
+			config: { permission: "self:see", audit: "rename a guest" },
+			schema: { summary: "Change my name (guests only)", body: z.object({ name: guestName }), ...described },
+		},
+		async ({ body: { name }, identity }) => {
+			const id = guestId(identity);
+			await guestStore.rename(id, name);
+			announceName({ id, name });
+			return { ok: true };
+		},
+	);
 
 	app.post(
 		"/api/me/remember",

@@ -12,7 +12,7 @@ export function callEndpointsPart(
 	{ clock, parts }: Base,
 	{ accounts, calls, rooms: { store } }: Dependencies,
 ) {
-	const recentNames = new RecentNames(clock, accounts.me);
+	const recentNames = new RecentNames(clock, accounts.me, accounts.guests);
 	const byRoom = new Map<string, Set<CallChannel>>();
 	store.onChange((room, event) => {
 		for (const channel of [...(byRoom.get(room.id) ?? [])]) channel.roomChanged(event);

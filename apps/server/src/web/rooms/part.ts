@@ -34,7 +34,7 @@ export function roomEndpointsPart(
 		registry,
 		store,
 	});
-	const recentNames = new RecentNames(clock, me);
+	const recentNames = new RecentNames(clock, me, accounts.guests);
 	const { registry: shared, rights, tickets } = documents;
 	const others = new RemoteRooms({
 		clock,

@@ -15,7 +15,7 @@ interface ClientView {
 }
 
 interface Entry {
-	readonly name: string;
+	name: string;
 	/** By client id. The most recently active client is last. */
 	readonly looks: Map<string, ClientView>;
 	/** Whether the person is included in presence updates. */
@@ -102,6 +102,13 @@ export class Presence {
 	changed(id: string): void {
 		const entry = this.#people.get(id);
 		if (entry !== undefined) this.#markChanged(id, entry);
+	}
+
+	rename({ id, name }: RoomPerson): void {
+		const entry = this.#people.get(id);
+		if (entry === undefined) return;
+		entry.name = name;
+		this.#markChanged(id, entry);
 	}
 
 	/** Returns a full snapshot for a joining client. */

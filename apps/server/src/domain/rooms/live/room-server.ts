@@ -162,6 +162,9 @@ export class RoomServer implements Worker {
 				if (!this.#mayControl(call.personId))
 					for (const { control } of this.#surfaces.values()) control.withdraw(call.personId);
 				return this.#schedulePresence();
+			case "renamed":
+				this.#presence.rename(call.person);
+				return this.#schedulePresence();
 			case "close":
 				this.#scope.done();
 				return undefined;
