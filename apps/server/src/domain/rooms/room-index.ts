@@ -12,6 +12,8 @@ export class RoomIndex {
 	readonly #byCode = new Map<string, Room>();
 	/** Practice rooms, by person id and room id. */
 	readonly #practiceByPerson = new Map<string, Map<string, Room>>();
+	/** Listed rooms, by the id of a member and room id. */
+	readonly #listedByMember = new Map<string, Map<string, Room>>();
 
 	get size(): number {
 		return this.#byId.size;
@@ -24,6 +26,11 @@ export class RoomIndex {
 	/** Returns all rooms except the practice rooms. */
 	listed(): Room[] {
 		return [...this.#listedById.values()];
+	}
+
+	/** Returns the listed rooms of which a person is a member. */
+	listedOf(personId: string): Room[] {
+		return [...(this.#listedByMember.get(personId)?.values() ?? [])];
 	}
 
 	byId(id: string): Room | undefined {
@@ -41,16 +48,16 @@ export class RoomIndex {
 	/** Adds a room, or replaces the room that has its id. */
 	add(room: Room): void {
 		const known = this.#byId.get(room.id);
-		if (known !== undefined) this.#removeKeys(known);
+		if (known !== undefined) this.delete(known);
 		this.#byId.set(room.id, room);
-		if (room.offers("listing")) this.#listedById.set(room.id, room);
+		if (room.offers("listing")) this.#list(room);
 		this.#addKeys(room);
 	}
 
 	/** Removes a room. Returns false if it was already removed. */
 	delete(room: Room): boolean {
 		if (!this.#byId.delete(room.id)) return false;
-		this.#listedById.delete(room.id);
+		this.#unlist(room.id);
 		this.#removeKeys(room);
 		return true;
 	}
@@ -60,6 +67,27 @@ export class RoomIndex {
 		this.#removeKeys(room);
 		Object.assign(room, keys);
 		this.#addKeys(room);
+	}
+
+	#list(room: Room): void {
+		this.#listedById.set(room.id, room);
+		room.members.onChange = (personId, isMember) => this.#indexMember(room, personId, isMember);
+		for (const personId of room.members.keys()) this.#indexMember(room, personId, true);
+	}
+
+	#unlist(roomId: string): void {
+		const room = this.#listedById.get(roomId);
+		if (room === undefined) return;
+		this.#listedById.delete(roomId);
+		room.members.onChange = undefined;
+		for (const personId of room.members.keys()) this.#indexMember(room, personId, false);
+	}
+
+	#indexMember(room: Room, personId: string, isMember: boolean): void {
+		const rooms = getOrInsert(this.#listedByMember, personId, () => new Map());
+		if (isMember) rooms.set(room.id, room);
+		else rooms.delete(room.id);
+		if (rooms.size === 0) this.#listedByMember.delete(personId);
 	}
 
 	#addKeys(room: Room): void {

@@ -123,8 +123,7 @@ export class RoomStore implements Worker {
 
 	/** Returns a person's rooms, newest first. */
 	of(personId: string): Room[] {
-		const rooms = this.#rooms.listed().filter(({ members }) => members.has(personId));
-		return rooms.sort(newestFirst);
+		return this.#rooms.listedOf(personId).sort(newestFirst);
 	}
 
 	/** Returns a person's practice rooms. An account has several if it has taken over guests who had practised. */

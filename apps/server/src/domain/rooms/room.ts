@@ -1,10 +1,4 @@
-import {
-	LOBBY_ROOM_ID,
-	type RoomAudience,
-	type RoomRole,
-	roomTopic,
-	SensoctoError,
-} from "@sensocto/protocol";
+import { LOBBY_ROOM_ID, type RoomAudience, roomTopic, SensoctoError } from "@sensocto/protocol";
 import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import type { QueryCreator } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
@@ -12,6 +6,7 @@ import { isActive, type Sharing } from "../../policy/grants.ts";
 import type { PracticeGrant, RoomResource, SharedPractice } from "../../policy/rooms.ts";
 import type { RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { MISSING_FEATURES, type RoomFeature, type RoomKind } from "./room-kinds.ts";
+import { RoomMembers } from "./room-members.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomJoinRequestsTable } from "./tables.ts";
 
@@ -34,7 +29,7 @@ export class Room implements RoomResource {
 	/** Topic for calls to the room's live server and for its broadcasts. */
 	readonly topic: string;
 	readonly createdAt: Date;
-	readonly members = new Map<string, RoomRole>();
+	readonly members = new RoomMembers();
 	/** Members without an account. */
 	readonly guests = new Set<string>();
 	/** Members who joined while the room was public, without its code. */
