@@ -41,6 +41,9 @@ it("has earlier sessions whose reports are computed from simulated samples", asy
 	const coherence = progress.sessions.map(({ results }) => results.coherence.value!);
 	expect(coherence).toHaveLength(6);
 	expect(coherence[0]).toBeGreaterThan(coherence[5]!);
+	expect((await call("GET", "/api/me/people")).people).toMatchObject(
+		people.map(({ id }) => ({ id, is_simulated: true, last_session: { id: last!.id } })),
+	);
 });
 
 it("has people who follow the room's pacer", { timeout: 120_000 }, async () => {

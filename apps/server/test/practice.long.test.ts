@@ -1,4 +1,4 @@
-import type { Progress } from "@sensocto/protocol/schemas";
+import type { HostedPerson, Progress } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
 import {
@@ -24,6 +24,8 @@ const start = async (by: Caller, plan: object[] = PLAN) =>
 const progress = (reader: Caller, query = ""): Promise<Progress> =>
 	reader.ok("GET", `/api/progress?person=${gil.id}${query}`);
 const namesFor = async (reader: Caller) => (await progress(reader)).sessions.map(({ name }) => name);
+const peopleOf = async (reader: Caller): Promise<HostedPerson[]> =>
+	(await reader.ok("GET", "/api/me/people")).people;
 
 /** Stores earlier samples of one of Gil's sensors, and shares all of them with a room. */
 async function upload(sensorId: string, csv: string, roomId: string): Promise<void> {
@@ -108,6 +110,69 @@ it("gives a person one result per paced session, alone and in groups, in pages",
 		sessions: [sessions[1]],
 		has_more: false,
 	});
+});
+
+it("lists a host's people with the sessions that the host may read", async () => {
+	const evening = { name: "Evening", from: new Date(START - DAY_MS).toISOString() };
+	expect(await peopleOf(host)).toMatchObject([
+		{ id: bob.id, name: "Bob", room_ids: [room.id], last_session: null, recent_sessions: [] },
+		{ id: gil.id, name: "Gil", shares_practice: false, last_session: evening, recent_sessions: [evening] },
+	]);
+	expect(await peopleOf(bob)).toEqual([]);
+
+	await gil.ok("PUT", `${room.path}/practice`);
+	const alone = { id: practice.id, is_practice: true };
+	expect((await peopleOf(host))[1]).toMatchObject({
+		shares_practice: true,
+		last_session: alone,
+		recent_sessions: [alone, evening],
+	});
+	await gil.ok("DELETE", `${room.path}/practice`);
+	expect(JSON.stringify(await peopleOf(host))).not.toContain(practice.id);
+});
+
+it("finds a person's last session behind many newer ones, until the person withdraws", async () => {
+	const [una, lea] = [await Caller.user(server, "Una"), await Caller.guest(server, "Lea")];
+	const group = await una.room(lea);
+	await lea.feed("belt");
+	await lea.ok("POST", `${group.path}/sensors/belt`, { history: "all" });
+	const { sensor } = await lea.ok("GET", "/api/sensors/belt");
+	const { session } = await una.ok("POST", `${group.path}/sessions`, { name: "Spring", plan: PLAN });
+	const running = async (by: Caller) => (await by.ok("GET", "/api/me/running-sessions")).sessions;
+	expect(await running(lea)).toMatchObject([{ id: session.id, room_id: group.id }]);
+	expect(await running(bob)).toEqual([]);
+	await backdate(server.dataDir, session.id, START - 100 * DAY_MS, [sensor.sensor_id]);
+	expect(await running(lea)).toEqual([]);
+	await queryDatabase(
+		server.dataDir,
+		`insert into recordings (id, owner_id, room_id, name, from_at, to_at, sensors, phases)
+		select gen_random_uuid(), owner_id, room_id, 'Later', from_at + make_interval(days => n),
+			to_at + make_interval(days => n), '[]', phases
+		from recordings, generate_series(1, 40) n where id = '${session.id}'`,
+	);
+	expect(await peopleOf(una)).toMatchObject([{ last_session: { name: "Spring" }, recent_sessions: [] }]);
+	await lea.ok("DELETE", `/api/me/rooms/${group.id}/sensors`);
+	expect(await peopleOf(una)).toMatchObject([{ name: "Lea", last_session: null }]);
+});
+
+it("shows a guest's corrected name to the room and in the list of people", async () => {
+	const [una, lea] = [await Caller.user(server, "Una"), await Caller.guest(server, "Lae")];
+	const group = await una.room(lea);
+	const socket = await lea.socket();
+	await push(socket, `room:${group.id}`, "phx_join", { live: true });
+	for (const name of [" ", "x".repeat(51), "a\0b"])
+		expect((await lea.send("PUT", "/api/me/name", { name })).status).toBeOneOf([400, 422]);
+	expect((await una.send("PUT", "/api/me/name", { name: "Lea" })).status).toBe(403);
+	await lea.ok("PUT", "/api/me/name", { name: " Lea " });
+	const isRenamed = ({ event, payload }: { event: string; payload: unknown }): boolean =>
+		event === "people" && JSON.stringify(payload).includes('"name":"Lea"');
+	await socket.received.find(isRenamed, "the new name");
+	await socket.close();
+	expect((await lea.ok("GET", "/api/me")).user.display_name).toBe("Lea");
+	expect(await peopleOf(una)).toMatchObject([{ name: "Lea" }]);
+	expect(await queryDatabase(server.dataDir, `select name from guests where id = '${lea.id}'`)).toEqual([
+		{ name: "Lea" },
+	]);
 });
 
 it("shows practice only to the hosts of a room with which it is shared, and never live", async () => {

@@ -32,7 +32,7 @@ it("keeps nothing that was computed from deleted samples", async () => {
 });
 
 it("keeps practice from a room that had an open grant, live and stored", async () => {
-	await expectTwins(async (run) => {
+	const text = await expectTwins(async (run) => {
 		await run.share();
 		await run.watch();
 		await run.send(11);
@@ -46,6 +46,9 @@ it("keeps practice from a room that had an open grant, live and stored", async (
 		await run.share();
 		await run.send(10);
 	}, "guest");
+	const people = text.slice(text.indexOf("GET /api/me/people")).split("\nGET ")[0];
+	expect(people).toContain('"name":"Zoe"');
+	expect(people).not.toContain("is_practice");
 });
 
 it("treats `public` as a grant", async () => {

@@ -135,6 +135,16 @@ export function readsAllResults(who: Identity, room: RoomResource): boolean {
 	return may(who, "see", { kind: "session", room, sensors: [] });
 }
 
+/**
+ * Whether a room's members count as a caller's people. The admin role alone does not make a host.
+ *
+ * @param personId The caller's id. In open mode, it is the local user's.
+ */
+export function hostsRoom(who: Identity, personId: string, room: RoomResource): boolean {
+	const role = room.members.get(personId);
+	return (role === "owner" || role === "admin") && may(who, "change", room);
+}
+
 /** Whether a caller may see a person's name: if the profile is visible to the caller, or if they share a room. */
 export function mayKnowName(who: Identity, profile: ProfileResource, rooms: Iterable<RoomResource>): boolean {
 	if (may(who, "see", profile)) return true;

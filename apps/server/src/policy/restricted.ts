@@ -39,6 +39,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/media/:id/:file": true,
 	"GET /api/me/data": true,
 	"PATCH /api/me/rooms/:id/sensors": ({ body, params }, roomId) => params.id === roomId && onlyPauses(body),
+	"GET /api/me/running-sessions": true,
 	"GET /api/people": true,
 	"GET /api/progress": true,
 	"GET /api/replays": true,

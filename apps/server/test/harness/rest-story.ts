@@ -76,6 +76,7 @@ async function returningStory(ask: Ask): Promise<void> {
 	const { room } = await ask("POST", "/api/rooms", { body: { name: "Weekly" } });
 	const { token, user } = await ask("POST", "/api/auth/guest", { body: {} });
 	await ask("POST", "/api/rooms/join", { token, body: { code: room.join_code } });
+	await ask("PUT", "/api/me/name", { token, body: { name: "Gil" } });
 	await ask("POST", "/api/me/remember", { token });
 	const phone = await ask("POST", `/api/rooms/${room.id}/phone`, { token });
 	const { key, sensor_id } = await ask("POST", "/api/auth/phone", {
@@ -229,7 +230,8 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 		body: { name: "Practice", plan: [{ name: "Breathing", paced: true }] },
 	});
 	for (const method of ["PUT", "GET", "DELETE"]) await ask(method, `${at}/practice`);
-	for (const path of ["/api/progress", "/api/me/resonance"]) await ask("GET", path);
+	for (const path of ["/api/progress", "/api/me/resonance", "/api/me/people", "/api/me/running-sessions"])
+		await ask("GET", path);
 	await ask("POST", "/api/sensors/there/pause");
 	await ask("PATCH", `${at.replace("/api", "/api/me")}/sensors`, { body: { paused: false } });
 	await ask("DELETE", `${at}/sensors/there`);

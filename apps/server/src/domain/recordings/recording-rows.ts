@@ -13,6 +13,9 @@ const MAX_RECORDINGS = 10_000;
 /** Number of sessions per query. Other work runs between the queries of a long list. */
 const PAGE_SIZE = 500;
 
+/** Size of the first page. Most callers stop after the newest few sessions. */
+const FIRST_PAGE_SIZE = 16;
+
 /** Dependencies of {@link RecordingRows}. */
 export interface RecordingRowsContext {
 	readonly clock: Clock;
@@ -83,19 +86,18 @@ export class RecordingRows {
 
 	/** Yields the sessions that match a condition in pages, newest first. A page is read only when it is needed. */
 	async *sessions(condition: RawBuilder<boolean>): AsyncGenerator<SessionRow[]> {
-		const first = this.#select()
+		const all = this.#select()
 			.where("room_id", "is not", null)
 			.where(condition)
 			.orderBy("from_at", "desc")
-			.orderBy("id", "desc")
-			.limit(PAGE_SIZE);
-		let query = first;
-		while (true) {
-			const rows = await query.execute();
+			.orderBy("id", "desc");
+		let query = all;
+		for (let size = FIRST_PAGE_SIZE; ; size = PAGE_SIZE) {
+			const rows = await query.limit(size).execute();
 			yield rows.map(withKind).filter(isSession);
-			const last = rows[PAGE_SIZE - 1];
+			const last = rows[size - 1];
 			if (last === undefined) return;
-			query = first.where(sql<boolean>`(from_at, id) < (${last.from_at}, ${last.id})`);
+			query = all.where(sql<boolean>`(from_at, id) < (${last.from_at}, ${last.id})`);
 		}
 	}
 

@@ -6,6 +6,8 @@ import type { RecordingsPart } from "../recordings/part.ts";
 import type { SessionsPart } from "../recordings/sessions/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { SensorsPart } from "../sensors/part.ts";
+import { HostedPeople } from "./hosted-people.ts";
 import { ReportAccess } from "./report-access.ts";
 import { Reports } from "./reports.ts";
 
@@ -19,13 +21,14 @@ interface Dependencies {
 	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
+	readonly sensors: SensorsPart;
 	readonly sessions: SessionsPart;
 }
 
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
 	{ clock, parts }: Base,
-	{ accounts, analysis, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
+	{ accounts, analysis, exports, sensorIndex, recordings, rooms, sensors, sessions }: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
@@ -41,5 +44,12 @@ export function reportsPart(
 	const { synchrony } = analysis;
 	const context = { synchrony, annotations: rooms.annotations, exports: exports.signals };
 	const reports = new Reports({ ...context, access });
-	return parts.make({}, { context, reports });
+	const people = new HostedPeople({
+		access,
+		clock,
+		participants: sessions.participants,
+		store: rooms.store,
+		summaryOf: (id) => sensors.directory.peek()?.get(id),
+	});
+	return parts.make({}, { context, people, reports });
 }

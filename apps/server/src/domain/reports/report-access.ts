@@ -20,7 +20,7 @@ export interface ReportAccessContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "inRoom" | "ofPerson">;
+	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn" | "inRoom" | "ofPerson">;
 	readonly store: Pick<RoomStore, "resource">;
 }
 
@@ -92,6 +92,15 @@ export class ReportAccess {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
 			if (member !== undefined) yield [subject, member];
+		}
+	}
+
+	/** Yields a room's sessions, newest first, each with the people whose results the reader gets. */
+	async *heldIn(who: Identity, roomId: string): AsyncGenerator<[Subject, readonly Member[]]> {
+		const { clock, sessions } = this.#context;
+		for await (const session of sessions.heldIn(who, roomId)) {
+			const subject = subjectOf(session, clock.now());
+			yield [subject, this.shown(who, subject)];
 		}
 	}
 

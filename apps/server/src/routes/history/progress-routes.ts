@@ -1,5 +1,6 @@
-import { progressSchema } from "@sensocto/protocol/schemas";
+import { hostedPersonSchema, progressSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
+import type { HostedPeople } from "../../domain/reports/hosted-people.ts";
 import type { Reports } from "../../domain/reports/reports.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -7,6 +8,7 @@ import type { Identity } from "../../policy/identity.ts";
 /** Dependencies of {@link progressRoutes}. */
 export interface ProgressRoutesContext {
 	readonly me: { view(who: Identity): Promise<{ readonly id: string }> };
+	readonly people: Pick<HostedPeople, "list">;
 	readonly reports: Pick<Reports, "progress" | "resonanceRate">;
 }
 
@@ -26,7 +28,7 @@ const querystring = z.object({
 });
 
 /** Registers the routes for a person's results over many sessions. */
-export function progressRoutes(app: TypedApp, { me, reports }: ProgressRoutesContext): void {
+export function progressRoutes(app: TypedApp, { me, people, reports }: ProgressRoutesContext): void {
 	app.get(
 		"/api/progress",
 		{
@@ -41,6 +43,20 @@ export function progressRoutes(app: TypedApp, { me, reports }: ProgressRoutesCon
 		},
 		async ({ identity, query }) =>
 			reports.progress(identity, query.person ?? (await me.view(identity)).id, query),
+	);
+
+	app.get(
+		"/api/me/people",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List the people in the rooms that I host",
+				description: "Contains only the sessions in whose reports you get a person's results.",
+				tags,
+				response: { 200: z.object({ people: z.array(hostedPersonSchema) }) },
+			},
+		},
+		async ({ identity }) => ({ people: await people.list(identity, (await me.view(identity)).id) }),
 	);
 
 	app.get(

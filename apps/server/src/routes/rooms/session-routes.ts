@@ -19,7 +19,7 @@ export interface SessionRoutesContext {
 		view(who: Identity): Promise<{ readonly id: string; readonly display_name: string }>;
 	};
 	readonly sessions: Sessions;
-	readonly store: Pick<RoomStore, "get">;
+	readonly store: Pick<RoomStore, "get" | "of">;
 }
 
 const tags = ["sessions"];
@@ -42,6 +42,18 @@ export async function sessionRoutes(
 			schema: { summary: "List the sessions that I took part in, newest first", tags, response: list },
 		},
 		async ({ identity }) => ({ sessions: await sessions.ofPerson(identity, (await me.view(identity)).id) }),
+	);
+
+	app.get(
+		"/api/me/running-sessions",
+		{
+			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
+			schema: { summary: "List the sessions that are running in my rooms", tags, response: list },
+		},
+		async ({ identity }) => {
+			const roomIds = store.of((await me.view(identity)).id).map(({ id }) => id);
+			return { sessions: await sessions.runningIn(identity, roomIds) };
+		},
 	);
 
 	app.get(

@@ -1,6 +1,6 @@
 /** Checks that people get what the model allows. The probes check that they get nothing else. */
 
-import type { MessageMapping, UnrecognisedMessage } from "@sensocto/protocol/schemas";
+import type { HostedPerson, MessageMapping, UnrecognisedMessage } from "@sensocto/protocol/schemas";
 import { expect } from "vitest";
 import { SampleStream } from "../live-clients.ts";
 import type { Listener } from "./listener.ts";
@@ -140,6 +140,36 @@ export async function checkPractice(world: World, name: string): Promise<void> {
 	expect(await caller.status(`/api/rooms/${practice.roomId}`), "practice room").toBe(isOwn ? 200 : 404);
 	const isRead = isOwn || model.readsPracticeOf(name, practice.person, practice.step);
 	expect(await caller.status(`/api/reports/${practice.id}`), "report of practice").toBe(isRead ? 200 : 404);
+}
+
+/** A host's people are the other members of their rooms. Each has the sessions whose samples the host may read. */
+export async function checkPeople(world: World, name: string): Promise<void> {
+	const { model } = world;
+	const hosted = model.rooms.filter((room) => model.seesRoom(name, room) && room.isHost(name));
+	const others = NAMES.filter((other) => other !== name && hosted.some(({ roles }) => roles.has(other)));
+	const people: HostedPerson[] = (await world.as(name).ok("GET", "/api/me/people")).people;
+	expect(people.map(({ id }) => id).sort(), "people").toEqual(
+		others.map((other) => world.as(other).id).sort(),
+	);
+	for (const other of others) {
+		const person = people.find(({ id }) => id === world.as(other).id)!;
+		const listed = person.recent_sessions.map(({ id }) => id);
+		const isRead = (sensor: string, step: number): boolean =>
+			model.sensors.get(sensor)!.owner === other && model.reads(name, sensor, step);
+		const inGroup = (hosted.includes(model.rooms[0]!) ? world.sessions : [])
+			.filter(({ sensors, step }) => sensors.some((sensor) => isRead(sensor, step)))
+			.map(({ id }) => id);
+		const practice = world.practices
+			.filter((each) => each.person === other)
+			.filter(({ step }) => model.isAdmin(name) || model.readsPracticeOf(name, other, step))
+			.map(({ id }) => id);
+		expect(listed, `group sessions of ${other}`).toEqual(expect.arrayContaining(inGroup));
+		expect([...inGroup, ...practice], `sessions of ${other}`).toEqual(expect.arrayContaining(listed));
+		expect(person.last_session?.id, `last session of ${other}`).toBe(listed[0]);
+		expect(person.shares_practice, `practice of ${other}`).toBe(
+			hosted.some(({ sharedPractice }) => sharedPractice.has(other)),
+		);
+	}
 }
 
 /** Unrecognised messages and mappings are visible to their owner. Those of the server are visible to admins. */

@@ -6,6 +6,7 @@ import {
 	checkFullAccess,
 	checkMail,
 	checkMessages,
+	checkPeople,
 	checkPractice,
 	checkReplay,
 	checkRooms,
@@ -112,6 +113,7 @@ export class Runner {
 		await checkSession(world, name);
 		await checkPractice(world, name);
 		await checkAttachedRecordings(world, name);
+		await checkPeople(world, name);
 		await checkMessages(world, name);
 		await checkRooms(world, name, listener);
 		await this.#receives(listener, name);

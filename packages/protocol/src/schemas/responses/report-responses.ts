@@ -205,6 +205,21 @@ export const progressSchema = z.object({
 
 export type Progress = z.infer<typeof progressSchema>;
 
+const attendedSchema = outlineSchema.pick({ id: true, name: true, from: true, is_practice: true });
+
+/** A person in the rooms of a host, with the sessions in whose reports the host gets their results. */
+export const hostedPersonSchema = z.object({
+	id: z.string().describe("The `person` of reports and progress."),
+	name: z.string(),
+	is_simulated: z.literal(true).optional().describe("Set for a sensor of the simulator."),
+	room_ids: z.array(z.string()).describe("Your rooms that the person is in."),
+	shares_practice: z.boolean(),
+	last_session: attendedSchema.nullable().describe("In one of your rooms, or shared practice."),
+	recent_sessions: z.array(attendedSchema).describe("Those of the last 7 days, newest first."),
+});
+
+export type HostedPerson = z.infer<typeof hostedPersonSchema>;
+
 const text = z.string();
 const place = z.object({ phase_number: z.number(), phase: text, ...range, measure: text, unit: text });
 const method = z.object({ beat_source: beatSource, detrend: detrendSchema });

@@ -59,7 +59,19 @@ export class Sessions {
 
 	/** Returns a room's sessions that the caller may see, newest first. */
 	inRoom(who: Identity, roomId: string): Promise<GuidedSession[]> {
-		return collect(this.#list(who, sql`room_id = ${roomId}`));
+		return collect(this.heldIn(who, roomId));
+	}
+
+	/** Like {@link inRoom}, but reads older sessions only when they are needed. */
+	heldIn(who: Identity, roomId: string): AsyncGenerator<GuidedSession> {
+		return this.#list(who, sql`room_id = ${roomId}`);
+	}
+
+	/** Returns the running sessions of these rooms that the caller may see, newest first. */
+	async runningIn(who: Identity, roomIds: readonly string[]): Promise<GuidedSession[]> {
+		const unended = await collect(this.#list(who, sql`room_id = any(${roomIds}::uuid[]) and to_at is null`));
+		// The last phase may have run out before the end is stored.
+		return unended.filter(({ to }) => to === null);
 	}
 
 	/** Returns the sessions in which the caller can see a person as a participant, newest first. */

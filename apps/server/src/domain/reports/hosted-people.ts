@@ -1,0 +1,140 @@
+import { DAY_MS, type SensorSummary } from "@sensocto/protocol";
+import type { HostedPerson } from "@sensocto/protocol/schemas";
+import type { Clock } from "@sensocto/supervision";
+import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { hostsRoom, readsAllResults } from "../../policy/may.ts";
+import { BEAT_TYPES } from "../analysis/read-beats.ts";
+import type { Participants } from "../recordings/sessions/participants.ts";
+import type { Room } from "../rooms/room.ts";
+import type { RoomStore } from "../rooms/room-store.ts";
+import type { ReportAccess } from "./report-access.ts";
+import { SENSOR_PREFIX } from "./subjects.ts";
+
+/** Sessions that started within this time are recent, in ms. */
+const RECENT_MS = 7 * DAY_MS;
+
+/** Number of rooms whose sessions are read concurrently. */
+const CONCURRENT_ROOMS = 4;
+
+const BODY_TYPES: ReadonlySet<string> = new Set([
+	...BEAT_TYPES,
+	"heartrate",
+	"respiration",
+	"breathing_rate",
+]);
+
+/** Dependencies of {@link HostedPeople}. */
+export interface HostedPeopleContext {
+	readonly access: Pick<ReportAccess, "heldIn">;
+	readonly clock: Pick<Clock, "now">;
+	readonly participants: Pick<Participants, "names">;
+	readonly store: Pick<RoomStore, "of" | "practiceRoomsOf">;
+	readonly summaryOf: (sensorId: string) => SensorSummary | undefined;
+}
+
+/** A person's presence in a session. */
+interface Attendance {
+	readonly personId: string;
+	readonly personName: string;
+	readonly session: HostedPerson["recent_sessions"][number];
+}
+
+/**
+ * Lists the people in a host's rooms.
+ *
+ * 1. A session is listed only if its report gives the host that person's results.
+ * 2. Only the host's rooms and the practice that is shared with the host are read. No samples are read.
+ */
+export class HostedPeople {
+	readonly #context: HostedPeopleContext;
+
+	constructor(context: HostedPeopleContext) {
+		this.#context = context;
+	}
+
+	/** Returns the other members of a host's rooms and the simulated people of their sessions, sorted by name. */
+	async list(who: Identity, hostId: string): Promise<HostedPerson[]> {
+		const { clock, participants, store } = this.#context;
+		const recentFrom = new Date(clock.now() - RECENT_MS).toISOString();
+		const roomsByPerson = new Map<string, Room[]>();
+		/** The people to look for in each room's sessions. */
+		const sought = new Map<Room, readonly string[]>();
+		for (const room of store.of(hostId).filter((each) => hostsRoom(who, hostId, each))) {
+			const ids = [...room.members.keys(), ...this.#simulatedIn(room)].filter((id) => id !== hostId);
+			sought.set(room, ids);
+			for (const id of ids) getOrInsert(roomsByPerson, id, () => []).push(room);
+		}
+		for (const id of roomsByPerson.keys())
+			for (const room of store.practiceRoomsOf(id)) if (readsAllResults(who, room)) sought.set(room, [id]);
+
+		const attendances = await this.#attendances(who, sought, recentFrom);
+		const byPerson = Map.groupBy(attendances, ({ personId }) => personId);
+		const names = await participants.names([...roomsByPerson.keys()].filter((id) => !isSensor(id)));
+		const people = [...roomsByPerson].flatMap(([id, rooms]): HostedPerson[] => {
+			const attended = byPerson.get(id) ?? [];
+			const name = names.get(id) ?? attended[0]?.personName;
+			if (name === undefined) return [];
+			const sessions = attended.map(({ session }) => session);
+			return [
+				{
+					id,
+					name,
+					...(isSensor(id) && { is_simulated: true }),
+					room_ids: rooms.map((room) => room.id),
+					shares_practice: rooms.some(({ practiceGrants }) => practiceGrants.has(id)),
+					last_session: sessions[0] ?? null,
+					recent_sessions: sessions.filter(({ from }) => from >= recentFrom),
+				},
+			];
+		});
+		return people.sort((a, b) => a.name.localeCompare(b.name) || a.id.localeCompare(b.id));
+	}
+
+	/** Returns each person's recent sessions and their last one in each room, newest first. */
+	async #attendances(
+		who: Identity,
+		sought: ReadonlyMap<Room, readonly string[]>,
+		recentFrom: string,
+	): Promise<Attendance[]> {
+		const found: Attendance[] = [];
+		const waiting = sought.entries();
+		const readRooms = async (): Promise<void> => {
+			for (const [room, ids] of waiting)
+				for await (const each of this.#attendancesIn(who, room, ids, recentFrom)) found.push(each);
+		};
+		await Promise.all(Array.from({ length: CONCURRENT_ROOMS }, readRooms));
+		return found.sort((a, b) => Date.parse(b.session.from) - Date.parse(a.session.from));
+	}
+
+	async *#attendancesIn(
+		who: Identity,
+		room: Room,
+		personIds: readonly string[],
+		recentFrom: string,
+	): AsyncGenerator<Attendance> {
+		const unseen = new Set(personIds);
+		for await (const [{ outline }, members] of this.#context.access.heldIn(who, room.id)) {
+			const { from, id, is_practice, name } = outline;
+			const isRecent = from >= recentFrom;
+			if (!isRecent && unseen.size === 0) return;
+			const session = { id, name, from, ...(is_practice && { is_practice }) };
+			for (const member of members) {
+				const isLast = unseen.delete(member.id);
+				if (isLast || isRecent) yield { personId: member.id, personName: member.name, session };
+			}
+		}
+	}
+
+	/** A real sensor without a known wearer is not a person, because different people may have worn it. */
+	#simulatedIn(room: Room): string[] {
+		const isPerson = (sensorId: string): boolean => {
+			const summary = this.#context.summaryOf(sensorId);
+			if (summary?.provenance !== "simulated") return false;
+			return summary.attributes.some(({ attribute_type }) => BODY_TYPES.has(attribute_type));
+		};
+		return [...room.sensors.keys()].filter(isPerson).map((id) => SENSOR_PREFIX + id);
+	}
+}
+
+const isSensor = (personId: string): boolean => personId.startsWith(SENSOR_PREFIX);
