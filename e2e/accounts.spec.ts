@@ -26,7 +26,7 @@ test("a user registers, confirms their email, returns to the original page and s
 
 	// Admin pages are hidden from other users.
 	await expect(page.getByTestId("nav-sensors")).toBeVisible();
-	await expect(page.getByTestId("nav-admin")).toHaveCount(0);
+	await expect(page.getByTestId("nav-group-admin")).toHaveCount(0);
 	await page.keyboard.press("Control+k");
 	await page.getByRole("combobox").fill("s");
 	await expect(page.getByRole("option", { name: /Settings/ })).toBeVisible();

@@ -98,7 +98,7 @@ test("the circle works with the keyboard, with reduced motion and without WebRTC
 	await expect(page.getByText("This browser cannot make calls.")).toBeVisible();
 	await expect(ringOf(page, "(you)")).toHaveAccessibleName("Ada (you), No signal");
 	const ring = ringOf(page, "Bo");
-	await expect(ring).toHaveAccessibleName(/^Bo, Pulse \d+, /);
+	await expect(ring).toHaveAccessibleName(/^Bo, Heart rate \d+, /);
 	await expect(ring.locator(".number")).toHaveText(/\d\d/);
 	await expectToVary(ring.getByTestId("ring-breath"), "opacity");
 	await expect(ring.getByTestId("ring-breath")).toHaveCSS("scale", "1");

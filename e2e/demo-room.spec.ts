@@ -28,6 +28,24 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 	await expect(page.getByText("1 person here, plus 6 simulated")).toBeVisible();
 });
 
+test("the demo shows both views of Home, a simulated person's progress, and its people", async ({
+	page,
+	platform,
+}) => {
+	const sessions = () => platform.api<{ sessions: object[] }>(`/api/rooms/${DEMO_ROOM_ID}/sessions`);
+	await expect(async () => expect((await sessions()).sessions.length).toBeGreaterThanOrEqual(6)).toPass();
+	await page.goto("/");
+	await expect(page.getByTestId("last-result")).toContainText(/This example shows Simulated 3.*Coherence/s);
+	await page.getByRole("link", { name: "Live signals" }).click();
+	await expect(page.getByRole("heading", { name: "Live now" })).toBeVisible();
+	await page.getByTestId("nav-progress").click();
+	await expect(page.getByTestId("progress-example")).toContainText("You have no results yet.");
+	await expect(page.getByTestId("progress-session")).toHaveCount(6);
+	await page.getByTestId("nav-people").click();
+	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
+	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(/Followed the pacer.*→/s);
+});
+
 test.describe("in German", () => {
 	test.use({ locale: "de-DE", viewport: { width: 390, height: 664 } });
 

@@ -1,4 +1,5 @@
 import { tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 // Unique settings give this file its own server, to which no device has connected.
@@ -35,7 +36,7 @@ test("two clicks lead from an empty home page to live signals", async ({ page })
 	await page.getByRole("link", { name: "Start the simulator", exact: true }).click();
 	await page.getByTestId("start-demo").click();
 	await expect(page.getByTestId("stop-demo")).toBeVisible();
-	await page.getByTestId("nav-lobby").click();
+	await navigateTo(page, "lobby");
 	await expect(tileOf(page, "demo-person-1")).toHaveAttribute("data-state", "live");
 });
 

@@ -1,4 +1,5 @@
 import { lobby, tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { DEMO } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -11,18 +12,13 @@ const MIN_TARGET_PX = 44;
 test("a phone navigates with the bottom bar and scrolls through time by tapping", async ({ page }) => {
 	await page.setViewportSize({ width: 390, height: 844 });
 	await openSettled(page, "/");
-	for (const [bar, title] of [
-		["bar-lobby", "Lobby"],
-		["bar-sense", "Sense"],
-		["bar-sensors", "Sensors"],
-		["bar-simulator", "Simulator"],
-	] as const) {
-		if (!(await page.getByTestId(bar).isVisible())) await page.getByTestId("bar-more").click();
-		await page.getByTestId(bar).click();
+	for (const title of ["Lobby", "Sense", "Sensors", "Simulator"]) {
+		const name = title.toLowerCase();
+		await navigateTo(page, name);
 		await expect(page.locator("h1")).toHaveText(title);
-		await expect(page.getByTestId(bar)).toHaveAttribute("aria-current", "page");
+		await expect(page.getByTestId(`bar-${name}`)).toHaveAttribute("aria-current", "page");
 	}
-	await page.getByTestId("bar-sensors").click();
+	await navigateTo(page, "sensors");
 	await page.getByTestId("sensor-row").first().click();
 	await page.getByRole("button", { name: /^Scroll back/ }).click();
 	await expect(page.getByTestId("time-behind")).toHaveText(/^−/);
@@ -81,7 +77,7 @@ test("a tile with many tags keeps its buttons inside", async ({ page, device }) 
 test("at 200 % zoom, the bars hide when scrolling down and return when scrolling up", async ({ page }) => {
 	await page.setViewportSize({ width: 720, height: 450 });
 	await openSettled(page, "/lobby");
-	const bar = page.getByTestId("bar-lobby");
+	const bar = page.getByTestId("bar-home");
 	const title = page.getByRole("heading", { level: 1 });
 	await expect(bar).toBeInViewport();
 	await page.mouse.move(300, 200);

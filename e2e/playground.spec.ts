@@ -1,4 +1,5 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -39,7 +40,7 @@ test("the playground is deterministic until its clock is started", async ({ page
 	const before = await breath.innerText();
 	await page.getByTestId("playground-run").click();
 	await expect(breath).not.toHaveText(before, { useInnerText: true });
-	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await navigateTo(page, "lobby");
 	await expect(page.locator("h1")).toHaveText("Lobby");
 	await expect(page.locator('[data-sensor^="playground-"]')).toHaveCount(0);
 });

@@ -74,7 +74,7 @@ async function practised(
 	return session.id;
 }
 
-test("a guest keeps their results, practises in one tap, and shares their progress with the host", async ({
+test("a guest keeps their results, practises in one tap, and shares progress that the host opens in two taps", async ({
 	browser,
 	page,
 	platform,
@@ -102,7 +102,7 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await expect(phone.getByTestId("practice-plan")).toHaveText(
 		/10 minutes at your resonance rate, 5\.5 breaths/,
 	);
-	await expect(phone.getByTestId("progress-coherence")).toContainText(/Alone\s*Usual range/);
+	await expect(phone.getByTestId("last-result")).toContainText(/\d+\s*%\s*Coherence: High/);
 	await expect(phone.getByRole("heading", { name: "Live now" })).toHaveCount(0);
 	expect(await graveFindings(phone)).toEqual([]);
 
@@ -126,6 +126,7 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await button(phone, "Remove from my progress").click();
 
 	await phone.getByRole("link", { name: "All results" }).click();
+	await expect(phone.getByTestId("progress-coherence")).toContainText(/Alone\s*Usual range/);
 	await phone.getByTestId("progress-session").filter({ hasText: "Coherence" }).first().click();
 	await expect(phone.getByTestId("report-outcome")).toContainText(
 		/Coherence: High.*Last time: \d+ %.*usual range/s,
@@ -141,9 +142,17 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await phone.goto("/");
 	const sharing = phone.getByRole("switch", { name: "Share my practice with the hosts of Tuesday group" });
 	await Promise.all([phone.waitForResponse(/\/practice$/), sharing.check()]);
-	await page.goto(`/rooms/${room.id}`);
-	await page.getByTestId("sessions").click();
-	await page.getByRole("link", { name: "Progress of Bo" }).click();
+	const hostTaps = await countTaps(page);
+	await page.goto("/");
+	await page.getByRole("link", { name: "People", exact: true }).click();
+	const row = page.getByTestId("hosted-person");
+	await expect(row).toContainText(
+		/Bo.*In a group.*Days practised\s*[56] of 7.*Minutes measured\s*3\d.*→ \d+ %\s*Coherence/s,
+	);
+	expect(await graveFindings(page)).toEqual([]);
+	await row.click();
+	await expect(page.getByRole("heading", { name: "Progress of Bo", level: 1 })).toBeVisible();
+	expect(hostTaps()).toBe(2);
 	const practice = page.getByTestId("progress-session").filter({ hasText: "Practice" });
 	await expect(practice).toHaveCount(7);
 	expect(await graveFindings(page)).toEqual([]);
@@ -153,6 +162,8 @@ test("a guest keeps their results, practises in one tap, and shares their progre
 	await expect(page.getByText("Analysing")).toBeHidden();
 	await expect(page.getByRole("heading", { name: /Progress/ })).toBeVisible();
 	await expect(practice).toHaveCount(0);
+	await page.goBack();
+	await expect(row).toContainText(/In a group.*Not shared/s);
 
 	await sendData(phone, platform, "board", `time,temperature\n${Date.now()},21`);
 	await expect(phone.getByRole("heading", { name: "Live now" })).toBeVisible();

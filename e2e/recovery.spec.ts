@@ -1,4 +1,5 @@
 import { lobby, tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test("the UI shows a server restart and recovers without a reload", async ({ page, device, platform }) => {
@@ -38,9 +39,9 @@ test("the UI shows a server restart and recovers without a reload", async ({ pag
 
 test("a page opened during an outage loads when the server is back", async ({ page, platform }) => {
 	await page.goto("/");
-	await expect(page.getByRole("link", { name: "Simulator" }).first()).toBeVisible();
+	await expect(page.getByTestId("nav-group-admin")).toBeVisible();
 	await platform.halt();
-	await page.getByRole("link", { name: "Simulator" }).first().click();
+	await navigateTo(page, "simulator");
 	await expect(page.getByText("The page will open automatically")).toBeVisible();
 	await platform.launch();
 	await expect(page.getByRole("heading", { name: "Simulator", level: 1 })).toBeVisible();

@@ -41,7 +41,7 @@ test("a host reads a report, and prints and exports one client's part with earli
 
 	await page.goto(`/reports/${id}`);
 	await expect(page.getByTestId("report-outcome")).toContainText(
-		/Mira\s*\d+ %.*Tove\s*Heart rate\s*64 bpm.*Pulse only/s,
+		/Mira\s*\d+ %.*Tove\s*Heart rate\s*64 bpm.*Heart rate only/s,
 	);
 	const people = page.getByTestId("report-person");
 	await expect(people.first()).toBeHidden();

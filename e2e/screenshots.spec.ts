@@ -100,7 +100,7 @@ test("invitation, room and privacy settings", async ({ page, platform }) => {
 test("the demo room", async ({ page }) => {
 	test.slow();
 	await page.setViewportSize({ width: 1360, height: 760 });
-	await page.goto("/");
+	await page.goto("/?view=next");
 	await page.getByRole("button", { name: "Enter the demo room" }).click();
 	await expect(page.getByTestId("breathing-rate")).toHaveCount(6, { timeout: 90_000 });
 	// Coherence covers the last 64 s, in which the people should already follow the pacer.

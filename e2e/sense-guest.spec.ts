@@ -1,6 +1,7 @@
 import type { RoomView } from "@sensocto/protocol";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
 import { tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: { AUTH_MODE: "required" }, viewport: { width: 390, height: 844 } });
@@ -41,7 +42,7 @@ test("a guest joins a room by code and shares their breathing", async ({ browser
 	// The room hides the main navigation, which has a link of the same name.
 	await expect(guest.getByRole("heading", { name: "Circle", level: 1 })).toBeVisible();
 	await guest.getByRole("link", { name: "Rooms" }).click();
-	await guest.getByTestId("bar-sense").click();
+	await navigateTo(guest, "sense");
 	await expect(guest.getByTestId("consent")).toHaveText(
 		"All people in this room will see your signals, which are stored until they are deleted.",
 	);

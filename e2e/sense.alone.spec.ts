@@ -1,6 +1,7 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { beatOn, emulatePhone } from "./fixtures/emulated-phone.ts";
 import { lobby, tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -38,10 +39,10 @@ test("a phone's motion is private until it is shared, and Stop ends sharing", as
 	await expect(page.getByTestId("sharing")).toContainText(/(?<!not )being viewed/);
 
 	// Sharing continues on other pages.
-	await page.getByTestId("bar-lobby").click();
+	await navigateTo(page, "lobby");
 	await expect(tileOf(page, sensor_id)).toHaveAttribute("data-state", "live");
 	await expect(page.getByTestId("sharing-note")).toContainText("sharing its signals");
-	await page.getByTestId("bar-sense").click();
+	await navigateTo(page, "sense");
 	await page.getByTestId("stop-all").click();
 	await expect(page.getByTestId("sharing")).toBeHidden();
 	await expect(motion).toHaveAttribute("data-phase", "off");
@@ -59,7 +60,7 @@ test("a chest strap streams live and reconnects after being out of range", async
 	await page.goto("/sense");
 	await page.getByTestId("sensor-name").fill("Belt");
 	const heart = page.getByTestId("source-belt");
-	await heart.getByRole("button", { name: "Connect" }).click();
+	await heart.getByRole("button", { name: "Measure" }).click();
 	await beatOn(page, 72);
 	await expect(heart).toContainText("72 bpm");
 	await heart.getByRole("button", { name: "Share", exact: true }).click();
@@ -87,7 +88,7 @@ test("a Movesense without a heart rate service streams its heart rate and an ECG
 	await page.goto("/sense");
 	await page.getByTestId("sensor-name").fill("Movesense");
 	const heart = page.getByTestId("source-belt");
-	await heart.getByRole("button", { name: "Connect" }).click();
+	await heart.getByRole("button", { name: "Measure" }).click();
 	await beatOn(page, 72);
 	await expect(heart).toContainText("72 bpm");
 	await heart.getByRole("button", { name: "Share", exact: true }).click();
@@ -134,7 +135,7 @@ test("a phone buffers samples while the server is unresponsive or down, and deli
 	await expect(page.getByTestId("sharing")).toContainText(waiting);
 	await expect(page.getByTestId("sensor-name")).toBeDisabled();
 	// The lobby's code is not loaded yet, and must load without a page reload.
-	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await navigateTo(page, "lobby");
 	await expect(page.getByText("The page will open automatically")).toBeVisible();
 	await expect(page.getByTestId("sharing-note")).toContainText(waiting);
 	await platform.launch();
@@ -157,10 +158,10 @@ test("a denied permission is explained, and other sources still work", async ({ 
 	await emulatePhone(context, "denied", "Polar OH1");
 	await page.goto("/sense");
 	const tilt = page.getByTestId("source-attitude");
-	await tilt.getByRole("button", { name: "Show" }).click();
+	await tilt.getByRole("button", { name: "Measure" }).click();
 	await expect(tilt.getByRole("alert")).toContainText("Motion access was denied.");
 	await expect(tilt.getByRole("button", { name: "Try again" })).toBeVisible();
-	await page.getByTestId("source-belt").getByRole("button", { name: "Connect" }).click();
+	await page.getByTestId("source-belt").getByRole("button", { name: "Measure" }).click();
 	await beatOn(page, 64);
 	await expect(page.getByTestId("source-belt")).toContainText("64 bpm");
 	await expect(page.getByTestId("source-belt")).toContainText("This Polar model has no ECG.");

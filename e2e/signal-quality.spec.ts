@@ -28,17 +28,17 @@ test("the person and the host see each signal's state, and a missing signal is n
 	const notice = phone.getByTestId("being-recorded");
 	const row = rowOf(page, "Ada");
 
-	await expect(own).toHaveText("Heart: No signal");
+	await expect(own).toHaveText("Pulse (strap): No signal");
 	await page.getByTestId("sessions").click();
 	await expect(page.getByTestId("signal-check")).toContainText(
-		"Ada Heart: No signal Ask them to moisten the strap",
+		"Ada Pulse (strap): No signal Ask them to moisten the strap",
 	);
 	await page.getByRole("dialog").getByRole("button", { name: "Start session" }).click();
 	await expect(notice).toHaveText("Recording is on, but there is no signal from you.");
-	await expect(row).toContainText("Heart: No signal");
+	await expect(row).toContainText("Pulse (strap): No signal");
 
 	await beatOn(phone, 72);
-	await expect(own).toHaveText("Heart: Good signal");
+	await expect(own).toHaveText("Pulse (strap): Good signal");
 	await expect(notice).toContainText("Your pulse is being recorded.");
 	await expect(row.getByTestId("row-pulse")).toHaveText("72");
 	await expect(row).not.toContainText("No signal");
@@ -46,7 +46,7 @@ test("the person and the host see each signal's state, and a missing signal is n
 	// The strap falls silent without disconnecting.
 	await phone.evaluate(() => clearInterval(window.emulated.heart));
 	await expect(phone.getByText("No values arrive.")).toBeVisible();
-	await expect(own).toHaveText("Heart: No signal");
+	await expect(own).toHaveText("Pulse (strap): No signal");
 	await expect(notice).not.toContainText("being recorded");
-	await expect(row).toContainText("Heart: No signal");
+	await expect(row).toContainText("Pulse (strap): No signal");
 });

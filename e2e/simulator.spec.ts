@@ -1,4 +1,5 @@
 import { lobby, tileOf } from "./fixtures/lobby.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 const YAML = `version: 1
@@ -113,9 +114,9 @@ test("unsaved scenario edits survive navigation and a reload until they are undo
 	const text = page.getByTestId("scenario-yaml");
 	const original = await text.inputValue();
 	await text.fill(YAML);
-	await page.getByRole("link", { name: "Lobby" }).first().click();
+	await navigateTo(page, "lobby");
 	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Lobby");
-	await page.getByRole("link", { name: "Simulator" }).first().click();
+	await navigateTo(page, "simulator");
 	await page.getByTestId("scenario-go-on").click();
 	await expect(text).toHaveValue(YAML);
 	await page.reload();

@@ -68,10 +68,10 @@ test("the person and the host see why a signal has stopped, and the camera follo
 	const own = phone.getByTestId("own-quality");
 	const row = rowOf(page, "Ada");
 	const session = await startSession(platform, room, [{ name: "Paced", paced: true }]);
-	await expect(row).toContainText("Heart: No signal");
+	await expect(row).toContainText("Pulse (strap): No signal");
 
 	await setHidden(phone, true);
-	await expect(row).toContainText("Heart: Page hidden");
+	await expect(row).toContainText("Pulse (strap): Page hidden");
 	await setHidden(phone, false);
 
 	await takeCamera(phone);
@@ -164,10 +164,10 @@ test("practice starts its clock only when there is a signal", async ({ browser, 
 	const phone = await newPhone(browser, platform);
 	let starts = 0;
 	phone.on("request", (request) => request.url().endsWith("/api/practice") && starts++);
-	await phone.goto("/");
-	await phone.getByRole("button", { name: "Heart", exact: true }).click();
+	await phone.goto("/?view=next");
+	await phone.getByRole("button", { name: "Pulse (strap)", exact: true }).click();
 	await phone.getByTestId("start-practice").click();
-	await expect(phone.getByTestId("signal-wait")).toContainText("Heart: No signal");
+	await expect(phone.getByTestId("signal-wait")).toContainText("Pulse (strap): No signal");
 	expect(starts).toBe(0);
 	await beatOn(phone, 72);
 	await expect(phone.getByTestId("pacer")).toBeVisible();

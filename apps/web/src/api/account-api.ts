@@ -73,6 +73,7 @@ export const accountApi = {
 	},
 	unlinkProvider: (provider: string) => rest.request(`/api/me/providers/${provider}`, { method: "DELETE" }),
 	guest: (name: string, code?: string) => post("/api/auth/guest", { code, ...(name !== "" && { name }) }),
+	renameGuest: (name: string) => rest.request("/api/me/name", { method: "PUT", body: { name } }),
 	rememberGuest: () => post("/api/me/remember"),
 	/** Signs a guest out and deletes their data. */
 	forgetGuest: () => post("/api/me/forget"),

@@ -21,6 +21,12 @@ const FIXED_NAMES = [
 	"Resonance test (simulated)",
 ];
 
+/** The simulated person whose results the demo shows as an example. */
+export const DEMO_PERSON_ID = "sensor:demo-room-3";
+
+/** Whether a person of a report is one of the demo room's simulated people. */
+export const isDemoPerson = (personId: string): boolean => personId.startsWith("sensor:demo-room-");
+
 function translate(name: string): string {
 	const rate = /^Breathing at (\d(?:\.\d)?)\/min$/.exec(name)?.[1];
 	if (rate !== undefined) return `Breathing at ${numberText(Number(rate), 1)}/min`;
@@ -29,14 +35,15 @@ function translate(name: string): string {
 	return FIXED_NAMES.includes(name) ? word(name) : name;
 }
 
-const renamed = <T extends Named>(item: T): T => ({ ...item, name: translate(item.name) });
+/** Translates the name of one of the demo's sessions or phases. */
+export const withDemoName = <T extends Named>(item: T): T => ({ ...item, name: translate(item.name) });
 
 /** Translates the names of a demo session and its phases, which are stored in English. Other rooms' names are users' text. */
 export function withDemoNames<T extends NamedSession>(session: T, roomId: string | null): T {
 	if (roomId !== DEMO_ROOM_ID) return session;
 	return {
-		...renamed(session),
-		phases: session.phases.map(renamed),
-		...(session.plan && { plan: session.plan.map(renamed) }),
+		...withDemoName(session),
+		phases: session.phases.map(withDemoName),
+		...(session.plan && { plan: session.plan.map(withDemoName) }),
 	};
 }

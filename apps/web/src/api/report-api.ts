@@ -1,4 +1,5 @@
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
+import { withTaggedNames } from "../text/tagged-names.ts";
 import { withDemoNames } from "./demo-names.ts";
 import { saveDownload } from "./export-api.ts";
 import { rest } from "./rest-client.ts";
@@ -19,7 +20,7 @@ export const reportApi = {
 		detrend: string | null = null,
 	): Promise<Report> => {
 		const { report } = await rest.request<{ report: Report }>(at(id, "", { person, only, detrend }));
-		return withDemoNames(report, report.room_id);
+		return withDemoNames({ ...report, people: withTaggedNames(report.people) }, report.room_id);
 	},
 	compare: async (
 		id: string,

@@ -17,7 +17,7 @@ export interface Lens {
 	id: string;
 	/** Heading, such as "Heart rate". */
 	title: string;
-	/** Short label on the chip (the button that selects the lens), such as "Heart". */
+	/** Short label on the chip (the button that selects the lens), such as "HRV". */
 	label: string;
 	/** Alternative URL path segments for this lens. */
 	aliases?: readonly string[];
@@ -87,7 +87,7 @@ export const LENSES: readonly Lens[] = [
 		aliases: ["breathing"],
 		...ownLayout("respiration", "No sensor is sending a breathing signal."),
 	}),
-	catalogueLens("heartrate", "Heart rate", "Heart"),
+	catalogueLens("heartrate", "Heart rate", "Heart rate"),
 	catalogueLens("ecg", "ECG", "ECG", {
 		layout: "strips",
 		note: NOT_MEDICAL,

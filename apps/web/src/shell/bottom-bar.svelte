@@ -1,21 +1,34 @@
 <script lang="ts">
-import CircleUser from "@lucide/svelte/icons/circle-user";
 import Ellipsis from "@lucide/svelte/icons/ellipsis";
 import { MediaQuery } from "svelte/reactivity";
+import { person } from "../stores/account/me.svelte.ts";
+import { usage } from "../stores/account/usage.svelte.ts";
 import type { PageName } from "../stores/navigation/route-match.ts";
 import { word } from "../text/word.ts";
-import { isCurrent, type NavEntry, navigation } from "./navigation.ts";
-
-const SETTINGS: NavEntry = { href: "/settings", label: "Settings", page: "settings", icon: CircleUser };
+import {
+	ADMIN_PAGES,
+	HELP,
+	isCurrent,
+	mainEntries,
+	type NavEntry,
+	SENSOR_TOOLS,
+	SETTINGS,
+} from "./navigation.ts";
 
 const { page }: { page: PageName | undefined } = $props();
 
 /** Shorter scroll distances are treated as a resting finger, in CSS pixels. */
 const SCROLL_PX = 12;
 
-const often = $derived(navigation().filter(({ isRare }) => !isRare));
-/** Entries that do not fit in the bar, plus the account page, which wide screens show in the side navigation. */
-const rarely = $derived([SETTINGS, ...navigation().filter(({ isRare }) => isRare)]);
+/** Number of entries that fit in the bar beside More. */
+const MAX_IN_BAR = 5;
+/** The sensor tools that get a place in the bar if there is one. */
+const MOST_USED = SENSOR_TOOLS.filter(({ page }) => page === "lobby" || page === "sensors");
+
+const inBar = $derived([...mainEntries(), ...(usage.usesSensorTools ? MOST_USED : [])].slice(0, MAX_IN_BAR));
+const tools = $derived(SENSOR_TOOLS.filter((entry) => !inBar.includes(entry)));
+const adminPages = $derived(person.isOperator ? ADMIN_PAGES : []);
+const inMenu = $derived([...tools, ...adminPages, SETTINGS, HELP]);
 
 let more = $state<HTMLElement>();
 
@@ -36,23 +49,39 @@ function onscroll(): void {
 <svelte:window {onscroll} />
 
 <nav class="hidden" aria-label="Main" class:away={low.current && isAway}>
-	{#each often as entry (entry.href)}
+	{#each inBar as entry (entry.href)}
 		{@render link(entry)}
 	{/each}
 	<button
 		type="button"
 		popovertarget="more-pages"
-		class:current={rarely.some((entry) => isCurrent(entry, page))}
+		class:current={inMenu.some((entry) => isCurrent(entry, page))}
 		data-testid="bar-more"
 	>
 		<Ellipsis size={21} strokeWidth={1.7} aria-hidden="true" />More
 	</button>
 	<div id="more-pages" popover bind:this={more}>
-		{#each rarely as entry (entry.href)}
+		{@render group(tools, "Sensor tools")}
+		{#if adminPages.length > 0}
+			{@render group(adminPages, "Administration")}
+		{/if}
+		{@render group([SETTINGS, HELP], "")}
+	</div>
+</nav>
+
+{#snippet group(
+	entries: readonly NavEntry[],
+	label: string,
+)}
+	<div class="grid grid-cols-3 gap-1 py-1.5 not-first:border-t not-first:border-line">
+		{#if label}
+			<p class="col-span-full px-2 text-caption">{label}</p>
+		{/if}
+		{#each entries as entry (entry.href)}
 			{@render link(entry)}
 		{/each}
 	</div>
-</nav>
+{/snippet}
 
 {#snippet link(
 	entry: NavEntry,
@@ -99,15 +128,18 @@ function onscroll(): void {
 	[popover] {
 		position: fixed;
 		inset: auto 8px calc(70px + env(safe-area-inset-bottom)) auto;
-		padding: 6px;
+		width: min(330px, 100vw - 16px);
+		max-height: calc(100dvh - 86px);
+		padding: 2px 6px;
 		background: var(--surface-1);
 		color: inherit;
 		border: 1px solid var(--line);
 		border-radius: var(--r);
+		box-shadow: 0 8px 32px rgb(0 0 0 / 0.3);
 	}
 
 	[popover] a {
-		min-width: 96px;
+		padding-block: 4px;
 	}
 
 	a[aria-current],

@@ -1,5 +1,7 @@
 <script lang="ts">
 import CloudOff from "@lucide/svelte/icons/cloud-off";
+import { person } from "../stores/account/me.svelte.ts";
+import { callNow } from "../stores/call-now.svelte.ts";
 import { offlineWork } from "../stores/offline-work.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
 
@@ -17,10 +19,17 @@ $effect(() => {
 		isOverQuota = false;
 	};
 });
+/** Only an operator can act on advice about the server, and not in the middle of a session. */
+const isBrief = $derived(!isOverQuota && (!person.isOperator || callNow.hasStage));
 </script>
 
 <div role="status" aria-live="polite">
-	{#if session.announced}
+	{#if session.announced && isBrief}
+		<p class="page-banner justify-center border-b-warn text-strong" data-testid="connection-banner">
+			<CloudOff size={16} strokeWidth={1.7} aria-hidden="true" />
+			Offline. Reconnecting …
+		</p>
+	{:else if session.announced}
 		<div
 			class="page-banner gap-y-3 py-2.5 border-b-warn text-strong phone:px-3.5"
 			data-testid="connection-banner"

@@ -1,80 +1,88 @@
 import Activity from "@lucide/svelte/icons/activity";
 import Bell from "@lucide/svelte/icons/bell";
+import CalendarClock from "@lucide/svelte/icons/calendar-clock";
 import ChartNoAxesColumn from "@lucide/svelte/icons/chart-no-axes-column";
 import CircleDot from "@lucide/svelte/icons/circle-dot";
 import CircleQuestionMark from "@lucide/svelte/icons/circle-question-mark";
+import CircleUser from "@lucide/svelte/icons/circle-user";
+import DoorOpen from "@lucide/svelte/icons/door-open";
 import Gauge from "@lucide/svelte/icons/gauge";
 import House from "@lucide/svelte/icons/house";
 import Rows3 from "@lucide/svelte/icons/rows-3";
 import Smartphone from "@lucide/svelte/icons/smartphone";
+import TrendingUp from "@lucide/svelte/icons/trending-up";
 import UsersRound from "@lucide/svelte/icons/users-round";
 import type { Component } from "svelte";
-import { pageLoader } from "../routes/pages.ts";
 import { person } from "../stores/account/me.svelte.ts";
+import { usage } from "../stores/account/usage.svelte.ts";
 import type { PageName } from "../stores/navigation/route-match.ts";
+import { router } from "../stores/navigation/router.svelte.ts";
 
 /** An entry of the main navigation. */
 export interface NavEntry {
-	href: string;
-	label: string;
-	page: PageName;
-	icon: Component;
-	/** On phones, the entry is in the "More" menu to save space. */
-	isRare?: true;
-	/** The entry is shown only to operators. */
-	isForOperators?: true;
+	readonly href: string;
+	readonly label: string;
+	readonly page: PageName;
+	readonly icon: Component;
 }
 
-const ALL: readonly NavEntry[] = [
+const FOR_EVERYONE = [
 	{ href: "/", label: "Home", page: "home", icon: House },
+	{ href: "/progress", label: "Progress", page: "progress", icon: TrendingUp },
+	{ href: "/rooms", label: "Rooms", page: "rooms", icon: DoorOpen },
+] as const;
+
+const FOR_HOSTS = [
+	{ href: "/people", label: "People", page: "people", icon: UsersRound },
+	{ href: "/sessions", label: "Sessions", page: "sessions", icon: CalendarClock },
+] as const;
+
+export const SENSOR_TOOLS = [
 	{ href: "/lobby", label: "Lobby", page: "lobby", icon: Activity },
 	{ href: "/sense", label: "Sense", page: "sense", icon: Smartphone },
-	{ href: "/rooms", label: "Rooms", page: "rooms", icon: UsersRound },
 	{ href: "/sensors", label: "Sensors", page: "sensors", icon: Rows3 },
-	{ href: "/alarms", label: "Alarms", page: "alarms", icon: Bell, isRare: true },
-	{ href: "/recordings", label: "Recordings", page: "recordings", icon: CircleDot, isRare: true },
-	{
-		href: "/simulator",
-		label: "Simulator",
-		page: "simulator",
-		icon: ChartNoAxesColumn,
-		isRare: true,
-		isForOperators: true,
-	},
-	{
-		href: "/admin/dashboard",
-		label: "Operations",
-		page: "admin",
-		icon: Gauge,
-		isRare: true,
-		isForOperators: true,
-	},
-	{ href: "/help", label: "Help", page: "help", icon: CircleQuestionMark, isRare: true },
-];
+	{ href: "/alarms", label: "Alarms", page: "alarms", icon: Bell },
+	{ href: "/recordings", label: "Recordings", page: "recordings", icon: CircleDot },
+] as const;
 
-const BUILT: readonly NavEntry[] = ALL.filter((entry) => pageLoader(entry.page) !== undefined);
-const FOR_ALL: readonly NavEntry[] = BUILT.filter(({ isForOperators }) => !isForOperators);
+/** Shown only to operators. */
+export const ADMIN_PAGES = [
+	{ href: "/simulator", label: "Simulator", page: "simulator", icon: ChartNoAxesColumn },
+	{ href: "/admin/dashboard", label: "Operations", page: "admin", icon: Gauge },
+] as const;
 
-/** Returns the navigation entries for the pages that this build contains and the user can use. */
-export const navigation = (): readonly NavEntry[] => (person.isOperator ? BUILT : FOR_ALL);
+export const HELP = { href: "/help", label: "Help", page: "help", icon: CircleQuestionMark } as const;
+export const SETTINGS = { href: "/settings", label: "Settings", page: "settings", icon: CircleUser } as const;
 
-/**
- * Whether to highlight an entry for the current page. A sensor page belongs to Sensors; tables and mesh belong to
- * Operations.
- */
+/** The entries that every user can open, even if the navigation does not show them. */
+export const OPEN_TO_ALL = [...FOR_EVERYONE, ...FOR_HOSTS, ...SENSOR_TOOLS, HELP] as const;
+
+/** The entry to which each other page belongs. */
+const PART_OF: Partial<Record<PageName, PageName>> = {
+	sensor: "sensors",
+	compare: "sensors",
+	conditions: "sensors",
+	messages: "sensors",
+	resources: "admin",
+	"iroh-gossip": "admin",
+	room: "rooms",
+	"new-room": "rooms",
+	"room-settings": "rooms",
+	session: "rooms",
+};
+
+/** Returns the entries that are outside any group. */
+export const mainEntries = (): readonly NavEntry[] =>
+	usage.isHost ? [...FOR_EVERYONE, ...FOR_HOSTS] : FOR_EVERYONE;
+
+/** Whether to highlight an entry for the current page. */
 export function isCurrent(entry: NavEntry, page: PageName | undefined): boolean {
-	const partOf: Partial<Record<PageName, PageName>> = {
-		sensor: "sensors",
-		compare: "sensors",
-		messages: "sensors",
-		resources: "admin",
-		"iroh-gossip": "admin",
-		room: "rooms",
-		"new-room": "rooms",
-		"room-settings": "rooms",
-		session: "rooms",
-		report: "recordings",
-		progress: "home",
-	};
-	return entry.page === (page && (partOf[page] ?? page));
+	return page !== undefined && entry.page === sectionOf(page);
+}
+
+function sectionOf(page: PageName): PageName {
+	if (page === "report" || page === "sessions") return usage.isHost ? "sessions" : "progress";
+	if (page !== "progress") return PART_OF[page] ?? page;
+	const personId = router.query.get("person");
+	return personId === null || personId === person.me?.id ? "progress" : "people";
 }

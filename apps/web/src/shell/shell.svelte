@@ -1,9 +1,12 @@
 <script lang="ts">
+import { untrack } from "svelte";
 import AlarmNotices from "../features/alerts/thresholds/alarm-notices.svelte";
 import PrivacyNotices from "../features/privacy/privacy-notices.svelte";
 import { noteSensorSeen } from "../routes/home/first-steps.svelte.ts";
 import { pageCode } from "../routes/page-code.svelte.ts";
 import { person } from "../stores/account/me.svelte.ts";
+import { myRooms } from "../stores/account/my-rooms.svelte.ts";
+import { usage } from "../stores/account/usage.svelte.ts";
 import { callNow } from "../stores/call-now.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
@@ -12,6 +15,7 @@ import AccessGate from "./access-gate.svelte";
 import BottomBar from "./bottom-bar.svelte";
 import ConnectionBanner from "./connection-banner.svelte";
 import { keepFocus } from "./keep-focus.ts";
+import { isCurrent, SENSOR_TOOLS } from "./navigation.ts";
 import NotFound from "./not-found.svelte";
 import PageAnnouncer from "./page-announcer.svelte";
 import PageError from "./page-error.svelte";
@@ -23,8 +27,20 @@ import SideNav from "./side-nav.svelte";
 
 const match = $derived(router.match);
 const page = $derived(match?.page);
+const userId = $derived(person.me?.id);
 $effect(() => {
 	if (page === "sensor") noteSensorSeen();
+});
+const isSensorTool = $derived(SENSOR_TOOLS.some((entry) => isCurrent(entry, page)));
+$effect(() => {
+	// A group that the user has collapsed stays collapsed.
+	if (isSensorTool && userId !== undefined && usage.sensorTools.value === undefined)
+		usage.sensorTools.choose("open");
+});
+// The previous page may have created or joined a room, and a request during an outage has failed.
+$effect(() => {
+	const id = userId;
+	if (id !== undefined && !isPublicPage(page) && !session.announced) untrack(() => void myRooms.refresh(id));
 });
 $effect(() => keepFocus());
 

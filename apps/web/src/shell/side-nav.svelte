@@ -1,14 +1,22 @@
 <script lang="ts">
 import PaletteButton from "../features/page-header/palette-button.svelte";
 import ThemeSwitch from "../features/page-header/theme-switch.svelte";
+import { person } from "../stores/account/me.svelte.ts";
+import { usage } from "../stores/account/usage.svelte.ts";
 import type { PageName } from "../stores/navigation/route-match.ts";
-import { word } from "../text/word.ts";
-import { isCurrent, navigation } from "./navigation.ts";
+import NavGroup from "./nav-group.svelte";
+import NavLink from "./nav-link.svelte";
+import { ADMIN_PAGES, HELP, isCurrent, mainEntries, SENSOR_TOOLS } from "./navigation.ts";
 import Octopus from "./octopus.svelte";
 import PersonLink from "./person-link.svelte";
 import SessionCard from "./session-card.svelte";
 
 const { page }: { page: PageName | undefined } = $props();
+
+let isAdminOpen = $state(false);
+$effect(() => {
+	if (ADMIN_PAGES.some((entry) => isCurrent(entry, page))) isAdminOpen = true;
+});
 </script>
 
 <nav class="phone:hidden flex" aria-label="Main">
@@ -16,17 +24,33 @@ const { page }: { page: PageName | undefined } = $props();
 		><Octopus />Sensocto</a
 	>
 	<PaletteButton />
-	{#each navigation() as entry (entry.href)}
-		<a
-			class="nav-entry"
-			href={entry.href}
-			aria-current={isCurrent(entry, page) ? "page" : undefined}
-			data-testid="nav-{entry.page}"
-		>
-			<entry.icon size={18} strokeWidth={1.7} aria-hidden="true" />{word(entry.label)}
-		</a>
-	{/each}
+	<div class="mt-1 grid gap-0.5">
+		{#each mainEntries() as entry (entry.href)}
+			<NavLink {entry} {page} />
+		{/each}
+	</div>
+	<div class="mt-1 grid border-t border-line pt-1">
+		<NavGroup
+			id="nav-group-tools"
+			label="Sensor tools"
+			entries={SENSOR_TOOLS}
+			{page}
+			isOpen={usage.usesSensorTools}
+			toggle={() => usage.sensorTools.choose(usage.usesSensorTools ? "closed" : "open")}
+		/>
+		{#if person.isOperator}
+			<NavGroup
+				id="nav-group-admin"
+				label="Administration"
+				entries={ADMIN_PAGES}
+				{page}
+				isOpen={isAdminOpen}
+				toggle={() => (isAdminOpen = !isAdminOpen)}
+			/>
+		{/if}
+	</div>
 	<span class="grow flex-1"></span>
+	<NavLink entry={HELP} {page} />
 	<PersonLink />
 	<ThemeSwitch />
 	<SessionCard />
@@ -42,10 +66,5 @@ nav {
 	padding: 18px 12px;
 	flex-direction: column;
 	gap: 4px;
-}
-
-.nav-entry[aria-current] {
-	background: var(--surface-2);
-	color: var(--text-0);
 }
 </style>

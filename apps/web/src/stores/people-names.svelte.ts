@@ -1,6 +1,7 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { SvelteMap } from "svelte/reactivity";
 import { rest } from "../api/rest-client.ts";
+import { withTaggedNames } from "../text/tagged-names.ts";
 
 /** Maximum number of ids per request. */
 const MAX_IDS = 100;
@@ -8,11 +9,20 @@ const MAX_IDS = 100;
 /** Display names of the owners of the displayed sensors, as far as the user is allowed to see them. */
 class PeopleNames {
 	readonly #names = new SvelteMap<string, string>();
+	readonly #tagged = $derived.by(() => {
+		const people = withTaggedNames(Array.from(this.#names, ([id, name]) => ({ id, name })));
+		return new Map(people.map(({ id, name }) => [id, name]));
+	});
 	readonly #requested = new Set<string>();
 
 	/** Returns a user's name, or undefined if it is not loaded or not accessible. */
 	of(id: string | null): string | undefined {
-		return id === null ? undefined : this.#names.get(id);
+		return id === null ? undefined : this.#tagged.get(id);
+	}
+
+	/** Replaces a name that has changed since it was loaded. */
+	update(id: string, name: string): void {
+		if (this.#names.has(id)) this.#names.set(id, name);
 	}
 
 	/** Loads the names of these sensors' owners while the calling component is mounted. */

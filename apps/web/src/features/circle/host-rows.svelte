@@ -44,7 +44,9 @@ const pacer = $derived(pacerPath(pacerLevel, now));
 				<tr>
 					<th scope="col" class="w-[25%] max-[900px]:w-[33%]"><span class="sr-only">Name</span></th>
 					<th scope="col" class="truncate">Last minute</th>
-					<th scope="col" class="w-12 text-right! max-[420px]:w-9">Pulse</th>
+					<th scope="col" class="w-12 text-right! max-[420px]:w-9" aria-label="Heart rate" title="Heart rate">
+						bpm
+					</th>
 					<th scope="col" class="w-17 text-right! max-[420px]:w-14">Breaths</th>
 					<th scope="col" class="w-25 pl-3.5! max-[420px]:w-18 max-[420px]:pl-2!">Coherence</th>
 				</tr>

@@ -8,6 +8,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import { drawBudget } from "../../ui/draw-budget.ts";
+import ShortName from "../../ui/short-name.svelte";
 import { BeatPredictor } from "../calls/pulse/beat-predictor.ts";
 import { originOf, type RoomPerson } from "../meeting/room-people.ts";
 import { EMPTY_SCALE } from "../rooms/surfaces/pacer/pacer-tone.ts";
@@ -45,7 +46,7 @@ const label = $derived.by(() => {
 		name,
 		word(originOf(person) ?? ""),
 		!body.hasSignal && "No signal",
-		pulse !== undefined && `Pulse ${numberText(pulse, 0)}`,
+		pulse !== undefined && `Heart rate ${numberText(pulse, 0)}`,
 		isBreathing && (rate ? `${numberText(rate.value, 1)} breaths per minute` : "Breathing"),
 		microphone && "Microphone on",
 		needsPause && "Needs a pause",
@@ -128,7 +129,7 @@ $effect(() => {
 	{:else if microphone}
 		<span class="mark" class:speaking={microphone === "speaking"}><Mic size={12} aria-hidden="true" /></span>
 	{/if}
-	<span class="name" aria-hidden="true">{person.isMe ? "You" : person.name}</span>
+	<span class="name" aria-hidden="true"><ShortName name={person.isMe ? "You" : person.name} /></span>
 </div>
 
 <style>

@@ -5,6 +5,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { type SharedSource, sharedSources } from "../../stores/source-quality.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
+import ShortName from "../../ui/short-name.svelte";
 import { originOf, type RoomPerson } from "../meeting/room-people.ts";
 import QualityBadge from "../sensing/quality/quality-badge.svelte";
 import { REASON_TEXTS } from "../sensing/quality/reason-texts.ts";
@@ -72,7 +73,7 @@ function muteAndKeepFocus(): void {
 				<span
 					class={["wrap-anywhere max-[420px]:text-[13px]", origin ? "line-clamp-1" : "line-clamp-2"]}
 					data-testid="row-name"
-					>{person.name}{person.isMe ? word(" (you)") : ""}</span
+					><ShortName name={person.name} />{person.isMe ? word(" (you)") : ""}</span
 				>
 				{#if origin}
 					<small class="block text-[11px] text-muted">{word(origin)}</small>

@@ -1,5 +1,6 @@
 import type { PresentPerson, SensorSummary } from "@sensocto/protocol";
 import { type PersonSignals, peopleOf } from "../../lenses/people/people-of.ts";
+import { withTaggedNames } from "../../text/tagged-names.ts";
 
 /** A person in a room, with the signals of all their devices. */
 export interface RoomPerson {
@@ -57,7 +58,9 @@ export function roomPeople(
 		const name = (isOwners && nameOf(body.ownerId)) || body.name;
 		return { id: `sensor:${body.lead.sensorId}`, name, isMe: false, body };
 	});
-	return [...here, ...measured];
+	const idOf = (person: RoomPerson): string =>
+		(originOf(person) === undefined && person.body?.ownerId) || person.id;
+	return withTaggedNames([...here, ...measured], idOf);
 }
 
 /** Returns where a person's signals come from if they are not measured now: "simulated" or "replayed". */

@@ -18,18 +18,29 @@ export interface Tile {
 	readonly body: PersonSignals | undefined;
 }
 
-function callerTile(caller: CallParticipant, visible: readonly SensorSummary[]): Tile {
+type NameOf = (personId: string) => string | undefined;
+
+function callerTile(caller: CallParticipant, visible: readonly SensorSummary[], nameOf: NameOf): Tile {
 	const { endpoint_id, sensor_id, user_id: id, user_info } = caller;
 	const personId = id.replace(`:${endpoint_id}`, "");
-	return { key: id, id, personId, name: user_info.name, caller, body: bodyOf(id, sensor_id, visible) };
+	const name = nameOf(personId) ?? user_info.name;
+	return { key: id, id, personId, name, caller, body: bodyOf(id, sensor_id, visible) };
 }
 
-/** Returns the tiles of a call, starting with the user's own. There are none while this device is not in the call. */
-export function callTiles(call: Call | undefined, visible: readonly SensorSummary[]): Tile[] {
+/**
+ * Returns the tiles of a call, starting with the user's own. There are none while this device is not in the call.
+ *
+ * @param nameOf returns a person's current name in the room. The call knows only the name with which they joined.
+ */
+export function callTiles(
+	call: Call | undefined,
+	visible: readonly SensorSummary[],
+	nameOf: NameOf = () => undefined,
+): Tile[] {
 	if (call?.me === undefined || call.endReason !== undefined) return [];
 	const me = { ...call.me, ...call.media.sending, speaking: call.media.isSpeaking };
 	return [
-		{ ...callerTile(me, visible), key: "" },
-		...Array.from(call.others.values(), (other) => ({ ...callerTile(other.view, visible), other })),
+		{ ...callerTile(me, visible, nameOf), key: "" },
+		...Array.from(call.others.values(), (other) => ({ ...callerTile(other.view, visible, nameOf), other })),
 	];
 }

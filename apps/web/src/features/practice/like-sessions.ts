@@ -53,7 +53,7 @@ export function paceText(rate: Pacing["pacer_rate"] | undefined): string {
 
 /** Describes a session's pace, source and length. */
 export function conditionsText({ duration_s, pacer_rate, source }: Pacing): string {
-	const sources = { heart: "Heart", pulse: "Pulse", breathing: "Breathing" };
+	const sources = { heart: "Pulse (strap or ECG)", pulse: "Pulse", breathing: "Breathing" };
 	const sourceText = source === null ? "No data" : sources[source];
 	return [paceText(pacer_rate), sourceText, duration(1_000 * duration_s)].join(" · ");
 }

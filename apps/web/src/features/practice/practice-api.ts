@@ -1,5 +1,7 @@
-import type { GuidedSession, PlannedPhase, Progress } from "@sensocto/protocol/schemas";
+import type { GuidedSession, HostedPerson, PlannedPhase, Progress } from "@sensocto/protocol/schemas";
+import { isDemoPerson, withDemoName } from "../../api/demo-names.ts";
 import { rest } from "../../api/rest-client.ts";
+import { withTaggedNames } from "../../text/tagged-names.ts";
 
 /** Selects a page of a person's progress. Without `person`, it is the user's own. */
 export interface ProgressQuery {
@@ -20,18 +22,20 @@ export const practiceApi = {
 			})
 		).session,
 	resonanceRate: async () => (await rest.request<{ rate: number | null }>("/api/me/resonance")).rate,
-	progress: ({ before, limit, person }: ProgressQuery) => {
+	progress: async ({ before, limit, person }: ProgressQuery): Promise<Progress> => {
 		const query = new URLSearchParams({
 			limit: String(limit),
 			...(person && { person }),
 			...(before && { before }),
 		});
-		return rest.request<Progress>(`/api/progress?${query}`);
+		const page = await rest.request<Progress>(`/api/progress?${query}`);
+		return person && isDemoPerson(person) ? { ...page, sessions: page.sessions.map(withDemoName) } : page;
 	},
 	share: (roomId: string, isShared: boolean) =>
 		rest.request(sharingPath(roomId), { method: isShared ? "PUT" : "DELETE" }),
-	sharers: async (roomId: string) =>
-		(await rest.request<{ people: { id: string; name: string }[] }>(sharingPath(roomId))).people,
+	/** Returns the people in the rooms that the user hosts, sorted by name. */
+	people: async () =>
+		withTaggedNames((await rest.request<{ people: HostedPerson[] }>("/api/me/people")).people),
 };
 
 /** Returns the URL of a person's progress, by default of the user's own. */

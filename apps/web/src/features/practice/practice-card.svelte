@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { PlannedPhase } from "@sensocto/protocol/schemas";
-import { onDestroy, type Snippet } from "svelte";
+import { onDestroy } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -22,9 +22,6 @@ interface Prepared {
 	readonly name: string;
 	readonly plan: PlannedPhase[] | Promise<PlannedPhase[]>;
 }
-
-/** Starts practice in one tap. `children` follows the button. */
-const { children }: { children?: Snippet } = $props();
 
 const MINUTES = [3, 5, 10, 15, 20];
 /** Breaths per minute. */
@@ -130,7 +127,6 @@ onDestroy(() => waiting && cancel());
 	{/if}
 	<Problem message={attempt.problem || loading.problem} />
 	<p class="text-caption">Your hosts and groups do not see your practice unless you share it.</p>
-	{@render children?.()}
 </section>
 
 {#snippet choices()}
@@ -213,7 +209,7 @@ onDestroy(() => waiting && cancel());
 			Find my resonance rate, 10 min
 		</button>
 		<p class="text-caption">
-			The test finds the rate at which your heart rate rises and falls most. It needs Pulse or Heart.
+			The test finds the rate at which your heart rate rises and falls most. It needs your pulse.
 		</p>
 	{/if}
 {/snippet}

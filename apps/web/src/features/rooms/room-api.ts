@@ -15,6 +15,7 @@ import type {
 	roomTicketSchema,
 } from "@sensocto/protocol/schemas";
 import { rest } from "../../api/rest-client.ts";
+import { withTaggedNames } from "../../text/tagged-names.ts";
 
 /** Room settings that the owner can change. */
 export type RoomChange = Partial<
@@ -96,7 +97,7 @@ export const roomApi = {
 			.room,
 	leave: (id: string) => rest.request(pathOf(id, "/leave"), { method: "POST" }),
 	members: async (id: string) =>
-		(await rest.request<{ members: RoomMember[] }>(pathOf(id, "/members"))).members,
+		withTaggedNames((await rest.request<{ members: RoomMember[] }>(pathOf(id, "/members"))).members),
 	setRole: (id: string, person: string, role: RoomRole) =>
 		rest.request(pathOf(id, `/members/${encodeURIComponent(person)}`), { method: "PUT", body: { role } }),
 	deviceLink: (id: string, person: string, hasFullAccess: boolean) =>

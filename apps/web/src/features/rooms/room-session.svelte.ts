@@ -17,8 +17,10 @@ import { withDemoNames } from "../../api/demo-names.ts";
 import { colorsKey, personColors, sensorColors } from "../../lenses/people/sensor-colors.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { lastKnown } from "../../stores/last-known.ts";
+import { peopleNames } from "../../stores/people-names.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { withTaggedNames } from "../../text/tagged-names.ts";
 import { RoomAnnotations } from "./annotations/room-annotations.svelte.ts";
 import { continueSession, lastChangeAt } from "./running-session.ts";
 import { SURFACES } from "./surfaces/registry.ts";
@@ -40,11 +42,14 @@ export type RoomEnd = "closed" | "refused";
 
 /** The client's state of a joined room: its sensors, the users present and the shared surfaces. */
 export class RoomSession {
+	/** The people who are present. Namesakes have a number after their name. */
 	readonly people = new SvelteMap<string, PresentPerson>();
 	/** Sensors added to the room. The lobby always contains all sensors. */
 	readonly sensorIds = new SvelteSet<string>();
 	readonly isLobby: boolean;
 	readonly annotations: RoomAnnotations;
+	/** The same people as the server has sent them. */
+	readonly #present = new Map<string, PresentPerson>();
 	#room = $state.raw<RoomView | undefined>(undefined);
 	#end = $state.raw<RoomEnd | undefined>(undefined);
 	#surfaces = $state.raw<Readonly<Record<string, object>>>({});
@@ -271,8 +276,14 @@ export class RoomSession {
 	}
 
 	#takePeople({ full, gone, people }: PresenceUpdate): void {
-		if (full === true) this.people.clear();
-		for (const id of gone) this.people.delete(id);
-		for (const person of people) this.people.set(person.id, person);
+		for (const map of [this.#present, this.people]) {
+			if (full === true) map.clear();
+			for (const id of gone) map.delete(id);
+		}
+		for (const person of people) {
+			this.#present.set(person.id, person);
+			peopleNames.update(person.id, person.name);
+		}
+		for (const person of withTaggedNames([...this.#present.values()])) this.people.set(person.id, person);
 	}
 }

@@ -31,7 +31,7 @@ const { missing, note, phase, problem, quality, reason } = $derived(view);
 		<small class="block text-sm text-soft">{word(missing || note || display.about)}</small>
 	</span>
 	{#if missing === "" || isOn}
-		<b class="font-semibold text-link">{phase === "starting" ? "Starting …" : isOn ? "Stop" : "Share"}</b>
+		<b class="font-semibold text-link">{phase === "starting" ? "Starting …" : isOn ? "Stop" : "Measure"}</b>
 	{/if}
 </button>
 <Problem message={word(problem)} />

@@ -14,8 +14,6 @@ export interface SourceDisplay {
 	readonly title: string;
 	/** One-line description. */
 	readonly about: string;
-	/** Label of the button that starts measuring. */
-	readonly action: string;
 	readonly icon: Component;
 	/** Colour token of its curve. */
 	readonly token: string;
@@ -30,7 +28,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	breath: {
 		title: "Breathing",
 		about: "Lay the phone on your belly",
-		action: "Measure",
 		icon: Wind,
 		token: "--s3",
 		values: [],
@@ -39,16 +36,14 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	pulse: {
 		title: "Pulse",
 		about: "Put a fingertip on the camera",
-		action: "Measure",
 		icon: FingerprintPattern,
 		token: "--s9",
 		values: ["pulse"],
 		curves: ["ppg"],
 	},
 	belt: {
-		title: "Heart",
+		title: "Pulse (strap)",
 		about: "Bluetooth chest strap",
-		action: "Connect",
 		icon: HeartPulse,
 		token: "--s4",
 		values: ["heartrate"],
@@ -57,7 +52,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	motion: {
 		title: "Movement",
 		about: "How the phone moves",
-		action: "Show",
 		icon: Move3d,
 		token: "--s1",
 		values: [],
@@ -66,7 +60,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	attitude: {
 		title: "Tilt",
 		about: "How the phone is held",
-		action: "Show",
 		icon: Rotate3d,
 		token: "--s5",
 		values: [],
@@ -75,7 +68,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	position: {
 		title: "Position",
 		about: "Where you are, for the map",
-		action: "Show",
 		icon: MapPin,
 		token: "--s7",
 		values: ["geolocation"],
@@ -84,7 +76,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	loudness: {
 		title: "Loudness",
 		about: "Volume level only, no audio",
-		action: "Show",
 		icon: Volume2,
 		token: "--s2",
 		values: ["microphone"],
@@ -93,7 +84,6 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 	battery: {
 		title: "Battery",
 		about: "Lets others see when it is low",
-		action: "Show",
 		icon: BatteryMedium,
 		token: "--s6",
 		values: ["battery"],

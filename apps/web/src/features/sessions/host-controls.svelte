@@ -9,9 +9,11 @@ interface Props {
 	guided: RunningSession;
 	/** Whether leaving the stage ends the session, as in a practice, so that it needs no button for that. */
 	endsOnLeave: boolean;
+	/** Returns the name that a person has in the room. */
+	nameOf: (personId: string) => string | undefined;
 }
 
-const { guided, endsOnLeave }: Props = $props();
+const { guided, endsOnLeave, nameOf }: Props = $props();
 
 const attempt = new Attempt();
 const next = $derived(guided.plan[guided.phases.length]);
@@ -63,7 +65,7 @@ function end(): void {
 		data-testid="pauses"
 	>
 		<Hand size={16} aria-hidden="true" />
-		Pause requested by {guided.pauses.map(({ name }) => name).join(", ")}
+		Pause requested by {guided.pauses.map(({ name, user_id }) => nameOf(user_id) ?? name).join(", ")}
 	</p>
 {/if}
 <Problem message={attempt.problem} class="basis-full" />

@@ -5,7 +5,6 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
-import PracticeSharers from "../practice/practice-sharers.svelte";
 import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
@@ -63,9 +62,6 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 	{:else}
 		<SessionList {sessions} remove={isHost ? remove : undefined} />
 	{/if}
-	{#if isHost}
-		<PracticeSharers roomId={room.id} />
-	{/if}
 	{#if recordings.length > 0}
 		<h2>Your recordings of this room's sensors</h2>
 		<ul>
@@ -80,6 +76,9 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 {/if}
 <Problem message={attempt.problem} />
 <div class="modal-action flex-wrap">
+	{#if isHost}
+		<a class="btn btn-ghost" href="/people?room={room.id}">People</a>
+	{/if}
 	<a class="btn btn-ghost" href="/recordings">All recordings</a>
 	<button type="button" class="btn" onclick={close}>Close</button>
 </div>

@@ -14,6 +14,7 @@ const list = async (path: string): Promise<readonly GuidedSession[]> =>
 /** REST calls for guided sessions. Lists start with the newest session. */
 export const sessionApi = {
 	mine: () => list("/api/sessions"),
+	running: () => list("/api/me/running-sessions"),
 	get: async (id: string) => (await rest.request<{ session: GuidedSession }>(`/api/sessions/${id}`)).session,
 	inRoom: (roomId: string) => list(inRoom(roomId)),
 	start: (roomId: string, name: string, plan: readonly PlannedPhase[]) =>

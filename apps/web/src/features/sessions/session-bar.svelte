@@ -46,7 +46,11 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 			<a class="btn btn-sm btn-primary" href={screenHref(guided.room_id)}>Join session</a>
 		{/if}
 		{#if live.mayChange || live.room?.is_practice}
-			<HostControls {guided} endsOnLeave={isOnStage && live.room?.is_practice === true} />
+			<HostControls
+				{guided}
+				nameOf={(id) => live.people.get(id)?.name}
+				endsOnLeave={isOnStage && live.room?.is_practice === true}
+			/>
 			<StorageNotice class="basis-full" />
 		{:else if isOnStage && live.takesPart}
 			<button

@@ -10,9 +10,11 @@ interface Props {
 	sessions: readonly GuidedSession[];
 	/** Deletes a session. Omit it if the user may not. */
 	remove?: ((session: GuidedSession) => unknown) | undefined;
+	/** Returns the name of a session's room, for a list of several rooms. */
+	roomNameOf?: (roomId: string) => string | undefined;
 }
 
-const { sessions, remove }: Props = $props();
+const { sessions, remove, roomNameOf }: Props = $props();
 
 let confirmingId = $state<string>();
 
@@ -25,6 +27,7 @@ function confirm(session: GuidedSession): void {
 <ul>
 	{#each sessions as session (session.id)}
 		{@const { from, id, participants, room_id, to } = session}
+		{@const roomName = roomNameOf?.(room_id)}
 		<li data-testid="session">
 			<a href={to === null ? screenHref(room_id) : reportHref(id)}>
 				<b>{session.name}</b>
@@ -32,6 +35,7 @@ function confirm(session: GuidedSession): void {
 					{dateTimeText(from)}
 					· {to === null ? "Running now" : duration(Date.parse(to) - Date.parse(from))} ·
 					{session.is_practice ? "Alone" : counted(participants.length, "person", "people")}
+					{roomName ? `· ${roomName}` : ""}
 				</small>
 			</a>
 			{#if remove && to !== null}

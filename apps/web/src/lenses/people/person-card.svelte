@@ -88,7 +88,7 @@ const isLow = $derived(charge <= LOW_BATTERY);
 	</header>
 	{#if person.signals.beats}
 		<div class="line">
-			<span class="name"><Heart size={15} aria-hidden="true" />Heart</span>
+			<span class="name"><Heart size={15} aria-hidden="true" />Heart rate</span>
 			<div class="min-w-0"><PersonTrace signal={beats} {token} height={46} /></div>
 			{@render figure("heart", heart)}
 		</div>

@@ -23,16 +23,31 @@ describe("sensorColors", () => {
 });
 
 describe("personColors", () => {
-	it("gives users the colour of their signals, and a distinct colour if they have none", () => {
-		const sensors = [
-			...Array.from({ length: 6 }, (_, n) => ({ ...sensor(`belt-${n}`, `c${n}`, "ecg"), owner_id: `p${n}` })),
-			{ ...sensor("phone", "c6", "accelerometer"), owner_id: "p6" },
-		];
-		const people = Array.from({ length: 10 }, (_, n) => `p${9 - n}`);
-		const colors = personColors(people, sensors);
-		const ofSensors = sensorColors(sensors);
-		for (const { owner_id, sensor_id } of sensors)
-			expect(colors.get(owner_id)).toBe(ofSensors.get(sensor_id));
-		expect(new Set(colors.values()).size).toBe(10);
+	const ids = Array.from({ length: 12 }, (_, n) => `guest_${n}`);
+	const belts = ids.map((id, n) => ({ ...sensor(`belt-${n}`, `c${n}`, "ecg"), owner_id: id }));
+
+	it("gives a person one colour, in any company and with any sensor or none", () => {
+		const together = personColors(ids, belts);
+		for (const belt of belts) {
+			const id = belt.owner_id;
+			const phone = { ...sensor("phone-a", "other", "respiration"), owner_id: id };
+			const colors = [
+				personColors([id], []).get(id),
+				sensorColors(belts).get(belt.sensor_id),
+				sensorColors([phone]).get(phone.sensor_id),
+			];
+			expect(colors).toEqual(Array(3).fill(together.get(id)));
+		}
+		expect(new Set(together.values()).size).toBeGreaterThan(4);
+	});
+
+	it("gives a report's simulated person the colour of their live signals", () => {
+		const live = sensorColors([sensor("demo-3", "demo", "ecg"), sensor("demo-6", "demo", "ecg")]);
+		expect(personColors(["sensor:demo-6"], []).get("sensor:demo-6")).toBe(live.get("demo-6"));
+	});
+
+	it("uses the colour that the person has chosen for their sensor", () => {
+		const chosen = { ...belts[0]!, color: "#41d3a2" };
+		expect(personColors([chosen.owner_id], [chosen]).get(chosen.owner_id)).toBe("--s3");
 	});
 });

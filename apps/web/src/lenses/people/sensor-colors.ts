@@ -1,45 +1,67 @@
-import type { SensorSummary } from "@sensocto/protocol";
+import { SERIES_COLORS, type SensorSummary, seriesHash } from "@sensocto/protocol";
+import { seriesStyle } from "../../charts/series-color.ts";
 import { groupColors } from "../../tiles/group-colors.ts";
-import { peopleOf } from "./people-of.ts";
+import { type PersonSignals, peopleOf } from "./people-of.ts";
 
-/**
- * Returns colour tokens for sensors shown together. All sensors of a person share one colour, and up to ten people get
- * distinct colours.
- */
-export function sensorColors(sensors: readonly SensorSummary[]): ReadonlyMap<string, string> {
-	const byId = new Map(sensors.map((sensor) => [sensor.sensor_id, sensor]));
-	const people = new Map(
-		peopleOf(sensors).flatMap(({ lead, sensors: own }) =>
-			own.map(({ sensor_id }) => [sensor_id, lead.sensorId] as const),
-		),
+// A person's colour does not depend on who else is shown, so it is the same on every page and in every week. Two people
+// can therefore have the same colour, and each view also names them.
+
+/** The start of a report's id for a person of whom only a sensor is known. */
+const SENSOR_PREFIX = "sensor:";
+
+/** Numbered sensors, such as the belts of a class or of a simulation, get consecutive colours. */
+function colorOfLoneSensor(sensorId: string): string {
+	const number = /\d{1,6}$/.exec(sensorId);
+	if (number === null) return seriesStyle(sensorId).token;
+	const index = seriesHash(sensorId.slice(0, number.index)) + Number(number[0]);
+	return `--s${(index % SERIES_COLORS.length) + 1}`;
+}
+
+function colorOfWearer({ lead, ownerId, sensors }: PersonSignals): string {
+	const chosen = sensors.find(({ sensor_id }) => sensor_id === lead.sensorId)?.color;
+	if (chosen) return seriesStyle(lead.sensorId, chosen).token;
+	return ownerId === null ? colorOfLoneSensor(lead.sensorId) : seriesStyle(ownerId).token;
+}
+
+/** Returns the colour tokens of the sensors that a person wears, by sensor id. */
+export function wearerColors(sensors: readonly SensorSummary[]): ReadonlyMap<string, string> {
+	return new Map(
+		peopleOf(sensors).flatMap((person) => {
+			const token = colorOfWearer(person);
+			return person.sensors.map(({ sensor_id }) => [sensor_id, token] as const);
+		}),
 	);
-	// Assign people first, because distinguishing them matters more than distinguishing other sensors.
-	const others = sensors.flatMap(({ sensor_id }) => (people.has(sensor_id) ? [] : [sensor_id]));
-	const colors = groupColors([...new Set(people.values()), ...others], (id) => byId.get(id)?.color);
-	return new Map(sensors.map(({ sensor_id: id }) => [id, colors.get(people.get(id) ?? id)!]));
+}
+
+/** Returns colour tokens for sensors shown together. Those that no person wears get the colours that are left. */
+export function sensorColors(sensors: readonly SensorSummary[]): ReadonlyMap<string, string> {
+	const worn = wearerColors(sensors);
+	const chosen = new Map(sensors.map(({ color, sensor_id }) => [sensor_id, color]));
+	const others = [...chosen.keys()].filter((id) => !worn.has(id));
+	return new Map([...worn, ...groupColors(others, (id) => chosen.get(id), [...worn.values()])]);
 }
 
 /**
- * Returns a colour token for each user: the colour of the user's own signals, or else a colour that no measured person
- * has.
+ * Returns a colour token for each person.
+ *
+ * @param personIds ids of users and guests, or the ids that reports give to people
+ * @param sensors the visible sensors, for the colours that their owners have chosen
  */
 export function personColors(
 	personIds: readonly string[],
 	sensors: readonly SensorSummary[],
 ): ReadonlyMap<string, string> {
-	const ofSensors = sensorColors(sensors);
-	const measured = peopleOf(sensors);
-	const leads = new Map(measured.map(({ lead, ownerId }) => [ownerId, lead.sensorId]));
-	const owned = Map.groupBy(sensors, ({ owner_id }) => owner_id);
-	const colors = new Map<string, string>();
-	for (const id of personIds) {
-		const [only, ...more] = owned.get(id) ?? [];
-		const sensorId = leads.get(id) ?? (more.length === 0 ? only?.sensor_id : undefined);
-		if (sensorId !== undefined) colors.set(id, ofSensors.get(sensorId)!);
+	const measured = new Map(
+		peopleOf(sensors).map((person) => [person.ownerId ?? SENSOR_PREFIX + person.lead.sensorId, person]),
+	);
+	function colorOf(id: string): string {
+		const person = measured.get(id);
+		if (person !== undefined) return colorOfWearer(person);
+		return id.startsWith(SENSOR_PREFIX)
+			? colorOfLoneSensor(id.slice(SENSOR_PREFIX.length))
+			: seriesStyle(id).token;
 	}
-	const reserved = [...colors.values(), ...measured.map(({ lead }) => ofSensors.get(lead.sensorId)!)];
-	const others = personIds.filter((id) => !colors.has(id));
-	return new Map([...colors, ...groupColors(others, undefined, reserved)]);
+	return new Map(personIds.map((id) => [id, colorOf(id)]));
 }
 
 /** Returns a key that changes whenever the sensors' colours might, but not when only their values change. */

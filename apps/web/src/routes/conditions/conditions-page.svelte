@@ -9,6 +9,7 @@ import PageHeader from "../../features/page-header/page-header.svelte";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { duration } from "../../text/duration.ts";
+import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
@@ -19,7 +20,12 @@ const BANDS = ["lf", "hf"].map((key) => ({ key, title: key.toUpperCase(), unit: 
 let chosen = $state<string[]>([]);
 let events = $state.raw<string[]>([]);
 const query = $derived(new URLSearchParams([...router.query, ...chosen.map((name) => ["event", name])]));
-const loaded = $derived(new Loaded(rest.request<ConditionReport>(`/api/reports/conditions?${query}`)));
+const hasSensors = $derived(query.has("sensors"));
+const loaded = $derived(
+	new Loaded<ConditionReport>(
+		hasSensors ? rest.request(`/api/reports/conditions?${query}`) : Promise.resolve({ events: [], rows: [] }),
+	),
+);
 // The names stay while the next result loads, so that their checkboxes keep the focus.
 $effect(() => {
 	if (loaded.value) events = loaded.value.events;
@@ -40,10 +46,18 @@ function choose(markers: string): void {
 </script>
 
 <PageHeader title="Results by condition" sub="Not a medical device">
-	<button type="button" class="btn btn-primary" onclick={save}>Export CSV</button>
+	<button type="button" class="btn btn-primary" disabled={!hasSensors} onclick={save}>Export CSV</button>
 </PageHeader>
 
-<div class="page vstack max-w-240 gap-3">
+{#if !hasSensors}
+	<EmptyState title="No sensors chosen">
+		On Sensors, filter the list to your participants and select “Results by condition”.
+		{#snippet actions()}
+			<a class="btn btn-primary" href="/sensors">Sensors</a>
+		{/snippet}
+	</EmptyState>
+{/if}
+<div class="page vstack max-w-240 gap-3" hidden={!hasSensors}>
 	<Problem message={attempt.problem} />
 	<select class="select" aria-label="Events" bind:value={() => query.get("markers") ?? "", choose}>
 		<option value="">Each sensor's own events</option>

@@ -56,7 +56,7 @@ function enter(): Promise<void> {
 		<h2 id="demo-room" class="text-xl">See a group breathe</h2>
 		<p class="text-soft">Six simulated people follow the pacer in the demo room.</p>
 	</div>
-	<div class="cluster gap-2 phone:w-full phone:*:flex-1">
+	<div class="cluster gap-2 phone:w-full phone:*:flex-auto">
 		<button type="button" class="btn btn-primary" onclick={enter}>Enter the demo room</button>
 		{#if last}
 			<a class="btn" href={reportHref(last.id)}>Open a report</a>

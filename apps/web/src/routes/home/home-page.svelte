@@ -1,28 +1,59 @@
 <script lang="ts">
+import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { usage } from "../../stores/account/usage.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { word } from "../../text/word.ts";
+import Loading from "../../ui/loading.svelte";
+import NoAccess from "../lobby/no-access.svelte";
+import RunningSessions from "./running-sessions.svelte";
 import SensorConsole from "./sensor-console.svelte";
+import UpNext from "./up-next.svelte";
 
-/** The start of the id under which a browser shares its own measurements. */
-const BROWSER_PREFIX = "phone-";
+const VIEWS = [
+	{ id: "next", label: "Up next" },
+	{ id: "live", label: "Live signals" },
+] as const;
 
-const ownsDevice = $derived(
-	directory.sensors.some(
-		({ owner_id, sensor_id }) => owner_id === person.me?.id && !sensor_id.startsWith(BROWSER_PREFIX),
-	),
+/** Home waits for what decides its view, so that the view does not change under the user's finger. */
+const isKnown = $derived(
+	session.announced || (directory.known && (myRooms.all !== undefined || myRooms.problem !== "")),
 );
+const chosen = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id);
+const view = $derived(chosen ?? (usage.isMaker ? "live" : "next"));
+const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker || usage.usesSensorTools);
+const demoRoom = $derived(myRooms.all?.find(({ id, my_role }) => id === DEMO_ROOM_ID && my_role === "owner"));
 </script>
 
-{#if person.me?.is_guest && !session.refusal}
-	<PageHeader title="Home" time={ownsDevice} />
-	{#await import("./guest-home.svelte") then { default: GuestHome }}
-		<GuestHome />
-	{/await}
-	{#if ownsDevice}
-		<SensorConsole isBelowGuestHome />
-	{/if}
+<PageHeader title="Home" time={isKnown && view === "live" && directory.ids.length > 0} />
+
+{#if session.refusal}
+	<NoAccess />
+{:else if !isKnown}
+	<Loading class="page" />
 {:else}
-	<SensorConsole />
+	<div class="page vstack gap-3.5" class:max-w-270={view === "next"}>
+		{#if hasBothViews}
+			<nav class="hstack gap-2" aria-label="Views">
+				{#each VIEWS as { id, label } (id)}
+					<a class="chip" href="/?view={id}" aria-current={id === view ? "page" : undefined}>{word(label)}</a>
+				{/each}
+			</nav>
+		{/if}
+		<RunningSessions />
+		{#if view === "live"}
+			<SensorConsole />
+		{:else}
+			{#if demoRoom}
+				{#await import("./demo-room-card.svelte") then { default: DemoRoomCard }}
+					<DemoRoomCard room={demoRoom} />
+				{/await}
+			{/if}
+			<UpNext />
+		{/if}
+	</div>
 {/if}

@@ -1,36 +1,62 @@
 <script lang="ts">
-import type { RoomView } from "@sensocto/protocol";
+import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import { roomHref } from "../../features/rooms/room-api.ts";
+import { screenHref } from "../../features/sessions/session-api.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import Loading from "../../ui/loading.svelte";
 
 /** Maximum number of listed rooms. The Rooms page lists all of them. */
 const SHOWN = 4;
 
-const { rooms }: { rooms: Promise<readonly RoomView[]> } = $props();
+/** Whether to offer the switch that shares practice with each room's hosts. */
+const { offersSharing = false }: { offersSharing?: boolean } = $props();
+
+const rooms = $derived(myRooms.all);
 </script>
 
-<section class="card-surface grid gap-1.5 px-4 py-3.5" aria-labelledby="my-rooms">
-	<div class="hstack justify-between">
-		<h2 id="my-rooms">Rooms</h2>
-		<a class="grid items-center touch-target text-link" href="/rooms">All rooms</a>
+<section class="card-surface px-4 py-1.5" aria-labelledby="my-rooms">
+	<div class="hstack touch-target justify-between gap-3">
+		<h2 id="my-rooms">Your rooms</h2>
+		{#if rooms && rooms.length > SHOWN}
+			<a class="grid touch-target items-center text-link" href="/rooms">All rooms</a>
+		{/if}
 	</div>
-	{#await rooms}
-		<Loading class="text-muted">Loading your rooms …</Loading>
-	{:then mine}
-		{#each mine.slice(0, SHOWN) as { id, name, member_count, sensor_count } (id)}
-			<a class="room grid content-center min-h-12 wrap-anywhere" href={roomHref(id)} data-testid="my-room">
-				{name}
-				<small class="text-muted"
-					>{counted(member_count, "person", "people")}
-					· {counted(sensor_count, "sensor", "sensors")}</small
-				>
-			</a>
-		{:else}
-			<p class="text-muted">See and feel each other's signals, on any device.</p>
-			<a class="btn" href="/rooms/new">Create room</a>
-		{/each}
-	{:catch}
-		<p class="text-muted">Could not load your rooms.</p>
-	{/await}
+	{#if rooms === undefined}
+		<Loading class="pb-2" problem={myRooms.problem && "Could not load your rooms."}
+			>Loading your rooms …</Loading
+		>
+	{:else}
+		<ul class="divide-y divide-line">
+			{#each rooms.slice(0, SHOWN) as room (room.id)}
+				<li class="py-2 first:pt-0">
+					<div class="hstack gap-3">
+						<a
+							class="grid touch-target min-w-0 flex-1 content-center wrap-anywhere"
+							href={roomHref(room.id)}
+							data-testid="my-room"
+						>
+							<b class="text-md font-semibold">{room.name}</b>
+							<small class="text-muted">{counted(room.member_count, "person", "people")}</small>
+						</a>
+						<a class="btn" href={screenHref(room.id)} aria-label="Join {room.name}">Join</a>
+					</div>
+					{#if offersSharing && !isHostOf(room)}
+						<PracticeSharing {room} />
+					{/if}
+				</li>
+			{:else}
+				<li class="vstack gap-2.5 pb-2.5">
+					<p class="text-soft">To join a group, open its invite link or enter its room code.</p>
+					<div class="cluster gap-2">
+						<a class="btn" href="/rooms">Enter a code</a>
+						{#if person.me?.is_guest === false}
+							<a class="btn" href="/rooms/new">Create room</a>
+						{/if}
+					</div>
+				</li>
+			{/each}
+		</ul>
+	{/if}
 </section>

@@ -1,6 +1,8 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { isDemoPerson } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { examplePersonId } from "../../features/practice/example-person.ts";
 import {
 	changeLabels,
 	conditionsText,
@@ -22,6 +24,7 @@ import { router } from "../../stores/navigation/router.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
+import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
@@ -30,14 +33,22 @@ import "../report/report.css";
 /** Number of sessions per request. */
 const PAGE = 30;
 
-const personId = $derived(router.query.get("person") ?? undefined);
-const isOwn = $derived(personId === undefined || personId === person.me?.id);
+const chosenId = $derived(router.query.get("person") ?? undefined);
+const isOwn = $derived(chosenId === undefined || chosenId === person.me?.id);
+let hasNoOwnResults = $state(false);
+const exampleId = $derived(isOwn && hasNoOwnResults ? examplePersonId() : undefined);
+const personId = $derived(exampleId ?? chosenId);
+/** The list has the names of people without results, and distinguishes namesakes. */
+const people = $derived(isOwn ? undefined : new Loaded(practiceApi.people()));
 const attempt = new Attempt();
 const rooms = new Loaded(roomApi.mine());
 /** Newest first. */
 let sessions = $state.raw<readonly ProgressEntry[]>([]);
 let isComplete = $state(false);
 
+const personName = $derived(
+	people?.value?.find(({ id }) => id === personId)?.name ?? sessions[0]?.person_name,
+);
 const entries = $derived(sessions.toReversed());
 const kinds = $derived(kindsOf(entries));
 const kind = $derived(kinds.find(({ id }) => id === router.query.get("like")) ?? kinds[0]);
@@ -60,6 +71,7 @@ async function load(who: string | undefined, signal: AbortSignal): Promise<void>
 		hasMore = page.has_more;
 	}
 	isComplete = true;
+	if (who === undefined) hasNoOwnResults = found.length === 0;
 }
 
 $effect(() => {
@@ -80,18 +92,28 @@ function tagsOf(index: number): string[] {
 }
 
 const hrefOf = (id: string): string =>
-	isOwn ? reportHref(id) : `${reportHref(id)}?person=${encodeURIComponent(personId!)}`;
+	personId === undefined || personId === person.me?.id
+		? reportHref(id)
+		: `${reportHref(id)}?person=${encodeURIComponent(personId)}`;
 </script>
 
 <PageHeader
-	title={isOwn ? "Your progress" : sessions[0] ? `Progress of ${sessions[0].person_name}` : "Progress"}
-	sub={isComplete && sessions.length > 0 ? counted(sessions.length, "session") : ""}
+	title={isOwn ? "Your progress" : personName ? `Progress of ${personName}` : "Progress"}
+	sub={isComplete && sessions.length > 0 && !exampleId ? counted(sessions.length, "session") : ""}
 />
 
 <div class="page report">
+	{#if sessions[0] && personId && isDemoPerson(personId)}
+		<p class="text-soft" data-testid="progress-example">
+			<span class="tag">{word("simulated")}</span>
+			{exampleId
+				? `You have no results yet. This example shows ${personName} from the demo room.`
+				: "This person is part of the demo."}
+		</p>
+	{/if}
 	{#if sessions[0]}
 		<div class="title not-print:hidden">
-			<h2>Progress of {sessions[0].person_name}</h2>
+			<h2>Progress of {personName}</h2>
 			{#if kind}
 				<p class="text-soft">{conditionsText(kind.pacing)}</p>
 			{/if}
@@ -103,7 +125,11 @@ const hrefOf = (id: string): string =>
 		<EmptyState title="No results yet">
 			Results appear after a session with paced breathing in which the pulse or breathing was measured.
 			{#snippet actions()}
-				<a class="btn btn-primary" href="/">Home</a>
+				{#if isOwn}
+					<a class="btn btn-primary" href="/?view=next">Practise</a>
+				{:else}
+					<a class="btn btn-primary" href="/people">People</a>
+				{/if}
 			{/snippet}
 		</EmptyState>
 	{/if}

@@ -6,6 +6,7 @@ import { isComparable, likeSessions } from "../../features/practice/like-session
 import { valuesOf } from "../../features/practice/progress-measures.ts";
 import { numberText } from "../../text/number-text.ts";
 import Problem from "../../ui/problem.svelte";
+import ShortName from "../../ui/short-name.svelte";
 import { earlierResults, isLentSensor } from "./earlier-results.ts";
 import { headlineOf } from "./headline.ts";
 import { interruptionFacts, isExplainedByPhone } from "./interruption-facts.ts";
@@ -59,7 +60,7 @@ $effect(() => {
 			{@const last = previous.get(id)}
 			<li>
 				<a class="row touch-target py-1.5" href="?person={encodeURIComponent(id)}">
-					<span class="truncate font-semibold text-link">{name}</span>
+					<span class="truncate font-semibold text-link"><ShortName {name} /></span>
 					{#if headline === undefined}
 						<span class="col-span-3 text-sm text-muted"
 							>{problem ?? causes[0]?.short ?? problemTexts().no_data[0]}</span

@@ -67,7 +67,8 @@ function measuredFact(percent: number): Fact {
 	return { tone: "warning", text, short };
 }
 
-function followingFact({ following, pacer_rate }: Pacing): Fact | undefined {
+/** States whether a person followed the pacer. Undefined if the pacer's rate is unknown. */
+export function followingFact({ following, pacer_rate }: Pacing): Fact | undefined {
 	if (pacer_rate === null) return undefined;
 	if (following === null || following.verdict === "unclear")
 		return {

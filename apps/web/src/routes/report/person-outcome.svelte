@@ -63,8 +63,7 @@ function coherenceText(): string {
 	// The usual explanations would blame the person for what their phone did.
 	if (coherence.problem !== null && isExplainedByPhone(pacing))
 		return "There is no coherence for this session.";
-	if (coherence.problem === "no_data")
-		return "Coherence needs the heartbeat. To get it, measure Pulse or Heart.";
+	if (coherence.problem === "no_data") return "Coherence needs the heartbeat. To get it, measure your pulse.";
 	if (coherence.problem === "too_short") return "Coherence needs more than a minute of clear heartbeats.";
 	if (coherence.problem !== null)
 		return `There is no coherence for this session. ${problemTexts()[coherence.problem][1]}`;

@@ -7,7 +7,7 @@ export const problemTexts = (): Record<ReportProblem, readonly [label: string, e
 	too_noisy: ["Too noisy", "The signal was too disturbed or irregular, for example because of movement."],
 	too_many_gaps: ["Too many gaps", "The signal was interrupted too often or for too long."],
 	no_beats: [
-		"Pulse only",
+		"Heart rate only",
 		"The sensor sent a heart rate, but RMSSD, SDNN and coherence need the time of each beat.",
 	],
 	no_rhythm: ["Unclear", "The heartbeat showed no clear breathing rhythm."],

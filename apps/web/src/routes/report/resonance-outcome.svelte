@@ -1,11 +1,17 @@
 <script lang="ts">
 import type { Report } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
 import { valueTicks } from "../../charts/chart-scale.ts";
+import { personColors } from "../../lenses/people/sensor-colors.ts";
+import { directory } from "../../stores/directory.svelte.ts";
 import { roundedText } from "../../text/number-text.ts";
 import type { ReportPerson } from "./earlier-results.ts";
 
 /** A resonance test as one chart: the heart rate's swing at each of the pacer's rates. */
 const { report }: { report: Report } = $props();
+
+/** Dash patterns that distinguish people of the same colour. */
+const DASHES = [undefined, "7 4", "2 4", "10 4 2 4"];
 
 const { people, phases } = $derived(report);
 const isAlone = $derived(people.length === 1);
@@ -18,10 +24,15 @@ const trials = $derived(
 		.sort((a, b) => a.rate - b.rate),
 );
 const rates = $derived([...new Set(trials.map(({ rate }) => rate))]);
+const tokens = $derived.by(() => {
+	const ids = people.map(({ id }) => id);
+	return [...untrack(() => personColors(ids, directory.sensors)).values()];
+});
 const lines = $derived(
 	people.map((person, number) => ({
 		person,
-		color: isAlone ? "var(--accent)" : `var(--s${(number % 10) + 1})`,
+		color: `var(${tokens[number]})`,
+		dash: DASHES[tokens.slice(0, number).filter((token) => token === tokens[number]).length % DASHES.length],
 		points: trials.flatMap(({ index, rate }) => {
 			const swing = person.phases[index]!.heart_swing.value;
 			return swing === null ? [] : { rate, swing };
@@ -65,11 +76,12 @@ function resultText({ resonance }: ReportPerson): string {
 					{#each rates as rate (rate)}
 						<text x="{left(rate)}%" y="100%" dy="18" text-anchor="middle">{roundedText(rate, 1)}/min</text>
 					{/each}
-					{#each lines as { color, person, points } (person.id)}
+					{#each lines as { color, dash, person, points } (person.id)}
 						<svg class="overflow-visible" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
 							<polyline
 								class="fill-none stroke-2"
 								stroke={color}
+								stroke-dasharray={dash}
 								vector-effect="non-scaling-stroke"
 								points={points.map(({ rate, swing }) => [left(rate), top(swing)]).join(" ")}
 							/>
@@ -87,11 +99,11 @@ function resultText({ resonance }: ReportPerson): string {
 	{/if}
 	{#if !isAlone}
 		<ul class="card-grid-260 gap-x-6">
-			{#each lines as { color, person } (person.id)}
+			{#each lines as { color, dash, person } (person.id)}
 				<li>
 					<a class="hstack touch-target gap-2" href="?person={encodeURIComponent(person.id)}">
-						<svg class="size-2.5 flex-none" viewBox="0 0 2 2" aria-hidden="true">
-							<circle cx="1" cy="1" r="1" fill={color} />
+						<svg class="h-1 w-6.5 flex-none" aria-hidden="true">
+							<line class="stroke-3" x2="26" y1="2" y2="2" stroke={color} stroke-dasharray={dash} />
 						</svg>
 						<span class="flex-1 truncate font-semibold text-link">{person.name}</span>
 						<span class="text-sm text-soft">{resultText(person)}</span>

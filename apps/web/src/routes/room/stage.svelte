@@ -17,6 +17,7 @@ import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
+import LeaveQuestion from "./leave-question.svelte";
 import StageControls from "./stage-controls.svelte";
 import StageHeader from "./stage-header.svelte";
 import StageNotices from "./stage-notices.svelte";
@@ -46,7 +47,7 @@ $effect(() => {
 });
 
 const { call } = $derived(meeting);
-const tiles = $derived(callTiles(call, directory.sensors));
+const tiles = $derived(callTiles(call, directory.sensors, (id) => live.people.get(id)?.name));
 const screen = $derived(tiles.findLast(({ other }) => other?.view.screen_enabled));
 
 const surfaces = $derived(enabledSurfaces(room).map(({ name }) => name));
@@ -125,6 +126,9 @@ $effect(() => {
 	<div class="notices"><StageNotices {live} /></div>
 	<StageControls {live} {room} {view} {chosen} />
 </div>
+{#if live.guided}
+	<LeaveQuestion isPractice={room.is_practice === true} />
+{/if}
 
 <style>
 :global(main:has(> .stage)) {

@@ -42,7 +42,7 @@ const curve = $derived(deviceSensor.firstBuffer(id, look.curves));
 		</div>
 		{#if view.phase === "off"}
 			<button type="button" class="btn" onclick={() => deviceSensor.start(id)}>
-				{view.problem ? "Try again" : word(look.action)}
+				{view.problem ? "Try again" : "Measure"}
 			</button>
 		{:else}
 			{#if view.phase === "on"}

@@ -19,6 +19,7 @@ import { delivery } from "../../stores/streams/delivery.svelte.ts";
 import type { FreshnessState } from "../../stores/streams/freshness.ts";
 import { duration } from "../../text/duration.ts";
 import { SendingWindow } from "../../tiles/sending-window.ts";
+import { viewColors } from "../../tiles/view-colors.ts";
 import EventStrip from "../../tiles/views/event-strip.svelte";
 import GazeView from "../../tiles/views/gaze-view.svelte";
 import PoseView from "../../tiles/views/pose-view.svelte";
@@ -56,7 +57,8 @@ const attributeId = $derived(attribute.attribute_id);
 const watch = $derived(attend({ sensorId, attributeId }));
 const type = $derived(typeOfAttribute(attribute));
 const chosen = $derived(attribute.color ?? sensor.color);
-const token = $derived(seriesStyle(sensorId, chosen).token);
+const colorOf = viewColors();
+const token = $derived(chosen ? seriesStyle(sensorId, chosen).token : colorOf(sensorId));
 const label = $derived(attributeLabel(attribute));
 const unit = $derived(attribute.unit);
 

@@ -12,6 +12,7 @@ import RecordButton from "../../features/recordings/record-button.svelte";
 import PlayLive from "../../features/replays/play-live.svelte";
 import PlayingNow from "../../features/replays/playing-now.svelte";
 import { annotationMarker } from "../../features/rooms/annotations/annotation-markers.ts";
+import { shareWearerColors } from "../../lenses/people/share-wearer-colors.svelte.ts";
 import { dwell } from "../../stores/attention/attention.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { PastSensor } from "../../stores/past-sensor.svelte.ts";
@@ -43,6 +44,7 @@ const past = new PastSensor();
 const sensor = $derived(listed ?? past.of(id) ?? undefined);
 const known = $derived(sensor !== undefined);
 const permissions = $derived(known ? requestPermissions(id) : undefined);
+shareWearerColors();
 const axis = new TrendAxis();
 /** The freshness state that each panel reports. The header uses these states, so that it agrees with the panels. */
 const states = new SvelteMap<string, FreshnessState>();

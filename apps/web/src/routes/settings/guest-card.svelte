@@ -1,6 +1,7 @@
 <script lang="ts">
 import { accountApi, type Me } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import ChangeName from "../../features/account/change-name.svelte";
 import RememberMe from "../../features/account/remember-me.svelte";
 import RememberTerms from "../../features/account/remember-terms.svelte";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
@@ -24,6 +25,7 @@ const leave = (request: () => Promise<unknown>) =>
 </script>
 
 <SettingsCard title="You are signed in as {me.display_name}" problem={attempt.problem}>
+	<ChangeName />
 	{#if me.is_remembered}
 		<p>This device remembers you.</p>
 		<RememberTerms />

@@ -12,6 +12,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	messages: "http-and-mqtt#unrecognised-messages",
 	"my-data": "privacy#my-data",
 	"new-room": "guide-group-host",
+	people: "sessions#people",
 	progress: "sessions#progress",
 	recordings: "guide-researcher",
 	report: "sessions#report",
@@ -22,6 +23,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	sense: "phone",
 	sensor: "sensors",
 	sensors: "sensors",
+	sessions: "sessions#sessions",
 	settings: "web-ui#preferences",
 };
 

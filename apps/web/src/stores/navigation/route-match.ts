@@ -3,7 +3,7 @@ export type PageName =
 	| ("home" | "lobby" | "sensors" | "sensor" | "simulator" | "admin" | "resources" | "settings" | "mailbox")
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
-	| ("alarms" | "conditions" | "help" | "progress" | "report" | "session")
+	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -38,6 +38,8 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/conditions", page: "conditions" },
 	{ pattern: "/reports/:id", page: "report" },
 	{ pattern: "/progress", page: "progress" },
+	{ pattern: "/people", page: "people" },
+	{ pattern: "/sessions", page: "sessions" },
 	{ pattern: "/messages", page: "messages" },
 	{ pattern: "/sensors/:id", page: "sensor" },
 	{ pattern: "/rooms", page: "rooms" },

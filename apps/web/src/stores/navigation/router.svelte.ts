@@ -1,5 +1,6 @@
 import { untrack } from "svelte";
 import { isPlaygroundHref } from "../playground/playground-clock.ts";
+import { BackGuard } from "./back-guard.ts";
 import { matchRoute, type RouteMatch } from "./route-match.ts";
 import { ScrollRestoration } from "./scroll-restoration.ts";
 
@@ -9,6 +10,7 @@ import { ScrollRestoration } from "./scroll-restoration.ts";
  * Links are ordinary `<a href="/…">` elements; `intercept` turns their clicks into navigations without a reload.
  */
 class Router {
+	readonly backGuard = new BackGuard();
 	#location = $state.raw({ path: location.pathname, search: location.search });
 
 	#arrivals = $state(0);
@@ -16,7 +18,9 @@ class Router {
 	readonly #place = new ScrollRestoration();
 
 	constructor() {
+		this.backGuard.noteEntry();
 		addEventListener("popstate", () => {
+			if (this.backGuard.intercept()) return;
 			this.#cameFrom = undefined;
 			this.#read();
 			this.#arrivals++;
@@ -103,6 +107,7 @@ class Router {
 	};
 
 	#read(): void {
+		this.backGuard.noteEntry();
 		this.#location = { path: location.pathname, search: location.search };
 	}
 }

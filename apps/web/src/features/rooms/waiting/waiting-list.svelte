@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { audio } from "../../../stores/audio.svelte.ts";
+import { withTaggedNames } from "../../../text/tagged-names.ts";
 import Problem from "../../../ui/problem.svelte";
 import { roomApi } from "../room-api.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
@@ -10,7 +11,7 @@ import type { RoomSession } from "../room-session.svelte.ts";
 const { live }: { live: RoomSession } = $props();
 
 const attempt = new Attempt();
-const waiting = $derived(live.room?.waiting ?? []);
+const waiting = $derived(withTaggedNames(live.room?.waiting ?? []));
 let announced = 0;
 $effect(() => {
 	if (waiting.length > announced) untrack(() => audio.chime());

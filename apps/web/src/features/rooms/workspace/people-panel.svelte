@@ -3,6 +3,7 @@ import { avatarText } from "../../../charts/series-color.ts";
 import { findLens } from "../../../lenses/registry.ts";
 import { person as self } from "../../../stores/account/me.svelte.ts";
 import { word } from "../../../text/word.ts";
+import ChangeName from "../../account/change-name.svelte";
 import RememberMe from "../../account/remember-me.svelte";
 import { roomHref } from "../room-api.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
@@ -84,6 +85,7 @@ function hrefOf(panel: string | null): string {
 		<OwnSharing roomId={live.room.id} />
 	{/if}
 	{#if !live.isLobby}
+		<ChangeName />
 		<RememberMe />
 	{/if}
 </section>

@@ -1,0 +1,33 @@
+<script lang="ts">
+import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
+import PracticeCard from "../../features/practice/practice-card.svelte";
+import ShareCard from "../../features/share/share-card.svelte";
+import { person } from "../../stores/account/me.svelte.ts";
+import LastResult from "./last-result.svelte";
+import MyRooms from "./my-rooms.svelte";
+
+/** A sign-in with a host's link is valid only in that host's room, and an operator token is not a person. */
+const mayPractise = $derived(
+	person.me !== undefined && person.me.role !== "token" && !person.me.restricted_to,
+);
+</script>
+
+<div class="grid grid-cols-2 items-start gap-3.5 max-[1000px]:grid-cols-1" data-testid="up-next">
+	<div class="vstack gap-3.5">
+		<MyRooms offersSharing={mayPractise} />
+		<LastResult />
+	</div>
+	<div class="vstack gap-3.5">
+		{#if mayPractise}
+			<PracticeCard />
+		{/if}
+		<KeepOrDelete class="card-surface p-4" />
+		{#if person.me?.is_guest === false}
+			<ShareCard />
+		{/if}
+	</div>
+	<p class="cluster col-span-full gap-x-5 px-1 *:grid *:touch-target *:items-center">
+		<a class="text-link" href="/sessions">All sessions</a>
+		<a class="text-link" href="/my-data">My data</a>
+	</p>
+</div>

@@ -1,0 +1,116 @@
+<script lang="ts">
+import type { HostedPerson } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
+import { ApiError } from "../../api/api-error.ts";
+import PageHeader from "../../features/page-header/page-header.svelte";
+import { practiceApi } from "../../features/practice/practice-api.ts";
+import { roomHref } from "../../features/rooms/room-api.ts";
+import RoomFilter from "../../features/rooms/room-filter.svelte";
+import { personColors } from "../../lenses/people/sensor-colors.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { directory } from "../../stores/directory.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import { counted } from "../../text/counted.ts";
+import EmptyState from "../../ui/empty-state.svelte";
+import { Loaded } from "../../ui/loaded.svelte.ts";
+import Loading from "../../ui/loading.svelte";
+import PersonLine from "./person-line.svelte";
+import { RowSummaries } from "./row-summaries.svelte.ts";
+
+const people = new Loaded(practiceApi.people());
+const summaries = new RowSummaries();
+
+const { hosted } = $derived(myRooms);
+const all = $derived(people.value ?? []);
+const search = $derived(router.query.get("q") ?? "");
+const roomId = $derived(router.query.get("room"));
+const shown = $derived(
+	all
+		.filter(({ room_ids }) => roomId === null || room_ids.includes(roomId))
+		.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase())),
+);
+const colors = $derived.by(() => {
+	directory.known;
+	const ids = all.map(({ id }) => id);
+	return untrack(() => personColors(ids, directory.sensors));
+});
+
+function roomsOf({ room_ids }: HostedPerson): string {
+	const rooms = hosted.filter(({ id }) => room_ids.includes(id));
+	return rooms.map(({ name }) => name).join(", ");
+}
+</script>
+
+<PageHeader title="People" sub={all.length > 0 ? counted(all.length, "person", "people") : ""} />
+
+<div class="page vstack max-w-300 gap-3">
+	{#if people.value === undefined}
+		<Loading problem={people.error ? ApiError.from(people.error).message : undefined} />
+	{:else if all.length === 0}
+		<EmptyState title="No people yet">
+			Everyone who joins a room that you host appears here, with their sessions and progress.
+			{#snippet actions()}
+				{#if hosted[0]}
+					<a class="btn btn-primary" href={roomHref(hosted[0].id)}>Open {hosted[0].name}</a>
+				{:else}
+					<a class="btn btn-primary" href="/rooms">Rooms</a>
+				{/if}
+			{/snippet}
+		</EmptyState>
+	{:else}
+		<div class="hstack gap-2">
+			<input
+				class="input min-w-0 phone:flex-1"
+				type="search"
+				aria-label="Find a person"
+				placeholder="Search"
+				value={search}
+				oninput={({ currentTarget }) => router.setQuery({ q: currentTarget.value })}
+			>
+			<RoomFilter rooms={hosted} />
+		</div>
+		<div class="list card-surface @container px-2 py-1">
+			<div class="head person-columns border-b border-line px-2 py-2 text-caption" aria-hidden="true">
+				<span>Name</span>
+				<span>Last session</span>
+				<span>Days practised</span>
+				<span>Minutes measured</span>
+				<span>Pacer</span>
+				<span>Trend</span>
+			</div>
+			<ul class="divide-y divide-line">
+				{#each shown as person (person.id)}
+					<li><PersonLine {person} token={colors.get(person.id)!} rooms={roomsOf(person)} {summaries} /></li>
+				{:else}
+					<li class="px-2 py-3 text-soft">No matching people.</li>
+				{/each}
+			</ul>
+		</div>
+		<p class="text-caption">
+			Days and minutes cover the last 7 days, and the pacer the last paced session. The trend joins up to 6
+			sessions with the same pace, source and length. You see practice only if a person shares it.
+		</p>
+	{/if}
+</div>
+
+<style>
+.list :global(.person-columns) {
+	position: relative;
+	display: grid;
+	grid-template-columns: minmax(0, 1.6fr) repeat(3, minmax(0, 1fr)) minmax(0, 1.3fr) 180px;
+	align-items: center;
+	gap: 8px 12px;
+}
+
+@container (max-width: 800px) {
+	.list :global(.person-columns) {
+		grid-template-columns: minmax(0, 1fr) minmax(0, 0.9fr) minmax(0, 1.1fr);
+		column-gap: 6px;
+		align-items: start;
+	}
+
+	.list > .head {
+		display: none;
+	}
+}
+</style>

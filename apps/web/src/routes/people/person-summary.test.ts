@@ -1,0 +1,65 @@
+import type { HostedPerson, Pacing } from "@sensocto/protocol/schemas";
+import { expect, it } from "vitest";
+import type { ProgressEntry } from "../../features/practice/progress-measures.ts";
+import { practiceDays, readResults, summarise } from "./person-summary.ts";
+
+const NONE = { value: null, problem: "no_data" } as const;
+
+const at = (day: number, hour: number): string => new Date(2026, 2, day, hour).toISOString();
+const personWith = (recent_sessions: object[]) => ({ recent_sessions }) as HostedPerson;
+
+function entry(id: string, coherence: number, pacing: Partial<Pacing> = {}): ProgressEntry {
+	const others = { heart_swing: NONE, heart_rate: NONE, rmssd: NONE, breathing_rate: NONE };
+	return {
+		id,
+		name: id,
+		from: id,
+		person_name: "Bo",
+		results: { ...others, coherence: { value: coherence, problem: null } },
+		pacing: {
+			pacer_rate: { min: 6, max: 6 },
+			duration_s: 600,
+			source: "pulse",
+			measured_percent: 100,
+			following: null,
+			...pacing,
+		},
+	};
+}
+
+it("counts each calendar day with practice once, and no group session", () => {
+	const practice = [at(30, 23), at(30, 0), at(25, 1), at(24, 23)].map((from) => ({
+		from,
+		is_practice: true,
+	}));
+	const days = practiceDays(personWith([...practice, { from: at(28, 18) }]), Date.parse(at(31, 9)));
+	expect(days.map(({ hasPractice }) => Number(hasPractice))).toEqual([1, 0, 0, 0, 0, 1, 0]);
+});
+
+it("adds up the measured time of the recent sessions, and draws only like sessions", () => {
+	const results = [
+		entry("half", 99, { measured_percent: 40 }),
+		entry("new", 80),
+		entry("faster", 20, { pacer_rate: { min: 8, max: 8 } }),
+		entry("old", 60),
+	];
+	const summary = summarise(personWith([{ id: "half" }, { id: "new" }]), results);
+	expect(summary.measuredMinutes).toBe(14);
+	expect(summary.lastPacing).toBe(results[0]!.pacing);
+	expect(summary.trend).toMatchObject({ measure: { key: "coherence" }, values: [60, 80] });
+	expect(summarise(personWith([]), [])).toEqual({
+		measuredMinutes: 0,
+		lastPacing: undefined,
+		trend: undefined,
+	});
+});
+
+it("reads all recent sessions, even if they need several pages", async () => {
+	const all = Array.from({ length: 50 }, (_, index) => entry(String(index), 50));
+	const readPage = async (limit: number, before = "-1") => {
+		const from = Number(before) + 1;
+		return { sessions: all.slice(from, from + limit), has_more: from + limit < all.length };
+	};
+	expect(await readResults(personWith(all.slice(0, 35)), readPage)).toEqual(all.slice(0, 35));
+	expect(await readResults(personWith([]), readPage)).toEqual(all.slice(0, 6));
+});

@@ -1,0 +1,65 @@
+import type { HostedPerson } from "@sensocto/protocol/schemas";
+import type { Attachment } from "svelte/attachments";
+import { SvelteMap } from "svelte/reactivity";
+import { ApiError } from "../../api/api-error.ts";
+import { practiceApi } from "../../features/practice/practice-api.ts";
+import { type PersonSummary, readResults, summarise } from "./person-summary.ts";
+
+/** Number of people whose results are requested concurrently. The server has four threads for everyone's analyses. */
+const MAX_CONCURRENT = 3;
+
+/** Loads the summaries of the rows on the screen. The server computes each from the signals, so the others wait. */
+export class RowSummaries {
+	/** A summary or an error message, by person id. */
+	readonly #results = new SvelteMap<string, PersonSummary | string>();
+	readonly #waiting = new Set<HostedPerson>();
+	readonly #requested = new Set<string>();
+	#running = 0;
+
+	/** Returns a summary or an error message. Undefined until it has been loaded. */
+	of(person: HostedPerson): PersonSummary | string | undefined {
+		return person.last_session === null ? summarise(person, []) : this.#results.get(person.id);
+	}
+
+	/** Returns an attachment that requests a person's summary while their row is on the screen. */
+	whileVisible(person: HostedPerson): Attachment {
+		return (row) => {
+			if (person.last_session === null) return;
+			const observer = new IntersectionObserver((entries) => {
+				if (entries.at(-1)!.isIntersecting && !this.#requested.has(person.id)) this.#waiting.add(person);
+				else this.#waiting.delete(person);
+				this.#startWaiting();
+			});
+			observer.observe(row);
+			return () => {
+				observer.disconnect();
+				this.#waiting.delete(person);
+			};
+		};
+	}
+
+	#startWaiting(): void {
+		for (const person of this.#waiting) {
+			if (this.#running === MAX_CONCURRENT) return;
+			this.#waiting.delete(person);
+			void this.#load(person);
+		}
+	}
+
+	async #load(person: HostedPerson): Promise<void> {
+		this.#running++;
+		this.#requested.add(person.id);
+		try {
+			const results = await readResults(person, (limit, before) =>
+				practiceApi.progress({ person: person.id, limit, before }),
+			);
+			this.#results.set(person.id, summarise(person, results));
+		} catch (error) {
+			this.#results.set(person.id, ApiError.from(error).message);
+			// The row tries again when it returns to the screen.
+			this.#requested.delete(person.id);
+		}
+		this.#running--;
+		this.#startWaiting();
+	}
+}

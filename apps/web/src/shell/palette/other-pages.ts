@@ -1,0 +1,39 @@
+import type { PageName, PublicPage } from "../../stores/navigation/route-match.ts";
+import type { ADMIN_PAGES, OPEN_TO_ALL } from "../navigation.ts";
+
+/** A page that only the search lists. */
+interface OtherPage {
+	readonly href: string;
+	readonly title: string;
+	readonly detail: string;
+	readonly isForOperators?: true;
+}
+
+type InNavigation = (typeof OPEN_TO_ALL | typeof ADMIN_PAGES)[number]["page"];
+
+/** The pages about one thing. The search finds that thing, or the page that lists it. */
+type WithId = "person" | "report" | "room" | "room-settings" | "sensor" | "session";
+
+/** The type makes a new page an error until the navigation or the search has it. */
+export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavigation | WithId>, OtherPage>> =
+	{
+		"new-room": { href: "/rooms/new", title: "New room", detail: "action" },
+		settings: { href: "/settings", title: "Settings", detail: "profile, sessions, access tokens" },
+		"my-data": { href: "/my-data", title: "My data", detail: "privacy, export, delete" },
+		"mobile-link": { href: "/mobile/link", title: "Connect a phone", detail: "page" },
+		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },
+		compare: { href: "/compare", title: "Compare", detail: "signals side by side" },
+		conditions: { href: "/conditions", title: "Results by condition", detail: "page" },
+		// This page needs a ticket, which the form on Rooms asks for.
+		"join-ticket": { href: "/rooms", title: "Join a room on another server", detail: "action" },
+		realitykit: { href: "/realitykit", title: "RealityKit", detail: "sensors as 3D objects" },
+		playground: { href: "/playground", title: "Playground", detail: "every tile and lens" },
+		resources: {
+			href: "/admin/resources",
+			title: "Tables",
+			detail: "users, tokens, audit log",
+			isForOperators: true,
+		},
+		"iroh-gossip": { href: "/iroh-gossip", title: "Other servers", detail: "page", isForOperators: true },
+		mailbox: { href: "/dev/mailbox", title: "Mailbox", detail: "page", isForOperators: true },
+	};

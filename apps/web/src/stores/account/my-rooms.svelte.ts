@@ -1,0 +1,52 @@
+import type { RoomView } from "@sensocto/protocol";
+import { ApiError } from "../../api/api-error.ts";
+import { rest } from "../../api/rest-client.ts";
+import { lastKnown } from "../last-known.ts";
+import { person } from "./me.svelte.ts";
+
+interface RoomsOfUser {
+	readonly userId: string;
+	readonly rooms: readonly RoomView[];
+}
+
+/** Whether the user is an owner or admin of a room. */
+export const isHostOf = ({ my_role }: RoomView): boolean => my_role === "owner" || my_role === "admin";
+
+/** The rooms of the current user. The shell reloads them on each page. */
+class MyRooms {
+	/** The cached rooms keep the navigation from changing after a reload. */
+	#loaded = $state.raw(lastKnown.read<RoomsOfUser>("rooms"));
+	#problem = $state("");
+	#requestCount = 0;
+
+	/** Newest first. Undefined until they have been loaded. */
+	get all(): readonly RoomView[] | undefined {
+		const loaded = this.#loaded;
+		return loaded?.userId === person.me?.id ? loaded?.rooms : undefined;
+	}
+
+	get hosted(): readonly RoomView[] {
+		return this.all?.filter(isHostOf) ?? [];
+	}
+
+	/** The error message of the last request; empty if it succeeded. */
+	get problem(): string {
+		return this.#problem;
+	}
+
+	async refresh(userId: string): Promise<void> {
+		const request = ++this.#requestCount;
+		try {
+			const { rooms } = await rest.request<{ rooms: RoomView[] }>("/api/rooms?sensors=false");
+			if (request !== this.#requestCount) return;
+			const loaded = { userId, rooms };
+			this.#loaded = loaded;
+			this.#problem = "";
+			lastKnown.keep("rooms", loaded);
+		} catch (error) {
+			if (request === this.#requestCount) this.#problem = ApiError.from(error).message;
+		}
+	}
+}
+
+export const myRooms = new MyRooms();

@@ -1,0 +1,36 @@
+import { untrack } from "svelte";
+import { directory } from "../directory.svelte.ts";
+import { person } from "./me.svelte.ts";
+import { myRooms } from "./my-rooms.svelte.ts";
+import { isOwnDevice } from "./owns-device.ts";
+import { StoredChoice } from "./stored-choice.svelte.ts";
+
+/** What the user does with Sensocto. It decides what Home and the navigation show first, and grants nothing. */
+class Usage {
+	/** Whether the navigation's group of sensor tools is open. Undefined until the user has used or toggled it. */
+	readonly sensorTools = new StoredChoice("sensor_tools", ["open", "closed"]);
+
+	readonly #ownsDevice = $derived.by(() => {
+		const { isOperator, me } = person;
+		// The ids change far less often than the sensors' values.
+		const { ids } = directory;
+		if (me === undefined) return false;
+		return untrack(() => ids.some((id) => isOwnDevice(directory.get(id)!, me.id, isOperator)));
+	});
+
+	get isHost(): boolean {
+		return myRooms.hosted.length > 0;
+	}
+
+	/** Whether the user owns a device, or runs a server on which they have no room. */
+	get isMaker(): boolean {
+		return this.#ownsDevice || (person.isOperator && myRooms.all?.length === 0);
+	}
+
+	get usesSensorTools(): boolean {
+		const choice = this.sensorTools.value;
+		return choice === undefined ? this.isMaker : choice === "open";
+	}
+}
+
+export const usage = new Usage();

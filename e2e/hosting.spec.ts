@@ -1,0 +1,143 @@
+import type { Browser, Locator, Page } from "@playwright/test";
+import { graveFindings } from "./fixtures/axe-violations.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
+import type { Platform } from "./fixtures/platform.ts";
+import { joinAsGuest, ringOf } from "./fixtures/room.ts";
+import { signIn } from "./fixtures/sign-in.ts";
+import { expect, test } from "./fixtures/test.ts";
+
+test.use({ settings: { AUTH_MODE: "required" } });
+
+const PLAN = [{ name: "Paced breathing", duration_s: 600, paced: true }];
+
+const entriesOf = (page: Page): Locator => page.getByRole("navigation", { name: "Main" }).getByRole("link");
+const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
+const colorOf = (avatar: Locator) => avatar.evaluate((node) => getComputedStyle(node).backgroundColor);
+
+/** Sends a request with the sign-in of a page. */
+async function send(page: Page, platform: Platform, path: string, data: object, method = "POST") {
+	const response = await page.request.fetch(path, { data, method, headers: { origin: platform.url } });
+	expect(response.ok(), await response.text()).toBe(true);
+	return response.json();
+}
+
+async function joinOnPhone(browser: Browser, platform: Platform, code: string, name: string): Promise<Page> {
+	const context = await browser.newContext({ baseURL: platform.url, viewport: { width: 390, height: 664 } });
+	const phone = await context.newPage();
+	await joinAsGuest(phone, `/R/${code}`, name);
+	return phone;
+}
+
+test("the navigation and Home follow what a person does", async ({ browser, page, platform }) => {
+	await signIn(page, "nia@example.org", "/rooms");
+	await expect(entriesOf(page)).toHaveText([/Sensocto/, "Home", "Progress", "Rooms", "Help", "nia"]);
+	await page.keyboard.press("Control+k");
+	await page.getByTestId("palette-input").fill("alarms");
+	await page.getByRole("option", { name: /^Alarms/ }).click();
+	await navigateTo(page, "home");
+	await page.reload();
+	await expect(page.getByTestId("nav-lobby"), "a used group stays open").toBeVisible();
+	await page.getByTestId("nav-group-tools").click();
+
+	const { room } = await send(page, platform, "/api/rooms", { name: "Monday group" });
+	await navigateTo(page, "rooms");
+	await expect(entriesOf(page)).toHaveText([
+		/Sensocto/,
+		"Home",
+		"Progress",
+		"Rooms",
+		"People",
+		"Sessions",
+		"Help",
+		"nia",
+	]);
+
+	const phone = await joinOnPhone(browser, platform, room.join_code, "Bo");
+	await phone.goto("/");
+	await expect(entriesOf(phone)).toHaveText(["Home", "Progress", "Rooms"]);
+	await send(page, platform, `/api/rooms/${room.id}/sessions`, { name: "Week 1", plan: PLAN });
+	await expect(phone.getByRole("heading", { level: 2 })).toHaveText([
+		"Week 1",
+		"Your rooms",
+		"Last result",
+		"Practise",
+	]);
+	expect(await graveFindings(phone)).toEqual([]);
+	await phone.getByRole("link", { name: "Join the session" }).click();
+	await phone.getByTestId("send").click();
+	await expect(phone.getByTestId("phase")).toHaveText("Paced breathing");
+
+	await navigateTo(page, "sessions");
+	await expect(page.getByTestId("session")).toContainText(/Week 1.*Running now.*Monday group/s);
+});
+
+test("namesakes get numbers until one corrects their name, and each keeps their colour", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	await signIn(page, "ola@example.org", "/rooms");
+	const { room } = await send(page, platform, "/api/rooms", { name: "Friday group" });
+	await page.goto(`/rooms/${room.id}`);
+	const first = await joinOnPhone(browser, platform, room.join_code, "Anna");
+	const second = await joinOnPhone(browser, platform, room.join_code, "Anna");
+	const present = page.getByTestId("person-here").filter({ hasText: "Anna" });
+	await expect(present).toHaveText([/Anna #\d+/, /Anna #\d+/]);
+	const names = (await present.allInnerTexts()).map((text) => /Anna #\d+/.exec(text)![0]);
+	expect(names[0]).not.toBe(names[1]);
+	const color = await colorOf(present.first().locator(".avatar"));
+
+	await navigateTo(page, "people");
+	const row = page.getByTestId("hosted-person").filter({ hasText: names[0]! });
+	expect(await colorOf(row.locator(".avatar"))).toBe(color);
+
+	await send(page, platform, `/api/rooms/${room.id}/sessions`, { name: "Week 1", plan: PLAN });
+	await expect(ringOf(first, names[1]!)).toBeVisible();
+	await second.getByTestId("more").click();
+	await button(second, "Change my name").click();
+	await second.getByLabel("Your name").fill("Annika");
+	await second.keyboard.press("Enter");
+	await expect(ringOf(first, "Annika")).toBeVisible();
+	await expect(first.getByTestId("circle")).not.toContainText("#");
+	await page.reload();
+	await expect(page.getByTestId("hosted-person")).toHaveText([/Anna\s/, /Annika/]);
+});
+
+test("Back asks before it leaves a session, and an outage takes one line", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	await signIn(page, "pia@example.org", "/rooms");
+	const { room } = await send(page, platform, "/api/rooms", { name: "Sunday group" });
+	const path = `/api/rooms/${room.id}/sessions`;
+	const { session } = await send(page, platform, path, { name: "Week 1", plan: PLAN });
+	const phone = await joinOnPhone(browser, platform, room.join_code, "Bo");
+	const stage = phone.getByTestId("stage");
+	const question = phone.getByRole("dialog", { name: "Leave the session?" });
+	await expect(phone.getByTestId("phase")).toBeVisible();
+
+	// The room is the first page of this document, as after scanning a QR code.
+	await phone.goBack();
+	await button(question, "Stay").click();
+	await expect(stage).toBeVisible();
+	await phone.goBack();
+	await button(question, "Leave").click();
+	await expect(stage).toBeHidden();
+
+	await phone.goto("/");
+	await phone.getByRole("link", { name: "Join the session" }).click();
+	await phone.getByTestId("send").click();
+	await expect(phone.getByTestId("phase")).toBeVisible();
+	await send(page, platform, `${path}/${session.id}`, { ended: true }, "PATCH");
+	await expect(phone.getByTestId("phase")).toBeHidden();
+	await phone.goBack();
+	await expect(phone.getByRole("heading", { name: "Home", level: 1 })).toBeVisible();
+
+	await platform.halt();
+	const banner = phone.getByTestId("connection-banner");
+	await expect(banner).toHaveText("Offline. Reconnecting …");
+	expect((await banner.boundingBox())!.height).toBeLessThan(40);
+	await platform.launch();
+	await expect(banner).toBeHidden();
+});
