@@ -9,12 +9,16 @@ export type {
 	ListedRecording,
 	Participant,
 	Playlist,
+	ProjectedMember,
+	ProjectedRoom,
 	Register,
+	RoomProjection,
 	RoomState,
 	SharedRoom,
 } from "./room-state.ts";
 export type { Access, IsAuthorisedRoot, MayShow, Refusal, SyncProblem } from "./sync/doc-link.ts";
 export { splitFrame } from "./sync/doc-link.ts";
+export type { LeaderRecord } from "./sync/leader-progress.ts";
 export { type FrameChannel, syncOverChannel } from "./sync/sync-over-channel.ts";
 export type { DocOptions, Link, Origin } from "./synced-doc.ts";
 export { differences } from "./values/differences.ts";

@@ -10,7 +10,15 @@ import { proofOfRemoval, proofOfWriting, type Signer } from "./annotation-proof.
 import { keysOfNewMaps, writesText } from "./epochs/automerge-doc.ts";
 import type { DocChange } from "./epochs/take-changes.ts";
 import { isAnnotation, ROOM_MODEL } from "./room-model.ts";
-import type { EphemeralRoom, Listed, ListedRecording, RecordingEntry, SharedRoom } from "./room-state.ts";
+import type {
+	EphemeralRoom,
+	Listed,
+	ListedRecording,
+	ProjectedRoom,
+	RecordingEntry,
+	RoomProjection,
+	SharedRoom,
+} from "./room-state.ts";
 import { type DocOptions, SyncedDoc } from "./synced-doc.ts";
 import type { Difference } from "./values/differences.ts";
 import type { Json } from "./values/json.ts";
@@ -39,7 +47,7 @@ export const namesSensor = ({ bytes }: Pick<DocChange, "bytes">): boolean => wri
  * - A playlist has the same order everywhere, and keeps items that two people add concurrently.
  * - Of two concurrent updates of the player state, one wins entirely. Their fields are never mixed.
  */
-export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom> {
+export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom & ProjectedRoom> {
 	readonly #now: () => number;
 
 	constructor(options: DocOptions) {
@@ -154,6 +162,11 @@ export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom> {
 	look(camera: Camera | null, by: string | null): void {
 		const { updated_at: _, updated_by: __, ...player } = this.state.object_3d.player;
 		this.setPlayer("object_3d", { ...player, camera }, by);
+	}
+
+	/** Sets `state.room`, or removes it if undefined. Other copies accept it only from their leader. */
+	project(room: RoomProjection | undefined): void {
+		this.setProjection((room ?? null) as Json);
 	}
 
 	/** Publishes an ephemeral value to all peers for at most a minute. See {@link EphemeralRoom}. */

@@ -7,11 +7,13 @@ import type {
 	PlayerState,
 	Point,
 } from "@sensocto/protocol";
+import { isRoomProjection } from "./room-projection.ts";
 import type {
 	EphemeralRoom,
 	Listed,
 	ListedRecording,
 	Participant,
+	ProjectedRoom,
 	RecordingEntry,
 	Register,
 	SharedRoom,
@@ -137,16 +139,19 @@ const readObject3D = readOnce(({ items, player }) => ({
 	player: isObject3DPlayer(player) ? player : NO_SCENE,
 }));
 
+const readRoom = readOnce((room): ProjectedRoom => (isRoomProjection(room) ? { room } : {}));
+
 /** Reads and validates a room's document. */
-export const ROOM_MODEL: DocModel<SharedRoom, EphemeralRoom> = {
+export const ROOM_MODEL: DocModel<SharedRoom, EphemeralRoom & ProjectedRoom> = {
 	read: ({ annotations, media, object_3d, recordings }) => ({
 		media: readMedia(media),
 		object_3d: readObject3D(object_3d),
 		annotations: readAnnotations(annotations),
 		...(isMap(recordings) && { recordings: readRecordings(recordings) }),
 	}),
-	readEphemeral: ({ participants, ticks }) => ({
+	readEphemeral: ({ participants, ticks }, projection) => ({
 		participants: readParticipants(participants),
 		ticks: readTicks(ticks),
+		...readRoom(projection),
 	}),
 };

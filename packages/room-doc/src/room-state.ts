@@ -5,6 +5,7 @@ import type {
 	Object3DState,
 	PlayerState,
 	PresentPerson,
+	RoomRole,
 } from "@sensocto/protocol";
 import type { Json } from "./values/json.ts";
 
@@ -68,5 +69,35 @@ export interface EphemeralRoom {
 	readonly ticks: Readonly<Record<string, Json>>;
 }
 
+/** A member of a room on its home server. */
+export interface ProjectedMember {
+	readonly role: RoomRole;
+	/** Milliseconds since 1970. Null for a guest who joined before version 1.3. */
+	readonly joined_at: number | null;
+}
+
+/** The metadata, members and sensors that a room has in the database of its home server. */
+export interface RoomProjection {
+	/** The room's id on its home server. */
+	readonly id: string;
+	readonly name: string;
+	readonly description: string | null;
+	readonly owner_id: string;
+	readonly is_public: boolean;
+	/** Milliseconds since 1970. */
+	readonly created_at: number;
+	readonly updated_at: number;
+	/** By person id. */
+	readonly members: Readonly<Record<string, ProjectedMember>>;
+	/** The sensors that every reader of the document may know, sorted. */
+	readonly sensor_ids: readonly string[];
+}
+
+/** State that only the room's home server writes. It has no history. */
+export interface ProjectedRoom {
+	/** Absent unless the room is shared with other servers. */
+	readonly room?: RoomProjection;
+}
+
 /** The full state of a room. */
-export type RoomState = SharedRoom & EphemeralRoom;
+export type RoomState = SharedRoom & EphemeralRoom & ProjectedRoom;

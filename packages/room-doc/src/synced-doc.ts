@@ -1,4 +1,5 @@
 import { ListenerSet } from "@sensocto/protocol";
+import { digest } from "./digest.ts";
 import type { AutomergeDoc } from "./epochs/automerge-doc.ts";
 import { EpochDoc, type SavedDoc } from "./epochs/epoch-doc.ts";
 import { type EpochRoot, readRoot } from "./epochs/epoch-root.ts";
@@ -13,13 +14,17 @@ import {
 	type SyncProblem,
 } from "./sync/doc-link.ts";
 import { type EphemeralMessage, EphemeralValues } from "./sync/ephemeral-values.ts";
+import { LeaderProgress, type LeaderRecord } from "./sync/leader-progress.ts";
+import { NO_PROJECTION, type Projection, readProjection } from "./sync/projection.ts";
+import { Recovery } from "./sync/recovery.ts";
 import { type Difference, differences } from "./values/differences.ts";
 import { countValues, isMap, type Json, type JsonMap, type Path, valueAt } from "./values/json.ts";
 
 /** Reads and validates the content of a document type. Any peer may have written it, so it may contain anything. */
 export interface DocModel<Stored extends object, Shown extends object> {
 	read(content: JsonMap): Stored;
-	readEphemeral(values: JsonMap): Shown;
+	/** Reads the values that have no history. @param projection Null if the leader projects nothing. */
+	readEphemeral(values: JsonMap, projection: Json): Shown;
 }
 
 /** Options for opening a document. */
@@ -33,6 +38,10 @@ export interface DocOptions {
 	readonly now: () => number;
 	/** The stored document. If absent, a new document is created. */
 	readonly saved?: SavedDoc;
+	/** The last stored {@link SyncedDoc.leaderRecord}. Without it, all changes of the stored epoch count as unsaved. */
+	readonly leaderRecord?: LeaderRecord | undefined;
+	/** Whether the leader accepts no changes from this copy at present. Default: it accepts them. */
+	readonly isReadOnly?: () => boolean;
 	readonly report?: (problem: SyncProblem) => void;
 }
 
@@ -68,12 +77,21 @@ const SESSION = /^[0-9a-f]{32}$/;
  * - The state conforms to its type, whatever peers have written.
  * - Reopening the stored snapshot and changes yields the same document.
  * - A rejected write changes nothing.
+ * - A copy that cannot merge with the leader's document takes the leader's content, and applies its unsaved edits again.
  */
 export class SyncedDoc<Stored extends object, Shown extends object> {
 	readonly #model: DocModel<Stored, Shown>;
 	readonly #doc: EpochDoc;
 	readonly #values: EphemeralValues;
+	readonly #session: string;
 	readonly #links = new Set<DocLink>();
+	/** The links that are downloading a replacement of this document. They are not in {@link #links} meanwhile. */
+	readonly #recoveries = new Map<DocLink, Recovery>();
+	#recoveryCount = 0;
+	/** Whether a recovery has been forced since the last heartbeat. */
+	#hasForcedRecovery = false;
+	readonly #replacements = new ListenerSet();
+	#projection: Projection;
 	/** Maps each subscriber to its origin filter, if any. */
 	readonly #subscribers = new Map<Subscriber, Origin | undefined>();
 	/** Pending notifications. */
@@ -82,8 +100,8 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	readonly #stores = new ListenerSet<[changes: readonly DocChange[]]>();
 	readonly #host: LinkHost;
 	readonly #saves = new ListenerSet();
-	/** Heads up to which the leader has stored everything. */
-	#leadSaved: readonly string[] = [];
+	readonly #leader: LeaderProgress;
+	readonly #records = new ListenerSet();
 	/** Heads up to which this document is stored. */
 	#savedHeads: readonly string[] = [];
 	#state: Stored & Shown;
@@ -94,10 +112,14 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	#isStale = false;
 
 	/** @throws Error if the stored data is corrupt */
-	constructor(model: DocModel<Stored, Shown>, { now, report = () => {}, saved, session }: DocOptions) {
+	constructor(model: DocModel<Stored, Shown>, options: DocOptions) {
+		const { isReadOnly = () => false, leaderRecord, now, report = () => {}, saved, session } = options;
 		if (!SESSION.test(session)) throw new RangeError("expected a session of 32 hexadecimal digits");
 		this.#model = model;
 		this.#doc = new EpochDoc(session, model.read({}) as JsonMap, saved);
+		this.#session = session;
+		this.#leader = new LeaderProgress(this.#doc, isReadOnly, leaderRecord);
+		this.#projection = readProjection(leaderRecord?.projection ?? NO_PROJECTION.text);
 		this.#values = new EphemeralValues(session, now);
 		this.#state = this.#read();
 		const self = this;
@@ -112,9 +134,14 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 				return self.#savedHeads;
 			},
 			leaderSaved: (heads) => {
-				this.#leadSaved = heads;
+				this.#leader.announce(heads);
 				this.#saves.emit();
 			},
+			recover: (from) => this.#startRecovery(from, false),
+			get projection() {
+				return self.#projection;
+			},
+			project: (projection, from) => this.#project(projection, "remote", from),
 			show: (message, from) => this.#show(message, "remote", from),
 			report,
 		};
@@ -147,12 +174,27 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 
 	/** Number of changes that the leader has not yet confirmed as stored. */
 	get unsaved(): number {
-		return this.#countSince(this.#leadSaved);
+		return this.#doc.hashesSince(this.#leader.saved).length;
+	}
+
+	/** Hash of the first change that the leader has not yet confirmed as stored. */
+	get oldestUnsaved(): string | undefined {
+		return this.#doc.hashesSince(this.#leader.saved)[0];
+	}
+
+	/** The value to store for {@link DocOptions.leaderRecord}. */
+	get leaderRecord(): LeaderRecord {
+		return { ...this.#leader.record, projection: this.#projection.text };
+	}
+
+	/** The bytes in which the projection is sent. */
+	get projectionBytes(): Uint8Array {
+		return new TextEncoder().encode(this.#projection.text);
 	}
 
 	/** Whether this copy has everything that the leader has stored. False until the leader has announced its heads. */
 	get isCurrent(): boolean {
-		return this.#contains(this.#leadSaved);
+		return this.#leader.isCurrent;
 	}
 
 	/** The first changes of the retained epochs, oldest first. */
@@ -163,6 +205,19 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	/** Calls `callback` whenever the leader announces its stored heads. Returns an unsubscribe function. */
 	onSaved(callback: () => void): () => void {
 		return this.#saves.add(callback);
+	}
+
+	/** Calls `callback` whenever {@link leaderRecord} has changed. Returns an unsubscribe function. */
+	onLeaderRecord(callback: () => void): () => void {
+		return this.#records.add(callback);
+	}
+
+	/**
+	 * Calls `callback` when a recovery has replaced the document. A {@link snapshot} must then replace all stored data.
+	 * Returns an unsubscribe function.
+	 */
+	onReplaced(callback: () => void): () => void {
+		return this.#replacements.add(callback);
 	}
 
 	/** Announces that everything up to these {@link heads} is stored. */
@@ -226,6 +281,12 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		this.#show(this.#values.show(kind, id, value, lifetimeMs), "local");
 	}
 
+	/** Replaces the projection. Peers accept it only from the leader. Null removes it. */
+	protected setProjection(value: Json): void {
+		const text = JSON.stringify(value);
+		if (text !== this.#projection.text) this.#project(readProjection(text), "local");
+	}
+
 	/**
 	 * Builds the first change of the next epoch from the current state.
 	 *
@@ -240,9 +301,10 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	 * Like {@link nextRoot}, but without blocking: a document with thousands of entries takes about a second.
 	 *
 	 * @param pause Awaited after every few ms of work.
+	 * @param forgets Whether every copy discards the earlier epochs, as {@link forgetEarlierEpochs} does.
 	 */
-	async prepareRoot(pause: () => Promise<void>): Promise<DocChange> {
-		const steps = this.#doc.nextRootSteps(this.#content);
+	async prepareRoot(pause: () => Promise<void>, forgets = false): Promise<DocChange> {
+		const steps = this.#doc.nextRootSteps(this.#content, forgets);
 		for (;;) {
 			const step = steps.next();
 			if (step.done) return changeOf(step.value);
@@ -268,7 +330,8 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	 * @param send Sends a frame to the peer's `receive`. Frames may be lost.
 	 * @param access The peer's access level. Default: `write`.
 	 * @param mayShow Which ephemeral values the peer may publish. Default: all.
-	 * @param isAuthorisedRoot Which of the leader's {@link roots} a peer without `lead` access may pass on. Default: none.
+	 * @param isAuthorisedRoot Which of the leader's {@link roots} and {@link projectionBytes} a peer without `lead` access
+	 * may pass on. Default: none.
 	 */
 	connect(
 		send: (bytes: Uint8Array<ArrayBuffer>) => void,
@@ -285,18 +348,16 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 			receive: (bytes) => {
 				this.#refresh();
 				const refusal = link.receive(bytes);
-				if (refusal !== undefined) this.#links.delete(link);
+				if (refusal === undefined) this.#afterFrame(link);
+				else this.#disconnect(link);
 				return refusal;
 			},
-			close: () => {
-				link.close();
-				this.#links.delete(link);
-			},
+			close: () => this.#disconnect(link),
 			get isCurrent() {
-				return self.#contains(link.peerSaved);
+				return self.#links.has(link) && self.#doc.contains(link.peerSaved);
 			},
 			get isSaved() {
-				return self.#countSince(link.peerSaved) === 0;
+				return self.#doc.hashesSince(link.peerSaved).length === 0;
 			},
 		};
 	}
@@ -307,18 +368,92 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	 */
 	beat(): void {
 		this.#refresh();
-		for (const link of this.#links) link.beat();
+		this.#hasForcedRecovery = false;
+		for (const link of [...this.#links, ...this.#recoveries.keys()]) link.beat();
 		this.#values.expire();
 		this.#doc.unloadEndedEpoch();
 		this.#update("remote");
 	}
 
-	#countSince(heads: readonly string[]): number {
-		return this.#doc.changesSince([this.#doc.rootHash, ...heads]).length;
+	#disconnect(link: DocLink): void {
+		link.close();
+		this.#links.delete(link);
+		this.#recoveries.get(link)?.doc.free();
+		this.#recoveries.delete(link);
 	}
 
-	#contains(heads: readonly string[]): boolean {
-		return heads.length > 0 && heads.every((hash) => this.#doc.has(hash));
+	#afterFrame(link: DocLink): void {
+		const recovery = this.#recoveries.get(link);
+		if (recovery?.doc.contains(link.peerSaved)) {
+			if (recovery.isNeedless) this.#endRecoveries();
+			else this.#replace(link, recovery);
+		}
+		if (this.#leader.confirm()) this.#records.emit();
+		if (!this.#leader.hasOwnEdits) this.#dropOrphans();
+	}
+
+	/**
+	 * Recovers a read-only copy that has changes which neither the leader nor a connected writer has. It cannot pass them
+	 * on, so it would differ forever.
+	 */
+	#dropOrphans(): void {
+		if (this.#hasForcedRecovery || this.#recoveries.size > 0) return;
+		const sources = [...this.#links].filter(({ access }) => access !== "read");
+		const leader = sources.find(({ access }) => access === "lead");
+		const heads = sources.flatMap(({ peerHeads }) => peerHeads);
+		if (leader === undefined || leader.peerHeads.length === 0 || !this.#doc.contains(heads)) return;
+		if (this.#doc.hashesSince([...heads, ...leader.peerSaved]).length === 0) return;
+		this.#hasForcedRecovery = true;
+		this.#startRecovery(leader, true);
+	}
+
+	#startRecovery(link: DocLink, isForced: boolean): true {
+		// The leader may have earlier changes of this session, whose sequence numbers must not be used again.
+		const actor = digest(`${this.#session} ${++this.#recoveryCount}`, 32);
+		const doc = new EpochDoc(actor, this.#model.read({}) as JsonMap);
+		if (isForced && this.epoch > 0) doc.begin(this.#doc.root);
+		const recovery = new Recovery(doc, this.#host, isForced);
+		this.#links.delete(link);
+		this.#recoveries.set(link, recovery);
+		link.attach(recovery);
+		return true;
+	}
+
+	/** Attaches the links of all recoveries to this document again. */
+	#endRecoveries(): void {
+		for (const [link, { doc }] of [...this.#recoveries]) {
+			this.#recoveries.delete(link);
+			this.#links.add(link);
+			link.attach(this.#host);
+			doc.free();
+		}
+	}
+
+	#replace(from: DocLink, recovery: Recovery): void {
+		const doc = this.#doc;
+		const others = [...this.#links];
+		this.#recoveries.delete(from);
+		doc.replaceWith(recovery.doc, this.#leader.hasOwnEdits ? this.#leader.saved : doc.heads);
+		this.#leader.reset();
+		if (from.access === "lead") this.#leader.announce(from.peerSaved);
+		this.#leader.confirm();
+		this.#savedHeads = [];
+		this.#links.add(from);
+		this.#replacements.emit();
+		for (const link of [from, ...others]) link.attach(this.#host);
+		this.#endRecoveries();
+		this.#stores.emit(doc.changesSince([]));
+		this.#update("remote");
+		this.#records.emit();
+		this.#saves.emit();
+	}
+
+	#project(projection: Projection, origin: Origin, from?: DocLink): void {
+		if (projection.version === this.#projection.version) return;
+		this.#projection = projection;
+		for (const link of this.#links) if (link !== from) link.sendProjection();
+		this.#update(origin);
+		this.#records.emit();
 	}
 
 	#onApplied(changes: readonly DocChange[], origin: Origin, from?: DocLink): void {
@@ -331,7 +466,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 
 	#begin(root: EpochRoot, origin: Origin, from?: DocLink): void {
 		const changes = this.#doc.begin(root);
-		this.#leadSaved = [];
+		this.#leader.reset();
 		this.#savedHeads = [];
 		for (const link of this.#links) {
 			link.renew();
@@ -339,6 +474,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		}
 		const remade = changes.slice(1).map(({ bytes }) => bytes);
 		for (const link of this.#links) link.sendChanges(remade);
+		this.#endRecoveries();
 		this.#stores.emit(changes);
 		this.#update(origin);
 	}
@@ -356,7 +492,10 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	}
 
 	#read(): Stored & Shown {
-		return { ...this.#model.read(this.#doc.state), ...this.#model.readEphemeral(this.#values.state) };
+		return {
+			...this.#model.read(this.#doc.state),
+			...this.#model.readEphemeral(this.#values.state, this.#projection.value),
+		};
 	}
 
 	#refresh(): void {

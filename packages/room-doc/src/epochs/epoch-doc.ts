@@ -3,9 +3,20 @@ import { joinParts, splitParts } from "../parts.ts";
 import type { Json, JsonMap, Path } from "../values/json.ts";
 import { AutomergeDoc } from "./automerge-doc.ts";
 import { EndedEpoch } from "./ended-epoch.ts";
-import { type EpochRoot, type EpochStart, makeRoot, openRoot, readRoot, rootSteps } from "./epoch-root.ts";
+import {
+	type EpochRoot,
+	type EpochStart,
+	makeRoot,
+	openRoot,
+	readRoot,
+	rootSteps,
+	runSteps,
+	shortHash,
+} from "./epoch-root.ts";
 import { readChunks } from "./read-chunks.ts";
 import { type Accepted, type DocChange, type EpochTarget, epochTarget, take } from "./take-changes.ts";
+import { collectTombstones, tombstonesIn } from "./tombstones.ts";
+import { editsSince, reapply } from "./unsaved-edits.ts";
 
 /** A stored document: its last snapshot and the later changes, in any order. */
 export interface SavedDoc {
@@ -14,8 +25,8 @@ export interface SavedDoc {
 }
 
 /**
- * Number of roots (first changes of epochs) kept for peers that were offline. A peer that is further behind cannot
- * merge its edits automatically.
+ * Number of roots (first changes of epochs) kept for peers that were offline. A peer that is further behind
+ * replaces its copy.
  */
 const MAX_ROOTS = 16;
 
@@ -40,7 +51,8 @@ interface Epochs extends EpochTarget {
  *   bytes.
  * - An edit that is not included in the root is rebased (reapplied on top of the root), and all peers produce the same
  *   rebased change.
- * - Edits are rebased through every epoch in order, or else stay local. A peer without unsaved edits may skip epochs.
+ * - Edits are rebased through every epoch in order, or else applied again by {@link replaceWith}. A peer without unsaved
+ *   edits may skip epochs.
  * - Two different documents with the same epoch number never merge.
  * - The first few changes from the previous epoch are still accepted and rebased. Their authors rebase the others.
  * - Of two writes to a register (a map with `updated_at`), the one with the later timestamp wins, regardless of which
@@ -52,7 +64,7 @@ interface Epochs extends EpochTarget {
  * - A root can be built in steps, yielding to other work in between.
  */
 export class EpochDoc {
-	readonly #actor: string;
+	#actor: string;
 	#epochs: Epochs;
 	#growth = { changes: 0, bytes: 0 };
 
@@ -75,6 +87,11 @@ export class EpochDoc {
 		const sinceRoot = this.changesSince([this.rootHash]);
 		this.#growth = { changes: 0, bytes: 0 };
 		this.#countGrowth(sinceRoot);
+	}
+
+	/** The epoch's first change. */
+	get root(): EpochRoot {
+		return this.#epochs.root;
 	}
 
 	get epoch(): number {
@@ -113,7 +130,7 @@ export class EpochDoc {
 		return this.#epochs.doc.hasMap(path);
 	}
 
-	/** Discards earlier epochs. Peers that are more than one epoch behind can then no longer merge their own edits. */
+	/** Discards earlier epochs. Peers that are more than one epoch behind must then replace their copies. */
 	forgetEarlierEpochs(): void {
 		this.#epochs.ended?.free();
 		this.#epochs = { ...this.#epochs, roots: [this.#epochs.root.bytes], ended: undefined };
@@ -122,6 +139,16 @@ export class EpochDoc {
 	/** Whether the document contains the change with this hash. */
 	has(hash: string): boolean {
 		return this.#epochs.doc.has(hash);
+	}
+
+	/** Whether the document contains all of these heads. False if there are none. */
+	contains(heads: readonly string[]): boolean {
+		return heads.length > 0 && heads.every((hash) => this.has(hash));
+	}
+
+	/** Returns the hashes of the changes after the root that a document with these heads lacks, parents first. */
+	hashesSince(heads: readonly string[]): string[] {
+		return this.#epochs.doc.changesSince(this.#known(heads)).map(({ hash }) => hash);
 	}
 
 	/** Returns the changes that a document with these heads lacks. */
@@ -181,12 +208,19 @@ export class EpochDoc {
 
 	/** Builds the first change of the next epoch from the current state. */
 	nextRoot(state: JsonMap): EpochRoot {
-		return makeRoot(state, this.#nextStart());
+		return runSteps(this.nextRootSteps(state, false));
 	}
 
-	/** Like {@link nextRoot}, but in steps of a few ms. The last step returns the root. */
-	nextRootSteps(state: JsonMap): Generator<void, EpochRoot> {
-		return rootSteps(state, this.#nextStart());
+	/**
+	 * Like {@link nextRoot}, but in steps of a few ms. The last step returns the root.
+	 *
+	 * @param forgets Whether every copy discards the earlier epochs when this one starts.
+	 */
+	*nextRootSteps(state: JsonMap, forgets: boolean): Generator<void, EpochRoot> {
+		const { doc, root } = this.#epochs;
+		const start = this.#nextStart();
+		const tombstones = yield* collectTombstones(root.tombstones ?? [], doc.bytesSince([root.hash]));
+		return yield* rootSteps(state, { ...start, tombstones, ...(forgets && { forgets }) });
 	}
 
 	/** Starts a later epoch. Changes that are not included in its root are rebased, unless epochs are skipped. */
@@ -207,7 +241,32 @@ export class EpochDoc {
 		this.#growth = { changes: 0, bytes: 0 };
 		const { changes, problem } = this.accept(next?.rebase() ?? [], true);
 		if (problem !== undefined) throw new Error("failed to rebase edits onto the next epoch");
+		if (root.forgets) this.forgetEarlierEpochs();
 		return [{ epoch: root.epoch, hash: root.hash, bytes: root.bytes }, ...changes];
+	}
+
+	/**
+	 * Takes over the content and the history of another document, which cannot be used afterwards.
+	 *
+	 * @param saved Heads of this document. The edits after them are applied again, except to deleted entries.
+	 */
+	replaceWith(other: EpochDoc, saved: readonly string[]): void {
+		const edits = editsSince(this.#epochs.doc, this.#known(saved));
+		this.free();
+		this.#actor = other.#actor;
+		this.#epochs = other.#epochs;
+		this.#growth = other.#growth;
+		if (edits.length === 0) return;
+		const { doc, root } = this.#epochs;
+		const deleted = doc.bytesSince([root.hash]).flatMap(tombstonesIn);
+		const made = reapply(doc, edits, new Set([...(root.tombstones ?? []), ...deleted]));
+		this.#countGrowth(made.map((change) => ({ epoch: root.epoch, ...change })));
+	}
+
+	/** Frees the document's memory. It cannot be used afterwards. */
+	free(): void {
+		this.#epochs.ended?.free();
+		this.#epochs.doc.free();
 	}
 
 	/** Frees the memory that is needed only for late changes. */
@@ -229,13 +288,23 @@ export class EpochDoc {
 		return joinParts(Uint8Array.of(SNAPSHOT_VERSION), [doc.save(), before, ...roots]);
 	}
 
+	/** Returns the root's hash, and the heads that the document contains. */
+	#known(heads: readonly string[]): string[] {
+		return [...new Set([this.rootHash, ...heads])].filter((hash) => this.has(hash));
+	}
+
 	#nextStart(): EpochStart {
 		const seen = new Map<string, number>();
 		for (const { actor, seq } of this.#epochs.doc.changesSince([]))
 			seen.set(actor, Math.max(seen.get(actor) ?? 0, seq));
 		// Sorted, since the order in which changes arrived differs from peer to peer.
 		const sorted = [...seen].sort(([a], [b]) => (a < b ? -1 : 1));
-		return { epoch: this.epoch + 1, base: this.heads, seen: Object.fromEntries(sorted) };
+		return {
+			epoch: this.epoch + 1,
+			base: this.heads,
+			seen: Object.fromEntries(sorted),
+			parent: shortHash(this.rootHash),
+		};
 	}
 
 	/**

@@ -14,6 +14,12 @@ export interface EpochStart {
 	readonly base: readonly string[];
 	/** Number of each actor's changes that the state includes. */
 	readonly seen: Readonly<Record<string, number>>;
+	/** The {@link shortHash} of the previous epoch's root. Version 1.2 writes neither this field nor the following ones. */
+	readonly parent?: number | undefined;
+	/** The entries that were deleted in earlier epochs, oldest first. */
+	readonly tombstones?: readonly string[] | undefined;
+	/** Set if the earlier epochs contain erased content, so that every copy discards them. */
+	readonly forgets?: true | undefined;
 }
 
 /** The first change of an epoch, which recreates the full state. */
@@ -28,9 +34,16 @@ const made = new WeakMap<Uint8Array, EpochRoot>();
 /** Caches the documents that contain only a root, until the root's epoch starts. */
 const opened = new WeakMap<EpochRoot, AutomergeDoc>();
 
+/** Returns the first 32 bits of a root's hash, which identify its epoch in frames. */
+export const shortHash = (hash: string): number => Number.parseInt(hash.slice(0, 8), 16);
+
 /** Builds the first change of an epoch. Deterministic: the same arguments always produce the same bytes. */
 export function makeRoot(state: JsonMap, start: EpochStart): EpochRoot {
-	const steps = rootSteps(state, start);
+	return runSteps(rootSteps(state, start));
+}
+
+/** Builds a root without pauses. */
+export function runSteps(steps: Generator<void, EpochRoot>): EpochRoot {
 	for (;;) {
 		const step = steps.next();
 		if (step.done) return step.value;
@@ -38,7 +51,7 @@ export function makeRoot(state: JsonMap, start: EpochStart): EpochRoot {
 }
 
 /** Builds the first change of an epoch in steps of a few ms. The last step returns the root. */
-export function* rootSteps(state: JsonMap, { base, epoch, seen }: EpochStart): Generator<void, EpochRoot> {
+export function* rootSteps(state: JsonMap, start: EpochStart): Generator<void, EpochRoot> {
 	const doc = AutomergeDoc.create(ROOT_ACTOR);
 	for (const key of Object.keys(state).sort()) {
 		const value = state[key]!;
@@ -53,10 +66,10 @@ export function* rootSteps(state: JsonMap, { base, epoch, seen }: EpochStart): G
 		}
 	}
 	yield;
-	const hash = doc.commit(JSON.stringify({ epoch, base, seen }), state);
+	const hash = doc.commit(JSON.stringify(fieldsOf(start)), state);
 	yield;
 	const bytes = doc.lastChange;
-	const root = { base, epoch, seen, hash, bytes };
+	const root = { ...fieldsOf(start), hash, bytes };
 	made.set(bytes, root);
 	opened.set(root, doc);
 	return root;
@@ -71,8 +84,7 @@ export function readRoot(bytes: Uint8Array): EpochRoot | undefined {
 		const [change, ...others] = doc.changesSince([]);
 		const start: unknown = JSON.parse(change?.message ?? "null");
 		if (change?.actor !== ROOT_ACTOR || others.length > 0 || !isEpochStart(start)) return undefined;
-		const { base, epoch, seen } = start;
-		const root = { base, epoch, seen, hash: change.hash, bytes };
+		const root = { ...fieldsOf(start), hash: change.hash, bytes };
 		opened.set(root, doc);
 		return root;
 	} catch {
@@ -88,10 +100,16 @@ export function openRoot(root: EpochRoot): AutomergeDoc {
 	return doc;
 }
 
+/** Returns the known fields. Their order determines the bytes of the root. */
+function fieldsOf({ base, epoch, forgets, parent, seen, tombstones }: EpochStart): EpochStart {
+	return { epoch, base, seen, parent, tombstones, forgets };
+}
+
 const isEpochStart = (value: unknown): value is EpochStart =>
 	isMap(value) &&
 	Number.isSafeInteger(value.epoch) &&
 	Array.isArray(value.base) &&
 	value.base.every((hash) => typeof hash === "string") &&
 	isMap(value.seen) &&
-	Object.values(value.seen).every(Number.isSafeInteger);
+	Object.values(value.seen).every(Number.isSafeInteger) &&
+	(value.tombstones === undefined || Array.isArray(value.tombstones));

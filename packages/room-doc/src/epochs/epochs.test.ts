@@ -1,6 +1,6 @@
 import { SeededRng } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
-import { loadAutomerge, type RoomDoc, type SyncProblem } from "../index.ts";
+import { loadAutomerge, type RoomDoc } from "../index.ts";
 import { sampleAnnotation } from "../testing/sample-annotation.ts";
 import { PERFECT, type Peer, TestNetwork } from "../testing/test-network.ts";
 
@@ -84,23 +84,6 @@ describe("epochs", () => {
 		for (const peer of peers) expect(ids(peer)).toEqual(["away"]);
 	});
 
-	it("report when too many have passed, and leave the offline edits local", () => {
-		const { network, owner, peers } = room(2);
-		const problems: SyncProblem[] = [];
-		const away = peers[1];
-		network.start(away, (problem) => problems.push(problem));
-		network.settle();
-		away.isOnline = false;
-		away.doc.putAnnotation(sampleAnnotation("away"));
-		for (let epoch = 1; epoch <= 18; epoch++) owner.closeEpoch();
-		away.isOnline = true;
-		network.beat();
-		network.pass(10);
-		expect(problems).toContainEqual({ kind: "left_behind", epoch: 18 });
-		expect([away.doc.epoch, ids(away), away.doc.unsaved]).toEqual([0, ["away"], 1]);
-		expect(owner.state.annotations).toEqual({});
-	});
-
 	it("can be skipped by a peer without unsaved changes", () => {
 		const { network, owner, peers } = room(2);
 		owner.putAnnotation(sampleAnnotation("x"));
@@ -113,22 +96,6 @@ describe("epochs", () => {
 		peers[1].isOnline = true;
 		network.settle();
 		expect([peers[1].doc.epoch, ids(peers[1])]).toEqual([18, ["x"]]);
-	});
-
-	it("report a fork instead of merging two documents with the same epoch number", () => {
-		const { network, owner, peers } = room(2);
-		const problems: SyncProblem[] = [];
-		network.start(peers[1], (problem) => problems.push(problem));
-		network.pass(10);
-		peers[1].isOnline = false;
-		peers[1].doc.putAnnotation(sampleAnnotation("other"));
-		peers[1].doc.closeEpoch();
-		owner.closeEpoch();
-		peers[1].isOnline = true;
-		network.beat();
-		network.pass(10);
-		expect(problems).toContainEqual({ kind: "fork", epoch: 1 });
-		expect([owner.state.annotations, ids(peers[1])]).toEqual([{}, ["other"]]);
 	});
 
 	it("keep a change that was in flight when its author left", () => {

@@ -3,7 +3,7 @@ import type { AutomergeDoc } from "./automerge-doc.ts";
 import type { EpochRoot } from "./epoch-root.ts";
 
 /** A path that a change wrote, and the resulting value (undefined for a deletion). */
-interface Edit {
+export interface Edit {
 	readonly path: Path;
 	readonly value: Json | undefined;
 	/** Write time of the enclosing register (a map with `updated_at`), in ms. Undefined if there is none. */
@@ -111,7 +111,7 @@ export class LateEdits {
 }
 
 /** Returns a change's edits relative to its own parents. The result is the same on every peer. */
-function editsOf(doc: AutomergeDoc, parents: readonly string[], hash: string): Edit[] {
+export function editsOf(doc: AutomergeDoc, parents: readonly string[], hash: string): Edit[] {
 	const paths = new Map<string, Path>();
 	for (const { path } of doc.diff(parents, [hash])) {
 		// Lists and texts are written as one value.
@@ -137,7 +137,11 @@ function writtenAt(path: Path, read: (path: Path) => Json | undefined): number |
 	return undefined;
 }
 
-function redo(doc: AutomergeDoc, { path, value, writtenAt: then = Number.POSITIVE_INFINITY }: Edit): void {
+/** Writes an edit, unless its parent was deleted or its register has a later value. */
+export function redo(
+	doc: AutomergeDoc,
+	{ path, value, writtenAt: then = Number.POSITIVE_INFINITY }: Edit,
+): void {
 	// The parent was deleted meanwhile. It stays deleted, as it would within one epoch.
 	if (!doc.hasMap(path.slice(0, -1))) return;
 	const now = writtenAt(path, (place) => doc.read(place));

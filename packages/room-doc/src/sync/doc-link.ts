@@ -1,6 +1,6 @@
 import { initSyncState, type SyncState } from "@automerge/automerge/slim";
 import type { EpochDoc } from "../epochs/epoch-doc.ts";
-import { type EpochRoot, readRoot } from "../epochs/epoch-root.ts";
+import { type EpochRoot, readRoot, shortHash } from "../epochs/epoch-root.ts";
 import type { Accepted, DocChange } from "../epochs/take-changes.ts";
 import { type EphemeralMessage, isEphemeralMessage } from "./ephemeral-values.ts";
 import {
@@ -13,6 +13,7 @@ import {
 	type Frame,
 	MAX_FRAME_BYTES,
 } from "./frame.ts";
+import { NO_PROJECTION, type Projection, readProjection } from "./projection.ts";
 
 /**
  * The remote peer's access level. `read` may publish only ephemeral values, `write` may also change the document, and
@@ -23,18 +24,21 @@ export type Access = "read" | "write" | "lead";
 /** Whether a peer may publish an ephemeral value with this kind and id. */
 export type MayShow = (kind: string, id: string) => boolean;
 
-/** Whether the leader is known to have started an epoch with this first change, so that any peer may pass it on. */
+/**
+ * Whether the leader is known to have started an epoch with this first change, or to project these bytes at present, so
+ * that any peer may pass them on.
+ */
 export type IsAuthorisedRoot = (root: Uint8Array) => boolean;
 
 /** The reason why a frame was rejected. */
 export type Refusal = "too_large" | "unreadable";
 
 /**
- * A synchronisation problem with a peer:
+ * A synchronisation problem with a peer, from which this copy cannot recover through that peer:
  *
- * - `fork`: the peer has a different document with the same epoch. They never merge; one must be reopened.
+ * - `fork`: the peer has a different document with the same epoch. They never merge.
  * - `ahead`: the peer is in a later epoch, but is not allowed to start epochs.
- * - `left_behind`: too many epochs have passed since the last sync. The edits made since then stay local.
+ * - `left_behind`: the peer no longer has the epochs that follow this one.
  */
 export interface SyncProblem {
 	readonly kind: "fork" | "ahead" | "left_behind";
@@ -48,11 +52,15 @@ export interface LinkHost {
 	readonly isSaved: boolean;
 	/** Heads up to which this document is stored. */
 	readonly savedHeads: readonly string[];
+	readonly projection: Projection;
 	/** Announces newly applied changes. They need not be sent to `from`. */
 	grown(changes: readonly DocChange[], from?: DocLink): void;
 	begin(root: EpochRoot, from: DocLink): void;
 	/** Records that the leader has stored everything up to these heads. */
 	leaderSaved(heads: readonly string[]): void;
+	/** Attaches the link to a new document, which will replace this one. Returns false if that is impossible. */
+	recover(from: DocLink): boolean;
+	project(projection: Projection, from: DocLink): void;
 	show(message: EphemeralMessage, from: DocLink): void;
 	report(problem: SyncProblem): void;
 }
@@ -72,6 +80,9 @@ export function splitFrame(bytes: Uint8Array, count: number): Uint8Array[] {
 		encodeFrame({ ...frame, parts: frame.parts.slice(index * count, (index + 1) * count) }),
 	);
 }
+
+/** Maximum number of tracked hashes of the changes that a peer has sent since its last heads. */
+const MAX_PEER_HEADS = 1_000;
 
 const HASH = /^[0-9a-f]{64}$/;
 
@@ -110,15 +121,20 @@ function readHeads([json]: readonly Uint8Array[]): string[] {
  * - No frame exceeds the size that peers accept.
  * - Changes with missing parents are not buffered.
  * - The leader announces which changes are stored.
+ * - A copy that cannot merge with the leader's document starts a recovery.
+ * - A projection is accepted only from the leader, or with its authorisation.
  */
 export class DocLink {
-	readonly #host: LinkHost;
+	readonly access: Access;
+	#host: LinkHost;
 	readonly #send: (bytes: Uint8Array<ArrayBuffer>) => void;
-	readonly #access: Access;
 	readonly #mayShow: MayShow;
 	readonly #isAuthorisedRoot: IsAuthorisedRoot;
 	#isOpen = true;
 	#peerSaved: readonly string[] = [];
+	#peerHeads: readonly string[] = [];
+	/** The version of the peer's projection, as far as it is known. Undefined if the peer supports none. */
+	#peerProjection: string | undefined;
 	#session = 0;
 	#sync: SyncState;
 	/** Whether the sync session has progressed since the last heads arrived. */
@@ -137,7 +153,7 @@ export class DocLink {
 	) {
 		this.#host = host;
 		this.#send = send;
-		this.#access = access;
+		this.access = access;
 		this.#mayShow = mayShow;
 		this.#isAuthorisedRoot = isAuthorisedRoot;
 		this.#sync = this.#newSync();
@@ -146,6 +162,19 @@ export class DocLink {
 	/** Heads of this epoch up to which the peer has stored everything. */
 	get peerSaved(): readonly string[] {
 		return this.#peerSaved;
+	}
+
+	/** Hashes of changes of this epoch that the peer has. Empty until it has sent its heads. */
+	get peerHeads(): readonly string[] {
+		return this.#peerHeads;
+	}
+
+	/** Continues with another document, or with a replaced one. */
+	attach(host: LinkHost): void {
+		this.#host = host;
+		this.renew();
+		this.beat();
+		this.#sendSync();
 	}
 
 	close(): void {
@@ -178,6 +207,7 @@ export class DocLink {
 	/** Resets the link after a new epoch has started. */
 	renew(): void {
 		this.#peerSaved = [];
+		this.#peerHeads = [];
 		this.#hasRequested = false;
 		this.#hasSentRoots = false;
 		this.#restart(this.#session + 1);
@@ -213,18 +243,45 @@ export class DocLink {
 		this.#sendFrame("ephemeral", [encodeJson(message)]);
 	}
 
+	/** Sends the projection to a peer that has another one. */
+	sendProjection(): void {
+		const { text, version } = this.#host.projection;
+		if (this.access === "lead" || this.#peerProjection === undefined) return;
+		if (this.#peerProjection === version) return;
+		this.#peerProjection = version;
+		this.#sendFrame("projection", [new TextEncoder().encode(text)]);
+	}
+
 	#take(frame: Frame): void {
 		const { doc } = this.#host;
+		// The projection belongs to no epoch.
+		if (frame.kind === "heads") this.#compareProjections(frame.parts[1]);
 		if (frame.kind === "ephemeral") this.#takeEphemeral(frame);
+		else if (frame.kind === "projection") this.#takeProjection(frame);
 		else if (frame.kind === "root") this.#takeRoot(frame);
 		else if (frame.kind === "changes" && frame.parts.length > MAX_CHANGES) throw new Unreadable();
-		else if (frame.epoch > doc.epoch) this.#requestMissing();
+		else if (frame.epoch > doc.epoch) this.#takeEarly(frame);
 		else if (frame.epoch < doc.epoch) this.#takeLate(frame);
-		else if (frame.root !== this.#root) this.#host.report({ kind: "fork", epoch: doc.epoch });
+		else if (frame.root !== this.#root) this.#recoverOrReport(frame, "fork");
 		else if (frame.kind === "heads") this.#takeHeads(frame);
 		else if (frame.kind === "changes") this.#takeChanges(frame);
 		else if (frame.kind === "saved") this.#takeSaved(frame);
 		else this.#takeSync(frame);
+	}
+
+	/** Handles a frame from a document that cannot merge with the local one. */
+	#recoverOrReport(frame: Frame, kind: "fork" | "left_behind"): void {
+		// Another peer's document is the newer one only if it is in a later epoch, which the leader has authorised.
+		const isNewer = this.access === "write" && frame.epoch > this.#host.doc.epoch;
+		if ((this.access === "lead" || isNewer) && this.#host.recover(this)) this.#take(frame);
+		else this.#host.report({ kind, epoch: frame.epoch });
+	}
+
+	#takeProjection({ parts: [bytes] }: Frame): void {
+		if (bytes === undefined) throw new Unreadable();
+		if (!this.#isTrusted && !this.#isAuthorisedRoot(bytes)) return;
+		const projection = read(() => readProjection(new TextDecoder().decode(bytes)));
+		this.#host.project(projection, this);
 	}
 
 	#takeEphemeral({ parts }: Frame): void {
@@ -234,30 +291,50 @@ export class DocLink {
 		if (this.#mayShow(message.kind, message.id)) this.#host.show(message, this);
 	}
 
-	#takeRoot({ epoch, parts: [bytes, oldest] }: Frame): void {
+	#takeRoot(frame: Frame): void {
+		const { epoch } = frame;
+		const [bytes, oldest] = frame.parts;
 		const { doc, isSaved } = this.#host;
 		if (epoch < doc.epoch) return;
-		if (this.#access !== "lead" && (bytes === undefined || !this.#isAuthorisedRoot(bytes))) {
+		if (this.access !== "lead" && (bytes === undefined || !this.#isAuthorisedRoot(bytes))) {
 			if (epoch > doc.epoch) this.#host.report({ kind: "ahead", epoch });
 			return;
 		}
 		const root = bytes && readRoot(bytes);
 		if (root?.epoch !== epoch) throw new Unreadable();
 		if (epoch === doc.epoch) {
-			if (root.hash !== doc.rootHash) this.#host.report({ kind: "fork", epoch });
+			if (root.hash !== doc.rootHash) this.#recoverOrReport(frame, "fork");
+			return;
+		}
+		if (epoch === doc.epoch + 1) {
+			// After a restore, the leader's next epoch may follow another one than the local copy is in.
+			if ((root.parent ?? this.#root) === this.#root) this.#host.begin(root, this);
+			else this.#recoverOrReport(frame, "fork");
 			return;
 		}
 		// Edits must pass through every epoch in order. If an epoch were skipped, a value that was rebased into it and then
 		// deleted could reappear.
-		if (epoch === doc.epoch + 1 || isSaved) this.#host.begin(root, this);
-		else if (read(() => decodeNumber(oldest!)) > doc.epoch + 1)
-			this.#host.report({ kind: "left_behind", epoch });
+		if (isSaved) this.#host.begin(root, this);
+		else if (read(() => decodeNumber(oldest!)) > doc.epoch + 1) this.#recoverOrReport(frame, "left_behind");
+	}
+
+	/** Handles a frame from a later epoch: requests the missing roots. */
+	#takeEarly({ kind }: Frame): void {
+		// A client need not send heartbeats, so each one of the leader repeats a request that was lost.
+		if (kind === "heads" && this.access === "lead") this.#hasRequested = false;
+		this.#requestMissing();
 	}
 
 	/** Handles a frame from an earlier epoch: rebases the peer's changes and sends it the missing roots. */
-	#takeLate({ epoch, kind, parts }: Frame): void {
+	#takeLate(frame: Frame): void {
+		const { epoch, kind, parts } = frame;
 		const { doc } = this.#host;
-		if (kind === "changes" && epoch === doc.epoch - 1 && this.#access !== "read")
+		// The leader was restored from a backup.
+		if (kind === "heads" && this.access === "lead" && this.#host.recover(this)) {
+			this.#take(frame);
+			return;
+		}
+		if (kind === "changes" && epoch === doc.epoch - 1 && this.access !== "read")
 			this.#forward(doc.acceptLate(parts, this.#isTrusted));
 		if (this.#hasSentRoots) return;
 		this.#hasSentRoots = true;
@@ -269,20 +346,37 @@ export class DocLink {
 
 	#takeHeads({ parts }: Frame): void {
 		const heads = readHeads(parts);
-		if (String(heads) === String(this.#host.doc.heads)) return;
+		this.#peerHeads = heads;
+		if (String(heads) === String(this.#host.doc.heads)) {
+			// The heads request a lost projection, also for a client that sends no heartbeats.
+			const { version } = this.#host.projection;
+			if (this.access === "lead" && (this.#peerProjection ?? version) !== version) this.#sendHeads();
+			return;
+		}
 		if (!this.#isMoving) this.#restart(this.#session + 1);
 		this.#isMoving = false;
 		this.#sendSync();
 	}
 
+	#compareProjections(version: Uint8Array | undefined): void {
+		this.#peerProjection = version && String(read(() => decodeJson(version)));
+		// A leader of version 1.2 would never update the projection.
+		if (version === undefined && this.access === "lead") this.#host.project(NO_PROJECTION, this);
+		this.sendProjection();
+	}
+
 	#takeChanges({ parts }: Frame): void {
-		if (this.#access !== "read") this.#forward(this.#host.doc.accept(parts, this.#isTrusted), this);
+		if (this.access === "read") return;
+		const accepted = this.#host.doc.accept(parts, this.#isTrusted);
+		const hashes = accepted.changes.map(({ hash }) => hash);
+		if (this.#peerHeads.length > 0) this.#peerHeads = [...this.#peerHeads, ...hashes].slice(-MAX_PEER_HEADS);
+		this.#forward(accepted, this);
 	}
 
 	#takeSaved({ parts }: Frame): void {
 		const heads = readHeads(parts);
 		this.#peerSaved = heads;
-		if (this.#access === "lead") this.#host.leaderSaved(heads);
+		if (this.access === "lead") this.#host.leaderSaved(heads);
 	}
 
 	#takeSync({ parts: [number, message] }: Frame): void {
@@ -303,7 +397,7 @@ export class DocLink {
 
 	/** The leader's changes are not validated, because it could start an epoch with any content anyway. */
 	get #isTrusted(): boolean {
-		return this.#access === "lead";
+		return this.access === "lead";
 	}
 
 	/** Sends the local heads, to which the peer responds with the missing changes. */
@@ -321,11 +415,12 @@ export class DocLink {
 
 	/** For a read-only peer, the sync protocol itself ignores incoming changes. */
 	#newSync(): SyncState {
-		return initSyncState({ readOnly: this.#access === "read" });
+		return initSyncState({ readOnly: this.access === "read" });
 	}
 
 	#sendHeads(): void {
-		this.#sendFrame("heads", [encodeJson(this.#host.doc.heads)]);
+		const { doc, projection } = this.#host;
+		this.#sendFrame("heads", [encodeJson(doc.heads), encodeJson(projection.version)]);
 	}
 
 	#sendSync(): void {
@@ -340,6 +435,6 @@ export class DocLink {
 	}
 
 	get #root(): number {
-		return Number.parseInt(this.#host.doc.rootHash.slice(0, 8), 16);
+		return shortHash(this.#host.doc.rootHash);
 	}
 }

@@ -12,7 +12,7 @@ const MAX_NESTED_BYTES = 65_536;
 /** Incremented when the frame format changes, and when a new Automerge version encodes the same change differently. */
 const FORMAT = 1;
 
-const KINDS = ["heads", "changes", "sync", "root", "saved", "ephemeral"] as const;
+const KINDS = ["heads", "changes", "sync", "root", "saved", "ephemeral", "projection"] as const;
 
 /** Header size: format, kind, epoch and the first 32 bits of the root's hash. */
 const HEAD_BYTES = 10;
@@ -20,12 +20,13 @@ const HEAD_BYTES = 10;
 /**
  * A message between peers:
  *
- * - `heads`: the hashes of the document's heads.
+ * - `heads`: the hashes of the document's heads, and the version of the sender's projection. Version 1.2 omits the latter.
  * - `changes`: changes, parents first.
  * - `sync`: a 32-bit session number and a message of Automerge's sync protocol. Its changes are sent before it.
  * - `root`: the epoch's first change, and the 32-bit number of the oldest epoch whose root the sender still has.
  * - `saved`: the heads up to which the sender has stored everything.
  * - `ephemeral`: an ephemeral message as JSON.
+ * - `projection`: the leader's projection as JSON. Only peers that announce a version of it accept this kind.
  */
 export interface Frame {
 	readonly kind: (typeof KINDS)[number];

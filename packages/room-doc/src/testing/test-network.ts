@@ -1,5 +1,5 @@
 import type { SeededRng } from "@sensocto/testkit";
-import type { Access, DocChange, Link, SyncProblem } from "../index.ts";
+import type { Access, DocChange, LeaderRecord, Link, SyncProblem } from "../index.ts";
 import { RoomDoc } from "../index.ts";
 
 interface Frame {
@@ -30,6 +30,8 @@ export class Peer {
 	isOnline = true;
 	snapshot: Uint8Array | undefined;
 	changes: DocChange[] = [];
+	leaderRecord: LeaderRecord | undefined;
+	isReadOnly = false;
 
 	constructor(name: number) {
 		this.name = name;
@@ -61,11 +63,22 @@ export class TestNetwork {
 
 	/** Reopens a peer's document from its store. */
 	start(peer: Peer, report: (problem: SyncProblem) => void = () => {}): void {
-		const { changes, snapshot } = peer;
+		const { changes, leaderRecord, snapshot } = peer;
 		const session = Array.from({ length: 4 }, () => this.#rng.uint32().toString(16).padStart(8, "0")).join(
 			"",
 		);
-		peer.doc = new RoomDoc({ session, now: () => this.#now, saved: { changes, snapshot }, report });
+		peer.doc = new RoomDoc({
+			session,
+			now: () => this.#now,
+			saved: { changes, snapshot },
+			leaderRecord,
+			isReadOnly: () => peer.isReadOnly,
+			report,
+		});
+		peer.doc.onReplaced(() => this.compact(peer));
+		peer.doc.onLeaderRecord(() => {
+			peer.leaderRecord = peer.doc.leaderRecord;
+		});
 		peer.doc.onChanges((fresh) => peer.changes.push(...fresh));
 		for (const other of this.peers) if (other !== peer && other.doc !== undefined) this.#connect(peer, other);
 	}
@@ -118,7 +131,8 @@ export class TestNetwork {
 			[b, a],
 		] as const) {
 			from.links.get(to)?.close();
-			const access: Access = to.name === 0 ? "lead" : "write";
+			const rights: Access = to.isReadOnly ? "read" : "write";
+			const access = to.name === 0 ? "lead" : rights;
 			from.links.set(
 				to,
 				from.doc.connect((bytes) => this.#post(from, to, bytes), access),

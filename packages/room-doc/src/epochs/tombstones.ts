@@ -1,0 +1,36 @@
+import * as A from "@automerge/automerge/slim";
+import { digest } from "../digest.ts";
+
+/** Maximum number of tombstones in the first change of an epoch. The oldest are dropped first. */
+const MAX_TOMBSTONES = 2_048;
+
+/** Number of changes that are decoded per step. */
+const CHANGES_PER_STEP = 16;
+
+/** Returns the value that records the deletion of an entry. It reveals nothing about the entry. */
+export const tombstoneOf = (key: string): string => digest(key, 10);
+
+/** Returns the tombstones of the keys that a change deletes. */
+export function tombstonesIn(change: Uint8Array): string[] {
+	try {
+		const { ops } = A.decodeChange(change);
+		return ops.flatMap(({ action, key }) => (action === "del" && key !== undefined ? tombstoneOf(key) : []));
+	} catch {
+		// Automerge cannot decode some huge numbers that it has written. Such a change must not block the next epoch.
+		return [];
+	}
+}
+
+/** Adds the deletions of an epoch's changes to the earlier tombstones, in steps of a few ms. */
+export function* collectTombstones(
+	earlier: readonly string[],
+	changes: readonly Uint8Array[],
+): Generator<void, string[]> {
+	const added = new Set<string>();
+	for (const [index, change] of changes.entries()) {
+		if (index % CHANGES_PER_STEP === 0) yield;
+		for (const tombstone of tombstonesIn(change)) added.add(tombstone);
+	}
+	// Sorted, since the order in which changes arrived differs from peer to peer.
+	return [...earlier.filter((each) => !added.has(each)), ...[...added].sort()].slice(-MAX_TOMBSTONES);
+}
