@@ -93,11 +93,12 @@ export async function checkRooms(world: World, name: string, listener: Listener)
 				.flatMap(([text, { kind }]) => (kind === "note" ? text : []))
 				.sort();
 		expect(texts(body.annotations), "annotations").toEqual(notes.map(([text]) => text).sort());
-		const { doc } = listener.documents.get(`doc:${id}`)!;
+		const inDocument = async () => {
+			const doc = await listener.document(id);
+			return doc.isCurrent && texts(Object.values(doc.state.annotations));
+		};
 		const shared = notes.filter(([, { audience, sensor }]) => audience === "room" && sensor === undefined);
-		await expect
-			.poll(() => doc.isCurrent && texts(Object.values(doc.state.annotations)), WITHIN)
-			.toEqual(expect.arrayContaining(shared.map(([text]) => text)));
+		await expect.poll(inDocument, WITHIN).toEqual(expect.arrayContaining(shared.map(([text]) => text)));
 	}
 	// A group has no offline members, and the earlier checks can take minutes on a busy machine.
 	await world.feedRespiration();

@@ -110,7 +110,12 @@ export class Listener {
 	async #join(topic: string, sensors: readonly string[]): Promise<void> {
 		if (topic.startsWith("doc:") && !this.documents.has(topic))
 			this.documents.set(topic, documentOver(this.socket, topic));
+		const { all } = this.socket.received;
+		const before = all.length;
 		if ("error" in (await push(this.socket, topic, "phx_join", JOIN))) return;
+		// The server can close the channel in the same packet as it replies, and so before this function continues.
+		const last = all.slice(before).findLast((each) => each.topic === topic && each.event.startsWith("phx_"));
+		if (last?.event !== "phx_reply") return await this.#join(topic, sensors);
 		this.#joined.add(topic);
 		this.documents.get(topic)?.start();
 		if (topic !== "viewer:model") return;
@@ -118,6 +123,13 @@ export class Listener {
 		await push(this.socket, topic, "subscribe", { subscriptions, seed_ms: 3_600_000 });
 		await push(this.socket, topic, "synchrony", { kinds: ["respiration"] });
 		await push(this.socket, topic, "scene", { every_ms: 1_000 });
+	}
+
+	/** Returns the copy of a room's document. Like a real client, it joins again if the server has closed the channel. */
+	async document(roomId: string): Promise<RoomDoc> {
+		const topic = `doc:${roomId}`;
+		if (!this.#joined.has(topic)) await this.#join(topic, []);
+		return this.documents.get(topic)!.doc;
 	}
 
 	payloads(event: string): Answer["body"][] {
