@@ -2,8 +2,8 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
 import type { Annotation, RoomView } from "@sensocto/protocol";
-import { EpochDoc } from "../packages/room-doc/src/epochs/epoch-doc.ts";
-import { loadAutomerge } from "../packages/room-doc/src/load-automerge.ts";
+import { loadAutomerge, RoomDoc } from "../packages/room-doc/src/index.ts";
+import { sampleAnnotation } from "../packages/room-doc/src/testing/sample-annotation.ts";
 import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -242,7 +242,7 @@ test("an annotation about a sensor is shown live, and keeps its text while the s
 	expect(await stored(platform, room)).toEqual(["for everyone"]);
 });
 
-test("a local copy that cannot merge with the server's document is discarded", async ({
+test("a local copy that cannot merge takes the server's content, and keeps its unsaved annotations", async ({
 	browser,
 	platform,
 }) => {
@@ -250,32 +250,38 @@ test("a local copy that cannot merge with the server's document is discarded", a
 	const page = await enter(browser, platform, room);
 	await mark(page, "first");
 	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
-	// Simulate a server that lost its data and recreated the document.
-	const snapshot = [...new EpochDoc("a".repeat(32), { annotations: { x: 1 } }).save()];
+	await page.waitForFunction(async () => (await caches.match("/")) !== undefined);
+	await platform.halt("SIGKILL");
+	await expect(page.getByTestId("connection-banner")).toBeVisible();
+	// A copy in a later epoch is what a browser has after the server was restored from a backup.
+	const later = new RoomDoc({ session: "a".repeat(32), now: Date.now });
+	later.putAnnotation({ ...sampleAnnotation("lost"), at: Date.now(), data: { text: "lost" } });
+	later.closeEpoch();
+	const snapshot = [...later.snapshot()];
 	await page.evaluate(async (bytes) => {
 		const opening = indexedDB.open("sensocto-documents");
 		await new Promise((resolve) => opening.addEventListener("success", resolve));
 		const transaction = opening.result.transaction(["documents", "changes"], "readwrite");
 		const documents = transaction.objectStore("documents");
 		documents.getAll().addEventListener("success", ({ target }) => {
-			const [document] = (target as IDBRequest<object[]>).result;
+			const document = (target as IDBRequest<object[]>).result.find((each) => "snapshot" in each);
 			documents.put({ ...document, snapshot: Uint8Array.from(bytes) });
 			transaction.objectStore("changes").clear();
 		});
 		await new Promise((resolve) => transaction.addEventListener("complete", resolve));
 	}, snapshot);
-	const isGivenUp = () =>
-		page.evaluate(async () => {
-			const opening = indexedDB.open("sensocto-documents");
-			await new Promise((resolve) => opening.addEventListener("success", resolve));
-			const count = opening.result.transaction("documents").objectStore("documents").count();
-			await new Promise((resolve) => count.addEventListener("success", resolve));
-			return count.result === 0;
-		});
 	await page.reload();
-	await expect.poll(isGivenUp).toBe(true);
-	await mark(page, "second");
-	await page.reload();
+	await expect(page.getByTestId("marked")).toContainText(["lost"]);
+	await mark(page, "offline");
+	await platform.launch();
+	await expect.poll(() => stored(platform, room), { timeout: 30_000 }).toEqual(["first", "offline"]);
 	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
-	await expect(page.getByTestId("marked")).toHaveCount(2);
+	await expect(page.getByTestId("marked")).toContainText([/first|offline/, /first|offline/]);
+
+	// The browser has stored the new copy.
+	await platform.halt("SIGKILL");
+	await page.reload();
+	await expect(page.getByTestId("marked")).toHaveText([/first|offline/, /first|offline/]);
+	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
+	await platform.launch();
 });

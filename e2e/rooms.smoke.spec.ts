@@ -114,13 +114,16 @@ test("a guest joins a new room by link, sees live signals and is removed", async
 		);
 	});
 	await page.reload();
-	const leader = { state: "away", ticket_expires_at: 1_800_000_000 };
+	const room = { description: null, members: { ada: { role: "owner", joined_at: 0 } }, sensor_ids: ["belt"] };
+	const leader = { state: "away", ticket_expires_at: 1_800_000_000, room };
 	await page.route("**/leader", (route) => route.fulfill({ json: { leader } }));
 	await page.getByTestId("join-ticket").click();
 	await expect(page.getByTestId("leader-note")).toContainText("You are a viewer in this room");
 	await expect(page.getByTestId("bring")).toBeVisible();
 	await expect(page.getByTestId("mark")).toBeHidden();
 	await expect(page.getByTestId("leader-note")).toContainText("cannot be reached");
+	await page.getByText("On the home server: 1 member, 1 sensor").click();
+	await expect(page.getByTestId("home-room").getByText("belt")).toBeVisible();
 	expect(await graveFindings(page)).toEqual([]);
 	leader.state = "expired";
 	await expect(page.getByTestId("leader-note")).toContainText("no longer synced");

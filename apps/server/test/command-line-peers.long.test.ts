@@ -205,21 +205,25 @@ describe.skipIf(problem !== undefined)(
 			await kill(follower);
 			await home.rig.start();
 			await prints(watcher, /home server is connected/);
-			outdated.edit((doc) => doc.closeEpoch());
+			outdated.edit((doc) => {
+				doc.closeEpoch();
+				annotate("unsaved")(doc);
+			});
 			const restarting = await outdated.start();
 
 			ann.ticket = (
 				await home.api("GET", `/api/rooms/${home.id}/ticket?include_secret=true&expires_in=999`)
 			).web_url;
 			follower = await ann.start();
-			const expected = ["after the reader", "at the start", "on a full disk", "without a server"];
+			const expected = ["after the reader", "at the start", "on a full disk", "unsaved", "without a server"];
 			await expect.poll(() => home.notes(), { timeout: WAIT_MS }).toEqual(expected);
 
 			const [item] = ann.read().items("media");
 			expect(ann.files).toHaveLength(1);
 			await control({ do: "remove", item_id: item!.id });
 			await until("the deletion of the copy", () => ann.files.length === 0);
-			await prints(restarting, /cannot be merged.*without a server/s);
+			await prints(restarting, /cannot be merged/);
+			await prints(restarting, /without a server/);
 		});
 	},
 );

@@ -4,6 +4,7 @@ import { type DocChange, loadAutomerge, namesSensor } from "@sensocto/room-doc";
 import { BUSY, CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { LoopbackNetwork, networkProblem } from "../src/storage/iroh/testing/loopback-network.ts";
+import { Caller } from "./harness/access-fixture.ts";
 import { CrashRig } from "./harness/crash-rig.ts";
 import { DocumentPage } from "./harness/document-page.ts";
 
@@ -141,11 +142,15 @@ describe.skipIf(problem !== undefined)(
 			await waitUntil(async () => (await nameHere()) === "Breath and pulse", {
 				what: "the new name on both",
 			});
+			await expect.poll(async () => (await leader()).room.name).toBe("Breath and pulse");
 			await expect(ask(bob!, "PATCH", `/api/rooms/${here.id}`, { name: "Mine" })).rejects.toThrow(
 				"led_elsewhere",
 			);
 			await ann!.killServer();
 			await waitUntil(async () => (await leader()).state === "away", { what: "that the leader is missed" });
+			expect((await leader()).room).toMatchObject({ name: "Breath and pulse" });
+			const { checks } = await ask(bob!, "GET", "/api/admin/checks");
+			expect(checks).toContainEqual(expect.objectContaining({ id: "rooms", status: "notice" }));
 			const copied = uploads.map(async (url) => (await fetch(`${bob!.url}${url}`)).text());
 			expect(await Promise.all(copied)).toEqual(uploads.map((url) => soundOf(url.split("/").at(-2)!)));
 			await note(bob!, here, "alone");
@@ -193,6 +198,44 @@ describe.skipIf(problem !== undefined)(
 				what: "all in the new room",
 			});
 			expect(await notes(ann!, there)).toEqual(all);
+		});
+
+		it("shows the home server's members and sensors on the copy, until they are withdrawn or erased", async () => {
+			const { room: there } = await ask(ann!, "POST", "/api/rooms", {
+				name: "Choir",
+				description: "Tuesdays",
+			});
+			await ask(ann!, "POST", "/api/sensors/belt/data", { heartrate: 70 });
+			await ask(ann!, "POST", `/api/rooms/${there.id}/sensors/belt`, {});
+			const guest = new Caller(
+				ann!.server,
+				(await ask(ann!, "POST", "/api/auth/guest", { name: "Cy" })).token,
+			);
+			await guest.ok("POST", "/api/rooms/join", { code: there.join_code });
+			const { room: here } = await ask(bob!, "POST", "/api/rooms/join-ticket", {
+				ticket: await linkTo(there),
+			});
+			const projected = async () => (await ask(bob!, "GET", `/api/rooms/${here.id}/leader`)).leader.room;
+			const room = await waitUntil(projected, { what: "the projected room" });
+			expect(room).toMatchObject({ id: there.id, description: "Tuesdays", sensor_ids: ["belt"] });
+			expect(Object.values(room.members)).toEqual(
+				["owner", "member"].map((role) => ({ role, joined_at: expect.any(Number) })),
+			);
+			expect(JSON.stringify(room)).not.toContain(there.join_code);
+
+			const sensorsBecome = (ids: string[]) =>
+				expect.poll(async () => (await projected()).sensor_ids).toEqual(ids);
+			await ask(ann!, "PATCH", `/api/rooms/${there.id}`, { live_audience: "hosts" });
+			await sensorsBecome([]);
+			await ask(ann!, "PATCH", `/api/rooms/${there.id}`, { live_audience: "everyone" });
+			await sensorsBecome(["belt"]);
+			await ask(ann!, "DELETE", `/api/sensors/belt/rooms/${there.id}`);
+			await sensorsBecome([]);
+			await guest.ok("POST", "/api/me/forget", {});
+			await expect.poll(async () => Object.keys((await projected()).members)).toEqual([there.owner_id]);
+			const page = await new DocumentPage(bob!.url, here.id).join();
+			onTestFinished(() => page.close());
+			await expect.poll(() => page.doc.state.room).toEqual(await projected());
 		});
 
 		it("applies the home server's control to the other server, and moves annotations about sensors out on both", async () => {

@@ -89,6 +89,18 @@ export function isSharedLive(person: Person, sensor: SensorResource): boolean {
 	);
 }
 
+/**
+ * Whether everyone who can see a room sees a sensor live through that room's grant. This includes a viewer who joins
+ * with a ticket and, in a public room, a stranger.
+ */
+export function isSharedWithAllReaders(sensor: SensorResource, room: RoomResource): boolean {
+	// A replay or a computed sensor also needs access to its sources.
+	if (sensor.original !== undefined || sensor.inputs !== undefined) return false;
+	const [, sharing] = usableSharing(sensor).find(([{ id }]) => id === room.id) ?? [];
+	if (sharing === undefined || !isActive(sharing) || openGrant(sharing) === undefined) return false;
+	return effectiveTerms(room, sharing.terms).live === (room.isPublic ? "public" : "members");
+}
+
 /** Returns the grants that let a person read a sensor's history. */
 export function grantsFor(person: Person, sensor: SensorResource): Grant[] {
 	const ofRooms = usableSharing(sensor).flatMap(([room, { grants, terms }]) =>

@@ -28,6 +28,7 @@ const NO_WRITER =
 
 const STATUS_TEXTS: Readonly<Record<PeerStatus, string>> = {
 	home: "The room's home server is connected.",
+	stalled: "The room's home server is reachable, but has not confirmed the synchronisation.",
 	refused:
 		"The room's home server does not accept the ticket. Unless the server is still starting, the ticket has expired or been revoked.",
 	peers: "The room's home server is not connected. Synchronising with the other peers.",
@@ -86,7 +87,7 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 			console.error(problem);
 			return 1;
 		}
-		if (values.fetch.length === 0) node.withDocument((doc) => printContent(doc, values.json));
+		if (values.fetch.length === 0) printContent(node.doc, values.json);
 		if (isFollowing) {
 			// Other peers request no files from a read-only peer.
 			if (ticket.rights === "write") node.copyFiles();
@@ -104,7 +105,7 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 
 /** Returns the reason why a peer that no node has responded to cannot continue, or undefined if it can. */
 function startProblem(node: PeerNode, isWriting: boolean): string | undefined {
-	if (node.status === "home" || node.status === "refused") return NO_RESPONSE;
+	if (node.status !== "peers" && node.status !== "alone") return NO_RESPONSE;
 	if (!node.isListed) return `${NO_RESPONSE}\n${NOT_LISTED}`;
 	return isWriting ? NO_WRITER : undefined;
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import path from "node:path";
-import { RoomDoc } from "@sensocto/room-doc";
+import { type LeaderRecord, RoomDoc } from "@sensocto/room-doc";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 import type { PeerFolders } from "./peer-folder.ts";
@@ -10,28 +10,34 @@ import type { PeerFolders } from "./peer-folder.ts";
  * The copy of a room's document that `sensocto peer` stores on disk.
  *
  * 1. Changes are announced as stored only when they survive a kill or a power cut.
- * 2. A copy that cannot be used is renamed, not deleted.
+ * 2. A copy that cannot be read is renamed, not deleted.
  */
 export class PeerDocument {
+	readonly doc: RoomDoc;
 	readonly #file: string;
+	readonly #recordFile: string;
 	readonly #isTemporary: boolean;
-	readonly #write = coalesce(() => this.#writeSnapshot());
-	#doc!: RoomDoc;
+	readonly #write = coalesce(() => this.#writeFiles());
 	#stored = Promise.resolve(false);
 	#hasFailed = false;
+	/** The heads and the leader record that the files contain. */
+	readonly #written = { heads: "", record: "" };
+	#replacements = 0;
 
-	constructor({ copy, isTemporary }: Pick<PeerFolders, "copy" | "isTemporary">) {
+	constructor({ copy, isTemporary }: Pick<PeerFolders, "copy" | "isTemporary">, isReadOnly: boolean) {
 		this.#file = path.join(copy, "document");
+		this.#recordFile = path.join(copy, "leader-record");
 		this.#isTemporary = isTemporary;
-		try {
-			this.#open(existsSync(this.#file) ? readFileSync(this.#file) : undefined);
-		} catch (error) {
-			this.discard(`is unreadable (${(error as Error).message})`);
-		}
-	}
-
-	get doc(): RoomDoc {
-		return this.#doc;
+		this.doc = this.#open(isReadOnly);
+		this.doc.onChanges(() => this.#store());
+		this.doc.onLeaderRecord(() => this.#store());
+		this.doc.onReplaced(() => {
+			this.#replacements += 1;
+			console.error(
+				"The stored copy of the room cannot be merged, because it is too old or the home server was restored. This peer continues with the room's current content and its own unsaved changes.",
+			);
+		});
+		this.#store();
 	}
 
 	/** Resolves to whether all changes so far are stored. Never rejects. */
@@ -46,31 +52,45 @@ export class PeerDocument {
 		if (this.#hasFailed) this.#store();
 	}
 
-	/** Replaces {@link doc} with an empty document. @param problem Completes "The stored copy of the room …". */
-	discard(problem: string): void {
-		const old = `${this.#file}.old`;
-		if (existsSync(this.#file)) renameSync(this.#file, old);
-		console.error(
-			`The stored copy of the room ${problem}. This peer starts again from the room's current content, without any changes that only this copy had. The copy is now ${old}.`,
-		);
-		this.#open(undefined);
+	#open(isReadOnly: boolean): RoomDoc {
+		const options = { session: randomBytes(16).toString("hex"), now: Date.now, isReadOnly: () => isReadOnly };
+		try {
+			const snapshot = existsSync(this.#file) ? readFileSync(this.#file) : undefined;
+			return new RoomDoc({ ...options, saved: { snapshot }, leaderRecord: this.#readRecord() });
+		} catch (error) {
+			const old = `${this.#file}.old`;
+			if (existsSync(this.#file)) renameSync(this.#file, old);
+			console.error(
+				`The stored copy of the room is unreadable (${(error as Error).message}). This peer starts again from the room's current content, without any changes that only this copy had. The copy is now ${old}.`,
+			);
+			return new RoomDoc(options);
+		}
 	}
 
-	#open(snapshot: Uint8Array | undefined): void {
-		this.#doc = new RoomDoc({ session: randomBytes(16).toString("hex"), now: Date.now, saved: { snapshot } });
-		this.#doc.onChanges(() => this.#store());
-		this.#store();
+	#readRecord(): LeaderRecord | undefined {
+		try {
+			return JSON.parse(readFileSync(this.#recordFile, "utf8"));
+		} catch {
+			// The file is missing or damaged. All changes count as unsaved until the home server confirms them.
+			return undefined;
+		}
 	}
 
 	#store(): void {
 		if (!this.#isTemporary) this.#stored = this.#write();
 	}
 
-	async #writeSnapshot(): Promise<boolean> {
-		const doc = this.#doc;
+	async #writeFiles(): Promise<boolean> {
+		const { doc } = this;
 		const { heads } = doc;
+		const record = JSON.stringify(doc.leaderRecord);
+		const replacements = this.#replacements;
 		try {
-			await spillFiles.replace(this.#file, [Buffer.from(doc.snapshot())]);
+			if (String(heads) !== this.#written.heads)
+				await spillFiles.replace(this.#file, [Buffer.from(doc.snapshot())]);
+			this.#written.heads = String(heads);
+			if (record !== this.#written.record) await spillFiles.replace(this.#recordFile, [Buffer.from(record)]);
+			this.#written.record = record;
 		} catch (error) {
 			if (!this.#hasFailed)
 				console.error(
@@ -80,7 +100,7 @@ export class PeerDocument {
 			return false;
 		}
 		this.#hasFailed = false;
-		doc.announceSaved(heads);
+		if (replacements === this.#replacements) doc.announceSaved(heads);
 		return true;
 	}
 }

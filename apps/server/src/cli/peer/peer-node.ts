@@ -1,6 +1,5 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { ListenerSet } from "@sensocto/protocol";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import { type Scope, Supervisor, systemClock } from "@sensocto/supervision";
 import { type DownloadTarget, FileDownloader, sourcesOf } from "../../domain/rooms/files/file-downloader.ts";
@@ -26,12 +25,6 @@ const BEAT_MS = 10_000;
 /** Time for which only the home server counts after the start, in ms. A nearby peer often connects before it. */
 const HOME_FIRST_MS = 2_000;
 
-/** A connected home server that sends no frame for this long has ended the synchronisation, in ms. */
-const HOME_SILENT_MS = 2.5 * BEAT_MS;
-
-/** Number of consecutive heartbeats with only frames that do not match the local copy, after which it is discarded. */
-const MISMATCHED_BEATS = 2;
-
 const log = {
 	debug: () => {},
 	info: () => {},
@@ -43,11 +36,12 @@ const log = {
  * The nodes with which a peer synchronises.
  *
  * - `home`: the home server, and any other peers.
- * - `refused`: the home server is reachable, but does not accept the ticket.
+ * - `stalled`: the home server is reachable, but does not confirm the synchronisation.
+ * - `refused`: the ticket has expired, or the home server does not accept it.
  * - `peers`: only other peers, of which at least one has write access.
  * - `alone`: no node that could send changes.
  */
-export type PeerStatus = "home" | "refused" | "peers" | "alone";
+export type PeerStatus = "home" | "stalled" | "refused" | "peers" | "alone";
 
 /** The Iroh node of `sensocto peer`. It exchanges a room's document and files with the home server and the other peers. */
 export class PeerNode {
@@ -56,7 +50,6 @@ export class PeerNode {
 	readonly #copy: PeerDocument;
 	readonly #files: PeerFileCopies;
 	readonly #held = new HeldTickets();
-	readonly #replacements = new ListenerSet();
 	readonly #connection: IrohConnectionManager;
 	readonly #mesh: TopicMesh;
 	readonly #supervisor: Supervisor;
@@ -64,16 +57,14 @@ export class PeerNode {
 	#peers: DocumentPeers | undefined;
 	#storingList: Promise<void> = Promise.resolve();
 	#copyingFiles: Promise<unknown> = Promise.resolve();
-	/** Monotonic times, in ms. */
+	/** Monotonic time, in ms. */
 	#upAt = Number.POSITIVE_INFINITY;
-	#homeFrameAt = Number.NEGATIVE_INFINITY;
-	#mismatchedBeats = 0;
 
 	/** @param maxFileBytes Maximum total size of the files that {@link copyFiles} stores. */
 	constructor(ticket: RoomTicket, folders: PeerFolders, maxFileBytes: number) {
 		this.#ticket = ticket;
 		this.#listFile = path.join(folders.node, "peer-list");
-		this.#copy = new PeerDocument(folders);
+		this.#copy = new PeerDocument(folders, ticket.rights === "read");
 		this.#files = new PeerFileCopies(folders.copy, maxFileBytes);
 		this.#connection = new IrohConnectionManager({
 			clock: systemClock,
@@ -104,15 +95,15 @@ export class PeerNode {
 		]);
 	}
 
-	/** The room's document. It is replaced if it cannot be merged with that of the home server. */
 	get doc(): RoomDoc {
 		return this.#copy.doc;
 	}
 
 	get status(): PeerStatus {
-		if (this.#mesh.isRefused(this.#ticket.gossip_topic, leaderOf(this.#ticket))) return "refused";
-		if (this.#hasHome)
-			return systemClock.monotonic() - this.#homeFrameAt < HOME_SILENT_MS ? "home" : "refused";
+		const state = this.#peers?.status.state ?? "away";
+		if (state === "connected") return "home";
+		if (state === "stalled") return "stalled";
+		if (state !== "away") return "refused";
 		return (this.#peers?.writers.length ?? 0) > 0 ? "peers" : "alone";
 	}
 
@@ -152,12 +143,6 @@ export class PeerNode {
 		return this.#copy.stored();
 	}
 
-	/** Calls `open` with the document, and with each document that replaces it. */
-	withDocument(open: (doc: RoomDoc) => void): void {
-		open(this.doc);
-		this.#replacements.add(() => open(this.doc));
-	}
-
 	/** Stores the room's uploads and recordings from now on, so that the other peers can fetch them here. */
 	copyFiles(): void {
 		const { signal } = this.#stopping;
@@ -173,12 +158,10 @@ export class PeerNode {
 				console.error(`Failed to update the room's files: ${error.message}`),
 			);
 		};
-		this.withDocument((doc) =>
-			doc.subscribe(([part, field]) => {
-				const isPlaylist = LISTS.some((list) => list === part) && field === "items";
-				if (isPlaylist || part === "recordings") schedule();
-			}),
-		);
+		this.doc.subscribe(([part, field]) => {
+			const isPlaylist = LISTS.some((list) => list === part) && field === "items";
+			if (isPlaylist || part === "recordings") schedule();
+		});
 		const timer = setInterval(schedule, BEAT_MS);
 		signal.addEventListener("abort", () => clearInterval(timer));
 		schedule();
@@ -247,19 +230,9 @@ export class PeerNode {
 	}
 
 	#synchronise(scope: Scope): void {
-		this.#connect();
+		const services = { clock: systemClock, held: this.#held, mesh: this.#mesh, node: this.#connection };
 		scope.defer(() => this.#peers?.close());
 		scope.every(BEAT_MS, () => this.#beat());
-	}
-
-	#connect(): void {
-		const services = { clock: systemClock, held: this.#held, mesh: this.#mesh, node: this.#connection };
-		this.#peers?.close();
-		this.#mismatchedBeats = 0;
-		// The document accepts the home server's heads only if both copies have the same epoch.
-		this.doc.onSaved(() => {
-			this.#mismatchedBeats = -1;
-		});
 		this.#peers = new DocumentPeers(this.#ticket, services, {
 			doc: this.doc,
 			storedList: existsSync(this.#listFile) ? readFileSync(this.#listFile, "utf8") : undefined,
@@ -270,10 +243,6 @@ export class PeerNode {
 				return this.#storingList;
 			},
 			named: () => {},
-			onFrame: (direction, peer) => {
-				if (direction === "receive" && peer === leaderOf(this.#ticket))
-					this.#homeFrameAt = systemClock.monotonic();
-			},
 			send: (deliver, rights) => {
 				if (rights === "write") return deliver();
 				// The sync protocol recovers a dropped frame.
@@ -284,13 +253,6 @@ export class PeerNode {
 	}
 
 	#beat(): void {
-		const hasHomeFrame = systemClock.monotonic() - this.#homeFrameAt < BEAT_MS;
-		this.#mismatchedBeats = hasHomeFrame ? this.#mismatchedBeats + 1 : 0;
-		if (this.#mismatchedBeats >= MISMATCHED_BEATS) {
-			this.#copy.discard("cannot be merged, because it is too old or the home server was restored");
-			this.#connect();
-			this.#replacements.emit();
-		}
 		this.#copy.retry();
 		this.doc.beat();
 		this.#peers?.beat();

@@ -67,14 +67,13 @@ export class Memberships {
 			const event: RoomEvent = { kind: "joined", personId: id };
 			const isUninvited = room.isPublic && code === undefined;
 			const { rows } = this.#context;
+			const now = this.#now;
 			if (isGuest) {
-				await this.#tryToStore(
-					room,
-					id,
-					rows.guests.set(room.id, id, { role, is_uninvited: isUninvited, practice_grants: "[]" }, event),
-				);
+				const membership = { role, joined_at: now, is_uninvited: isUninvited, practice_grants: "[]" };
+				await this.#tryToStore(room, id, rows.guests.set(room.id, id, membership, event));
 				room.guests.add(id);
-			} else await rows.setMember(room.id, id, { role, isUninvited, now: this.#now, event });
+			} else await rows.setMember(room.id, id, { role, isUninvited, now, event });
+			room.joinedAt.set(id, now.getTime());
 			if (isUninvited) room.uninvited.add(id);
 			this.#setRole(room, id, role, event);
 			return role;
@@ -170,7 +169,8 @@ export class Memberships {
 		const departure = room.guestDepartures.get(id);
 		const event: RoomEvent = { kind: "changed" };
 		if (role === "member" || role === "viewer") {
-			const membership = { role, is_uninvited: room.uninvited.has(id), shares_practice: false };
+			const joined_at = new Date(room.joinedAt.get(id) ?? this.#now);
+			const membership = { role, joined_at, is_uninvited: room.uninvited.has(id), shares_practice: false };
 			const isReadable = await rows.guests.addUnlessRestricted(room.id, id, membership, event);
 			if (!isReadable) return;
 		} else if (role === undefined && departure !== undefined) {
@@ -187,6 +187,7 @@ export class Memberships {
 
 	#forget(room: Room, personId: string, event: RoomEvent): void {
 		room.members.delete(personId);
+		room.joinedAt.delete(personId);
 		room.guests.delete(personId);
 		room.uninvited.delete(personId);
 		const wasSharer = room.practiceGrants.delete(personId);

@@ -260,6 +260,7 @@ export function roomsPart(
 				attached,
 				clock,
 				owners,
+				ownership: sensorIndex.ownership,
 				retries,
 			}),
 			notePermissions,

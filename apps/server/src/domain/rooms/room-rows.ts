@@ -70,7 +70,7 @@ export class RoomRows {
 				selectFrom("room_docs").select("ticket").where(isInRoom("room_docs")).as("ticket"),
 				jsonArrayFrom(
 					selectFrom("room_memberships as m")
-						.select(["user_id", "role", "is_uninvited", "practice_grants"])
+						.select(["user_id", "role", "joined_at", "is_uninvited", "practice_grants"])
 						.where(isInRoom("m")),
 				).as("members"),
 				jsonArrayFrom(
@@ -98,8 +98,9 @@ export class RoomRows {
 				ledElsewhere: ticket === null ? null : (readTicket(ticket)?.rights ?? null),
 			});
 			room.updatedAt = updated_at;
-			for (const { is_uninvited, practice_grants, role, user_id } of members) {
+			for (const { is_uninvited, joined_at, practice_grants, role, user_id } of members) {
 				room.members.set(user_id, role);
+				room.joinedAt.set(user_id, new Date(joined_at).getTime());
 				if (is_uninvited) room.uninvited.add(user_id);
 				if (practice_grants.length > 0) room.practiceGrants.set(user_id, practice_grants);
 			}
@@ -329,12 +330,16 @@ export class RoomRows {
 
 const isTaken = (error: unknown): boolean => (error as { code?: unknown }).code === UNIQUE_VIOLATION;
 
-function addGuest(room: Room, row: Selectable<RoomGuestsTable>): void {
+/** A guest's row as JSON. */
+type GuestRow = Omit<Selectable<RoomGuestsTable>, "joined_at"> & { readonly joined_at: string | null };
+
+function addGuest(room: Room, row: GuestRow): void {
 	const { blocked_code, guest_id, is_uninvited, role, was_viewer } = row;
 	if (role === null)
 		return void room.guestDepartures.set(guest_id, { wasViewer: was_viewer, blockedCode: blocked_code });
 	room.members.set(guest_id, role);
 	room.guests.add(guest_id);
+	if (row.joined_at !== null) room.joinedAt.set(guest_id, Date.parse(row.joined_at));
 	if (is_uninvited) room.uninvited.add(guest_id);
 	if (row.practice_grants.length > 0) room.practiceGrants.set(guest_id, row.practice_grants);
 }

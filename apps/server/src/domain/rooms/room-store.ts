@@ -151,6 +151,7 @@ export class RoomStore implements Worker {
 			return (await this.#context.rows.insert(made, event)) ? made : undefined;
 		});
 		room.members.set(ownerId, "owner");
+		room.joinedAt.set(ownerId, createdAt.getTime());
 		this.#admit(room);
 		this.#emit(room, event);
 		return room;

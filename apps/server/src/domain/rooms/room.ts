@@ -30,6 +30,8 @@ export class Room implements RoomResource {
 	readonly topic: string;
 	readonly createdAt: Date;
 	readonly members = new RoomMembers();
+	/** When each member joined, in ms since 1970. A guest who joined under version 1.2 has no entry. */
+	readonly joinedAt = new Map<string, number>();
 	/** Members without an account. */
 	readonly guests = new Set<string>();
 	/** Members who joined while the room was public, without its code. */
@@ -136,6 +138,7 @@ export class Room implements RoomResource {
 		for (const id of new Set([...this.members.keys(), ...members.keys(), ...guestDepartures.keys()])) {
 			if (this.unstored.has(id)) continue;
 			copyEntry(members, this.members, id);
+			copyEntry(newer.joinedAt, this.joinedAt, id);
 			copyEntry(guestDepartures, this.guestDepartures, id);
 			copyEntry(newer.practiceGrants, this.practiceGrants, id);
 			for (const set of ["guests", "uninvited"] as const)

@@ -74,6 +74,8 @@ export interface RoomGuestsTable {
 	guest_id: string;
 	/** Null after the guest left or was removed. */
 	role: "admin" | "member" | "viewer" | null;
+	/** Null if the guest joined under version 1.2. */
+	joined_at: Date | null;
 	was_viewer: Generated<boolean>;
 	blocked_code: string | null;
 	/** Joined a public room without its code. */

@@ -89,6 +89,7 @@ import { phoneMembershipsMigration } from "./migrations/0216-phone-memberships.t
 import { withdrawnSensorsMigration } from "./migrations/0217-withdrawn-sensors.ts";
 import { practiceGrantsMigration } from "./migrations/0218-practice-grants.ts";
 import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites.ts";
+import { roomCopiesMigration } from "./migrations/0240-room-copies.ts";
 import { attachedRecordingsMigration } from "./migrations/0245-attached-recordings.ts";
 import { typeAttributesMigration } from "./migrations/0246-type-attributes.ts";
 
@@ -195,6 +196,7 @@ export const MIGRATIONS: Migrations = {
 	"0217-withdrawn-sensors": { ...withdrawnSensorsMigration, isCompatible: true },
 	"0218-practice-grants": { ...practiceGrantsMigration, isCompatible: true },
 	"0225-partition-rewrites": { ...partitionRewritesMigration, isCompatible: true },
+	"0240-room-copies": { ...roomCopiesMigration, isCompatible: true },
 	"0245-attached-recordings": { ...attachedRecordingsMigration, isCompatible: true },
 	"0246-type-attributes": { ...typeAttributesMigration, isCompatible: true },
 };

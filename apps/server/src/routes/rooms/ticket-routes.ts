@@ -176,7 +176,7 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 		},
 		async ({ params }) => {
 			const { id } = store.get(params.id);
-			const guests = rights.visitors(id).length + (await others.peers(id));
+			const guests = rights.visitors(id).length + others.peers(id);
 			return { leader: await others.leader(id), guests };
 		},
 	);

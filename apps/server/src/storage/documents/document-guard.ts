@@ -46,6 +46,7 @@ export class DocumentGuard {
 	 * Annotations that a peer server removed. The peer may restore one when it undoes a forbidden deletion by its users.
 	 */
 	readonly #removedByPeer = new BoundedMap<string, Annotation>(MAX_ANNOTATIONS);
+	#resurrections = 0;
 
 	/**
 	 * @param removedIds Annotations deleted earlier. Their proofs of authorship remain valid, but must not allow a client
@@ -55,6 +56,11 @@ export class DocumentGuard {
 		this.#doc = doc;
 		this.#rights = rights;
 		this.#removed = new Set(removedIds);
+	}
+
+	/** Number of deleted annotations that peers have written again. Undoing that leaves their content in the history. */
+	get resurrections(): number {
+		return this.#resurrections;
 	}
 
 	/** Records a deletion that was made on this server rather than received from a peer. */
@@ -147,14 +153,21 @@ export class DocumentGuard {
 	#mayWrite(writer: DocumentWriter, id: string, old: Annotation | undefined, note: Annotation): boolean {
 		if (writer.kind === "unrestricted") return true;
 		if (note.id !== id || (old !== undefined && old.author.id !== note.author.id)) return false;
-		if (writer.kind === "peer")
-			return !this.#rights.isMember(note.author.id) || isDeepStrictEqual(this.#removedByPeer.get(id), note);
+		if (writer.kind === "peer") return this.#mayPeerWrite(old, note);
 		const isAuthor =
 			writer.kind === "person"
 				? writer.id === note.author.id && writer.name === note.author.name
 				: !this.#removed.has(id) &&
 					isProof((note as { proof?: unknown }).proof, proofOfWriting(this.#rights.keyOf(note.author), note));
 		return isAuthor && this.#rights.mayAdd(note);
+	}
+
+	#mayPeerWrite(old: Annotation | undefined, note: Annotation): boolean {
+		if (isDeepStrictEqual(this.#removedByPeer.get(note.id), note)) return true;
+		// A copy that does not know of the deletion applies the annotation again when it recovers.
+		const isDeleted = old === undefined && this.#removed.has(note.id);
+		if (isDeleted) this.#resurrections += 1;
+		return !isDeleted && !this.#rights.isMember(note.author.id);
 	}
 
 	#mayRemove(writer: DocumentWriter, note: Annotation): boolean {

@@ -3,6 +3,7 @@ import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TopicMesh } from "../iroh/mesh/topic-mesh.ts";
 import type { DocumentActivity } from "./document-activity.ts";
+import type { DocumentHealth } from "./document-health.ts";
 import type { DocumentRights } from "./tickets/document-rights.ts";
 import { leaderOf, readTicket } from "./tickets/room-ticket.ts";
 
@@ -15,6 +16,7 @@ type DocumentView = NonNullable<GossipView["documents"]>[number];
 export interface DocumentListContext {
 	readonly database: DatabaseRef;
 	readonly activity: Pick<DocumentActivity, "conflictsOf" | "inUse">;
+	readonly health: Pick<DocumentHealth, "of">;
 	readonly mesh: Pick<TopicMesh, "topics">;
 	readonly rights: Pick<DocumentRights, "topicOf">;
 }
@@ -29,7 +31,7 @@ export class DocumentList {
 
 	/** @throws SensoctoError `storage_unavailable` */
 	async read(): Promise<DocumentView[]> {
-		const { activity, database, mesh, rights } = this.#context;
+		const { activity, database, health, mesh, rights } = this.#context;
 		const rows = await database
 			.get()
 			.kysely.selectFrom("room_docs")
@@ -60,7 +62,8 @@ export class DocumentList {
 				epoch: current?.epoch ?? epoch,
 				heads: [...(current?.heads ?? heads)],
 				bytes: Number(bytes),
-				last_sync_at: syncedAt.get(topic ?? "") ?? null,
+				last_sync_at:
+					ticket === undefined ? (syncedAt.get(topic ?? "") ?? null) : health.of(room_id).syncedAt,
 				conflicts: activity.conflictsOf(room_id),
 			};
 		});

@@ -11,6 +11,9 @@ import type { DocumentWriter } from "./document-guard.ts";
 import type { OwnRecordings } from "./recording-changes.ts";
 import type { RoomTicket } from "./tickets/room-ticket.ts";
 
+/** Shortest interval between two writes of a rapidly changing value to a document, in ms. */
+export const DEBOUNCE_MS = 100;
+
 /** A playlist and its player state. */
 export type ListState =
 	| { readonly list: "media"; readonly items: readonly MediaItem[]; readonly player: PlayerState }
@@ -46,6 +49,8 @@ export type DocumentCall =
 	| { readonly kind: "forget history" }
 	/** Returns a {@link DocumentContent}. */
 	| { readonly kind: "read" }
+	/** Returns the room as its leader has projected it, or undefined. */
+	| { readonly kind: "read projection" }
 	/** Returns whether clients cannot use the document, because it is waiting for an unreachable leader. */
 	| { readonly kind: "is withheld" }
 	/** Repairs the tables if they have missed changes. */
@@ -84,7 +89,7 @@ export type DocumentMessage =
 	| { readonly kind: "list"; readonly state: ListState }
 	/** The people who are in the room on other servers. */
 	| { readonly kind: "people"; readonly people: readonly PresentPerson[] }
-	/** The digests of the first changes of the retained epochs, for the peer list. */
+	/** The digests of the first changes of the retained epochs and of the projection, for the peer list. */
 	| { readonly kind: "roots"; readonly roots: readonly string[] }
 	/** A frame for a peer, in base64. */
 	| { readonly kind: "frame"; readonly link: string; readonly frame: string }

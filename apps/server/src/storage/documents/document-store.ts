@@ -1,12 +1,13 @@
 import { SensoctoError } from "@sensocto/protocol";
-import { type DocChange, loadAutomerge, type SavedDoc } from "@sensocto/room-doc";
+import { type DocChange, type LeaderRecord, loadAutomerge, type SavedDoc } from "@sensocto/room-doc";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { Logger } from "pino";
 import { batched } from "../../infrastructure/batched.ts";
 import { type Fence, holdsFence } from "../../infrastructure/cluster/owners.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { ChangeJournal, RoomChange } from "./change-journal.ts";
 import { DocumentActivity } from "./document-activity.ts";
@@ -30,6 +31,8 @@ export interface StoredDocument {
 	readonly ticket: RoomTicket | undefined;
 	/** The newest peer list that the leader has signed, if this server has received one. */
 	readonly peerList: string | undefined;
+	/** Undefined if this server is the leader, or has not reached it since version 1.2. */
+	readonly leaderRecord: LeaderRecord | undefined;
 	readonly saved: SavedDoc & { readonly changes: readonly DocChange[] };
 	/** Whether the snapshot can contain annotations about sensors. */
 	readonly needsPurge: boolean;
@@ -67,6 +70,8 @@ export interface DocumentStoreContext {
  */
 export class DocumentStore implements Worker {
 	readonly activity = new DocumentActivity();
+	/** The leader records that are not stored yet, by room. */
+	readonly unsavedRecords: PendingWrites<string, LeaderRecord>;
 	readonly #context: DocumentStoreContext;
 	#waiting: Waiting[] = [];
 	#waitingChanges = 0;
@@ -74,10 +79,19 @@ export class DocumentStore implements Worker {
 
 	constructor(context: DocumentStoreContext) {
 		this.#context = context;
+		this.unsavedRecords = new PendingWrites({
+			name: "Confirmations of home servers",
+			log: context.log,
+			batchSize: 1,
+			write: async (batch) => {
+				for (const [roomId, record] of batch) await this.#writeLeaderRecord(roomId, record);
+			},
+		});
 	}
 
 	async start(scope: Scope): Promise<void> {
 		await loadAutomerge();
+		this.unsavedRecords.start(scope);
 		const { journal } = this.#context;
 		await this.#writes.run(() => journal.drainOthers((changes) => this.#insert(changes)));
 		scope.every(DRAIN_MS, () => journal.bytes > 0 && this.#writes.run(() => this.#drain()));
@@ -85,6 +99,7 @@ export class DocumentStore implements Worker {
 
 	async stop(): Promise<void> {
 		await this.#writes.settled;
+		await this.unsavedRecords.stop();
 		this.#context.journal.close();
 	}
 
@@ -126,7 +141,7 @@ export class DocumentStore implements Worker {
 			log.debug({ event: "sensocto.iroh.document.create", room: roomId }, "created a room document");
 		const document = await kysely
 			.selectFrom("room_docs")
-			.select(["snapshot", "ticket", "peer_list", "needs_purge"])
+			.select(["snapshot", "ticket", "peer_list", "leader_record", "needs_purge"])
 			.where("room_id", "=", roomId)
 			.executeTakeFirst();
 		if (document === undefined) throw new SensoctoError("room_not_found", { room_id: roomId });
@@ -139,8 +154,10 @@ export class DocumentStore implements Worker {
 			.select(["epoch", "hash", "change as bytes"])
 			.where("room_id", "=", roomId)
 			.execute();
+		const leaderRecord = this.unsavedRecords.get(roomId) ?? document.leader_record ?? undefined;
 		return {
 			ticket,
+			leaderRecord: ticket && leaderRecord,
 			peerList: document.peer_list ?? undefined,
 			needsPurge: document.needs_purge,
 			saved: { changes, ...(document.snapshot !== null && { snapshot: document.snapshot }) },
@@ -151,6 +168,11 @@ export class DocumentStore implements Worker {
 	async storePeerList(roomId: string, text: string): Promise<void> {
 		const { kysely } = this.#context.database.get();
 		await kysely.updateTable("room_docs").set({ peer_list: text }).where("room_id", "=", roomId).execute();
+	}
+
+	/** Stores the leader record of a document that another server leads, in the background. */
+	storeLeaderRecord(roomId: string, record: LeaderRecord): void {
+		this.unsavedRecords.mark(roomId, record);
 	}
 
 	/** Saves an unreadable document to a file and resets it in the database. Returns the file's path. */
@@ -220,10 +242,32 @@ export class DocumentStore implements Worker {
 	}
 
 	/** Stores a snapshot and deletes the changes that it includes. */
-	async compact(
+	compact(roomId: string, snapshot: DocumentSnapshot, fence: Fence = null): Promise<void> {
+		return this.#writeSnapshot(roomId, snapshot, sql`hash = any(${[...snapshot.covers]}::text[])`, fence);
+	}
+
+	/** Stores a snapshot of another history, and deletes all changes. @throws SensoctoError `storage_unavailable` */
+	replace(roomId: string, snapshot: Omit<DocumentSnapshot, "covers">, fence: Fence = null): Promise<void> {
+		return this.#writes.run(async () => {
+			const { journal } = this.#context;
+			// The journal would otherwise add changes of the replaced history later.
+			if (journal.bytes > 0) await journal.drain((changes) => this.#insert(changes));
+			await this.#writeSnapshot(roomId, snapshot, sql`true`, fence);
+		});
+	}
+
+	async #writeLeaderRecord(roomId: string, record: LeaderRecord): Promise<void> {
+		const { kysely } = this.#context.database.get();
+		const values = { leader_record: JSON.stringify(record) };
+		await kysely.updateTable("room_docs").set(values).where("room_id", "=", roomId).execute();
+	}
+
+	/** @param isCovered The condition of the changes to delete. */
+	async #writeSnapshot(
 		roomId: string,
-		{ bytes, covers, epoch, heads, needsPurge }: DocumentSnapshot,
-		fence: Fence = null,
+		{ bytes, epoch, heads, needsPurge }: Omit<DocumentSnapshot, "covers">,
+		isCovered: RawBuilder<unknown>,
+		fence: Fence,
 	): Promise<void> {
 		const { clock, database } = this.#context;
 		await sql`
@@ -234,9 +278,7 @@ export class DocumentStore implements Worker {
 				where room_id = ${roomId} and ${holdsFence(fence)} returning room_id
 			)
 			delete from room_doc_changes
-			where room_id in (select room_id from saved) and hash = any(${[...covers]}::text[])`.execute(
-			database.get().kysely,
-		);
+			where room_id in (select room_id from saved) and ${isCovered}`.execute(database.get().kysely);
 	}
 
 	async #write(): Promise<void> {

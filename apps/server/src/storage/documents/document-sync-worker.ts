@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { documentTopic, SensoctoError } from "@sensocto/protocol";
 import { type DocChange, type Link, type Path, RoomDoc, splitFrame } from "@sensocto/room-doc";
 import type { Scope, Worker } from "@sensocto/supervision";
@@ -10,8 +11,9 @@ import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DocumentGuard, type DocumentWriter } from "./document-guard.ts";
 import { DocumentLinks } from "./document-links.ts";
-import type { DocumentCall, DocumentMessage, ListState } from "./document-messages.ts";
+import { DEBOUNCE_MS, type DocumentCall, type DocumentMessage, type ListState } from "./document-messages.ts";
 import type { DocumentStore, StoredDocument } from "./document-store.ts";
+import { HealthReporter } from "./health-reporter.ts";
 import { changeList, LISTS, readList, removeSources, storedList } from "./list-changes.ts";
 import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
 import { rootDigest } from "./peers/peer-list.ts";
@@ -32,6 +34,9 @@ import { isExpired, type RoomTicket } from "./tickets/room-ticket.ts";
  * from lost messages.
  */
 const HEARTBEAT_MS = 10_000;
+
+/** Interval for checking the synchronisation with the leader, in ms. */
+const HEALTH_MS = 1_000;
 
 /** Idle time after which the worker stops, in ms. */
 const IDLE_MS = 300_000;
@@ -72,7 +77,7 @@ export interface DocumentSyncContext extends PeerServices {
  * 2. Changes from peers are published. Changes from calls are not, because the caller knows them.
  * 3. A crash closes all links. The next worker continues from the stored state.
  * 4. Editing continues while the database is down. The tables catch up afterwards.
- * 5. Exactly one server leads the document, and only the leader starts epochs.
+ * 5. Exactly one server leads the document, and only the leader starts epochs and projects the room.
  */
 export class DocumentSyncWorker implements Worker {
 	readonly #roomId: string;
@@ -87,7 +92,8 @@ export class DocumentSyncWorker implements Worker {
 	#mirror!: TableMirror;
 	#presence!: SharedPresence;
 	#quarantine!: Quarantine;
-	/** Closes one epoch at a time. */
+	readonly #health: HealthReporter;
+	/** Closes one epoch, or stores one snapshot, at a time. */
 	readonly #closing = new SerialQueue();
 	/** Keeps received frames in order while they wait for the room's controllers. */
 	readonly #frames = new SerialQueue();
@@ -98,25 +104,36 @@ export class DocumentSyncWorker implements Worker {
 	#fence: Fence = null;
 	/** Settles when all changes so far are stored. */
 	#storing: Promise<void> = Promise.resolve();
+	/** Settles when the snapshot of the last recovery is stored. Later changes are useless without it. */
+	#replacing: Promise<void> | undefined;
+	/** The epoch of the stored snapshot. */
+	#compactedEpoch = 0;
+	#isProjectionDue = false;
 	#epochBeganAt = Number.NEGATIVE_INFINITY;
 	#usedAt = 0;
 
 	constructor(roomId: string, context: DocumentSyncContext) {
 		this.#roomId = roomId;
 		this.#context = context;
+		this.#health = new HealthReporter(roomId, context);
 	}
 
 	async start(scope: Scope): Promise<void> {
 		this.#scope = scope;
 		const { clock, owners, store } = this.#context;
 		this.#fence = owners.fence(documentTopic(this.#roomId));
-		const { needsPurge, peerList, saved: stored, ticket } = await store.read(this.#roomId);
+		const { leaderRecord, needsPurge, peerList, saved: stored, ticket } = await store.read(this.#roomId);
 		this.#ticket = ticket;
-		const saved = await this.#load(stored);
+		const saved = await this.#load(stored, leaderRecord);
+		this.#compactedEpoch = this.#doc.epoch;
 		this.#presence = new SharedPresence(this.#doc, this.#context);
 		this.#quarantine = new Quarantine(this.#doc, clock, { needsPurge, saved });
 		for (const { hash } of saved.changes) this.#stored.add(hash);
 		this.#doc.onChanges((changes) => this.#store(changes));
+		this.#doc.onReplaced(() => this.#storeReplacement());
+		this.#doc.onLeaderRecord(
+			() => this.#ticket && store.storeLeaderRecord(this.#roomId, this.#doc.leaderRecord),
+		);
 		const { log, tables } = this.#context;
 		const readList = (list: ListState["list"]) => this.#readList(list);
 		this.#mirror = new TableMirror(this.#roomId, this.#doc, { log, readList, scope, tables });
@@ -145,6 +162,7 @@ export class DocumentSyncWorker implements Worker {
 		scope.defer(() => store.activity.inUse.delete(this.#roomId));
 		this.#usedAt = clock.monotonic();
 		scope.every(HEARTBEAT_MS, () => this.#beat());
+		scope.defer(tables.watch(this.#roomId, () => this.#projectSoon()));
 		scope.defer(() => this.#publish({ kind: "ended" }));
 		const topic = documentTopic(this.#roomId);
 		const claim = await owners.claim(
@@ -166,13 +184,18 @@ export class DocumentSyncWorker implements Worker {
 	}
 
 	/** Loads the stored document. A corrupt one is saved to a file and recreated from the tables. */
-	async #load(saved: StoredDocument["saved"]): Promise<StoredDocument["saved"]> {
+	async #load(
+		saved: StoredDocument["saved"],
+		leaderRecord: StoredDocument["leaderRecord"],
+	): Promise<StoredDocument["saved"]> {
 		const { clock, log, store } = this.#context;
 		const make = (content: StoredDocument["saved"]) =>
 			new RoomDoc({
 				session: randomBytes(16).toString("hex"),
 				now: () => clock.now(),
 				saved: content,
+				leaderRecord,
+				isReadOnly: () => this.#ticket?.rights === "read",
 				report: (problem) => this.#conflict(problem, "a peer's document conflicts with the local copy"),
 			});
 		try {
@@ -192,6 +215,7 @@ export class DocumentSyncWorker implements Worker {
 
 	#follow(ticket: RoomTicket, storedList: string | undefined): void {
 		const { store, tables } = this.#context;
+		if (this.#peers === undefined) this.#scope.every(HEALTH_MS, () => this.#checkHealth());
 		this.#peers?.close();
 		this.#ticket = ticket;
 		this.#peers = new DocumentPeers(ticket, this.#context, {
@@ -203,6 +227,33 @@ export class DocumentSyncWorker implements Worker {
 			send: (deliver, rights) => this.#send(deliver, rights === "read"),
 			receive: (link, frame) => this.#applyInOrder(link, undefined, frame),
 		});
+		this.#peers.status.confirmations.add(() => this.#checkHealth());
+	}
+
+	#checkHealth(): void {
+		if (this.#peers === undefined) return;
+		this.#health.update(this.#peers);
+		// No withdrawal or erasure can reach this copy any longer.
+		if (this.#health.isCutOff) this.#doc.project(undefined);
+	}
+
+	#projectSoon(): void {
+		if (this.#isProjectionDue || !this.#context.isShared(this.#roomId)) return;
+		this.#isProjectionDue = true;
+		this.#scope.after(DEBOUNCE_MS, () => {
+			this.#isProjectionDue = false;
+			this.#project();
+		});
+	}
+
+	/** Copies the room's metadata, members and sensors into the document, if this server leads it and shares it. */
+	#project(): void {
+		if (this.#ticket !== undefined) return;
+		const { isShared, tables } = this.#context;
+		const room = isShared(this.#roomId) ? tables.projection(this.#roomId) : undefined;
+		if (isDeepStrictEqual(room, this.#doc.state.room)) return;
+		this.#doc.project(room);
+		this.#publishRoots(this.#doc.roots);
 	}
 
 	/**
@@ -257,6 +308,9 @@ export class DocumentSyncWorker implements Worker {
 					lists: LISTS.map((list) => this.#readList(list)),
 					annotations: Object.values(doc.state.annotations),
 				};
+			case "read projection":
+				this.#checkHealth();
+				return doc.state.room;
 			case "is withheld":
 				return this.#isWithheld;
 			case "compare":
@@ -266,6 +320,8 @@ export class DocumentSyncWorker implements Worker {
 					this.#presence.show(call.people);
 				return;
 			case "connect":
+				// A new reader must not get a sensor that was withdrawn a moment ago.
+				this.#project();
 				if (call.writer.kind === "peer") this.#publishRoots(doc.roots);
 				return this.#links.connect({ ...call, access: isReadOnly ? "read" : call.access });
 			case "receive":
@@ -345,9 +401,11 @@ export class DocumentSyncWorker implements Worker {
 		};
 		this.#quarantine.screen(() => {
 			if (writer === undefined || review === undefined) return receive();
+			const { resurrections } = this.#guard;
 			for (const [part, isChanged] of this.#guard.check(writer, review, receive))
 				if (isChanged) this.#markChanged(part.split("/"));
 				else this.#changedParts.delete(part);
+			if (this.#guard.resurrections > resurrections) this.#quarantine.start();
 		});
 		if (this.#quarantine.isActive)
 			this.#scope.after(Math.max(0, this.#epochBeganAt + PURGE_GAP_MS - clock.monotonic()), () =>
@@ -394,16 +452,35 @@ export class DocumentSyncWorker implements Worker {
 
 	#store(changes: readonly DocChange[]): void {
 		const { heads } = this.#doc;
-		const stored = this.#context.store.append(this.#roomId, changes).then(() => {
+		const replacing = this.#replacing;
+		const append = () => this.#context.store.append(this.#roomId, changes);
+		const stored = (replacing?.then(append) ?? append()).then(() => {
 			for (const { hash } of changes) this.#stored.add(hash);
-			this.#doc.announceSaved(heads);
+			if (replacing === this.#replacing) this.#doc.announceSaved(heads);
 		});
 		this.#storing = Promise.all([this.#storing, stored]).then(() => {});
 		// If the changes cannot be stored at all, crash: the next worker starts from the stored state.
 		this.#scope.run(this.#storing);
 	}
 
+	/** If this fails, the worker crashes, and the next one recovers again from the stored state. */
+	#storeReplacement(): void {
+		const { epoch, heads } = this.#doc;
+		const snapshot = { epoch, heads, bytes: this.#doc.snapshot(), needsPurge: this.#quarantine.needsPurge };
+		const earlier = this.#storing;
+		this.#replacing = this.#closing.run(async () => {
+			await earlier;
+			await this.#context.store.replace(this.#roomId, snapshot, this.#fence);
+			this.#stored.clear();
+		});
+		this.#conflict(
+			{ kind: "recovered", epoch },
+			"replaced a document that could not merge with its leader's",
+		);
+	}
+
 	async #beat(): Promise<void> {
+		this.#project();
 		this.#doc.beat();
 		this.#peers?.beat();
 		if (this.#isWithheld && this.#links.size > 0) this.#links.disconnectAll();
@@ -413,7 +490,9 @@ export class DocumentSyncWorker implements Worker {
 		const isGrown = (changes >= EPOCH.changes || bytes >= EPOCH.bytes) && bytes >= this.#doc.baseSize;
 		if (this.#ticket === undefined && isGrown && now - this.#epochBeganAt >= EPOCH.afterMs)
 			await this.#closing.run(() => this.#closeEpoch(false));
-		else if (this.#stored.size >= MAX_STORED_CHANGES) await this.#compact();
+		// The stored changes of an earlier epoch may contain erased content.
+		else if (this.#stored.size >= MAX_STORED_CHANGES || this.#compactedEpoch !== this.#doc.epoch)
+			await this.#closing.run(() => this.#compact());
 		// The other peers depend on this copy while the leader is down.
 		const isNeeded = this.#links.size > 0 || this.#isWaiting || this.#peers?.list !== undefined;
 		if (!isNeeded && now - this.#usedAt >= IDLE_MS) this.#scope.done();
@@ -441,7 +520,7 @@ export class DocumentSyncWorker implements Worker {
 		await nextTurn();
 		const isPurge = this.#quarantine.isActive;
 		if (isPurge && !(await this.#mirror.moveOutSensorAnnotations())) return;
-		const root = await this.#doc.prepareRoot(nextTurn);
+		const root = await this.#doc.prepareRoot(nextTurn, forgetsEarlier);
 		let isFirst: boolean;
 		try {
 			isFirst = await store.beginEpoch(this.#roomId, root, this.#fence);
@@ -453,7 +532,6 @@ export class DocumentSyncWorker implements Worker {
 		this.#publishRoots([...this.#doc.roots, root.bytes]);
 		if (isPurge) this.#quarantine.end(() => this.#doc.closeEpoch(root));
 		else this.#doc.closeEpoch(root);
-		if (forgetsEarlier) this.#doc.forgetEarlierEpochs();
 		store.activity.epochs++;
 		this.#epochBeganAt = this.#context.clock.monotonic();
 		await this.#storing;
@@ -476,6 +554,7 @@ export class DocumentSyncWorker implements Worker {
 				this.#fence,
 			);
 			for (const hash of covers) this.#stored.delete(hash);
+			this.#compactedEpoch = epoch;
 		} catch (error) {
 			// Nothing is lost: the changes remain stored until the next attempt.
 			log.warn({ err: error, room: this.#roomId }, "failed to compact the document; will retry");
@@ -484,7 +563,8 @@ export class DocumentSyncWorker implements Worker {
 
 	/** Must precede the frames with these roots, so that a peer can pass on every epoch that it has received. */
 	#publishRoots(roots: readonly Uint8Array[]): void {
-		if (this.#context.isShared(this.#roomId)) this.#publish({ kind: "roots", roots: roots.map(rootDigest) });
+		if (!this.#context.isShared(this.#roomId)) return;
+		this.#publish({ kind: "roots", roots: [...roots, this.#doc.projectionBytes].map(rootDigest) });
 	}
 
 	#publish(message: DocumentMessage): void {

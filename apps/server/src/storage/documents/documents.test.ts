@@ -83,6 +83,8 @@ async function start(clock: Clock = systemClock) {
 	await root.start();
 	const tables = {
 		read: async () => ({ lists: [], annotations: [] }),
+		projection: () => undefined,
+		watch: () => () => {},
 		storeName: () => {},
 		// An exception here crashes the document's worker.
 		storeList: () => {
@@ -109,6 +111,7 @@ async function start(clock: Clock = systemClock) {
 		mesh: {
 			dial: () => {},
 			forget: () => {},
+			isIn: () => false,
 			isRefused: () => false,
 			join: () => ({ publish: () => {}, sendTo: () => {}, peers: new Set<string>(), leave: () => {} }),
 		},

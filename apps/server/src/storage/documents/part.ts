@@ -6,6 +6,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
 import { IROH_CLAIM, type IrohPart } from "../iroh/part.ts";
 import { ChangeJournal } from "./change-journal.ts";
+import { DocumentHealth } from "./document-health.ts";
 import { DocumentList } from "./document-list.ts";
 import { DocumentRegistry } from "./document-registry.ts";
 import { DocumentStore } from "./document-store.ts";
@@ -78,7 +79,8 @@ export function documentsPart(
 		relay: IROH_RELAYS[0],
 		rows: tickets,
 	});
-	const list = new DocumentList({ activity: store.activity, database: database.ref, mesh, rights });
+	const health = new DocumentHealth({ bus, clock });
+	const list = new DocumentList({ activity: store.activity, database: database.ref, health, mesh, rights });
 	const inUse = () => supervisor.peek()?.tree().children?.length ?? 0;
 	return parts.make(
 		{
@@ -94,7 +96,7 @@ export function documentsPart(
 				),
 			],
 			jobs: [issuers.job],
-			pendingWrites: [issuers.unsaved, rights.unsavedRosters],
+			pendingWrites: [issuers.unsaved, rights.unsavedRosters, store.unsavedRecords],
 			caches: {
 				room_tickets: (signatures) => issuers.load(signatures),
 				room_docs: async (roomIds) => {
@@ -106,7 +108,7 @@ export function documentsPart(
 					title: "Room documents",
 					about: "Shared playlists, scenes and annotations of a room",
 					label: "room_id",
-					secret: ["secret", "ticket", "roster", "peer_list"],
+					secret: ["secret", "ticket", "roster", "peer_list", "leader_record"],
 				},
 			},
 			statistics: {
@@ -137,6 +139,6 @@ export function documentsPart(
 				);
 			},
 		},
-		{ held, issuers, list, registry, rights, tickets },
+		{ health, held, issuers, list, registry, rights, tickets },
 	);
 }

@@ -7,7 +7,8 @@ export const sensorAnnotationIds = (doc: RoomDoc): string[] =>
 	Object.entries(doc.state.annotations).flatMap(([id, { sensor_id }]) => (sensor_id === null ? [] : id));
 
 /**
- * Withholds a document from clients while its history contains an annotation about a sensor.
+ * Withholds a document from clients while its history contains an annotation about a sensor, or one that was deleted and
+ * then written again.
  *
  * Earlier versions store such annotations in the document, and their clients still write them. Deleting one is not
  * enough, because synchronisation sends the whole history of the current epoch. The quarantine therefore lasts until a
@@ -69,6 +70,12 @@ export class Quarantine {
 		}
 		if (changes.some(namesSensor)) this.#since ??= this.#clock.monotonic();
 		for (const deliver of held) this.send(deliver);
+	}
+
+	/** Withholds the document until a new epoch has replaced its whole history. */
+	start(): void {
+		this.#since ??= this.#clock.monotonic();
+		this.#coversEarlierEpochs = true;
 	}
 
 	/**

@@ -1,4 +1,5 @@
 import type { Annotation } from "@sensocto/protocol";
+import type { RoomProjection } from "@sensocto/room-doc";
 import type { AnnotationRights, ListReview } from "./document-guard.ts";
 import type { ListState } from "./document-messages.ts";
 
@@ -21,6 +22,10 @@ export interface RoomTables {
 	read(
 		roomId: string,
 	): Promise<{ readonly lists: readonly StoredList[]; readonly annotations: readonly Annotation[] }>;
+	/** Returns the metadata, members and sensors of a room that every reader of its document may know. */
+	projection(roomId: string): RoomProjection | undefined;
+	/** Calls `listener` whenever the {@link projection} may have changed. Returns an unsubscribe function. */
+	watch(roomId: string, listener: () => void): () => void;
 	/** Returns the ids of a room's deleted annotations. */
 	removedAnnotations(roomId: string): Promise<string[]>;
 	annotationRights(roomId: string): AnnotationRights;

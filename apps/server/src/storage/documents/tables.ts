@@ -1,3 +1,4 @@
+import type { LeaderRecord } from "@sensocto/room-doc";
 import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
 import type { StoredRoster } from "./peers/peer-roster.ts";
@@ -26,6 +27,8 @@ export interface RoomDocsTable extends Stamped {
 	roster: ColumnType<StoredRoster | null, never, string>;
 	/** On the other servers: the newest peer list that the home server has signed. */
 	peer_list: string | null;
+	/** On the other servers: the changes that the home server has confirmed, and its projection of the room. */
+	leader_record: ColumnType<LeaderRecord | null, never, string>;
 	/** Whether the snapshot can contain annotations about sensors, which clients must not receive. */
 	needs_purge: Generated<boolean>;
 }

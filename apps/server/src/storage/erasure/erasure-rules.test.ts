@@ -54,7 +54,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 const IN_DOCUMENTS: Record<string, string> = {
 	playlist_items: "id surface kind title source",
 	room_doc_changes: "change",
-	room_docs: "snapshot",
+	room_docs: "snapshot leader_record",
 	room_states: "state",
 };
 

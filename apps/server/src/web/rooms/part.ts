@@ -16,13 +16,13 @@ import { RoomViews } from "./room-views.ts";
 
 type Dependencies = Pick<
 	WebParts,
-	"accounts" | "cluster" | "documents" | "iroh" | "rooms" | "sensorIndex" | "sensors" | "sessions"
+	"accounts" | "cluster" | "documents" | "rooms" | "sensorIndex" | "sensors" | "sessions"
 >;
 
 /** The channels of rooms, and the views of rooms that clients receive. */
 export function roomEndpointsPart(
 	{ clock, config, parts, retries }: Base,
-	{ accounts, cluster, documents, iroh, sensorIndex, rooms, sensors, sessions }: Dependencies,
+	{ accounts, cluster, documents, sensorIndex, rooms, sensors, sessions }: Dependencies,
 ) {
 	const { me } = accounts;
 	const { annotations, live, memberships, store, waiting } = rooms;
@@ -39,8 +39,7 @@ export function roomEndpointsPart(
 	const others = new RemoteRooms({
 		clock,
 		documents: shared,
-		held: documents.held,
-		mesh: iroh.mesh,
+		health: documents.health,
 		rights,
 		rows: tickets,
 		store,

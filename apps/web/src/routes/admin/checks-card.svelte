@@ -20,6 +20,7 @@ const TITLES: Readonly<Record<Check["id"], string>> = {
 	clock: "Clock",
 	exposure: "Exposure",
 	runtimes: "Runtimes",
+	rooms: "Rooms",
 };
 const STATUSES = {
 	ok: { Icon: CircleCheck, colour: "text-ok", label: "Passed" },

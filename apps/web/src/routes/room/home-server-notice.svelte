@@ -2,6 +2,7 @@
 import { type RoomHomeServer, roomApi } from "../../features/rooms/room-api.ts";
 import { poll } from "../../stores/poll.ts";
 import { dateTimeText } from "../../text/date-text.ts";
+import HomeRoom from "./home-room.svelte";
 
 /** `rights`: this server's access to the shared content. */
 const { id, rights }: { id: string; rights: "read" | "write" } = $props();
@@ -42,10 +43,17 @@ $effect(() =>
 		</p>
 	{:else if leader?.state === "away" && failedPolls >= MIN_FAILED_POLLS}
 		<p class="page" data-testid="leader-note">
-			<b>This room's home server cannot be reached.</b>
+			{#if leader.is_stalled}
+				<b>This room's home server is not confirming changes.</b>
+			{:else}
+				<b>This room's home server cannot be reached.</b>
+			{/if}
 			{rights === "read"
 				? "Changes will appear here when it is back online."
 				: "You can keep working. Changes will sync when it is back online."}
+			{#if leader.synced_at}
+				<span class="text-soft">Last synced: {dateTimeText(leader.synced_at)}</span>
+			{/if}
 		</p>
 	{:else if rights === "read"}
 		<p class="page looking" data-testid="leader-note">
@@ -55,6 +63,9 @@ $effect(() =>
 		</p>
 	{/if}
 </div>
+{#if leader?.room}
+	<HomeRoom room={leader.room} />
+{/if}
 
 <style>
 p {

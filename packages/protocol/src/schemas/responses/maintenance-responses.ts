@@ -59,6 +59,7 @@ export const checkSchema = z.object({
 		"clock",
 		"exposure",
 		"runtimes",
+		"rooms",
 	]),
 	status: z
 		.enum(["ok", "notice", "warning", "error"])

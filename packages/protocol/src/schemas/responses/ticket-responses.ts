@@ -35,6 +35,27 @@ export const roomTicketSchema = z.object({
 	signature: hexadecimal(64).describe("Ed25519 signature by the node in `bootstrap_peers`."),
 });
 
+/** The metadata, members and sensors that a home server projects into a room's document. */
+const projectedRoom = z.object({
+	id: z.string().describe("The room's id on its home server."),
+	name: z.string(),
+	description: z.string().nullable(),
+	owner_id: z.string(),
+	is_public: z.boolean(),
+	created_at: z.number().describe("Milliseconds since 1970."),
+	updated_at: z.number().describe("Milliseconds since 1970."),
+	members: z
+		.record(
+			z.string(),
+			z.object({
+				role: z.enum(["owner", "admin", "member", "viewer"]),
+				joined_at: z.number().nullable().describe("Milliseconds since 1970; null if unknown."),
+			}),
+		)
+		.describe("By the id that the person has on the home server."),
+	sensor_ids: z.array(z.string()).describe("The sensors that are shared with everyone who can see the room."),
+});
+
 /** The home server of a remote room. */
 export const roomHomeServerSchema = z.object({
 	leader: z
@@ -42,9 +63,21 @@ export const roomHomeServerSchema = z.object({
 			state: z
 				.enum(["connected", "away", "refused", "expired"])
 				.describe(
-					"`expired` if the room's ticket has expired, `refused` if the home server no longer accepts it. In both cases the room is no longer synchronised.",
+					"`connected` if the home server has confirmed the synchronisation within the last 25 s, otherwise `away`. `expired` if the room's ticket has expired, `refused` if the home server no longer accepts it. In both cases the room is no longer synchronised.",
+				),
+			is_stalled: z.boolean().describe("Whether the state is `away` although the home server is reachable."),
+			synced_at: z
+				.number()
+				.nullable()
+				.describe(
+					"Time of the last confirmed synchronisation, in ms since 1970; null if there has been none since the document was opened.",
 				),
 			ticket_expires_at: z.int().describe("Seconds since 1970."),
+			room: projectedRoom
+				.nullable()
+				.describe(
+					"The room as its home server has last described it. Null if the ticket has ended, or the home server is older than version 1.3.",
+				),
 		})
 		.nullable()
 		.describe("Null if this is the room's home server."),

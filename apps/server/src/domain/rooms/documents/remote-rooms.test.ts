@@ -3,13 +3,19 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
+import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
+import {
+	DocumentHealth,
+	HEALTH_TOPIC,
+	type HealthReport,
+} from "../../../storage/documents/document-health.ts";
 import { encodeTicket, signTicket } from "../../../storage/documents/tickets/room-ticket.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
 import { loadOrCreateIdentity } from "../../../storage/iroh/node-identity.ts";
 import type { RoomStore } from "../room-store.ts";
 import { RemoteRooms } from "./remote-rooms.ts";
 
-it("reports the connection state of a room's leader, and an expired ticket", async () => {
+it("reports the published state of a room's synchronisation, and an expired ticket", async () => {
 	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-others-"));
 	const leader = loadOrCreateIdentity(path.join(folder, "identity"), 0, { error: () => {} });
 	rmSync(folder, { recursive: true });
@@ -28,25 +34,39 @@ it("reports the connection state of a room's leader, and an expired ticket", asy
 		leader,
 	);
 	const clock = new FakeClock({ startMs: 0 });
-	const inTopic = new Set<string>();
-	let isRefused = false;
+	const bus = new LocalBus();
+	const room = { id, name: "Choir" };
 	const others = new RemoteRooms({
 		clock,
-		documents: { call: async () => {} },
-		held: { find: () => undefined },
-		mesh: { isIn: (topic, peer) => inTopic.has(`${topic} ${peer}`), isRefused: () => isRefused },
+		documents: { call: async () => room },
+		health: new DocumentHealth({ bus, clock }),
 		rights: { isValid: () => false, isConnecting: true, isOwn: () => false },
 		rows: {
 			visiting: async ({ roomId } = {}) => (roomId === id ? [{ roomId, ticket: encodeTicket(ticket) }] : []),
 		} as TicketRows,
 		store: {} as RoomStore,
 	});
+	const leaderAfter = (state: HealthReport["state"]) => {
+		bus.publish(HEALTH_TOPIC, { roomId: id, state, forMs: 0, syncedAt: 5, peers: 2 } satisfies HealthReport);
+		return others.leader(id);
+	};
 	expect(await others.leader("another")).toBeNull();
-	expect(await others.leader(id)).toEqual({ state: "away", ticket_expires_at: 60 });
-	isRefused = true;
-	expect(await others.leader(id)).toMatchObject({ state: "refused" });
-	inTopic.add(`${gossip_topic} ${leader.id}`);
-	expect(await others.leader(id)).toMatchObject({ state: "connected" });
-	await clock.advance(60_000);
-	expect(await others.leader(id)).toMatchObject({ state: "expired" });
+	expect(await others.leader(id)).toEqual({
+		state: "away",
+		is_stalled: false,
+		synced_at: null,
+		ticket_expires_at: 60,
+		room,
+	});
+	expect(await leaderAfter("refused")).toMatchObject({ state: "refused", room: null });
+	expect(await leaderAfter("stalled")).toMatchObject({ state: "away", is_stalled: true });
+	expect([await leaderAfter("connected"), others.peers(id)]).toMatchObject([
+		{ state: "connected", synced_at: 5 },
+		2,
+	]);
+	// The worker has stopped, or its node has died.
+	await clock.advance(30_000);
+	expect([await others.leader(id), others.peers(id)]).toMatchObject([{ state: "away" }, 0]);
+	await clock.advance(30_000);
+	expect(await others.leader(id)).toMatchObject({ state: "expired", room: null });
 });

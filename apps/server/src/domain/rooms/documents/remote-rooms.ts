@@ -2,10 +2,10 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { ResponseBody, roomHomeServerSchema } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
+import type { DocumentHealth } from "../../../storage/documents/document-health.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
 import { readPeerList } from "../../../storage/documents/peers/peer-list.ts";
 import type { DocumentRights } from "../../../storage/documents/tickets/document-rights.ts";
-import type { HeldTickets } from "../../../storage/documents/tickets/held-tickets.ts";
 import {
 	isExpired,
 	leaderOf,
@@ -13,7 +13,6 @@ import {
 	readTicket,
 } from "../../../storage/documents/tickets/room-ticket.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
-import type { TopicMesh } from "../../../storage/iroh/mesh/topic-mesh.ts";
 import type { Room } from "../room.ts";
 import { DEFAULT_DETAILS } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -28,8 +27,7 @@ type RoomLeader = NonNullable<ResponseBody<typeof roomHomeServerSchema>["leader"
 export interface RemoteRoomsContext {
 	readonly clock: Clock;
 	readonly documents: Pick<DocumentRegistry, "call">;
-	readonly held: Pick<HeldTickets, "find">;
-	readonly mesh: Pick<TopicMesh, "isIn" | "isRefused">;
+	readonly health: Pick<DocumentHealth, "of">;
 	readonly rights: Pick<DocumentRights, "isValid" | "isConnecting" | "isOwn">;
 	readonly rows: TicketRows;
 	readonly store: RoomStore;
@@ -72,22 +70,28 @@ export class RemoteRooms implements Worker {
 		return this.#queue.run(() => this.#open(ticket, owner));
 	}
 
-	/** Returns the connection state of a room's leader, or null if this server leads the room. */
+	/** Returns the state of a room's synchronisation with its leader, or null if this server leads the room. */
 	async leader(roomId: string): Promise<RoomLeader | null> {
-		const { clock, mesh } = this.#context;
+		const { clock, documents, health } = this.#context;
 		const ticket = await this.#ticketOf(roomId);
 		if (ticket === undefined) return null;
-		const place = [ticket.gossip_topic, leaderOf(ticket)] as const;
-		const answer = (state: RoomLeader["state"]) => ({ state, ticket_expires_at: ticket.expires_at });
-		if (isExpired(ticket, clock.now())) return answer("expired");
-		if (mesh.isIn(...place)) return answer("connected");
-		return answer(mesh.isRefused(...place) ? "refused" : "away");
+		// The call also starts an idle worker. If it fails, the health reports show that the room is not synchronised.
+		const projection = await documents.call(roomId, { kind: "read projection" }).catch(() => undefined);
+		const { state: reported, syncedAt } = health.of(roomId);
+		const state = isExpired(ticket, clock.now()) ? "expired" : reported;
+		const hasEnded = state === "expired" || state === "refused";
+		return {
+			state: state === "stalled" ? "away" : state,
+			is_stalled: state === "stalled",
+			synced_at: syncedAt,
+			ticket_expires_at: ticket.expires_at,
+			room: hasEnded ? null : ((projection as RoomLeader["room"]) ?? null),
+		};
 	}
 
 	/** Returns the number of peers that this server is connected to for a remote room, without its leader. */
-	async peers(roomId: string): Promise<number> {
-		const ticket = await this.#ticketOf(roomId);
-		return (ticket && this.#context.held.find(ticket)?.size) ?? 0;
+	peers(roomId: string): number {
+		return this.#context.health.of(roomId).peers;
 	}
 
 	async #ticketOf(roomId: string): Promise<RoomTicket | undefined> {

@@ -1,3 +1,4 @@
+import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { RoomDocument, type RoomDocumentContext } from "./room-document.ts";
@@ -8,6 +9,7 @@ const MEDIA = { items: [{ id: "new" }], item_id: "new" };
 function roomWith(read: RoomDocumentContext["savedStates"]["read"], lists = ["media"]): RoomDocument {
 	return new RoomDocument("choir", {
 		bus: new LocalBus(),
+		clock: new FakeClock(),
 		documents: {
 			has: async () => true,
 			isInUse: async () => true,

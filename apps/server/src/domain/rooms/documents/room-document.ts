@@ -1,5 +1,5 @@
 import { documentTopic, type PresentPerson } from "@sensocto/protocol";
-import type { Scope } from "@sensocto/supervision";
+import type { Clock, Scope } from "@sensocto/supervision";
 import type { Bus } from "../../../infrastructure/cluster/bus.ts";
 import type { DocumentContent, DocumentMessage } from "../../../storage/documents/document-messages.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
@@ -15,6 +15,7 @@ const PRESENCE_INTERVAL_MS = 20_000;
 /** Dependencies of {@link RoomDocument}. */
 export interface RoomDocumentContext {
 	readonly bus: Bus;
+	readonly clock: Clock;
 	readonly documents: Pick<DocumentRegistry, "call" | "has" | "isInUse" | "callIfRunning">;
 	readonly savedStates: Pick<SavedStates, "read">;
 }
@@ -49,11 +50,14 @@ export class RoomDocument {
 
 	/** Starts synchronising the surfaces with the document. */
 	follow(surfaces: ReadonlyMap<string, object>, scope: Scope): void {
-		const { documents } = this.#context;
+		const { clock, documents } = this.#context;
 		for (const list of LISTS) {
 			const surface = surfaces.get(surfaceOf(list)) as ListSurface | undefined;
 			if (surface === undefined) continue;
-			this.#lists.set(surfaceOf(list), new SharedList(surface, (call) => documents.call(this.#roomId, call)));
+			this.#lists.set(
+				surfaceOf(list),
+				new SharedList(surface, (call) => documents.call(this.#roomId, call), clock),
+			);
 		}
 		this.#listen((message) => {
 			if (message.kind === "list") this.#lists.get(surfaceOf(message.state.list))?.received(message.state);

@@ -1,4 +1,5 @@
 import { type Annotation, roomTopic } from "@sensocto/protocol";
+import type { RoomProjection } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
@@ -6,6 +7,7 @@ import type { AnnotationRights, ListReview } from "../../../storage/documents/do
 import type { ListState } from "../../../storage/documents/document-messages.ts";
 import { LISTS } from "../../../storage/documents/list-changes.ts";
 import type { RoomTables, StoredList } from "../../../storage/documents/room-tables.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { AnnotationPermissions } from "../annotations/annotation-permissions.ts";
 import type { Annotations } from "../annotations/annotations.ts";
 import type { AttachedRecordings } from "../files/attached-recordings.ts";
@@ -16,12 +18,14 @@ import { roomDetails } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
 import { SURFACES } from "../surfaces/registry.ts";
 import { reviewList, validList } from "../surfaces/review-list.ts";
+import { projectRoom } from "./project-room.ts";
 import { surfaceOf } from "./shared-list.ts";
 
 interface Services {
 	readonly attached: Pick<AttachedRecordings, "check" | "follow">;
 	readonly clock: Clock;
 	readonly owners: Owners;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly retries: Pick<Retries, "run">;
 }
 
@@ -31,7 +35,7 @@ export class TablesOfRooms implements RoomTables {
 	readonly #savedStates: SavedStates;
 	readonly #permissions: AnnotationPermissions;
 	readonly #copies: Pick<FileCopies, "listed">;
-	readonly #store: Pick<RoomStore, "change" | "find">;
+	readonly #store: Pick<RoomStore, "change" | "find" | "onChange">;
 	readonly #live: Services;
 
 	constructor(
@@ -39,7 +43,7 @@ export class TablesOfRooms implements RoomTables {
 		permissions: AnnotationPermissions,
 		savedStates: SavedStates,
 		copies: Pick<FileCopies, "listed">,
-		store: Pick<RoomStore, "change" | "find">,
+		store: Pick<RoomStore, "change" | "find" | "onChange">,
 		live: Services,
 	) {
 		this.#annotations = annotations;
@@ -57,6 +61,15 @@ export class TablesOfRooms implements RoomTables {
 			return { list, items, item_id, ...(player !== undefined && { player }) };
 		});
 		return { lists, annotations: await this.#annotations.all(roomId) };
+	}
+
+	projection(roomId: string): RoomProjection | undefined {
+		const room = this.#store.find(roomId);
+		return room && projectRoom(room, this.#live.ownership);
+	}
+
+	watch(roomId: string, listener: () => void): () => void {
+		return this.#store.onChange(({ id }) => id === roomId && listener());
 	}
 
 	removedAnnotations(roomId: string): Promise<string[]> {

@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { HOUR_MS } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng, withSeed } from "@sensocto/testkit";
-import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { inflate, MeshModel } from "../testing/mesh-model.ts";
 import { newIdentity, ROOM_ID, SimulatedRoom, type SimulatedServer } from "../testing/simulated-room.ts";
 import { LeaderLink } from "../tickets/leader-link.ts";
 import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
@@ -11,6 +11,9 @@ import { MAX_LISTED_PEERS, readPeerList, signPeerList } from "./peer-list.ts";
 
 /** Time within which the copies must be equal after a partition has healed, in ms. */
 const MERGE_MS = 12_000;
+
+/** Resolution of the measured time, in ms. */
+const STEP_MS = 250;
 
 beforeAll(() => loadAutomerge());
 
@@ -36,12 +39,6 @@ const SONG = {
 	duration_ms: null,
 	start_ms: 0,
 } as const;
-
-/** Makes the history large enough for the home server to start an epoch at its next heartbeat. */
-async function inflate(home: SimulatedServer): Promise<void> {
-	await home.note("padding", randomBytes(70_000).toString("base64"));
-	await home.call({ kind: "remove annotation", id: "padding" });
-}
 
 /** Sends messages in the room's topic from a server, as a modified program could. */
 function senderAt({ rows, run }: SimulatedServer) {
@@ -96,7 +93,7 @@ describe("without the home server, the peers", () => {
 		const [home, b, c] = servers;
 		room.partition([home, b]);
 		await c.note("in the old epoch");
-		await inflate(home);
+		await inflate(home, "padding");
 		await clock.advance(11_000);
 		expect([b.version[0], c.version[0]]).toEqual(["1", "0"]);
 		await home.kill();
@@ -178,7 +175,6 @@ describe("a peer", () => {
 		old.run.held.hold({
 			ticket: ticket!,
 			list: undefined,
-			size: 0,
 			rightsOf: none,
 			proofFor: none,
 			admits: () => false,
@@ -306,60 +302,166 @@ const entryOf = ({ identity, rows }: SimulatedServer) => ({
 	addrs: [],
 });
 
-/** Runs random edits, partitions, kills and compactions. Returns the ids of the annotations that must exist or not. */
-async function disturb(room: SimulatedRoom, rng: SeededRng) {
-	const { clock, home, servers } = room;
-	const kept = new Set<string>();
-	const removed = new Set<string>();
-	for (let step = 0; step < 60; step++) {
-		const server = rng.pick(servers);
-		const action = rng.pick(["note", "note", "note", "remove", "partition", "cut", "kill", "compact"]);
-		if (!server.isRunning) await server.start();
-		else if (action === "partition") {
-			const sides = Map.groupBy(servers, () => rng.int(0, 2));
-			room.partition(...sides.values());
-		} else if (action === "cut") {
-			const pairs = servers.flatMap((a, index) => servers.slice(0, index).map((b) => [a, b]));
-			room.partition(...pairs.filter(() => rng.chance(0.4)));
-		} else if (action === "compact") {
-			if (home.isRunning) await inflate(home);
-		} else if (server.rows.ticket?.rights === "read") {
-			if (action === "kill") await server.kill();
-			else await expect(server.note("by a reader")).rejects.toMatchObject({ code: "looking_only" });
-		} else if (action === "remove") {
-			const [id] = (await server.notes()).filter((each) => kept.has(each));
-			if (id === undefined) continue;
-			await server.call({ kind: "remove annotation", id });
-			kept.delete(id);
-			removed.add(id);
-		} else {
-			// A kill races with the write.
-			const noted = server.note(`note ${step}`).catch(() => false);
-			if (action === "kill") {
-				for (let turn = rng.int(0, 2); turn > 0; turn--) await nextTurn();
-				await server.kill();
-			}
-			if (await noted) kept.add(`note ${step}`);
+describe("a peer whose home server has moved", () => {
+	it("is dialled by it, and finds it again after moving too", async () => {
+		const { clock, servers } = await start(["write"]);
+		const [home, b] = servers;
+		for (const server of [home, b]) {
+			await server.kill();
+			server.address = "127.0.0.2:2";
+			await server.start();
+			await server.note(`moved ${server.identity.id}`);
+			await clock.advance(MERGE_MS);
+			expect([b.version, b.state]).toEqual([home.version, "connected"]);
 		}
-		await clock.advance(rng.pick([0, 0, 100, 1_000, 4_000, 12_000]));
-	}
-	return { kept, removed };
-}
+	});
+
+	it("is not dialled with a revoked ticket", async () => {
+		const { clock, servers } = await start(["write"]);
+		const [home, b] = servers;
+		await home.kill();
+		home.address = "127.0.0.2:2";
+		home.rows.revoked.add(b.rows.ticket!.signature);
+		await home.start();
+		await clock.advance(MERGE_MS);
+		expect([home.run.mesh.neighbours.size, b.state]).toEqual([0, "away"]);
+	});
+});
+
+describe("the published state", () => {
+	it("follows an outage, a revocation and an expiry", async () => {
+		const { clock, room, servers } = await start(["write", "read"]);
+		const [home, b, c] = servers;
+		const brief = await room.add("write", 120);
+		const statesAfter = async (ms: number) => {
+			await clock.advance(ms);
+			return [b, c, brief].map(({ state }) => state);
+		};
+		expect(await statesAfter(1_000)).toEqual(["connected", "connected", "connected"]);
+		await home.kill();
+		expect(await statesAfter(6_000)).toEqual(["away", "away", "away"]);
+		await home.start();
+		expect(await statesAfter(MERGE_MS)).toEqual(["connected", "connected", "connected"]);
+		// The connection between the nodes stays open, as it does if they share another room.
+		home.rows.revoked.add(b.rows.ticket!.signature);
+		expect(await statesAfter(8_000)).toEqual(["refused", "connected", "connected"]);
+		expect(await statesAfter(120_000)).toEqual(["refused", "connected", "expired"]);
+	});
+
+	it("is not connected while the home server responds, but stores nothing", async () => {
+		const { clock, servers } = await start(["write"]);
+		const [home, b] = servers;
+		const announce = vi.spyOn(home.doc!, "announceSaved").mockImplementation(() => {});
+		await b.note("unconfirmed");
+		await clock.advance(40_000);
+		expect(b.state).toBe("stalled");
+		announce.mockRestore();
+		await home.note("confirmed");
+		await clock.advance(1_000);
+		expect(b.state).toBe("connected");
+	});
+});
+
+describe("the projected room", () => {
+	const sensorsOf = ({ doc }: SimulatedServer) => doc?.state.room?.sensor_ids;
+
+	it("outlives the home server and a restart, and ends with the ticket", async () => {
+		const { clock, room, servers } = await start([]);
+		const [home] = servers;
+		home.setRoom({ sensor_ids: ["belt"] });
+		const b = await room.add("read", 60);
+		await home.kill();
+		await b.kill();
+		await b.start();
+		await clock.advance(MERGE_MS);
+		expect(sensorsOf(b)).toEqual(["belt"]);
+		await clock.advance(60_000);
+		expect([sensorsOf(b), b.rows.leaderRecord?.projection]).toEqual([undefined, "null"]);
+	});
+
+	it("passes through a peer, which can neither forge it nor bring back an earlier one", async () => {
+		const { clock, room, servers } = await start(["write", "write"]);
+		const [home, b, c] = servers;
+		home.setRoom({ sensor_ids: ["belt"] });
+		await clock.advance(1_000);
+		const earlier = home.rows.room!;
+		room.partition([home, b], [b, c]);
+		await clock.advance(5_000);
+		home.setRoom({ sensor_ids: [] });
+		await clock.advance(1_000);
+		expect(sensorsOf(c)).toEqual([]);
+		await home.kill();
+		for (const forged of [earlier, { ...earlier, sensor_ids: ["other"] }]) {
+			b.doc!.project(forged);
+			await clock.advance(MERGE_MS);
+			expect(sensorsOf(c)).toEqual([]);
+		}
+	});
+
+	it("is sent once for rapid changes, but is current for a client that connects meanwhile", async () => {
+		const { clock, servers } = await start(["write"]);
+		const [home, b] = servers;
+		const received: unknown[] = [];
+		b.doc!.subscribe(() => received.push(sensorsOf(b)));
+		for (let count = 1; count <= 20; count++) home.setRoom({ sensor_ids: [`belt ${count}`] });
+		await clock.advance(1_000);
+		expect(received).toEqual([["belt 20"]]);
+		home.setRoom({ sensor_ids: [] });
+		await home.call({
+			kind: "connect",
+			link: "new",
+			access: "read",
+			writer: { kind: "person", id: "", name: "" },
+		});
+		expect(sensorsOf(home)).toEqual([]);
+	});
+});
+
+it("keeps an erased annotation out of the history if a copy of version 1.2 and its home server have upgraded", async () => {
+	const { clock, servers } = await start(["write"]);
+	const [home, b] = servers;
+	await home.note("erased");
+	await clock.advance(1_000);
+	await b.kill();
+	// Version 1.2 stores neither the confirmed heads nor tombstones.
+	delete b.rows.leaderRecord;
+	await home.remove("erased");
+	await home.kill();
+	const doc = newDoc();
+	doc.closeEpoch();
+	doc.closeEpoch();
+	doc.forgetEarlierEpochs();
+	home.rows.snapshot = doc.snapshot();
+	home.rows.changes.clear();
+	for (const server of servers) await server.start();
+	await clock.advance(MERGE_MS);
+	expect([b.version, await b.notes()]).toEqual([home.version, []]);
+	expect([home.doc!.epoch, home.doc!.roots.length, home.doc!.growth.changes]).toEqual([3, 1, 0]);
+});
 
 it.for(Array.from({ length: Number(process.env.MESH_RUNS ?? 4) }, (_, run) => run))(
-	"five peers under partitions and kills have equal heads 12 s after healing, and lose nothing (run %i)",
+	"five peers have equal heads 12 s after partitions, kills, erasures, restores and moves, and lose nothing (run %i)",
 	(run) =>
 		withSeed(
 			async (rng) => {
 				const { clock, room, servers } = await start(["write", "write", "write", "read"], rng);
-				const { kept, removed } = await disturb(room, rng);
+				const model = new MeshModel(room, rng);
+				for (let step = 0; step < 60; step++) await model.step(`note ${step}`);
 				for (const server of servers) if (!server.isRunning) await server.start();
 				room.network.heal();
-				await clock.advance(MERGE_MS);
-				expect(servers.map(({ version }) => version)).toEqual(Array(5).fill(room.home.version));
-				const notes = await room.home.notes();
-				expect([...kept].filter((id) => !notes.includes(id))).toEqual([]);
-				expect(notes.filter((id) => removed.has(id))).toEqual([]);
+				const { home } = room;
+				let differedAtMs = 0;
+				for (let ms = 0; ms < MERGE_MS; ms += STEP_MS) {
+					if (servers.some(({ version }) => version !== home.version)) differedAtMs = ms + STEP_MS;
+					await clock.advance(STEP_MS);
+				}
+				if (process.env.MESH_RUNS) process.stdout.write(`run ${run}: equal heads after ${differedAtMs} ms\n`);
+				expect(servers.map(({ version }) => version)).toEqual(Array(5).fill(home.version));
+				const notes = await home.notes();
+				expect([...model.kept].filter((id) => !notes.includes(id))).toEqual([]);
+				expect(notes.filter((id) => model.removed.has(id))).toEqual([]);
+				expect(servers.map(({ doc }) => doc!.state.room)).toEqual(Array(5).fill(home.rows.room));
+				expect(servers.slice(1).map(({ state }) => state)).toEqual(Array(4).fill("connected"));
 			},
 			(chosenSeed() + run) >>> 0,
 		),

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
@@ -10,6 +11,8 @@ import type { HeldTicket, HeldTickets } from "../tickets/held-tickets.ts";
 import { LeaderLink, type LeaderLinkOptions } from "../tickets/leader-link.ts";
 import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
 import { encodeTicket, isExpired, leaderAddress, leaderOf, type RoomTicket } from "../tickets/room-ticket.ts";
+import { DialledPeers } from "./dialled-peers.ts";
+import { HomeStatus } from "./home-status.ts";
 import {
 	type ListedPeer,
 	MAX_PEER_LIST_LENGTH,
@@ -22,7 +25,7 @@ import {
 export interface PeerServices {
 	readonly clock: Clock;
 	readonly held: Pick<HeldTickets, "hold">;
-	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "isRefused" | "join">;
+	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "isIn" | "isRefused" | "join">;
 	readonly node: Pick<IrohConnectionManager, "connect" | "identity" | "state">;
 }
 
@@ -57,11 +60,12 @@ interface PeerLink {
  *
  * 1. Frames pass between two peers only while the newest list names both, and neither it nor their entries have expired.
  * 2. A link has the rights that the list gives its peer. A read-only peer therefore cannot write or relay changes.
- * 3. A peer can pass on the start of an epoch only if the list authorises it.
+ * 3. A peer can pass on the start of an epoch, or a projection, only if the list authorises it.
  * 4. A newer list is passed on to the peers, so that admissions and revocations spread without the home server.
  */
 export class DocumentPeers implements HeldTicket, TopicListener {
 	readonly ticket: RoomTicket;
+	readonly status: HomeStatus;
 	readonly #services: PeerServices;
 	readonly #host: PeersHost;
 	readonly #ownId: string;
@@ -69,7 +73,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 	readonly #topic: Topic;
 	readonly #release: () => void;
 	readonly #links = new Map<string, PeerLink>();
-	#dialled: readonly string[] = [];
+	readonly #dialled: DialledPeers;
 	#list: PeerList | undefined;
 	#storedText: string | undefined;
 	#isStoring = false;
@@ -83,7 +87,10 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		this.#ownId = node.identity.id;
 		this.#storedText = host.storedList;
 		this.#release = held.hold(this);
+		this.#dialled = new DialledPeers(mesh);
+		this.status = new HomeStatus(host.doc, ticket, services);
 		this.#leader = new LeaderLink(host.doc, ticket, mesh, {
+			status: this.status,
 			named: (name) => host.named(name),
 			onFrame: host.onFrame,
 			addresses: () => (node.state.kind === "up" ? node.state.addresses : []),
@@ -106,6 +113,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		return [...this.#links].flatMap(([peer, { link }]) => (this.rightsOf(peer) === "write" ? link : []));
 	}
 
+	/** Number of connected peers, without the home server. */
 	get size(): number {
 		return this.#links.size;
 	}
@@ -156,6 +164,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		this.#topic.leave();
 		this.#evaluate();
 		this.#leader.close();
+		this.status.close();
 		this.#release();
 	}
 
@@ -185,19 +194,19 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		const wasListed = new Set(before?.peers.map(({ node_id }) => node_id));
 		for (const peer of this.#topic.peers)
 			if (peer !== from && (wasListed.has(peer) || this.#mayKnowList(peer))) this.#sendList(peer);
+		this.#leader.dial(list.home_addrs ?? []);
 		this.#evaluate();
+		// The home server's response shows whether it has revoked the ticket, or only has a full list.
+		if (wasListed.has(this.#ownId) && !this.isListed) this.#leader.present();
+		// The peers send again what only this list authorises.
+		if (!isDeepStrictEqual(list.roots, before?.roots)) this.#host.doc.beat();
 	}
 
 	/** Makes the connections, the links and the stored list match the newest list. */
 	#evaluate(): void {
-		const { mesh } = this.#services;
 		const peers = this.#isClosed ? [] : (this.list?.peers ?? []);
 		const partners = peers.filter(({ node_id }) => this.rightsOf(node_id) !== undefined);
-		const addresses = partners.map(({ addrs, node_id }) => [node_id, ...addrs].join("@"));
-		const dialled = this.#dialled;
-		this.#dialled = addresses;
-		for (const address of dialled) if (!addresses.includes(address)) mesh.forget(address);
-		for (const address of addresses) if (!dialled.includes(address)) mesh.dial(address);
+		this.#dialled.set(partners);
 		for (const [peer, { link, rights }] of this.#links) {
 			if (this.#topic.peers.has(peer) && this.rightsOf(peer) === rights) continue;
 			link.close();

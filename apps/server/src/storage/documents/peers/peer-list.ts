@@ -29,8 +29,10 @@ const fieldsSchema = z.object({
 	issued_at: z.int().min(0),
 	expires_at,
 	peers: z.array(z.object({ node_id, addrs, rights, expires_at })).max(MAX_LISTED_PEERS),
-	/** The {@link rootDigest} of each retained epoch. */
+	/** The {@link rootDigest} of each retained epoch, and of the current projection. */
 	roots: z.array(z.string()),
+	/** The home server's present addresses. Version 1.2 omits them. */
+	home_addrs: addrs.optional(),
 });
 
 type Fields = z.infer<typeof fieldsSchema>;
@@ -46,7 +48,7 @@ export interface PeerList extends Readonly<Fields> {
 
 /** Signs a list as the home server. */
 export function signPeerList(
-	content: Pick<Fields, "gossip_topic" | "issued_at" | "peers" | "roots">,
+	content: Pick<Fields, "gossip_topic" | "home_addrs" | "issued_at" | "peers" | "roots">,
 	home: NodeIdentity,
 ): PeerList {
 	const expiry = Math.floor(content.issued_at / 1_000) + PEER_LIST_S;
@@ -75,7 +77,7 @@ export const readAddresses = (text: string): string[] =>
 
 const digests = new WeakMap<Uint8Array, string>();
 
-/** Returns the SHA-256 hash by which a list authorises the first change of an epoch. */
+/** Returns the SHA-256 hash by which a list authorises the first change of an epoch, or a projection. */
 export function rootDigest(root: Uint8Array): string {
 	const digest = digests.get(root) ?? createHash("sha256").update(root).digest("hex");
 	digests.set(root, digest);

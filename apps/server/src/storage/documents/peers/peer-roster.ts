@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { isExpired, type RoomTicket } from "../tickets/room-ticket.ts";
+import type { DialledPeers } from "./dialled-peers.ts";
 import { type ListedPeer, MAX_LISTED_PEERS, PEER_LIST_S, type PeerList } from "./peer-list.ts";
 
 /** Age at which a list is replaced although its content is unchanged, in ms. */
@@ -26,6 +27,8 @@ export interface StoredRoster extends Pick<PeerList, "gossip_topic" | "issued_at
 /** Dependencies of {@link PeerRoster}. */
 export interface PeerRosterContext {
 	readonly clock: Pick<Clock, "now">;
+	/** Whether this node of the cluster runs Iroh at present. */
+	readonly isUp: () => boolean;
 	readonly isRevoked: (ticket: Pick<RoomTicket, "signature">) => boolean;
 	/** Signs a list that is later than `issued_at` and than all lists that were signed before. */
 	readonly sign: (roster: StoredRoster) => PeerList;
@@ -42,6 +45,7 @@ export interface PeerRosterContext {
  * 2. It stays listed while it is disconnected, and across restarts of this server, until its ticket ends or it has been
  *    absent for the lifetime of a list.
  * 3. The roster is in memory only while peers are connected, because another node of a cluster may serve them next.
+ * 4. The listed peers are dialled, because their tickets may contain an address that this server no longer has.
  */
 export class PeerRoster {
 	readonly #topic: string;
@@ -50,6 +54,9 @@ export class PeerRoster {
 	readonly #connected = new Map<string, Omit<AdmittedPeer, "seen_at">>();
 	/** Connected peers that have not received a list since they announced themselves. */
 	readonly #waiting = new Set<string>();
+	readonly #dialled: DialledPeers;
+	/** The peers of the last roster that this node has loaded or signed. Undefined while it does not run Iroh. */
+	#known: readonly AdmittedPeer[] | undefined;
 	#roots: string[] | undefined;
 	#roster: StoredRoster | undefined;
 	#list: PeerList | undefined;
@@ -58,7 +65,13 @@ export class PeerRoster {
 	#isClosed = false;
 
 	/** @param send Sends a list to a peer, if that peer is connected. */
-	constructor(topic: string, context: PeerRosterContext, send: (peer: string, list: PeerList) => void) {
+	constructor(
+		topic: string,
+		context: PeerRosterContext,
+		dialled: DialledPeers,
+		send: (peer: string, list: PeerList) => void,
+	) {
+		this.#dialled = dialled;
 		this.#topic = topic;
 		this.#context = context;
 		this.#send = send;
@@ -87,6 +100,7 @@ export class PeerRoster {
 	beat(): void {
 		this.#listsSinceBeat = 0;
 		this.#evaluate();
+		this.#dial();
 		if (this.#connected.size > 0) return;
 		this.#roster = undefined;
 		this.#list = undefined;
@@ -100,6 +114,15 @@ export class PeerRoster {
 
 	close(): void {
 		this.#isClosed = true;
+		this.#dial();
+	}
+
+	#dial(): void {
+		const { clock, isRevoked, isUp } = this.#context;
+		if (this.#isClosed || !isUp()) this.#known = undefined;
+		else if (this.#known === undefined) this.#load();
+		const peers = this.#known ?? [];
+		this.#dialled.set(peers.filter((peer) => !isExpired(peer, clock.now()) && !isRevoked(peer)));
 	}
 
 	#evaluate(): void {
@@ -114,6 +137,7 @@ export class PeerRoster {
 		if (this.#list === undefined || isDue || !isDeepStrictEqual(contentOf(next), contentOf(before))) {
 			this.#list = this.#context.sign(next);
 			this.#roster = { ...next, issued_at: this.#list.issued_at };
+			this.#known = next.peers;
 			this.#context.save(this.#roster);
 			this.#listsSinceBeat++;
 			// A removed peer gets the list too, so that it stops connecting to the others.
@@ -145,7 +169,10 @@ export class PeerRoster {
 				this.#isLoading = false;
 				// The topic changes when all tickets are revoked.
 				this.#roster = stored?.gossip_topic === this.#topic ? stored : this.#empty();
-				this.#evaluate();
+				this.#known = this.#roster.peers;
+				if (this.#connected.size > 0) this.#evaluate();
+				else this.#roster = undefined;
+				this.#dial();
 			},
 			() => {
 				// The database is down. The next heartbeat retries.

@@ -61,6 +61,7 @@ export async function shareDocument(
 	};
 	const roster = {
 		clock: systemClock,
+		isUp: () => true,
 		isRevoked: () => false,
 		sign: (content: StoredRoster) => signPeerList(content, leader.identity),
 		load: async () => null,

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Annotation } from "@sensocto/protocol";
-import type { DocChange } from "@sensocto/room-doc";
+import { type Annotation, ListenerSet } from "@sensocto/protocol";
+import type { DocChange, LeaderRecord, RoomDoc, RoomProjection } from "@sensocto/room-doc";
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { pino } from "pino";
@@ -11,6 +11,7 @@ import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import { type NodeIdentity, nodeIdOf } from "../../iroh/node-identity.ts";
 import { MemoryNetwork, type MemoryNode } from "../../iroh/testing/memory-network.ts";
 import { DocumentActivity } from "../document-activity.ts";
+import { DocumentHealth } from "../document-health.ts";
 import type { DocumentCall, DocumentContent } from "../document-messages.ts";
 import { DocumentRegistry } from "../document-registry.ts";
 import type { DocumentSnapshot, DocumentStore } from "../document-store.ts";
@@ -25,10 +26,12 @@ export const ROOM_ID = "0193f1a0-0000-7000-8000-000000000001";
 
 const log = pino({ level: "silent" });
 
-/** Tables that store nothing and permit every change. */
-const TABLES: RoomTables = {
+/** Tables that store only the ids of deleted annotations and the projected room, and permit every change. */
+const tablesOf = (rows: Rows, changes: ListenerSet): RoomTables => ({
 	read: async () => ({ lists: [], annotations: [] }),
-	removedAnnotations: async () => [],
+	projection: () => rows.room,
+	watch: (_room, listener) => changes.add(listener),
+	removedAnnotations: async () => [...rows.removed],
 	annotationRights: () => ({
 		mayAdd: () => true,
 		mayRemove: () => true,
@@ -39,15 +42,22 @@ const TABLES: RoomTables = {
 	validList: (state) => state,
 	storeName: () => {},
 	storeList: () => {},
-	storeAnnotation: async () => true,
-};
+	storeAnnotation: async (_room, id, annotation) => {
+		if (annotation === null) rows.removed.add(id);
+		return true;
+	},
+});
 
 /** The rows of a server that survive a crash. */
-interface Rows {
+export interface Rows {
 	ticket?: RoomTicket | undefined;
 	peerList?: string | undefined;
 	secret?: string | undefined;
 	roster?: StoredRoster;
+	leaderRecord?: LeaderRecord;
+	room?: RoomProjection;
+	/** Ids of deleted annotations. */
+	readonly removed: Set<string>;
 	snapshot?: Uint8Array;
 	readonly changes: Map<string, DocChange>;
 	/** Signatures of revoked tickets. */
@@ -57,6 +67,7 @@ interface Rows {
 /** One run of a simulated server. */
 interface Run {
 	readonly activity: DocumentActivity;
+	readonly health: DocumentHealth;
 	readonly held: HeldTickets;
 	readonly mesh: TopicMesh;
 	readonly node: MemoryNode;
@@ -131,8 +142,11 @@ export class SimulatedRoom {
 /** A server of a {@link SimulatedRoom}. */
 export class SimulatedServer {
 	readonly identity: NodeIdentity;
-	readonly rows: Rows = { changes: new Map(), revoked: new Set() };
+	rows: Rows = { changes: new Map(), removed: new Set(), revoked: new Set() };
+	/** The address at which the next run listens. */
+	address = "127.0.0.1:1";
 	readonly #room: SimulatedRoom;
+	readonly #roomChanges = new ListenerSet();
 	run!: Run;
 
 	constructor(room: SimulatedRoom) {
@@ -144,10 +158,38 @@ export class SimulatedServer {
 		return !this.run.node.isDead;
 	}
 
+	get doc(): RoomDoc | undefined {
+		return this.run.activity.inUse.get(ROOM_ID)?.() as RoomDoc | undefined;
+	}
+
 	/** The epoch and the heads of the document. */
 	get version(): string {
-		const doc = this.run.activity.inUse.get(ROOM_ID)?.();
-		return `${doc?.epoch} ${doc?.heads}`;
+		return `${this.doc?.epoch} ${this.doc?.heads}`;
+	}
+
+	/** The state of the synchronisation with the home server, as it is published on the bus. */
+	get state(): string {
+		return this.run.health.of(ROOM_ID).state;
+	}
+
+	/** Changes the room in the database, as its home server does. */
+	setRoom(change: Partial<RoomProjection>): void {
+		const times = { created_at: 0, updated_at: 0 };
+		const room = {
+			id: ROOM_ID,
+			name: "Evening",
+			description: null,
+			owner_id: "ada",
+			is_public: false,
+			...times,
+		};
+		this.rows.room = { ...room, members: {}, sensor_ids: [], ...this.rows.room, ...change };
+		this.#roomChanges.emit();
+	}
+
+	async remove(id: string): Promise<void> {
+		await this.call({ kind: "remove annotation", id });
+		this.rows.removed.add(id);
 	}
 
 	call(call: DocumentCall): Promise<unknown> {
@@ -177,9 +219,10 @@ export class SimulatedServer {
 		const { clock, network, random } = this.#room;
 		const { identity } = this;
 		const memory = network.node(identity.id);
+		memory.address = this.address;
 		const node = {
 			identity,
-			state: { kind: "up", id: identity.id, ticket: "", addresses: ["127.0.0.1:1"] } as const,
+			state: { kind: "up", id: identity.id, ticket: "", addresses: [this.address] } as const,
 			accept: memory.accept.bind(memory),
 			connect: memory.connect.bind(memory),
 		};
@@ -204,7 +247,7 @@ export class SimulatedServer {
 			owners: new LocalOwners(),
 			serverName: identity.id,
 			supervisor: documents,
-			tables: TABLES,
+			tables: tablesOf(this.rows, this.#roomChanges),
 		});
 		const rights: DocumentRights = new DocumentRights({
 			...shared,
@@ -224,7 +267,8 @@ export class SimulatedServer {
 			{ id: "documents", create: () => new Supervisor("documents", options), ref: documents },
 			{ id: "rights", create: () => rights },
 		]);
-		this.run = { activity: store.activity, held, mesh, node: memory, registry, rights, supervisor };
+		const health = new DocumentHealth(shared);
+		this.run = { activity: store.activity, health, held, mesh, node: memory, registry, rights, supervisor };
 		await supervisor.start();
 		await this.read();
 	}
@@ -251,6 +295,7 @@ function storageOf(rows: Rows, node: MemoryNode) {
 		read: async () => ({
 			ticket: rows.ticket,
 			peerList: rows.peerList,
+			leaderRecord: rows.leaderRecord,
 			needsPurge: false,
 			saved: { snapshot: rows.snapshot, changes: [...rows.changes.values()] },
 		}),
@@ -260,6 +305,13 @@ function storageOf(rows: Rows, node: MemoryNode) {
 				rows.snapshot = bytes;
 				for (const hash of covers) rows.changes.delete(hash);
 			}),
+		replace: (_room: string, { bytes }: DocumentSnapshot) =>
+			write(() => {
+				rows.snapshot = bytes;
+				rows.changes.clear();
+			}),
+		storeLeaderRecord: (_room: string, leaderRecord: LeaderRecord) =>
+			void write(() => Object.assign(rows, { leaderRecord })),
 		storePeerList: (_room: string, peerList: string) => write(() => Object.assign(rows, { peerList })),
 	};
 	return {

@@ -3,6 +3,7 @@ import type { Bus } from "../../../infrastructure/cluster/bus.ts";
 import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
 import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import type { DocumentCall, DocumentMessage } from "../document-messages.ts";
+import { DialledPeers } from "../peers/dialled-peers.ts";
 import { type PeerList, readAddresses } from "../peers/peer-list.ts";
 import { PeerRoster, type PeerRosterContext } from "../peers/peer-roster.ts";
 import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
@@ -12,7 +13,7 @@ import type { SharedDocument } from "./ticket-rows.ts";
 /** Dependencies of {@link DocumentEndpoint}. */
 export interface DocumentEndpointContext {
 	readonly bus: Bus;
-	readonly mesh: Pick<TopicMesh, "join">;
+	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "join">;
 	/** Whether a ticket that was accepted is still valid. */
 	readonly holds: (ticket: RoomTicket) => boolean;
 	/** Calls a room's document. */
@@ -47,7 +48,10 @@ export class DocumentEndpoint implements TopicListener {
 		this.#roomName = name;
 		this.#roomId = roomId;
 		this.#context = context;
-		this.#roster = new PeerRoster(topicId, context.roster, (peer, list) => this.#sendList(peer, list));
+		const dialled = new DialledPeers(context.mesh);
+		this.#roster = new PeerRoster(topicId, context.roster, dialled, (peer, list) =>
+			this.#sendList(peer, list),
+		);
 		this.#topic = context.mesh.join(Buffer.from(topicId, "hex"), this);
 		this.#unsubscribe = context.bus.subscribe(documentTopic(roomId), (message) =>
 			this.#onMessage(message as DocumentMessage),

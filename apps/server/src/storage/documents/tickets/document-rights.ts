@@ -9,7 +9,7 @@ import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.t
 import type { Link } from "../../iroh/link.ts";
 import { listenOnce } from "../../iroh/one-request.ts";
 import { PROTOCOLS } from "../../iroh/protocols.ts";
-import { type PeerList, signPeerList } from "../peers/peer-list.ts";
+import { type PeerList, readAddresses, signPeerList } from "../peers/peer-list.ts";
 import type { StoredRoster } from "../peers/peer-roster.ts";
 import { DocumentEndpoint, type DocumentEndpointContext } from "./document-endpoint.ts";
 import { isExpired, leaderOf, type RoomTicket, readTicket, signTicket } from "./room-ticket.ts";
@@ -111,8 +111,8 @@ export class DocumentRights implements Worker {
 			this.#open(shared);
 			return shared;
 		});
-		const { identity, state } = node;
-		const addrs = state.kind === "up" ? state.addresses.slice(0, MAX_ADDRESSES) : [];
+		const { identity } = node;
+		const addrs = this.#addresses;
 		const createdAt = Math.floor(now / 1_000);
 		const fields = {
 			room_id: room.id,
@@ -216,6 +216,11 @@ export class DocumentRights implements Worker {
 		return texts.some((text) => this.#read(text) !== undefined);
 	}
 
+	get #addresses(): string[] {
+		const { state } = this.#context.node;
+		return state.kind === "up" ? state.addresses.slice(0, MAX_ADDRESSES) : [];
+	}
+
 	/** Parses a ticket. Returns undefined unless it is valid. */
 	#read(text: string): RoomTicket | undefined {
 		const ticket = readTicket(text);
@@ -236,7 +241,9 @@ export class DocumentRights implements Worker {
 	#signList(roster: StoredRoster): PeerList {
 		const { clock, node } = this.#context;
 		this.#listedAt = Math.max(Math.floor(clock.now()), this.#listedAt + 1, roster.issued_at + 1);
-		return signPeerList({ ...roster, issued_at: this.#listedAt }, node.identity);
+		// Anyone with a revoked ticket can get an empty list.
+		const home_addrs = roster.peers.length === 0 ? [] : readAddresses(this.#addresses.join(" "));
+		return signPeerList({ ...roster, home_addrs, issued_at: this.#listedAt }, node.identity);
 	}
 
 	/** Retries in the background while the database is down, so that it does not delay the start. */
@@ -253,7 +260,7 @@ export class DocumentRights implements Worker {
 		const topicId = topicOf(document);
 		if (this.#endpoints.get(roomId)?.topicId === topicId) return;
 		this.#close(roomId);
-		const { bus, call, clock, issuers, mesh, rows } = this.#context;
+		const { bus, call, clock, issuers, mesh, node, rows } = this.#context;
 		const read = (text: string) => {
 			const ticket = this.#read(text);
 			return ticket?.room_id === roomId ? ticket : undefined;
@@ -266,6 +273,7 @@ export class DocumentRights implements Worker {
 			read,
 			roster: {
 				clock,
+				isUp: () => node.state.kind === "up",
 				isRevoked: (ticket) => issuers.isRevoked(ticket),
 				sign: (roster) => this.#signList(roster),
 				load: async () => this.unsavedRosters.get(roomId) ?? rows.roster(roomId),

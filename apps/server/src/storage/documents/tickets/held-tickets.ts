@@ -7,8 +7,6 @@ export interface HeldTicket {
 	readonly ticket: RoomTicket;
 	/** The newest peer list, unless it has expired. */
 	readonly list: PeerList | undefined;
-	/** Number of connected peers, without the home server. */
-	readonly size: number;
 	/** Returns the rights of another peer, or undefined if this node must not exchange anything with it. */
 	rightsOf(peer: string): RoomTicket["rights"] | undefined;
 	/** Returns the list that this node presents to be admitted by a peer. */

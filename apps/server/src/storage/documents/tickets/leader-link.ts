@@ -1,6 +1,8 @@
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
 import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
+import { DialledPeers } from "../peers/dialled-peers.ts";
+import type { HomeStatus } from "../peers/home-status.ts";
 import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
 import { encodeTicket, leaderOf, type RoomTicket } from "./room-ticket.ts";
 
@@ -10,6 +12,7 @@ export interface LeaderLinkOptions {
 	readonly named?: (name: string) => void;
 	/** Returns this node's addresses. Without this option, the leader does not put the node on its peer list. */
 	readonly addresses?: () => readonly string[];
+	readonly status?: Pick<HomeStatus, "answered" | "left" | "presented">;
 	/** Called for each document frame that is sent to a node, or received from it. */
 	readonly onFrame?: ((direction: "send" | "receive", peer: string, bytes: number) => void) | undefined;
 }
@@ -23,7 +26,7 @@ export interface LeaderLinkOptions {
 export class LeaderLink implements TopicListener {
 	readonly #doc: RoomDoc;
 	readonly #ticket: RoomTicket;
-	readonly #mesh: Pick<TopicMesh, "dial" | "forget">;
+	readonly #dialled: DialledPeers;
 	readonly #topic: Topic;
 	readonly #options: LeaderLinkOptions;
 	#link: Link | undefined;
@@ -38,18 +41,29 @@ export class LeaderLink implements TopicListener {
 		this.#options = options;
 		this.#doc = doc;
 		this.#ticket = ticket;
-		this.#mesh = mesh;
+		this.#dialled = new DialledPeers(mesh);
 		this.#topic = mesh.join(Buffer.from(ticket.gossip_topic, "hex"), this);
-		mesh.dial(this.#address);
+		this.dial([]);
 	}
 
 	get name(): string {
 		return `Room “${this.#ticket.room_name}”, hosted on another server`;
 	}
 
+	/** Dials the leader at the addresses in the ticket, and at these newer ones. */
+	dial(newer: readonly string[]): void {
+		const { addrs, node_id } = this.#ticket.bootstrap_peers[0]!;
+		this.#dialled.set([{ node_id, addrs: [...new Set([...addrs, ...newer])] }]);
+	}
+
+	/** Presents the ticket again, if the leader is connected. */
+	present(): void {
+		if (this.#topic.peers.has(leaderOf(this.#ticket))) this.#enter();
+	}
+
 	/** Must be called on every heartbeat of the document. */
 	beat(): void {
-		if (!this.#hasReceived && this.#topic.peers.has(leaderOf(this.#ticket))) this.#enter();
+		if (!this.#hasReceived) this.present();
 		this.#hasReceived = false;
 	}
 
@@ -58,32 +72,35 @@ export class LeaderLink implements TopicListener {
 	}
 
 	left(peer: string): void {
-		if (peer === leaderOf(this.#ticket)) this.#leave();
+		if (peer !== leaderOf(this.#ticket)) return;
+		this.#leave();
+		this.#options.status?.left();
 	}
 
 	received(payload: Uint8Array, peer: string, isDirect: boolean): void {
 		// The leader also relays what others publish in the topic.
 		if (!isDirect || peer !== leaderOf(this.#ticket)) return;
 		if (payload[0] === PEER_MESSAGE.name) this.#options.named?.(Buffer.from(payload.subarray(1)).toString());
-		if (payload[0] !== PEER_MESSAGE.frame) return;
-		this.#hasReceived = true;
-		this.#options.onFrame?.("receive", peer, payload.length - 1);
-		if (this.#link?.receive(payload.subarray(1)) !== undefined) this.#link = undefined;
+		else if (payload[0] === PEER_MESSAGE.frame) this.#receive(payload.subarray(1));
+		else return;
+		this.#options.status?.answered();
 	}
 
 	close(): void {
 		this.#leave();
 		this.#topic.leave();
-		this.#mesh.forget(this.#address);
+		this.#dialled.set([]);
 	}
 
-	get #address(): string {
-		const { addrs, node_id } = this.#ticket.bootstrap_peers[0]!;
-		return [node_id, ...addrs].join("@");
+	#receive(frame: Uint8Array): void {
+		this.#hasReceived = true;
+		this.#options.onFrame?.("receive", leaderOf(this.#ticket), frame.length);
+		if (this.#link?.receive(frame) !== undefined) this.#link = undefined;
 	}
 
 	#enter(): void {
 		this.#leave();
+		this.#options.status?.presented();
 		this.#send(PEER_MESSAGE.ticket, Buffer.from(encodeTicket(this.#ticket)));
 		const addresses = this.#options.addresses?.();
 		if (addresses !== undefined) this.#send(PEER_MESSAGE.addresses, Buffer.from(addresses.join(" ")));

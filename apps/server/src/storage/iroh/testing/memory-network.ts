@@ -44,16 +44,20 @@ export class MemoryNode implements PeerNetwork {
 	isDead = false;
 	/** If set, the node's writes stay buffered. */
 	isStalled = false;
+	/** If set, a connection attempt that names only other addresses fails. */
+	address: string | undefined;
 
 	constructor(id: string, network: MemoryNetwork) {
 		this.id = id;
 		this.network = network;
 	}
 
-	async connect({ id }: PeerAddress, protocol: string, open: OpenLink): Promise<void> {
+	async connect({ direct = [], id }: PeerAddress, protocol: string, open: OpenLink): Promise<void> {
 		const peer = this.network.find(this.id, id);
 		const accept = peer?.isDead === false ? peer.#acceptors.get(protocol) : undefined;
 		if (peer === undefined || accept === undefined) throw new Error("no response");
+		if (peer.address !== undefined && direct.length > 0 && !direct.includes(peer.address))
+			throw new Error("no response at these addresses");
 		const ours = new MemoryLink(this, peer, true);
 		const theirs = new MemoryLink(peer, this, false);
 		ours.other = theirs;

@@ -4,6 +4,7 @@ import type { ExposureRecord } from "../../../accounts/exposure/exposure-record.
 import type { BundledRuntime } from "../../../infrastructure/bundled-runtimes.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import type { Config } from "../../../part.ts";
+import type { RoomHealth } from "../../../storage/documents/document-health.ts";
 
 /** What a check has found. Every problem comes with advice. */
 export type Finding =
@@ -30,6 +31,7 @@ export interface Observations {
 	/** Undefined if no server is observed. */
 	readonly storage?: { readonly state: StorageState; readonly lost: number };
 	readonly jobs?: readonly DashboardJob[];
+	readonly remoteRooms?: readonly (Pick<RoomHealth, "forMs" | "state"> & { readonly name: string })[];
 	readonly databaseFailure?: string | undefined;
 	readonly otherDatabases?: readonly string[];
 	/** When an existing installation got automatic backups, in ms since 1970. */

@@ -4,6 +4,7 @@ import path from "node:path";
 import { DAY_MS } from "@sensocto/protocol";
 import { afterAll, describe, expect, it } from "vitest";
 import { readConfig } from "../../../config.ts";
+import type { SyncState } from "../../../storage/documents/peers/home-status.ts";
 import { createAuthority } from "../../share/certificates/authority.ts";
 import type { Observations } from "./finding.ts";
 import { runChecks } from "./run-checks.ts";
@@ -27,6 +28,7 @@ const certificate = (from: number, to: number) => ({
 });
 const exposure = { origin: "http://sensors.example", file: path.join(folder, "exposed.json") };
 const runtimes = (published: string) => ({ runtimes: () => [{ name: "Node 24.1.0", published }] });
+const remote = (state: SyncState, forMs = 60_000) => ({ remoteRooms: [{ name: "Choir", state, forMs }] });
 
 async function check(env: Record<string, string>, observed: Partial<Observations> = {}) {
 	const config = readConfig({ DATA_DIR: folder, ...env });
@@ -37,6 +39,7 @@ async function check(env: Record<string, string>, observed: Partial<Observations
 		runtimes: () => [],
 		storage: { state: "ok", lost: 0 },
 		jobs: [job(null)],
+		remoteRooms: [],
 		...observed,
 	});
 	// The result for the disk depends on the machine. `full-disk.long.test.ts` covers it.
@@ -79,6 +82,12 @@ describe("the checks", () => {
 		["runtimes", "ok", {}, { ...runtimes("2026-01-21"), storage: undefined }],
 		["runtimes", "warning", {}, { ...runtimes("2026-01-19"), storage: undefined }],
 		["runtimes", "notice", {}, runtimes("2026-01-19")],
+		["rooms", "ok", {}, remote("connected")],
+		["rooms", "notice", {}, remote("away")],
+		["rooms", "notice", {}, remote("refused", 1_000)],
+		["rooms", "warning", {}, remote("refused")],
+		["rooms", "warning", {}, remote("expired", 0)],
+		["rooms", "warning", {}, remote("stalled")],
 	])("report %s as %s with %j and %j", async (id, status, env, observed) => {
 		const found = (await check(env, observed)).find((each) => each.id === id)!;
 		expect(found.status, found.message).toBe(status);

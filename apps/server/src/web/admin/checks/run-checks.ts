@@ -4,6 +4,7 @@ import { checkCertificate } from "./certificate-check.ts";
 import { checkBackup, checkClock, checkDisk, checkJobs, checkStorage } from "./data-checks.ts";
 import { type Finding, type Observations, warning } from "./finding.ts";
 import { checkCalls, checkEmail, checkExposure } from "./network-checks.ts";
+import { checkRooms } from "./rooms-check.ts";
 import { checkRuntimes } from "./runtime-check.ts";
 
 /** The one list of checks, for `sensocto doctor`, the dashboard and the admins' banner. */
@@ -18,6 +19,7 @@ const CHECKS: Readonly<Record<Check["id"], (observations: Observations) => Findi
 	clock: checkClock,
 	exposure: checkExposure,
 	runtimes: checkRuntimes,
+	rooms: checkRooms,
 };
 
 /** Runs all checks. A check that throws is reported as a warning. */

@@ -1,4 +1,4 @@
-import type { DocChange, RoomDoc, SavedDoc, Signer } from "@sensocto/room-doc";
+import type { DocChange, DocOptions, LeaderRecord, RoomDoc, Signer } from "@sensocto/room-doc";
 
 interface StoredDocument {
 	readonly name: string;
@@ -7,6 +7,15 @@ interface StoredDocument {
 	/** Epoch milliseconds. */
 	readonly openedAt: number;
 }
+
+/** It has no `openedAt`, and so does not count as a document. */
+interface StoredRecord {
+	readonly name: string;
+	readonly record: LeaderRecord;
+}
+
+/** The options of a document that come from its stored data. */
+export type StoredOptions = Pick<DocOptions, "leaderRecord" | "saved">;
 
 interface StoredChange extends DocChange {
 	readonly name: string;
@@ -36,6 +45,8 @@ function commit(transaction: IDBTransaction): Promise<void> {
 /** Whether the browser has committed all changes of a document. */
 export type StorageState = "stored" | "writing" | "failed";
 
+const recordOf = (name: string): string => `${name}/leader`;
+
 const changesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name, []]);
 
 /**
@@ -48,6 +59,8 @@ export class DocumentStore {
 	readonly #name: string;
 	/** The changes whose transaction has not committed. */
 	readonly #unstored = new Set<DocChange>();
+	/** The snapshot of a recovery, until it has replaced the stored data. */
+	#replacement: Uint8Array | undefined;
 	#hasFailed = false;
 	#isOpen = true;
 	/** The key for signing annotations, from the last time this browser was connected. */
@@ -77,27 +90,24 @@ export class DocumentStore {
 	}
 
 	/** Opens the document from its stored data. */
-	async read(open: (saved?: SavedDoc) => RoomDoc): Promise<RoomDoc> {
+	async read(open: (stored: StoredOptions) => RoomDoc): Promise<RoomDoc> {
 		const name = this.#name;
 		const transaction = this.#database.transaction(["documents", "changes"], "readwrite");
 		const documents = transaction.objectStore("documents");
 		const changes = transaction.objectStore("changes");
-		const [stored, since] = await Promise.all([
+		const [stored, since, leader] = await Promise.all([
 			settled<StoredDocument | undefined>(documents.get(name)),
 			settled<StoredChange[]>(changes.getAll(changesOf(name))),
+			settled<StoredRecord | undefined>(documents.get(recordOf(name))),
 		]);
-		const doc = openOrDiscard({ snapshot: stored?.snapshot, changes: since }, open);
+		const saved = { snapshot: stored?.snapshot, changes: since };
+		const doc = openOrDiscard({ saved, leaderRecord: leader?.record }, open);
 		this.signer = stored?.signer;
-		documents.put({
-			name,
-			snapshot: doc.snapshot(),
-			signer: this.signer,
-			openedAt: Date.now(),
-		} satisfies StoredDocument);
-		changes.delete(changesOf(name));
+		this.#putSnapshot(transaction, doc.snapshot());
 		const names = await settled(documents.index("openedAt").getAllKeys());
 		for (const old of names.slice(0, -MAX_DOCUMENTS) as string[]) {
 			documents.delete(old);
+			documents.delete(recordOf(old));
 			changes.delete(changesOf(old));
 		}
 		return doc;
@@ -105,6 +115,7 @@ export class DocumentStore {
 
 	/** Stores the key, so that annotations can be signed after a reload without the server. */
 	storeSigner(signer: Signer): void {
+		this.signer = signer;
 		if (!this.#isOpen) return;
 		const documents = this.#database.transaction("documents", "readwrite").objectStore("documents");
 		const request = documents.get(this.#name);
@@ -112,6 +123,19 @@ export class DocumentStore {
 			"success",
 			() => request.result && documents.put({ ...request.result, signer } satisfies StoredDocument),
 		);
+	}
+
+	/** Stores which changes the server has confirmed. The room's members and sensors stay out of the browser's storage. */
+	storeLeaderRecord({ confirmed, hasOwnEdits }: LeaderRecord): void {
+		if (!this.#isOpen) return;
+		const documents = this.#database.transaction("documents", "readwrite").objectStore("documents");
+		documents.put({ name: recordOf(this.#name), record: { confirmed, hasOwnEdits } } satisfies StoredRecord);
+	}
+
+	/** Makes the next {@link add} replace all stored data with this snapshot. */
+	replace(snapshot: Uint8Array): void {
+		this.#replacement = snapshot;
+		this.#unstored.clear();
 	}
 
 	/**
@@ -123,12 +147,16 @@ export class DocumentStore {
 		// A change is useless without the earlier ones, so each write includes all that are not committed yet.
 		const batch = [...this.#unstored];
 		if (batch.length === 0) return;
+		const replacement = this.#replacement;
 		try {
-			const transaction = this.#database.transaction("changes", "readwrite");
+			const names = replacement === undefined ? ["changes"] : ["documents", "changes"];
+			const transaction = this.#database.transaction(names, "readwrite");
+			if (replacement !== undefined) this.#putSnapshot(transaction, replacement);
 			const stored = transaction.objectStore("changes");
 			for (const change of batch) stored.put({ name: this.#name, ...change } satisfies StoredChange);
 			await commit(transaction);
 			for (const change of batch) this.#unstored.delete(change);
+			if (replacement === this.#replacement) this.#replacement = undefined;
 			this.#hasFailed = false;
 		} catch {
 			// The storage is full, or another tab has deleted the database.
@@ -136,26 +164,25 @@ export class DocumentStore {
 		}
 	}
 
-	/** Deletes the document's stored data. */
-	forget(): void {
-		if (!this.#isOpen) return;
-		const transaction = this.#database.transaction(["documents", "changes"], "readwrite");
-		transaction.objectStore("documents").delete(this.#name);
-		transaction.objectStore("changes").delete(changesOf(this.#name));
-	}
-
 	close(): void {
 		this.#isOpen = false;
 		this.#database.close();
 	}
+
+	#putSnapshot(transaction: IDBTransaction, snapshot: Uint8Array): void {
+		const name = this.#name;
+		const document: StoredDocument = { name, snapshot, signer: this.signer, openedAt: Date.now() };
+		transaction.objectStore("documents").put(document);
+		transaction.objectStore("changes").delete(changesOf(name));
+	}
 }
 
 /** Opens the stored document, or an empty one if the data is corrupt. The server still has all synced changes. */
-function openOrDiscard(saved: SavedDoc, open: (saved?: SavedDoc) => RoomDoc): RoomDoc {
+function openOrDiscard(stored: StoredOptions, open: (stored: StoredOptions) => RoomDoc): RoomDoc {
 	try {
-		return open(saved);
+		return open(stored);
 	} catch {
-		return open();
+		return open({});
 	}
 }
 

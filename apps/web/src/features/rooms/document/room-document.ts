@@ -1,18 +1,11 @@
 import wasm from "@automerge/automerge/automerge.wasm?url";
 import type { Channel } from "@sensocto/client";
 import { type Annotation, documentTopic } from "@sensocto/protocol";
-import {
-	type DocChange,
-	loadAutomerge,
-	RoomDoc,
-	type SavedDoc,
-	type Signer,
-	syncOverChannel,
-} from "@sensocto/room-doc";
+import { type DocChange, loadAutomerge, RoomDoc, type Signer, syncOverChannel } from "@sensocto/room-doc";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { cachePage } from "./cache-page.ts";
-import { DocumentStore, type StorageState } from "./document-store.ts";
+import { DocumentStore, type StorageState, type StoredOptions } from "./document-store.ts";
 import { PeerConnections } from "./peer-connections.ts";
 
 /** Heartbeat interval for detecting lost messages and retrying failed writes, in ms. */
@@ -66,6 +59,8 @@ export class RoomDocument {
 				// Notify in a microtask, because the document applies the changes only after this callback returns.
 				queueMicrotask(changed);
 			}),
+			doc.onReplaced(() => store?.replace(doc.snapshot())),
+			doc.onLeaderRecord(() => store?.storeLeaderRecord(doc.leaderRecord)),
 			() => store?.close(),
 			doc.onSaved(changed),
 			// Stop syncing with peers too if the member was removed or the server has disabled documents.
@@ -84,22 +79,15 @@ export class RoomDocument {
 		await loadAutomerge(wasm);
 		// Without storage, as in some private windows, edits last until the tab is reloaded.
 		const store = await DocumentStore.open(`${personId}/${roomId}`).catch(() => undefined);
-		const open = (saved: SavedDoc = {}): RoomDoc =>
+		const open = (stored: StoredOptions): RoomDoc =>
 			new RoomDoc({
 				// Always use a new session id. With a stored id, a new change could reuse the sequence number of an earlier
 				// change that was not saved in time.
 				session: randomUuid().replaceAll("-", ""),
 				now: () => session.serverNow(),
-				saved,
-				report: ({ kind }) => {
-					// If this copy is in sync with the server, a mismatch means that the peer's copy is wrong.
-					if (kind === "ahead" || doc.isCurrent) return;
-					// This copy was offline too long, or the server recreated the document. The next open starts from scratch.
-					store?.forget();
-					callbacks.refused();
-				},
+				...stored,
 			});
-		const doc = store === undefined ? open() : await store.read(open);
+		const doc = store === undefined ? open({}) : await store.read(open);
 		const document = new RoomDocument(doc, store, roomId, callbacks);
 		// If the server is unreachable, the join stays pending until the connection returns.
 		document.#channel.join().catch(callbacks.refused);
