@@ -2,10 +2,9 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import path from "node:path";
-import { launchProcess, temporaryDataDirectory } from "@sensocto/testkit";
+import { CLI_PROGRAM, launchProcess, temporaryDataDirectory } from "@sensocto/testkit";
 import { afterAll, expect, it } from "vitest";
 
-const CLI = path.join(import.meta.dirname, "../src/cli/sensocto.ts");
 const DATA_DIR = temporaryDataDirectory("sensocto-failures-");
 const FILE = path.join(DATA_DIR, "not-a-certificate");
 writeFileSync(FILE, "text");
@@ -24,7 +23,7 @@ async function fail(args: string[], settings: Record<string, string>): Promise<s
 		LOG_LEVEL: "warn",
 		...settings,
 	};
-	const child = await launchProcess(process.execPath, [CLI, ...args], { cwd: DATA_DIR, env });
+	const child = await launchProcess(process.execPath, [CLI_PROGRAM, ...args], { cwd: DATA_DIR, env });
 	expect((await child.exited).code).toBeGreaterThan(0);
 	return child.output;
 }
