@@ -76,6 +76,9 @@ export async function restoreCommand(args: readonly string[]): Promise<number> {
 			withInstallation(config, signal, async (installation) => {
 				onOpen();
 				const migrations = await restoreBackup(installation, backup, given);
+				console.log(
+					`Pauses, withdrawals, deletions and revocations since ${createdAt} are undone. Ask your users to repeat them.`,
+				);
 				console.log(`Restored ${describe(config)}. Migrations applied afterwards: ${migrations.length}.`);
 				if (lost.length === 0) return 0;
 				console.error(`The backup is ${state}. Everything else was restored.`);
