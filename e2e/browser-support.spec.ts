@@ -15,6 +15,7 @@ const OPTIONAL = [
 	"getBattery",
 	"getDisplayMedia",
 	"setSinkId",
+	"toHex",
 	"requestPaint",
 	"makeXRCompatible",
 	"XRWebGLLayer",

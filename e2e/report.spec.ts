@@ -48,7 +48,7 @@ test("a host reads a report, and prints and exports one client's part with earli
 	await page.getByTestId("report-details").click();
 	await expect(people).toHaveCount(4);
 	await expect(people.first().getByRole("row", { name: /Slow breathing/ })).toContainText(/paced\s*64/);
-	await expect(people.nth(2)).toContainText("Pulse only: The sensor sent a heart rate");
+	await expect(people.nth(2)).toContainText("Heart rate only: The sensor sent a heart rate");
 	await expect(page.getByTestId("report-group")).toHaveCount(2);
 	await expect(page.getByText("Not a medical device")).toBeVisible();
 	expect(await graveFindings(page)).toEqual([]);
