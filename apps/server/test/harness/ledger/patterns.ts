@@ -28,9 +28,7 @@ export const PATTERNS = {
 
 	"one timestamp for many samples": (device) => {
 		const start = nextMs();
-		// The large batch shows a rate of 3 Hz, at which the server would spread 60 samples over 20 s.
-		const isSlow = device.ledger.samples.some(({ signal }) => signal === "emg");
-		const size = device.rng.pick([3, isSlow ? 3 : 60]);
+		const size = device.rng.pick([3, packetSize(device)]);
 		const times = steps(start, 3, device.rng.pick([1, 100])).flatMap((time) => steps(time, size, 0));
 		return { messages: split(readingsAt(device, times, SPACING_MS), size) };
 	},
@@ -118,8 +116,28 @@ export function heartRates({ rng }: Device): Upload {
 	return { messages: [times.map((time, index) => ({ signal: "heartrate", time, value: values[index]! }))] };
 }
 
+/** The patterns that only certain seeds send. */
+export const FIXED_PATTERNS = {
+	"a large batch": largeBatch,
+
+	"a fraction, and then its whole millisecond": (device) => {
+		const time = nextMs();
+		return { messages: [[level(device, time + 0.5)], [level(device, time)]] };
+	},
+
+	"overlapping packets, a second apart": (device) => {
+		const times = steps(nextMs(), 3, 1).flatMap((time) => steps(time, packetSize(device), 0));
+		return { messages: split(readingsAt(device, times, SPACING_MS), packetSize(device)), intervalMs: 1_000 };
+	},
+} satisfies Record<string, (device: Device) => Upload>;
+
+/** The large batch shows a rate of 3 Hz, at which the server would spread 60 samples over 20 s. */
+function packetSize({ ledger }: Device): number {
+	return ledger.samples.some(({ signal }) => signal === "emg") ? 3 : 60;
+}
+
 /** More samples than the server stores in one step. The clock counts seconds, and `level` is read three times in each. */
-export function largeBatch(device: Device): Upload {
+function largeBatch(device: Device): Upload {
 	const start = device.startMs - 14 * HOUR_MS - 30_000;
 	const wave = steps(start, 13_000, 4).map(
 		(time): Reading => ({ signal: "emg", time, value: device.nextValue() }),

@@ -7,11 +7,12 @@ import { CLIENT_WAYS } from "./client-ways.ts";
 import type { Device } from "./device.ts";
 import { tryEdit } from "./edits.ts";
 import { Ledger } from "./ledger.ts";
-import { heartRates, largeBatch, PATTERNS, type Upload } from "./patterns.ts";
+import { FIXED_PATTERNS, heartRates, PATTERNS, type Upload } from "./patterns.ts";
 import { PAYLOAD_WAYS } from "./payload-ways.ts";
 import type { LedgerRig } from "./rig.ts";
 
 const WAYS = { ...PAYLOAD_WAYS, ...CHANNEL_WAYS, ...CLIENT_WAYS };
+const UPLOADS = { ...PATTERNS, ...FIXED_PATTERNS };
 type WayName = keyof typeof WAYS;
 type PatternName = keyof typeof PATTERNS;
 
@@ -37,14 +38,18 @@ const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
  * First uploads that random choices would rarely make. They need a sensor whose clock is still unknown, or are
  * expensive. Any `OPENING_PERIOD` consecutive seeds make each of them once.
  */
-const OPENINGS: readonly [pattern: PatternName | "a large batch", way: WayName][] = [
+const OPENINGS: readonly [pattern: keyof typeof UPLOADS, way: WayName][] = [
 	["a large batch", "numbered batches with reconnects"],
 	["a backlog, one by one", "measurements in s"],
 	["a backlog, one by one", "JSON in s"],
 	["a backlog at the pace of its samples", "the Python client"],
 	["a backlog at the pace of its samples", "SensorStream"],
+	["a fraction, and then its whole millisecond", "numbered batches"],
 ];
 const OPENING_PERIOD = 20;
+
+/** The position in each period of the seed whose packets a kill divides. */
+const DIVIDED_BY_KILL = OPENINGS.length;
 
 const ALL_PATTERNS = Object.keys(PATTERNS) as PatternName[];
 const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter((pattern) =>
@@ -93,10 +98,11 @@ export class Scenario implements Device {
 			const opening = this.steps.length === 1 ? OPENINGS[this.rng.seed % OPENING_PERIOD] : undefined;
 			if (opening !== undefined) {
 				const [name, way] = opening;
-				return this.#send(name, name === "a large batch" ? largeBatch : PATTERNS[name], [way]);
+				return this.#send(name, UPLOADS[name], [way]);
 			}
 			if (this.#session === undefined && this.rng.chance(0.12)) return this.#recordSession();
-			if (this.#mayAddLargeBatch(0.005)) return this.#send("a large batch", largeBatch, NUMBERED);
+			if (this.#mayAddLargeBatch(0.005))
+				return this.#send("a large batch", UPLOADS["a large batch"], NUMBERED);
 			const mayCollide = this.ledger.entries.length > 0 && this.rng.chance(0.3);
 			const pattern = mayCollide ? "the times of edited samples" : this.rng.pick(ALL_PATTERNS);
 			return this.#send(pattern, PATTERNS[pattern], WAYS_OF[pattern] ?? USUAL_WAYS);
@@ -124,8 +130,11 @@ export class Scenario implements Device {
 				await start();
 				await delay(this.rng.int(0, 200));
 			};
-			if (this.#mayAddLargeBatch(0.03))
-				await this.#send("a large batch", largeBatch, NUMBERED, beforeSending);
+			const divided = "overlapping packets, a second apart";
+			if (this.rng.seed % OPENING_PERIOD === DIVIDED_BY_KILL)
+				await this.#send(divided, UPLOADS[divided], ["numbered batches"], beforeSending);
+			else if (this.#mayAddLargeBatch(0.03))
+				await this.#send("a large batch", UPLOADS["a large batch"], NUMBERED, beforeSending);
 			else {
 				const pattern = this.rng.pick(PATTERNS_FOR_KILLS);
 				await this.#send(pattern, PATTERNS[pattern], EXACTLY_ONCE, beforeSending);
