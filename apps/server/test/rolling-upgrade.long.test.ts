@@ -37,7 +37,7 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 	beforeAll(() => {
 		directory = temporaryDirectory();
 		previous = installRelease(PREVIOUS_RELEASE, directory);
-	});
+	}, 600_000);
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 	beforeEach(async () => {
 		rig = await ClusterRig.create(0);
