@@ -189,11 +189,10 @@ export class EpochDoc {
 	receiveSync(state: A.SyncState, message: Uint8Array): A.SyncState {
 		if (A.decodeSyncMessage(message).changes.length > 0)
 			throw new Error("expected changes in separate frames, not in a sync message");
-		const { doc } = this.#epochs;
-		const next = doc.receiveSync(state, message);
+		const next = this.#epochs.doc.receiveSync(state, message);
 		if (!isStalled(state, next)) return next;
 		// Send all that the peer may lack, without its Bloom filter.
-		const lastSync = [...next.sharedHeads, ...next.theirHeads!].filter((hash) => doc.has(hash));
+		const lastSync = this.#known([...next.sharedHeads, ...next.theirHeads!]);
 		return { ...next, sentHashes: [], theirHave: [{ lastSync, bloom: new Uint8Array() }] };
 	}
 

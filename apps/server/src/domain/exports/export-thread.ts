@@ -18,9 +18,8 @@ const threads = new Threads<Job, Calls, void>(
 	"exports",
 	async ({ format, infos, ...rest }, calls) => {
 		const signals = infos.map((info) => withPages(info, calls));
-		const { write, writeBytes = write } = WRITERS[format];
 		let text = "";
-		for await (const chunk of writeBytes({ ...rest, signals })) {
+		for await (const chunk of WRITERS[format].write({ ...rest, signals })) {
 			// A format generates either texts or bytes.
 			if (typeof chunk === "string") text += chunk;
 			else calls.emit(chunk);
