@@ -1,12 +1,6 @@
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
 import { expect, test } from "@playwright/test";
 import { SensorStream } from "@sensocto/client";
-import type { CallState, CallTopology } from "@sensocto/protocol";
-import { findProgram } from "@sensocto/testkit";
 import { graveFindings } from "../fixtures/axe-violations.ts";
-import { showOnStage } from "../fixtures/room.ts";
 import {
 	allConnected,
 	type Caller,
@@ -16,114 +10,17 @@ import {
 	joinCall,
 	leaveStage,
 	PHONE,
-	received,
 	returnToStage,
 	stops,
 	tile,
-	togglePin,
 } from "./call-room.ts";
-import { missing } from "./lab-hosts.ts";
+import { button, exercise, notices, openConnections, photograph, removeFromRoom } from "./call-steps.ts";
 
 let room: CallRoom;
 test.afterEach(async () => {
 	await room?.stop();
 	expect(room?.errors ?? []).toEqual([]);
 });
-
-const button = ({ page }: Caller, name: string) => page.getByRole("button", { name, exact: true });
-const notices = ({ page }: Caller) => page.getByTestId("call-notices");
-/** Saves a screenshot for a developer to look at. CI skips it, because each takes seconds during a call. */
-const photograph = ({ page }: Caller, name: string) =>
-	process.env.CI ? undefined : page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-const openConnections = ({ page }: Caller) =>
-	page.evaluate(
-		() => window.callProbe.connections.filter(({ signalingState }) => signalingState !== "closed").length,
-	);
-
-/** Checks what both topologies must do. Ann is the host. */
-async function exercise(
-	[ann, ben, cleo]: readonly [Caller, Caller, Caller],
-	topology: CallTopology,
-): Promise<void> {
-	const width = async (viewer: Caller) => (await received(viewer, cleo))?.width;
-	await test.step("a muted microphone sends nothing", async () => {
-		await tile(ann, cleo).hover();
-		await button(ann, "Mute Cleo").click();
-		await ann.page.mouse.move(0, 0);
-		await expect(notices(cleo)).toContainText("Ann muted you.");
-		await expect(tile(ben, cleo).getByLabel("Microphone off")).toBeVisible();
-		await expect(button(ann, "Pin Cleo")).toBeFocused();
-		await button(ann, "More").focus();
-		await expect(ben.page.getByLabel("Mute Ann")).toHaveCount(0);
-		await stops(ben, cleo, "microphone", ann);
-	});
-	await test.step("one viewer's quality changes alone", async () => {
-		// Cleo is muted, and so no longer the speaker.
-		await expect.poll(() => Promise.all([width(ann), width(ben)])).toEqual([240, 240]);
-		await togglePin(ben, cleo);
-		await expect.poll(() => Promise.all([width(ann), width(ben)])).toEqual([240, 480]);
-		await photograph(ben, `${topology}-pinned`);
-	});
-	await test.step("two viewers change their quality within 300 ms", async () => {
-		const clicks = await Promise.all(
-			[ben, ann].map(({ page }) => page.getByLabel("Pin Cleo").elementHandle()),
-		);
-		const start = Date.now() + 500;
-		await Promise.all(
-			clicks.map((target, index) =>
-				target!.evaluate(
-					(element: HTMLElement, at) => setTimeout(() => element.click(), at - Date.now()),
-					start + 200 * index,
-				),
-			),
-		);
-		await expect.poll(() => Promise.all([width(ann), width(ben)])).toEqual([480, 240]);
-		await togglePin(ann, cleo);
-	});
-	await test.step("a hidden tile receives no video", async () => {
-		await leaveStage(ben);
-		await stops(ben, cleo, "camera", ann);
-		await flows(ann, cleo, "camera", topology);
-		await returnToStage(ben);
-		await button(cleo, "Unmute").click();
-	});
-	await test.step("a camera that is off sends nothing", async () => {
-		await button(cleo, "Turn off camera").click();
-		await stops(ann, cleo, "camera", ben);
-		await button(cleo, "Turn on camera").click();
-	});
-	await test.step("everyone sees a shared screen", async () => {
-		await showOnStage(ben.page, "Share your screen");
-		await Promise.all([ann, cleo].map((viewer) => flows(viewer, ben, "screen", topology)));
-		await photograph(cleo, `${topology}-screen-phone`);
-		await button(ben, "Stop sharing your screen").click();
-		await expect(ann.page.getByText("Screen of Ben")).toHaveCount(0);
-	});
-	await allConnected([ann, ben, cleo], topology);
-}
-
-async function removeFromRoom(removed: Caller, others: readonly Caller[]): Promise<void> {
-	// Without this, the removed member's own page would end the call.
-	await removed.page.evaluate(() => {
-		RTCPeerConnection.prototype.close = () => {};
-	});
-	await room.host.session.send("DELETE", `/api/rooms/${room.id}/members/${removed.id}`);
-	await expect(removed.page.getByRole("dialog")).toContainText("no longer have permission");
-	for (const other of others) await expect(tile(other, removed)).toHaveCount(0);
-	const packets = () =>
-		removed.page.evaluate(async () => {
-			const reports = await Promise.all(window.callProbe.connections.map((each) => each.getStats()));
-			return reports
-				.flatMap((stats) => [...stats.values()])
-				.reduce((sum, each) => sum + (each.type === "inbound-rtp" ? each.packetsReceived : 0), 0);
-		});
-	const topology = (await received(others[0]!, others[1]!))!.topology;
-	await expect(async () => {
-		const before = await packets();
-		await allConnected(others, topology);
-		expect(await packets()).toBe(before);
-	}).toPass();
-}
 
 /** Streams a steady heart and breath as a member's private sensor. */
 async function streamBody(caller: Caller): Promise<() => void> {
@@ -220,7 +117,7 @@ test("three people hold a mesh call, which outlives the server", async () => {
 		await allConnected(all, "mesh");
 		expect(await count()).toBe(before);
 	});
-	await removeFromRoom(cleo, [ann, ben]);
+	await removeFromRoom(room, cleo, [ann, ben]);
 	await button(ben, "Leave").click();
 	await expect.poll(() => openConnections(ann)).toBe(0);
 	expect(
@@ -287,64 +184,4 @@ test("a call copes with busy and unplugged devices, blocked autoplay and push-to
 	await flows(ben, ann, "microphone", "mesh");
 	await ann.page.keyboard.up("Space");
 	await stops(ben, ann, "microphone", ann);
-});
-
-test("a call moves to Janus, recovers from kills, and returns to the mesh if Janus stays down", async () => {
-	test.skip(missing("janus") !== undefined, missing("janus"));
-	const programs = mkdtempSync(path.join(tmpdir(), "sensocto-programs-"));
-	for (const name of ["janus", "setpriv"]) symlinkSync(findProgram(name)!, path.join(programs, name));
-	room = await CallRoom.start({ CALL_SERVER: "janus", PATH: programs });
-	const ann = await room.call(room.host);
-	const ben = await room.call(await room.guest("Ben"));
-	await allConnected([ann, ben], "mesh");
-
-	// The move doubles each browser's work. With three browsers on two cores, it can outlast the old connections.
-	await test.step("the picture stays while the call moves", async () => {
-		const gaps = await tile(ann, ben).evaluateHandle((element) => {
-			const seen = { count: 0 };
-			setInterval(() => {
-				const video = element.querySelector<HTMLVideoElement>(".shown video:last-child");
-				if (!video?.videoWidth || !(video.srcObject as MediaStream).active) seen.count++;
-			}, 20);
-			return seen;
-		});
-		await room.moveToJanus(2);
-		await allConnected([ann, ben], "janus");
-		await expect.poll(() => openConnections(ann)).toBe(2);
-		expect(await gaps.jsonValue()).toEqual({ count: 0 });
-		await expect(notices(ann)).toContainText("decrypts the call");
-	});
-	const cleo = await room.call(await room.guest("Cleo"), { device: PHONE });
-	const all = [ann, ben, cleo] as const;
-	await allConnected(all, "janus");
-	await exercise(all, "janus");
-	const reconnects = async (fault: () => unknown): Promise<void> => {
-		const count = () =>
-			Promise.all(all.map(({ page }) => page.evaluate(() => window.callProbe.connections.length)));
-		const before = await count();
-		await fault();
-		await expect.poll(async () => (await count()).every((now, index) => now > before[index]!)).toBe(true);
-		await allConnected(all, "janus");
-	};
-	await test.step("Janus is killed", () => reconnects(() => process.kill(room.janusPid!, "SIGKILL")));
-	await test.step("the server is killed", () =>
-		reconnects(() => room.platform.halt("SIGKILL").then(() => room.platform.launch())));
-	await removeFromRoom(cleo, [ann, ben]);
-
-	await test.step("twenty people fit, and the first eight stay without Janus", async () => {
-		const listeners = [];
-		while (listeners.length < 18) listeners.push(await room.listener());
-		await expect(room.listener()).rejects.toMatchObject({ code: "call_full", details: { limit: 20 } });
-		await photograph(ann, "twenty");
-		const reasons: unknown[] = [];
-		for (const channel of listeners) channel.on("call_ended", (payload) => reasons.push(payload));
-		let state: CallState | undefined;
-		listeners[0]!.on("call_state", (payload) => (state = payload as CallState));
-		rmSync(programs, { recursive: true });
-		process.kill(room.janusPid!, "SIGKILL");
-		await expect.poll(() => [state?.topology, state?.people.length]).toEqual(["mesh", 8]);
-		await expect.poll(() => reasons).toEqual(Array(12).fill({ reason: "call_full" }));
-		await expect(notices(ann)).toContainText("only the speaker's video");
-		await allConnected([ann, ben], "mesh");
-	});
 });

@@ -88,7 +88,7 @@ describe.skipIf(problem !== undefined)(
 		it("serves a peer of version 1.1 through the home server", withRelease, async () => {
 			const folder = path.join(home.rig.dataDir, "release");
 			mkdirSync(folder);
-			installRelease(RELEASE_1_1, folder);
+			await installRelease(RELEASE_1_1, folder);
 			const program = path.join(folder, "apps/server/src/cli/sensocto.ts");
 			await bob.note("for 1.1");
 			const old = await peer([link, "--note", "from 1.1"], program);
