@@ -44,6 +44,11 @@ export class BreathingEstimate {
 	 * estimates, and while the window has too few beats.
 	 */
 	push(beat: PulseInterval): number | undefined {
+		return this.pushDeferred(beat)?.();
+	}
+
+	/** Like {@link push}, but returns a function that computes the estimate, for a caller that needs only some of them. */
+	pushDeferred(beat: PulseInterval): (() => number) | undefined {
 		if (!(beat.lengthMs >= INTERVAL_MS.min && beat.lengthMs <= INTERVAL_MS.max)) return undefined;
 		if (this.#beats.push(beat) > WINDOW_MS / INTERVAL_MS.min) this.#beats.shift();
 		if (Math.abs(beat.timeMs - this.#lastMs) < STEP_MS) return undefined;
@@ -52,7 +57,9 @@ export class BreathingEstimate {
 			({ timeMs }) => timeMs > beat.timeMs - WINDOW_MS && timeMs <= beat.timeMs,
 		);
 		const coveredMs = sum(this.#beats.map(({ lengthMs }) => lengthMs));
-		return coveredMs < MIN_COVERAGE * WINDOW_MS ? undefined : rateOf(this.#beats);
+		if (coveredMs < MIN_COVERAGE * WINDOW_MS) return undefined;
+		const beats = this.#beats.slice();
+		return () => rateOf(beats);
 	}
 }
 
@@ -65,7 +72,7 @@ function rateOf(beats: readonly PulseInterval[]): number {
 	const limit = CHANGE_LIMIT * typical;
 	const limited = changes.map((change) => Math.max(-limit, Math.min(limit, change)));
 	const power = spectrumOf(timesOf(beats), limited);
-	const top = power.indexOf(Math.max(...power));
+	const top = power.indexOf(power.reduce((max, value) => Math.max(max, value)));
 	const first = Math.max(0, top - PEAK_BINS);
 	const peak = power.slice(first, top + PEAK_BINS + 1);
 	if (sum(peak) < MIN_PEAK_SHARE * sum(power)) return Number.NaN;
@@ -85,7 +92,7 @@ function timesOf(beats: readonly PulseInterval[]): number[] {
 }
 
 /** Returns the power spectrum of the window that ends at the last time. */
-function spectrumOf(times: readonly number[], values: readonly number[]): number[] {
+function spectrumOf(times: readonly number[], values: readonly number[]): Float64Array {
 	const grid = new Float64Array(POINTS);
 	let next = 1;
 	for (let point = 0; point < POINTS; point++) {
@@ -94,5 +101,5 @@ function spectrumOf(times: readonly number[], values: readonly number[]): number
 		const part = Math.max(0, (time - times[next - 1]!) / (times[next]! - times[next - 1]!));
 		grid[point] = (1 - part) * values[next - 1]! + part * values[next]!;
 	}
-	return [...powerSpectrum(grid, (1_000 * POINTS) / WINDOW_MS, POINTS)!.density];
+	return powerSpectrum(grid, (1_000 * POINTS) / WINDOW_MS, POINTS)!.density;
 }

@@ -36,15 +36,20 @@ export function coherenceAcrossGaps(all: readonly TimedInterval[]): Coherence | 
 	if (coveredMs < COHERENCE.windowMs) return first > 0 ? "too_many_gaps" : "too_short";
 
 	const known = all.slice(first);
-	let wave: FittedWave | undefined;
-	const filled = known.flatMap((interval, index) => {
-		if (index === 0 || !interval.startsRun) return interval;
-		wave ??= mainWave(known);
-		return [...fillGap(known[index - 1]!, interval, wave), interval];
-	});
+	const hasGap = known.some(({ startsRun }, index) => index > 0 && startsRun);
+	const filled = hasGap ? withFilledGaps(known) : known;
 	return heartCoherence(
 		filled.map(({ value }) => value),
 		filled.map(({ isAtypical = false }) => isAtypical),
+	);
+}
+
+function withFilledGaps(intervals: readonly TimedInterval[]): TimedInterval[] {
+	const wave = mainWave(intervals);
+	return intervals.flatMap((interval, index) =>
+		index > 0 && interval.startsRun
+			? [...fillGap(intervals[index - 1]!, interval, wave), interval]
+			: interval,
 	);
 }
 

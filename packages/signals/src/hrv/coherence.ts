@@ -42,7 +42,7 @@ export function heartCoherence(
 	const spectrum = intervalSpectrum([recent], windowS, windowS);
 	if (spectrum === undefined) return "too_short";
 	const { density, stepHz } = spectrum;
-	const power = (from: number, to: number): number => sum([...density.subarray(from, to + 1)]) * stepHz;
+	const power = (from: number, to: number): number => sum(density.subarray(from, to + 1)) * stepHz;
 	let peak = Math.ceil(PEAK_HZ[0] / stepHz);
 	for (let bin = peak; bin * stepHz <= PEAK_HZ[1]; bin++) if (density[bin]! > density[peak]!) peak = bin;
 	const peakPower = power(peak - 1, peak + 1);

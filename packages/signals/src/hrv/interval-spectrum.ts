@@ -24,9 +24,10 @@ export function intervalSpectrum(
 	for (const signal of detrend ? long : [])
 		for (const [k, level] of trendOf(signal).entries()) signal[k]! -= level;
 	const density = new Float64Array((segmentS * RATE_HZ) / 2 + 1);
-	for (const signal of long)
-		for (const [k, power] of powerSpectrum(signal, RATE_HZ, segmentS * RATE_HZ)!.density.entries())
-			density[k]! += (power * signal.length) / total;
+	for (const signal of long) {
+		const power = powerSpectrum(signal, RATE_HZ, segmentS * RATE_HZ)!.density;
+		for (let k = 0; k < power.length; k++) density[k]! += (power[k]! * signal.length) / total;
+	}
 	return { stepHz: 1 / segmentS, density };
 }
 
@@ -40,7 +41,8 @@ function resample(rr: readonly number[], widths = rr): Float64Array {
 	// The second derivatives solve a tridiagonal system.
 	const [bends, factors] = [new Float64Array(rr.length), new Float64Array(rr.length)];
 	for (let k = 1; k < last; k++) {
-		const [before, after] = [widths[k]!, widths[k + 1]!];
+		const before = widths[k]!;
+		const after = widths[k + 1]!;
 		const pivot = 2 * (before + after) - before * factors[k - 1]!;
 		const slopeChange = (rr[k + 1]! - rr[k]!) / after - (rr[k]! - rr[k - 1]!) / before;
 		factors[k] = after / pivot;
@@ -51,8 +53,9 @@ function resample(rr: readonly number[], widths = rr): Float64Array {
 	const samples: number[] = [];
 	for (let k = 1, sinceKnot = 0; k <= last; sinceKnot -= widths[k++]!)
 		for (const width = widths[k]!; sinceKnot < width; sinceKnot += 1_000 / RATE_HZ) {
-			const [a, b] = [1 - sinceKnot / width, sinceKnot / width];
-			const curve = ((a * a * a - a) * bends[k - 1]! + (b * b * b - b) * bends[k]!) * (width ** 2 / 6);
+			const b = sinceKnot / width;
+			const a = 1 - b;
+			const curve = ((a * a * a - a) * bends[k - 1]! + (b * b * b - b) * bends[k]!) * ((width * width) / 6);
 			samples.push(a * rr[k - 1]! + b * rr[k]! + curve);
 		}
 	return new Float64Array(samples);

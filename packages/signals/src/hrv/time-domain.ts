@@ -70,7 +70,9 @@ export function normalBeats(given: readonly (readonly number[])[], options: HrvO
 	const durationS = sum(runs.map(({ rr }) => sum(rr))) / 1_000;
 	const abnormalShare = sum(runs.map(({ abnormal }) => abnormal)) / count;
 	const excludedShare = abnormalShare + sum(runs.map(({ uncertain }) => uncertain)) / count;
-	const intervals = runs.flatMap(({ normal }) => normal.filter(Number.isFinite));
+	const intervals: number[] = [];
+	for (const { normal } of runs)
+		for (const value of normal) if (Number.isFinite(value)) intervals.push(value);
 	const pairs = pairsOf(runs.map(({ normal }) => normal));
 	let problem: HrvProblem | null = null;
 	if (durationS < MIN_DURATION_S)
@@ -91,7 +93,11 @@ export function pairsOf(runs: readonly (readonly number[])[]): [number, number][
 	return pairs;
 }
 
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+export function sum(values: ArrayLike<number>): number {
+	let total = 0;
+	for (let index = 0; index < values.length; index++) total += values[index]!;
+	return total;
+}
 
 /** Returns the root mean square of the differences within the pairs. */
 export const rmssdOf = ({ pairs }: NormalBeats): number =>

@@ -6,6 +6,18 @@ export interface PowerSpectrum {
 	density: Float64Array;
 }
 
+/** The constants of one segment length. Computing them takes longer than a spectrum. */
+interface Tables {
+	readonly taper: Float64Array;
+	readonly energy: number;
+	/** The twiddle factor `k` of the stage that combines blocks of `half` points is at `half + k`. */
+	readonly cosines: Float64Array;
+	readonly sines: Float64Array;
+}
+
+/** Only powers of two are stored. */
+const tablesBySegment = new Map<number, Tables>();
+
 /**
  * Returns the power spectrum by Welch's method: the averaged periodograms of half-overlapping, mean-removed,
  * Hann-tapered segments (Welch 1967, IEEE Trans. Audio Electroacoust. 15:70).
@@ -18,20 +30,23 @@ export function powerSpectrum(
 	rateHz: number,
 	segment: number,
 ): PowerSpectrum | undefined {
-	const taper = Float64Array.from({ length: segment }, (_, i) => Math.sin((Math.PI * i) / segment) ** 2);
-	const energy = taper.reduce((sum, w) => sum + w * w, 0);
+	if (signal.length < segment) return undefined;
+	const tables = tablesBySegment.get(segment) ?? createTables(segment);
+	const { energy, taper } = tables;
+	const re = new Float64Array(segment);
+	const im = new Float64Array(segment);
 	const density = new Float64Array(segment / 2 + 1);
 	let segments = 0;
 	for (let from = 0; from + segment <= signal.length; from += segment / 2) {
-		const part = signal.slice(from, from + segment);
-		const mean = part.reduce((sum, x) => sum + x, 0) / segment;
-		const re = part.map((x, i) => (x - mean) * taper[i]!);
-		const im = new Float64Array(segment);
-		transform(re, im);
-		for (let k = 0; k < density.length; k++) density[k]! += re[k]! ** 2 + im[k]! ** 2;
+		let sum = 0;
+		for (let i = 0; i < segment; i++) sum += signal[from + i]!;
+		const mean = sum / segment;
+		for (let i = 0; i < segment; i++) re[i] = (signal[from + i]! - mean) * taper[i]!;
+		im.fill(0);
+		transform(re, im, tables);
+		for (let k = 0; k < density.length; k++) density[k]! += re[k]! * re[k]! + im[k]! * im[k]!;
 		segments++;
 	}
-	if (segments === 0) return undefined;
 	for (let k = 0; k < density.length; k++) {
 		const sides = k === 0 || k === segment / 2 ? 1 : 2;
 		density[k]! *= sides / (rateHz * energy * segments);
@@ -47,23 +62,38 @@ export function bandPower({ density, stepHz }: PowerSpectrum, fromHz: number, to
 	return power;
 }
 
-/** Discrete Fourier transform in place, for lengths that are powers of two (Cooley and Tukey 1965). */
-function transform(re: Float64Array, im: Float64Array): void {
-	const size = re.length;
+function createTables(size: number): Tables {
 	if (size < 2 || (size & (size - 1)) !== 0) throw new RangeError(`expected a power of two, got ${size}`);
+	const taper = Float64Array.from({ length: size }, (_, i) => Math.sin((Math.PI * i) / size) ** 2);
+	const energy = taper.reduce((sum, w) => sum + w * w, 0);
+	const cosines = new Float64Array(size);
+	const sines = new Float64Array(size);
+	for (let half = 1; half < size; half *= 2)
+		for (let k = 0; k < half; k++) {
+			cosines[half + k] = Math.cos((Math.PI * k) / half);
+			sines[half + k] = -Math.sin((Math.PI * k) / half);
+		}
+	const tables = { taper, energy, cosines, sines };
+	tablesBySegment.set(size, tables);
+	return tables;
+}
+
+/** Discrete Fourier transform in place, for lengths that are powers of two (Cooley and Tukey 1965). */
+function transform(re: Float64Array, im: Float64Array, { cosines, sines }: Tables): void {
+	const size = re.length;
 	for (let i = 1, j = 0; i < size; i++) {
 		let bit = size >> 1;
 		for (; (j & bit) !== 0; bit >>= 1) j ^= bit;
 		j |= bit;
 		if (i < j) {
-			[re[i], re[j]] = [re[j]!, re[i]!];
-			[im[i], im[j]] = [im[j]!, im[i]!];
+			swap(re, i, j);
+			swap(im, i, j);
 		}
 	}
 	for (let half = 1; half < size; half *= 2) {
 		for (let k = 0; k < half; k++) {
-			const c = Math.cos((Math.PI * k) / half);
-			const s = -Math.sin((Math.PI * k) / half);
+			const c = cosines[half + k]!;
+			const s = sines[half + k]!;
 			for (let i = k; i < size; i += 2 * half) {
 				const x = re[i + half]! * c - im[i + half]! * s;
 				const y = re[i + half]! * s + im[i + half]! * c;
@@ -74,4 +104,10 @@ function transform(re: Float64Array, im: Float64Array): void {
 			}
 		}
 	}
+}
+
+function swap(values: Float64Array, i: number, j: number): void {
+	const value = values[i]!;
+	values[i] = values[j]!;
+	values[j] = value;
 }
