@@ -22,6 +22,8 @@ export interface EdfSignal {
 	readonly gap: number | null;
 	/** The signal's sensor, in files written by Sensocto. */
 	readonly device: Device | null;
+	/** The prefiltering field, in which Sensocto also describes the signal. */
+	readonly prefiltering: string;
 }
 
 /** The header of an EDF or BDF file. */
@@ -109,6 +111,7 @@ export async function readEdfHeader(bytes: ByteStream, file: string): Promise<Ed
 			isStatus,
 			isUncalibrated: isUncalibrated && !isStatus,
 			isAnnotations,
+			prefiltering: filters[index]!,
 			gap: isOwn ? low : null,
 			device: isOwn
 				? { key: `${file} ${filters[index]!.split(";")[0]} ${transducers[index]}`, name: transducers[index]! }

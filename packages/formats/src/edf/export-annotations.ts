@@ -2,8 +2,8 @@ import { MAX_EVENTS, type TextEvent, textsOf } from "../export/events.ts";
 import type { Exported } from "../export/exported-signals.ts";
 import { WAVEFORM_HZ } from "../export/sample-grid.ts";
 import type { RecordPlan } from "./record-plan.ts";
-import { type Labels, unitText } from "./signal-labels.ts";
-import { legendOf, SIGNAL_LEGEND, signalInHeader } from "./signal-legend.ts";
+import type { Labels } from "./signal-labels.ts";
+import { SIGNAL_LEGEND } from "./signal-legend.ts";
 
 /** Maximum length of an annotation, in characters. */
 const MAX_TEXT = 1_000;
@@ -53,16 +53,6 @@ export async function contentAnnotations(
 		if (/^S\d+$/.test(tag))
 			describe(`${LEGEND}: ${tag} is ${signals.find(({ sensorId }) => sensorId === id)!.sensorName}, ${id}`);
 	return events;
-}
-
-/** Returns one annotation for each signal whose name, type or unit the header does not preserve. */
-export function legendAnnotations({ signals, startMs }: RecordPlan, { bySignal, tags }: Labels): TextEvent[] {
-	return signals.flatMap(({ signal }, index) => {
-		const label = bySignal.get(signal)!;
-		const name = tags.size === 0 ? label : label.slice(0, label.lastIndexOf(" "));
-		const text = legendOf(signal, index + 1, signalInHeader(name, unitText(signal.unit) || null));
-		return text === undefined ? [] : { atMs: startMs, durationMs: null, text };
-	});
 }
 
 /** Returns one annotation for each padded period, with the labels of its signals unless it concerns all. */

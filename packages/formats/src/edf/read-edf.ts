@@ -8,7 +8,7 @@ import { unreadable } from "../unreadable.ts";
 import { readAnnotations } from "./edf-annotations.ts";
 import { type EdfHeader, type EdfSignal, readEdfHeader } from "./edf-header.ts";
 import { isExportNote } from "./export-annotations.ts";
-import { type Restored, readLegend, signalInHeader } from "./signal-legend.ts";
+import { type Restored, readLegend, signalInHeader, signalInNote } from "./signal-legend.ts";
 
 /** Approximate size of one batch of records, in bytes. */
 const BATCH_BYTES = 262_144;
@@ -138,12 +138,16 @@ function layoutsOf(
 		names.set(key, times);
 		const name = times === 1 ? signal.label : `${signal.label} ${times}`;
 		const rateHz = durationMs === 0 ? null : (signal.samples * 1_000) / durationMs;
+		const restored =
+			legend.get(index) ??
+			signalInNote(signal.prefiltering, name, signal.unit) ??
+			signalInHeader(name, signal.unit);
 		const values = {
 			name: name || "Signal",
 			unit: signal.unit,
 			rateHz,
 			...(device && { device }),
-			...(signal.device && (legend.get(index) ?? signalInHeader(name, signal.unit))),
+			...(signal.device && restored),
 		};
 		return { at: position, signal, values };
 	});

@@ -1,4 +1,4 @@
-import { NUMERIC, OTHER_NUMBER } from "@sensocto/protocol";
+import { NUMERIC, OTHER_NUMBER, unitSymbol } from "@sensocto/protocol";
 import { ByteStream } from "../byte-stream.ts";
 import { storedForm } from "../columns/stored-form.ts";
 import type { ExportedSignal } from "../export/exported-signals.ts";
@@ -11,6 +11,9 @@ import { readEdfHeader } from "./edf-header.ts";
 export const SIGNAL_LEGEND = "Signal in this file";
 
 const ENTRY = new RegExp(`^${SIGNAL_LEGEND}: (\\d+) is ([^,]+), ([^,]+)(?:, (.+))?$`, "s");
+
+/** The end of a prefiltering field: the type, the part of the ID that the label lacks, and a unit that the header cannot spell. */
+const NOTE = /; type ([^;]+)(?:; id \+([^;]+))?(?:; unit ([^;]+))?$/;
 
 /** The properties of an exported signal that an import restores. */
 export type Restored = Required<Pick<Signal, "attributeId" | "name" | "type" | "unit">>;
@@ -28,14 +31,45 @@ export function signalInHeader(label: string, stated: string | null): Restored |
 	return { name: label, attributeId: id, type: type.type, unit };
 }
 
-/** Returns the annotation that describes a signal, or undefined if the header does. `number` counts from 1. */
-export function legendOf(
+/**
+ * Returns the text for the end of a signal's prefiltering field, which is empty if its label and unit describe it.
+ * Returns undefined if its ID does not start with its label.
+ */
+export function noteOf(
 	{ attributeId, attributeType, unit }: ExportedSignal,
-	number: number,
-	inHeader: Restored | undefined,
+	label: string,
+	stated: string | null,
 ): string | undefined {
+	const inHeader = signalInHeader(label, stated);
 	const isSame = inHeader?.attributeId === attributeId && inHeader.type === attributeType;
-	if (isSame && inHeader.unit === unit) return undefined;
+	if (isSame && inHeader.unit === unit) return "";
+	if (!attributeId.startsWith(label)) return undefined;
+	let note = `; type ${attributeType}`;
+	if (attributeId !== label) note += `; id +${attributeId.slice(label.length)}`;
+	if (unit && unit !== symbolOf(stated)) note += `; unit ${encodeURIComponent(unit.toWellFormed())}`;
+	return note;
+}
+
+/** Returns the signal that the note in a prefiltering field describes, or undefined if the field has none. */
+export function signalInNote(
+	prefiltering: string,
+	label: string,
+	stated: string | null,
+): Restored | undefined {
+	const note = NOTE.exec(prefiltering);
+	if (note === null) return undefined;
+	const [, type, rest = "", encoded] = note;
+	// Unlike `decodeURIComponent`, this accepts a damaged text.
+	const unit = encoded === undefined ? symbolOf(stated) : new URLSearchParams(`unit=${encoded}`).get("unit");
+	return { name: label + rest, attributeId: label + rest, type: type!, unit };
+}
+
+function symbolOf(stated: string | null): string | null {
+	return stated === null ? null : unitSymbol(stated);
+}
+
+/** Returns the annotation that describes a signal. `number` counts from 1. */
+export function legendOf({ attributeId, attributeType, unit }: ExportedSignal, number: number): string {
 	return `${SIGNAL_LEGEND}: ${number} is ${attributeId}, ${attributeType}${unit ? `, ${unit}` : ""}`;
 }
 

@@ -1,9 +1,10 @@
-import { clockText, type Exported } from "../export/exported-signals.ts";
+import type { Exported, ExportedSignal } from "../export/exported-signals.ts";
 import { slotsOf } from "../export/sample-grid.ts";
 import { annotationText } from "./edf-annotations.ts";
 import { GAP_MARK, MONTHS } from "./edf-header.ts";
-import { contentAnnotations, gapAnnotations, legendAnnotations } from "./export-annotations.ts";
+import { contentAnnotations, gapAnnotations } from "./export-annotations.ts";
 import { fitRecords, type PlannedSignal, planRecords, type RecordPlan } from "./record-plan.ts";
+import { describeSignals } from "./signal-descriptions.ts";
 import { headerText, type Labels, labelsOf, unitText } from "./signal-labels.ts";
 
 /** Minimum annotation space per record, in bytes: enough for the record's start time and one annotation. */
@@ -25,7 +26,7 @@ export async function* writeEdf(exported: Exported): AsyncGenerator<Uint8Array> 
 		new Set(exported.signals.map(({ sensorId }) => sensorId)).size > 1,
 	);
 	const content = await contentAnnotations(exported, scanned, labels);
-	const legend = legendAnnotations(scanned, labels);
+	const { legend, prefiltering } = describeSignals(scanned, labels);
 	const plan = fitRecords(
 		scanned,
 		[...legend, ...content].reduce((max, { text }) => Math.max(max, text.length), 0),
@@ -42,7 +43,7 @@ export async function* writeEdf(exported: Exported): AsyncGenerator<Uint8Array> 
 		}),
 	);
 	const noteBytes = noteSpace(texts, plan.records.length);
-	yield headerOf(plan, labels, noteBytes);
+	yield headerOf(plan, labels, prefiltering, noteBytes);
 	const writers = plan.signals.map((signal) => recordsOf(signal, plan));
 	const sampleBytes = plan.signals.reduce((sum, { samples }) => sum + 2 * samples, 0);
 	let next = 0;
@@ -104,7 +105,8 @@ async function* recordsOf(
 
 function headerOf(
 	{ durationMs, records, signals, startMs }: RecordPlan,
-	{ bySignal, tags }: Labels,
+	{ bySignal }: Labels,
+	prefiltering: ReadonlyMap<ExportedSignal, string>,
 	noteBytes: number,
 ): Uint8Array {
 	const start = new Date(startMs);
@@ -114,7 +116,6 @@ function headerOf(
 	const [{ signal: first }] = signals as [PlannedSignal];
 	const isContinuous = records.length - 1 === records.at(-1)! - records[0]!;
 	const count = signals.length + 1;
-	const sensors = [...new Set(signals.map(({ signal }) => signal.sensorId))];
 	const column = (width: number, of: (planned: PlannedSignal) => string, notes: string): string =>
 		[...signals.map(of), notes].map((text) => field(text, width)).join("");
 	return encoder.encode(
@@ -136,14 +137,7 @@ function headerOf(
 			column(8, ({ scale }) => scale.physicalMax, "1"),
 			column(8, ({ scale }) => String(scale.digitalMin), "-32768"),
 			column(8, ({ scale }) => String(scale.digitalMax), "32767"),
-			// Store the sensor metadata in the prefiltering field, the only unused free-text field. Sensors are numbered
-			// because their names may not be unique.
-			column(
-				80,
-				({ signal }) =>
-					`sensor ${sensors.indexOf(signal.sensorId) + 1}${tags.size === 0 ? "" : ` ${tags.get(signal.sensorId)}`}; ${signal.provenance}; ${clockText(signal)}`,
-				"",
-			),
+			column(80, ({ signal }) => prefiltering.get(signal)!, ""),
 			column(8, ({ samples }) => String(samples), String(noteBytes / 2)),
 			column(32, () => GAP_MARK, ""),
 		].join(""),

@@ -1,5 +1,5 @@
 import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
-import { TextBytes } from "./text-bytes.ts";
+import { type NumberPage, TextBytes } from "./text-bytes.ts";
 
 /** A read position in a signal's samples. */
 export interface Cursor {
@@ -9,7 +9,10 @@ export interface Cursor {
 	readonly index: number;
 }
 
-/** Appends the row of one timestamp. The cursors are those at that time, in the order of the signals. */
+/**
+ * Appends the row of one timestamp. The cursors are those at that time, in the order of the signals. For a single
+ * scalar signal, {@link TextBytes.repeatRow} derives further rows from this one.
+ */
 export type WriteRow = (out: TextBytes, time: number, cursors: readonly Cursor[]) => void;
 
 class Position implements Cursor {
@@ -30,8 +33,8 @@ class Position implements Cursor {
 		return this.index >= this.page.times.length && !this.#hasEnded;
 	}
 
-	advance(): void {
-		this.index++;
+	moveTo(index: number): void {
+		this.index = index;
 		if (!this.needsPage) this.time = this.page.times[this.index]!;
 	}
 
@@ -78,14 +81,19 @@ export async function* mergeRows(
 
 /** Appends rows until a chunk is full or a page has ended. Returns false after the last row. */
 function writeRows(out: TextBytes, all: readonly Position[], writeRow: WriteRow): boolean {
+	const isRepeatable = all.length === 1 && isScalar(all[0]!.signal);
 	for (let needsPage = false; !needsPage && !out.isFull; ) {
 		let time = Number.POSITIVE_INFINITY;
 		for (const position of all) if (position.time < time) time = position.time;
 		if (time === Number.POSITIVE_INFINITY) return false;
 		const same = all.length === 1 ? all : positionsAt(all, time);
+		out.startRow();
 		writeRow(out, time, same);
 		for (const position of same) {
-			position.advance();
+			const { index, page, signal } = position;
+			position.moveTo(
+				isRepeatable ? out.repeatRow(page as NumberPage, index + 1, signal.precision) : index + 1,
+			);
 			needsPage ||= position.needsPage;
 		}
 	}
@@ -94,4 +102,8 @@ function writeRows(out: TextBytes, all: readonly Position[], writeRow: WriteRow)
 
 function positionsAt(all: readonly Position[], time: number): Position[] {
 	return all.filter((position) => position.time === time);
+}
+
+function isScalar({ fields, precision }: ExportedSignal): boolean {
+	return precision !== "json" && fields.length === 0;
 }

@@ -226,6 +226,21 @@ it.each([51.2, 130, 256, 360])(
 );
 
 describe("edf", () => {
+	it.each([
+		["grip_force", "N", false],
+		["level", null, false],
+		["gastrocnemius_left", "mV", false],
+		["gastrocnemius_muscle_of_the_left_leg", "mL/kg/min", true],
+	])(
+		"describes %s in %s by an annotation only if the header has no room",
+		async (attributeId, unit, isAnnotated) => {
+			const signal = signalOf("numeric", [1, 2, 3, 4], { attributeId, unit, clockOffsetMs: 0 });
+			expect((await write("edf", [signal])).includes("Signal in this file")).toBe(isAnnotated);
+			const [read] = await again("edf", [signal]);
+			expect(read!.signal).toMatchObject({ attributeId, type: "numeric", unit });
+		},
+	);
+
 	it("round-trips values on a decimal grid exactly, including gaps and annotations", async () => {
 		await fc.assert(
 			fc.asyncProperty(

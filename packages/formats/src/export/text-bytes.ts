@@ -7,14 +7,21 @@ const CHUNK_BYTES = 131_072;
 /** The texts of 2 ** CACHE_BITS numbers are cached. A converter with 12 bits produces no more distinct values. */
 const CACHE_BITS = 12;
 
-/** Size of a cache entry in bytes. The longest text of a number has 25 characters. */
+/** Size of a cache entry in bytes. The longest text of a number has 25 characters, and that of a time has 27. */
 const ENTRY_BYTES = 32;
 
 const ZERO = 48;
+const NONE = -1;
 
 const encoder = new TextEncoder();
 const float = new Float64Array(1);
 const floatWords = new Int32Array(float.buffer);
+
+/** The samples of a signal with one number per sample. */
+export interface NumberPage {
+	readonly times: Float64Array;
+	readonly values: Float64Array;
+}
 
 /** A text that is encoded once and appended often. Its bytes are padded, so that they can be copied four at a time. */
 export class Snippet {
@@ -41,8 +48,10 @@ export class TextBytes {
 	readonly #cachedTexts = new DataView(new ArrayBuffer(2 ** CACHE_BITS * ENTRY_BYTES));
 	/** The start of the second whose texts are cached, in ms. */
 	#secondMs = Number.NaN;
-	#secondAsNumber = new Snippet("");
-	#secondAsUtc = new Snippet("");
+	readonly #secondAsNumber = { words: new DataView(new ArrayBuffer(ENTRY_BYTES)), length: 0 };
+	readonly #secondAsUtc = { words: new DataView(new ArrayBuffer(ENTRY_BYTES)), length: 0 };
+	/** Positions in the current row. Those of its ms digits and of its number are {@link NONE} until it has them. */
+	readonly #row = { start: 0, utcDigits: NONE, msDigits: NONE, numberStart: NONE, numberEnd: NONE };
 
 	/** Whether the caller should {@link take} the bytes. */
 	get isFull(): boolean {
@@ -67,18 +76,10 @@ export class TextBytes {
 
 	/** Appends a number as {@link shortNumber} rounds it. */
 	number(value: number, precision: ExportedSignal["precision"]): void {
-		float[0] = value;
-		const hash = Math.imul(floatWords[0]! ^ floatWords[1]!, 0x9e37_79b1) >>> (32 - CACHE_BITS);
-		// The text depends on the precision, so each has half of the entries.
-		const entry = precision === 32 ? hash | 1 : hash & ~1;
-		if (this.#cachedValues[entry] !== value) {
-			const text = String(shortNumber(value, precision));
-			this.#cachedValues[entry] = value;
-			this.#cachedLengths[entry] = text.length;
-			for (let at = 0; at < text.length; at++)
-				this.#cachedTexts.setUint8(entry * ENTRY_BYTES + at, text.charCodeAt(at));
-		}
+		const entry = this.#entryOf(value, precision);
+		this.#row.numberStart = this.#length;
 		this.#copy(this.#cachedTexts, entry * ENTRY_BYTES, this.#cachedLengths[entry]!);
+		this.#row.numberEnd = this.#length;
 	}
 
 	/** Appends a time as a number of ms. */
@@ -88,7 +89,8 @@ export class TextBytes {
 			return;
 		}
 		this.snippet(this.#secondAsNumber);
-		this.#setDigits(this.#length - 3, ms - this.#secondMs);
+		this.#row.msDigits = this.#length - 3;
+		setDigits(this.#bytes, this.#row.msDigits, ms - this.#secondMs);
 	}
 
 	/** Appends a time as {@link utcText} formats it. */
@@ -98,7 +100,64 @@ export class TextBytes {
 			return;
 		}
 		this.snippet(this.#secondAsUtc);
-		this.#setDigits(this.#length - 4, ms - this.#secondMs);
+		this.#row.utcDigits = this.#length - 4;
+		setDigits(this.#bytes, this.#row.utcDigits, ms - this.#secondMs);
+	}
+
+	/** Marks the start of a row for {@link repeatRow}. */
+	startRow(): void {
+		const row = this.#row;
+		row.start = this.#length;
+		row.utcDigits = NONE;
+		row.msDigits = NONE;
+		row.numberStart = NONE;
+	}
+
+	/**
+	 * Appends a copy of the current row for each following sample of the same second, with that sample's time and value.
+	 * The row must be that of the sample before `from`, and vary only in its time and its last number. It is not copied
+	 * unless {@link milliseconds} wrote that time as an integer.
+	 *
+	 * @returns The index of the first sample that has no row yet.
+	 */
+	repeatRow({ times, values }: NumberPage, from: number, precision: ExportedSignal["precision"]): number {
+		const { msDigits, numberEnd, numberStart, start, utcDigits } = this.#row;
+		if (msDigits === NONE || numberStart < msDigits || !Number.isFinite(values[from - 1])) return from;
+		const secondMs = this.#secondMs;
+		const headLength = numberStart - start;
+		const tailLength = this.#length - numberEnd;
+		let index = from;
+		for (; index < times.length && !this.isFull; index++) {
+			const ms = times[index]! - secondMs;
+			const value = values[index]!;
+			if (!(ms >= 0 && ms < 1_000 && Number.isInteger(ms) && Number.isFinite(value))) break;
+			const entry = this.#entryOf(value, precision);
+			const numberLength = this.#cachedLengths[entry]!;
+			this.#reserve(headLength + numberLength + tailLength + 3);
+			const words = this.#words;
+			const at = this.#length;
+			copyWords(words, start, words, at, headLength);
+			setDigits(this.#bytes, at + msDigits - start, ms);
+			if (utcDigits !== NONE) setDigits(this.#bytes, at + utcDigits - start, ms);
+			copyWords(this.#cachedTexts, entry * ENTRY_BYTES, words, at + headLength, numberLength);
+			copyWords(words, numberEnd, words, at + headLength + numberLength, tailLength);
+			this.#length = at + headLength + numberLength + tailLength;
+		}
+		return index;
+	}
+
+	/** Returns the cache entry with the text of a number. */
+	#entryOf(value: number, precision: ExportedSignal["precision"]): number {
+		float[0] = value;
+		const hash = Math.imul(floatWords[0]! ^ floatWords[1]!, 0x9e37_79b1) >>> (32 - CACHE_BITS);
+		// The text depends on the precision, so each has half of the entries.
+		const entry = precision === 32 ? hash | 1 : hash & ~1;
+		if (this.#cachedValues[entry] !== value) {
+			const text = String(shortNumber(value, precision));
+			this.#cachedValues[entry] = value;
+			this.#cachedLengths[entry] = setAscii(this.#cachedTexts, entry * ENTRY_BYTES, text);
+		}
+		return entry;
 	}
 
 	/** Caches the texts of a time's second. Returns false if the time is not one of these with three other digits. */
@@ -106,24 +165,15 @@ export class TextBytes {
 		if (!Number.isInteger(ms) || ms < 1_000) return false;
 		if (ms >= this.#secondMs && ms < this.#secondMs + 1_000) return true;
 		this.#secondMs = ms - (ms % 1_000);
-		this.#secondAsNumber = new Snippet(String(this.#secondMs));
-		this.#secondAsUtc = new Snippet(utcText(this.#secondMs));
+		this.#secondAsNumber.length = setAscii(this.#secondAsNumber.words, 0, String(this.#secondMs));
+		this.#secondAsUtc.length = setAscii(this.#secondAsUtc.words, 0, utcText(this.#secondMs));
 		return true;
-	}
-
-	#setDigits(at: number, ms: number): void {
-		const integer = ms | 0;
-		this.#bytes[at] = ZERO + ((integer / 100) | 0);
-		this.#bytes[at + 1] = ZERO + (((integer / 10) | 0) % 10);
-		this.#bytes[at + 2] = ZERO + (integer % 10);
 	}
 
 	#copy(source: DataView, from: number, length: number): void {
 		this.#reserve(length + 3);
-		const target = this.#words;
-		const to = this.#length;
-		for (let at = 0; at < length; at += 4) target.setInt32(to + at, source.getInt32(from + at, true), true);
-		this.#length = to + length;
+		copyWords(source, from, this.#words, this.#length, length);
+		this.#length += length;
 	}
 
 	#reserve(count: number): void {
@@ -133,4 +183,23 @@ export class TextBytes {
 		this.#bytes = larger;
 		this.#words = new DataView(larger.buffer);
 	}
+}
+
+/** Copies four bytes at a time, so it may read and overwrite up to three bytes too many. */
+function copyWords(source: DataView, from: number, target: DataView, to: number, length: number): void {
+	for (let at = 0; at < length; at += 4) target.setInt32(to + at, source.getInt32(from + at, true), true);
+}
+
+/** Writes an integer below 1 000 as three digits. */
+function setDigits(bytes: Uint8Array, at: number, ms: number): void {
+	const integer = ms | 0;
+	bytes[at] = ZERO + ((integer / 100) | 0);
+	bytes[at + 1] = ZERO + (((integer / 10) | 0) % 10);
+	bytes[at + 2] = ZERO + (integer % 10);
+}
+
+/** Writes an ASCII text, and returns its length. */
+function setAscii(target: DataView, at: number, text: string): number {
+	for (let index = 0; index < text.length; index++) target.setUint8(at + index, text.charCodeAt(index));
+	return text.length;
 }

@@ -1,7 +1,7 @@
 import { type Exported, originOf } from "../export/exported-signals.ts";
+import { valueWriter } from "../export/json-values.ts";
 import { mergeRows } from "../export/merged-rows.ts";
 import { Snippet } from "../export/text-bytes.ts";
-import { isScalar, valueAt } from "../table/write-table.ts";
 
 const PAYLOAD = new Snippet(',"payload":');
 const LINE_END = new Snippet("}\n");
@@ -20,21 +20,20 @@ export function writeNdjson(exported: Exported): AsyncGenerator<Uint8Array> {
 			author,
 		})),
 	})}\n`;
-	const prefixes = new Map(
+	const layouts = new Map(
 		signals.map((signal) => {
 			const ids = `"sensor_id":${JSON.stringify(signal.sensorId)},"attribute_id":${JSON.stringify(signal.attributeId)}`;
-			return [signal, new Snippet(`{${ids},"timestamp":`)];
+			const prefix = new Snippet(`{${ids},"timestamp":`);
+			return [signal, { prefix, writeValue: valueWriter(signal, JSON.stringify) }];
 		}),
 	);
 	return mergeRows(head, signals, (out, time, cursors) => {
 		for (const cursor of cursors) {
-			const { index, page, signal } = cursor;
-			const value = page.values[index] as number;
-			out.snippet(prefixes.get(signal)!);
+			const { prefix, writeValue } = layouts.get(cursor.signal)!;
+			out.snippet(prefix);
 			out.milliseconds(time);
 			out.snippet(PAYLOAD);
-			if (isScalar(signal) && Number.isFinite(value)) out.number(value, signal.precision);
-			else out.text(JSON.stringify(valueAt(cursor)));
+			writeValue(out, cursor);
 			out.snippet(LINE_END);
 		}
 	});

@@ -277,7 +277,7 @@ export class Flattener {
 			outer.sensor.rules,
 		);
 		if (keys.length > 1 && typeof time === "number" && rowTime === undefined)
-			reportOtherTimes(record, keys, time, outer, arrived);
+			reportOtherTimes(record, keys, readDate(time, arrived) ?? time, outer, arrived);
 		if (invalid === undefined) return { keys, time: time ?? outer.time };
 		if (outer.isStrict) return { keys, time: record[invalid] };
 		const received = describeReceived(record[invalid]);

@@ -7,6 +7,7 @@ import {
 	phrase,
 	SensoctoError,
 	STRUCTURED,
+	toMicroseconds,
 	unitByValue,
 } from "@sensocto/protocol";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
@@ -72,8 +73,9 @@ export function* senmlBlocks(
 ): Generator<SampleBlock> {
 	const blocks = new MessageBlocks(file, reading);
 	const { message, sensor } = blocks;
-	readSenml(pack, sensor, message);
+	readSenml(pack, sensor, message, toMicroseconds);
 	sensor.readings = sensor.readings.filter(({ name }) => !blocks.omits(name));
+	for (const signal of Map.groupBy(sensor.readings, ({ name }) => name).values()) roundTimes(signal);
 	let startMs: number | undefined;
 	for (const each of sensor.readings) {
 		const time = each.time as number;
@@ -83,6 +85,14 @@ export function* senmlBlocks(
 	}
 	yield* blocks.take();
 	yield* blocks.flush();
+}
+
+/** Rounds a signal's times to whole ms, as in a message, unless that would merge two of them. */
+function roundTimes(readings: readonly { time: unknown }[]): void {
+	const exact = new Set(readings.map(({ time }) => time as number));
+	const rounded = new Set(Array.from(exact, Math.round));
+	if (rounded.size < exact.size) return;
+	for (const each of readings) each.time = Math.round(each.time as number);
 }
 
 /** Converts the readings of a message to the blocks of a recording. Their times must be numbers. */

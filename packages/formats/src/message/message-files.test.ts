@@ -64,6 +64,15 @@ describe("a SenML file", () => {
 		expect((await readPack(pack, { startMs: T * 1_000 })).summary).toEqual(["a  1 -5 11"]);
 	});
 
+	it("rounds times to milliseconds, unless that would merge samples", async () => {
+		const timesOf = async (offsets: number[]) => {
+			const { signals } = await readPack(offsets.map((t) => ({ bt: T, n: "a", t, v: 1 })));
+			return Array.from(signals[0]!.times, (time) => time - T * 1_000);
+		};
+		expect(await timesOf([0.00075, 1.00025])).toEqual([1, 1_000]);
+		expect(await timesOf([0.00075, 0.00125])).toEqual([0.75, 1.25]);
+	});
+
 	it("converts a later unit, or reports it", async () => {
 		const pack = ["V", "mV", "kg"].map((u, t) => ({ bt: T, n: "a", t, u, v: 500 }));
 		const { messages, summary } = await readPack(pack);

@@ -1,6 +1,7 @@
 import {
 	DAY_MS,
 	EARLIEST_DATE_MS,
+	isFractionalSeconds,
 	isRecord,
 	type JsonRecord,
 	toMicroseconds,
@@ -46,11 +47,16 @@ export function readDate(value: unknown, arrived: number): number | undefined {
 export const isLocal = (value: unknown): value is string =>
 	typeof value === "string" && WITHOUT_ZONE.test(value);
 
-/** Like {@link readDate}, but leaves a date without a zone as text, because only its device's zone can place it. */
+/** Like {@link readDate}, but returns a timestamp for the channel, or the text of a date without a zone. */
 export const readDateOrLocal = (value: unknown, arrived: number) => orLocal(readDate(value, arrived), value);
 
+/** Only its device's zone can place a date without a zone, so it stays text. */
 const orLocal = (time: number | undefined, value: unknown): DeviceTime | undefined =>
-	time !== undefined && time >= EARLIEST_DATE_MS && isLocal(value) ? value : time;
+	time !== undefined && time >= EARLIEST_DATE_MS && isLocal(value) ? value : orSeconds(time, value);
+
+/** Fractional seconds keep their form, because the channel rounds them and truncates other forms. */
+const orSeconds = (time: number | undefined, value: unknown): number | undefined =>
+	time !== undefined && !Number.isInteger(time) && isFractionalSeconds(value) ? Number(value) : time;
 
 /** Whether a record is a GeoJSON feature. Its time is among its properties. */
 export function isFeature(record: JsonRecord): record is JsonRecord & { properties: JsonRecord } {
@@ -94,7 +100,7 @@ export function findTime(
 		const isAlways = rank < TIME_NAMES.length && place !== "nested";
 		const read = isAlways ? readTime(value) : readDate(value, arrived);
 		if (isAlways || read !== undefined) keys.push(key);
-		time ??= /utc/i.test(key) ? read : orLocal(read, value);
+		time ??= /utc/i.test(key) ? orSeconds(read, value) : orLocal(read, value);
 	}
 	if (time !== undefined) return { time, keys, invalid: undefined };
 	const texts = candidates.map(({ value }) => String(value));

@@ -1,4 +1,4 @@
-import { inferAttributeType, isRecord, type JsonRecord, LIMITS, toMicroseconds } from "@sensocto/protocol";
+import { inferAttributeType, isRecord, type JsonRecord, LIMITS, roundedTimestamp } from "@sensocto/protocol";
 import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 
@@ -31,8 +31,17 @@ export function isSenml(value: unknown): value is JsonRecord[] {
 	);
 }
 
-/** Reads a SenML pack. A signal is named by `n`, and also by the base name if the pack has several. */
-export function readSenml(pack: readonly JsonRecord[], sensor: SensorReadings, message: Readings): void {
+/**
+ * Reads a SenML pack. A signal is named by `n`, and also by the base name if the pack has several.
+ *
+ * @param timestampOf Converts a time in ms to the form that the readings get.
+ */
+export function readSenml(
+	pack: readonly JsonRecord[],
+	sensor: SensorReadings,
+	message: Readings,
+	timestampOf = roundedTimestamp,
+): void {
 	const baseNames = new Set(pack.flatMap(({ bn }) => (typeof bn === "string" ? bn : [])));
 	const base: JsonRecord = {};
 	sensor.keepsTimes = true;
@@ -54,9 +63,9 @@ export function readSenml(pack: readonly JsonRecord[], sensor: SensorReadings, m
 		}
 		const implied = inferAttributeType(name.split(/[:/]/).at(-1)!);
 		const type = name !== own && implied !== "numeric" ? implied : undefined;
-		if (value !== undefined) sensor.add({ name, unit, type }, value, toMicroseconds(time));
+		if (value !== undefined) sensor.add({ name, unit, type }, value, timestampOf(time));
 		if (typeof record.s === "number")
-			sensor.add({ name: `${name}_sum` }, sum(base.bs, record.s), toMicroseconds(time));
+			sensor.add({ name: `${name}_sum` }, sum(base.bs, record.s), timestampOf(time));
 	}
 }
 

@@ -1,4 +1,4 @@
-import { HOUR_MS, isAttributeId, isRecord, LIMITS } from "@sensocto/protocol";
+import { HOUR_MS, isAttributeId, isFractionalSeconds, isRecord, LIMITS } from "@sensocto/protocol";
 import type { Reading, SensorEvent, SensorReadings } from "./readings.ts";
 import { readDate } from "./record-time.ts";
 
@@ -24,6 +24,8 @@ export function eventsOf(sensor: SensorReadings, arrived: number): SensorEvent[]
 /** Returns column batches, which the channel stores without reading each value, if all readings are numbers in date order. */
 function columnsOf(readings: readonly Reading[], arrived: number): SensorEvent[] | undefined {
 	const events: SensorEvent[] = [];
+	// The columns are in ms, so they no longer show that their timestamps are to be rounded.
+	const rounds = readings.some(({ time }) => isFractionalSeconds(time));
 	let last = readDate(readings[0]!.time, arrived) ?? 0;
 	for (let from = 0; from < readings.length; from += LIMITS.batchMeasurements) {
 		const t0 = last;
@@ -42,7 +44,8 @@ function columnsOf(readings: readonly Reading[], arrived: number): SensorEvent[]
 			column.dt.push(date - t0);
 			column.v.push(value as number);
 		}
-		events.push({ event: "measurements_columns", payload: { t0, columns: Object.fromEntries(columns) } });
+		const payload = { t0, columns: Object.fromEntries(columns), ...(rounds && { rounds }) };
+		events.push({ event: "measurements_columns", payload });
 	}
 	return events;
 }

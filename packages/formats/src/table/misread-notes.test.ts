@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { openRecordings } from "../open-recordings.ts";
 import { check } from "../recipe/check.ts";
-import type { ReadOptions } from "../recording.ts";
+import { Reading, type ReadOptions } from "../recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 const read = (text: string, options: ReadOptions = {}, name = "a.csv"): ReturnType<typeof readAll> =>
@@ -23,6 +24,20 @@ describe("a table without a header", () => {
 		const { messages, signals } = await read(`1,0.5,7.5,2\nstep,left,right,3\n${samples}`, { rateHz });
 		expect(messages).toContain("If line 2 is the header");
 		expect(signals[0]!.values).toHaveLength(21);
+	});
+
+	it("is read if a logger has written a message after an incomplete first line", async () => {
+		const { signals } = await read(`0,,,\n1,boot,wifi,ready\n${samples}`, { rateHz });
+		expect(signals.at(-1)!.values.at(-1)).toBe(2);
+	});
+
+	it("is read if it continues a sensor, whatever its first lines are", async () => {
+		const file = fileOf("a.csv", `100,,,\nFrame,1,left,right\n${samples}`);
+		const reading = new Reading(NOW, { rateHz });
+		reading.stored = new Map([["a_2", { type: "numeric", unit: null }]]);
+		const [recording] = await openRecordings([file], { rateHz });
+		expect(await Array.fromAsync(recording!.read(reading))).not.toEqual([]);
+		expect(reading.notes.map(({ message }) => message).join()).toContain("If line 2 is the header");
 	});
 
 	it("is rejected if the numbers above that line are not samples", async () => {

@@ -12,7 +12,7 @@ const filled = (row: readonly string[]): string[] => row.filter((cell) => cell.t
  *
  * @param rows the rows that were taken for data
  * @param lineOf returns the line number of one of them
- * @throws SensoctoError `unreadable_file` if the rows above that line are too short to be samples
+ * @throws SensoctoError `unreadable_file` if the rows above that line are too short to be samples, and the file continues no sensor
  */
 export function reportMissingHeader(
 	rows: readonly (readonly string[])[],
@@ -37,7 +37,9 @@ export function reportMissingHeader(
 		);
 		return;
 	}
-	if (filled(rows[0]!).length <= width / 2)
+	// A line that starts with a time or a number is rather a logger's message. A sensor's earlier files were read without a header.
+	const mayBeData = /^\W*\d/.test(rows[at]![0] ?? "") || reading.stored.size > 0;
+	if (filled(rows[0]!).length <= width / 2 && !mayBeData)
 		throw unreadable(
 			file,
 			phrase`numbers in line ${lineOf(0)}, above a possible header in line ${lineOf(at)}`,

@@ -1,7 +1,8 @@
-import { type JsonValue, present, typeOfAttribute } from "@sensocto/protocol";
+import type { JsonValue } from "@sensocto/protocol";
 import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
+import { valueWriter } from "../export/json-values.ts";
 import { type Cursor, mergeRows } from "../export/merged-rows.ts";
-import { shortNumber, utcText } from "../export/number-text.ts";
+import { utcText } from "../export/number-text.ts";
 import { Snippet, type TextBytes } from "../export/text-bytes.ts";
 import { cellOf, commentOf, jsonCommentOf } from "./cells.ts";
 import type { ColumnOrigin } from "./table-layout.ts";
@@ -36,39 +37,18 @@ export function writeLongTable(exported: Exported): AsyncGenerator<Uint8Array> {
 		signals.map((signal) => {
 			const before = new Snippet(`,${cellOf(signal.sensorId)},${cellOf(signal.attributeId)},`);
 			const after = new Snippet(`,${cellOf(signal.unit ?? "")}${LINE_END}`);
-			return [signal, { before, after }];
+			return [signal, { before, after, writeValue: valueWriter(signal, cellOfValue) }];
 		}),
 	);
 	return mergeRows(headOf(exported, origins) + titles, signals, (out, time, cursors) => {
 		for (const cursor of cursors) {
-			const { index, page, signal } = cursor;
-			const { after, before } = surroundings.get(signal)!;
+			const { after, before, writeValue } = surroundings.get(cursor.signal)!;
 			writeTime(out, time);
 			out.snippet(before);
-			if (isScalar(signal)) out.number(page.values[index] as number, signal.precision);
-			else out.text(cellOfValue(valueAt(cursor)));
+			writeValue(out, cursor);
 			out.snippet(after);
 		}
 	});
-}
-
-/** Returns whether each sample of a signal is one number. */
-export function isScalar({ fields, precision }: ExportedSignal): boolean {
-	return precision !== "json" && fields.length === 0;
-}
-
-/** Returns the sample at a cursor as a JSON value. A gap in a numeric signal is NaN. */
-export function valueAt({ index, page, signal }: Cursor): JsonValue {
-	const { fields, precision } = signal;
-	if (precision === "json") return page.values[index] as JsonValue;
-	if (fields.length === 0) return shortNumber(page.values[index] as number, precision);
-	const from = index * fields.length;
-	const sample = (page.values as Float64Array).slice(from, from + fields.length);
-	const type = typeOfAttribute({ attribute_id: signal.attributeId, attribute_type: signal.attributeType });
-	return present(
-		type,
-		sample.map((value) => shortNumber(value, precision)),
-	);
 }
 
 function columnsOf(signals: readonly ExportedSignal[]): ColumnOrigin[] {

@@ -17,9 +17,9 @@ import { may, readableRanges } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { isScalar } from "../../storage/history/read/stored-series.ts";
 import {
 	ALL_TIME,
-	findSignals,
 	firstTime,
 	readSignal,
 	type StoredSignal,
@@ -32,6 +32,7 @@ import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
+import { type SensorDescription, SignalCatalogue } from "./signal-catalogue.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
 import { RATE_SAMPLES, statedRateHz } from "./stated-rate.ts";
 
@@ -42,6 +43,9 @@ const MAX_SIGNALS = 500;
 const PAGE_SAMPLES = 1_000_000;
 const MAX_PAGE_SAMPLES = 50_000;
 
+/** Maximum page of a scalar signal in a file. Each page costs five queries, and also reads the preceding minute. */
+const MAX_SCALAR_PAGE_SAMPLES = 200_000;
+
 /** The formats that collect and sort all events before they write, which would block the main thread. */
 const ON_THREAD: ReadonlySet<ExportFormat> = new Set(["bids", "events"]);
 
@@ -51,6 +55,8 @@ interface ReadOptions {
 	/** The clock offsets of that time in ms, by sensor id. Default: each sensor's latest. */
 	readonly clockOffsets?: ReadonlyMap<string, number> | undefined;
 	readonly pageSamples?: number;
+	/** Shares the lookups of a request that reads many times. See {@link Exports.catalogue}. */
+	readonly catalogue?: SignalCatalogue | undefined;
 }
 
 /** The content and format of an export. */
@@ -153,7 +159,7 @@ export class Exports {
 		sensorId: string,
 		attributeId: string | undefined,
 		range: TimeRange,
-		{ clock = "device", clockOffsets, pageSamples = MAX_PAGE_SAMPLES }: ReadOptions = {},
+		{ catalogue, clock = "device", clockOffsets, pageSamples = MAX_PAGE_SAMPLES }: ReadOptions = {},
 	): Promise<ExportedSignal[]> {
 		const { audit, ownership } = this.#context;
 		const { found, offsets } = await this.#find(
@@ -161,12 +167,18 @@ export class Exports {
 			[sensorId],
 			attributeId === undefined ? undefined : [attributeId],
 			clockOffsets,
+			catalogue,
 		);
 		for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
 		return found.map((readable) => {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
 			return this.#exported(readable, { from: range.from - shiftMs, to: range.to - shiftMs }, pageSamples);
 		});
+	}
+
+	/** Returns a new catalogue for the reads of one request. Each read still checks the permissions. */
+	catalogue(): SignalCatalogue {
+		return new SignalCatalogue(this.#context);
 	}
 
 	/**
@@ -204,11 +216,12 @@ export class Exports {
 			throw new SensoctoError("nothing_to_export", {
 				received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${found.length} were selected`,
 			});
-		const pageSamples = Math.min(MAX_PAGE_SAMPLES, Math.floor(PAGE_SAMPLES / found.length));
 		const signals: ExportedSignal[] = [];
 		for (const readable of found) {
-			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES));
-			signals.push({ ...this.#exported(readable, range, pageSamples), rateHz });
+			const maxSamples = isScalar(readable.signal) ? MAX_SCALAR_PAGE_SAMPLES : MAX_PAGE_SAMPLES;
+			const pageSamples = Math.min(maxSamples, Math.floor(PAGE_SAMPLES / found.length));
+			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES, true));
+			signals.push({ ...this.#exported(readable, range, pageSamples, true), rateHz });
 		}
 		return signals;
 	}
@@ -229,18 +242,15 @@ export class Exports {
 		sensorIds: readonly string[],
 		attributeIds: ExportRequest["attributeIds"],
 		clockOffsets?: ReadonlyMap<string, number>,
+		catalogue = new SignalCatalogue(this.#context),
 	): Promise<{ found: Readable[]; offsets: Map<string, number> }> {
 		const found: Readable[] = [];
 		const offsets = new Map<string, number>();
-		// This query only makes the export fail early if the database is unavailable. `settled` would wait until it is
-		// back.
-		await this.#context.stored.find(sensorIds.slice(0, 1));
-		await this.#context.settled();
+		await catalogue.settle(sensorIds);
 		for (const requestedId of sensorIds) {
-			const signals = await this.#signalsOf(who, requestedId, attributeIds);
+			const { sensor, signals } = await this.#describe(who, requestedId, attributeIds, catalogue);
 			const [first] = signals;
 			if (first === undefined) continue;
-			const [sensor] = await this.#context.stored.find([first.sensor_id]);
 			const recordedMs = clockOffsets?.get(first.sensor_id);
 			const offsetMs = recordedMs ?? sensor?.clockOffsetMs ?? null;
 			const { ownership, reader, registry } = this.#context;
@@ -264,23 +274,24 @@ export class Exports {
 		return { found, offsets };
 	}
 
-	async #signalsOf(
+	async #describe(
 		who: Identity,
 		requestedId: string,
 		attributeIds: ExportRequest["attributeIds"],
-	): Promise<StoredSignal[]> {
-		const { ownership, reader, idResolver } = this.#context;
+		catalogue: SignalCatalogue,
+	): Promise<SensorDescription> {
+		const { ownership, idResolver } = this.#context;
 		const sensorId = idResolver.resolveForReading(who, requestedId);
 		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: requestedId });
 		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
-		const signals = await findSignals(reader, sensorId, attributeIds);
+		const { sensor, signals } = await catalogue.describe(sensorId, attributeIds);
 		if (
 			signals.length === 0 &&
 			this.#context.registry.lookup(sensorId) === undefined &&
 			attributeIds === undefined
 		)
 			throw notFound();
-		return signals;
+		return { sensor, signals };
 	}
 
 	/**
@@ -318,6 +329,7 @@ export class Exports {
 		{ offsetMs: clockOffsetMs, ranges, signal }: Readable,
 		requested: TimeRange,
 		pageSamples: number,
+		isCounted = false,
 	): ExportedSignal {
 		const { reader, registry } = this.#context;
 		const { attribute_id: attributeId, attribute_type: attributeType, stride, value_kind } = signal;
@@ -347,7 +359,7 @@ export class Exports {
 			),
 			async *read() {
 				for (const range of readable)
-					yield* readSignal(reader, signal, range, pageSamples) as AsyncGenerator<SamplePage>;
+					yield* readSignal(reader, signal, range, pageSamples, isCounted) as AsyncGenerator<SamplePage>;
 			},
 		};
 	}

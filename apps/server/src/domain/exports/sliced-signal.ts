@@ -12,7 +12,11 @@ export function inTimeSlices(signal: ExportedSignal): ExportedSignal {
 			for (let from = 0; from < times.length; from += STEP_SAMPLES) {
 				await yieldIfBusy();
 				const to = from + STEP_SAMPLES;
-				yield { times: times.subarray(from, to), values: values.slice(from * stride, to * stride) };
+				const part =
+					values instanceof Float64Array
+						? values.subarray(from * stride, to * stride)
+						: values.slice(from * stride, to * stride);
+				yield { times: times.subarray(from, to), values: part };
 			}
 		}
 	}
