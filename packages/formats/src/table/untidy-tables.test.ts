@@ -115,15 +115,34 @@ describe("times", () => {
 });
 
 describe("numbers", () => {
+	const texts = fc.array(fc.stringMatching(/^-?\d{1,18}(\.\d{1,18})?(e-?\d)?$/), { minLength: 1 });
+
 	it("match JavaScript's parsing, with either decimal separator", async () => {
-		const texts = fc.array(fc.stringMatching(/^-?\d{1,18}(\.\d{1,18})?(e-?\d)?$/), { minLength: 1 });
 		await fc.assert(
 			fc.asyncProperty(texts, async (cells) => {
-				expect(await valuesOf(cells)).toEqual(cells.map(Number));
+				expect(await valuesOf(cells, { decimal: "point" })).toEqual(cells.map(Number));
 				const german = cells.map((cell) => cell.replace(".", ","));
 				expect(await valuesOf(german, { decimal: "comma" })).toEqual(cells.map(Number));
 			}),
 		);
+	});
+
+	it("have a decimal point by default, unless every point can separate thousands", async () => {
+		const isAmbiguous = (cells) =>
+			cells.filter((cell) => cell.includes(".")).every((cell) => /^-?[1-9]\d{0,2}\.\d{3}$/.test(cell));
+		await fc.assert(
+			fc.asyncProperty(texts, async (cells) => {
+				const { signals, notes } = await read(["time;x", ...rows(cells)]);
+				if (isAmbiguous(cells) && notes.includes("decimal_assumed")) return;
+				expect(signals[0]!.values).toEqual(cells.map(Number));
+			}),
+		);
+	});
+
+	it("report a point that was read as a thousands separator", async () => {
+		const { signals, notes } = await read(["time;x", ...rows(["0", "8000", "6.000"])]);
+		expect(signals[0]!.values).toEqual([0, 8_000, 6_000]);
+		expect(notes).toContain("decimal_assumed");
 	});
 
 	it("may reveal their decimal separator late in the file", async () => {
