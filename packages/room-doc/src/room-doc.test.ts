@@ -42,6 +42,20 @@ describe("RoomDoc", () => {
 		expect(b.heads).toEqual(a.heads);
 	});
 
+	it("corrects an author's name without restoring an annotation that a peer removes concurrently", () => {
+		const { a, b, network } = two();
+		const ids = ["kept", "removed", "removed with a proof"];
+		for (const id of ids) a.putAnnotation(sampleAnnotation(id));
+		network.pass(10);
+		b.removeAnnotation("removed");
+		b.removeAnnotation("removed with a proof", { id: "ann", name: "Ann", key: "key" });
+		for (const id of ids) a.renameAuthor(id, { id: "ann", name: "Anna" });
+		a.renameAuthor("kept", { id: "bob", name: "Bob" });
+		network.pass(10);
+		for (const { state } of [a, b])
+			expect(Object.values(state.annotations)).toMatchObject([{ id: "kept", author: { name: "Anna" } }]);
+	});
+
 	it("notifies subscribers of the path, value and origin of each difference, after applying all of them", () => {
 		const { a, b, network, events } = two();
 		b.subscribe(() => expect(b.state.media.player.item_id).toBe("x"));

@@ -77,6 +77,13 @@ export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom & ProjectedRoom
 		);
 	}
 
+	/** Corrects the name in an annotation if it is by this author. A concurrent removal of the annotation prevails. */
+	renameAuthor(annotationId: string, { id, name }: Annotation["author"]): void {
+		const author = this.state.annotations[annotationId]?.author;
+		if (author?.id === id && author.name !== name)
+			this.set(["annotations", annotationId, "author", "name"], name);
+	}
+
 	/** Sets several annotations in one change; undefined removes one. */
 	restoreAnnotations(annotations: ReadonlyMap<string, Annotation | undefined>): void {
 		this.write(

@@ -1,5 +1,4 @@
 import { ListenerSet } from "@sensocto/protocol";
-import { digest } from "./digest.ts";
 import type { AutomergeDoc } from "./epochs/automerge-doc.ts";
 import { EpochDoc, type SavedDoc } from "./epochs/epoch-doc.ts";
 import { type EpochRoot, readRoot } from "./epochs/epoch-root.ts";
@@ -16,7 +15,7 @@ import {
 import { type EphemeralMessage, EphemeralValues } from "./sync/ephemeral-values.ts";
 import { LeaderProgress, type LeaderRecord } from "./sync/leader-progress.ts";
 import { NO_PROJECTION, type Projection, readProjection } from "./sync/projection.ts";
-import { Recovery } from "./sync/recovery.ts";
+import { Recoveries } from "./sync/recoveries.ts";
 import { type Difference, differences } from "./values/differences.ts";
 import { countValues, isMap, type Json, type JsonMap, type Path, valueAt } from "./values/json.ts";
 
@@ -83,13 +82,8 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	readonly #model: DocModel<Stored, Shown>;
 	readonly #doc: EpochDoc;
 	readonly #values: EphemeralValues;
-	readonly #session: string;
 	readonly #links = new Set<DocLink>();
-	/** The links that are downloading a replacement of this document. They are not in {@link #links} meanwhile. */
-	readonly #recoveries = new Map<DocLink, Recovery>();
-	#recoveryCount = 0;
-	/** Whether a recovery has been forced since the last heartbeat. */
-	#hasForcedRecovery = false;
+	readonly #recoveries: Recoveries;
 	readonly #replacements = new ListenerSet();
 	#projection: Projection;
 	/** Maps each subscriber to its origin filter, if any. */
@@ -117,7 +111,6 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		if (!SESSION.test(session)) throw new RangeError("expected a session of 32 hexadecimal digits");
 		this.#model = model;
 		this.#doc = new EpochDoc(session, model.read({}) as JsonMap, saved);
-		this.#session = session;
 		this.#leader = new LeaderProgress(this.#doc, isReadOnly, leaderRecord);
 		this.#projection = readProjection(leaderRecord?.projection ?? NO_PROJECTION.text);
 		this.#values = new EphemeralValues(session, now);
@@ -137,7 +130,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 				this.#leader.announce(heads);
 				this.#saves.emit();
 			},
-			recover: (from) => this.#startRecovery(from, false),
+			recover: (from) => this.#recoveries.start(from, false),
 			get projection() {
 				return self.#projection;
 			},
@@ -145,6 +138,8 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 			show: (message, from) => this.#show(message, "remote", from),
 			report,
 		};
+		const emptyContent = (): JsonMap => model.read({}) as JsonMap;
+		this.#recoveries = new Recoveries({ emptyContent, host: this.#host, links: this.#links, session });
 	}
 
 	/** The full read-only state. Objects that a change does not touch keep their identity. */
@@ -368,8 +363,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	 */
 	beat(): void {
 		this.#refresh();
-		this.#hasForcedRecovery = false;
-		for (const link of [...this.#links, ...this.#recoveries.keys()]) link.beat();
+		for (const link of [...this.#links, ...this.#recoveries.beat()]) link.beat();
 		this.#values.expire();
 		this.#doc.unloadEndedEpoch();
 		this.#update("remote");
@@ -378,62 +372,20 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	#disconnect(link: DocLink): void {
 		link.close();
 		this.#links.delete(link);
-		this.#recoveries.get(link)?.doc.free();
-		this.#recoveries.delete(link);
+		this.#recoveries.discard(link);
 	}
 
 	#afterFrame(link: DocLink): void {
-		const recovery = this.#recoveries.get(link);
-		if (recovery?.doc.contains(link.peerSaved)) {
-			if (recovery.isNeedless) this.#endRecoveries();
-			else this.#replace(link, recovery);
-		}
+		const replacement = this.#recoveries.finish(link);
+		if (replacement !== undefined) this.#replace(link, replacement);
 		if (this.#leader.confirm()) this.#records.emit();
-		if (!this.#leader.hasOwnEdits) this.#dropOrphans();
+		if (!this.#leader.hasOwnEdits) this.#recoveries.dropOrphans();
 	}
 
-	/**
-	 * Recovers a read-only copy that has changes which neither the leader nor a connected writer has. It cannot pass them
-	 * on, so it would differ forever.
-	 */
-	#dropOrphans(): void {
-		if (this.#hasForcedRecovery || this.#recoveries.size > 0) return;
-		const sources = [...this.#links].filter(({ access }) => access !== "read");
-		const leader = sources.find(({ access }) => access === "lead");
-		const heads = sources.flatMap(({ peerHeads }) => peerHeads);
-		if (leader === undefined || leader.peerHeads.length === 0 || !this.#doc.contains(heads)) return;
-		if (this.#doc.hashesSince([...heads, ...leader.peerSaved]).length === 0) return;
-		this.#hasForcedRecovery = true;
-		this.#startRecovery(leader, true);
-	}
-
-	#startRecovery(link: DocLink, isForced: boolean): true {
-		// The leader may have earlier changes of this session, whose sequence numbers must not be used again.
-		const actor = digest(`${this.#session} ${++this.#recoveryCount}`, 32);
-		const doc = new EpochDoc(actor, this.#model.read({}) as JsonMap);
-		if (isForced && this.epoch > 0) doc.begin(this.#doc.root);
-		const recovery = new Recovery(doc, this.#host, isForced);
-		this.#links.delete(link);
-		this.#recoveries.set(link, recovery);
-		link.attach(recovery);
-		return true;
-	}
-
-	/** Attaches the links of all recoveries to this document again. */
-	#endRecoveries(): void {
-		for (const [link, { doc }] of [...this.#recoveries]) {
-			this.#recoveries.delete(link);
-			this.#links.add(link);
-			link.attach(this.#host);
-			doc.free();
-		}
-	}
-
-	#replace(from: DocLink, recovery: Recovery): void {
+	#replace(from: DocLink, replacement: EpochDoc): void {
 		const doc = this.#doc;
 		const others = [...this.#links];
-		this.#recoveries.delete(from);
-		doc.replaceWith(recovery.doc, this.#leader.hasOwnEdits ? this.#leader.saved : doc.heads);
+		doc.replaceWith(replacement, this.#leader.hasOwnEdits ? this.#leader.saved : doc.heads);
 		this.#leader.reset();
 		if (from.access === "lead") this.#leader.announce(from.peerSaved);
 		this.#leader.confirm();
@@ -441,7 +393,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		this.#links.add(from);
 		this.#replacements.emit();
 		for (const link of [from, ...others]) link.attach(this.#host);
-		this.#endRecoveries();
+		this.#recoveries.endAll();
 		this.#stores.emit(doc.changesSince([]));
 		this.#update("remote");
 		this.#records.emit();
@@ -474,7 +426,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		}
 		const remade = changes.slice(1).map(({ bytes }) => bytes);
 		for (const link of this.#links) link.sendChanges(remade);
-		this.#endRecoveries();
+		this.#recoveries.endAll();
 		this.#stores.emit(changes);
 		this.#update(origin);
 	}

@@ -41,6 +41,8 @@ export type DocumentCall =
 	| { readonly kind: "change list"; readonly change: ListChange }
 	| { readonly kind: "put annotations"; readonly annotations: readonly Annotation[] }
 	| { readonly kind: "remove annotation"; readonly id: string }
+	/** Corrects the author's name in these annotations. */
+	| { readonly kind: "rename author"; readonly author: Annotation["author"]; readonly ids: readonly string[] }
 	/** Returns the attached recordings by id, after it has made this server's entries equal to `own`, if given. */
 	| { readonly kind: "list recordings"; readonly own?: OwnRecordings }
 	/** Removes the playlist entries and the attached recordings that use these files. */

@@ -1,8 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
 import { documentTopic, SensoctoError } from "@sensocto/protocol";
-import { type DocChange, type Link, type Path, RoomDoc, splitFrame } from "@sensocto/room-doc";
+import { type Link, type Path, RoomDoc, splitFrame } from "@sensocto/room-doc";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
@@ -11,12 +10,13 @@ import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DocumentGuard, type DocumentWriter } from "./document-guard.ts";
 import { DocumentLinks } from "./document-links.ts";
-import { DEBOUNCE_MS, type DocumentCall, type DocumentMessage, type ListState } from "./document-messages.ts";
+import type { DocumentCall, DocumentMessage, ListState } from "./document-messages.ts";
+import { DocumentProjector } from "./document-projector.ts";
+import { DocumentSaver } from "./document-saver.ts";
 import type { DocumentStore, StoredDocument } from "./document-store.ts";
 import { HealthReporter } from "./health-reporter.ts";
 import { changeList, LISTS, readList, removeSources, storedList } from "./list-changes.ts";
 import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
-import { rootDigest } from "./peers/peer-list.ts";
 import { Quarantine } from "./quarantine.ts";
 import {
 	type ListedRecordings,
@@ -54,9 +54,6 @@ const PURGE_GAP_MS = 1_000;
 /** Number of a peer's changes that are applied without a pause. */
 const CHANGES_PER_STEP = 10;
 
-/** Number of stored changes that triggers compaction into a snapshot. */
-const MAX_STORED_CHANGES = 500;
-
 /** Dependencies of {@link DocumentSyncWorker}. */
 export interface DocumentSyncContext extends PeerServices {
 	readonly log: Logger;
@@ -82,8 +79,6 @@ export interface DocumentSyncContext extends PeerServices {
 export class DocumentSyncWorker implements Worker {
 	readonly #roomId: string;
 	readonly #context: DocumentSyncContext;
-	/** Hashes of stored changes that no snapshot covers. */
-	readonly #stored = new Set<string>();
 	/** Parts of the document that peers have changed and that are not published yet. */
 	readonly #changedParts = new Set<string>();
 	#doc!: RoomDoc;
@@ -91,7 +86,9 @@ export class DocumentSyncWorker implements Worker {
 	#guard!: DocumentGuard;
 	#mirror!: TableMirror;
 	#presence!: SharedPresence;
+	#projector!: DocumentProjector;
 	#quarantine!: Quarantine;
+	#saver!: DocumentSaver;
 	readonly #health: HealthReporter;
 	/** Closes one epoch, or stores one snapshot, at a time. */
 	readonly #closing = new SerialQueue();
@@ -102,13 +99,6 @@ export class DocumentSyncWorker implements Worker {
 	#peers: DocumentPeers | undefined;
 	#scope!: Scope;
 	#fence: Fence = null;
-	/** Settles when all changes so far are stored. */
-	#storing: Promise<void> = Promise.resolve();
-	/** Settles when the snapshot of the last recovery is stored. Later changes are useless without it. */
-	#replacing: Promise<void> | undefined;
-	/** The epoch of the stored snapshot. */
-	#compactedEpoch = 0;
-	#isProjectionDue = false;
 	#epochBeganAt = Number.NEGATIVE_INFINITY;
 	#usedAt = 0;
 
@@ -120,21 +110,33 @@ export class DocumentSyncWorker implements Worker {
 
 	async start(scope: Scope): Promise<void> {
 		this.#scope = scope;
-		const { clock, owners, store } = this.#context;
+		const { clock, isShared, log, owners, store, tables } = this.#context;
 		this.#fence = owners.fence(documentTopic(this.#roomId));
 		const { leaderRecord, needsPurge, peerList, saved: stored, ticket } = await store.read(this.#roomId);
 		this.#ticket = ticket;
 		const saved = await this.#load(stored, leaderRecord);
-		this.#compactedEpoch = this.#doc.epoch;
 		this.#presence = new SharedPresence(this.#doc, this.#context);
 		this.#quarantine = new Quarantine(this.#doc, clock, { needsPurge, saved });
-		for (const { hash } of saved.changes) this.#stored.add(hash);
-		this.#doc.onChanges((changes) => this.#store(changes));
-		this.#doc.onReplaced(() => this.#storeReplacement());
+		this.#saver = new DocumentSaver(this.#roomId, this.#doc, saved.changes, {
+			closing: this.#closing,
+			fence: this.#fence,
+			log,
+			quarantine: this.#quarantine,
+			scope,
+			store,
+		});
+		this.#projector = new DocumentProjector(this.#roomId, this.#doc, {
+			isLeader: () => this.#ticket === undefined,
+			isShared: () => isShared(this.#roomId),
+			publish: (message) => this.#publish(message),
+			scope,
+			tables,
+		});
+		this.#doc.onChanges((changes) => this.#saver.append(changes));
+		this.#doc.onReplaced(() => this.#onReplaced());
 		this.#doc.onLeaderRecord(
 			() => this.#ticket && store.storeLeaderRecord(this.#roomId, this.#doc.leaderRecord),
 		);
-		const { log, tables } = this.#context;
 		const readList = (list: ListState["list"]) => this.#readList(list);
 		this.#mirror = new TableMirror(this.#roomId, this.#doc, { log, readList, scope, tables });
 		this.#guard = new DocumentGuard(
@@ -153,7 +155,7 @@ export class DocumentSyncWorker implements Worker {
 		this.#doc.subscribe((path) => this.#markChanged(path), "remote");
 		if (saved.snapshot === undefined && saved.changes.length === 0) {
 			await this.#mirror.fillDocument();
-			await this.#storing;
+			await this.#saver.settled;
 		} else await this.#repairTables();
 		if (ticket === undefined) await this.#purge();
 		this.#doc.onSaved(() => this.#onLeaderSaved());
@@ -162,7 +164,7 @@ export class DocumentSyncWorker implements Worker {
 		scope.defer(() => store.activity.inUse.delete(this.#roomId));
 		this.#usedAt = clock.monotonic();
 		scope.every(HEARTBEAT_MS, () => this.#beat());
-		scope.defer(tables.watch(this.#roomId, () => this.#projectSoon()));
+		scope.defer(tables.watch(this.#roomId, () => this.#projector.projectSoon()));
 		scope.defer(() => this.#publish({ kind: "ended" }));
 		const topic = documentTopic(this.#roomId);
 		const claim = await owners.claim(
@@ -172,15 +174,14 @@ export class DocumentSyncWorker implements Worker {
 		);
 		// Another server claimed the document first and will receive the calls.
 		if (claim === undefined) return scope.done();
-		scope.defer(() => void claim.release(this.#storing));
+		scope.defer(() => void claim.release(this.#saver.settled));
 		scope.defer(() => this.#peers?.close());
 		tables.followRecordings?.(this.#roomId, this.#doc.state.recordings !== undefined);
 		if (ticket !== undefined) this.#follow(ticket, peerList);
 	}
 
-	async stop(): Promise<void> {
-		await this.#storing;
-		if (this.#stored.size > 0) await this.#compact();
+	stop(): Promise<void> {
+		return this.#saver.close();
 	}
 
 	/** Loads the stored document. A corrupt one is saved to a file and recreated from the tables. */
@@ -237,25 +238,6 @@ export class DocumentSyncWorker implements Worker {
 		if (this.#health.isCutOff) this.#doc.project(undefined);
 	}
 
-	#projectSoon(): void {
-		if (this.#isProjectionDue || !this.#context.isShared(this.#roomId)) return;
-		this.#isProjectionDue = true;
-		this.#scope.after(DEBOUNCE_MS, () => {
-			this.#isProjectionDue = false;
-			this.#project();
-		});
-	}
-
-	/** Copies the room's metadata, members and sensors into the document, if this server leads it and shares it. */
-	#project(): void {
-		if (this.#ticket !== undefined) return;
-		const { isShared, tables } = this.#context;
-		const room = isShared(this.#roomId) ? tables.projection(this.#roomId) : undefined;
-		if (isDeepStrictEqual(room, this.#doc.state.room)) return;
-		this.#doc.project(room);
-		this.#publishRoots(this.#doc.roots);
-	}
-
 	/**
 	 * Only the leader undoes the changes of other servers, because several judges could undo each other's corrections
 	 * forever. The others hide invalid entries until it has done so.
@@ -284,18 +266,21 @@ export class DocumentSyncWorker implements Worker {
 			case "change list":
 				// If this server's copy is read-only, return the unchanged list, which makes the caller revert its change.
 				if (!isReadOnly) changeList(doc, call.change);
-				return this.#storing.then(() => this.#readList(call.change.list));
+				return this.#saver.settled.then(() => this.#readList(call.change.list));
 			case "put annotations":
 				if (isReadOnly) return new SensoctoError("looking_only");
 				for (const annotation of call.annotations) doc.putAnnotation(annotation);
-				return this.#storing;
+				return this.#saver.settled;
 			case "remove annotation":
 				// An annotation about a sensor is only in this server's table, so a read-only copy does not protect it.
 				if (isReadOnly)
 					return call.id in doc.state.annotations ? new SensoctoError("looking_only") : undefined;
 				this.#guard.removed(call.id);
 				doc.removeAnnotation(call.id);
-				return this.#storing;
+				return this.#saver.settled;
+			case "rename author":
+				if (!isReadOnly) for (const id of call.ids) doc.renameAuthor(id, call.author);
+				return this.#saver.settled;
 			case "list recordings":
 				return this.#listRecordings(call.own);
 			case "remove files":
@@ -321,8 +306,8 @@ export class DocumentSyncWorker implements Worker {
 				return;
 			case "connect":
 				// A new reader must not get a sensor that was withdrawn a moment ago.
-				this.#project();
-				if (call.writer.kind === "peer") this.#publishRoots(doc.roots);
+				this.#projector.project();
+				if (call.writer.kind === "peer") this.#projector.publishRoots(doc.roots);
 				return this.#links.connect({ ...call, access: isReadOnly ? "read" : call.access });
 			case "receive":
 				return this.#links.receive(call.link, call.frame);
@@ -373,7 +358,7 @@ export class DocumentSyncWorker implements Worker {
 		// The document sends a change before it passes the change to the store.
 		const whenStored = () =>
 			Promise.resolve()
-				.then(() => this.#storing)
+				.then(() => this.#saver.settled)
 				.then(deliver);
 		this.#quarantine.send(isReadOnlyPeer ? () => this.#scope.run(whenStored) : deliver);
 	}
@@ -435,10 +420,10 @@ export class DocumentSyncWorker implements Worker {
 	}
 
 	#removeFiles(sources: readonly string[]): Promise<void> {
-		if (this.#ticket?.rights === "read") return this.#storing;
+		if (this.#ticket?.rights === "read") return this.#saver.settled;
 		for (const list of LISTS) if (removeSources(this.#doc, list, sources)) this.#markChanged([list]);
 		if (removeRecordings(this.#doc, sources)) this.#markChanged(["recordings"]);
-		return this.#storing;
+		return this.#saver.settled;
 	}
 
 	async #listRecordings(own: OwnRecordings | undefined): Promise<ListedRecordings> {
@@ -446,41 +431,20 @@ export class DocumentSyncWorker implements Worker {
 		if (own !== undefined && this.#ticket?.rights !== "read" && projectRecordings(this.#doc, own))
 			this.#markChanged(["recordings"]);
 		const listed = Object.fromEntries(this.#doc.recordings);
-		await this.#storing;
+		await this.#saver.settled;
 		return listed;
 	}
 
-	#store(changes: readonly DocChange[]): void {
-		const { heads } = this.#doc;
-		const replacing = this.#replacing;
-		const append = () => this.#context.store.append(this.#roomId, changes);
-		const stored = (replacing?.then(append) ?? append()).then(() => {
-			for (const { hash } of changes) this.#stored.add(hash);
-			if (replacing === this.#replacing) this.#doc.announceSaved(heads);
-		});
-		this.#storing = Promise.all([this.#storing, stored]).then(() => {});
-		// If the changes cannot be stored at all, crash: the next worker starts from the stored state.
-		this.#scope.run(this.#storing);
-	}
-
-	/** If this fails, the worker crashes, and the next one recovers again from the stored state. */
-	#storeReplacement(): void {
-		const { epoch, heads } = this.#doc;
-		const snapshot = { epoch, heads, bytes: this.#doc.snapshot(), needsPurge: this.#quarantine.needsPurge };
-		const earlier = this.#storing;
-		this.#replacing = this.#closing.run(async () => {
-			await earlier;
-			await this.#context.store.replace(this.#roomId, snapshot, this.#fence);
-			this.#stored.clear();
-		});
+	#onReplaced(): void {
+		this.#saver.replace();
 		this.#conflict(
-			{ kind: "recovered", epoch },
+			{ kind: "recovered", epoch: this.#doc.epoch },
 			"replaced a document that could not merge with its leader's",
 		);
 	}
 
 	async #beat(): Promise<void> {
-		this.#project();
+		this.#projector.project();
 		this.#doc.beat();
 		this.#peers?.beat();
 		if (this.#isWithheld && this.#links.size > 0) this.#links.disconnectAll();
@@ -490,9 +454,7 @@ export class DocumentSyncWorker implements Worker {
 		const isGrown = (changes >= EPOCH.changes || bytes >= EPOCH.bytes) && bytes >= this.#doc.baseSize;
 		if (this.#ticket === undefined && isGrown && now - this.#epochBeganAt >= EPOCH.afterMs)
 			await this.#closing.run(() => this.#closeEpoch(false));
-		// The stored changes of an earlier epoch may contain erased content.
-		else if (this.#stored.size >= MAX_STORED_CHANGES || this.#compactedEpoch !== this.#doc.epoch)
-			await this.#closing.run(() => this.#compact());
+		else if (this.#saver.needsCompaction) await this.#closing.run(() => this.#saver.compact());
 		// The other peers depend on this copy while the leader is down.
 		const isNeeded = this.#links.size > 0 || this.#isWaiting || this.#peers?.list !== undefined;
 		if (!isNeeded && now - this.#usedAt >= IDLE_MS) this.#scope.done();
@@ -529,42 +491,16 @@ export class DocumentSyncWorker implements Worker {
 			return;
 		}
 		if (!isFirst) throw new Error("another server has already started the next epoch of this document");
-		this.#publishRoots([...this.#doc.roots, root.bytes]);
+		this.#projector.publishRoots([...this.#doc.roots, root.bytes]);
 		if (isPurge) this.#quarantine.end(() => this.#doc.closeEpoch(root));
 		else this.#doc.closeEpoch(root);
 		store.activity.epochs++;
 		this.#epochBeganAt = this.#context.clock.monotonic();
-		await this.#storing;
+		await this.#saver.settled;
 		// `beat` serialises and frees the closed epoch, which takes as long as creating a snapshot.
 		this.#doc.beat();
 		await nextTurn();
-		await this.#compact();
-	}
-
-	/** Replaces the individually stored changes with a snapshot. */
-	async #compact(): Promise<void> {
-		const { log, store } = this.#context;
-		const covers = [...this.#stored];
-		const { epoch, heads } = this.#doc;
-		const { needsPurge } = this.#quarantine;
-		try {
-			await store.compact(
-				this.#roomId,
-				{ epoch, heads, bytes: this.#doc.snapshot(), covers, needsPurge },
-				this.#fence,
-			);
-			for (const hash of covers) this.#stored.delete(hash);
-			this.#compactedEpoch = epoch;
-		} catch (error) {
-			// Nothing is lost: the changes remain stored until the next attempt.
-			log.warn({ err: error, room: this.#roomId }, "failed to compact the document; will retry");
-		}
-	}
-
-	/** Must precede the frames with these roots, so that a peer can pass on every epoch that it has received. */
-	#publishRoots(roots: readonly Uint8Array[]): void {
-		if (!this.#context.isShared(this.#roomId)) return;
-		this.#publish({ kind: "roots", roots: [...roots, this.#doc.projectionBytes].map(rootDigest) });
+		await this.#saver.compact();
 	}
 
 	#publish(message: DocumentMessage): void {

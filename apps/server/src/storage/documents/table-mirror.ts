@@ -96,6 +96,7 @@ export class TableMirror {
 
 	async #write(id: string): Promise<void> {
 		const { log, scope, tables } = this.#context;
+		this.#correctName(id);
 		const annotation = this.#doc.state.annotations[id] ?? null;
 		try {
 			const isStored = await tables.storeAnnotation(this.#roomId, id, annotation);
@@ -105,6 +106,14 @@ export class TableMirror {
 			if (this.#missed.size === 0) scope.after(RETRY_MS, () => this.#track(this.#retryMissed()));
 			this.#missed.add(id);
 		}
+	}
+
+	/** A browser signs with the name that it had when it connected, which a guest may have corrected since. */
+	#correctName(annotationId: string): void {
+		const id = this.#doc.state.annotations[annotationId]?.author.id;
+		if (id === undefined) return;
+		const name = this.#context.tables.guestName?.(this.#roomId, id);
+		if (name !== undefined) this.#doc.renameAuthor(annotationId, { id, name });
 	}
 
 	async #retryMissed(): Promise<void> {
