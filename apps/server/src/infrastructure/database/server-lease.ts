@@ -62,6 +62,8 @@ export class ServerLease implements Worker {
 	readonly #ids: readonly string[];
 	readonly #machine: string;
 	#wasAcquired = false;
+	#isStopping = false;
+	#renewal: Promise<Holder | undefined> = Promise.resolve(undefined);
 
 	constructor(options: ServerLeaseOptions) {
 		this.#options = options;
@@ -75,9 +77,12 @@ export class ServerLease implements Worker {
 	async start(scope: Scope): Promise<void> {
 		if (!this.#wasAcquired) await this.#acquire(scope);
 		this.#wasAcquired = true;
+		this.#isStopping = false;
 		const renew = async (): Promise<void> => {
+			if (this.#isStopping) return;
 			// A failed renewal is ignored, because no other server can take the lease while the database is down.
-			const other = await this.#take(null).catch(() => undefined);
+			this.#renewal = this.#take(null).catch(() => undefined);
+			const other = await this.#renewal;
 			if (scope.signal.aborted) return;
 			if (other === undefined) scope.after(RENEW_MS, renew);
 			else
@@ -91,6 +96,9 @@ export class ServerLease implements Worker {
 	}
 
 	async stop(): Promise<void> {
+		// A renewal that ended after the release would take the lease again.
+		this.#isStopping = true;
+		await this.#renewal;
 		// If the database is unavailable, the lease expires by itself.
 		await sql`delete from server_lease where holder = any(${this.#ids}::uuid[])
 			and (${!this.#options.isCluster} or not exists (select from nodes where alive_until > now()))`
