@@ -3,7 +3,14 @@ import { LIMITS } from "./limits.ts";
 import { type PayloadProblem, payloadProblem } from "./payload-size.ts";
 import { readTimestamp } from "./timestamp.ts";
 
-export { isTimestamp, readExactTimestamp, readTimestamp, toMicroseconds } from "./timestamp.ts";
+export {
+	isFractionalSeconds,
+	isTimestamp,
+	readExactTimestamp,
+	readTimestamp,
+	roundedTimestamp,
+	toMicroseconds,
+} from "./timestamp.ts";
 
 /** One value of one attribute at one instant of the device's clock. */
 export interface Measurement {

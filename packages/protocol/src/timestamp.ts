@@ -48,11 +48,20 @@ export function readExactTimestamp(value: unknown): number | undefined {
 export function readTimestamp(value: unknown): number | undefined {
 	const time = readExactTimestamp(value);
 	if (time === undefined || Number.isInteger(time)) return time;
-	return isFractionalSeconds(Number(value)) ? Math.round(Number(value) * 1_000) : Math.trunc(time);
+	return isFractionalSeconds(value) ? Math.round(Number(value) * 1_000) : Math.trunc(time);
 }
 
-function isFractionalSeconds(value: number): boolean {
-	return value >= SECONDS.min && value < SECONDS.max && !Number.isInteger(value);
+/** Returns whether a timestamp is a date in seconds with a fraction. Only this form is rounded to milliseconds. */
+export function isFractionalSeconds(value: unknown): boolean {
+	if (typeof value === "string") return NUMBER.test(value) && isFractionalSeconds(Number(value));
+	return typeof value === "number" && value >= SECONDS.min && value < SECONDS.max && !Number.isInteger(value);
+}
+
+/** Returns a timestamp for a time in ms that is to be rounded instead of truncated. It has microsecond precision. */
+export function roundedTimestamp(ms: number): number {
+	const exact = toMicroseconds(ms);
+	if (Number.isInteger(exact)) return exact;
+	return isFractionalSeconds(exact / 1_000) ? exact / 1_000 : exact;
 }
 
 /** Rounds a time in ms to microsecond precision, as sent in JSON. Integer values are unchanged. */

@@ -3,7 +3,7 @@ import { type Kysely, sql } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { timestamp } from "./read/chunk-query.ts";
 
-/** Number of chunks searched for the newest sample. More than one matters only if samples arrived out of order. */
+/** Minimum number of chunks searched for the newest sample. More than one matters only if samples arrived out of order. */
 const LATE_CHUNKS = 8;
 
 /** Number of empty hours that are skipped. An edit can leave the current hour and those at the ends of its range empty. */
@@ -58,7 +58,8 @@ async function hoursBefore(kysely: Kysely<Schema>, series: readonly NewestHour[]
  * Returns the newest sample of each series that has one in its hour or later on that day.
  *
  * Runs one query per day on which a series ends, so that each query opens only that day's partition. Among the chunks
- * that start last, the one that ends last contains the newest sample.
+ * that start last, the one that ends last contains the newest sample. Any number of late chunks can start within a merged
+ * one, so the search also looks back by the hour's longest span.
  */
 async function newestFrom(
 	kysely: Kysely<Schema>,
@@ -70,6 +71,9 @@ async function newestFrom(
 	for (const [day, ended] of days) {
 		const ids = ended.map(({ series_id }) => series_id);
 		const hours = ended.map(({ hour }) => hour!.toISOString());
+		const ofDay = sql`series_id = s.id and t0 >= s.hour
+			and t0 >= ${timestamp(day)}::timestamptz and t0 < ${timestamp(day + DAY_MS)}::timestamptz`;
+		const spanMs = sql`(select span_ms from history_hours where series_id = s.id and hour = s.hour)`;
 		const { rows } = await sql<NewestSample>`
 			select s.id as series_id, c.at, c.offset_ms, c.clock_set_ms,
 				case
@@ -81,15 +85,14 @@ async function newestFrom(
 					from generate_series((c.n - 1) * c.width + 1, c.n * c.width) as f) as numbers
 			from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)
 			cross join lateral (
-				select *
-				from (
-					select chunk, seq, offset_ms, clock_set_ms, chunk_samples(chunk) as n, j -> cardinality(dt) - 1 as value,
-						t0 + dt[cardinality(dt)] * interval '1 millisecond' as at, chunk_stride(chunk) as width
-					from sensor_attribute_chunks chunk
-					where series_id = s.id and t0 >= s.hour
-						and t0 >= ${timestamp(day)}::timestamptz and t0 < ${timestamp(day + DAY_MS)}::timestamptz
-					order by t0 desc limit ${LATE_CHUNKS}
-				) late
+				select least(min(t0), max(t0) - ${spanMs} * interval '1 millisecond') as since
+				from (select t0 from sensor_attribute_chunks where ${ofDay} order by t0 desc limit ${LATE_CHUNKS}) late
+			) searched
+			cross join lateral (
+				select chunk, offset_ms, clock_set_ms, chunk_samples(chunk) as n, j -> cardinality(dt) - 1 as value,
+					t0 + dt[cardinality(dt)] * interval '1 millisecond' as at, chunk_stride(chunk) as width
+				from sensor_attribute_chunks chunk
+				where ${ofDay} and t0 >= searched.since
 				order by at desc, seq desc limit 1
 			) c`.execute(kysely);
 		for (const row of rows) newest.set(row.series_id, row);

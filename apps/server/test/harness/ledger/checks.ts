@@ -83,6 +83,26 @@ export async function checkReport(
 		throw new Error(`the report has another heart rate and quality: ${reported} instead of ${expected}`);
 }
 
+/**
+ * Each signal's last value is a visible sample, and no visible one has both arrived later and a later time. It may be
+ * missing after a deletion.
+ */
+export async function checkLastValues({ ledger, rig, sensorId }: Device): Promise<void> {
+	const { sensor } = (await rig.owner.send("GET", `/api/sensors/${sensorId}`)).body;
+	for (const { attribute_id: signal, last_value: last } of sensor?.attributes ?? []) {
+		if (last === null) continue;
+		const samples = ledger.visible.filter((sample) => sample.signal === signal);
+		samples.sort((a, b) => a.arrival - b.arrival);
+		// Lists round the values, and drop the fraction of a time.
+		const index = samples.findLastIndex(
+			({ time, value }) => Math.abs(time - last.timestamp) <= 1 && Math.abs(value / last.payload - 1) < 1e-4,
+		);
+		if (index === -1) throw new Error(`the last value of ${signal} is no sample: ${JSON.stringify(last)}`);
+		const newer = samples.slice(index).filter(({ time }) => time > last.timestamp + 2);
+		if (newer.length > 0) throw new Error(`the last value is older than other samples: ${describe(newer)}`);
+	}
+}
+
 /** The device's clock is right, so the server reports no offset and no correction. */
 export async function checkClock({ rig, sensorId }: Device): Promise<void> {
 	const { sensor } = (await rig.owner.send("GET", `/api/sensors/${sensorId}`)).body;

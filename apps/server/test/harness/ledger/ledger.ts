@@ -20,6 +20,8 @@ export interface Sample {
 	slackMs: number;
 	/** How often the device has sent it without a batch number. */
 	copies: number;
+	/** The number of the message with which it counts as having arrived. */
+	arrival: number;
 	isHidden: boolean;
 	isEdited: boolean;
 }
@@ -44,6 +46,7 @@ export class Ledger {
 	readonly samples: Sample[] = [];
 	readonly entries: Entry[] = [];
 	readonly #byReading = new Map<Reading, Sample>();
+	#messages = 0;
 
 	get visible(): Sample[] {
 		return this.samples.filter(({ isHidden }) => !isHidden);
@@ -51,13 +54,25 @@ export class Ledger {
 
 	/** Adds the readings of an accepted message. A repeated reading is the same sample. */
 	accept(readings: readonly Reading[]): void {
+		const arrival = ++this.#messages;
+		// A sample in the future suggests a clock that was set back, so even a repetition then becomes the last value.
+		const hasFuture = this.visible.some(({ time }) => time > Date.now() + 2_000);
 		for (const reading of readings) {
 			const known = this.#byReading.get(reading);
 			if (known !== undefined) {
 				known.copies++;
+				if (hasFuture) known.arrival = arrival;
 				continue;
 			}
-			const sample = { slackMs: 1, ...reading, reading, copies: 1, isHidden: false, isEdited: false };
+			const sample = {
+				slackMs: 1,
+				...reading,
+				reading,
+				arrival,
+				copies: 1,
+				isHidden: false,
+				isEdited: false,
+			};
 			this.#byReading.set(reading, sample);
 			this.samples.push(sample);
 		}

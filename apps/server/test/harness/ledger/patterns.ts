@@ -125,6 +125,11 @@ export const FIXED_PATTERNS = {
 		return { messages: [[level(device, time + 0.5)], [level(device, time)]] };
 	},
 
+	"two samples of one millisecond, a second apart": (device) => {
+		const time = nextMs();
+		return { messages: [[level(device, time)], [level(device, time + 0.5)]], intervalMs: 1_000 };
+	},
+
 	"overlapping packets, a second apart": (device) => {
 		const times = steps(nextMs(), 3, 1).flatMap((time) => steps(time, packetSize(device), 0));
 		return { messages: split(readingsAt(device, times, SPACING_MS), packetSize(device)), intervalMs: 1_000 };

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MINUTE_MS } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
 import { CHANNEL_WAYS } from "./channel-ways.ts";
-import { checkClock, checkExport, checkReport, checkView } from "./checks.ts";
+import { checkClock, checkExport, checkLastValues, checkReport, checkView } from "./checks.ts";
 import { CLIENT_WAYS } from "./client-ways.ts";
 import type { Device } from "./device.ts";
 import { tryEdit } from "./edits.ts";
@@ -48,13 +48,25 @@ const OPENINGS: readonly [pattern: keyof typeof UPLOADS, way: WayName][] = [
 ];
 const OPENING_PERIOD = 20;
 
-/** The position in each period of the seed whose packets a kill divides. */
-const DIVIDED_BY_KILL = OPENINGS.length;
+/** The uploads that a kill divides. In each period, their seeds follow those of the openings. */
+const DIVIDED_BY_KILL: readonly (keyof typeof UPLOADS)[] = [
+	"overlapping packets, a second apart",
+	"two samples of one millisecond, a second apart",
+];
 
 const ALL_PATTERNS = Object.keys(PATTERNS) as PatternName[];
 const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter((pattern) =>
 	(WAYS_OF[pattern] ?? USUAL_WAYS).includes("numbered batches"),
 );
+
+/**
+ * After a kill, the server may get only the last packet of these uploads. It would take the pause before another such
+ * upload for the interval between packets.
+ */
+const PACKETS: readonly string[] = ["one timestamp for many samples", "overlapping packets, a second apart"];
+
+/** By how much a session's device seems to be ahead. No sum of shifts comes close to it. */
+const RECORDED_CLOCK_AHEAD_MS = 1_234_567;
 
 /** The steps of one seed, on a sensor of its own. After its first failure, it takes no further steps. */
 export class Scenario implements Device {
@@ -70,6 +82,8 @@ export class Scenario implements Device {
 	readonly #editRoutes: readonly string[];
 	#session: { id: string; lengthMs: number } | undefined;
 	#lastValue = 1_000;
+	/** The patterns from which an upload chooses. */
+	#patterns = ALL_PATTERNS;
 
 	/** @param editRoutes the server's routes that edit samples */
 	constructor(rig: LedgerRig, seed: number, editRoutes: readonly string[]) {
@@ -104,7 +118,7 @@ export class Scenario implements Device {
 			if (this.#mayAddLargeBatch(0.005))
 				return this.#send("a large batch", UPLOADS["a large batch"], NUMBERED);
 			const mayCollide = this.ledger.entries.length > 0 && this.rng.chance(0.3);
-			const pattern = mayCollide ? "the times of edited samples" : this.rng.pick(ALL_PATTERNS);
+			const pattern = mayCollide ? "the times of edited samples" : this.rng.pick(this.#patterns);
 			return this.#send(pattern, PATTERNS[pattern], WAYS_OF[pattern] ?? USUAL_WAYS);
 		});
 	}
@@ -130,8 +144,8 @@ export class Scenario implements Device {
 				await start();
 				await delay(this.rng.int(0, 200));
 			};
-			const divided = "overlapping packets, a second apart";
-			if (this.rng.seed % OPENING_PERIOD === DIVIDED_BY_KILL)
+			const divided = DIVIDED_BY_KILL[(this.rng.seed % OPENING_PERIOD) - OPENINGS.length];
+			if (divided !== undefined)
 				await this.#send(divided, UPLOADS[divided], ["numbered batches"], beforeSending);
 			else if (this.#mayAddLargeBatch(0.03))
 				await this.#send("a large batch", UPLOADS["a large batch"], NUMBERED, beforeSending);
@@ -148,6 +162,7 @@ export class Scenario implements Device {
 			// The export waits until the accepted samples are in the database.
 			await checkExport(this);
 			await checkView(this);
+			await checkLastValues(this);
 			await checkClock(this);
 			if (this.#session !== undefined) await checkReport(this, this.#session);
 		});
@@ -172,6 +187,9 @@ export class Scenario implements Device {
 	): Promise<void> {
 		const way = this.rng.pick(ways);
 		this.note(`${name} as ${way}`);
+		const isDivided = beforeSending !== undefined;
+		if (isDivided && PACKETS.includes(name))
+			this.#patterns = ALL_PATTERNS.filter((pattern) => !PACKETS.includes(pattern));
 		const link = await WAYS[way](this);
 		try {
 			await beforeSending?.();
@@ -197,6 +215,12 @@ export class Scenario implements Device {
 		const range = { from: new Date(from).toISOString(), to: new Date(to).toISOString() };
 		const request = { name: "Session", sensors: [this.sensorId], ...range };
 		const { recording } = await this.rig.owner.ok("POST", "/api/recordings", request);
+		// Like a session, a recording that corrects a wrong clock must keep its samples through every shift.
+		await this.rig.pool.query(
+			`update recordings set from_at = from_at - $2 * interval '1 ms', to_at = to_at - $2 * interval '1 ms',
+				clock_offsets = jsonb_build_object($3::text, (clock_offsets ->> $3)::float8 - $2) where id = $1`,
+			[recording.id, RECORDED_CLOCK_AHEAD_MS, this.sensorId],
+		);
 		this.#session = { id: recording.id, lengthMs: to - from };
 	}
 }

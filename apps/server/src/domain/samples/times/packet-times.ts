@@ -10,6 +10,9 @@ const MIN_SLACK_MS = 2;
 /** An interval that is this many times the previous one includes a pause, and says nothing about the rate. */
 const PAUSE_FACTOR = 10;
 
+/** A device that sends a single sample in more than this many ms has no packets, and repeats a timestamp only by chance. */
+const SLOW_SINGLE_MS = 2_000;
+
 /**
  * Fraction of the difference between a contiguous packet's timestamp and its expected start that is compensated by
  * adjusting the spacing of its samples.
@@ -25,7 +28,7 @@ const CATCH_UP = 0.25;
 export class PacketTimes {
 	/** Sample interval in ms, measured from the packets' timestamps. */
 	readonly measured = new IntervalEstimator();
-	/** Sample interval from the last packet alone, which may have been partial. 0 before the second packet. */
+	/** Sample interval from the last packet alone, which may have been partial. 0 before the second packet, and after a slow single sample. */
 	lastMs = 0;
 	/** Number of samples in the current packet so far. */
 	count = 1;
@@ -75,10 +78,7 @@ export class PacketTimes {
 	 * @param beatMs for a heartbeat, the interval since the previous beat; otherwise 0.
 	 */
 	begin(reported: number, position: number, beatMs: number): number {
-		// Exclude the first packet from the interval estimate, because it may have been partial.
-		const intervalMs = (reported - this.#reported) / this.count;
-		if (this.lastMs > 0) this.measured.learn(intervalMs);
-		if (this.lastMs === 0 || intervalMs < PAUSE_FACTOR * this.lastMs) this.lastMs = intervalMs;
+		this.#measure((reported - this.#reported) / this.count);
 		this.#singles = this.count === 1 ? this.#singles + 1 : 0;
 		const spanMs = this.count * this.#stepMs;
 		const next = this.#time + (beatMs || this.#stepMs);
@@ -91,5 +91,16 @@ export class PacketTimes {
 		this.count = 1;
 		this.#positions.set(reported, position);
 		return this.#time;
+	}
+
+	/** Records the sample interval of the packet that has just ended. */
+	#measure(intervalMs: number): void {
+		if (this.count === 1 && intervalMs > SLOW_SINGLE_MS) {
+			this.lastMs = 0;
+			return;
+		}
+		// Exclude the first packet from the interval estimate, because it may have been partial.
+		if (this.lastMs > 0) this.measured.learn(intervalMs);
+		if (this.lastMs === 0 || intervalMs < PAUSE_FACTOR * this.lastMs) this.lastMs = intervalMs;
 	}
 }

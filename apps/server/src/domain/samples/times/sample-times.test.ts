@@ -10,6 +10,7 @@ const T = 1_700_000_000_000;
 class Fed {
 	readonly attribute: Attribute;
 	clock = { ...SERVER_CLOCK, setting: 1 };
+	rounds = false;
 
 	constructor(type: string, samplingRateHz: number | null = null) {
 		const meta = { unit: null, displayName: null, provenance: "real" as const, derivedFrom: null };
@@ -23,7 +24,15 @@ class Fed {
 		return samples.map(([reported, sample], k) => {
 			const step = k === 0 ? 0 : stepMs;
 			const gap = (samples[k + 1]?.[0] ?? Number.POSITIVE_INFINITY) - reported;
-			const time = this.attribute.times.place(T + reported, sample, T + arrived, this.clock, gap, step);
+			const time = this.attribute.times.place(
+				T + reported,
+				sample,
+				T + arrived,
+				this.clock,
+				gap,
+				step,
+				this.rounds,
+			);
 			if (Number.isNaN(time)) return null;
 			this.attribute.append(time, sample, T + arrived);
 			return time - T;
@@ -87,6 +96,41 @@ describe("samples with the same timestamp", () => {
 		const { times } = belt;
 		expect(times.slice(100)).toEqual(Array.from({ length: 200 }, (_, k) => 1_000 + k * 10));
 		expect(belt.attribute.intervalMs).toBeCloseTo(10, 1);
+	});
+
+	it("do not move the other samples of a slow logger that repeats a timestamp now and then", () => {
+		// A single row follows each repetition.
+		const entry = fc.record({
+			rows: fc.integer({ min: 1, max: 4 }),
+			gapsS: fc.tuple(fc.integer({ min: 3, max: 3_600 }), fc.integer({ min: 3, max: 3_600 })),
+		});
+		fc.assert(
+			fc.property(fc.array(entry, { maxLength: 40 }), fc.boolean(), (entries, isUpload) => {
+				const stamps: number[] = [];
+				let now = 0;
+				for (const { gapsS, rows } of entries) {
+					stamps.push(...Array(rows).fill(now), now + 1_000 * gapsS[0]);
+					now += 1_000 * (gapsS[0] + gapsS[1]);
+				}
+				const logger = new Fed("temperature");
+				const samples = stamps.map((stamp, value) => [stamp, value] as const);
+				if (isUpload) logger.frame(now, samples);
+				else for (const sample of samples) logger.frame(sample[0], [sample]);
+				const movedMs = logger.times.map((time, k) => Math.abs(time - stamps[k]!));
+				expect(movedMs).toHaveLength(stamps.length);
+				expect(Math.max(0, ...movedMs)).toBeLessThanOrEqual(3);
+			}),
+		);
+	});
+
+	it("are spread over the interval of a slow logger that always sends packets", () => {
+		const logger = new Fed("temperature");
+		for (let n = 0; n < 6; n++)
+			logger.frame(
+				n * 600_000,
+				Array.from({ length: 10 }, (_, k) => [n * 600_000, k] as const),
+			);
+		expect(new Set(steps(logger.times.slice(10)))).toEqual(new Set([60_000]));
 	});
 
 	it("are spread within the second if the clock has whole-second resolution", () => {
@@ -196,18 +240,35 @@ describe("samples with fractional timestamps", () => {
 			maxLength: 60,
 		});
 		fc.assert(
-			fc.property(gaps, fc.integer({ min: 1, max: 9 }), fc.infiniteStream(fc.nat()), (gaps, size, random) => {
-				const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b, 0.25), k] as const);
-				const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
-				const order = messages.map((message) => ({ message, key: random.next().value }));
-				const motor = new Fed("numeric");
-				const stored = new Map<number, number>();
-				for (const { message } of order.sort((a, b) => a.key - b.key))
-					for (const [k, time] of motor.frame(1_000, message).entries()) stored.set(time!, message[k]![0]);
-				expect(stored.size).toBe(sent.length);
-				for (const [time, reported] of stored) expect(Math.abs(time - reported)).toBeLessThan(1.01);
-			}),
+			fc.property(
+				gaps,
+				fc.integer({ min: 1, max: 9 }),
+				fc.infiniteStream(fc.nat()),
+				fc.boolean(),
+				(gaps, size, random, rounds) => {
+					const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b, 0.25), k] as const);
+					const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
+					const order = messages.map((message) => ({ message, key: random.next().value }));
+					const motor = new Fed("numeric");
+					motor.rounds = rounds;
+					const stored = new Map<number, number>();
+					for (const { message } of order.sort((a, b) => a.key - b.key))
+						for (const [k, time] of motor.frame(1_000, message).entries()) stored.set(time!, message[k]![0]);
+					expect(stored.size).toBe(sent.length);
+					for (const [time, reported] of stored) expect(Math.abs(time - reported)).toBeLessThan(1.01);
+				},
+			),
 		);
+	});
+
+	it("stay in order behind a sample that was rounded up, and are stored once if they are repeated", () => {
+		const motor = new Fed("numeric");
+		motor.rounds = true;
+		motor.clock.source = "points";
+		const burst = [0.625, 0.75, 0.875, 1, 1.25].map((time) => [time, time] as const);
+		for (const sample of burst) motor.frame(10, [sample]);
+		expect(motor.times.map((time) => Number(time.toFixed(3)))).toEqual([1, 1.002, 1.004, 1.006, 1.25]);
+		expect(motor.frame(20, burst.slice(1))).toEqual([null, null, null, null]);
 	});
 
 	it("are truncated to integer milliseconds for slower signals", () => {
@@ -217,6 +278,46 @@ describe("samples with fractional timestamps", () => {
 			Array.from({ length: 36 }, (_, k) => [k / 0.36, 0] as const),
 		);
 		expect(heart.times).toEqual(Array.from({ length: 36 }, (_, k) => Math.floor(k / 0.36)));
+	});
+});
+
+describe("numbered batches that resume after a restart", () => {
+	function resumed(stored: readonly (number | null)[], rounds = false): Fed {
+		const level = new Fed("numeric");
+		level.clock.source = "numbered";
+		level.rounds = rounds;
+		level.attribute.times.storedUntil = T + Math.floor(Math.max(...(stored as number[]))) + 1;
+		return level;
+	}
+
+	it.each([
+		["bursts within a millisecond", [0.125, 0.25, 0.5, 1, 7, 40]],
+		["a coarse clock", [0, 0, 0, 100]],
+	])("give no sample the time of a stored one, wherever the restart divides %s (property)", (_, gapsMs) => {
+		const gaps = fc.array(fc.constantFrom(...gapsMs), { minLength: 2, maxLength: 30 });
+		const sizes = fc.integer({ min: 1, max: 9 });
+		const property = fc.property(gaps, sizes, fc.nat(), fc.boolean(), (gaps, size, cut, rounds) => {
+			const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b), k] as const);
+			const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
+			const times: (number | null)[] = [];
+			let level = resumed(times, rounds);
+			for (const [index, message] of messages.entries()) {
+				if (index === cut % messages.length) level = resumed(times, rounds);
+				times.push(...level.frame(2_000, message));
+			}
+			expect(new Set(times).size).toBe(sent.length);
+		});
+		fc.assert(property, { numRuns: 2_000 });
+	});
+
+	it("keep the times of samples that follow the stored ones", () => {
+		const sent = [1.5, 7, 9.5].map((time) => [time, time] as const);
+		expect(resumed([0]).frame(2_000, sent)).toEqual([1, 7, 9]);
+	});
+
+	it("keep the times of a backlog, so that repeated samples find their originals", () => {
+		const sent = [-60_000, -30_000].map((time) => [time, time] as const);
+		expect(resumed([0]).frame(2_000, sent)).toEqual([-60_000, -30_000]);
 	});
 });
 

@@ -42,7 +42,8 @@ const SEAMLESS_MS = 5_000;
  * Assigns each sample of an attribute its final time. Storage and delivery identify samples by that time.
  *
  * Invariants:
- * 1. A sample keeps its timestamp. It loses the fraction unless a neighbour is less than a millisecond away.
+ * 1. A sample keeps its timestamp. It loses the fraction unless a neighbour is less than a millisecond away. Each form
+ *    of timestamp is rounded or truncated as in every release, so that a repeated sample finds its stored original.
  * 2. Samples with one timestamp are spaced: heartbeats by their own intervals, others by the declared or measured rate.
  *    The same rules apply to the newest samples and to a backlog.
  * 3. A sample with the timestamp and value of an earlier frame's sample is a duplicate. But a clock with whole seconds
@@ -97,6 +98,7 @@ export class SampleTimes {
 	 * @param arrived Server time in ms.
 	 * @param gapMs The distance to the attribute's next timestamp in the frame, or Infinity if there is none.
 	 * @param stepMs The interval from the previous sample in the same chunk, if the chunk specifies it; otherwise 0.
+	 * @param rounds Whether a needless fraction is rounded instead of truncated.
 	 */
 	place(
 		reported: number,
@@ -105,11 +107,16 @@ export class SampleTimes {
 		clock: SampleClock,
 		gapMs = Number.POSITIVE_INFINITY,
 		stepMs = 0,
+		rounds = false,
 	): number {
-		const sent = this.#truncate(reported, gapMs);
+		const resumes = this.#clock === null && clock.source === "numbered";
+		// The previous sample is no longer in memory, and may be a neighbour.
+		const mayTouchStored = resumes && reported < this.storedUntil && this.#attribute.ring.length === 0;
+		const own = this.#withoutFraction(reported, mayTouchStored ? MIN_STEP_MS : gapMs, rounds);
+		const sent = this.#hasFractions ? this.#afterPredecessor(own, reported) : own;
 		const newest = this.#newest;
 		const isSameClock = clock === this.#clock && clock.setting === this.#setting;
-		if (sent > newest.time && newest.packets === null && isSameClock) {
+		if (own > newest.time && own >= newest.overlapsUntil && newest.packets === null && isSameClock) {
 			newest.reported = reported;
 			newest.sent = sent;
 			newest.time = sent;
@@ -123,14 +130,14 @@ export class SampleTimes {
 			this.#resent.position = -1;
 			return Number.NaN;
 		}
-		if (this.#clock === null && gapMs === 0 && clock.source === "numbered") this.#continueStoredRun(sent);
+		if (resumes) this.#continueStoredRun(sent, gapMs === 0);
 		const time = this.#resolve(sent, sample, arrived, clock, stepMs);
 		this.#wasLate = sent < this.#newest.sent;
 		this.#clock = clock;
 		this.#setting = clock.setting;
 		if (Number.isNaN(time)) return time;
 		this.#storedFrame = clock.frame;
-		if (isPoint && time !== sent) {
+		if (isPoint && time !== own) {
 			this.#moved ??= new MovedPoints();
 			this.#moved.add(reported, sample, clock.frame, arrived);
 		}
@@ -148,19 +155,19 @@ export class SampleTimes {
 	}
 
 	/** Removes a timestamp's fraction, unless a neighbour needs it. Whole milliseconds take less space in the history. */
-	#truncate(reported: number, gapMs: number): number {
+	#withoutFraction(reported: number, gapMs: number, rounds: boolean): number {
 		const previous = this.#reported;
-		const whole = Math.floor(reported);
+		const whole = rounds ? Math.round(reported) : Math.floor(reported);
 		this.#reported = reported;
 		if (whole === reported && !this.#hasFractions) return reported;
 		const backlog = this.#backlog?.run;
+		if (reported === this.#newest.reported) return this.#newest.sent;
+		if (reported === backlog?.reported) return backlog.sent;
 		if (whole === reported) {
 			const isTaken = wasTruncatedTo(this.#newest, whole) || wasTruncatedTo(backlog, whole);
 			return isTaken ? whole + MIN_STEP_MS : whole;
 		}
 		this.#hasFractions = true;
-		if (reported === this.#newest.reported) return this.#newest.sent;
-		if (reported === backlog?.reported) return backlog.sent;
 		const hasNeighbour =
 			isClose(gapMs) ||
 			isClose(reported - previous) ||
@@ -172,12 +179,23 @@ export class SampleTimes {
 		return hasNeighbour || (mayBeRepeated && this.#resent.isTaken(exact)) ? exact : whole;
 	}
 
+	/** Keeps a sample behind an earlier one that was rounded up, because it seemed to have no neighbour. */
+	#afterPredecessor(own: number, reported: number): number {
+		const backlog = this.#backlog?.run;
+		if (isOvertaken(this.#newest, own, reported)) return this.#newest.sent + MIN_STEP_MS;
+		if (backlog !== undefined && isOvertaken(backlog, own, reported)) return backlog.sent + MIN_STEP_MS;
+		return own;
+	}
+
 	/** Samples that shared timestamps before a restart may have run ahead. The next ones must not get their times. */
-	#continueStoredRun(sent: number): void {
+	#continueStoredRun(sent: number, isPacket: boolean): void {
 		const newest = this.#newest;
-		if (this.storedUntil - sent < ON_TIME_MS) newest.time = Math.max(newest.time, this.storedUntil);
+		const isRecent = this.storedUntil - sent < ON_TIME_MS;
+		if (isPacket && isRecent) newest.time = Math.max(newest.time, this.storedUntil);
 		// A later sample, such as a shifted one, hides how far they ran.
-		else newest.overlapsUntil = sent + ON_TIME_MS;
+		else if (isPacket) newest.overlapsUntil = sent + ON_TIME_MS;
+		// A single sample may be the last of a packet or a late one, so it stays near its timestamp.
+		else if (isRecent) newest.overlapsUntil = this.storedUntil;
 	}
 
 	#resolve(sent: number, sample: Sample, arrived: number, clock: SampleClock, stepMs: number): number {
@@ -298,6 +316,11 @@ export class SampleTimes {
 
 function isClose(distanceMs: number): boolean {
 	return distanceMs !== 0 && Math.abs(distanceMs) < CLOSE_MS;
+}
+
+/** Returns whether a run's last sample has an earlier timestamp, but was rounded up to a sample's time or beyond it. */
+function isOvertaken(run: SampleRun, own: number, reported: number): boolean {
+	return run.reported < reported && run.sent >= own && run.sent - run.reported > MIN_STEP_MS;
 }
 
 /** Returns whether a run's last sample has this time only because it lost its fraction. */
