@@ -16,7 +16,8 @@ const RULES = [
 		pattern: /new Map<\w+, Promise</,
 		except: [
 			"infrastructure/single-flight.ts",
-			// A cache of results.
+			// Caches of results.
+			"domain/exports/signal-catalogue.ts",
 			"web/http/api-description.ts",
 			// These two only wait for work that has started elsewhere.
 			"domain/sensors/live/sensors.ts",

@@ -184,6 +184,12 @@ describe("notes and guided sessions", () => {
 		expect(whoMay("see", attended)).toBe("host author member viewer stranger");
 		expect(whoMay("change", attended)).toBe("host");
 	});
+
+	it("a practice is not visible to the next owner of its sensor", () => {
+		const practice = { ...room(false, { author: "owner" }), practiceOf: "author" };
+		const sensors = [sensor({ owner: "stranger" })];
+		expect(whoMay("see", { kind: "session", room: practice, sensors })).toBe("author");
+	});
 });
 
 describe("people", () => {

@@ -191,8 +191,7 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 		case "note":
 			return mayWithNote(person, action, resource);
 		case "session":
-			// A participant keeps access after leaving the room.
-			if (action === "see" && resource.sensors.some(({ owner }) => owner === person.id)) return true;
+			if (action === "see" && tookPart(person, resource)) return true;
 			if (action === "see" && readsPracticeSession(person, resource)) return true;
 			return mayInRoom(person, action === "see" ? "see" : "guide", resource.room);
 		case "connector":
@@ -209,6 +208,11 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 		case "operations":
 			return false;
 	}
+}
+
+/** A participant keeps access after leaving the room. A practice stays with its person when a sensor is transferred. */
+function tookPart(person: Person, { room, sensors }: SessionResource): boolean {
+	return room.practiceOf === undefined && sensors.some(({ owner }) => owner === person.id);
 }
 
 function readsPracticeSession(person: Person, { room, startedAt }: SessionResource): boolean {

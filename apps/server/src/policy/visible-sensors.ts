@@ -62,6 +62,11 @@ export class VisibleSensors {
 		return this.#key;
 	}
 
+	/** The ids of the visible sensors, which follow later changes. Null for a viewer who sees sensors by default. */
+	get onlyIds(): ReadonlySet<string> | null {
+		return this.seesByDefault ? null : this.#exceptions;
+	}
+
 	get seesAll(): boolean {
 		return this.seesByDefault && this.#exceptions.size === 0;
 	}

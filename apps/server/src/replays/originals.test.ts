@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { PUBLIC } from "../policy/resources.ts";
@@ -27,7 +27,7 @@ it("resumes reading when the database is back, and stops once the replay has end
 		removals: { stored: async () => [] },
 	});
 	const reading = new AbortController();
-	const next = () => originals.read(SIGNAL, [{ from: 0, to: 1_000 }], reading.signal).next();
+	const next = () => originals.read(SIGNAL, [{ from: 0, to: DAY_MS }], reading.signal).next();
 	const first = next();
 	await clock.advance(4_999);
 	expect(lookups).toBe(1);

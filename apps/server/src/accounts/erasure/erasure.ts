@@ -6,6 +6,7 @@ import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import { onlyUuids } from "../../infrastructure/database/uuid-v7.ts";
 import { isGuestId, UNRESTRICTED } from "../../policy/identity.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
 import { applyErasureRules } from "../../storage/erasure/erasure-rules.ts";
@@ -50,7 +51,7 @@ export class Erasure {
 	/** Erases the data of a user or guest. Call it before and after deleting the person's row. */
 	async erasePerson(id: string): Promise<void> {
 		const { rows } = await sql<{ email: string | null; guest_ids: string[] }>`
-			select email, guest_ids from users where id::text = ${id}
+			select email, guest_ids from users where id = any(${onlyUuids([id])}::uuid[])
 			union all select null, '{}' from guests where id = ${id}`.execute(this.#kysely);
 		const [person] = rows;
 		if (person !== undefined) {
@@ -125,7 +126,9 @@ export class Erasure {
 	async #detachTransferred(userId: string): Promise<void> {
 		const { rows } = await sql<{ id: string }>`
 			select distinct s.external_id as id from connector_sensor_types k join sensors s using (connector_id)
-			where k.owner_id::text = ${userId} and k.owner_id = any(s.former_owner_ids)`.execute(this.#kysely);
+			where k.owner_id = any(${onlyUuids([userId])}::uuid[]) and k.owner_id = any(s.former_owner_ids)`.execute(
+			this.#kysely,
+		);
 		const sensorIds = rows.map(({ id }) => id);
 		// Drop them from memory, so that the history writer does not store the device's name again.
 		for (const sensorId of sensorIds) await this.#context.removals.unload(sensorId);
@@ -142,7 +145,8 @@ export class Erasure {
 	/** Includes sensors that another node has just stored, and those whose row is not stored yet. */
 	async #sensorsOf(personIds: readonly string[], rowIds: readonly string[]): Promise<string[]> {
 		const { rows } = await sql<{ external_id: string }>`
-			select external_id from sensors where coalesce(owner_id::text, guest_id) = any(${personIds})
+			select external_id from sensors where owner_id = any(${onlyUuids(personIds)}::uuid[])
+				or guest_id = any(${personIds}) and owner_id is null
 				or id = any(${rowIds}::uuid[]) and owner_id is null and guest_id is null`.execute(this.#kysely);
 		const inMemory = personIds.flatMap((id) => this.#context.ownership.ownedBy(id));
 		return [...new Set([...inMemory, ...rows.map(({ external_id }) => external_id)])];
@@ -174,7 +178,7 @@ export class Erasure {
 	/** Queues the rooms whose history may contain annotations or files that were deleted before the erasure. */
 	async #queueVisitedRooms(personIds: readonly string[]): Promise<void> {
 		await sql`
-			with account as (select id from users where id::text = any(${personIds}))
+			with account as (select id from users where id = any(${onlyUuids(personIds)}::uuid[]))
 			insert into erasures (kind, subject_ids)
 			select 'document history', array[d.room_id::text] from room_docs d
 			where d.room_id::text in (

@@ -22,11 +22,18 @@ export function proxiedOriginOf(request: ObservedRequest): string | undefined {
 	const { host = "localhost", origin, referer } = request.headers;
 	if (origin === undefined && referer === undefined) return undefined;
 	const name = nameIn(URL.parse(`http://${host}`));
-	// Scripts and boards send whichever `Origin` their library or `ALLOWED_ORIGINS` requires.
-	const named = isFromBrowser(request.headers) ? [origin, referer] : [referer];
-	const pages = named.flatMap((text) => URL.parse(text ?? "") ?? []);
+	const pages = pageHeaders(request.headers).flatMap((text) => URL.parse(text ?? "") ?? []);
 	const page = pages.find((url) => isElsewhere(url, name, request.socket));
 	return page !== undefined && isFromOwnPage(request, name) ? page.origin : undefined;
+}
+
+/** Returns the headers that name the page which has sent a request. */
+function pageHeaders(headers: IncomingHttpHeaders): (string | undefined)[] {
+	if (isFromBrowser(headers)) return [headers.origin, headers.referer];
+	// Scripts and boards send whichever `Origin` their library requires, and a `Referer` after a redirect.
+	// A proxy may remove or replace a browser's `User-Agent`, but passes on the web UI's own header.
+	const isScript = headers["user-agent"] !== undefined && headers["sensor-ids"] === undefined;
+	return isScript ? [] : [headers.referer];
 }
 
 /** Whether a request has a browser's mark, or names a browser's engine. PowerShell also calls itself "Mozilla". */

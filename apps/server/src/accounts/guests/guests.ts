@@ -1,7 +1,8 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { GUEST_ID_PREFIX, type Guest } from "../../policy/identity.ts";
+import type { Guest } from "../../policy/identity.ts";
+import { newGuestId } from "./guest-id.ts";
 
 /** Cookie that contains a guest's id and secret. */
 export const GUEST_COOKIE = "sensocto_guest";
@@ -93,15 +94,24 @@ export class Guests {
 		if (entry.unstored === undefined) entry.keys.splice(0, MAX_KEYS, ...stored.keys);
 	}
 
-	/** Creates a guest. @throws SensoctoError `too_many_guests`, `too_many_guests_here` */
-	create(name: string | undefined, network = ""): { guest: Guest; secret: string } {
+	/**
+	 * Creates a guest.
+	 *
+	 * @param companionIds The people whose colours the guest's colour avoids.
+	 * @throws SensoctoError `too_many_guests`, `too_many_guests_here`
+	 */
+	create(
+		name: string | undefined,
+		network = "",
+		companionIds: readonly string[] = [],
+	): { guest: Guest; secret: string } {
 		const { perNetwork, total } = this.#limits;
 		this.removeExpired();
 		let sameNetwork = 0;
 		for (const entry of this.#entries.values()) if (entry.network === network) sameNetwork++;
 		if (sameNetwork >= perNetwork) throw new SensoctoError("too_many_guests_here", { limit: perNetwork });
 		if (this.#entries.size >= total) throw new SensoctoError("too_many_guests", { limit: total });
-		const id = `${GUEST_ID_PREFIX}${randomBytes(16).toString("base64url")}`;
+		const id = newGuestId(companionIds);
 		const guest: Guest = { kind: "guest", id, name: name ?? `Guest ${id.slice(6, 10)}` };
 		this.#entries.set(id, { guest, keys: [], network, seen: this.#clock.now(), unstored: "row" });
 		return { guest, secret: this.#newSecret(id)! };

@@ -4,7 +4,7 @@ import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { z } from "zod";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { onlyUuids, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { languageOf, type MailLanguage } from "../../infrastructure/mail/mail-language.ts";
 import type { person } from "./person.ts";
 import type { UsersTable } from "./tables.ts";
@@ -96,7 +96,7 @@ export class UserStore {
 		const rows = await this.#kysely
 			.selectFrom("users")
 			.select(["id", "name"])
-			.where(sql<boolean>`id::text = any(${ids})`)
+			.where(sql<boolean>`id = any(${onlyUuids(ids)}::uuid[])`)
 			.execute();
 		return new Map(rows.map(({ id, name }) => [id, name]));
 	}
@@ -280,7 +280,7 @@ export class UserStore {
 			.where(
 				sql<boolean>`(owner_id = ${userId}
 					and (room_id is null or room_id in (select room_id from room_memberships where user_id = ${userId}))
-					or room_id in (select id from rooms where practice_user_id = ${userId}))`,
+					or room_id = any(array(select id from rooms where practice_user_id = ${userId})))`,
 			)
 			.execute();
 		const thresholdRows = this.#kysely

@@ -44,7 +44,7 @@ export class StreamsDemand implements DemandSource {
 
 	classes(): DemandClasses {
 		const classes = new DemandClasses();
-		for (const record of this.#registry.values()) {
+		for (const record of this.#registry.active()) {
 			if (record.sensor !== null && record.devices.size > 0) classes.add(streamOf(record, this.#attention));
 		}
 		return classes;

@@ -77,6 +77,18 @@ export class ImportStore {
 		return rows[0] && this.find(rows[0].import_id);
 	}
 
+	/** Whether samples in the times of an import have been deleted or repaired since, and that was not undone. */
+	async isEdited({ createdAt, sensors }: StoredImport): Promise<boolean> {
+		const { rows } = await this.#database.get().pool.query(
+			`select from jsonb_to_recordset($1) as s (sensor_id text, attributes jsonb, "from" timestamptz, "to" timestamptz)
+			join sample_edits e on e.sensor_id = s.sensor_id and e.from_at <= s."to" and e.to_at >= s."from"
+			where e.created_at >= $2 and e.undone_at is null and (e.attribute_id is null or s.attributes ? e.attribute_id)
+			limit 1`,
+			[JSON.stringify(sensors), createdAt],
+		);
+		return rows.length > 0;
+	}
+
 	/** Returns the ids of the other sensors that came from the same imported file. The caller must check permissions. */
 	async sensorsOfSameFile(sensorId: string): Promise<string[]> {
 		const { rows } = await this.#database.get().pool.query<{ id: string }>(

@@ -295,7 +295,7 @@ export class Imports implements Worker {
 				},
 				signal,
 			);
-			if (parsed === null) return repeated(recordings[0]!.before!, options);
+			if (parsed === null) return await this.#repeated(recordings, options);
 			for (const sensor of parsed.sensors) await deriveBeats(staged!, sensor, signal);
 			return await this.#store(active, staged!, parsed, recordings, options);
 		} catch (error) {
@@ -305,6 +305,24 @@ export class Imports implements Worker {
 				.catch((err: unknown) => log.warn({ err, import: active.id }, "failed to discard staged samples"));
 			throw error;
 		}
+	}
+
+	/** Returns an earlier import as the result of a new one. It may not have had the same unknown options. */
+	async #repeated(
+		recordings: readonly FingerprintedRecording[],
+		{ ignored }: ImportOptions,
+	): Promise<StoredImport> {
+		const earlier = new Map(recordings.map(({ before }) => [before!.id, before!]));
+		const edited = await Promise.all([...earlier.values()].map((each) => this.#context.store.isEdited(each)));
+		const first = recordings[0]!.before!;
+		const problems = first.problems.filter(({ message }) => message !== ignored?.message);
+		if (ignored !== undefined) problems.push(ignored);
+		// Storing the samples again would let a script that repeats its imports undo the owner's deletions.
+		if (edited.includes(true)) {
+			const note = phrase`Nothing was stored, because these files have already been imported. Samples that were deleted or repaired since then stay as they are.`;
+			problems.push({ reason: "already_imported", message: phraseText(note), phrase: note });
+		}
+		return { ...first, problems };
 	}
 
 	async #recognise(
@@ -384,12 +402,6 @@ export class Imports implements Worker {
 		for (const { adopted } of sensors) await targets.reveal(active.who, adopted);
 		return done;
 	}
-}
-
-/** Returns an earlier import as the result of a new one. It may not have had the same unknown options. */
-function repeated(before: StoredImport, { ignored }: ImportOptions): StoredImport {
-	const problems = before.problems.filter(({ message }) => message !== ignored?.message);
-	return { ...before, problems: problems.concat(ignored ?? []) };
 }
 
 function viewOf(active: ActiveImport): ImportView {

@@ -188,7 +188,7 @@ export class Mirrors implements Worker {
 		this.subscriptions.sweep();
 		this.#announceLobby();
 		// Disconnect the devices whose join was still in progress when their sensor moved to another node.
-		for (const record of this.#context.sensors.viewing.registry.values())
+		for (const record of this.#context.sensors.viewing.registry.active())
 			if (record.remote !== null && record.sensor !== null) this.moves.evict(record);
 	}
 

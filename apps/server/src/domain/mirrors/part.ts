@@ -49,7 +49,7 @@ export function mirrorsPart(
 			refresh: async () => {},
 			flushHistory: () => pool.drain(),
 			counts: () => ({
-				sensors: [...sensorIndex.registry.values()].filter(({ sensor }) => sensor !== null).length,
+				sensors: [...sensorIndex.registry.active()].filter(({ sensor }) => sensor !== null).length,
 				mirrors: 0,
 			}),
 		} satisfies SensorPlacement);

@@ -31,7 +31,7 @@ export interface QuotasContext {
 	readonly isHeapFull: () => boolean;
 	readonly identityOf: (personId: string) => Identity;
 	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
-	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
+	readonly registry: Pick<Registry<SensorRecord>, "active" | "lookup">;
 	readonly storedBytes: (personIds: readonly string[]) => Promise<ReadonlyMap<string, number>>;
 	readonly retries: Pick<Retries, "run">;
 }
@@ -184,7 +184,7 @@ export class Quotas implements Worker {
 		const now = clock.monotonic();
 		for (const [id, until] of this.#validUntil) if (until <= now) this.#validUntil.delete(id);
 		const due = new Set(this.#full);
-		for (const { devices, ownerId } of registry.values()) if (devices.size > 0 && ownerId) due.add(ownerId);
+		for (const { devices, ownerId } of registry.active()) if (devices.size > 0 && ownerId) due.add(ownerId);
 		const limited = [...due].flatMap((id) => {
 			const limits = this.limitsOf(identityOf(id));
 			if (limits === null) this.#full.delete(id);

@@ -124,11 +124,11 @@ export class RecordingAttacher {
 		span: ReadableRange,
 	): Promise<{ sensors: AttachedSensor[]; signals: ExportedSignal[] }> {
 		const { attachedRows, exports, ownership } = this.#context;
-		const own = new Map<string, Pick<AttachedSensor, "last_edit" | "periods">>();
+		const own = new Map<string, Pick<AttachedSensor, "last_edit" | "last_undo_ms" | "periods">>();
 		for (const id of recording.sensors) {
 			const periods = clipRanges(rangesForRoom(room, id), span);
 			if (periods.length > 0 && mayAttach(who, ownership.resource(id)))
-				own.set(id, { periods, last_edit: await attachedRows.lastEdit(id) });
+				own.set(id, { periods, ...(await attachedRows.lastEdit(id)) });
 		}
 		const deviceSpans = new Map<string, ReadableRange>();
 		const select = (id: string, offsetMs: number): ReadableRange[] => {

@@ -10,10 +10,10 @@ import type { RecordingRow, RecordingsTable, SessionRow, StoredPhase } from "./t
 /** Maximum number of recordings per user, including hosted sessions, and of sessions per practice room. */
 const MAX_RECORDINGS = 10_000;
 
-/** Number of sessions per query. Other work runs between the queries of a long list. */
+/** Maximum number of sessions per query. Other work runs between the queries of a long list. */
 const PAGE_SIZE = 500;
 
-/** Size of the first page. Most callers stop after the newest few sessions. */
+/** Size of the first page. Most callers stop after the newest few sessions, so each further page only doubles it. */
 const FIRST_PAGE_SIZE = 16;
 
 /** Dependencies of {@link RecordingRows}. */
@@ -92,7 +92,7 @@ export class RecordingRows {
 			.orderBy("from_at", "desc")
 			.orderBy("id", "desc");
 		let query = all;
-		for (let size = FIRST_PAGE_SIZE; ; size = PAGE_SIZE) {
+		for (let size = FIRST_PAGE_SIZE; ; size = Math.min(2 * size, PAGE_SIZE)) {
 			const rows = await query.limit(size).execute();
 			yield rows.map(withKind).filter(isSession);
 			const last = rows[size - 1];

@@ -5,7 +5,7 @@ import { SampleRepairs } from "./sample-repairs.ts";
 
 interface Dependencies
 	extends Pick<DomainParts, "cluster" | "database" | "history" | "rooms" | "sensorIndex" | "sensors"> {
-	readonly thresholds: { readonly watch: Pick<ThresholdWatch, "followShift"> };
+	readonly thresholds: { readonly watch: Pick<ThresholdWatch, "followShift" | "followValues"> };
 }
 
 /** Edits of stored samples, and their undo: shifting times, rescaling values, and marking values as missing. */
@@ -25,5 +25,6 @@ export function repairsPart(
 		sources: sensorIndex.sources,
 	});
 	repairs.shiftListeners.add((shift) => thresholds.watch.followShift(shift));
+	repairs.valueListeners.add((changed) => thresholds.watch.followValues(changed, clock.now()));
 	return parts.make({}, { repairs });
 }

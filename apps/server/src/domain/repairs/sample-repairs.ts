@@ -46,8 +46,8 @@ export interface SampleRepairsContext {
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly peers: Pick<Peers, "callAll" | "on">;
 	readonly removals: Pick<Removals, "edit" | "removeValues">;
-	readonly sensors: Pick<SensorRemovals, "find" | "recallLastValues" | "samplesChanged" | "undo">;
-	readonly sources: Pick<Sources, "deleted">;
+	readonly sensors: Pick<SensorRemovals, "find" | "recallLastValues" | "restore" | "samplesChanged">;
+	readonly sources: Pick<Sources, "deleted" | "restart">;
 }
 
 /** An entry of a sensor's list, with the reason why it cannot be undone. */
@@ -67,6 +67,8 @@ interface Announcement {
 	readonly changed: SelectedSamples;
 	/** Whether the samples are now hidden, instead of having other times or values. */
 	readonly isRemoved?: true;
+	/** Whether hidden samples are back. The samples in memory are then still right. */
+	readonly isRestored?: true;
 	readonly shift?: ShiftedSamples;
 }
 
@@ -81,6 +83,8 @@ interface Announcement {
 export class SampleRepairs {
 	/** Called on every node after a shift or its undo. */
 	readonly shiftListeners = new ListenerSet<[shift: ShiftedSamples]>();
+	/** Called on every node after samples were rescaled or restored, once the sensor's last values are up to date. */
+	readonly valueListeners = new ListenerSet<[changed: SelectedSamples]>();
 	readonly #context: SampleRepairsContext;
 	readonly #queue = new SerialQueue({ tasks: MAX_PENDING, busy: () => new SensoctoError("storage_busy") });
 
@@ -148,13 +152,19 @@ export class SampleRepairs {
 
 	/** Undoes an edit of any kind. @throws SensoctoError `conflict`, `edit_not_found`, `removal_over` */
 	async undo(sensorId: string, id: string): Promise<ListedEdit> {
-		const { clock, sensors } = this.#context;
+		const { clock } = this.#context;
 		const edit = (await this.list(sensorId)).find((each) => each.id === id);
 		if (edit === undefined) throw new SensoctoError("edit_not_found", { id });
 		if (edit.kind === "shift") await this.shift(sensorId, reverseOf(edit), id);
 		else if (edit.kind === "rescale") await this.#undoRescale(edit);
-		else await sensors.undo(sensorId, id);
+		else await this.restore(sensorId, id);
 		return asUndone(edit, clock.now());
+	}
+
+	/** Undoes one deletion or marking, or all from the last ten minutes. @throws SensoctoError `removal_over` */
+	async restore(sensorId: string, removalId?: string): Promise<void> {
+		for (const { attributeId, fromMs, toMs } of await this.#context.sensors.restore(sensorId, removalId))
+			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRestored: true });
 	}
 
 	#undoRescale({ attribute_id: attributeId, id, sensor_id: sensorId }: Edit): Promise<void> {
@@ -204,11 +214,14 @@ export class SampleRepairs {
 		]);
 	}
 
-	async #follow({ changed, isRemoved, shift }: Announcement): Promise<void> {
-		const { sensors } = this.#context;
+	async #follow({ changed, isRemoved, isRestored, shift }: Announcement): Promise<void> {
+		const { sensors, sources } = this.#context;
 		if (shift !== undefined) this.shiftListeners.emit(shift);
-		await sensors.samplesChanged(changed);
-		if (!isRemoved) await sensors.recallLastValues(changed.sensorId);
+		if (isRestored) sources.restart(changed.sensorId);
+		else await sensors.samplesChanged(changed);
+		if (isRemoved) return;
+		await sensors.recallLastValues(changed);
+		if (shift === undefined) this.valueListeners.emit(changed);
 	}
 }
 

@@ -1,15 +1,20 @@
 import { DAY_MS, HOUR_MS, phrase, SensoctoError } from "@sensocto/protocol";
+import { recordingsWith } from "../../infrastructure/database/recordings-with.ts";
 import { LAST } from "../../storage/history/hours/hour-chunks.ts";
 import { timestamp } from "../../storage/history/read/chunk-query.ts";
 import type { RemovalRange } from "../../storage/history/removal/move-samples.ts";
 import { targetOf } from "../../storage/history/removal/shift-samples.ts";
+import { ON_TIME_MS } from "../samples/times/sample-clock.ts";
 import type { AppliedShift } from "./time-rules.ts";
 
 /** A recording that has measured the sensor's clock. Its range is in the sensor's time. */
 interface Recorded extends RemovalRange {
 	readonly id: string;
 	readonly isRunning: boolean;
-	/** Whether it is a session, or a recording of the sensor's owner. Any viewer can create the others. */
+	/**
+	 * Whether it is a session, or a recording of the sensor's owner that corrects a wrong clock. Any viewer can create a
+	 * recording, and one with a correct clock is only a time range, out of which its owner may move samples.
+	 */
 	readonly mayRefuse: boolean;
 }
 
@@ -53,11 +58,14 @@ async function recordingsToMove(shift: AppliedShift): Promise<string[]> {
 async function recordingsOf({ client, fromMs, now, sensor, toMs }: AppliedShift): Promise<Recorded[]> {
 	const { rows } = await client.query<Recorded>(
 		`select r.id, r.to_at is null as "isRunning",
-			r.room_id is not null or r.owner_id = coalesce(s.owner_id, r.owner_id) as "mayRefuse",
+			r.room_id is not null
+				or (r.owner_id = coalesce(s.owner_id, r.owner_id) and abs((clock_offsets ->> $1)::float8) >= $3) as "mayRefuse",
 			floor(extract(epoch from r.from_at) * 1000 - (clock_offsets ->> $1)::float8) as "fromMs",
 			ceil(extract(epoch from coalesce(r.to_at, $2)) * 1000 - (clock_offsets ->> $1)::float8) as "toMs"
-		from recordings r, sensors s where clock_offsets ? $1 and s.external_id = $1 order by r.id for update of r`,
-		[sensor.id, new Date(now)],
+		from recordings r, sensors s
+		where r.id = any(${recordingsWith("array[$1]")}) and clock_offsets ? $1 and s.external_id = $1
+		order by r.id for update of r`,
+		[sensor.id, new Date(now), ON_TIME_MS],
 	);
 	return rows.filter((each) => each.fromMs <= toMs && each.toMs >= fromMs);
 }

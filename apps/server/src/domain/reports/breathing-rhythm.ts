@@ -18,12 +18,12 @@ export function rhythmOfHeart({ beats = [], windows = [] }: PhaseCoherence): Spa
 	const estimates = beats
 		.filter(({ isExcluded }) => !isExcluded)
 		.flatMap(({ to, value }) => {
-			const rate = estimator.push({ timeMs: to, lengthMs: value });
-			return rate === undefined ? [] : { to, rate };
+			const compute = estimator.pushDeferred({ timeMs: to, lengthMs: value });
+			return compute === undefined ? [] : { to, compute };
 		});
 	return windows.map((window) => {
 		const estimate = estimates.find(({ to }) => Math.abs(to - window.endMs) <= NEAR_MS);
-		return { from: window.from, to: window.to, value: rateOf(window, estimate?.rate ?? Number.NaN) };
+		return { from: window.from, to: window.to, value: rateOf(window, estimate?.compute() ?? Number.NaN) };
 	});
 }
 

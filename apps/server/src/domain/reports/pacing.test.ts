@@ -41,12 +41,12 @@ const breaths = (rateAt: (seconds: number) => number, seconds = 300): Track =>
 	);
 
 /** Measures five minutes with one paced phase. */
-function resultsOf(tracks: Track[], rate = 6, change: Partial<Phase> = {}) {
+function resultsOf(tracks: Track[], rate = 6, change: Partial<Phase> = {}, step_ms: number | null = 300_000) {
 	const range = { from: iso(0), to: iso(300) };
 	const phase = { name: "", ...range, paced: true, pacer_rate: { min: rate, max: rate }, ...change };
 	const outline = { id: "", name: "", ...range, is_running: false, phases: [phase] };
 	const member = { id: "", name: "" };
-	return personResults({ detrend: "none", infos: [], member, outline, step_ms: 300_000 }, tracks);
+	return personResults({ detrend: "none", infos: [], member, outline, step_ms }, tracks);
 }
 
 const followingOf = (...given: Parameters<typeof resultsOf>) => resultsOf(...given).pacing!.following!;
@@ -118,4 +118,17 @@ it("does not take the blood pressure's slow wave for following, but finds those 
 	};
 	expect(shareFollowing(15, 3)).toBeLessThanOrEqual(0.05);
 	expect(shareFollowing(6, 10)).toBeGreaterThanOrEqual(0.9);
+});
+
+it.each([
+	["a noisy heart", [heart(() => 6, 300, 4, new SeededRng(1))]],
+	["a heart that gives up", [heart((seconds) => (seconds < 150 ? 6 : 14))]],
+	["a heart and a belt", [heart(() => 6, 200), breaths(() => 15)]],
+	["no signal", []],
+])("the summary for Progress has the report's values for %s", (_, tracks) => {
+	const change = { paused: [{ from: iso(100), to: iso(120) }] };
+	const { paced, pacing } = resultsOf(tracks, 6, change);
+	const summary = resultsOf(tracks, 6, change, null);
+	expect([summary.paced, summary.pacing]).toEqual([paced, pacing]);
+	expect([summary.timeline, summary.course]).toEqual([[], undefined]);
 });

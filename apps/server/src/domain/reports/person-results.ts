@@ -27,7 +27,13 @@ export const stepOf = (lengthMs: number, count: number): number =>
 
 type Results = Report["people"][number];
 
-interface Job extends Pick<Report, "detrend" | "step_ms"> {
+/** Options of a person's results. */
+export interface ResultOptions extends Pick<Report, "detrend"> {
+	/** The step of the timeline. Null leaves out what only a report shows: timeline, course and estimated breathing rates. */
+	readonly step_ms: number | null;
+}
+
+interface Job extends ResultOptions {
 	readonly member: Pick<Member, "id" | "name">;
 	readonly infos: readonly SignalInfo[];
 	readonly outline: Subject["outline"];
@@ -53,7 +59,7 @@ export function analysePerson(
 	{ id, name }: Member,
 	read: () => Promise<readonly ExportedSignal[]>,
 	outline: Subject["outline"],
-	options: Pick<Job, "detrend" | "step_ms">,
+	options: ResultOptions,
 ): ReturnType<typeof threads.run> {
 	return threads.withThread({ caller: personOf(who)?.id }, async (run) => {
 		const [infos, calls] = servePages(await read());
@@ -76,13 +82,12 @@ export function personResults(
 			return result;
 		});
 	const session = rangeOf(outline);
-	const steps: TimeRange[] = [];
-	for (let from = session.from; from + MIN_USABLE_MS <= session.to; from += stepMs)
-		steps.push({ from, to: Math.min(session.to, from + stepMs) });
+	const isDetailed = stepMs !== null;
+	const steps = isDetailed ? stepsOf(session, stepMs) : [];
 	const phases = measureEach(outline.phases.map(rangeOf));
 	const timeline = measureEach(steps).map(({ measures }) => measures);
 	const waves = phases.map(({ beats, measures }) => phaseCoherence(beats, measures.sdnn));
-	const estimates = estimatedBreathing(phases);
+	const estimates = isDetailed ? estimatedBreathing(phases) : undefined;
 	const resonance = resonanceOf(outline, waves);
 	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
 	const byPhase = waves.map(({ coherence, heart_swing }, index) => ({
@@ -116,9 +121,16 @@ export function personResults(
 		...(paced && {
 			paced,
 			pacing: { ...pacingOf(measured, paced), ...interruptedIn(pacedRanges) },
-			course: courseOf(session, measured),
+			...(isDetailed && { course: courseOf(session, measured) }),
 		}),
 		...(resonance && { resonance }),
 		timeline,
 	};
+}
+
+function stepsOf(session: TimeRange, stepMs: number): TimeRange[] {
+	const steps: TimeRange[] = [];
+	for (let from = session.from; from + MIN_USABLE_MS <= session.to; from += stepMs)
+		steps.push({ from, to: Math.min(session.to, from + stepMs) });
+	return steps;
 }

@@ -3,7 +3,7 @@ import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readsAllResults, readsBetween } from "../../policy/may.ts";
 import type { Recordings } from "../recordings/recordings.ts";
-import type { Sessions } from "../recordings/sessions/sessions.ts";
+import type { SessionFilter, Sessions } from "../recordings/sessions/sessions.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
@@ -20,7 +20,7 @@ export interface ReportAccessContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn" | "inRoom" | "ofPerson">;
+	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn">;
 	readonly store: Pick<RoomStore, "resource">;
 }
 
@@ -69,26 +69,40 @@ export class ReportAccess {
 		}));
 	}
 
-	/** Returns the earlier sessions in which the reader gets a person's results, newest first. */
-	async earlier(who: Identity, person: Member, { outline, roomId }: Subject): Promise<Subject[]> {
+	/** Returns up to `limit` earlier sessions in which the reader gets a person's results, newest first. */
+	async earlier(
+		who: Identity,
+		person: Member,
+		{ outline, roomId }: Subject,
+		limit: number,
+	): Promise<Subject[]> {
 		const { clock, sessions } = this.#context;
 		if (roomId === null) return [];
-		const all = await (person.userId === null
-			? sessions.inRoom(who, roomId)
-			: sessions.ofPerson(who, person.userId));
-		return all
-			.filter(({ from }) => from < outline.from)
-			.map((session) => subjectOf(session, clock.now()))
-			.filter((subject) => this.shown(who, subject).some(({ id }) => id === person.id));
+		const before = new Date(outline.from);
+		const older =
+			person.userId === null
+				? sessions.heldIn(who, roomId, before)
+				: sessions.attendedBy(who, { personId: person.userId }, { before });
+		const found: Subject[] = [];
+		for await (const session of older) {
+			const subject = subjectOf(session, clock.now());
+			if (this.shown(who, subject).some(({ id }) => id === person.id)) found.push(subject);
+			if (found.length === limit) break;
+		}
+		return found;
 	}
 
 	/** Yields the sessions in which the reader gets the results of a person or a sensor, newest first. */
-	async *attendedBy(who: Identity, memberId: string, before?: Date): AsyncGenerator<[Subject, Member]> {
+	async *attendedBy(
+		who: Identity,
+		memberId: string,
+		filter: SessionFilter,
+	): AsyncGenerator<[Subject, Member]> {
 		const { clock, sessions } = this.#context;
 		const sought = memberId.startsWith(SENSOR_PREFIX)
 			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
 			: { personId: memberId };
-		for await (const session of sessions.attendedBy(who, sought, before)) {
+		for await (const session of sessions.attendedBy(who, sought, filter)) {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
 			if (member !== undefined) yield [subject, member];

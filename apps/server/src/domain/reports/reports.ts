@@ -6,12 +6,13 @@ import { withListedIds } from "../../policy/identity.ts";
 import { hasSamples } from "../analysis/read-beats.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
 import type { Exports } from "../exports/exports.ts";
+import type { SignalCatalogue } from "../exports/signal-catalogue.ts";
 import { COMPARED_TYPES } from "../synchrony/phase-input.ts";
 import { groupResults, partsOf } from "./group-results.ts";
 import { withheld } from "./measures.ts";
-import { analysePerson, stepOf } from "./person-results.ts";
+import { analysePerson, type ResultOptions, stepOf } from "./person-results.ts";
 import type { ReportAccess } from "./report-access.ts";
-import { isResonanceTest } from "./resonance.ts";
+import { isResonanceTest, MIN_TESTED_RATES } from "./resonance.ts";
 import { findMember, type Member, rangeOf, type Subject } from "./subjects.ts";
 
 /** Returns the maximum length of a report of this many sensors, in hours. */
@@ -20,8 +21,8 @@ export const maxHours = (sensors: number): number => Math.min(24, 500 / sensors)
 const MAX_COMPARED = 12;
 /** Maximum number of resonance tests that are analysed to find one that names a rate. */
 const MAX_TESTS = 5;
-/** Options for results whose timeline is not used. */
-const WITHOUT_TIMELINE = { detrend: "none", step_ms: 24 * HOUR_MS } as const;
+/** Options for results of which only the summary is used. */
+const SUMMARY: ResultOptions = { detrend: "none", step_ms: null };
 /** Maximum number of steps in the timeline of a report, and of a comparison, which prints them as a table. */
 const MAX_STEPS = { report: 120, comparison: 8 };
 /** Longer reports have one point of synchrony per window of the index. */
@@ -32,7 +33,8 @@ export const LEAD_IN_MS = 45_000;
 /** Dependencies of {@link Reports}. */
 export interface ReportsContext {
 	readonly access: ReportAccess;
-	readonly exports: Pick<Exports, "read">;
+	/** Without a catalogue, each read makes its own lookups. */
+	readonly exports: Pick<Exports, "read"> & Partial<Pick<Exports, "catalogue">>;
 	readonly synchrony: Pick<SynchronyAnalyser, "analyse">;
 }
 
@@ -43,6 +45,12 @@ export interface ReportQuery {
 	/** Computes only this list, and leaves the other empty. */
 	readonly only?: "people" | "synchrony" | undefined;
 	readonly detrend: Report["detrend"];
+}
+
+/** The caller of a request, and the lookups that its reads share. */
+interface Reader {
+	readonly who: Identity;
+	readonly catalogue: SignalCatalogue | undefined;
 }
 
 /** The stored signals of a member, by sensor. */
@@ -75,17 +83,18 @@ export class Reports {
 				received: phrase`A report of these sensors can cover at most ${Math.floor(hours * 60)} minutes`,
 			});
 
+		const reader = this.#readerOf(who);
 		const step_ms = stepOf(to - from, MAX_STEPS.report);
 		const people: (Report["people"][number] | undefined)[] = [];
 		const waiting = (only === "synchrony" ? [] : shown).entries();
 		const measurePeople = async (): Promise<void> => {
 			for (const [index, member] of waiting) {
-				const { hasSignals, results } = await this.#analyse(who, member, subject, { detrend, step_ms });
+				const { hasSignals, results } = await this.#analyse(reader, member, subject, { detrend, step_ms });
 				// A participant without data stays in the report, but a weather station does not.
 				if (hasSignals || member.userId !== null) people[index] = results;
 			}
 		};
-		const compared = only === "people" ? [] : this.#synchrony(who, group, subject);
+		const compared = only === "people" ? [] : this.#synchrony(reader, group, subject);
 		// With two people at a time, one is analysed while the other's samples are read.
 		const [synchrony] = await Promise.all([compared, measurePeople(), measurePeople()]);
 		return {
@@ -110,15 +119,14 @@ export class Reports {
 		const latest = await access.open(who, id);
 		const person = findMember(access.shown(who, latest), personId);
 		if (latest.roomId === null) throw new SensoctoError("session_not_found", { id });
-		const subjects = [latest, ...(await access.earlier(who, person, latest))]
-			.slice(0, MAX_COMPARED)
-			.reverse();
+		const subjects = [latest, ...(await access.earlier(who, person, latest, MAX_COMPARED - 1))].reverse();
 		const lengths = subjects.map(({ outline }) => Date.parse(outline.to) - Date.parse(outline.from));
 		const step_ms = stepOf(Math.max(...lengths), MAX_STEPS.comparison);
+		const reader = this.#readerOf(who);
 		const sessions: Comparison["sessions"] = [];
 		for (const subject of subjects) {
 			const member = findMember(subject.members, personId);
-			const { results } = await this.#analyse(who, member, subject, { detrend, step_ms });
+			const { results } = await this.#analyse(reader, member, subject, { detrend, step_ms });
 			sessions.push({ ...subject.outline, results });
 		}
 		return { step_ms, sessions };
@@ -133,13 +141,14 @@ export class Reports {
 		personId: string,
 		{ before, limit }: { before?: string | undefined; limit: number },
 	): Promise<Progress> {
+		const reader = this.#readerOf(who);
 		const sessions: Progress["sessions"] = [];
-		const startedBefore = before === undefined ? undefined : new Date(before);
-		for await (const [subject, member] of this.#context.access.attendedBy(who, personId, startedBefore)) {
+		const filter = { before: before === undefined ? undefined : new Date(before) };
+		for await (const [subject, member] of this.#context.access.attendedBy(who, personId, filter)) {
 			const { from, id, is_practice, is_running, name, phases } = subject.outline;
 			if (is_running || !phases.some(({ paced }) => paced)) continue;
 			if (sessions.length === limit) return { sessions, has_more: true };
-			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
+			const { results } = await this.#analyse(reader, member, subject, SUMMARY);
 			const summary = { results: results.paced!, pacing: results.pacing! };
 			sessions.push({ id, name, from, is_practice, person_name: member.name, ...summary });
 		}
@@ -148,28 +157,35 @@ export class Reports {
 
 	/** Returns the resonance rate that a person's reports have named last, per minute. */
 	async resonanceRate(who: Identity, personId: string): Promise<number | null> {
+		const reader = this.#readerOf(who);
 		let tests = 0;
-		for await (const [subject, member] of this.#context.access.attendedBy(who, personId)) {
+		const filter = { minPacerRates: MIN_TESTED_RATES };
+		for await (const [subject, member] of this.#context.access.attendedBy(who, personId, filter)) {
 			if (!isResonanceTest(subject.outline)) continue;
-			const { results } = await this.#analyse(who, member, subject, WITHOUT_TIMELINE);
+			const { results } = await this.#analyse(reader, member, subject, SUMMARY);
 			const rate = results.resonance?.rate ?? null;
 			if (rate !== null || ++tests === MAX_TESTS) return rate;
 		}
 		return null;
 	}
 
-	#analyse(who: Identity, member: Member, subject: Subject, options: Pick<Report, "detrend" | "step_ms">) {
-		const read = async () => (await this.#signals(who, member, subject)).flat();
-		return analysePerson(who, member, read, subject.outline, options);
+	#readerOf(who: Identity): Reader {
+		return { who, catalogue: this.#context.exports.catalogue?.() };
+	}
+
+	#analyse(reader: Reader, member: Member, subject: Subject, options: ResultOptions) {
+		const read = async () => (await this.#signals(reader, member, subject)).flat();
+		return analysePerson(reader.who, member, read, subject.outline, options);
 	}
 
 	/** Leaves out a sensor that has been deleted, has stored nothing or is no longer shared. */
-	async #signals(who: Identity, { sensors }: Member, subject: Subject): Promise<Signals> {
+	async #signals({ catalogue, who }: Reader, { sensors }: Member, subject: Subject): Promise<Signals> {
 		const { from, to } = rangeOf(subject.outline);
 		const offsets = await this.#context.access.clockOffsets(subject);
 		const range = { from: from - LEAD_IN_MS, to };
 		const read = (id: string) =>
 			this.#context.exports.read(withListedIds(who), id, undefined, range, {
+				catalogue,
 				clock: "server",
 				clockOffsets: offsets,
 			});
@@ -177,13 +193,14 @@ export class Reports {
 	}
 
 	/** Compares one sensor per person, because two sensors on one body are always in sync. */
-	async #synchrony(who: Identity, group: readonly Member[], subject: Subject): Promise<Report["synchrony"]> {
+	async #synchrony(reader: Reader, group: readonly Member[], subject: Subject): Promise<Report["synchrony"]> {
 		const { outline } = subject;
 		const range = rangeOf(outline);
 		const stepMs = range.to - range.from > COARSE.aboveMs ? COARSE.stepMs : undefined;
 		const clockOffsets = await this.#context.access.clockOffsets(subject);
 		const members: Signals[] = [];
-		if (group.length > 1) for (const member of group) members.push(await this.#signals(who, member, subject));
+		if (group.length > 1)
+			for (const member of group) members.push(await this.#signals(reader, member, subject));
 		const compare = async (kind: SynchronyKind): Promise<Report["synchrony"]> => {
 			const sensorIds: string[] = [];
 			for (const signals of members) {
@@ -194,7 +211,7 @@ export class Reports {
 			}
 			if (sensorIds.length < 2) return [];
 			try {
-				const stored = await this.#context.synchrony.analyse(who, {
+				const stored = await this.#context.synchrony.analyse(reader.who, {
 					kind,
 					sensorIds,
 					range,

@@ -6,8 +6,10 @@ import { lengthOf } from "../analysis/read-beats.ts";
 import type { PhaseCoherence } from "./coherence-results.ts";
 import type { Subject } from "./subjects.ts";
 
-/** The range of the rates of a resonance test per minute, and the minimum number of rates. */
-const TEST = { min: 4, max: 7, rates: 3 } as const;
+/** The range of the rates of a resonance test, per minute. */
+const TEST = { min: 4, max: 7 } as const;
+/** The minimum number of rates of a resonance test. */
+export const MIN_TESTED_RATES = 3;
 /**
  * The lead that a rate needs over the other rates: as a multiple of their median swing, and in standard errors. The
  * latter is Student's t for 5 %, corrected for choosing the largest of five swings.
@@ -28,7 +30,9 @@ function testedRateOf({ pacer_rate: rate }: Subject["outline"]["phases"][number]
 
 /** Whether a session has ended, and has enough steady pacer rates for a resonance test. */
 export function isResonanceTest({ is_running, phases }: Subject["outline"]): boolean {
-	return !is_running && new Set(phases.flatMap((phase) => testedRateOf(phase) ?? [])).size >= TEST.rates;
+	return (
+		!is_running && new Set(phases.flatMap((phase) => testedRateOf(phase) ?? [])).size >= MIN_TESTED_RATES
+	);
 }
 
 /** Returns the pacer rate with the largest heart rate swing, or undefined unless the session is a resonance test. */
@@ -46,7 +50,7 @@ export function resonanceOf(
 	const missing = trials.filter(({ rate }) => !ratesOf(measured).includes(rate));
 	// Without a clear peak elsewhere, a missing swing could have been the peak.
 	const unnamed = { rate: null, problem: missing[0]?.heart_swing.problem ?? null };
-	if (ratesOf(measured).length < TEST.rates) return unnamed;
+	if (ratesOf(measured).length < MIN_TESTED_RATES) return unnamed;
 
 	const best = measured.reduce((a, b) => (b.heart_swing.value! > a.heart_swing.value! ? b : a));
 	const others = measured.filter(({ rate }) => rate !== best.rate);

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { Ref, type Scope, Supervisor } from "@sensocto/supervision";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
@@ -18,6 +19,7 @@ import { FileCopies } from "./files/file-copies.ts";
 import { FileExchange } from "./files/file-exchange.ts";
 import { RoomFiles } from "./files/room-files.ts";
 import { LiveRooms } from "./live/live-rooms.ts";
+import type { RoomPerson } from "./live/presence.ts";
 import { SavedStates } from "./live/saved-states.ts";
 import { Memberships } from "./memberships.ts";
 import { PracticeRooms } from "./practice-rooms.ts";
@@ -85,6 +87,7 @@ export function roomsPart(
 		refreshValues: async (id) => (sensorIndex.registry.lookup(id)?.remote ? mirrors.refresh() : undefined),
 	});
 	sensorIndex.ownership.onPurged((sensorId) => store.forgetSensor(sensorId));
+	sensorIndex.audience.roomsInReach = (personId) => store.inReachOf(personId);
 	const grants = new GrantStore({
 		...sensorIndex,
 		clock,
@@ -191,6 +194,14 @@ export function roomsPart(
 	peers.on<{ roomId: string; event: AnnotationEvent }>("rooms.annotation", ({ event, roomId }) =>
 		annotations.receive(roomId, event),
 	);
+	/** Shows a guest's corrected name in their rooms. A room that they have left does not learn it. */
+	async function renameGuest(person: RoomPerson): Promise<void> {
+		live.peek()?.rename(person);
+		const own = [...store.of(person.id), ...store.practiceRoomsOf(person.id)];
+		const roomIds = [LOBBY_ROOM_ID, ...own.map(({ id }) => id)];
+		await annotations.renameAuthor(roomIds, person);
+		for (const roomId of await attachedRows.renameAuthor(roomIds, person)) attached.follow(roomId);
+	}
 	const visiting = new VisitingSensors({
 		clock,
 		ownership: sensorIndex.ownership,
@@ -259,11 +270,13 @@ export function roomsPart(
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
 				attached,
 				clock,
+				identityOf: (id) => accounts.roles.identityOf(id),
 				owners,
 				ownership: sensorIndex.ownership,
 				retries,
 			}),
 			notePermissions,
+			renameGuest,
 			rows,
 			store,
 			visiting,

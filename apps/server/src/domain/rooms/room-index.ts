@@ -1,19 +1,33 @@
-import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
+import { SetIndex } from "../../infrastructure/set-index.ts";
+import type { Sharing } from "../../policy/grants.ts";
 import type { Room } from "./room.ts";
+
+/** The properties that few rooms have, and by which requests and periodic jobs look for rooms. */
+const TRAITS = {
+	public: (room: Room): boolean => room.isPublic,
+	remote: (room: Room): boolean => room.ledElsewhere !== null,
+	"join requests": (room: Room): boolean => room.joinRequests.size > 0,
+	visitors: (room: Room): boolean => room.visitors.size > 0,
+} as const;
+
+/** A property by which rooms are indexed. */
+export type RoomTrait = keyof typeof TRAITS;
+
+/** The fields of a room that only {@link RoomIndex.rekey} may change. */
+type RoomKeys = Pick<Room, "details" | "joinCode" | "joinRequests" | "ledElsewhere" | "practiceOf">;
 
 /**
  * The rooms in memory, except the lobby.
  *
- * Everyone who has practised has a practice room. They are indexed separately, so that no lookup has to scan them.
+ * Everyone who has practised has a practice room, so no lookup scans all rooms.
  */
 export class RoomIndex {
 	readonly #byId = new Map<string, Room>();
-	readonly #listedById = new Map<string, Room>();
 	readonly #byCode = new Map<string, Room>();
-	/** Practice rooms, by person id and room id. */
-	readonly #practiceByPerson = new Map<string, Map<string, Room>>();
-	/** Listed rooms, by the id of a member and room id. */
-	readonly #listedByMember = new Map<string, Map<string, Room>>();
+	readonly #practiceByPerson = new SetIndex<string, Room>();
+	readonly #listedByMember = new SetIndex<string, Room>();
+	readonly #bySensor = new SetIndex<string, Room>();
+	readonly #byTrait = new SetIndex<string, Room>();
 
 	get size(): number {
 		return this.#byId.size;
@@ -23,14 +37,9 @@ export class RoomIndex {
 		return this.#byId.values();
 	}
 
-	/** Returns all rooms except the practice rooms. */
-	listed(): Room[] {
-		return [...this.#listedById.values()];
-	}
-
-	/** Returns the listed rooms of which a person is a member. */
+	/** Returns the rooms of which a person is a member, except the practice rooms. */
 	listedOf(personId: string): Room[] {
-		return [...(this.#listedByMember.get(personId)?.values() ?? [])];
+		return [...this.#listedByMember.get(personId)];
 	}
 
 	byId(id: string): Room | undefined {
@@ -42,66 +51,74 @@ export class RoomIndex {
 	}
 
 	practiceRoomsOf(personId: string): Room[] {
-		return [...(this.#practiceByPerson.get(personId)?.values() ?? [])];
+		return [...this.#practiceByPerson.get(personId)];
+	}
+
+	/** Returns the rooms with which a sensor is or was shared. */
+	ofSensor(sensorId: string): Room[] {
+		return [...this.#bySensor.get(sensorId)];
+	}
+
+	having(trait: RoomTrait): Room[] {
+		return [...this.#byTrait.get(trait)];
 	}
 
 	/** Adds a room, or replaces the room that has its id. */
 	add(room: Room): void {
-		const known = this.#byId.get(room.id);
-		if (known !== undefined) this.delete(known);
+		this.delete(room);
 		this.#byId.set(room.id, room);
-		if (room.offers("listing")) this.#list(room);
-		this.#addKeys(room);
+		this.#indexContents(room, true);
+		this.#indexKeys(room, true);
 	}
 
-	/** Removes a room. Returns false if it was already removed. */
-	delete(room: Room): boolean {
-		if (!this.#byId.delete(room.id)) return false;
-		this.#unlist(room.id);
-		this.#removeKeys(room);
+	/** Removes the room that has this room's id. Returns false if it was already removed. */
+	delete({ id }: Room): boolean {
+		const room = this.#byId.get(id);
+		if (room === undefined) return false;
+		this.#byId.delete(id);
+		this.#indexContents(room, false);
+		this.#indexKeys(room, false);
 		return true;
 	}
 
 	/** Changes the fields by which a room is indexed. */
-	rekey(room: Room, keys: Partial<Pick<Room, "joinCode" | "practiceOf">>): void {
-		this.#removeKeys(room);
+	rekey(room: Room, keys: Partial<RoomKeys>): void {
+		if (this.#has(room)) this.#indexKeys(room, false);
 		Object.assign(room, keys);
-		this.#addKeys(room);
+		if (this.#has(room)) this.#indexKeys(room, true);
 	}
 
-	#list(room: Room): void {
-		this.#listedById.set(room.id, room);
-		room.members.onChange = (personId, isMember) => this.#indexMember(room, personId, isMember);
-		for (const personId of room.members.keys()) this.#indexMember(room, personId, true);
+	/** Changes a sensor's state in a room. */
+	setSharing(room: Room, sensorId: string, sharing: Sharing | undefined): void {
+		room.setSharing(sensorId, sharing);
+		if (!this.#has(room)) return;
+		this.#bySensor.set(sensorId, room, sharing !== undefined);
+		this.#indexTraits(room, true);
 	}
 
-	#unlist(roomId: string): void {
-		const room = this.#listedById.get(roomId);
-		if (room === undefined) return;
-		this.#listedById.delete(roomId);
-		room.members.onChange = undefined;
-		for (const personId of room.members.keys()) this.#indexMember(room, personId, false);
+	#has(room: Room): boolean {
+		return this.#byId.get(room.id) === room;
 	}
 
-	#indexMember(room: Room, personId: string, isMember: boolean): void {
-		const rooms = getOrInsert(this.#listedByMember, personId, () => new Map());
-		if (isMember) rooms.set(room.id, room);
-		else rooms.delete(room.id);
-		if (rooms.size === 0) this.#listedByMember.delete(personId);
+	#indexContents(room: Room, isIndexed: boolean): void {
+		for (const sensorId of room.sharing.keys()) this.#bySensor.set(sensorId, room, isIndexed);
+		const isListed = isIndexed && room.offers("listing");
+		const indexMember = (personId: string, isMember: boolean): void =>
+			this.#listedByMember.set(personId, room, isMember);
+		room.members.onChange = isListed ? indexMember : undefined;
+		for (const personId of room.members.keys()) indexMember(personId, isListed);
 	}
 
-	#addKeys(room: Room): void {
-		const { id, joinCode, practiceOf } = room;
-		if (joinCode !== "") this.#byCode.set(joinCode, room);
-		if (practiceOf === undefined) return;
-		getOrInsert(this.#practiceByPerson, practiceOf, () => new Map()).set(id, room);
+	#indexKeys(room: Room, isIndexed: boolean): void {
+		const { joinCode, practiceOf } = room;
+		if (isIndexed && joinCode !== "") this.#byCode.set(joinCode, room);
+		else this.#byCode.delete(joinCode);
+		if (practiceOf !== undefined) this.#practiceByPerson.set(practiceOf, room, isIndexed);
+		this.#indexTraits(room, isIndexed);
 	}
 
-	#removeKeys({ id, joinCode, practiceOf }: Room): void {
-		this.#byCode.delete(joinCode);
-		if (practiceOf === undefined) return;
-		const rooms = this.#practiceByPerson.get(practiceOf);
-		rooms?.delete(id);
-		if (rooms?.size === 0) this.#practiceByPerson.delete(practiceOf);
+	#indexTraits(room: Room, isIndexed: boolean): void {
+		for (const [trait, hasTrait] of Object.entries(TRAITS))
+			this.#byTrait.set(trait, room, isIndexed && hasTrait(room));
 	}
 }

@@ -11,7 +11,7 @@ import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorAudience } from "../sensor-index/sensor-audience.ts";
 import { makeJoinCode } from "./join-code.ts";
 import { Room, type RoomEvent, type RoomListener } from "./room.ts";
-import { RoomIndex } from "./room-index.ts";
+import { RoomIndex, type RoomTrait } from "./room-index.ts";
 import type { RoomFeature } from "./room-kinds.ts";
 import type { RoomDetails } from "./room-resources.ts";
 import type { RoomRows } from "./room-rows.ts";
@@ -85,7 +85,8 @@ export class RoomStore implements Worker {
 			const before = expiryClock.now() - UNDO_MS;
 			for (const room of this.#rooms.all())
 				for (const [id, { isHidden, isPaused, leftAt }] of room.sharing)
-					if (leftAt !== null && leftAt < before && !isPaused && !isHidden) room.setSharing(id, undefined);
+					if (leftAt !== null && leftAt < before && !isPaused && !isHidden)
+						this.#rooms.setSharing(room, id, undefined);
 			await rows.grants.purge(new Date(before));
 			return rows.purge(new Date(before));
 		});
@@ -118,7 +119,21 @@ export class RoomStore implements Worker {
 
 	/** Returns the rooms that contain a sensor, including the lobby. */
 	with(sensorId: string): Room[] {
-		return [this.get(LOBBY_ROOM_ID), ...this.#rooms.all()].filter((room) => room.holds(sensorId));
+		return [this.get(LOBBY_ROOM_ID), ...this.ofSensor(sensorId)].filter((room) => room.holds(sensorId));
+	}
+
+	/** Returns the rooms with which a sensor is or was shared. */
+	ofSensor(sensorId: string): Room[] {
+		return this.#rooms.ofSensor(sensorId);
+	}
+
+	having(trait: RoomTrait): Room[] {
+		return this.#rooms.having(trait);
+	}
+
+	/** Returns every room through which a person may see sensors: the person's own rooms, and the public ones. */
+	inReachOf(personId: string): Room[] {
+		return [...this.#rooms.listedOf(personId), ...this.practiceRoomsOf(personId), ...this.having("public")];
 	}
 
 	/** Returns a person's rooms, newest first. */
@@ -133,7 +148,7 @@ export class RoomStore implements Worker {
 
 	/** Returns the rooms that everyone can see, newest first. */
 	public(): Room[] {
-		return this.#rooms.listed().filter(isOpenToAll).sort(newestFirst);
+		return this.having("public").filter(isOpenToAll).sort(newestFirst);
 	}
 
 	/** Subscribes to all room events. Returns an unsubscribe function. */
@@ -165,7 +180,7 @@ export class RoomStore implements Worker {
 				(!room.hasWaitingRoom && change.waiting_room === true);
 			const event: RoomEvent = { kind: "changed", ...(becomesPrivate && { revokesTickets: true }) };
 			await this.#context.rows.update(room.id, change, now, event);
-			room.details = { ...room.details, ...change };
+			this.#rooms.rekey(room, { details: { ...room.details, ...change } });
 			room.updatedAt = now;
 			if (!room.isPublic) room.uninvited.clear();
 			this.#context.audience.roomChanged(room);
@@ -178,7 +193,7 @@ export class RoomStore implements Worker {
 		return this.#enqueueIfExists(room, async () => {
 			const event: RoomEvent = { kind: "changed" };
 			await this.#context.rows.update(room.id, {}, this.#now, event);
-			room.ledElsewhere = rights;
+			this.#rooms.rekey(room, { ledElsewhere: rights });
 			this.#emit(room, event);
 		});
 	}
@@ -273,9 +288,8 @@ export class RoomStore implements Worker {
 
 	/** Removes a sensor from all rooms in memory, after it has been deleted from the database. */
 	forgetSensor(sensorId: string): void {
-		for (const room of this.#rooms.all())
-			if (room.sharing.has(sensorId))
-				void this.setSharing(room, sensorId, undefined, { kind: "sensor removed", sensorId });
+		for (const room of this.ofSensor(sensorId))
+			void this.setSharing(room, sensorId, undefined, { kind: "sensor removed", sensorId });
 	}
 
 	/** Reloads a room that was changed by another server, or by this one before a crash. */
@@ -296,8 +310,8 @@ export class RoomStore implements Worker {
 	#refresh(room: Room, now: Room, event: RoomEvent): void {
 		const formerSharers = [...room.practiceGrants.keys()];
 		const { details, joinCode, joinRequests, ledElsewhere, ownerId, practiceOf, updatedAt } = now;
-		Object.assign(room, { details, joinRequests, ledElsewhere, ownerId, updatedAt });
-		this.#rooms.rekey(room, { joinCode, practiceOf });
+		Object.assign(room, { ownerId, updatedAt });
+		this.#rooms.rekey(room, { details, joinCode, joinRequests, ledElsewhere, practiceOf });
 		room.copyMembers(now);
 		for (const id of new Set([...room.sharing.keys(), ...now.sharing.keys()])) {
 			const stored = now.sharing.get(id);
@@ -310,7 +324,7 @@ export class RoomStore implements Worker {
 	}
 
 	#share(room: Room, sensorId: string, sharing: Sharing | undefined): void {
-		room.setSharing(sensorId, sharing);
+		this.#rooms.setSharing(room, sensorId, sharing);
 		this.#context.ownership.share(sensorId, room, sharing?.leftAt === null ? sharing : undefined);
 	}
 

@@ -13,7 +13,7 @@ export interface VisitingSensorsContext {
 	readonly clock: Clock;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly sharing: Pick<RoomSharing, "beginVisit" | "endVisit">;
-	readonly store: Pick<RoomStore, "all" | "onChange">;
+	readonly store: Pick<RoomStore, "having" | "onChange">;
 	/** Whether this node acts for a sensor; default: always. */
 	readonly isResponsible?: (sensorId: string) => boolean;
 }
@@ -59,7 +59,7 @@ export class VisitingSensors {
 	sweep(): void {
 		const { clock, isResponsible, sharing, store } = this.#context;
 		const orphans = new Map<string, number>();
-		for (const room of store.all())
+		for (const room of store.having("visitors"))
 			for (const sensorId of room.visitors) {
 				if (this.#visits.get(room.id)?.has(sensorId) || isResponsible?.(sensorId) === false) continue;
 				const key = `${room.id} ${sensorId}`;

@@ -28,7 +28,7 @@ export interface WaitingRoomsContext {
 	readonly log: { warn(fields: object, message: string): void };
 	readonly memberships: Pick<Memberships, "join">;
 	readonly rows: Pick<RoomRows, "with">;
-	readonly store: Pick<RoomStore, "all" | "follow">;
+	readonly store: Pick<RoomStore, "follow" | "having">;
 }
 
 /** Returns the people whom a host can admit, longest waiting first. */
@@ -92,7 +92,7 @@ export class WaitingRooms implements Worker {
 
 	/** Withdraws a person's open requests. */
 	async withdraw(id: string): Promise<void> {
-		for (const room of this.#context.store.all())
+		for (const room of this.#context.store.having("join requests"))
 			if (room.joinRequests.get(id)?.is_declined === false) await this.#remove(room, id);
 	}
 
@@ -102,7 +102,7 @@ export class WaitingRooms implements Worker {
 	}
 
 	#sweep(isObsolete: (request: RoomJoinRequestsTable) => boolean): void {
-		for (const room of this.#context.store.all())
+		for (const room of this.#context.store.having("join requests"))
 			for (const request of room.joinRequests.values())
 				if (isObsolete(request)) void this.#discard(room, request.person_id);
 	}

@@ -111,3 +111,29 @@ describe("SearchIndex", () => {
 		expect(find("ann")).toEqual([["belt", null]]);
 	});
 });
+
+it("checks only a caller's candidates, and ranks them as a search of everything does", () => {
+	const ids = Array.from({ length: 50 }, (_, n) => String(n));
+	const isOwn = (id: string): boolean => Number(id) % 7 === 0;
+	const search = (candidates: ReadonlySet<string> | null) => {
+		const checked: string[] = [];
+		const source: Searchable = {
+			kind: "sensor",
+			all: () => ids,
+			onChange: () => () => {},
+			text: (id) => ({
+				name: `${Number(id) % 2 ? "chest" : "chess"} belt ${"x ".repeat(Number(id) % 5)}${id}`,
+			}),
+			candidatesFor: () => candidates,
+			isVisibleTo: (_, id) => checked.push(id) > 0 && isOwn(id),
+			show: (id) => ({ kind: "sensor", id, title: "", path: "" }),
+		};
+		const index = new SearchIndex(() => [source]);
+		index.start({ defer: () => {}, every: () => {} } as unknown as Scope);
+		index.indexChanges();
+		return { found: Array.from(index.find("chest belt", OPEN), ({ show }) => show()!.id), checked };
+	};
+	const narrowed = search(new Set(ids.filter(isOwn)));
+	expect(narrowed.found).toEqual(search(null).found);
+	expect(narrowed.checked).toHaveLength(8);
+});

@@ -53,7 +53,7 @@ export class SearchIndex implements Worker {
 		},
 	});
 
-	/** @param sources Returns all searchable sources. Called at startup. */
+	/** @param sources Returns all searchable sources. */
 	constructor(sources: () => readonly Searchable[]) {
 		this.#sources = sources;
 	}
@@ -84,7 +84,15 @@ export class SearchIndex implements Worker {
 
 	/** Yields the matches that the caller may see, best first. */
 	*find(text: string, who: Identity): Generator<Hit> {
-		for (const { id: key, match } of this.#index.search(text)) {
+		const candidates = new Map(
+			this.#sources().map((source) => [source, source.candidatesFor?.(who) ?? null]),
+		);
+		// A boost of 0 skips an item before it is scored, and leaves the other scores as they are.
+		const boostDocument = (key: string): number => {
+			const { id, source } = this.#known.get(key)!.entry;
+			return candidates.get(source)?.has(id) === false ? 0 : 1;
+		};
+		for (const { id: key, match } of this.#index.search(text, { boostDocument })) {
 			const { id, source } = this.#known.get(key)!.entry;
 			if (source.isVisibleTo(who, id)) yield { kind: source.kind, show: () => source.show(id, match) };
 		}

@@ -32,6 +32,8 @@ export interface Searchable<Result extends SearchResult = SearchResult> {
 	onChange(listener: (id: string) => void): () => void;
 	/** Returns an item's text, or undefined if it no longer exists or is not searchable. */
 	text(id: string): SearchText | undefined;
+	/** Returns ids that include all that a caller may see, so that a search can skip the others. Null stands for all ids. */
+	candidatesFor?(who: Identity): ReadonlySet<string> | null;
 	isVisibleTo(who: Identity, id: string): boolean;
 	show(id: string, matches: Matches): Result | undefined;
 }

@@ -2,7 +2,7 @@ import type { Clock } from "@sensocto/supervision";
 import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { onlyUuids, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
 
@@ -138,7 +138,7 @@ export class OwnerRows {
 
 /** SQL for the `owner_id` of a person: null for a guest or a deleted account. */
 const accountId = (personId: string | null) =>
-	sql<string | null>`(select id from users where id::text = ${personId})`;
+	sql<string | null>`(select id from users where id = any(${onlyUuids([personId])}::uuid[]))`;
 
 const guestId = (personId: string | null): string | null =>
 	personId !== null && isGuestId(personId) ? personId : null;

@@ -3,6 +3,7 @@ import type { Kysely } from "kysely";
 import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
+import { SetIndex } from "../../infrastructure/set-index.ts";
 import type { Sharing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
@@ -73,12 +74,14 @@ export class Ownership {
 	readonly idResolver: SensorIdResolver;
 	readonly #context: OwnershipContext;
 	readonly #owned = new Map<string, Owned>();
-	readonly #byOwner = new Map<string, Set<string>>();
+	readonly #byOwner = new SetIndex<string, string>();
+	readonly #publicIds = new Set<string>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
 	readonly #claiming = new Set<{ readonly id: string; readonly owner: string }>();
 	#computed: (sensorId: string) => SensorResource | undefined = () => undefined;
+	#computedIdOf: ((roomId: string) => string) | undefined;
 	/** Set by the rooms part, which starts later. */
 	changeWithGrants: ChangeWithGrants | undefined;
 
@@ -152,9 +155,23 @@ export class Ownership {
 		else if (sensor.owner === null && sensor.rooms.size === 0) this.#drop(sensor);
 	}
 
-	/** Sets the function that describes server-computed sensors. It must return undefined for all other sensors. */
-	describeComputed(computed: (sensorId: string) => SensorResource | undefined): void {
+	/**
+	 * Sets the function that describes server-computed sensors. It must return undefined for all other sensors.
+	 *
+	 * @param idOf Returns the id of the sensor that is computed for a room.
+	 */
+	describeComputed(
+		computed: (sensorId: string) => SensorResource | undefined,
+		idOf: (roomId: string) => string,
+	): void {
 		this.#computed = computed;
+		this.#computedIdOf = idOf;
+	}
+
+	/** Returns the ids of the stored sensors that the server computes for a room. */
+	computedFor(roomId: string): string[] {
+		const id = this.#computedIdOf?.(roomId);
+		return id !== undefined && this.#owned.has(id) ? [id] : [];
 	}
 
 	/** Returns a sensor's entry. Computed and unknown sensors have none. */
@@ -227,7 +244,7 @@ export class Ownership {
 			await this.#insert(sensor);
 			await this.#context.rows.setReplay(id, link, visibility);
 		}
-		sensor.visibility = visibility;
+		this.#setVisibility(sensor, visibility);
 		this.audience.sensorChanged(id);
 	}
 
@@ -273,16 +290,21 @@ export class Ownership {
 		return this.#owned.keys();
 	}
 
+	/** Returns the ids of the sensors with the visibility `public`. */
+	publicIds(): Iterable<string> {
+		return this.#publicIds;
+	}
+
 	/** Returns the ids of a person's sensors. */
 	ownedBy(personId: string): string[] {
 		const claiming = [...this.#claiming].flatMap(({ id, owner }) => (owner === personId ? [id] : []));
-		return [...new Set([...(this.#byOwner.get(personId) ?? []), ...claiming])];
+		return [...new Set([...this.#byOwner.get(personId), ...claiming])];
 	}
 
 	/** Clears the owner of a deleted account's sensors. The removed sensors keep their entries until they are purged. */
 	release(personId: string): void {
-		for (const owned of this.#owned.values()) {
-			if (owned.owner !== personId) continue;
+		for (const id of [...this.#byOwner.get(personId)]) {
+			const owned = this.#owned.get(id)!;
 			this.#own(owned, null);
 			this.#ownerListeners.emit(owned.id);
 			this.audience.sensorChanged(owned.id);
@@ -305,6 +327,7 @@ export class Ownership {
 		unfollow?.();
 		this.#own(sensor, null);
 		this.#owned.delete(id);
+		this.#publicIds.delete(id);
 		this.unsaved.delete(id);
 		this.audience.sensorRemoved(id);
 	}
@@ -358,19 +381,22 @@ export class Ownership {
 	#assign(id: string, owner: string | null, visibility: Visibility): Owned {
 		const sensor = this.#entry(id);
 		this.#own(sensor, owner);
-		sensor.visibility = visibility;
+		this.#setVisibility(sensor, visibility);
 		sensor.isUnclaimed = false;
 		return sensor;
 	}
 
+	#setVisibility(sensor: Owned, visibility: Visibility): void {
+		sensor.visibility = visibility;
+		// A replay can be purged while its link is being stored.
+		if (visibility === "public" && this.#owned.has(sensor.id)) this.#publicIds.add(sensor.id);
+		else this.#publicIds.delete(sensor.id);
+	}
+
 	#own(sensor: Owned, owner: string | null): void {
 		this.idResolver.ownerChanged(sensor.id, sensor.owner, owner);
-		if (sensor.owner !== null) {
-			const ids = this.#byOwner.get(sensor.owner);
-			if (ids?.delete(sensor.id) && ids.size === 0) this.#byOwner.delete(sensor.owner);
-		}
-		if (owner !== null)
-			this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set<string>()).add(sensor.id));
+		if (sensor.owner !== null) this.#byOwner.delete(sensor.owner, sensor.id);
+		if (owner !== null) this.#byOwner.add(owner, sensor.id);
 		sensor.owner = owner;
 	}
 

@@ -8,9 +8,17 @@ import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.
 
 /** The lookups of `Ownership` that permission checks need. */
 interface Sensors {
+	computedFor(roomId: string): string[];
 	ids(): Iterable<string>;
 	ownedBy(personId: string): string[];
+	publicIds(): Iterable<string>;
 	resource(id: string): SensorResource;
+}
+
+/** A room with the state of each sensor that is or was shared with it. */
+interface SharingRoom {
+	readonly id: string;
+	readonly sharing: ReadonlyMap<string, Sharing>;
 }
 
 /**
@@ -23,6 +31,8 @@ export class SensorAudience {
 	readonly #visibleSets = new Map<VisibleSensors, Identity>();
 	readonly #listeners = new Map<string, Set<() => void>>();
 	readonly #anyListeners = new ListenerSet<[sensorId: string]>();
+	/** Returns every room through which a person may see sensors. Set by the rooms part, which starts later. */
+	roomsInReach: (personId: string) => Iterable<SharingRoom> = () => [];
 
 	constructor(sensors: Sensors) {
 		this.#sensors = sensors;
@@ -32,7 +42,7 @@ export class SensorAudience {
 	visibleTo(who: Identity): VisibleSensors | null {
 		if (seesEverything(who) && readerOf(who) === null) return null;
 		const sensors = this.#sensors;
-		const ids = [...sensors.ids()];
+		const ids = [...(this.candidatesFor(who) ?? sensors.ids())];
 		const sees = (id: string): boolean => may(who, "see", sensors.resource(id));
 		const visibleSensors = new VisibleSensors(
 			// An admin also sees the sensors that `Ownership` has no entry for.
@@ -44,6 +54,22 @@ export class SensorAudience {
 		);
 		this.#visibleSets.set(visibleSensors, who);
 		return visibleSensors;
+	}
+
+	/**
+	 * Returns the sensors that a caller might see live, or null if that could be any sensor. This only narrows a search, and
+	 * `may` decides about each of them. A new way to see a sensor must be added here too.
+	 */
+	candidatesFor(who: Identity): Set<string> | null {
+		const person = personOf(who);
+		if (person === null || person.role === "admin") return null;
+		const sensors = this.#sensors;
+		const ids = new Set([...sensors.ownedBy(person.id), ...sensors.publicIds()]);
+		for (const room of this.roomsInReach(person.id)) {
+			for (const [id, { leftAt }] of room.sharing) if (leftAt === null) ids.add(id);
+			for (const id of sensors.computedFor(room.id)) ids.add(id);
+		}
+		return ids;
 	}
 
 	/** Subscribes to changes of one sensor's owner or visibility. Returns a function that unsubscribes. */
@@ -76,7 +102,7 @@ export class SensorAudience {
 	}
 
 	/** Re-evaluates the sensors that are in a room, after its members or settings have changed. */
-	roomChanged(room: { readonly sharing: ReadonlyMap<string, Sharing> }): void {
+	roomChanged(room: Pick<SharingRoom, "sharing">): void {
 		for (const [id, { leftAt }] of room.sharing) if (leftAt === null) this.sensorChanged(id);
 	}
 

@@ -6,6 +6,7 @@ import type { HistoryReader } from "../../storage/history/read/history-reader.ts
 import type { Attribute } from "../samples/attribute.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { Sources } from "../sensor-index/sources.ts";
+import { visibleRecords } from "../sensor-index/visible-records.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { COMPARED_TYPES } from "./phase-input.ts";
 import { pastOf, SyncGroup } from "./sync-group.ts";
@@ -161,7 +162,10 @@ export class SyncComputer implements Worker {
 		const { registry } = this.#context;
 		const found: SensorRecord[] = [];
 		const named = sensors !== null && "id" in sensors ? sensors.sensors() : sensors;
-		const all = named === null ? registry.values() : Array.from(named, (id) => registry.lookup(id));
+		const all =
+			named === null
+				? visibleRecords(registry, visibleSensors ?? null)
+				: Array.from(named, (id) => registry.lookup(id));
 		for (const record of all) {
 			if (record === undefined || visibleSensors?.sees(record.id) === false) continue;
 			const isRemote =

@@ -11,6 +11,7 @@ const HIGH = 10_000;
 /** Time for which only one node knows of an arrival. */
 const UNSHARED_MS = 10_000;
 const OVERDUE = "cannot_check overdue";
+const FAULTS = ["database", "receiver", "move", "move", "zone", "drain", "kill", "restart"] as const;
 
 type Samples = [time: number, value: number][];
 
@@ -77,6 +78,8 @@ class Scenario {
 			access: () => this.#lossOfAccess(),
 			silence: () => this.#silence(),
 			recipe: () => this.#recipeChange(),
+			repair: () => this.#repairs(),
+			retry: () => this.#retriedUpload(),
 		};
 		const kinds = ["live", "live", "live", "absence", ...Object.keys(episodes)] as (keyof typeof episodes)[];
 		for (let step = 0; step < 12; step++) {
@@ -276,6 +279,39 @@ class Scenario {
 		await this.#expectStatus("ok");
 	}
 
+	/** The owner rescales the newest sample across the limit, deletes it, and undoes both. No further sample arrives. */
+	async #repairs(): Promise<void> {
+		const { cluster } = this;
+		const value = this.#nextValue++;
+		await this.#settle();
+		await cluster.editNewest(value);
+		await this.#expectFiring("above", value, cluster.clock.now());
+		await cluster.editNewest(null);
+		await this.#expectStatus("cannot_check no_value");
+		if (this.#rng.chance(0.5)) await this.#fault();
+		await cluster.editNewest(value);
+		await this.#expectStatus("firing above");
+		await cluster.editNewest(CALM);
+		await this.#expectStatus("ok");
+		await this.#calm(1);
+	}
+
+	/** A sample from before a crossing arrives after a restart or a move. It does not end the alarm. */
+	async #retriedUpload(): Promise<void> {
+		const { cluster } = this;
+		const value = this.#nextValue++;
+		await this.#settle();
+		const earlier = cluster.clock.now() - 500;
+		await this.#send(value);
+		await this.#expectFiring("above", value, cluster.clock.now());
+		await this.#fault(["move", "drain", "kill", "restart"]);
+		cluster.recallNewest();
+		await cluster.send([[earlier, CALM]]);
+		await this.#expectStatus("firing above");
+		await this.#calm(1);
+		await this.#expectStatus("ok");
+	}
+
 	/** Lets a period without checks last for less or more than the grace period. */
 	async #cannotCheck(reason: string, since = this.cluster.clock.now()): Promise<void> {
 		const { clock } = this.cluster;
@@ -340,19 +376,10 @@ class Scenario {
 			cluster.skewMs += hours * HOUR_MS;
 	}
 
-	async #fault(): Promise<void> {
+	async #fault(faults: readonly (typeof FAULTS)[number][] = FAULTS): Promise<void> {
 		const { cluster } = this;
 		const rng = this.#rng;
-		const fault = rng.pick([
-			"database",
-			"receiver",
-			"move",
-			"move",
-			"zone",
-			"drain",
-			"kill",
-			"restart",
-		] as const);
+		const fault = rng.pick(faults);
 		this.#note(fault);
 		if (fault === "database") cluster.isDatabaseDown = !cluster.isDatabaseDown;
 		else if (fault === "receiver")

@@ -3,6 +3,7 @@ import {
 	type AlarmSilence,
 	type AttributeType,
 	alarmLevel,
+	DEFAULT_OVERDUE_MS,
 	overdueAfterMs,
 } from "@sensocto/protocol";
 import type { Attribute, Sample } from "../samples/attribute.ts";
@@ -33,18 +34,26 @@ interface Frame {
 	kind: ArrivalKind;
 }
 
+/** The server time of a signal's newest stored sample, and the usual interval of those before it, in ms. */
+export interface Estimate {
+	readonly lastAt: number;
+	readonly usualMs: number;
+}
+
 /**
  * Follows when the signal of one threshold arrives. Without a signal, it follows all samples of the sensor.
  *
  * 1. Only the server's clock counts, and any sample is an arrival, whatever its time and its value.
  * 2. Samples that the threshold's owner may not see do not affect the usual interval or the reported last arrival.
  * 3. The time in which the server could not receive never causes a notification by itself.
+ * 4. Until the first arrival, an estimate from the history can show the signal as overdue. It brings no notification forward.
  */
 export class ArrivalWatch implements SensorWatcher {
 	readonly #attributeId: string;
 	readonly #now: () => number;
 	#arrivals: Arrivals;
 	#usualMs: number | null = null;
+	#estimate: Estimate | null = null;
 	#frame: Frame | null = null;
 	#lastLevel: AlarmLevel = null;
 	/** Start of the interval that the next arrival ends. It is before `silentSince` if frames follow each other closely. */
@@ -73,7 +82,22 @@ export class ArrivalWatch implements SensorWatcher {
 
 	/** Server time of the last arrival, or null if it is unknown or hidden. */
 	get lastArrival(): number | null {
-		return this.#arrivals.hasArrived ? this.#arrivals.silentSince : null;
+		if (this.#arrivals.hasArrived) return this.#arrivals.silentSince;
+		return this.#validEstimate?.lastAt ?? null;
+	}
+
+	/** Whether no node knows of an arrival. */
+	get isUnknown(): boolean {
+		return !this.#arrivals.hasArrived && this.#arrivals.intervals.recent.length === 0;
+	}
+
+	get #validEstimate(): Estimate | null {
+		return this.isUnknown ? this.#estimate : null;
+	}
+
+	/** Stands in for the arrivals that a restart or an edit has removed from memory before the threshold was created. */
+	estimate(estimate: Estimate): void {
+		this.#estimate = estimate;
 	}
 
 	/** Learns from the arrivals that this node has had before the threshold was created. */
@@ -106,7 +130,7 @@ export class ArrivalWatch implements SensorWatcher {
 		if (shared.version < this.#arrivals.version) return;
 		this.#arrivals = shared;
 		this.#usualMs = usualInterval(shared.intervals);
-		this.#intervalStart = this.lastArrival;
+		this.#intervalStart = shared.hasArrived ? shared.silentSince : null;
 		this.#sharedVersion = shared.version;
 	}
 
@@ -161,6 +185,9 @@ export class ArrivalWatch implements SensorWatcher {
 	/** Returns the facts for the rule about overdue signals. */
 	silence({ record, threshold }: Observation): AlarmSilence {
 		const since = this.#arrivals.silentSince;
+		const estimate = this.#validEstimate;
+		if (estimate !== null)
+			return { since: estimate.lastAt, usualMs: estimate.usualMs, excusedUntil: since + DEFAULT_OVERDUE_MS };
 		const usualMs = this.#usualMs;
 		const caughtUpAt = this.#listeningSince + CATCH_UP_INTERVALS * (usualMs ?? 0);
 		// A sensor that has stopped altogether will probably go offline, and that alarm should be the only one.
@@ -218,6 +245,7 @@ export class ArrivalWatch implements SensorWatcher {
 	}
 
 	#interrupt(at: number): void {
+		this.#estimate = null;
 		this.#intervalStart = null;
 		this.#change({ silentSince: at, hasArrived: false });
 	}

@@ -1,4 +1,4 @@
-import { REACH_MS } from "../../storage/history/removal/affected-series.ts";
+import { REACH_MS, type SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
 import type { Shift } from "../../storage/history/removal/shift-samples.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
@@ -12,14 +12,19 @@ export interface ShiftedSamples extends Shift {
 	readonly arrivedBefore: number;
 }
 
+/** Whether an edit may concern a signal, or the one from which it is derived. */
+export function affects({ attributeId }: SelectedSamples, signalId: string): boolean {
+	return attributeId === null || signalId === attributeId || signalId.startsWith(`${attributeId}_`);
+}
+
 /** Whether a threshold's quoted value is a deleted sample, or may be derived from one. */
 export function isDeleted(threshold: Threshold, quote: Reading | null, deleted: DeletedSamples): boolean {
 	if (quote?.value == null || threshold.sensorId !== deleted.sensorId) return false;
 	const { attributeId, fromMs, toMs, values } = deleted;
 	// A quote from version 1.1 has no time, so it may be any sample.
 	const time = quote.sampleTime ?? fromMs;
-	const isDerived = attributeId !== null && threshold.attributeId.startsWith(`${attributeId}_`);
-	if (!isDerived && (attributeId ?? threshold.attributeId) !== threshold.attributeId) return false;
+	if (!affects(deleted, threshold.attributeId)) return false;
+	const isDerived = attributeId !== null && attributeId !== threshold.attributeId;
 	if (values !== undefined && (isDerived || !isWithin(quote.value, values))) return false;
 	return time >= fromMs && Math.floor(time) <= toMs + (attributeId === threshold.attributeId ? 0 : REACH_MS);
 }

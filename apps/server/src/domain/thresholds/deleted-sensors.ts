@@ -1,27 +1,42 @@
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { Thresholds } from "./thresholds.ts";
 
-/** Distinguishes deleted sensors from those that the registry has only evicted. */
+/** Dependencies of {@link DeletedSensors}. */
+export interface DeletedSensorsContext {
+	readonly database: DatabaseRef;
+	readonly isListed: (sensorId: string) => boolean;
+	readonly thresholds: Pick<Thresholds, "all" | "ofSensor">;
+}
+
+/** Distinguishes the deleted sensors of thresholds from those that the registry has only evicted. */
 export class DeletedSensors {
-	readonly #database: DatabaseRef;
-	readonly #isListed: (sensorId: string) => boolean;
+	readonly #context: DeletedSensorsContext;
 	#ids = new Set<string>();
 
-	constructor(database: DatabaseRef, isListed: (sensorId: string) => boolean) {
-		this.#database = database;
-		this.#isListed = isListed;
+	constructor(context: DeletedSensorsContext) {
+		this.#context = context;
 	}
 
 	has(sensorId: string): boolean {
-		return this.#ids.has(sensorId) && !this.#isListed(sensorId);
+		return this.#ids.has(sensorId) && !this.#context.isListed(sensorId);
 	}
 
-	/** Looks up the given sensors, except those that are listed or known to be deleted. */
-	async refresh(sensorIds: readonly string[]): Promise<void> {
-		this.#ids = new Set(sensorIds.filter((id) => this.has(id)));
-		const missing = sensorIds.filter((id) => id !== "" && !this.#isListed(id) && !this.#ids.has(id));
-		if (missing.length === 0) return;
-		const query = "select external_id from sensors where removed_at is not null and external_id = any($1)";
-		const { rows } = await this.#database.get().pool.query<{ external_id: string }>(query, [missing]);
-		for (const { external_id } of rows) this.#ids.add(external_id);
+	/** Reads the deleted sensors, unless every watched sensor is listed or known to be deleted. */
+	async refresh(): Promise<void> {
+		const { database, isListed, thresholds } = this.#context;
+		const isWatched = (id: string): boolean => thresholds.ofSensor(id).length > 0;
+		this.#ids = new Set([...this.#ids].filter((id) => this.has(id) && isWatched(id)));
+		if (!this.#hasUnknown()) return;
+		// A deleted sensor is purged within minutes, so there are far fewer of them than of evicted ones.
+		const query = "select external_id from sensors where removed_at is not null";
+		const { rows } = await database.get().pool.query<{ external_id: string }>(query);
+		for (const { external_id: id } of rows) if (isWatched(id) && !isListed(id)) this.#ids.add(id);
+	}
+
+	#hasUnknown(): boolean {
+		const { isListed, thresholds } = this.#context;
+		for (const { sensorId: id } of thresholds.all())
+			if (id !== "" && !isListed(id) && !this.#ids.has(id)) return true;
+		return false;
 	}
 }

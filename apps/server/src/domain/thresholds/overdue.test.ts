@@ -155,6 +155,36 @@ it("keeps a slow HTTP device online across a restart, until its own timeout", as
 	expect(cluster.raised).toMatchObject([{ cause: "offline" }]);
 });
 
+it.each([1_000, 2 * MINUTE_MS])(
+	"shows a signal as overdue that died before the restart before its threshold, at an interval of %d ms",
+	async (intervalMs) => {
+		const { clock, cluster, events, lose, send } = await watching({ on_offline: false }, intervalMs);
+		await cluster.restartWithNewThreshold();
+		await cluster.edit({ onOffline: true });
+		expect(cluster.status()).toBe("ok");
+		await lose(5 * intervalMs + 15_000);
+		expect(cluster.status()).toBe(OVERDUE);
+		expect(cluster.nodes[0]!.thresholds.find(ID)!.lastValueAt).toBeCloseTo(cluster.arrivals.at(-1)!, -2);
+		// The timestamps may be those of a logger that uploads once an hour.
+		await lose(2 * GRACE_MS);
+		await send();
+		await clock.advance(20_000);
+		expect([cluster.status(), events()]).toEqual(["ok", []]);
+	},
+);
+
+it("takes no interval from stored samples that are irregular", async () => {
+	const cluster = new AlarmCluster(new SeededRng(1), { on_offline: false });
+	await cluster.connect(await cluster.start());
+	for (const [value, seconds] of [1, 9, 2, 30, 4, 1, 17, 6].entries()) {
+		await cluster.clock.advance(seconds * 1_000);
+		await cluster.send([[cluster.clock.now(), value]]);
+	}
+	await cluster.restartWithNewThreshold();
+	await cluster.clock.advance(5 * MINUTE_MS);
+	expect(cluster.status()).toBe("ok");
+});
+
 it("reveals nothing of the arrivals during a pause of sharing", async () => {
 	const { clock, cluster, send } = await watching({ on_offline: false });
 	cluster.barrier = "not_shared";

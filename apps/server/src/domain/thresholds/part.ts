@@ -1,4 +1,4 @@
-import type { AttributeSummary } from "@sensocto/protocol";
+import { type AttributeSummary, ListenerSet } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import { adoptWorkerFolders, workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
 import { messageFiles } from "../../infrastructure/outbound/message-files.ts";
@@ -22,7 +22,10 @@ import { type Threshold, Thresholds } from "./thresholds.ts";
 const QUEUE_FOLDER = "alarm-queue";
 
 interface Dependencies
-	extends Pick<DomainParts, "attention" | "cluster" | "database" | "mail" | "mirrors" | "sensorIndex"> {
+	extends Pick<
+		DomainParts,
+		"attention" | "cluster" | "database" | "history" | "mail" | "mirrors" | "sensorIndex" | "sensors"
+	> {
 	readonly accounts: {
 		readonly me: {
 			accountOf(who: Identity): Promise<string | null>;
@@ -46,8 +49,10 @@ export function thresholdsPart(
 		accounts: { me, onGone, publicUrl, roles, users },
 		attention,
 		database,
+		history,
 		mail,
 		sensorIndex,
+		sensors,
 	}: Dependencies,
 ) {
 	const { ownership, registry } = sensorIndex;
@@ -72,8 +77,12 @@ export function thresholdsPart(
 	};
 	onGone((personId) => thresholds.release(personId));
 	ownership.onPurged((sensorId) => thresholds.forget(sensorId));
-	const deleted = new DeletedSensors(database.ref, (id) => registry.lookup(id) !== undefined);
-	const findDeleted = () => deleted.refresh(Array.from(thresholds.all(), ({ sensorId }) => sensorId));
+	const deleted = new DeletedSensors({
+		database: database.ref,
+		isListed: (id) => registry.lookup(id) !== undefined,
+		thresholds,
+	});
+	const findDeleted = () => deleted.refresh();
 	const access = policyAccess({
 		identityOf: (id) => roles.identityOf(id),
 		resourceOf: (id) => ownership.resource(id),
@@ -102,6 +111,9 @@ export function thresholdsPart(
 		peers: cluster.peers,
 	});
 	const arrivals = new SharedArrivals({ table: arrivalsTable(database.ref), peers: cluster.peers, log });
+	const sensorChanges = new ListenerSet<[sensorId: string]>();
+	sensors.onChange(({ id }) => sensorChanges.emit(id));
+	sensorIndex.audience.onAnyChange((id) => sensorChanges.emit(id));
 	const watch = new ThresholdWatch({
 		clock,
 		arrivals,
@@ -109,11 +121,16 @@ export function thresholdsPart(
 		thresholds,
 		registry,
 		access,
+		readHistory: (query) => history.reader.read(query),
+		retries,
 		attention: attention.table,
 		watchers: sensorIndex.watchers,
 		graceMs: config.settings.SENSOR_GRACE_MS,
 		isResponsible: mirrors.isResponsible,
+		onSensorChange: (listener) => sensorChanges.add(listener),
 	});
+	// A new role or a ban changes what the owner may see.
+	users.onChange(async (id) => watch.wake(thresholds.of(id)));
 	sensorIndex.sources.onDeleted((samples) => {
 		watch.forgetSamples(samples, clock.now());
 		notices.forgetSamples(samples);

@@ -18,6 +18,16 @@ export interface Rescaling extends Scale {
 	readonly isPending: boolean;
 }
 
+/** The largest relative change of a factor that counts as a calibration. A change of the unit is usually much larger. */
+const MAX_CALIBRATION = 0.1;
+
+/** Returns whether a conversion only calibrates a signal. Its limits then still mean the same quantities. */
+export function isCalibration(conversion: SignalConversion): boolean {
+	const { factor, oldUnit, unit } = conversion;
+	// A factor of 0 has no inverse, so such a change arrives with factor 1 and offset 0. It is not a calibration.
+	return unit === oldUnit && !isIdentityScale(conversion) && Math.abs(factor - 1) < MAX_CALIBRATION;
+}
+
 /** Returns a threshold's rescaling after a conversion. One that reverts the earlier ones needs no confirmation. */
 export function rescalingAfter(
 	before: Rescaling | null,

@@ -10,6 +10,7 @@ import {
 	SensoctoError,
 	typeOfAttribute,
 } from "@sensocto/protocol";
+import { hasNewestSample } from "../sensors/listing/summarise.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Bounds } from "./bounds.ts";
 import type { Threshold } from "./thresholds.ts";
@@ -25,12 +26,19 @@ function lastSummaryOf(record: SensorRecord | undefined, attributeId: string): A
 	return record?.lastSummary?.attributes.find(({ attribute_id }) => attribute_id === attributeId);
 }
 
+/** Returns the device time of the newest sample that a signal had before its present connection or its last edit. */
+export function earlierNewestTime(record: SensorRecord | undefined, attributeId: string): number {
+	return lastSummaryOf(record, attributeId)?.last_value?.timestamp ?? Number.NEGATIVE_INFINITY;
+}
+
 /** Returns a signal's latest sample, also if its sensor is offline. */
 function latestOf(record: SensorRecord | undefined, attributeId: string): Latest | null {
-	const { arrivedAt = 0, ring, type } = record?.store?.get(attributeId) ?? {};
-	if (ring?.length)
-		return { level: alarmLevel(type!, ring.valueAt(ring.head - 1)), time: ring.lastTime, arrivedAt };
+	const attribute = record?.store?.get(attributeId);
 	const summary = lastSummaryOf(record, attributeId);
+	if (attribute !== undefined && hasNewestSample(attribute, summary, record!.clockOffsetMs)) {
+		const { arrivedAt, ring, type } = attribute;
+		return { level: alarmLevel(type, ring.valueAt(ring.head - 1)), time: ring.lastTime, arrivedAt };
+	}
 	if (!summary?.last_value) return null;
 	const { payload, timestamp } = summary.last_value;
 	return {

@@ -9,6 +9,7 @@ import {
 	type UncheckedReason,
 	whyUnusable,
 } from "@sensocto/protocol";
+import type { RemovalRange } from "../../storage/history/removal/move-samples.ts";
 import type { Sample } from "../samples/attribute.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import { isInFuture, ON_TIME_MS } from "../samples/times/sample-clock.ts";
@@ -18,7 +19,7 @@ import { activeAlarm, type Crossing, changedAt, type Reading, readingOf } from "
 import { afterShift, isDeleted, type ShiftedSamples } from "./deleted-quotes.ts";
 import { LATE_MS, LimitRuns } from "./limit-runs.ts";
 import { type Findings, isSilence } from "./record-status.ts";
-import { type Latest, latestFor } from "./signal-level.ts";
+import { earlierNewestTime, type Latest, latestFor } from "./signal-level.ts";
 import type { Barrier } from "./threshold-access.ts";
 import type { Threshold } from "./thresholds.ts";
 
@@ -54,7 +55,8 @@ export interface Observation {
  * Reduces every sample of a signal, whatever its time, to the facts from which one threshold's state is computed.
  *
  * 1. The samples that arrive together yield at most one crossing, and so does a backlog of many frames.
- * 2. Samples that are older than an earlier frame can yield a crossing, but do not change the last known value.
+ * 2. Samples that are older than an earlier frame, also one from before a restart, can yield a crossing, but do not
+ *    change the last known value.
  * 3. The device's clock only decides whether an alarm is marked late, and how long a limit was crossed.
  * 4. Only {@link observe} changes the kind of mode. The watch resumes from the stored state whenever another node has
  *    changed it, and restarts from the newest sample when a barrier is lifted.
@@ -135,7 +137,7 @@ export class SignalWatch implements SensorWatcher {
 		// A visiting device leaves its room some time after it disconnects. That must not postpone the notification.
 		if (isBlocked) this.#forget(barrier, threshold.onOffline ? onlineAt : now);
 		else if (hasBarrier(before)) this.#restart(observation);
-		const crossing = this.#read(threshold, samples, now);
+		const crossing = this.#read(observation, samples);
 		return {
 			crossing,
 			last: this.#last,
@@ -171,6 +173,22 @@ export class SignalWatch implements SensorWatcher {
 	/** Moves the time of the last known value with its sample. */
 	followShift(shift: ShiftedSamples): void {
 		this.#last &&= afterShift(this.#last, this.#knownAt, shift);
+	}
+
+	/** Reads the signal's newest sample again if it was rescaled or restored. That is no arrival. */
+	followValues(
+		{ fromMs, toMs }: RemovalRange,
+		{ barrier, isSeen, now, record, threshold }: Observation,
+	): void {
+		const isEdited = (time: number): boolean => time >= Math.floor(fromMs) && Math.floor(time) <= toMs;
+		if (this.#skipped !== null && isEdited(this.#skipped.time)) this.#skipped = null;
+		const latest = latestFor(threshold, record);
+		if (barrier !== null || latest === null || !isEdited(latest.time) || !isSeen(latest.time)) return;
+		// After a clock was set back, the sample with the latest time is not the newest one.
+		if (whyUnusable(latest.level) !== null || isInFuture(latest.time, this.#offsetMs, now)) return;
+		if (this.#obstacle?.reason === "no_value") this.#obstacle = null;
+		else if (this.#last === null || latest.time < Math.floor(this.#last.sampleTime ?? 0)) return;
+		this.#last = readingOf(latest.level, latest.time);
 	}
 
 	#keepUpWith({ version }: Threshold): void {
@@ -262,16 +280,17 @@ export class SignalWatch implements SensorWatcher {
 	}
 
 	/** Updates the facts. Returns the first new crossing among the samples that has lasted long enough, even if it has ended. */
-	#read(threshold: Threshold, { levels, times }: Samples, now: number): Crossing | undefined {
+	#read({ now, record, threshold }: Observation, { levels, times }: Samples): Crossing | undefined {
 		const runs = this.#runs;
 		const hasLimits = (threshold.above ?? threshold.below) !== null;
 		const isLate = activeAlarm(threshold)?.isLate === true;
 		const wasSettled = now >= this.#settlesAt;
 		if (wasSettled) runs.clearPast();
 		runs.dropEdited(threshold);
+		const isFirstFrame = times.length > 0 && !Number.isFinite(this.#newestTime);
 		// A late alarm from another node may only have been waiting for the rest of its backlog.
-		if (isLate && runs.present.holds && times.length > 0 && !Number.isFinite(this.#newestTime))
-			runs.clearPresent();
+		if (isFirstFrame && isLate && runs.present.holds) runs.clearPresent();
+		if (isFirstFrame) this.#newestTime = earlierNewestTime(record, this.#attributeId);
 		const hasBacklog = times.length > 0 && this.#followClock(times, now);
 		let first: Crossing | undefined;
 		let newest = -1;

@@ -1,6 +1,9 @@
-import { type AlarmFacts, alarmStatus } from "@sensocto/protocol";
+import { isDeepStrictEqual } from "node:util";
+import { type AlarmFacts, type AlarmStatus, alarmStatus } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { everyWhile } from "../../infrastructure/idle-timers.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
+import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { Registry } from "../sensor-index/registry.ts";
@@ -8,11 +11,13 @@ import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { type AlarmState, activeAlarm, isNotificationDue } from "./alarm-state.ts";
 import { ArrivalWatch } from "./arrival-watch.ts";
-import { type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
+import { affects, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
+import { PollSchedule, ROUND_MS } from "./poll-schedule.ts";
 import { awaitsBacklog, type Findings, raiseCrossing, recordStatus } from "./record-status.ts";
 import type { SharedArrivals } from "./shared-arrivals.ts";
-import { hasOtherUnit } from "./signal-level.ts";
+import { hasOtherUnit, latestFor } from "./signal-level.ts";
 import { type Observation, SignalWatch } from "./signal-watch.ts";
+import { type ReadHistory, storedInterval } from "./stored-interval.ts";
 import type { ThresholdAccess } from "./threshold-access.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
 
@@ -27,10 +32,14 @@ export interface ThresholdWatchContext {
 	readonly attention: AttentionTable;
 	readonly watchers: Map<string, readonly SensorWatcher[]>;
 	readonly access: ThresholdAccess;
+	readonly readHistory: ReadHistory;
+	readonly retries: Pick<Retries, "run">;
 	/** Time that a device gets to reconnect, to any node, in ms. */
 	readonly graceMs: number;
 	/** Whether this node evaluates a sensor's thresholds. */
 	readonly isResponsible: (sensorId: string) => boolean;
+	/** Subscribes to changes of a sensor's state or audience. Returns a function that unsubscribes. */
+	readonly onSensorChange: (listener: (sensorId: string) => void) => () => void;
 }
 
 /** The observation of one threshold. */
@@ -40,6 +49,8 @@ interface Watch {
 	readonly sensorId: string;
 	readonly attributeId: string;
 	isAttending: boolean;
+	/** Whether the history was asked for the signal's interval. */
+	hasReadHistory: boolean;
 	/** Server time at which the sensor was last online, or watching began. */
 	onlineAt: number;
 }
@@ -50,33 +61,60 @@ const POLL_MS = 250;
 /** A longer time between two polls shows that the machine was suspended, or that its clock was set, in ms. */
 const INTERRUPTION_MS = 10_000;
 
-/** Collects the facts about each threshold, computes its state with `alarmStatus`, and records the result. */
+/** A threshold rests only if no deadline is nearer than this, in ms. The margin allows for late polls. */
+const LOOKAHEAD_MS = 3 * ROUND_MS;
+
+/**
+ * Collects the facts about each threshold, computes its state with `alarmStatus`, and records the result.
+ *
+ * Invariant: a threshold is left out of a poll only while its sensor is offline, and while only an event can change its state.
+ */
 export class ThresholdWatch implements Worker {
 	readonly #context: ThresholdWatchContext;
 	/** By threshold id. They survive a restart of the worker, so that no sample is missed. */
 	readonly #watches = new Map<string, Watch>();
+	readonly #schedule = new PollSchedule(this.#watches);
 	#scope: Scope | undefined;
+	#pollFast: (() => void) | undefined;
 
 	constructor(context: ThresholdWatchContext) {
 		this.#context = context;
 	}
 
 	start(scope: Scope): void {
-		const { thresholds } = this.#context;
+		const { isResponsible, isUpgraded, onSensorChange, thresholds } = this.#context;
 		this.#scope = scope;
-		scope.defer(() => (this.#scope = undefined));
-		const watch = ({ id }: Threshold) => void this.#watch(id, scope.clock.now());
-		scope.defer(thresholds.listeners.add(scope.bind(watch)));
-		for (const threshold of thresholds.all()) watch(threshold);
-		const hasWatches = (): boolean => this.#watches.size > 0;
-		let polledAt = scope.clock.now();
-		everyWhile(scope, POLL_MS, hasWatches, () => {
-			const now = scope.clock.now();
-			if (Math.abs(now - polledAt) > INTERRUPTION_MS)
-				for (const { arrival } of this.#watches.values()) arrival.listen(now);
-			polledAt = now;
-			for (const { id } of thresholds.all()) this.evaluate(id, scope.clock.now());
+		scope.defer(() => {
+			this.#scope = undefined;
+			this.#pollFast = undefined;
 		});
+		scope.defer(thresholds.listeners.add(scope.bind((threshold) => this.wake([threshold]))));
+		scope.defer(onSensorChange(scope.bind((sensorId) => this.wake(thresholds.ofSensor(sensorId)))));
+		this.wake(thresholds.all());
+		// One node is responsible for all offline sensors, as it is for the empty id of a purged one.
+		const roleOfNode = (): string => `${isResponsible("")} ${isUpgraded()}`;
+		let role = roleOfNode();
+		let polledAt = scope.clock.now();
+		const poll = (elapsedMs: number): void => {
+			const now = scope.clock.now();
+			const isInterrupted = Math.abs(now - polledAt) > INTERRUPTION_MS;
+			if (isInterrupted) for (const { arrival } of this.#watches.values()) arrival.listen(now);
+			if (isInterrupted || role !== roleOfNode()) this.wake(thresholds.all());
+			polledAt = now;
+			role = roleOfNode();
+			for (const id of this.#schedule.due(elapsedMs)) this.evaluate(id, scope.clock.now());
+		};
+		this.#pollFast = everyWhile(scope, POLL_MS, () => this.#schedule.hasAwake, poll);
+	}
+
+	/** Includes thresholds in the next polls, because their facts may have changed. */
+	wake(changed: Iterable<Threshold>): void {
+		const now = this.#context.clock.now();
+		for (const { id } of changed) {
+			if (this.#watch(id, now) === undefined) continue;
+			this.#schedule.wake(id, now);
+			this.#pollFast?.();
+		}
 	}
 
 	stop(): void {
@@ -86,9 +124,16 @@ export class ThresholdWatch implements Worker {
 
 	/** Brings a threshold's state up to date, if this node is responsible for it. */
 	evaluate(id: string, now: number): void {
-		const { arrivals, graceMs, isUpgraded, thresholds } = this.#context;
 		const watch = this.#watch(id, now);
 		if (!watch) return;
+		const isSettled = this.#update(id, watch, now);
+		this.#schedule.evaluated(id, isSettled, now);
+		if (!isSettled) this.#pollFast?.();
+	}
+
+	/** Returns whether only an event can change the state within {@link LOOKAHEAD_MS}. */
+	#update(id: string, watch: Watch, now: number): boolean {
+		const { arrivals, graceMs, isUpgraded, thresholds } = this.#context;
 		const { arrival, signal } = watch;
 		const shared = arrivals.get(id, watch.sensorId);
 		arrival.adopt(shared);
@@ -103,14 +148,16 @@ export class ThresholdWatch implements Worker {
 			// The node that has taken over needs the last arrivals here.
 			if (arrival.hasChanged) this.#share(id, watch, now);
 			if (shared === undefined) arrival.loseTrack(onlineAt);
-			return;
+			return isOffline && !threshold.isArmed;
 		}
+		if (arrival.isUnknown && !watch.hasReadHistory) this.#estimateArrivals(watch, observation);
 		arrival.noteKnown(findings.knownAt);
 		if (arrival.isShareDue(threshold.noDataS, now)) this.#share(id, watch, now);
 
 		if (findings.crossing) raiseCrossing(thresholds, id, findings.crossing, now);
 		const silence = isUpgraded() ? arrival.silence(observation) : undefined;
-		const status = alarmStatus(threshold, { ...this.#facts(observation, findings), silence }, now);
+		const facts = { ...this.#facts(observation, findings), silence };
+		const status = alarmStatus(threshold, facts, now);
 		const isBacklogAwaited = awaitsBacklog(thresholds.find(id)!, status, findings);
 		recordStatus(thresholds, id, status, { ...findings, lastArrival: arrival.lastArrival }, now);
 
@@ -119,17 +166,22 @@ export class ThresholdWatch implements Worker {
 		if (isArmed !== recorded.isArmed || isNotificationDue(recorded, now))
 			thresholds.setState(id, { isArmed });
 		signal.recorded(thresholds.find(id)!, status, isBacklogAwaited);
+
+		const isShareWaiting = arrival.hasChanged && isUpgraded() && watch.sensorId !== "";
+		if (!isOffline || isArmed || findings.isSettling || isShareWaiting) return false;
+		return isLasting(thresholds.find(id)!, facts, status, now);
 	}
 
 	/** Removes deleted samples from the last known values and from the alarms that quote them. */
 	forgetSamples(deleted: DeletedSamples, now: number): void {
 		const { isResponsible, thresholds } = this.#context;
 		if (!isResponsible(deleted.sensorId)) return;
-		for (const [id, watch] of this.#watches) {
-			const threshold = thresholds.find(id);
-			if (threshold?.sensorId !== deleted.sensorId) continue;
+		for (const threshold of thresholds.ofSensor(deleted.sensorId)) {
+			const watch = this.#watches.get(threshold.id);
+			if (watch === undefined) continue;
 			watch.signal.forgetSamples(threshold, deleted, now);
-			this.#changeQuotes(id, watch, withoutDeleted(threshold, deleted));
+			this.#changeQuotes(threshold.id, watch, withoutDeleted(threshold, deleted));
+			this.wake([threshold]);
 		}
 	}
 
@@ -137,11 +189,25 @@ export class ThresholdWatch implements Worker {
 	followShift(shift: ShiftedSamples): void {
 		const { isResponsible, thresholds } = this.#context;
 		if (!isResponsible(shift.sensorId)) return;
-		for (const [id, watch] of this.#watches) {
-			const threshold = thresholds.find(id);
-			if (threshold?.sensorId !== shift.sensorId) continue;
+		for (const threshold of thresholds.ofSensor(shift.sensorId)) {
+			const watch = this.#watches.get(threshold.id);
+			if (watch === undefined) continue;
 			watch.signal.followShift(shift);
-			this.#changeQuotes(id, watch, withShifted(threshold, shift));
+			this.#changeQuotes(threshold.id, watch, withShifted(threshold, shift));
+		}
+	}
+
+	/** Evaluates the thresholds of a sensor whose samples were rescaled or restored, because the newest may be among them. */
+	followValues(changed: SelectedSamples, now: number): void {
+		const { isResponsible, thresholds } = this.#context;
+		if (!isResponsible(changed.sensorId)) return;
+		for (const { attributeId, id } of thresholds.ofSensor(changed.sensorId)) {
+			const watch = this.#watches.get(id);
+			if (watch === undefined || !affects(changed, attributeId)) continue;
+			// A node that has just taken over must resume from the stored state first.
+			this.evaluate(id, now);
+			watch.signal.followValues(changed, this.#observation(thresholds.find(id)!, watch, now));
+			this.evaluate(id, now);
 		}
 	}
 
@@ -150,6 +216,22 @@ export class ThresholdWatch implements Worker {
 		if (change === null) return;
 		thresholds.setState(id, change);
 		watch.signal.requoted(thresholds.find(id)!);
+	}
+
+	/** Reads a signal's interval from the history in the background, so that a signal that has died is not shown as OK. */
+	#estimateArrivals(watch: Watch, observation: Observation): void {
+		const { readHistory, retries } = this.#context;
+		const { barrier, isSeen, record, threshold } = observation;
+		const latest = barrier === null ? latestFor(threshold, record) : null;
+		if (typeof latest?.level !== "number" || !isSeen(latest.time)) return;
+		watch.hasReadHistory = true;
+		const lastAt = latest.time + (record?.clockOffsetMs ?? 0);
+		void retries.run(`read the interval of threshold ${threshold.id}`, async () => {
+			const usualMs = await storedInterval(readHistory, observation, latest.time);
+			if (usualMs === null) return;
+			watch.arrival.estimate({ lastAt, usualMs });
+			this.wake([threshold]);
+		});
 	}
 
 	#share(id: string, { arrival, sensorId }: Watch, now: number): void {
@@ -206,7 +288,15 @@ export class ThresholdWatch implements Worker {
 		const wake = () => this.#scope?.after(0, () => this.evaluate(id, this.#scope!.clock.now()));
 		const signal = new SignalWatch(attributeId, now, wake);
 		const arrival = new ArrivalWatch(attributeId, () => clock.now());
-		const watch = { arrival, attributeId, sensorId, signal, isAttending: false, onlineAt: now };
+		const watch = {
+			arrival,
+			attributeId,
+			sensorId,
+			signal,
+			hasReadHistory: false,
+			isAttending: false,
+			onlineAt: now,
+		};
 		this.#watches.set(id, watch);
 		watchers.set(sensorId, [...(watchers.get(sensorId) ?? []), signal, arrival]);
 		const record = registry.lookup(sensorId);
@@ -219,6 +309,7 @@ export class ThresholdWatch implements Worker {
 	#drop(id: string, watch: Watch): void {
 		const { arrivals, watchers } = this.#context;
 		this.#watches.delete(id);
+		this.#schedule.delete(id);
 		arrivals.evict(id);
 		this.#attend(watch, false);
 		const others = watchers
@@ -236,4 +327,14 @@ export class ThresholdWatch implements Worker {
 		if (isAttending) attention.add(watch.sensorId, watch.attributeId, "view");
 		else attention.remove(watch.sensorId, watch.attributeId, "view");
 	}
+}
+
+/** Whether a status and its notification stay as they are for {@link LOOKAHEAD_MS}, unless the facts change. */
+function isLasting(threshold: Threshold, facts: AlarmFacts, status: AlarmStatus, now: number): boolean {
+	// A mute or the quiet hours hold this notification back, and can end without an event.
+	const isNotificationHeld = activeAlarm(threshold)?.at !== threshold.notified?.at;
+	// These two facts follow the clock.
+	const hasMovingFact = status.state === "pending" || facts.obstacle?.since === now;
+	if (isNotificationHeld || hasMovingFact) return false;
+	return isDeepStrictEqual(status, alarmStatus(threshold, facts, now + LOOKAHEAD_MS));
 }

@@ -9,6 +9,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
+import { SetIndex } from "../../infrastructure/set-index.ts";
 import { CHANNEL_NAMES, type Channel, noDeliveries } from "./alarm-channels.ts";
 import {
 	type Alarm,
@@ -21,7 +22,7 @@ import {
 } from "./alarm-state.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
-import { type Rescaling, rescalingAfter, type SignalConversion } from "./rescaled-limits.ts";
+import { isCalibration, type Rescaling, rescalingAfter, type SignalConversion } from "./rescaled-limits.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import { choiceColumns, deliveryColumns, stateColumns, thresholdOf } from "./threshold-rows.ts";
 
@@ -88,6 +89,8 @@ export class Thresholds {
 	/** The columns that are not stored yet, by threshold id. One node may deliver while another evaluates. */
 	readonly unsaved: PendingWrites<string, ReadonlySet<Columns>>;
 	readonly #byId = new Map<string, Threshold>();
+	readonly #idsByOwner = new SetIndex<string, string>();
+	readonly #idsBySensor = new SetIndex<string, string>();
 	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #peers: Peers;
@@ -117,7 +120,7 @@ export class Thresholds {
 	/** Loads all thresholds from the database. */
 	async load(): Promise<void> {
 		const rows = await this.#kysely.selectFrom("thresholds").selectAll().orderBy("id").execute();
-		for (const row of rows) if (!this.#byId.has(row.id)) this.#byId.set(row.id, thresholdOf(row));
+		for (const row of rows) if (!this.#byId.has(row.id)) this.#index(thresholdOf(row));
 	}
 
 	/** Reloads thresholds that any node has changed. Listeners get `reloaded` for each difference. */
@@ -151,7 +154,12 @@ export class Thresholds {
 
 	/** Returns a user's thresholds. */
 	of(owner: string): Threshold[] {
-		return [...this.#byId.values()].filter((threshold) => threshold.owner === owner);
+		return Array.from(this.#idsByOwner.get(owner), (id) => this.#byId.get(id)!);
+	}
+
+	/** Returns the thresholds that any user has set for a sensor. */
+	ofSensor(sensorId: string): Threshold[] {
+		return Array.from(this.#idsBySensor.get(sensorId), (id) => this.#byId.get(id)!);
 	}
 
 	/** Creates a threshold. @throws SensoctoError `bad_request` for invalid limits, `too_many_thresholds` */
@@ -243,12 +251,13 @@ export class Thresholds {
 		return threshold;
 	}
 
-	/** Suspends the limits that any user has set for a signal, until that user converts or confirms them. */
+	/** Suspends the limits that any user has set for a signal, until that user converts or confirms them. A calibration suspends none. */
 	async rescale(sensorId: string, conversion: SignalConversion): Promise<void> {
-		for (const threshold of [...this.#byId.values()]) {
+		for (const threshold of this.ofSensor(sensorId)) {
 			const { above, attributeId, below, id, owner, rescaling } = threshold;
-			const isAffected = threshold.sensorId === sensorId && attributeId === conversion.attributeId;
-			if (isAffected && (above ?? below) !== null)
+			const isAffected = attributeId === conversion.attributeId;
+			const needsDecision = rescaling?.isPending === true || !isCalibration(conversion);
+			if (isAffected && needsDecision && (above ?? below) !== null)
 				await this.change(owner, id, { rescaling: rescalingAfter(rescaling, conversion, this.#clock.now()) });
 		}
 	}
@@ -262,8 +271,7 @@ export class Thresholds {
 
 	/** Removes everything about a purged sensor from its thresholds, which remain listed until their owners delete them. */
 	forget(sensorId: string): void {
-		for (const threshold of this.#byId.values()) {
-			if (threshold.sensorId !== sensorId) continue;
+		for (const threshold of this.ofSensor(sensorId)) {
 			const { alarm, id, noDataS, notified, onOffline } = threshold;
 			// With these settings, version 1.1 raises no alarm for the empty id.
 			const settings = {
@@ -376,8 +384,18 @@ export class Thresholds {
 
 	#take(threshold: Threshold, is: "raised" | "ended" | "changed" | "reloaded"): void {
 		const before = this.#byId.get(threshold.id);
-		this.#byId.set(threshold.id, threshold);
+		this.#index(threshold);
 		this.listeners.emit(threshold, is, before);
+	}
+
+	/** A threshold keeps its owner, but loses a sensor that is purged. */
+	#index(threshold: Threshold): void {
+		const { id, owner, sensorId } = threshold;
+		const before = this.#byId.get(id);
+		if (before !== undefined && before.sensorId !== sensorId) this.#idsBySensor.delete(before.sensorId, id);
+		this.#byId.set(id, threshold);
+		this.#idsByOwner.add(owner, id);
+		this.#idsBySensor.add(sensorId, id);
 	}
 
 	/** Queues a write of the alarm state. Writes run sequentially, and each stores the latest state. */
@@ -408,7 +426,10 @@ export class Thresholds {
 	}
 
 	#drop(threshold: Threshold, is: "deleted" | "gone" = "gone"): void {
-		this.#byId.delete(threshold.id);
+		const { id, owner, sensorId } = this.#byId.get(threshold.id) ?? threshold;
+		this.#byId.delete(id);
+		this.#idsByOwner.delete(owner, id);
+		this.#idsBySensor.delete(sensorId, id);
 		this.listeners.emit(threshold, is);
 	}
 

@@ -92,6 +92,8 @@ import { partitionRewritesMigration } from "./migrations/0225-partition-rewrites
 import { roomCopiesMigration } from "./migrations/0240-room-copies.ts";
 import { attachedRecordingsMigration } from "./migrations/0245-attached-recordings.ts";
 import { typeAttributesMigration } from "./migrations/0246-type-attributes.ts";
+import { sampleViewMigration } from "./migrations/0260-sample-view.ts";
+import { erasureIndexesMigration } from "./migrations/0261-erasure-indexes.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -199,4 +201,6 @@ export const MIGRATIONS: Migrations = {
 	"0240-room-copies": { ...roomCopiesMigration, isCompatible: true },
 	"0245-attached-recordings": { ...attachedRecordingsMigration, isCompatible: true },
 	"0246-type-attributes": { ...typeAttributesMigration, isCompatible: true },
+	"0260-sample-view": { ...sampleViewMigration, isCompatible: true },
+	"0261-erasure-indexes": { ...erasureIndexesMigration, isCompatible: true },
 };

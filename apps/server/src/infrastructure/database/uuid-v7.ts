@@ -20,3 +20,10 @@ export function uuidV7(nowMs: number, random: () => string = randomUUID): string
 }
 
 const hex = (value: number, digits: number): string => (value >>> 0).toString(16).padStart(digits, "0");
+
+/**
+ * Returns the texts that are UUIDs, such as the accounts among the ids of people. Compare a `uuid` column with these:
+ * a cast of the column to text would bypass its index.
+ */
+export const onlyUuids = (texts: readonly (string | null)[]): string[] =>
+	texts.filter((text): text is string => text !== null && UUID.test(text));

@@ -7,6 +7,7 @@ import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
 import { setTokenCookie } from "../../accounts/users/session.ts";
+import type { Room } from "../../domain/rooms/room.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { networkOf } from "../../policy/network.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
@@ -17,7 +18,13 @@ export const guestName = z.string().trim().min(1).max(50);
 const body = z
 	.object({
 		name: guestName.optional(),
-		code: z.string().max(40).optional().describe("A room code. Required with `GUESTS=room-code`."),
+		code: z
+			.string()
+			.max(40)
+			.optional()
+			.describe(
+				"A room code. The guest gets a colour that is free in that room. Required with `GUESTS=room-code`.",
+			),
 	})
 	.nullish();
 
@@ -36,12 +43,26 @@ export interface GuestRoutesContext {
 	readonly secret: string;
 	readonly guestStore: Pick<GuestUserStore, "save">;
 	/** @throws SensoctoError `unknown_code`, `too_many_guesses` */
-	readonly checkRoomCode: (code: string, ip: string) => Promise<unknown>;
+	readonly openRoom: (code: string, ip: string) => Promise<Room>;
 }
 
 /** Routes for using the platform without an account. */
 export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): Promise<void> {
-	const { checkRoomCode, guests, guestStore, me, mode } = context;
+	const { guests, guestStore, me, mode, openRoom } = context;
+
+	/** Returns the people who are in the room of a code, or who wait for admission to it. */
+	async function peopleFor(code: string | undefined, ip: string): Promise<string[]> {
+		if (code === undefined) return [];
+		try {
+			const room = await openRoom(code, ip);
+			return [...room.members.keys(), ...room.joinRequests.keys()];
+		} catch (error) {
+			if (mode === "room-code") throw error;
+			// The code is optional and decides only the colour. Joining the room reports what is wrong with it.
+			return [];
+		}
+	}
+
 	app.post(
 		"/api/auth/guest",
 		{
@@ -54,12 +75,10 @@ export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): P
 			// A new guest's cookie would replace the only key of a remembered one.
 			const known = guestTokenOf(request.headers);
 			if (known !== null && guests.byToken(known)?.isRemembered) throw new SensoctoError("already_signed_in");
-			if (mode === "room-code") {
-				if (code === undefined) throw new SensoctoError("room_code_needed");
-				await checkRoomCode(code, request.ip);
-			}
+			if (mode === "room-code" && code === undefined) throw new SensoctoError("room_code_needed");
+			const companionIds = await peopleFor(code, request.ip);
 			const network = createHmac("sha256", context.secret).update(networkOf(request.ip)).digest("base64url");
-			const { guest, secret } = guests.create(name, network);
+			const { guest, secret } = guests.create(name, network, companionIds);
 			await guestStore.save();
 			const token = `guest:${guest.id}:${secret}`;
 			setTokenCookie(request, reply, token);

@@ -5,10 +5,10 @@ import type { Quotas } from "../../domain/quotas/quotas.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 
-const MAX_READS = 200;
+const MAX_ENTRIES = 200;
 
 interface MyDataRoutesContext {
-	readonly audit: Pick<AuditLog, "readsOf">;
+	readonly audit: Pick<AuditLog, "changesOf" | "readsOf">;
 	readonly me: Me;
 	readonly ownSensors: OwnSensors;
 	readonly quotas: Pick<Quotas, "usage">;
@@ -29,12 +29,10 @@ export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: M
 		async ({ identity }) => {
 			const { id } = await me.view(identity);
 			const sensors = await ownSensors.list(id);
-			const reads = await audit.readsOf(
-				sensors.map(({ sensor_id }) => sensor_id),
-				id,
-				MAX_READS,
-			);
-			return { sensors, reads, usage: await quotas.usage(identity) };
+			const sensorIds = sensors.map(({ sensor_id }) => sensor_id);
+			const reads = await audit.readsOf(sensorIds, id, MAX_ENTRIES);
+			const changes = await audit.changesOf(sensorIds, id, MAX_ENTRIES);
+			return { sensors, reads, changes, usage: await quotas.usage(identity) };
 		},
 	);
 }

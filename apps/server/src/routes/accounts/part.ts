@@ -62,7 +62,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 			await guestRoutes(app, {
 				...accounts,
 				mode: settings.GUESTS,
-				checkRoomCode: (code, ip) => codeGuard.open(rooms.store, code, ip),
+				openRoom: (code, ip) => codeGuard.open(rooms.store, code, ip),
 			});
 			await exchangeRoutes(app, {
 				...accounts,
@@ -84,7 +84,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				erase,
 				guests,
 				guestStore,
-				announceName: (person) => rooms.live.peek()?.rename(person),
+				announceName: rooms.renameGuest,
 			});
 			await tokenRoutes(app, { me, store: tokens });
 			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });

@@ -7,6 +7,7 @@ import type { UserStore } from "../../accounts/users/user-store.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { Registry } from "../../domain/sensor-index/registry.ts";
+import { recordsOf } from "../../domain/sensor-index/visible-records.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may, mayKnowName } from "../../policy/may.ts";
@@ -14,9 +15,9 @@ import { may, mayKnowName } from "../../policy/may.ts";
 interface PeopleRoutesContext {
 	readonly guests: Pick<Guests, "nameOf">;
 	readonly users: Pick<UserStore, "names">;
-	readonly ownership: Pick<Ownership, "resource">;
+	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly people: PublicPeople;
-	readonly registry: Pick<Registry<SensorRecord>, "values">;
+	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 	readonly rooms: Pick<RoomStore, "of">;
 }
 
@@ -73,7 +74,7 @@ export async function peopleRoutes(app: TypedApp, context: PeopleRoutesContext):
 			const name = people.nameOf(id);
 			if (name === undefined || !may(identity, "see", people.resource(id)))
 				throw new SensoctoError("not_found", { path: url });
-			const sensors = Array.from(registry.values()).filter((record) => {
+			const sensors = recordsOf(registry, ownership.ownedBy(id)).filter((record) => {
 				const resource = ownership.resource(record.id);
 				return resource.owner === id && record.given?.isHidden !== true && may(identity, "see", resource);
 			});

@@ -87,7 +87,7 @@ export async function mappingRoutes(
 		},
 		async ({ identity }) => {
 			const owners = ownersFor(identity, "see");
-			const own = mappings.all().filter(({ owner_id }) => owners.includes(owner_id));
+			const own = owners.flatMap((owner) => mappings.ownedBy(owner));
 			return { mappings: own.sort((a, b) => (a.id < b.id ? -1 : 1)).map(view) };
 		},
 	);

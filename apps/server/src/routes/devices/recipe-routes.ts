@@ -132,7 +132,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			schema: {
 				summary: "Replace a sensor's recipe",
 				description:
-					"It applies from the next message on. Stored samples are not changed. The alarm limits of a signal in `conversions` are not checked until they are set again.",
+					"It applies from the next message on. Stored samples are not changed. After a new factor or unit, the alarm limits of a signal in `conversions` are not checked until they are set again.",
 				tags,
 				params: sensorParams,
 				body,

@@ -32,7 +32,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	return parts.make({
 		routes: async (app) => {
 			await displayRoutes(app, { directory, hardware, ownership, registry, givenNames: given });
-			await removalRoutes(app, { directory, ownership, sensorRemovals });
+			await removalRoutes(app, { directory, ownership, repairs: repairs.repairs, sensorRemovals });
 			await sensorRoutes(app, {
 				audience,
 				directory,
@@ -42,7 +42,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				clockOffset: (id) => registry.lookup(id)?.clockOffsetMs ?? 0,
 				now: () => clock.now(),
 				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
-				older: new OlderSensors({ ownership, registry, stored }),
+				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
 				historyReader: new HistoryRecall(history.reader, registry),
 			});

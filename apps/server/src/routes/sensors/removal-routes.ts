@@ -3,6 +3,7 @@ import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/proto
 import type { Ref } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
+import type { SampleRepairs } from "../../domain/repairs/sample-repairs.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
@@ -17,6 +18,7 @@ import { sensorParams } from "./sensor-routes.ts";
 interface RemovalRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly ownership: Ownership;
+	readonly repairs: Pick<SampleRepairs, "restore">;
 	readonly sensorRemovals: SensorRemovals;
 }
 
@@ -36,7 +38,7 @@ const undoUntil = removalSchema.pick({ undo_until: true });
 
 /** Registers the routes for deleting and restoring samples and sensors. */
 export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
-	const { directory, ownership, sensorRemovals } = context;
+	const { directory, ownership, repairs, sensorRemovals } = context;
 	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
 		const { id } = params as z.infer<typeof sensorParams>;
 		const { attribute, from, to } = query as z.infer<typeof range>;
@@ -112,7 +114,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 			},
 		},
 		async ({ params }) => {
-			await sensorRemovals.restore(params.id);
+			await repairs.restore(params.id);
 			return { sensor: directory.get().show(params.id) };
 		},
 	);
@@ -146,7 +148,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 			},
 		},
 		async ({ params }) => {
-			await sensorRemovals.undo(params.id, params.removal);
+			await repairs.restore(params.id, params.removal.toLowerCase());
 			return { ok: true };
 		},
 	);

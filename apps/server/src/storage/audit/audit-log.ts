@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { Logger } from "pino";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { onlyUuids, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isLiveForAdmins } from "../../policy/admins.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { usesAdminAccess } from "../../policy/may.ts";
@@ -46,6 +46,16 @@ export interface SensorRead {
 	/** Set if an admin had access to samples that the owner does not share. */
 	readonly as_admin?: true;
 }
+
+/** A change that another person has made to a sensor, its samples or its sharing. */
+export interface SensorChange {
+	readonly at: Date;
+	readonly actor: string;
+	readonly action: string;
+	readonly sensor_id: string;
+}
+
+const READ_ACTIONS: readonly SensorRead["action"][] = ["read history", "export", "replay"];
 
 /** Logs that a caller has received past samples of a sensor, or values computed from them. */
 export type LogRead = (who: Identity, sensorId: string) => void;
@@ -142,30 +152,47 @@ export class AuditLog {
 		this.record(who, { action, entity: "sensors", entityId: sensor.id, changes });
 	}
 
-	/**
-	 * Returns the reads, exports and replays of these sensors by others while `ownerId` owned them, newest first.
-	 * Repeated actions are omitted first, so that a frequent reader cannot push a rare one out of the list.
-	 */
+	/** Returns the reads, exports and replays of these sensors by others while `ownerId` owned them, newest first. */
 	async readsOf(sensorIds: readonly string[], ownerId: string, limit: number): Promise<SensorRead[]> {
-		const { rows } = await sql<Omit<SensorRead, "as_admin"> & { as_admin: boolean }>`
+		const entries = await this.#byOthers(sensorIds, ownerId, limit, sql`action = any(${READ_ACTIONS})`);
+		return entries.map(({ action, actor, as_admin, ...entry }) => ({
+			...entry,
+			action: action as SensorRead["action"],
+			reader: actor,
+			...(as_admin && { as_admin }),
+		}));
+	}
+
+	/** Returns all other actions of others on these sensors, so that a new route needs no entry in a list. */
+	async changesOf(sensorIds: readonly string[], ownerId: string, limit: number): Promise<SensorChange[]> {
+		const entries = await this.#byOthers(sensorIds, ownerId, limit, sql`action <> all(${READ_ACTIONS})`);
+		return entries.map(({ as_admin: _, ...entry }) => entry);
+	}
+
+	/** Repeated actions are omitted first, so that a frequent actor cannot push a rare one out of the list. */
+	async #byOthers(
+		sensorIds: readonly string[],
+		ownerId: string,
+		limit: number,
+		isWanted: RawBuilder<unknown>,
+	): Promise<(SensorChange & { as_admin: boolean })[]> {
+		// An account includes the guests that were moved to it.
+		const guestIds = sql`select guest_ids from users where id = any(${onlyUuids([ownerId])}::uuid[])`;
+		const ownerIds = sql`${ownerId}::text || (${guestIds})`;
+		const { rows } = await sql<SensorChange & { as_admin: boolean }>`
 			select * from (
-				select at, actor as reader, action, entity_id as sensor_id, changes ? 'as_admin' as as_admin
+				select at, actor, action, entity_id as sensor_id, changes ? 'as_admin' as as_admin
 				from audit_log
-				where entity = 'sensors' and entity_id = any(${sensorIds}) and action in ('read history', 'export', 'replay')
-					and sensor_owner = any(${ownerId}::text || (select guest_ids from users where id::text = ${ownerId}))
-					and coalesce(actor_id::text, actor_guest_id) is distinct from ${ownerId}
+				where entity = 'sensors' and entity_id = any(${sensorIds}) and ${isWanted}
+					and sensor_owner = any(${ownerIds}) and coalesce(actor_id::text, actor_guest_id, '') <> all(${ownerIds})
 				order by row_number() over (
 					partition by coalesce(actor_id::text, actor_guest_id, actor), action, entity_id, changes ? 'as_admin'
 					order by at desc
 				), at desc
 				limit ${limit}
-			) as reads order by at desc`.execute(this.#database.get().kysely);
+			) as entries order by at desc`.execute(this.#database.get().kysely);
 		// On a participant's phone, "this machine" would mean the phone. Rooms call that person "Host".
-		return rows.map(({ as_admin, ...row }) => ({
-			...row,
-			reader: row.reader === OPEN_MODE_ACTOR ? "Host" : row.reader,
-			...(as_admin && { as_admin }),
-		}));
+		return rows.map((row) => ({ ...row, actor: row.actor === OPEN_MODE_ACTOR ? "Host" : row.actor }));
 	}
 
 	/** Logs an action. Returns false, after a warning in the server log, if the entry could not be stored. */

@@ -41,6 +41,12 @@ describe("the backup folder", () => {
 		expect(await names()).toEqual(all.slice(0, 2));
 	});
 
+	it("reports for each backup whether it is encrypted", async () => {
+		const [newest] = [add(TODAY), add(TODAY - DAY_MS, { bytes: 100 })];
+		writeFileSync(path.join(directory, newest), "age-encryption.org/v1\n");
+		expect((await today().list()).map(({ encrypted }) => encrypted)).toEqual([true, false]);
+	});
+
 	it("treats a backup from the future as the oldest", async () => {
 		const [future, yesterday] = [add(TODAY + 365 * DAY_MS), add(TODAY - DAY_MS)];
 		expect(await names()).toEqual([yesterday, future]);

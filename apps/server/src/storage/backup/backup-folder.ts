@@ -9,6 +9,7 @@ import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { Config } from "../../part.ts";
 import { localStore } from "../blobs/store-binding.ts";
 import { backupDirectory } from "./backup-settings.ts";
+import { AGE_SIGNATURE } from "./encryption.ts";
 
 /** Ending of a backup that is not complete and verified yet. */
 export const UNFINISHED = ".partial";
@@ -23,6 +24,18 @@ const TIMEOUT_MS = 20_000;
 const disk = new DiskProcess(TIMEOUT_MS);
 
 const isForRollback = ({ name }: StoredBackup): boolean => name.includes(".before-");
+
+/** Reads whether a file is encrypted, because the passphrase may have been set or removed since it was written. */
+async function encryptionOf(file: string): Promise<Pick<StoredBackup, "encrypted">> {
+	try {
+		const start = await disk.call("read", file, 0, AGE_SIGNATURE.length);
+		return { encrypted: start.toString("latin1") === AGE_SIGNATURE };
+	} catch (error) {
+		if ((error as NodeJS.ErrnoException).code === "ETIMEDOUT") throw error;
+		// A file that this account may not read is still listed and rotated.
+		return {};
+	}
+}
 
 /** Returns the space that backups leave free for the database and other programs, in bytes. */
 export function reservedBytes({ size }: DiskUsage): number {
@@ -83,9 +96,10 @@ export class BackupFolder {
 		for (const name of await this.#names()) {
 			const [, hour, minute, second] = TIME.exec(name.slice(this.prefix.length)) ?? [];
 			const at = Date.parse(`${hour}:${minute}:${second}Z`);
-			const stats = await unlessMissing(disk.call("stat", path.join(this.directory, name)));
+			const file = path.join(this.directory, name);
+			const stats = await unlessMissing(disk.call("stat", file));
 			if (hour !== undefined && !Number.isNaN(at) && stats?.isFile)
-				backups.push({ name, at, bytes: stats.size });
+				backups.push({ name, at, bytes: stats.size, ...(await encryptionOf(file)) });
 		}
 		const isFuture = ({ at }: StoredBackup): number => Number(at > this.#now() + HOUR_MS);
 		return backups.sort((a, b) => isFuture(a) - isFuture(b) || b.at - a.at);

@@ -1,5 +1,7 @@
 import type pg from "pg";
+import { recordingsWith } from "../../infrastructure/database/recordings-with.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
+import { UUID } from "../../infrastructure/database/uuid-v7.ts";
 
 type Column = { [Table in keyof Schema]: `${Table}.${keyof Schema[Table] & string}` }[keyof Schema];
 
@@ -17,8 +19,12 @@ const DELETE = "delete";
 /** The name that replaces a person's name in the audit log. */
 export const DELETED_USER = "deleted user";
 
-const USERS = "array(select id from users where id::text = any($1))";
-const EMAILS = "array(select lower(email) from users where id::text = any($1) and email_verified)";
+/** Guests' ids are no UUIDs. A cast of `users.id` to text would bypass its index. */
+const IS_ERASED = `id = any(array(select id::uuid from unnest($1::text[]) id where id ~ '${UUID.source}'))`;
+const USERS = `array(select id from users where ${IS_ERASED})`;
+const EMAILS = `array(select lower(email) from users where ${IS_ERASED} and email_verified)`;
+
+const RECORDINGS = recordingsWith("$1");
 
 /** Also deletes connectors that no sensor uses, because the earlier names of a device are stored as such rows. */
 const UNUSED_CONNECTORS = `
@@ -63,9 +69,10 @@ export const ERASURE_RULES = {
 		// The deletion of the sensor has removed these files already, unless the server has failed since.
 		"attached_recordings.sensors": `delete from blob_refs f using attached_recordings r
 			where f.room_id = r.room_id and f.name = r.source and jsonb_path_query_array(r.sensors, '$[*].sensor_id') ?| $1`,
-		"recordings.sensors": "update recordings set sensors = sensors - $1::text[] where sensors ?| $1",
-		"recordings.clock_offsets":
-			"update recordings set clock_offsets = clock_offsets - $1::text[] where clock_offsets ?| $1",
+		// A recording has offsets only for its sensors, so this rule comes before the next.
+		"recordings.clock_offsets": `update recordings set clock_offsets = clock_offsets - $1::text[]
+			where id = any(${RECORDINGS})`,
+		"recordings.sensors": `update recordings set sensors = sensors - $1::text[] where id = any(${RECORDINGS})`,
 		// A mapping names the id that the device sends, without the per-user suffix.
 		"message_mappings.sensor_id": `delete from message_mappings m using sensors s
 			where s.external_id = any($1) and m.owner_id is not distinct from s.owner_id and s.guest_id is null
@@ -85,11 +92,15 @@ export const ERASURE_RULES = {
 		"audit_log.entity_id": `update audit_log set entity_id = null, changes = '{}', sensor_owner = null,
 				id = (left(id::text, 24) || right(gen_random_uuid()::text, 12))::uuid
 			where entity = 'sensors' and entity_id = any($1)`,
+		// The first two conditions are those of an index.
 		"audit_log.changes": `update audit_log set changes = '{}'
-			where changes ?| array['sensor', 'sensor_id', 'sensors', 'other', 'take'] and exists (
+			where changes ?| array['sensor', 'sensor_id', 'sensors', 'other', 'take']
+				and jsonb_path_query_array(changes, '$.*[*]') ?| $1 and exists (
 				select from jsonb_each(changes) where key in ('sensor', 'sensor_id', 'sensors', 'other', 'id') and value ?| $1)`,
 		"owned_connectors.connector_id": `delete from owned_connectors o
-			where (select bool_and(s.external_id = any($1)) from sensors s join connectors c on c.id = s.connector_id
+			where connector_id = any(array(
+				select c.external_id from sensors s join connectors c on c.id = s.connector_id where s.external_id = any($1)
+			)) and (select bool_and(s.external_id = any($1)) from sensors s join connectors c on c.id = s.connector_id
 				where c.external_id = o.connector_id and s.owner_id is not distinct from o.owner_id)`,
 		"connectors.name": UNUSED_CONNECTORS,
 		// A type that no admin has defined is text from a device.
@@ -119,7 +130,8 @@ export const ERASURE_RULES = {
 	person: {
 		"audit_log.actor": `update audit_log set actor = '${DELETED_USER}', changes = '{}'
 			where actor_id = any(${USERS}) or actor_guest_id = any($1)`,
-		"recordings.pauses": "update recordings set pauses = pauses - $1::text[] where pauses ?| $1",
+		"recordings.pauses":
+			"update recordings set pauses = pauses - $1::text[] where pauses <> '{}' and pauses ?| $1",
 		"room_join_requests.person_id": DELETE,
 		"room_annotations.author_id": DELETE,
 		"blob_refs.uploader_id": DELETE,
@@ -132,10 +144,13 @@ export const ERASURE_RULES = {
 				or purpose in ('device_link', 'phone_code', 'phone_key') and subject = any($1)`,
 		"verifications.value": `delete from verifications where value = any($1)
 			or exists (select from unnest(${EMAILS}) email where strpos(lower(value), to_json(email)::text) > 0)`,
-		"audit_log.changes": `update audit_log set changes = '{}' where changes <> '{}' and (
-			entity = 'users' and entity_id = any($1) or actor = '${DELETED_USER}' and actor_id is null
-			or entity = 'rooms' and entity_id in (select id::text from rooms where owner_id = any(${USERS}))
-			or lower(changes ->> 'email') = any(${EMAILS}))`,
+		// Each part of the union has an index. The last two repeat the condition of theirs.
+		"audit_log.changes": `update audit_log set changes = '{}' where changes <> '{}' and id = any(array(
+			select id from audit_log where entity = 'users' and entity_id = any($1)
+			union all select id from audit_log
+				where entity = 'rooms' and entity_id = any(array(select id::text from rooms where owner_id = any(${USERS})))
+			union all select id from audit_log where actor = '${DELETED_USER}' and changes <> '{}' and actor_id is null
+			union all select id from audit_log where changes ? 'email' and lower(changes ->> 'email') = any(${EMAILS})))`,
 	},
 } as const satisfies Record<string, Rules>;
 

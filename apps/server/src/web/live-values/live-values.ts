@@ -6,6 +6,7 @@ import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts"
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
+import { visibleRecords } from "../../domain/sensor-index/visible-records.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
@@ -166,8 +167,9 @@ export class LiveValues implements ViewerSink {
 	#apply(selectors: readonly Selector[]): boolean {
 		this.#selectors = selectors;
 		this.#wildcards = selectors.filter(({ sensorId }) => sensorId === undefined);
-		const all = this.#wildcards.length > 0 ? Array.from(this.#context.registry.values(), ({ id }) => id) : [];
-		return this.#update([...this.#subscribed.keys(), ...all]);
+		const all =
+			this.#wildcards.length > 0 ? visibleRecords(this.#context.registry, this.#visibleSensors) : [];
+		return this.#update([...this.#subscribed.keys(), ...Array.from(all, ({ id }) => id)]);
 	}
 
 	/** Defers the update, because sensors change by the thousand and report it in the middle of their own work. */

@@ -367,6 +367,7 @@ it("a retained message is a repetition if the sensor already has all of its valu
 	expect(repeats({ temp: 21.1, door: "OFF" })).toBe(false);
 	expect(repeats({ temp: 21.1, other: 1 })).toBe(false);
 	expect([NOW - 1_000, NOW].map((ts) => repeats({ temp: 21.1, ts }))).toEqual([true, false]);
+	expect([NOW - 999.25, NOW - 999].map((ts) => repeats({ temp: 21.1, ts }))).toEqual([true, false]);
 });
 
 describe("subscriptions", () => {

@@ -14,7 +14,8 @@ export function isRepetition({ id, readings }: SensorReadings, { arrived, known 
 			if (!attribute?.last) return false;
 			const { last, type, unit } = attribute;
 			const date = readDate(time, arrived);
-			if (date !== undefined) return date <= last.timestamp;
+			// The stored time has lost its fraction.
+			if (date !== undefined) return date < last.timestamp + 1;
 			const sample = new ValueReader(type, unit).sample(value);
 			return sample !== undefined && isSame(present(type, sample), last.payload);
 		})

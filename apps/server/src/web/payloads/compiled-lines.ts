@@ -15,6 +15,11 @@ const CHAR = { space: 32, minus: 45, point: 46, zero: 48, i: 105, return: 13 } a
 /** A number with up to 15 digits is exact, so dividing it by one of these rounds as parsing does. */
 const POWERS = Array.from({ length: 16 }, (_, exponent) => Number(`1e${exponent}`));
 
+/** Maximum length of a text whose code units use {@link sharedBytes}. */
+const MAX_SHARED_UNITS = 524_288;
+
+let sharedBytes: Buffer | undefined;
+
 /**
  * Reads the lines of InfluxDB's line protocol that repeat the series and fields of an earlier line, with decimal numbers.
  * It uses no pattern and suggests nothing. Every other line is left to the full parser.
@@ -74,7 +79,7 @@ export class CompiledLines {
 
 	#layoutAt(start: number, end: number): Layout | undefined {
 		if (this.#layouts.size === 0 || start >= end) return undefined;
-		this.#units ??= unitsOf(this.#text);
+		this.#units ??= sharedUnitsOf(this.#text);
 		const last = this.#last;
 		if (last && hasAt(this.#units, last.head, start) && this.#units[start + last.head.length] === CHAR.space)
 			return last;
@@ -110,6 +115,17 @@ export class CompiledLines {
 function unitsOf(text: string): Uint16Array {
 	const bytes = Buffer.from(text, "utf16le");
 	return new Uint16Array(bytes.buffer, bytes.byteOffset, text.length);
+}
+
+/**
+ * Like {@link unitsOf}, but the result is valid only until the next call. A new buffer for each request would cause page
+ * faults and full garbage collections.
+ */
+function sharedUnitsOf(text: string): Uint16Array {
+	if (text.length > MAX_SHARED_UNITS) return unitsOf(text);
+	sharedBytes ??= Buffer.allocUnsafeSlow(2 * MAX_SHARED_UNITS);
+	sharedBytes.write(text, "utf16le");
+	return new Uint16Array(sharedBytes.buffer, 0, text.length);
 }
 
 function hasAt(units: Uint16Array, part: Uint16Array, at: number): boolean {

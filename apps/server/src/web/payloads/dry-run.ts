@@ -35,7 +35,8 @@ export class DryRun {
 			this.#update(registerAgain(update.metadata, this.attributes.get(update.attributeId)).metadata);
 			return undefined;
 		}
-		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1 });
+		const rounds = (event.payload as JsonRecord).rounds === true;
+		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, rounds });
 		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));
 		const isUntimed = event.event === "data" && !("timestamp" in (event.payload as JsonRecord));
 		this.#times.assign(frame, arrived, isUntimed ? null : source);

@@ -1,6 +1,6 @@
 import type { Readings } from "@sensocto/formats/messages";
 import { addPoint, checkLines, Flattener, MAX_LINE, parseLine, unreadable } from "@sensocto/formats/messages";
-import { describeReceived, toMicroseconds } from "@sensocto/protocol";
+import { describeReceived, roundedTimestamp } from "@sensocto/protocol";
 import { CompiledLines } from "./compiled-lines.ts";
 
 /** Milliseconds per unit of a timestamp, by the `precision` parameter of InfluxDB 1 and 2. */
@@ -33,7 +33,7 @@ export function readLineProtocol(
 	checkLines(text);
 	const flattener = new Flattener(message);
 	const timeOf = (timestamp: number | undefined): number | undefined =>
-		timestamp !== undefined && precision ? toMicroseconds(timestamp * PRECISIONS[precision]) : timestamp;
+		timestamp !== undefined && precision ? roundedTimestamp(timestamp * PRECISIONS[precision]) : timestamp;
 	const compiled = new CompiledLines(text, timeOf);
 	let cost = 0;
 	for (let index = 0, end = -1; end < text.length; index++) {

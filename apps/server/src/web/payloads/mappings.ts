@@ -4,6 +4,7 @@ import { type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { SetIndex } from "../../infrastructure/set-index.ts";
 import { isValidFilter, matchesFilter } from "../mqtt/topic-filter.ts";
 import type { MessageMappingsTable } from "./tables.ts";
 
@@ -24,7 +25,8 @@ export class Mappings {
 	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #byId = new Map<string, Mapping>();
-	#byTopic: Map<string, Mapping[]> | undefined;
+	readonly #byTopic = new SetIndex<string, Mapping>();
+	readonly #byOwner = new SetIndex<string | null, Mapping>();
 
 	constructor(database: DatabaseRef, clock: Clock) {
 		this.#database = database;
@@ -45,15 +47,19 @@ export class Mappings {
 		return [...this.#byId.values()];
 	}
 
+	/** Returns the mappings of one owner. */
+	ownedBy(owner: string | null): Mapping[] {
+		return [...this.#byOwner.get(owner)];
+	}
+
 	get(id: string): Mapping | undefined {
 		return this.#byId.get(id);
 	}
 
 	/** Returns the mappings that apply to a sender's messages on a topic. */
 	of(owner: string | null, topic: string): readonly Mapping[] {
-		this.#byTopic ??= Map.groupBy(this.#byId.values(), (each) => topicKey(each.owner_id, each.topic));
-		const filters = this.#byTopic.get(topicKey(owner, "#")) ?? [];
-		const exact = (topic !== "#" && this.#byTopic.get(`${owner ?? ""} ${topic}`)) || [];
+		const filters = [...this.#byTopic.get(topicKey(owner, "#"))];
+		const exact = topic === "#" ? [] : this.#byTopic.get(`${owner ?? ""} ${topic}`);
 		return [...exact, ...filters.filter((each) => matchesFilter(each.topic, topic))];
 	}
 
@@ -62,7 +68,7 @@ export class Mappings {
 		const { attribute_id, owner_id, sensor_id } = fields;
 		const own = sql`message_mappings where ${owner_id === null ? sql`owner_id is null` : sql`owner_id = ${owner_id}`}`;
 		const isSame = (each: Mapping): boolean =>
-			each.owner_id === owner_id && each.sensor_id === sensor_id && each.attribute_id === attribute_id;
+			each.sensor_id === sensor_id && each.attribute_id === attribute_id;
 		const limits: RowLimit[] = [
 			{
 				rows: own,
@@ -73,7 +79,9 @@ export class Mappings {
 				rows: sql`${own} and sensor_id = ${sensor_id} and attribute_id = ${attribute_id}`,
 				max: 1,
 				error: () =>
-					new SensoctoError("signal_already_mapped", { topic: (this.all().find(isSame) ?? fields).topic }),
+					new SensoctoError("signal_already_mapped", {
+						topic: (this.ownedBy(owner_id).find(isSame) ?? fields).topic,
+					}),
 			},
 		];
 		const mapping = { ...fields, id: uuidV7(this.#clock.now()) };
@@ -93,15 +101,25 @@ export class Mappings {
 	/** Drops the mappings of a deleted account from memory. Their rows were deleted with the account. */
 	release(owner: string): void {
 		this.#update(
-			this.all().flatMap(({ id, owner_id }) => (owner_id === owner ? id : [])),
+			this.ownedBy(owner).map(({ id }) => id),
 			[],
 		);
 	}
 
 	#update(removed: readonly string[], added: readonly Mapping[]): void {
-		for (const id of removed) this.#byId.delete(id);
-		for (const mapping of added) this.#byId.set(mapping.id, mapping);
-		this.#byTopic = undefined;
+		for (const id of [...removed, ...added.map((mapping) => mapping.id)]) {
+			const known = this.#byId.get(id);
+			if (known !== undefined) this.#index(known, false);
+		}
+		for (const mapping of added) this.#index(mapping, true);
+	}
+
+	#index(mapping: Mapping, isIncluded: boolean): void {
+		const { id, owner_id, topic } = mapping;
+		if (isIncluded) this.#byId.set(id, mapping);
+		else this.#byId.delete(id);
+		this.#byTopic.set(topicKey(owner_id, topic), mapping, isIncluded);
+		this.#byOwner.set(owner_id, mapping, isIncluded);
 	}
 
 	get #kysely() {

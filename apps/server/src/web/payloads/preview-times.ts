@@ -25,7 +25,7 @@ export class PreviewTimes {
 	 *
 	 * @param source Null if the samples get their arrival time.
 	 */
-	assign({ registrations, samples }: PendingFrame, arrived: number, source: TimeSource | null): void {
+	assign({ registrations, rounds, samples }: PendingFrame, arrived: number, source: TimeSource | null): void {
 		for (const { metadata, type } of registrations)
 			this.#store.define(metadata.attribute_id, type, {
 				unit: null,
@@ -39,7 +39,15 @@ export class PreviewTimes {
 		clock.resolve(samples, arrived);
 		for (const each of samples) {
 			const attribute = this.#store.get(each.attributeId)!;
-			each.time = attribute.times.place(each.time, each.sample, arrived, clock, each.gapMs, each.stepMs);
+			each.time = attribute.times.place(
+				each.time,
+				each.sample,
+				arrived,
+				clock,
+				each.gapMs,
+				each.stepMs,
+				rounds,
+			);
 			if (!Number.isNaN(each.time)) attribute.append(each.time, each.sample, arrived);
 		}
 	}

@@ -28,6 +28,7 @@ export function roomEndpointsPart(
 	const { annotations, live, memberships, store, waiting } = rooms;
 	const { ownership, registry } = sensorIndex;
 	const views = new RoomViews({
+		audience: sensorIndex.audience,
 		directory: sensors.directory,
 		notePermissions: rooms.notePermissions,
 		ownership,

@@ -8,6 +8,8 @@ import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { waitingIn } from "../../domain/rooms/waiting-room.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { Registry } from "../../domain/sensor-index/registry.ts";
+import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
+import { recordsOf } from "../../domain/sensor-index/visible-records.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
@@ -21,11 +23,12 @@ const ACTIVITY = { online: "active", disconnected: "idle", offline: "inactive" }
 
 /** Dependencies of {@link RoomViews}. */
 export interface RoomViewsContext {
+	readonly audience: Pick<SensorAudience, "candidatesFor">;
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly notePermissions: Pick<AnnotationPermissions, "allows">;
 	readonly store: Pick<RoomStore, "of">;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly registry: Pick<Registry<SensorRecord>, "values">;
+	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 }
 
 /** Builds the client representations of rooms and their sensors. */
@@ -125,8 +128,9 @@ export class RoomViews {
 	}
 
 	#idsIn(room: Room, who: Identity): string[] {
+		const { audience, registry } = this.#context;
 		const ids = room.isLobby
-			? Array.from(this.#context.registry.values(), ({ id }) => id)
+			? recordsOf(registry, audience.candidatesFor(who)).map(({ id }) => id)
 			: [...room.sharing.keys()];
 		return ids.filter((id) => this.lists(room, id, who));
 	}

@@ -4,6 +4,7 @@ const storedBackupSchema = z.object({
 	name: z.string(),
 	at: z.number().describe("Start of the backup, in ms since 1970."),
 	bytes: z.number(),
+	encrypted: z.boolean().optional().describe("Whether this file is encrypted. Absent if that is not known."),
 });
 
 /** A verified backup in the server's backup folder. */

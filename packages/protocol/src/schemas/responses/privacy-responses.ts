@@ -31,6 +31,18 @@ export const myDataSchema = z.object({
 		.describe(
 			"The latest 200 accesses by others, newest first. History reads are listed once per reader and hour.",
 		),
+	changes: z
+		.array(
+			z.object({
+				at: timeSchema,
+				actor: z.string(),
+				action: z.string().describe("As in the audit log, such as `rescale samples`."),
+				sensor_id: z.string(),
+			}),
+		)
+		.describe(
+			"The latest 200 changes by others to the sensors, their samples or their sharing, newest first.",
+		),
 	usage: z.object({ sensors: usage, signals: usage, bytes: usage }),
 });
 

@@ -38,6 +38,14 @@ export interface SessionsContext {
 	readonly recordable: (room: Room, hostId: string) => string[];
 }
 
+/** Limits a list of sessions. */
+export interface SessionFilter {
+	/** Only sessions that started before this time. */
+	readonly before?: Date | undefined;
+	/** Only sessions in which at least this many phases have a pacer rate. */
+	readonly minPacerRates?: number;
+}
+
 /**
  * Reads and changes sessions. A session refers to the history and grants no access to it.
  *
@@ -62,9 +70,13 @@ export class Sessions {
 		return collect(this.heldIn(who, roomId));
 	}
 
-	/** Like {@link inRoom}, but reads older sessions only when they are needed. */
-	heldIn(who: Identity, roomId: string): AsyncGenerator<GuidedSession> {
-		return this.#list(who, sql`room_id = ${roomId}`);
+	/**
+	 * Like {@link inRoom}, but reads older sessions only when they are needed.
+	 *
+	 * @param before Limits the result to sessions that started before this time.
+	 */
+	heldIn(who: Identity, roomId: string, before?: Date): AsyncGenerator<GuidedSession> {
+		return this.#list(who, sql`room_id = ${roomId} and from_at < ${before ?? "infinity"}`);
 	}
 
 	/** Returns the running sessions of these rooms that the caller may see, newest first. */
@@ -79,23 +91,24 @@ export class Sessions {
 		return collect(this.attendedBy(who, { personId }));
 	}
 
-	/**
-	 * Like {@link ofPerson}, for a person or for a sensor.
-	 *
-	 * @param before Limits the result to sessions that started before this time.
-	 */
+	/** Like {@link ofPerson}, for a person or for a sensor. It reads older sessions only when they are needed. */
 	async *attendedBy(
 		who: Identity,
 		{ personId, sensorId }: { personId?: string; sensorId?: string },
-		before?: Date,
+		{ before, minPacerRates }: SessionFilter = {},
 	): AsyncGenerator<GuidedSession> {
 		const { ownership, store } = this.#context;
 		const worn = personId === undefined ? [sensorId] : ownership.ownedBy(personId);
 		// Without accounts, the sensors that a person practises with have no owner.
 		const practiceRooms = personId === undefined ? [] : store.practiceRoomsOf(personId).map(({ id }) => id);
 		const attended = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
-		const condition = before === undefined ? attended : sql<boolean>`${attended} and from_at < ${before}`;
-		for await (const session of this.#list(who, condition)) {
+		const conditions = [attended];
+		if (before !== undefined) conditions.push(sql`from_at < ${before}`);
+		if (minPacerRates !== undefined)
+			conditions.push(
+				sql`jsonb_array_length(jsonb_path_query_array(phases, '$[*].pacer_rate')) >= ${minPacerRates}`,
+			);
+		for await (const session of this.#list(who, sql`${sql.join(conditions, sql` and `)}`)) {
 			const isAttended = session.participants.some(
 				({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id)),
 			);

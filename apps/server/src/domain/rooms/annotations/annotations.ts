@@ -48,6 +48,9 @@ const MAX_RESULTS = 1_000;
 /** Maximum length of one annotation as JSON, in characters. */
 const MAX_LENGTH = 10_000;
 
+/** Number of annotations that get a corrected name in one call of their document. */
+const RENAMES_PER_CALL = 20;
+
 /** Whether an annotation written by a peer can be stored and displayed like one from the REST API. */
 function isStorableAnnotation(annotation: Annotation): boolean {
 	const json = JSON.stringify(annotation);
@@ -282,6 +285,31 @@ export class Annotations {
 			)
 			select * from removed`.execute(this.#kysely);
 		for (const row of rows) this.#emit(roomId, { kind: "removed", annotation: viewOf(row) });
+	}
+
+	/** Corrects a person's name in their annotations in these rooms. It can be repeated after a failure. */
+	async renameAuthor(roomIds: readonly string[], author: RoomPerson): Promise<void> {
+		const isOutdated = sql<boolean>`author_id = ${author.id} and author_name <> ${author.name}`;
+		const outdated = await this.#kysely
+			.selectFrom("room_annotations")
+			.select(["room_id", "id"])
+			.where("room_id", "in", roomIds)
+			.where(isOutdated)
+			.execute();
+		for (const [roomId, notes] of Map.groupBy(outdated, ({ room_id }) => room_id))
+			for (let first = 0; first < notes.length; first += RENAMES_PER_CALL) {
+				const ids = notes.slice(first, first + RENAMES_PER_CALL).map(({ id }) => id);
+				await this.#document(roomId, { kind: "rename author", author, ids });
+				const rows = await this.#kysely
+					.updateTable("room_annotations")
+					.set({ author_name: author.name })
+					.where("room_id", "=", roomId)
+					.where("id", "in", ids)
+					.where(isOutdated)
+					.returningAll()
+					.execute();
+				for (const row of rows) this.#emit(roomId, { kind: "added", annotation: viewOf(row) });
+			}
 	}
 
 	/** Returns the ids of a room's deleted shared annotations. */

@@ -2,8 +2,9 @@ import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
+import type { RoomPerson } from "../live/presence.ts";
 import { RECORDING_EXTENSION } from "./file-kinds.ts";
-import type { AttachedRecordingsTable } from "./tables.ts";
+import type { AttachedRecordingsTable, AttachedSensor } from "./tables.ts";
 
 /** An attached recording with its file. */
 export interface NewAttachedRow extends Omit<Selectable<AttachedRecordingsTable>, "created_at">, Blob {
@@ -13,14 +14,19 @@ export interface NewAttachedRow extends Omit<Selectable<AttachedRecordingsTable>
 
 /** A stored {@link NewAttachedRow}. */
 export interface AttachedRow extends NewAttachedRow {
-	/** Whether samples in the file have been deleted or repaired since it was written. */
+	/** Whether samples in the file have been deleted or repaired since it was written, also by an undo. */
 	readonly is_outdated: boolean;
 }
 
+// A shift changes the samples at its old times and at its new ones.
 const IS_OUTDATED = sql<boolean>`exists (
-	select from jsonb_to_recordset(r.sensors) as s (sensor_id text, from_ms float8, to_ms float8, last_edit bigint)
-	join sample_edits e on e.sensor_id = s.sensor_id and e.number > s.last_edit
-	where extract(epoch from e.from_at) * 1000 <= s.to_ms and extract(epoch from e.to_at) * 1000 >= s.from_ms)`;
+	select from jsonb_to_recordset(r.sensors)
+		as s (sensor_id text, from_ms float8, to_ms float8, last_edit bigint, last_undo_ms bigint)
+	join sample_edits e on e.sensor_id = s.sensor_id
+		and (e.number > s.last_edit or extract(epoch from e.undone_at) * 1000 > s.last_undo_ms)
+	cross join unnest(array[0, coalesce(e.by_ms, 0)]) as moved_ms
+	where extract(epoch from e.from_at) * 1000 + moved_ms <= s.to_ms
+		and extract(epoch from e.to_at) * 1000 + moved_ms >= s.from_ms)`;
 
 /** Reads and writes the table of attached recordings. It checks no permissions. */
 export class AttachedRecordingRows {
@@ -54,14 +60,15 @@ export class AttachedRecordingRows {
 			.execute();
 	}
 
-	/** Returns the number of a sensor's last edit, or 0. */
-	async lastEdit(sensorId: string): Promise<number> {
-		const { last } = await this.#kysely
+	/** Returns a sensor's last edit and its last undo. */
+	async lastEdit(sensorId: string): Promise<Pick<AttachedSensor, "last_edit" | "last_undo_ms">> {
+		const { last, undone } = await this.#kysely
 			.selectFrom("sample_edits")
 			.select(({ fn }) => fn.max<number | null>("number").as("last"))
+			.select(({ fn }) => fn.max<Date | null>("undone_at").as("undone"))
 			.where("sensor_id", "=", sensorId)
 			.executeTakeFirstOrThrow();
-		return Number(last ?? 0);
+		return { last_edit: Number(last ?? 0), last_undo_ms: undone?.getTime() ?? 0 };
 	}
 
 	/** Stores a row together with the reference to its file, so that a crash leaves no samples without their grants. */
@@ -76,6 +83,18 @@ export class AttachedRecordingRows {
 				.values({ ...row, sensors: JSON.stringify(sensors) })
 				.execute();
 		});
+	}
+
+	/** Corrects a person's name in these rooms. Returns the ids of the rooms in which they have attached a recording. */
+	async renameAuthor(roomIds: readonly string[], { id, name }: RoomPerson): Promise<Set<string>> {
+		const rows = await this.#kysely
+			.updateTable("attached_recordings")
+			.set({ author_name: name })
+			.where("room_id", "in", roomIds)
+			.where("author_id", "=", id)
+			.returning("room_id")
+			.execute();
+		return new Set(rows.map(({ room_id }) => room_id));
 	}
 
 	get #kysely(): Kysely<Schema> {

@@ -15,6 +15,8 @@ export interface AttachedSensor extends AttachedPeriods {
 	readonly to_ms: number;
 	/** The number of the sensor's last edit before the file was written, or 0. */
 	readonly last_edit: number;
+	/** The server time of its last undo before then, in ms, or 0. */
+	readonly last_undo_ms: number;
 }
 
 /** The recordings that were attached on this server. Those of other servers are only in the rooms' documents. */

@@ -24,7 +24,7 @@ export interface GrantStoreContext extends MomentContext {
 	readonly ownership: Pick<Ownership, "change" | "resource">;
 	readonly retries: Pick<Retries, "run">;
 	readonly rows: GrantRows;
-	readonly store: Pick<RoomStore, "all" | "enqueue" | "find" | "follow" | "setSharing">;
+	readonly store: Pick<RoomStore, "enqueue" | "find" | "follow" | "ofSensor" | "setSharing">;
 }
 
 /** The state from which a change starts. */
@@ -229,7 +229,7 @@ export class GrantStore {
 	): Promise<Map<string, Before>> {
 		const { store } = this.#context;
 		const found = new Map<string, Before>((await transaction.read(roomId)).map((row) => [row.roomId, row]));
-		for (const room of roomId === undefined ? store.all() : [store.find(roomId)]) {
+		for (const room of roomId === undefined ? store.ofSensor(sensorId) : [store.find(roomId)]) {
 			const stored = room && found.get(room.id)?.sharing;
 			const isStopped = stored !== undefined && (stored.isPaused || stored.isHidden);
 			if (room?.unstored.has(sensorId) && !isStopped) found.set(room.id, inMemory(room, sensorId));

@@ -57,7 +57,7 @@ export class StreamFeatures implements Worker {
 	#readSlice(now: number): void {
 		if (this.#slice === 0) {
 			this.#round = [];
-			for (const record of this.#context.registry.values())
+			for (const record of this.#context.registry.active())
 				if (record.store !== null && record.remote === null) this.#round.push(record);
 		}
 		const novelty = this.#context.novelty.peek();

@@ -4,6 +4,7 @@ import { may } from "../../../policy/may.ts";
 import type { Searchable, SearchResult } from "../../search/searchable.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorAudience } from "../../sensor-index/sensor-audience.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** A signal that matches the search terms. */
@@ -23,6 +24,7 @@ export interface FoundSensor extends SearchResult {
 
 /** Dependencies of {@link searchableSensors}. */
 export interface SearchableSensorsContext {
+	readonly audience?: Pick<SensorAudience, "candidatesFor">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 	readonly ownership: Pick<Ownership, "resource">;
 	/** Returns a sensor's list summary. */
@@ -33,7 +35,7 @@ export interface SearchableSensorsContext {
 
 /** Finds sensors by their names, ids, types, connectors and signals. */
 export function searchableSensors(context: SearchableSensorsContext): Searchable<FoundSensor> {
-	const { onChange, ownership, registry, summary } = context;
+	const { audience, onChange, ownership, registry, summary } = context;
 	const summaryOf = (id: string): SensorSummary | undefined => {
 		const record = registry.lookup(id);
 		return record && summary(record);
@@ -57,6 +59,7 @@ export function searchableSensors(context: SearchableSensorsContext): Searchable
 				}
 			);
 		},
+		candidatesFor: (who) => audience?.candidatesFor(who) ?? null,
 		isVisibleTo: (who, id) => may(who, "see", ownership.resource(id)),
 		show: (id, matches) => {
 			const sensor = summaryOf(id);

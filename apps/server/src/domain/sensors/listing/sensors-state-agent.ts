@@ -13,6 +13,7 @@ import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { SignalAccess, VisibleSensors } from "../../../policy/visible-sensors.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import { visibleRecords } from "../../sensor-index/visible-records.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { joinChunks, jsonChunks } from "./json-chunks.ts";
 import { summarise, withListedSignals } from "./summarise.ts";
@@ -152,9 +153,8 @@ export class SensorsStateAgent implements Worker {
 
 	/** Yields a summary of every visible sensor, computed lazily. */
 	*all(visibleSensors: VisibleSensors | null = null): Generator<SensorSummary> {
-		for (const record of this.#registry.values())
-			if (visibleSensors?.sees(record.id) !== false)
-				yield this.#listed(this.#redact(summarise(record, this.#attention)), visibleSensors);
+		for (const record of visibleRecords(this.#registry, visibleSensors))
+			yield this.#listed(this.#redact(summarise(record, this.#attention)), visibleSensors);
 	}
 
 	/**
@@ -238,8 +238,7 @@ export class SensorsStateAgent implements Worker {
 	 * Pending changes are sent later as differences from these summaries.
 	 */
 	*#summaries(visibleSensors: VisibleSensors | null): Generator<SensorSummary> {
-		for (const record of this.#registry.values()) {
-			if (visibleSensors?.sees(record.id) === false) continue;
+		for (const record of visibleRecords(this.#registry, visibleSensors)) {
 			const isUnpublished = this.#changed.has(record) || this.#paced.has(record);
 			const published = this.#published.get(record);
 			const summary =

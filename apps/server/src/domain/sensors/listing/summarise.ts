@@ -17,10 +17,11 @@ import type { AttentionTable } from "../../attention/attention-table.ts";
 import { payloadAt } from "../../delivery/codecs/rows-fragment.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
+import { isInFuture } from "../../samples/times/sample-clock.ts";
 import { timeCorrections } from "../../samples/times/time-corrections.ts";
 import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
 import { mayFollowBeats } from "../derived/derivation.ts";
-import type { LastSummary, SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../live/sensor-record.ts";
 import { listedValue } from "./listed-value.ts";
 
 /**
@@ -47,7 +48,7 @@ export function summarise(
 	const attributes =
 		store === null
 			? (lastSummary?.attributes ?? [])
-			: (remote === null ? liveAttributes : mirroredAttributes)(store, lastSummary, show);
+			: (remote === null ? liveAttributes : mirroredAttributes)(store, record, show);
 	return {
 		sensor_id: record.id,
 		sensor_name: record.name,
@@ -74,6 +75,20 @@ export function summarise(
 		...(record.given !== null && { color: record.given.color, hidden: record.given.isHidden }),
 		attributes: record.given === null ? attributes : asGiven(attributes, record.given),
 	};
+}
+
+/**
+ * Whether an attribute's newest sample is in memory. After a restart or an edit, memory may have only a backlog that is
+ * older than the `known` last value.
+ */
+export function hasNewestSample(
+	{ arrivedAt, ring }: Attribute,
+	known: AttributeSummary | undefined,
+	clockOffsetMs: number | null,
+): boolean {
+	if (ring.length === 0) return false;
+	const knownTime = known?.last_value?.timestamp ?? Number.NEGATIVE_INFINITY;
+	return knownTime <= ring.lastTime || isInFuture(knownTime, clockOffsetMs ?? 0, arrivedAt);
 }
 
 /** Removes the last values and rates that were measured while sharing was stopped. All viewers share one summary. */
@@ -134,14 +149,16 @@ function asGiven(attributes: readonly AttributeSummary[], given: DisplaySettings
  */
 function liveAttributes(
 	store: AttributeStore,
-	last: LastSummary | null,
+	{ clockOffsetMs, lastSummary: last }: SensorRecord,
 	show: (payload: JsonValue) => JsonValue,
 ): AttributeSummary[] {
 	const known = new Map((last?.attributes ?? []).map((attribute) => [attribute.attribute_id, attribute]));
 	const live = Array.from(store.values(), (attribute) => {
-		const summary = summariseAttribute(attribute, known.get(attribute.id), show);
+		const before = known.get(attribute.id);
 		known.delete(attribute.id);
-		return summary;
+		const summary = summariseAttribute(attribute, before, show);
+		if (before === undefined || hasNewestSample(attribute, before, clockOffsetMs)) return summary;
+		return { ...summary, last_value: before.last_value };
 	});
 	const awaited = Array.from(known.values(), (attribute) => ({ ...attribute, rate_hz: 0 }));
 	return [...live, ...awaited].slice(0, LIMITS.attributesPerSensor);
@@ -153,7 +170,7 @@ function liveAttributes(
  */
 function mirroredAttributes(
 	store: AttributeStore,
-	last: LastSummary | null,
+	{ lastSummary: last }: SensorRecord,
 	show: (payload: JsonValue) => JsonValue,
 ): AttributeSummary[] {
 	return (last?.attributes ?? []).map((announced) => {

@@ -1,6 +1,7 @@
 import {
 	describeRefused,
 	type ErrorCode,
+	isFractionalSeconds,
 	isProblem,
 	LIMITS,
 	type Measurement,
@@ -27,6 +28,8 @@ export interface FrameOptions {
 	readonly isLarge?: boolean;
 	/** Receives the ids that are derived from attribute names, by name. */
 	readonly ids?: Map<string, string>;
+	/** Whether its timestamps are to be rounded although they are in ms. */
+	readonly rounds?: boolean;
 }
 
 /** The reason why measurements were rejected. */
@@ -47,6 +50,8 @@ export class PendingFrame {
 	registrations: readonly Registration[] = [];
 	/** The values that are invalid for their attributes. */
 	invalidValues: readonly RefusedValue[] = [];
+	/** Whether its timestamps are rounded to whole ms instead of truncated, as fractional seconds are. */
+	rounds: boolean;
 	readonly #values: readonly unknown[];
 	readonly #options: FrameOptions;
 	readonly #measurements: Measurement[] = [];
@@ -57,6 +62,7 @@ export class PendingFrame {
 	constructor(values: readonly unknown[], options: FrameOptions = {}) {
 		this.#values = values;
 		this.#options = options;
+		this.rounds = options.rounds ?? false;
 	}
 
 	/** The rejection of all values that are not stored, or null if there are none. */
@@ -109,8 +115,12 @@ export class PendingFrame {
 		const read = readMeasurement(value);
 		const measurement = isProblem(read) ? this.#validateNamed(value, index) : read;
 		if (measurement === undefined) return undefined;
-		// A copy has a timestamp in whole milliseconds.
-		if (measurement !== value) measurement.timestamp = readExactTimestamp((value as Measurement).timestamp)!;
+		if (measurement !== value) {
+			// A copy has a timestamp in whole milliseconds.
+			const { timestamp } = value as Measurement;
+			measurement.timestamp = readExactTimestamp(timestamp)!;
+			this.rounds ||= isFractionalSeconds(timestamp);
+		}
 		this.#measurements.push(measurement);
 		this.#positions.push(index);
 		return measurement;

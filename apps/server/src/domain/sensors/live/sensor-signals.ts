@@ -98,14 +98,14 @@ export class SensorSignals {
 	}
 
 	/**
-	 * Discards the in-memory samples of one attribute, or of all (null), if any lie within a time range in ms. The stored
-	 * history is then authoritative.
+	 * Discards the in-memory samples of one attribute, or of all (null), if any lie within a time range in ms. The range
+	 * includes the fractions of its last millisecond. The stored history is then authoritative.
 	 */
 	forgetSamples(attributeId: string | null, fromMs: number, toMs: number): void {
 		for (const old of [...this.#store.values()]) {
 			const { id, meta, reader, ring, type } = old;
 			const oldest = ring.length === 0 ? Number.NaN : (old.past?.since ?? ring.timeAt(ring.tail));
-			if ((attributeId ?? id) !== id || !(oldest <= toMs && ring.lastTime >= fromMs)) continue;
+			if ((attributeId ?? id) !== id || !(oldest < toMs + 1 && ring.lastTime >= fromMs)) continue;
 			this.#derivations?.delete(id);
 			this.#store.remove(id);
 			const attribute = this.#store.define(id, type, meta);
@@ -190,7 +190,7 @@ export class SensorSignals {
 	 * Appends a sample, unless it is a duplicate. Hot path.
 	 *
 	 * @param reportedTime The sample's time on {@link clock}, in ms.
-	 * @param gapMs See `SampleTimes.place`, as for `stepMs`.
+	 * @param gapMs See `SampleTimes.place`, as for `stepMs` and `rounds`.
 	 */
 	append(
 		attribute: Attribute,
@@ -199,9 +199,10 @@ export class SensorSignals {
 		arrived: number,
 		gapMs?: number,
 		stepMs?: number,
+		rounds?: boolean,
 	): void {
 		const { clock } = this;
-		const time = attribute.times.place(reportedTime, sample, arrived, clock, gapMs, stepMs);
+		const time = attribute.times.place(reportedTime, sample, arrived, clock, gapMs, stepMs, rounds);
 		if (Number.isNaN(time)) return this.#duplicate(attribute, sample, arrived);
 		const position = attribute.append(time, sample, arrived);
 		this.#context.history.append(attribute, time, sample, arrived);

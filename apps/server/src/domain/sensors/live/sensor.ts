@@ -139,9 +139,15 @@ export class Sensor implements Worker {
 	/**
 	 * Ingests columns of known scalar attributes. Hot path.
 	 *
+	 * @param rounds Whether the timestamps are rounded to whole ms instead of truncated.
 	 * @returns False, with nothing stored, if an attribute is unknown or not scalar. Use {@link ingest} then.
 	 */
-	ingestScanned(columns: ScannedColumns, arrived: number, clock: SampleClock = SERVER_CLOCK): boolean {
+	ingestScanned(
+		columns: ScannedColumns,
+		arrived: number,
+		clock: SampleClock = SERVER_CLOCK,
+		rounds = false,
+	): boolean {
 		const { count, ends, ids, offsets, t0, values } = columns;
 		const { signals } = this;
 		for (let k = 0; k < count; k++) if (this.#store.get(ids[k]!)?.type.shape !== "scalar") return false;
@@ -151,7 +157,8 @@ export class Sensor implements Worker {
 				const attribute = this.#store.get(ids[k]!)!;
 				for (const end = ends[k]!; at < end; at++) {
 					const gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
-					signals.append(attribute, t0 + offsets[at]!, attribute.reader.number(values[at]!), arrived, gapMs);
+					const sample = attribute.reader.number(values[at]!);
+					signals.append(attribute, t0 + offsets[at]!, sample, arrived, gapMs, 0, rounds);
 				}
 			}
 		} catch (error) {
@@ -235,7 +242,7 @@ export class Sensor implements Worker {
 		const stage = onCommit !== undefined && parts.length > 1 ? history.stage(this.#record) : undefined;
 		for (const [index, part] of parts.entries()) {
 			if (index > 0) yield;
-			const append = (): void => this.#append(part, arrived, clock);
+			const append = (): void => this.#append(part, arrived, clock, frame.rounds);
 			if (stage === undefined) append();
 			else stage.collect(append);
 		}
@@ -245,12 +252,12 @@ export class Sensor implements Worker {
 		return refusal;
 	}
 
-	#append(samples: readonly ReadSample[], arrived: number, clock: SampleClock): void {
+	#append(samples: readonly ReadSample[], arrived: number, clock: SampleClock, rounds: boolean): void {
 		this.signals.clock = clock;
 		for (const { attributeId, gapMs, sample, stepMs, time } of samples) {
 			const attribute = this.#store.get(attributeId);
 			if (attribute === undefined) continue;
-			this.signals.append(attribute, time, sample, arrived, gapMs, stepMs);
+			this.signals.append(attribute, time, sample, arrived, gapMs, stepMs, rounds);
 			if (attribute === this.#store.battery) this.#pusher.changed(false);
 		}
 	}

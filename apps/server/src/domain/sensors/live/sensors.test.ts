@@ -135,3 +135,15 @@ describe("Sensors", () => {
 		expect(batchWindow()).toBe(200);
 	});
 });
+
+it("keeps a stored sensor active only from its join until its processes have stopped", async () => {
+	const { clock, join, registry, sensors } = await withKnown(3);
+	const active = (): string[] => Array.from(registry.active(), ({ id }) => id);
+	expect(active()).toEqual([]);
+	const device = new TestDevice();
+	const record = await join("known 1", device);
+	sensors.get().detach(record, device);
+	expect(active()).toEqual(["known 1"]);
+	await clock.advance(2 * GRACE_MS);
+	expect([active(), registry.size]).toEqual([[], 3]);
+});

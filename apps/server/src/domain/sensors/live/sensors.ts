@@ -65,6 +65,7 @@ const SENSOR_RESTARTS = { maxRestarts: 5, withinMs: 10_000 } satisfies Partial<S
  * 3. A device that reconnects while the processes are stopping waits for them to stop and gets new ones.
  * 4. A sensor without devices stays registered while it has stored data and is among the {@link KNOWN_SENSORS} most
  *    recently seen. The stored state of an evicted sensor is loaded when it reconnects.
+ * 5. Every sensor with a device or with processes is active in the registry.
  */
 export class Sensors implements Worker {
 	readonly #context: SensorsContext;
@@ -94,7 +95,7 @@ export class Sensors implements Worker {
 		};
 		this.#recall = new SensorRecall(scope, { store: stored, registry, recalled });
 		this.#findAbsent();
-		const round = new PacingRound(scope, () => registry.values());
+		const round = new PacingRound(scope, () => registry.active());
 		const all = (): void => round.begin();
 		scope.defer(attention.onChange((sensorId) => registry.lookup(sensorId)?.sensor?.pacingChanged(false)));
 		scope.defer(attention.onLobby(all));
@@ -126,7 +127,7 @@ export class Sensors implements Worker {
 			this.#context.given.apply(record);
 			this.#recall.enqueue(record);
 		}
-		this.#absent.delete(record);
+		this.#setAbsent(record, false);
 		if (record.devices.size === 0) {
 			record.identity = identityOf(join);
 			record.leftOffsetMs = null;
@@ -200,7 +201,7 @@ export class Sensors implements Worker {
 		const { given, registry } = this.#context;
 		const record = registry.register(id, (order) => new SensorRecord(id, order, identity));
 		given.apply(record);
-		this.#absent.delete(record);
+		this.#setAbsent(record, false);
 		return record;
 	}
 
@@ -259,11 +260,17 @@ export class Sensors implements Worker {
 
 	#leave(record: SensorRecord): void {
 		if (!record.isStored) return this.#forget(record);
-		this.#absent.add(record);
+		this.#setAbsent(record, true);
 		for (const longest of this.#absent) {
 			if (this.#absent.size <= KNOWN_SENSORS) return;
 			this.#forget(longest);
 		}
+	}
+
+	#setAbsent(record: SensorRecord, isAbsent: boolean): void {
+		if (isAbsent) this.#absent.add(record);
+		else this.#absent.delete(record);
+		this.#context.registry.setActive(record.id, !isAbsent);
 	}
 
 	#forget(record: SensorRecord): void {

@@ -29,7 +29,7 @@ export interface DevicePacingContext {
 	readonly attention: AttentionTable;
 	readonly wires: Wires;
 	readonly modes: ModuleModes;
-	readonly registry: Pick<Registry<SensorRecord>, "values">;
+	readonly registry: Pick<Registry<SensorRecord>, "active">;
 }
 
 /** Rate in Hz to which a device downsamples a waveform that has no viewers, while the server is overloaded. */
@@ -118,7 +118,7 @@ export class DevicePacing {
 
 	*#unviewed(): Generator<SensorRecord> {
 		const { attention, registry } = this.#context;
-		for (const record of registry.values()) {
+		for (const record of registry.active()) {
 			if (record.devices.size > 0 && RATE_BOUNDS[attention.level(record.id)].pausable) yield record;
 		}
 	}

@@ -3,11 +3,13 @@ import { may } from "../../../policy/may.ts";
 import type { SensorNames, SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorAudience } from "../../sensor-index/sensor-audience.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import { KNOWN_SENSORS } from "./known-sensors.ts";
 
 /** Dependencies of {@link OlderSensors}. */
 export interface OlderSensorsContext {
+	readonly audience: Pick<SensorAudience, "candidatesFor">;
 	readonly ownership: Pick<Ownership, "ids" | "resource" | "size">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly stored: Pick<SensorStore, "names">;
@@ -37,11 +39,11 @@ export class OlderSensors {
 	}
 
 	#idsFor(who: Identity): string[] {
-		const { ownership, registry } = this.#context;
+		const { audience, ownership, registry } = this.#context;
 		// Omitted sensors stay omitted when others are deleted.
 		this.#hasOverflowed ||= ownership.size > KNOWN_SENSORS;
 		if (!this.#hasOverflowed) return [];
-		return Array.from(ownership.ids()).filter(
+		return Array.from(audience.candidatesFor(who) ?? ownership.ids()).filter(
 			(id) => registry.lookup(id) === undefined && may(who, "see", ownership.resource(id)),
 		);
 	}

@@ -6,6 +6,7 @@ import {
 	FOR_EVER,
 	type SelectedSamples,
 } from "../../../storage/history/removal/affected-series.ts";
+import type { RemovalRange } from "../../../storage/history/removal/move-samples.ts";
 import type { Removal, RemovalRequest, Removals } from "../../../storage/history/removal/removals.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
@@ -94,17 +95,22 @@ export class SensorRemovals {
 		await this.reload([record.id]);
 	}
 
-	/** Gives the signals that have lost their last value in an edit the newest stored one. */
-	async recallLastValues(sensorId: string): Promise<void> {
+	/** Gives each signal its newest stored value, if it has lost its last one in an edit, or the edit has restored a newer one. */
+	async recallLastValues(changed: SelectedSamples): Promise<void> {
 		const { directory, registry } = this.#context;
-		const [sensor] = await this.stored([sensorId]);
-		const record = registry.lookup(sensorId);
+		const [sensor] = await this.stored([changed.sensorId]);
+		const record = registry.lookup(changed.sensorId);
 		if (sensor === undefined || !record?.lastSummary) return;
 		const stored = new Map(toSummary(sensor).attributes.map((each) => [each.attribute_id, each.last_value]));
-		const attributes = record.lastSummary.attributes.map((each) => ({
-			...each,
-			last_value: each.last_value ?? stored.get(each.attribute_id) ?? null,
-		}));
+		const ids = [...stored.keys()];
+		const attributes = record.lastSummary.attributes.map((each) => {
+			const newest = stored.get(each.attribute_id) ?? null;
+			if (each.last_value === null) return { ...each, last_value: newest };
+			if (newest === null || newest.timestamp < each.last_value.timestamp) return each;
+			// After a clock was set back, an untouched sample with a later time is no newer.
+			const isEdited = isWithin(newest.timestamp, affectedRange(changed, each, ids));
+			return isEdited ? { ...each, last_value: newest } : each;
+		});
 		record.lastSummary = { ...record.lastSummary, attributes };
 		directory.get().changed(record, "state");
 	}
@@ -149,20 +155,18 @@ export class SensorRemovals {
 		if (record !== undefined) await this.#context.sensors.get().remove(record);
 	}
 
-	/** Undoes one removal. @throws SensoctoError `removal_over` */
-	async undo(sensorId: string, removalId: string): Promise<void> {
-		await this.#context.removals.undo(sensorId, removalId);
-		await this.#revive(sensorId);
-		await this.recallLastValues(sensorId);
-	}
-
-	/** Undoes all of a sensor's removals from the last ten minutes. @throws SensoctoError `removal_over` */
-	async restore(sensorId: string): Promise<void> {
+	/**
+	 * Undoes one removal, or all of a sensor's from the last ten minutes. Returns the undone removals.
+	 * @throws SensoctoError `removal_over`
+	 */
+	async restore(sensorId: string, removalId?: string): Promise<Removal[]> {
 		const { removals } = this.#context;
-		const [newest, ...others] = await removals.of(sensorId);
-		await removals.undo(sensorId, newest?.id ?? NONE, ...others.map(({ id }) => id));
+		const all = await removals.of(sensorId);
+		const chosen = all.filter(({ id }) => removalId === undefined || id === removalId);
+		if (chosen.length === 0) throw new SensoctoError("removal_over");
+		await removals.undo(sensorId, ...chosen.map(({ id }) => id));
 		await this.#revive(sensorId);
-		await this.recallLastValues(sensorId);
+		return chosen;
 	}
 
 	/** Updates the records of offline sensors that another node has stored, removed or restored. */
@@ -195,8 +199,10 @@ export class SensorRemovals {
 	}
 }
 
-/** An id that matches no removal. */
-const NONE = "00000000-0000-0000-0000-000000000000";
+/** Whether a listed timestamp, which has no fraction, is in a range. */
+function isWithin(timestamp: number, range: RemovalRange | undefined): boolean {
+	return range !== undefined && timestamp >= Math.floor(range.fromMs) && timestamp <= range.toMs;
+}
 
 /** Discards the deleted values from memory. */
 function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
@@ -219,8 +225,7 @@ function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
 		const range = affectedRange(removal, attribute, ids);
 		if (range === undefined) return attribute;
 		const last = lastValues.get(attribute.attribute_id) ?? null;
-		const isDeleted =
-			last !== null && last.timestamp >= Math.floor(range.fromMs) && last.timestamp <= range.toMs;
+		const isDeleted = last !== null && isWithin(last.timestamp, range);
 		return { ...attribute, last_value: isDeleted ? null : last };
 	});
 	record.lastSummary = { ...(record.lastSummary ?? summary), attributes };

@@ -12,6 +12,7 @@ import { ByteLedger } from "../../samples/budget/byte-ledger.ts";
 import type { SensorWatcher } from "../../samples/sample-listener.ts";
 import type { AxisRange } from "../../sensor-index/display-settings.ts";
 import { Registry } from "../../sensor-index/registry.ts";
+import type { SensorChangeKind } from "../listing/sensors-state-agent.ts";
 import { summarise } from "../listing/summarise.ts";
 import type { DeviceLink, SensorRecord } from "../live/sensor-record.ts";
 import { Sensors } from "../live/sensors.ts";
@@ -39,7 +40,7 @@ export class TestDevice implements DeviceLink {
 export async function liveSensors(
 	known: (registry: Registry<SensorRecord>) => void = () => {},
 	find: SensorStore["find"] = async () => [],
-	{ clock = new FakeClock(), graceMs = GRACE_MS } = {},
+	{ clock = new FakeClock(), graceMs = GRACE_MS, onState = (_sensorId: string): void => {} } = {},
 ) {
 	const attention = new AttentionTable();
 	const registry = new Registry<SensorRecord>();
@@ -81,7 +82,10 @@ export async function liveSensors(
 		supervisor,
 		topics: new TopicTable(),
 		graceMs,
-		changed: ({ id }: SensorRecord) => changed.push(id),
+		changed: ({ id }: SensorRecord, what: SensorChangeKind) => {
+			changed.push(id);
+			if (what === "state") onState(id);
+		},
 		summarise: (record: SensorRecord) => {
 			record.lastSummary = summarise(record, attention);
 		},

@@ -1,18 +1,21 @@
-import type { Measurement } from "@sensocto/protocol";
+import { type AttributeSummary, type JsonValue, ListenerSet, type Measurement } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import type { SeededRng } from "@sensocto/testkit";
 import { pino } from "pino";
 import { MemoryCluster } from "../../../infrastructure/cluster/testing/memory-cluster.ts";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { PermanentFailure } from "../../../infrastructure/outbound/permanent-failure.ts";
+import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
 import { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import { summarise } from "../../sensors/listing/summarise.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import { at, liveSensors, TestDevice } from "../../sensors/testing/live-sensors.ts";
 import { AlarmNotices } from "../alarm-notices.ts";
 import { AlarmSender } from "../alarm-sender.ts";
 import type { Alarm } from "../alarm-state.ts";
 import { type ArrivalsRow, SharedArrivals } from "../shared-arrivals.ts";
+import type { ReadHistory } from "../stored-interval.ts";
 import type { Barrier, ThresholdAccess } from "../threshold-access.ts";
 import { thresholdView } from "../threshold-view.ts";
 import { ThresholdWatch } from "../threshold-watch.ts";
@@ -59,15 +62,25 @@ export class AlarmCluster {
 	/** Device time minus server time, in ms. */
 	skewMs = 0;
 	isSeen: (deviceMs: number) => boolean = () => true;
-	barrier: Barrier | null = null;
+	/** Number of times that a node has checked the access, which each evaluation does. */
+	accessChecks = 0;
 	isUpgraded = true;
 	#arrivalsRow: ArrivalsRow | undefined;
+	#barrier: Barrier | null = null;
+	readonly #sensorChanges = new ListenerSet<[sensorId: string]>();
 	readonly #access: ThresholdAccess = {
-		barrier: () => this.barrier,
+		barrier: () => {
+			this.accessChecks++;
+			return this.#barrier;
+		},
 		knowsSensor: () => false,
 		sampleFilter: () => this.isSeen,
 	};
 	#deviceClock: DeviceClock | undefined;
+	/** The watched signal as it is stored, and the device time of its newest sample. */
+	#newest: { attribute: AttributeSummary; time: number } | undefined;
+	/** The history of the watched signal, with device times. */
+	readonly #stored: (readonly [time: number, value: unknown])[] = [];
 	#delayedAt = 0;
 	#writes = 0;
 	readonly #rng: SeededRng;
@@ -107,6 +120,15 @@ export class AlarmCluster {
 		};
 	}
 
+	get barrier(): Barrier | null {
+		return this.#barrier;
+	}
+
+	set barrier(barrier: Barrier | null) {
+		this.#barrier = barrier;
+		this.#sensorChanges.emit("tank");
+	}
+
 	get owner(): AlarmNode | undefined {
 		return this.#owner;
 	}
@@ -116,7 +138,8 @@ export class AlarmCluster {
 		const { clock } = this;
 		const member = await this.#cluster.start();
 		const { peers } = member;
-		const live = await liveSensors(undefined, undefined, { clock, graceMs: GRACE_MS });
+		const onState = (id: string): void => this.#sensorChanges.emit(id);
+		const live = await liveSensors(undefined, undefined, { clock, graceMs: GRACE_MS, onState });
 		const life = { isDead: false };
 		const thresholds = new Thresholds({ get: () => this.#database(life) }, clock, log, peers);
 		const writesBefore = this.#writes;
@@ -179,7 +202,10 @@ export class AlarmCluster {
 			watchers: live.watchers,
 			graceMs: GRACE_MS,
 			access: this.#access,
+			readHistory: (query) => this.#readHistory(query),
+			retries: { run: async (_, step) => void (await step()) },
 			isResponsible: () => (this.#owner ?? this.nodes[0])?.live === live,
+			onSensorChange: (listener) => this.#sensorChanges.add(listener),
 		});
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
 			{ id: "book", create: () => ({ start: (scope) => thresholds.unsaved.start(scope) }) },
@@ -251,6 +277,7 @@ export class AlarmCluster {
 	/** Sends one frame of the watched signal. The times are the server's. */
 	send(samples: readonly (readonly [time: number, value: unknown])[], isValid = true): Promise<void> {
 		if (isValid) this.arrivals.push(this.clock.now());
+		if (isValid) for (const [time, value] of samples) this.#stored.push([time + this.skewMs, value]);
 		const measurements = samples.map(([time, value]) => at("level", value, time + this.skewMs));
 		return this.#ingest(measurements, isValid);
 	}
@@ -266,10 +293,61 @@ export class AlarmCluster {
 		await this.#cluster.finish(this.#rng.pick(this.nodes).thresholds.rescale("tank", conversion));
 	}
 
+	/**
+	 * Edits the newest sample, as `SampleRepairs` does: the samples in memory are discarded, and the sensor's last value
+	 * comes from the history.
+	 *
+	 * @param value The new value, or null to delete the sample.
+	 */
+	async editNewest(value: number | null): Promise<void> {
+		const { live } = this.#owner!;
+		const record = live.registry.lookup("tank")!;
+		const { attribute, time } = this.#newest!;
+		record.sensor!.signals.forgetSamples("level", 0, Number.POSITIVE_INFINITY);
+		const last_value = value === null ? null : { payload: value, timestamp: Math.floor(time) };
+		record.lastSummary = { ...summarise(record, live.attention), attributes: [{ ...attribute, last_value }] };
+		record.lastSeenAt = this.arrivals.at(-1)!;
+		const edited = { sensorId: "tank", attributeId: "level", fromMs: time - 1, toMs: time + 1, offsetMs: 0 };
+		for (const { watch } of this.nodes)
+			if (value === null) watch.forgetSamples(edited, this.clock.now());
+			else watch.followValues(edited, this.clock.now());
+		await this.clock.advance(10);
+	}
+
+	/**
+	 * Restarts the only node, as if the threshold were created afterwards: no arrival is known, and the sensor has its
+	 * stored last value.
+	 */
+	async restartWithNewThreshold(): Promise<void> {
+		await this.stop(this.nodes[0]!, "drain");
+		this.#arrivalsRow = undefined;
+		await this.connect(await this.start());
+		this.recallNewest();
+		await this.clock.advance(600);
+	}
+
+	/** Gives the sensor its stored last value, as a node does that has started or taken it over. */
+	recallNewest(): void {
+		const { attention, registry } = this.#owner!.live;
+		const record = registry.lookup("tank")!;
+		record.lastSummary = { ...summarise(record, attention), attributes: [this.#newest!.attribute] };
+		record.lastSeenAt = this.arrivals.at(-1)!;
+	}
+
+	#readHistory({ fromMs, toMs }: HistoryQuery): ReturnType<ReadHistory> {
+		const samples = this.#stored.filter(([time]) => time >= fromMs && time <= toMs);
+		const [dt, v] = [samples.map(([time]) => time), samples.map(([, value]) => value as JsonValue)];
+		return Promise.resolve({ attribute_id: "level", attribute_type: "numeric", t0: 0, dt, v });
+	}
+
 	async #ingest(measurements: Measurement[], isValid: boolean): Promise<void> {
-		const { sensor } = this.#owner!.live.registry.lookup("tank")!;
-		const refusal = sensor!.ingest(measurements, this.clock.now(), { clock: this.#deviceClock! });
+		const { attention, registry } = this.#owner!.live;
+		const record = registry.lookup("tank")!;
+		const refusal = record.sensor!.ingest(measurements, this.clock.now(), { clock: this.#deviceClock! });
 		if ((refusal === null) !== isValid) throw new Error(`a frame was ${isValid ? "rejected" : "accepted"}`);
+		this.#device.clockOffset = { offsetMs: this.#deviceClock!.offsetMs, uncertaintyMs: 0 };
+		const attribute = summarise(record, attention).attributes.find((each) => each.attribute_id === "level");
+		if (attribute?.last_value) this.#newest = { attribute, time: attribute.last_value.timestamp };
 		await this.clock.advance(10);
 	}
 

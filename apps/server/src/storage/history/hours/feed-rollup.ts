@@ -40,7 +40,10 @@ function feedExtremes(
 	window: number,
 	sink: RangeSink<ArrayLike<number>>,
 ): void {
-	const [loAt, hiAt] = [t0 + loMs[window]!, t0 + hiMs[window]!];
+	const loAt = t0 + loMs[window]!;
+	// A rollup has whole milliseconds, and a response has one value per time.
+	const sharesTime = loMs[window] === hiMs[window] && lo[window]! < hi[window]!;
+	const hiAt = t0 + hiMs[window]! + (sharesTime ? 0.5 : 0);
 	sink.point(Math.min(loAt, hiAt), loAt <= hiAt ? lo : hi, window);
 	sink.point(Math.max(loAt, hiAt), loAt <= hiAt ? hi : lo, window);
 }

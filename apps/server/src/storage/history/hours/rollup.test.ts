@@ -4,8 +4,11 @@ import { describe, expect, it } from "vitest";
 import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
+import { MinMaxCollector } from "../read/point-collector.ts";
+import { RangeSink } from "../read/range-sink.ts";
 import type { StoredSeries } from "../read/stored-series.ts";
 import { COPY_HEADER, COPY_TRAILER } from "../write/copy-encoder.ts";
+import { feedRollup } from "./feed-rollup.ts";
 import type { HourChunk } from "./hour-chunks.ts";
 import { mergeChunks } from "./merge-chunks.ts";
 import { summariseHour } from "./summarise-hour.ts";
@@ -108,6 +111,24 @@ describe("rollups of an hour", () => {
 			}),
 			{ numRuns: 100 },
 		);
+	});
+
+	it("give a plot both extremes if they lie within one millisecond", async () => {
+		const chunk: HourChunk = {
+			t0: HOUR,
+			seq: 1,
+			kind: 64,
+			values: undefined,
+			arrivedMs: 0,
+			offsetMs: 0,
+			dt: Float64Array.of(5, 5.25, 9),
+			numbers: Float64Array.of(-40, 90, 0),
+		};
+		const [rollup] = await summariseHour(SERIES, HOUR, [chunk]);
+		const range = { from: HOUR, to: HOUR + HOUR_MS, maxPoints: 2 };
+		const sink = new RangeSink(60_000, new MinMaxCollector(range, true));
+		feedRollup(range, rollup!, 1, sink);
+		expect(sink.result().points.v).toEqual([-40, 90]);
 	});
 
 	it("include one-second windows only if they reduce the data", async () => {

@@ -32,14 +32,18 @@ export function bitLength(varbit: Buffer): number {
 
 /** Decodes the codes of a binary `varbit` into `codes`, which may be longer than needed. */
 export function decodeCodes(varbit: Buffer, count: number, bits: number, codes: Int32Array): void {
+	if (bits === 0) {
+		codes.fill(0, 0, count);
+		return;
+	}
+	const view = new DataView(varbit.buffer, varbit.byteOffset, varbit.length);
 	const mask = (1 << bits) - 1;
-	let at = LENGTH_BYTES;
-	let pending = 0;
-	let pendingBits = 0;
+	let endBit = 8 * LENGTH_BYTES;
 	for (let index = 0; index < count; index++) {
-		for (; pendingBits < bits; pendingBits += 8) pending = (pending << 8) | varbit[at++]!;
-		pendingBits -= bits;
-		codes[index] = (pending >>> pendingBits) & mask;
+		endBit += bits;
+		// The four bytes that end with the code always exist, because the bit count comes first.
+		const endByte = (endBit + 7) >> 3;
+		codes[index] = (view.getInt32(endByte - 4) >> (8 * endByte - endBit)) & mask;
 	}
 }
 

@@ -77,6 +77,24 @@ export async function countChunks(
 	return rows[0]!.chunks;
 }
 
+/** Returns the start time (ms) of the first chunk of a time range that comes after at least `samples` samples. */
+export async function startAfterSamples(
+	client: pg.ClientBase,
+	seriesId: number,
+	{ from, to }: TimeRange,
+	samples: number,
+): Promise<number | undefined> {
+	const { rows } = await client.query<{ t0: Date }>(
+		`select t0 from (
+			select t0, sum(chunk_samples(c)) over (order by t0 rows unbounded preceding) - chunk_samples(c) as earlier
+			from sensor_attribute_chunks c
+			where series_id = $1 and t0 >= $2::timestamptz and t0 <= $3::timestamptz) counted
+		where earlier >= $4 order by t0 limit 1`,
+		[seriesId, timestamp(from), timestamp(to), samples],
+	);
+	return rows[0]?.t0.getTime();
+}
+
 /** Returns the start time (ms) of the first chunk in each slice, considering only chunks within `part`. */
 export async function firstTimes(
 	client: pg.ClientBase,

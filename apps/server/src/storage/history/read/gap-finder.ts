@@ -1,4 +1,5 @@
 import { HISTORY } from "../history-limits.ts";
+import type { SampleOffsets } from "../write/copy-encoder.ts";
 
 /** Finds gaps in a sequence of ascending timestamps. */
 export class GapFinder {
@@ -17,6 +18,18 @@ export class GapFinder {
 		if (from - this.#previous > this.#gapMs && this.gaps.length < HISTORY.gaps)
 			this.gaps.push({ from: Math.floor(this.#previous), to: Math.floor(from) });
 		this.#previous = to;
+	}
+
+	/** Records the samples of a chunk, whose times are `t0 + dt[i]` in ms. */
+	seeChunk(t0: number, dt: SampleOffsets): void {
+		const gapMs = this.#gapMs;
+		let previous = this.#previous;
+		for (let index = 0; index < dt.length; index += 1) {
+			const t = t0 + dt[index]!;
+			if (t - previous > gapMs) this.found(Math.floor(previous), Math.floor(t));
+			previous = t;
+		}
+		this.#previous = previous;
 	}
 
 	/** Advances to `to` (ms) without checking for a gap. Any gaps up to there are already known. */

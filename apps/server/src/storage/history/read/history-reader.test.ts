@@ -1,4 +1,6 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
+import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CONNECTIONS } from "../../../infrastructure/database/database.ts";
 import { HISTORY } from "../history-limits.ts";
@@ -6,6 +8,8 @@ import { RunningHistory } from "../testing/running-history.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import { HistoryReader, type HistoryResponse } from "./history-reader.ts";
+import { MinMaxCollector } from "./point-collector.ts";
+import { ALL_TIME, findSignals, readSignal } from "./stored-signals.ts";
 
 const T = Date.UTC(2026, 0, 1, 23, 59);
 const ECG: SeriesDescriptor = {
@@ -84,6 +88,47 @@ describe("HistoryReader", () => {
 			gaps: [],
 			clock_offset_ms: null,
 		});
+	});
+
+	it("limits counted pages, although the stored rate is too low", async () => {
+		const sensor = history.newSensor();
+		const series = sensor.series({ ...ECG, samplingRateHz: 1 });
+		// The signal starts shortly before midnight, pauses, and has fractional times.
+		const times = Array.from({ length: 40_000 }, (_, n) => T + n * 20.25 + (n < 30_000 ? 0 : 5 * HOUR_MS));
+		for (const [index, time] of times.entries()) series.append(time, index);
+		await history.pool.drain();
+		const [signal] = await findSignals(reader, sensor.descriptor.sensorId, undefined);
+		const pages = await Array.fromAsync(readSignal(reader, signal!, ALL_TIME, 5_000, true));
+		expect(Math.max(...pages.map((page) => page.times.length))).toBeLessThan(
+			5_000 + 2 * HISTORY.chunkSamples,
+		);
+		expect(pages.flatMap((page) => [...page.times])).toEqual(times);
+		expect(pages.flatMap((page) => [...page.values])).toEqual(times.map((_, index) => index));
+	});
+
+	it("decimates chunks that are longer than half a bucket as it would their single samples", async () => {
+		const sensor = history.newSensor();
+		const samples = new Map<number, number>();
+		for (let index = 0; index < 12 * HISTORY.chunkSamples; index += 1) {
+			// Some samples replace the one before them.
+			const time = T + 4 * (index % 5_000 === 99 ? index - 1 : index);
+			const value = Math.round(20 * Math.sin(index * index));
+			sensor.series(ECG).append(time, value);
+			samples.set(time, value);
+		}
+		const starts = fc.integer({ min: T - 100, max: T + 10_000 });
+		const ends = fc.integer({ min: T + 20_000, max: T + 50_000 });
+		await fc.assert(
+			fc.asyncProperty(starts, ends, fc.integer({ min: 20, max: 200 }), async (from, to, maxPoints) => {
+				const collector = new MinMaxCollector({ from, to, maxPoints });
+				const inside = [...samples].filter(([time]) => time >= from && time <= to);
+				for (const [time, value] of inside) collector.add(time, [value], 0);
+				const { t, v } = collector.points();
+				const answer = await read(sensor, "ecg", from, to, maxPoints);
+				expect(answer).toMatchObject({ samples: inside.length, dt: t.map((time) => time - answer.t0), v });
+			}),
+			{ numRuns: 20 },
+		);
 	});
 
 	it("keeps every peak when it decimates", async () => {

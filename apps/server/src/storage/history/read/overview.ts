@@ -1,4 +1,5 @@
 import { GAP_INTERVALS } from "../history-limits.ts";
+import type { SampleOffsets } from "../write/copy-encoder.ts";
 import type { ChunkSummaries } from "./chunk-overview.ts";
 import type { StoredChunk } from "./chunk-query.ts";
 import type { RangeSink } from "./range-sink.ts";
@@ -62,10 +63,14 @@ export async function readOverview(
 	});
 	if (!isDisjoint || toReadInFull.length > MAX_FULL_CHUNKS) return false;
 	const fullChunks = new Map<number, StoredChunk>();
-	await chunks.at(toReadInFull, (chunk) => {
+	const collect = (chunk: StoredChunk): void => {
 		// Skip chunks with several numbers per sample. They were written when the attribute was a vector.
 		if (chunk.numbers?.length === chunk.dt.length) fullChunks.set(chunk.t0, chunk);
-	});
+	};
+	// The database scans a range faster than it looks up most of the range's chunks by their times.
+	const count = hours.reduce((sum, { t0 }) => sum + t0.length, 0);
+	if (toReadInFull.length > count / 2) await chunks.each(toReadInFull[0]!, toReadInFull.at(-1)!, collect);
+	else await chunks.at(toReadInFull, collect);
 	// Return false if a chunk is not scalar, or was removed between the two queries.
 	if (toReadInFull.some((t0) => !fullChunks.has(t0))) return false;
 	for (const hour of hours) feed(range, hour, fullChunks, sink);
@@ -88,6 +93,10 @@ function feed(
 			continue;
 		}
 		const { dt, numbers } = fullChunks.get(t0)!;
+		if (t0 >= range.from && t0 + dt.at(-1)! <= range.to && ascends(dt)) {
+			sink.chunk(t0, dt, numbers!);
+			continue;
+		}
 		for (let sample = 0; sample < dt.length; sample += 1) {
 			const t = t0 + dt[sample]!;
 			// If a timestamp repeats, the last sample wins.
@@ -95,4 +104,9 @@ function feed(
 			sink.sample(t, numbers!, sample);
 		}
 	}
+}
+
+function ascends(dt: SampleOffsets): boolean {
+	for (let index = 1; index < dt.length; index += 1) if (dt[index]! <= dt[index - 1]!) return false;
+	return true;
 }

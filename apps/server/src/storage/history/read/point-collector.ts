@@ -1,3 +1,5 @@
+import type { SampleOffsets } from "../write/copy-encoder.ts";
+
 /** The time range of a response and its maximum number of points. */
 export interface PointRange {
 	/** In ms. */
@@ -10,6 +12,8 @@ export interface PointRange {
 export interface PointCollector<V> {
 	/** Adds the sample at time `t` (ms), which starts at index `at` of `values`. */
 	add(t: number, values: V, at: number): void;
+	/** Adds all samples of a chunk. Their times are `t0 + dt[i]`, and must ascend strictly. */
+	addChunk(t0: number, dt: SampleOffsets, values: V): void;
 	/** Returns the points in time order, with `v` flattened by stride, and whether they were decimated. */
 	points(): { t: number[]; v: unknown[]; decimated: boolean };
 }
@@ -60,6 +64,18 @@ export class MinMaxCollector implements PointCollector<ArrayLike<number>> {
 		this.#include(t, value);
 	}
 
+	addChunk(t0: number, dt: SampleOffsets, values: ArrayLike<number>): void {
+		let from = 0;
+		for (; from < dt.length && this.#minT.length === 0; from += 1) this.add(t0 + dt[from]!, values, from);
+		while (from < dt.length) {
+			const to = this.#endOfBucket(t0, dt, from);
+			const { hi, lo } = extremesOf(values, from, to);
+			this.#include(t0 + dt[lo]!, values[lo]!);
+			this.#include(t0 + dt[hi]!, values[hi]!);
+			from = to;
+		}
+	}
+
 	points(): { t: number[]; v: number[]; decimated: boolean } {
 		if (this.#minT.length === 0) return { ...this.#raw, decimated: false };
 		const t: number[] = [];
@@ -86,6 +102,19 @@ export class MinMaxCollector implements PointCollector<ArrayLike<number>> {
 			this.#include(this.#raw.t[index]!, this.#raw.v[index]!);
 	}
 
+	/** Returns the index after the last sample that shares a bucket with the sample at `from`. */
+	#endOfBucket(t0: number, dt: SampleOffsets, from: number): number {
+		const bucket = bucketOf(t0 + dt[from]!, this.#range, this.#buckets);
+		let low = from + 1;
+		let high = dt.length;
+		while (low < high) {
+			const middle = (low + high) >> 1;
+			if (bucketOf(t0 + dt[middle]!, this.#range, this.#buckets) > bucket) high = middle;
+			else low = middle + 1;
+		}
+		return low;
+	}
+
 	#include(t: number, value: number): void {
 		const bucket = bucketOf(t, this.#range, this.#buckets);
 		const isFirst =
@@ -99,6 +128,28 @@ export class MinMaxCollector implements PointCollector<ArrayLike<number>> {
 			this.#maxV[bucket] = value;
 		}
 	}
+}
+
+/** Returns the indexes of the first minimum and the first maximum before `to`. Both are `from` if all values are NaN. */
+function extremesOf(values: ArrayLike<number>, from: number, to: number): { lo: number; hi: number } {
+	let first = from;
+	while (first < to && Number.isNaN(values[first])) first += 1;
+	if (first === to) return { lo: from, hi: from };
+	let lo = first;
+	let hi = first;
+	let min = values[first]!;
+	let max = min;
+	for (let index = first + 1; index < to; index += 1) {
+		const value = values[index]!;
+		if (value < min) {
+			min = value;
+			lo = index;
+		} else if (value > max) {
+			max = value;
+			hi = index;
+		}
+	}
+	return { lo, hi };
 }
 
 /** Keeps all samples if they fit, otherwise the last of each equal time bucket. For vectors and structured values. */
@@ -125,6 +176,11 @@ export class LastCollector implements PointCollector<ArrayLike<unknown>> {
 		this.#t.push(t);
 		this.#v.push(sample);
 		if (!this.#decimated && this.#t.length > this.#range.maxPoints) this.#decimate();
+	}
+
+	addChunk(t0: number, dt: SampleOffsets, values: ArrayLike<unknown>): void {
+		for (let index = 0; index < dt.length; index += 1)
+			this.add(t0 + dt[index]!, values, index * this.#stride);
 	}
 
 	points(): { t: number[]; v: unknown[]; decimated: boolean } {

@@ -1,4 +1,5 @@
 import type { HistoryGap } from "@sensocto/protocol";
+import type { SampleOffsets } from "../write/copy-encoder.ts";
 import { GapFinder } from "./gap-finder.ts";
 import type { PointCollector } from "./point-collector.ts";
 
@@ -30,6 +31,13 @@ export class RangeSink<V> {
 		this.gaps.see(t);
 		this.samples += 1;
 		this.#collector.add(t, values, at);
+	}
+
+	/** Adds all samples of a chunk, which is faster than adding each. Their times must ascend strictly. */
+	chunk(t0: number, dt: SampleOffsets, values: V): void {
+		this.gaps.seeChunk(t0, dt);
+		this.samples += dt.length;
+		this.#collector.addChunk(t0, dt, values);
 	}
 
 	/** Adds a point that represents several samples. The caller counts those samples separately. */

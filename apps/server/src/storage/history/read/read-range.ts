@@ -177,10 +177,19 @@ class SampleRun<V extends ArrayLike<unknown>> {
 		valuesOf: (chunk: StoredChunk) => V | undefined,
 	) {
 		this.#valuesOf = valuesOf;
-		this.#merger = new SampleMerger<V>(stride, (t, values, at) => {
-			// Include all of the last millisecond, so that consecutive ranges miss no samples.
-			if (t >= from && t < to + 1) sink.sample(t, values, at);
-		});
+		// Include all of the last millisecond, so that consecutive ranges miss no samples.
+		const isInside = (t: number): boolean => t >= from && t < to + 1;
+		this.#merger = new SampleMerger<V>(
+			stride,
+			(t, values, at) => {
+				if (isInside(t)) sink.sample(t, values, at);
+			},
+			({ dt, t0, values }) => {
+				const isWhole = isInside(t0) && isInside(t0 + dt.at(-1)!);
+				if (isWhole) sink.chunk(t0, dt, values);
+				return isWhole;
+			},
+		);
 	}
 
 	add(chunk: StoredChunk): void {

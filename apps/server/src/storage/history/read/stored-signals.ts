@@ -1,5 +1,7 @@
 import type { BeatCorrection } from "@sensocto/formats";
 import { DAY_MS, HOUR_MS, LIMITS } from "@sensocto/protocol";
+import type pg from "pg";
+import { startAfterSamples } from "./chunk-query.ts";
 import type { HistoryReader } from "./history-reader.ts";
 import { readEvery } from "./read-range.ts";
 import { SeriesChunks } from "./series-chunks.ts";
@@ -63,36 +65,60 @@ export function findSignals(
 /**
  * Reads every sample of a signal in pages of about `pageSamples`. Each page is a separate query, so that a slow file
  * export does not hold a connection.
+ *
+ * @param isCounted Whether a further query counts each page's samples in the database first. Otherwise the first pages
+ * rely on the stored rate, which is far too low for a fast signal whose device declares none.
  */
 export async function* readSignal(
 	reader: HistoryReader,
 	signal: StoredSignal,
 	range: TimeRange,
 	pageSamples: number,
+	isCounted = false,
 ): AsyncGenerator<StoredPage> {
 	const { sensor_id, series_id } = signal;
-	const hours = await reader.runQueued(sensor_id, (client) =>
-		StoredHours.read(client, series_id, range.from, range.to),
-	);
 	let spanMs = Math.max(
 		MIN_PAGE_MS,
 		Math.min(MAX_FIRST_PAGE_MS, (pageSamples * 1_000) / (signal.sampling_rate_hz ?? 1)),
 	);
+	let parts = [range];
+	// Each page reads its own hours, so a single page needs no query to find the parts with samples.
+	if (range.to - range.from >= spanMs) {
+		const hours = await reader.runQueued(sensor_id, (client) =>
+			StoredHours.read(client, series_id, range.from, range.to),
+		);
+		parts = hours.ranges(range.from, range.to);
+	}
 	let lastCount = 0;
-	for (const part of hours.ranges(range.from, range.to))
+	for (const part of parts)
 		for (let from = part.from; from <= part.to; ) {
-			const to = Math.min(part.to, Math.floor(from + spanMs) - 1);
-			const page = await reader.runQueued(sensor_id, async (client, obtain) => {
+			const longest = { from, to: Math.min(part.to, Math.floor(from + spanMs) - 1) };
+			const { page, to } = await reader.runQueued(sensor_id, async (client, obtain) => {
+				const to = isCounted ? await endOfPage(client, series_id, longest, pageSamples) : longest.to;
 				const own = await StoredHours.read(client, series_id, from, to);
 				const chunks = new SeriesChunks({ client, seriesId: series_id, hours: own, obtain });
-				return collect(signal, chunks, { from, to }, lastCount + 1_024);
+				return { page: await collect(signal, chunks, { from, to }, lastCount + 1_024), to };
 			});
 			lastCount = page.times.length;
 			if (page.times.length > 0) yield page;
 			from = to + 1;
+			if (to < longest.to) continue;
 			if (page.times.length > pageSamples) spanMs = Math.max(MIN_PAGE_MS, spanMs / 2);
 			else if (page.times.length < pageSamples / 4) spanMs = Math.min(MAX_PAGE_MS, spanMs * 2);
 		}
+}
+
+/** Returns the time in ms up to which a range has about `samples` samples. It leaves at least the shortest page. */
+async function endOfPage(
+	client: pg.ClientBase,
+	seriesId: number,
+	range: TimeRange,
+	samples: number,
+): Promise<number> {
+	const earliest = Math.floor(range.from) + MIN_PAGE_MS - 1;
+	if (range.to <= earliest) return range.to;
+	const next = await startAfterSamples(client, seriesId, range, samples);
+	return next === undefined ? range.to : Math.max(earliest, next - 1);
 }
 
 /** The range of valid sample times, in ms. */

@@ -2,6 +2,7 @@ import { phrase, SensoctoError, unitSymbol } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
+import { onlyUuids } from "../../../infrastructure/database/uuid-v7.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { moveBack } from "../removal/move-samples.ts";
 import { listSensorTypes, storable } from "../write/describe-sensors.ts";
@@ -75,7 +76,7 @@ async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<
 	const { rows } = await client.query<{ id: string }>(
 		`insert into sensors (id, external_id, connector_id, name, sensor_type, provenance, source, owner_id, visibility,
 			last_seen_at)
-		values ($1, $2, $3, $4, $5, 'replayed', $6, (select id from users where id::text = $7), $8, $9)
+		values ($1, $2, $3, $4, $5, 'replayed', $6, (select id from users where id = any($7::uuid[])), $8, $9)
 		on conflict (external_id) do update set last_seen_at = greatest(sensors.last_seen_at, excluded.last_seen_at),
 			updated_at = now() where sensors.removed_at is null returning id`,
 		[
@@ -85,7 +86,7 @@ async function sensorRow(client: pg.ClientBase, sensor: AdoptedSensor): Promise<
 			storable(name),
 			type,
 			storable(source),
-			ownerId,
+			onlyUuids([ownerId]),
 			visibility,
 			new Date(sensor.lastMs),
 		],

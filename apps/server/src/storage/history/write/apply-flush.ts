@@ -177,8 +177,10 @@ async function storeLastSeen(
 	const seen = [...sensors];
 	if (seen.length > 0)
 		await client.query(
-			`update sensors set last_seen_at = greatest(last_seen_at, $2::timestamptz) where id = any($1::uuid[])`,
-			[seen.map(rowIdOf), new Date(nowMs).toISOString()],
+			`update sensors s set last_seen_at = greatest(s.last_seen_at, n.at)
+			from unnest($1::uuid[], $2::timestamptz[]) as n (id, at) where s.id = n.id`,
+			// The time of the flush would make a device seem to be back after its owner has deleted its connector.
+			[seen.map(rowIdOf), seen.map(({ arrivedAt }) => new Date(arrivedAt || nowMs).toISOString())],
 		);
 	return seen;
 }

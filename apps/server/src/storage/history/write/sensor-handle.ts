@@ -22,6 +22,8 @@ export class SensorHandle {
 	storedRevision = 0;
 	/** When the stored `last_seen_at` was last refreshed, in server ms. */
 	lastSeenStoredAt = 0;
+	/** When the last sample of a sealed row arrived, in server ms. NaN if that is unknown. */
+	arrivedAt = Number.NaN;
 	/** Whether the sensor is online, according to the latest event. */
 	isOnline = false;
 	/** Returns the offset between the device's clock and the server's, in ms, or null if it is unknown. */

@@ -123,7 +123,8 @@ export class SeriesHandle {
 			this.descriptor = { ...this.descriptor, samplingRateHz };
 			this.sensor.touch();
 		}
-		const { t0, samples } = chunk;
+		const { arrivedMs, t0, samples } = chunk;
+		this.sensor.arrivedAt = Math.max(this.sensor.arrivedAt || arrivedMs, arrivedMs);
 		this.#queue.push({
 			series: this,
 			t0,

@@ -42,7 +42,7 @@ async function check(env: Record<string, string>, observed: Partial<Observations
 		remoteRooms: [],
 		...observed,
 	});
-	// The result for the disk depends on the machine. `full-disk.long.test.ts` covers it.
+	// The result for the disk depends on the machine. `full-disk.extended.test.ts` covers it.
 	return checks.filter(({ id }) => id !== "disk");
 }
 

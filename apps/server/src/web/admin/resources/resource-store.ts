@@ -92,9 +92,11 @@ export class ResourceStore {
 		// Generated keys start with a timestamp, so the default order is newest first.
 		const order = sort?.name ?? table.key[0] ?? columns[0]!.name;
 		const where = query.column === undefined ? sql`true` : condition(columnOf(of, query.column), query);
+		// An index cannot supply a descending order with `nulls last`.
+		const nulls = table.required.includes(order) ? sql`` : sql`nulls last`;
 		const rows = await this.#read<Row>(sql`
 			select ${sql.join(columns.map((column) => sql.ref(column.name)))} from ${sql.table(name)} where ${where}
-			order by ${sql.ref(order)} ${sort === undefined || isDown ? sql`desc` : sql`asc`} nulls last
+			order by ${sql.ref(order)} ${sort === undefined || isDown ? sql`desc` : sql`asc`} ${nulls}
 			limit ${query.limit + 1} offset ${query.offset}`);
 		return {
 			rows: rows.slice(0, query.limit).map((values) => ({ id: rowKey(table, values), values })),

@@ -13,6 +13,8 @@ export interface Table {
 	readonly columns: readonly Column[];
 	/** Columns of the primary key. */
 	readonly key: readonly string[];
+	/** Columns that cannot be null. */
+	readonly required: readonly string[];
 	/** The database's latest estimate of the row count. */
 	readonly rows: number;
 }
@@ -33,12 +35,14 @@ export async function tableCatalogue(kysely: Kysely<Schema>): Promise<ReadonlyMa
 		name: string;
 		rows: number;
 		key: string[];
+		required: string[];
 		columns: { name: string; type: string; table: string | null; column: string | null }[];
 	}>`
 		select t.relname as name, greatest(t.reltuples, 0)::float8 as rows,
 			array(select a.attname::text from pg_constraint k, unnest(k.conkey) with ordinality as n(num, at)
 				join pg_attribute a on a.attrelid = t.oid and a.attnum = n.num
 				where k.conrelid = t.oid and k.contype = 'p' order by n.at) as key,
+			array(select attname::text from pg_attribute where attrelid = t.oid and attnum > 0 and attnotnull) as required,
 			(select json_agg(json_build_object('name', a.attname, 'type', y.typname, 'table', f.relname, 'column', fa.attname)
 					order by a.attnum)
 				from pg_attribute a
@@ -48,12 +52,15 @@ export async function tableCatalogue(kysely: Kysely<Schema>): Promise<ReadonlyMa
 				left join pg_attribute fa on fa.attrelid = r.confrelid and fa.attnum = r.confkey[1]
 				where a.attrelid = t.oid and a.attnum > 0 and not a.attisdropped) as columns
 		from pg_class t
-		where t.relnamespace = current_schema()::regnamespace and t.relkind in ('r', 'p')`.execute(kysely);
+		where t.relnamespace = current_schema()::regnamespace and t.relkind in ('r', 'p') and not t.relispartition`.execute(
+		kysely,
+	);
 	return new Map(
-		rows.map(({ columns, key, name, rows }) => [
+		rows.map(({ columns, key, name, required, rows }) => [
 			name,
 			{
 				key,
+				required,
 				rows,
 				columns: columns.map(({ column, name, table, type }) => ({
 					name,

@@ -31,8 +31,9 @@ export type StoredSignal = [
 
 /** Leaves dates as the readers have found them, in whole ms, and gives other timestamps the arrival time. */
 const AS_READ: Pick<PreviewTimes, "assign"> = {
-	assign({ samples }, arrived) {
-		for (const each of samples) each.time = Math.floor(readDate(each.time, arrived) ?? arrived);
+	assign({ rounds, samples }, arrived) {
+		const toWhole = rounds ? Math.round : Math.floor;
+		for (const each of samples) each.time = toWhole(readDate(each.time, arrived) ?? arrived);
 	},
 };
 
