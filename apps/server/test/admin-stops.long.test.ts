@@ -46,3 +46,19 @@ it("applies a stop to the admin of open mode, except on the sensor and export ro
 	expect(await exported()).toEqual(["101", "102", "103"]);
 	await expect.poll(adminReads, WITHIN).toMatchObject([{ action: "export" }, { action: "read history" }]);
 });
+
+it("lists an admin's changes of a sensor for its owner, without the owner's own", async () => {
+	const admin = new Caller(server, "");
+	const guest = await Caller.guest(server);
+	await guest.feed("scale", { level: 231 });
+	await guest.ok("PATCH", "/api/sensors/scale", { name: "Mine" });
+	await admin.ok("POST", "/api/sensors/scale/samples/rescale", { attribute: "level", factor: 0.1 });
+	await admin.ok("GET", "/api/export?sensors=scale");
+	await admin.ok("PATCH", "/api/sensors/scale", { name: "Yours" });
+	await expect
+		.poll(async () => (await guest.ok("GET", "/api/me/data")).changes, WITHIN)
+		.toMatchObject([
+			{ action: "change", actor: "Host", sensor_id: "scale" },
+			{ action: "rescale samples", actor: "Host", sensor_id: "scale" },
+		]);
+});

@@ -154,6 +154,24 @@ const ENDINGS: Record<string, (attached: Attached) => Promise<unknown>> = {
 	"an account is deleted": ({ author }) => author.ok("DELETE", "/api/me"),
 };
 
+const REPAIRS = {
+	rescale: { attribute: "level", factor: 10 },
+	missing: { attribute: "level", min: 3 },
+	shift: { by_ms: -1 },
+};
+
+it.each(Object.entries(REPAIRS))("is deleted when an earlier repair is undone: %s", async (kind, body) => {
+	const { at, attach, sensor } = await session(ann, (id) => feed(ann, id, 3));
+	await ann.ok("POST", `/api/sensors/${sensor}/samples/${kind}`, body);
+	const { recording } = (await attach()).body;
+	const [edit] = (await ann.ok("GET", `/api/sensors/${sensor}/edits`)).edits;
+	await ann.ok("POST", `/api/sensors/${sensor}/edits/${edit.id}/undo`);
+	expect((await bob.ok("GET", at)).recordings).toEqual([]);
+	await expect.poll(() => isOnDisk(recording), WITHIN).toBe(false);
+	const { recording: again } = (await attach()).body;
+	expect(valuesIn(await download(bob, `${at}/${again.id}/file`))).toEqual([2, 3]);
+});
+
 it.each(Object.keys(ENDINGS))("leaves the room and the disk when %s", async (ending) => {
 	let author = ann;
 	if (ending.includes("guest")) author = await Caller.guest(server);
@@ -166,4 +184,12 @@ it.each(Object.keys(ENDINGS))("leaves the room and the disk when %s", async (end
 	expect(await bob.status(`${url}/file`)).toBe(404);
 	expect((await bob.send("GET", at)).body.recordings ?? []).toEqual([]);
 	await expect.poll(() => isOnDisk(recording), WITHIN).toBe(false);
+});
+
+it("shows a guest's corrected name", async () => {
+	const lea = await Caller.guest(server, "Lae");
+	const { at, attach } = await session(lea);
+	expect((await attach()).body.recording.author_name).toBe("Lae");
+	await lea.ok("PUT", "/api/me/name", { name: "Lea" });
+	expect((await bob.ok("GET", at)).recordings).toMatchObject([{ author_name: "Lea" }]);
 });

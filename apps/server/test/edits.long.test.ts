@@ -107,6 +107,15 @@ describe("the list of edits", () => {
 		}
 	});
 
+	it("removes a last value whose fraction lies in the final millisecond of a deletion", async () => {
+		const { path, remove, stored } = sensor("fraction");
+		const rows = [0.25, 0.5].map((fraction) => ({ time: at(720) + fraction, level: fraction }));
+		await owner.feed("fraction", rows);
+		expect(await stored()).toBe("720+:0.25 720+:0.5");
+		await remove(720, 720);
+		expect((await owner.ok("GET", path)).sensor.attributes[0].last_value).toBeNull();
+	});
+
 	it("refuses an undo on which a later edit builds, and a rescaling's after ten minutes", async () => {
 		const { edits, post, send, shift, stored, undo } = sensor("stacked");
 		await send({ 0: 1, 1: 2 });
@@ -213,6 +222,15 @@ describe("a shift", () => {
 		expect((await shift(-60)).samples).toBe(4);
 	});
 
+	it("moves samples out of a recording that has corrected no clock", async () => {
+		const { send, shift } = sensor("summer-time");
+		await send({ 0: 1, 10: 2, 20: 3 });
+		const iso = (minute: number): string => new Date(at(minute)).toISOString();
+		await sql(`insert into recordings (id, owner_id, name, sensors, clock_offsets, from_at, to_at) values (
+			gen_random_uuid(), '${owner.id}', 'Night', '["summer-time"]', '{"summer-time": 12}', '${iso(-1)}', '${iso(25)}')`);
+		expect((await shift(60, 10, 20)).samples).toBe(2);
+	});
+
 	it("reduces the clock offset that is stored with the samples only if it corrects that clock", async () => {
 		const { send, shift, undo } = sensor("behind");
 		await send({ 0: 1 });
@@ -284,6 +302,22 @@ describe("a recipe with a new factor", () => {
 		expect(await theirs.status()).toMatchObject(unchecked);
 		await theirs.change({ above: 80 });
 		await expect.poll(theirs.status).toMatchObject({ state: "ok" });
+	});
+
+	it.each([
+		["offset", { factor: 1, offset: 0.5 }],
+		["gain", { factor: 1.02, offset: 0 }],
+	])("goes on checking the limits after a calibration of the %s", async (name, scale) => {
+		const { mine, save } = await fridge(name);
+		expect(await save(scale)).toMatchObject([scale]);
+		await owner.feed(name, { raw: 80 });
+		await expect.poll(mine.status).toMatchObject({ state: "firing" });
+	});
+
+	it("suspends the limits after the factor 0", async () => {
+		const { mine, save } = await fridge("zeroed");
+		await save({ factor: 0 });
+		await expect.poll(mine.status).toMatchObject({ state: "cannot_check" });
 	});
 
 	it("combines several changes, and needs no confirmation once they are reverted", async () => {

@@ -191,7 +191,7 @@ describe("on one server", () => {
 			expect(await columnsWith(query, MARKER)).toEqual(
 				expect.arrayContaining(["connectors.name", "recordings.pauses", "room_doc_changes.change"]),
 			);
-			expect(filesWith(server.dataDir, MARKER)).not.toEqual([]);
+			expect(await filesWith(server.dataDir, MARKER)).not.toEqual([]);
 			expect(await responses()).toEqual(expect.arrayContaining(["/api/admin/overview", "/api/alerts"]));
 
 			await zoe.ok("DELETE", "/api/me");
@@ -200,7 +200,7 @@ describe("on one server", () => {
 			await purge(query);
 			await host!.ok("POST", `${deleted.path}/restore`);
 			expect.soft(await columnsWith(query, MARKER)).toEqual([]);
-			expect.soft(filesWith(server.dataDir, MARKER)).toEqual([]);
+			expect.soft(await filesWith(server.dataDir, MARKER)).toEqual([]);
 			expect.soft(await responses()).toEqual([]);
 
 			// A shutdown stores the learned state.
@@ -226,7 +226,7 @@ describe("on one server", () => {
 			// The worst case: the account is gone, and no other step has run.
 			await restart(() => query(`delete from users where id = '${eve.id}'`));
 			await purge(query);
-			expect([await columnsWith(query, marker), filesWith(server.dataDir, marker)]).toEqual([[], []]);
+			expect([await columnsWith(query, marker), await filesWith(server.dataDir, marker)]).toEqual([[], []]);
 		},
 		TIMEOUT_MS,
 	);
@@ -344,7 +344,7 @@ describe.skipIf(LACKS_NATS)("in a cluster", () => {
 			expect.soft(await columnsWith(query, MARKER)).toEqual(["row_changes.key"]);
 			for (const server of [first, second]) {
 				for (const caller of [host, operator]) caller.server = server;
-				expect.soft(filesWith(server.dataDir, MARKER)).toEqual([]);
+				expect.soft(await filesWith(server.dataDir, MARKER)).toEqual([]);
 				expect.soft(await responsesWith(operator, [host], { id: ids }, MARKER)).toEqual([]);
 			}
 			await expectNothingInherited(second, host, viewerTopic);

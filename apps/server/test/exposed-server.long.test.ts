@@ -66,7 +66,8 @@ describe.skipIf(findProgram("nginx") === undefined)(
 			const subscriber = await connectByMqtt();
 			const stream = await fetch(`${server.url}/api/stream?sensors=board`);
 
-			expect(await statusOf(`${proxy.url}/api/me`, { headers: { referer: `${PAGE}/` } })).toBe(401);
+			const headers = { referer: `${PAGE}/`, "user-agent": "Mozilla/5.0 Gecko/20100101 Firefox/140.0" };
+			expect(await statusOf(`${proxy.url}/api/me`, { headers })).toBe(401);
 
 			expect(await statusesAt(proxy.url)).toEqual([401, 401, 401, 404, 401]);
 			expect(await sendSample()).toBe(401);

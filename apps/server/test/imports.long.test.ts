@@ -252,6 +252,19 @@ describe("importing files", () => {
 		expect((await server.history(sensor_id, "hr"))!.samples).toBe(10);
 	});
 
+	it("reports that the same file does not bring back deleted samples", async () => {
+		const content = { "thinned.csv": table(12) };
+		const [{ from, sensor_id }] = (await send(content)).import.sensors as [Import["sensors"][0]];
+		const reasons = async () => (await send(content)).import.problems.map(({ reason }) => reason);
+		await server.request(`/api/sensors/${sensor_id}/data?from=${from}&to=${Date.parse(from) + 1}`, {
+			method: "DELETE",
+		});
+		expect(await reasons()).toContain("already_imported");
+		expect((await server.history(sensor_id, "hr"))!.samples).toBe(11);
+		await server.request(`/api/sensors/${sensor_id}/restore`, { method: "POST" });
+		expect(await reasons()).not.toContain("already_imported");
+	});
+
 	it("replaces a deleted sensor, and keeps none of its signals, settings or samples", async () => {
 		const [sensor, at] = ["redone", "/api/sensors/redone"];
 		const files = { "redone.csv": "a,b\n1,5\n3,4\n2,6\n" };

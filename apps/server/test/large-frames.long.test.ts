@@ -23,8 +23,10 @@ beforeAll(async () => {
 });
 afterAll(() => server?.stop());
 
+/** Counts the stored samples. Without `to`, the range would end within the newest chunk for a second after its arrival. */
 async function stored(id: string): Promise<number> {
-	const { body } = await ann.send("GET", `/api/sensors/${id}/attributes/ecg/history?from=${START - 60_000}`);
+	const range = `from=1500000000000&to=${last.timestamp + 60_000}`;
+	const { body } = await ann.send("GET", `/api/sensors/${id}/attributes/ecg/history?${range}`);
 	return body.samples ?? 0;
 }
 
@@ -82,8 +84,7 @@ it("reports the number of a large batch to a device that reconnects while it is 
 	await expect.poll(lastValue, { interval: 10 }).not.toBeNull();
 	first.ws.terminate();
 	expect(await push(second, topic, "phx_join", join)).toMatchObject({ ok: { last_seq: 1 } });
-	const { samples } = await ann.ok("GET", "/api/sensors/resumed/attributes/ecg/history?from=1500000000000");
-	expect(samples).toBe(3 * SAMPLES);
+	expect(await stored("resumed")).toBe(3 * SAMPLES);
 	await second.close();
 });
 

@@ -312,8 +312,11 @@ it("serves the documented Grafana query to the documented role", async () => {
 	await ann.ok("GET", "/api/export?sensors=belt");
 	// The macros as Grafana expands them for an interval of one minute.
 	const expanded = query!
-		.replace("$__timeGroupAlias(d.ts, $__interval)", 'floor(extract(epoch from d.ts)/60)*60 as "time"')
-		.replace("$__timeFilter(d.ts)", "d.ts between now() - interval '1 hour' and now()");
+		.replace("$__timeGroupAlias(ts, $__interval)", 'floor(extract(epoch from ts)/60)*60 as "time"')
+		.replace("$__timeFilter(ts)", "ts between $__timeFrom() and $__timeTo()")
+		.replace("$__unixEpochFrom()", String(minute))
+		.replaceAll("$__timeFrom()", `'${new Date(minute * 1_000).toISOString()}'`)
+		.replaceAll("$__timeTo()", `'${new Date().toISOString()}'`);
 	await queryDatabase(server.dataDir, grants!);
 	expect(await queryDatabase(server.dataDir, expanded, "grafana")).toEqual([
 		{ time: String(minute), heartrate: 75 },

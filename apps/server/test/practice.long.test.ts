@@ -1,6 +1,8 @@
+import { type Annotation, seriesColor } from "@sensocto/protocol";
 import type { HostedPerson, Progress } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
+import { BrowserSession } from "./harness/browser-session.ts";
 import {
 	backdate,
 	breathingPerson,
@@ -103,6 +105,7 @@ it("gives a person one result per paced session, alone and in groups, in pages",
 	expect(sessions).toMatchObject([{ id: practice.id, is_practice: true }, { name: "Evening" }]);
 	const { report } = await gil.ok("GET", `/api/reports/${practice.id}`);
 	expect(sessions[0]!.results).toEqual(report.people[0].paced);
+	expect(sessions[0]!.pacing).toEqual(report.people[0].pacing);
 	expect(sessions[0]!.results.coherence).toEqual(report.people[0].phases[1].coherence);
 	expect(sessions[0]!.results.coherence.value).toBeGreaterThan(75);
 	expect(await progress(gil, "&limit=1")).toEqual({ sessions: [sessions[0]], has_more: true });
@@ -173,6 +176,36 @@ it("shows a guest's corrected name to the room and in the list of people", async
 	expect(await queryDatabase(server.dataDir, `select name from guests where id = '${lea.id}'`)).toEqual([
 		{ name: "Lea" },
 	]);
+});
+
+it("corrects a guest's name in their annotations, except in a room that they have left", async () => {
+	const lea = await Caller.guest(server, "Lae");
+	const [stayed, left] = [await bob.room(lea), await bob.room(lea)];
+	const annotate = (by: Caller, path: string, more = {}) =>
+		by.ok("POST", `${path}/annotations`, { at: Date.now(), data: { text: "Calm" }, ...more });
+	const authorsIn = async (reader: Caller, path: string): Promise<string[]> =>
+		(await reader.ok("GET", `${path}/annotations`)).annotations.map(({ author }: Annotation) => author.name);
+	await annotate(lea, stayed.path);
+	await annotate(lea, stayed.path, { audience: "author" });
+	await annotate(bob, stayed.path);
+	await annotate(lea, left.path);
+	await lea.ok("POST", `${left.path}/leave`);
+	await lea.ok("PUT", "/api/me/name", { name: "Lea" });
+	expect((await authorsIn(lea, stayed.path)).sort()).toEqual(["Bob", "Lea", "Lea"]);
+	expect(await authorsIn(bob, left.path)).toEqual(["Lae"]);
+});
+
+it("gives the guests who join with a room's code different colours", async () => {
+	const { code } = await bob.room();
+	const create = (body: object) => new BrowserSession(server).post("/api/auth/guest", body);
+	const ids = [bob.id];
+	while (ids.length < 10) {
+		const { token, user } = (await create({ code })).body;
+		await new Caller(server, token).ok("POST", "/api/rooms/join", { code });
+		ids.push(user.id);
+	}
+	expect(new Set(ids.map(seriesColor)).size).toBe(10);
+	expect((await create({ code: "no such code" })).status).toBe(200);
 });
 
 it("shows practice only to the hosts of a room with which it is shared, and never live", async () => {

@@ -1,4 +1,5 @@
 import { HOUR_MS } from "@sensocto/protocol";
+import type { Threshold } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { Caller } from "./harness/access-fixture.ts";
 import { TestServer } from "./launch-server.ts";
@@ -71,6 +72,13 @@ it("removes only the marked values from alarms", async () => {
 	await expect
 		.poll(async () => (await owner.ok("GET", "/api/me/thresholds")).thresholds)
 		.toMatchObject([{ status: { reason: "no_value" }, alarm: { value: null } }, { alarm: { value: 70 } }]);
+
+	const states = async () =>
+		(await owner.ok("GET", "/api/me/thresholds")).thresholds.map(({ status }: Threshold) => status.state);
+	await owner.ok("POST", "/api/sensors/well/restore");
+	expect(await states()).toEqual(["firing", "ok"]);
+	await owner.ok("POST", "/api/sensors/well/samples/rescale", { attribute: "level", factor: -1 });
+	expect(await states()).toEqual(["ok", "firing"]);
 });
 
 it("keeps the last value of a sensor's first connection", async () => {
@@ -91,4 +99,10 @@ it("keeps the newest value as the last one, and not that of an earlier connectio
 	};
 	expect(await lastAfterMarking(-999.9)).toBe(3);
 	expect(await lastAfterMarking(3)).toBeUndefined();
+
+	// After a restart, the last value is the newest one that remains.
+	server = await server.restart();
+	owner = new Caller(server, owner.token);
+	const { sensor } = await owner.ok("POST", `${path}/restore`);
+	expect(sensor.attributes[0].last_value.payload).toBe(3);
 });

@@ -16,7 +16,7 @@ it.skipIf(!hasCommit(PREVIOUS_RELEASE))(
 	async () => {
 		const directory = temporaryDirectory();
 		onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-		const previous = installRelease(PREVIOUS_RELEASE, directory);
+		const previous = await installRelease(PREVIOUS_RELEASE, directory);
 		const before = await TestServer.launch({}, previous);
 		await send(before, 7);
 		await before.process.stop(60_000);

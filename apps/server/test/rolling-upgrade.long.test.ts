@@ -34,9 +34,9 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 	let previous: [string, string[]];
 	let rig: ClusterRig;
 
-	beforeAll(() => {
+	beforeAll(async () => {
 		directory = temporaryDirectory();
-		previous = installRelease(PREVIOUS_RELEASE, directory);
+		previous = await installRelease(PREVIOUS_RELEASE, directory);
 	}, 600_000);
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 	beforeEach(async () => {

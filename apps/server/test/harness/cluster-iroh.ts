@@ -1,4 +1,4 @@
-// Shares a room between a cluster and a single server. Iroh contacts the local router, so `cluster-services.long.test.ts` starts
+// Shares a room between a cluster and a single server. Iroh contacts the local router, so `cluster-services.extended.test.ts` starts
 // this program in an empty network namespace.
 import assert from "node:assert/strict";
 import { writeSync } from "node:fs";

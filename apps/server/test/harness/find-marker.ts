@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { constants, inflateRawSync } from "node:zlib";
 import type { Caller } from "./access-fixture.ts";
 
@@ -7,13 +8,15 @@ import type { Caller } from "./access-fixture.ts";
 export type Query = (text: string) => Promise<Record<string, unknown>[]>;
 
 /** Whether a value contains the marker. Automerge compresses parts of a document, so bytes are inflated at every offset. */
-function contains(value: unknown, marker: RegExp, inflates = true): boolean {
+async function contains(value: unknown, marker: RegExp): Promise<boolean> {
 	if (!Buffer.isBuffer(value)) return marker.test(JSON.stringify(value) ?? "");
 	if (marker.test(value.toString("latin1"))) return true;
-	for (let offset = 0; inflates && offset < value.length; offset++) {
+	for (let offset = 0; offset < value.length; offset++) {
+		// While the event loop is blocked, `fetch` does not notice that a server closes an idle connection.
+		if (offset % 1_000 === 0) await setImmediate();
 		try {
 			const inflated = inflateRawSync(value.subarray(offset), { finishFlush: constants.Z_SYNC_FLUSH });
-			if (inflated.length > 32 && contains(inflated, marker, false)) return true;
+			if (inflated.length > 32 && marker.test(inflated.toString("latin1"))) return true;
 		} catch {
 			// No compressed data starts here.
 		}
@@ -30,7 +33,7 @@ export async function columnsWith(query: Query, marker: RegExp): Promise<string[
 	for (const { relname } of tables)
 		for (const row of await query(`select * from ${relname}`))
 			for (const [column, value] of Object.entries(row))
-				if (contains(value, marker)) found.add(`${relname}.${column}`);
+				if (await contains(value, marker)) found.add(`${relname}.${column}`);
 	return [...found].sort();
 }
 
@@ -38,12 +41,16 @@ export async function columnsWith(query: Query, marker: RegExp): Promise<string[
  * Returns the files in a data directory whose name or content contains the marker, except PostgreSQL's own and the disk
  * reserve, which is random bytes.
  */
-export function filesWith(dataDir: string, marker: RegExp): string[] {
-	return readdirSync(dataDir, { recursive: true, withFileTypes: true })
+export async function filesWith(dataDir: string, marker: RegExp): Promise<string[]> {
+	const files = readdirSync(dataDir, { recursive: true, withFileTypes: true })
 		.filter((entry) => entry.isFile())
 		.map(({ name, parentPath }) => path.relative(dataDir, path.join(parentPath, name)))
 		.filter((file) => !file.startsWith("pg18") && !file.startsWith("disk-reserve"))
-		.filter((file) => marker.test(file) || contains(readFileSync(path.join(dataDir, file)), marker));
+		.map((file) => ({ file, content: readFileSync(path.join(dataDir, file)) }));
+	const found: string[] = [];
+	for (const { content, file } of files)
+		if (marker.test(file) || (await contains(content, marker))) found.push(file);
+	return found;
 }
 
 /** Streams, sign-in routes, and the description of the API. */
@@ -74,7 +81,7 @@ export async function responsesWith(
 		for (const caller of [operator, ...callers]) {
 			const { body, status } = await caller.send("GET", url);
 			// An error may repeat the id in the request.
-			if (status < 400 && contains(body, marker)) found.add(url);
+			if (status < 400 && (await contains(body, marker))) found.add(url);
 		}
 	return [...found];
 }

@@ -1,8 +1,12 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import path from "node:path";
+import { promisify } from "node:util";
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
+
+// While a test's event loop is blocked, `fetch` does not notice that a server closes an idle connection.
+const run = promisify(execFile);
 
 /** The commit of the latest release. */
 export const PREVIOUS_RELEASE = "9881cf1c";
@@ -13,12 +17,12 @@ export function hasCommit(commit: string): boolean {
 }
 
 /** Installs the server of a commit into an empty directory, and returns the command that starts it. */
-export function installRelease(commit: string, directory: string): [string, string[]] {
+export async function installRelease(commit: string, directory: string): Promise<[string, string[]]> {
 	const archive = path.join(directory, "source.tar");
-	execFileSync("git", ["archive", "--output", archive, commit], { cwd: ROOT });
-	execFileSync("tar", ["-xf", archive], { cwd: directory });
+	await run("git", ["archive", "--output", archive, commit], { cwd: ROOT });
+	await run("tar", ["-xf", archive], { cwd: directory });
 	if (lockedPackages(directory).isSubsetOf(lockedPackages(ROOT))) linkPackages(directory);
-	else execFileSync("npm", ["ci", "--omit=dev", "--ignore-scripts"], { cwd: directory });
+	else await run("npm", ["ci", "--omit=dev", "--ignore-scripts"], { cwd: directory });
 	return [process.execPath, [path.join(directory, "apps/server/src/main.ts")]];
 }
 

@@ -81,7 +81,7 @@ export const STOPS: readonly ScriptedStep[] = [
 	["delete the session's recording", {}],
 
 	["share", { sensor: "ann" }],
-	["transfer", { sensor: "ann", name: "bob", check: ["ann", "host"], fault: "kill" }],
+	["transfer", { sensor: "ann", name: "bob", check: ["ann", "host", "bob"], fault: "kill" }],
 	["renew the code", {}],
 	["join", { name: "bob" }],
 	["share", { sensor: "ann", check: ["host"] }],
