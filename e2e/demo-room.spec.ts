@@ -46,6 +46,31 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(/Followed the pacer.*→/s);
 });
 
+test("Home shows the demo room and its example as soon as they exist", async ({ page, platform }) => {
+	const sessions = () => platform.api<{ sessions: object[] }>(`/api/rooms/${DEMO_ROOM_ID}/sessions`);
+	await expect(async () => expect((await sessions()).sessions.length).toBeGreaterThanOrEqual(6)).toPass();
+	// The server is faster than a browser starts, so the test replays the responses of its first seconds.
+	await page.route("/api/rooms?sensors=false", (route) => route.fulfill({ json: { rooms: [] } }), {
+		times: 1,
+	});
+	await page.route(`/api/rooms/${DEMO_ROOM_ID}/sessions`, (route) =>
+		route.fulfill({ json: { sessions: [] } }),
+	);
+	await page.route(/\/api\/progress\?/, (route) =>
+		route.fulfill({ json: { sessions: [], has_more: false } }),
+	);
+	await page.goto("/?view=next");
+	const result = page.getByTestId("last-result");
+	const report = page.getByRole("link", { name: "Open a report" });
+	await expect(page.getByTestId("demo-room")).toBeVisible();
+	await expect(result).toContainText("your results appear here");
+	await expect(report).toBeHidden();
+
+	await page.unrouteAll();
+	await expect(result).toContainText(/This example shows Simulated 3.*Coherence/s);
+	await expect(report).toBeVisible();
+});
+
 test.describe("in German", () => {
 	test.use({ locale: "de-DE", viewport: { width: 390, height: 664 } });
 

@@ -86,6 +86,7 @@ test("namesakes get numbers until one corrects their name, and each keeps their 
 	const names = (await present.allInnerTexts()).map((text) => /Anna #\d+/.exec(text)![0]);
 	expect(names[0]).not.toBe(names[1]);
 	const color = await colorOf(present.first().locator(".avatar"));
+	expect(await colorOf(present.last().locator(".avatar"))).not.toBe(color);
 
 	await navigateTo(page, "people");
 	const row = page.getByTestId("hosted-person").filter({ hasText: names[0]! });
@@ -101,6 +102,36 @@ test("namesakes get numbers until one corrects their name, and each keeps their 
 	await expect(first.getByTestId("circle")).not.toContainText("#");
 	await page.reload();
 	await expect(page.getByTestId("hosted-person")).toHaveText([/Anna\s/, /Annika/]);
+});
+
+test("a guest's corrected name appears on their earlier and later annotations", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	await signIn(page, "uma@example.org", "/rooms");
+	const { room } = await send(page, platform, "/api/rooms", { name: "Choir" });
+	await page.goto(`/rooms/${room.id}`);
+	const guest = await (await browser.newContext({ baseURL: platform.url })).newPage();
+	await joinAsGuest(guest, `/R/${room.join_code}`, "Lae");
+	async function annotate(text: string): Promise<void> {
+		await guest.getByTestId("mark").click();
+		await guest.getByTestId("mark-text").fill(text);
+		await guest.getByTestId("mark-save").click();
+		await expect(page.getByTestId("marked").filter({ hasText: text })).toBeVisible();
+	}
+	await annotate("Earlier");
+	// From now on the tab signs its annotations, with the name that it had when it connected.
+	await expect(guest.getByTestId("marks-saved")).toHaveText("Saved");
+
+	await button(guest, "Change my name").click();
+	await guest.getByLabel("Your name").fill("Lea");
+	await guest.keyboard.press("Enter");
+	await expect(page.getByTestId("marked")).toContainText("Lea");
+	await annotate("Later");
+	for (const each of [page, guest]) await expect(each.getByTestId("marked")).toHaveText([/Lea/, /Lea/]);
+	const stored = await page.request.get(`/api/rooms/${room.id}/annotations`);
+	expect(await stored.text()).not.toContain("Lae");
 });
 
 test("Back asks before it leaves a session, and an outage takes one line", async ({
@@ -121,7 +152,18 @@ test("Back asks before it leaves a session, and an outage takes one line", async
 	await phone.goBack();
 	await button(question, "Stay").click();
 	await expect(stage).toBeVisible();
+	// Back asks again whether or not the person has answered, and adds no entry that a browser could skip.
+	const entryKey = () => phone.evaluate("navigation.currentEntry.key");
+	const spareKey = await entryKey();
+	for (const closes of [false, true]) {
+		await phone.goBack();
+		await expect(question).toBeVisible();
+		await expect.poll(entryKey).toBe(spareKey);
+		if (closes) await phone.keyboard.press("Escape");
+	}
+	await expect(question).toBeHidden();
 	await phone.goBack();
+	await expect.poll(entryKey).toBe(spareKey);
 	await button(question, "Leave").click();
 	await expect(stage).toBeHidden();
 

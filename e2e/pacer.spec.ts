@@ -44,8 +44,11 @@ test("a phone follows the pacer, and plays a heartbeat until its data stops", as
 
 	const pacer = page.getByRole("region", { name: "Pacer" });
 	await pacer.getByRole("button", { name: "Slow down from the group's rate (24/min)" }).tap();
-	// Join late, in another section.
 	await expect(page.getByTestId("pacer")).toBeVisible();
+	await page.emulateMedia({ forcedColors: "active" });
+	await expect(page.getByTestId("pacer").locator(".orb")).toHaveCSS("border-width", "4px");
+	await page.emulateMedia({ forcedColors: "none" });
+	// Join late, in another section.
 	await page.goto(`/rooms/${room.id}/lens/respiration`);
 	await page.getByRole("button", { name: "Breathe along" }).tap();
 	await pacer.getByLabel("Vibration").check();

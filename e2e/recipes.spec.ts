@@ -100,7 +100,7 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 	await expect(columnOf(page, "temperature")).toContainText("outside the plausible range");
 	await enter(columnOf(page, "temperature"), "Factor", "0.1");
 	await expect(columnOf(page, "temperature")).toContainText("21.5 – 22 °C");
-	await platform.api("/api/me/thresholds", "POST", {
+	const { threshold } = await platform.api<{ threshold: { id: string } }>("/api/me/thresholds", "POST", {
 		sensor_id: "probe",
 		attribute_id: "temperature",
 		above: 300,
@@ -122,6 +122,8 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 	expect(await platform.api("/api/me/thresholds")).toMatchObject({
 		thresholds: [{ above: 30, alarm: null, status: { state: "ok" } }],
 	});
+	// Other files share this server, and expect it to have no alarms.
+	await platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE");
 });
 
 test("a sensor's page warns of implausible values, and offers the recipe of a similar device", async ({

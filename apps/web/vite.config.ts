@@ -82,6 +82,8 @@ export default defineConfig({
 				"../../docs",
 				"../../README.md",
 				"../../SECURITY.md",
+				"../server/src/bio/novelty/README.md",
+				"../server/src/storage/iroh/README.md",
 				"../../examples",
 				"../../node_modules",
 			],

@@ -7,6 +7,8 @@ import type { ManualGroup, ManualPage, ManualSection } from "../src/routes/help/
 /** The pages outside `docs` that belong to the manual, with their names in its URLs. */
 const OTHER_PAGES = new Map([
 	["SECURITY.md", "security"],
+	["apps/server/src/bio/novelty/README.md", "novelty-formulas"],
+	["apps/server/src/storage/iroh/README.md", "protocol-servers"],
 	["examples/README.md", "examples"],
 	["packages/client/README.md", "client"],
 ]);

@@ -21,8 +21,11 @@ const FIXED_NAMES = [
 	"Resonance test (simulated)",
 ];
 
+/** A sensor of the demo room. It starts after the room has been created. */
+export const DEMO_SENSOR_ID = "demo-room-3";
+
 /** The simulated person whose results the demo shows as an example. */
-export const DEMO_PERSON_ID = "sensor:demo-room-3";
+export const DEMO_PERSON_ID = `sensor:${DEMO_SENSOR_ID}`;
 
 /** Whether a person of a report is one of the demo room's simulated people. */
 export const isDemoPerson = (personId: string): boolean => personId.startsWith("sensor:demo-room-");

@@ -94,3 +94,14 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 		{/if}
 	</section>
 {/if}
+
+<style>
+/* The value changes before the default transition ends, so the page would need a new layout in every frame. */
+progress::-webkit-progress-value {
+	transition: none;
+}
+
+progress::-moz-progress-bar {
+	transition: none;
+}
+</style>

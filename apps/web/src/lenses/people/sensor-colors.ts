@@ -3,8 +3,8 @@ import { seriesStyle } from "../../charts/series-color.ts";
 import { groupColors } from "../../tiles/group-colors.ts";
 import { type PersonSignals, peopleOf } from "./people-of.ts";
 
-// A person's colour does not depend on who else is shown, so it is the same on every page and in every week. Two people
-// can therefore have the same colour, and each view also names them.
+// A person's colour does not depend on who else is shown, so it is the same on every page and in every week. The server
+// gives a new guest an id whose colour is free in their room. Others can have the same colour, so each view also names them.
 
 /** The start of a report's id for a person of whom only a sensor is known. */
 const SENSOR_PREFIX = "sensor:";

@@ -22,6 +22,8 @@ const start = (): Promise<void> =>
 	attempt.run(async () => {
 		status = await adminApi.startBackup();
 	});
+// If no backup is encrypted, the note below the list says so.
+const isMixed = $derived(status?.encrypted || status?.backups.some(({ encrypted }) => encrypted));
 const sizeText = (bytes: number): string => `${roundedText(bytes / 1e6, bytes < 1e7 ? 2 : 0)} MB`;
 </script>
 
@@ -40,9 +42,14 @@ const sizeText = (bytes: number): string => `${roundedText(bytes / 1e6, bytes < 
 			{/if}
 		{:else}
 			<ul class="grid gap-1.5">
-				{#each status.backups as { at, bytes, name } (name)}
+				{#each status.backups as { at, bytes, encrypted, name } (name)}
 					<li class="hstack gap-3">
-						<span class="flex-1">{dateTimeText(at)}</span>
+						<span class="flex-1">
+							{dateTimeText(at)}
+							{#if isMixed && encrypted === false}
+								<small class="block text-soft">Not encrypted</small>
+							{/if}
+						</span>
 						<span class="text-soft">{sizeText(bytes)}</span>
 						<a class="btn btn-sm" href="/api/admin/backups/{name}" download={name}>Download</a>
 					</li>

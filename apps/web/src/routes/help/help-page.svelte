@@ -4,6 +4,7 @@ import { word } from "../../text/word.ts";
 import type { PageProps } from "../pages.ts";
 import ManualArticle from "./manual-article.svelte";
 import { CONTENTS, PAGES } from "./manual-pages.ts";
+import { MOVED_PAGES } from "./moved-pages.ts";
 import { searchManual } from "./search-manual.ts";
 
 const { params }: PageProps = $props();
@@ -13,7 +14,8 @@ const GROUPS = ["Getting started", "Using Sensocto", "Running a server", "Refere
 
 const MAX_QUERY = 200;
 
-const page = $derived(PAGES.get(params.page ?? ""));
+const name = $derived(params.page ?? "");
+const page = $derived(PAGES.get(MOVED_PAGES.get(name) ?? name));
 const query = $derived(router.query.get("q") ?? "");
 const matches = $derived(query.trim() === "" ? undefined : searchManual(query.slice(0, MAX_QUERY)));
 </script>

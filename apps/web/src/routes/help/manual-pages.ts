@@ -4,6 +4,8 @@ const pages = import.meta.glob<ManualPage>(
 	[
 		"../../../../../docs/*.md",
 		"../../../../../SECURITY.md",
+		"../../../../../apps/server/src/bio/novelty/README.md",
+		"../../../../../apps/server/src/storage/iroh/README.md",
 		"../../../../../examples/README.md",
 		"../../../../../packages/client/README.md",
 	],

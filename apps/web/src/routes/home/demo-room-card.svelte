@@ -1,13 +1,13 @@
 <script lang="ts">
-import { DEMO_ROOM_ID, type RoomView } from "@sensocto/protocol";
+import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
+import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
 import { roomHref } from "../../features/rooms/room-api.ts";
 import { reportHref, sessionApi } from "../../features/sessions/session-api.ts";
 import { audio } from "../../stores/audio.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
-import { Loaded } from "../../ui/loaded.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 
 const { room }: { room: RoomView } = $props();
@@ -16,8 +16,7 @@ const { room }: { room: RoomView } = $props();
 const RINGS = [1, 2, 3, 4, 5, 6];
 
 const attempt = new Attempt();
-const sessions = new Loaded(sessionApi.inRoom(DEMO_ROOM_ID));
-const last = $derived(sessions.value?.find(({ to }) => to !== null));
+const demo = new DemoHistory();
 
 /** Enters the stage without measuring or sending anything, and starts a paced session unless one is running. */
 function enter(): Promise<void> {
@@ -58,8 +57,8 @@ function enter(): Promise<void> {
 	</div>
 	<div class="cluster gap-2 phone:w-full phone:*:flex-auto">
 		<button type="button" class="btn btn-primary" onclick={enter}>Enter the demo room</button>
-		{#if last}
-			<a class="btn" href={reportHref(last.id)}>Open a report</a>
+		{#if demo.last}
+			<a class="btn" href={reportHref(demo.last.id)}>Open a report</a>
 		{/if}
 	</div>
 	<Problem message={attempt.problem} class="basis-full" />

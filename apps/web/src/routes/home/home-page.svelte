@@ -1,5 +1,7 @@
 <script lang="ts">
 import { DEMO_ROOM_ID } from "@sensocto/protocol";
+import { untrack } from "svelte";
+import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
@@ -27,6 +29,17 @@ const chosen = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?
 const view = $derived(chosen ?? (usage.isMaker ? "live" : "next"));
 const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker || usage.usesSensorTools);
 const demoRoom = $derived(myRooms.all?.find(({ id, my_role }) => id === DEMO_ROOM_ID && my_role === "owner"));
+const hasDemoSensor = $derived(directory.ids.includes(DEMO_SENSOR_ID));
+const userId = $derived(person.me?.id);
+
+// After the server's first start, Home can open before the demo room exists.
+$effect(() => {
+	const id = userId;
+	if (id === undefined || !hasDemoSensor) return;
+	untrack(() => {
+		if (demoRoom === undefined) void myRooms.refresh(id);
+	});
+});
 </script>
 
 <PageHeader title="Home" time={isKnown && view === "live" && directory.ids.length > 0} />

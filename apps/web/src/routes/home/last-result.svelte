@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Progress } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
-import { examplePersonId } from "../../features/practice/example-person.ts";
+import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
 import { conditionsText, kindsOf, likeSessions } from "../../features/practice/like-sessions.ts";
 import { practiceApi, progressHref } from "../../features/practice/practice-api.ts";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
@@ -17,7 +17,9 @@ import { headlineOf } from "../report/headline.ts";
 const SHOWN = 12;
 
 const own = new Loaded(practiceApi.progress({ limit: SHOWN }));
-const exampleId = $derived(own.value?.sessions.length === 0 ? examplePersonId() : undefined);
+const demo = new DemoHistory();
+const hasNoOwnResults = $derived(own.value?.sessions.length === 0);
+const exampleId = $derived(hasNoOwnResults ? demo.examplePersonId : undefined);
 const progress: Loaded<Progress> = $derived(
 	exampleId === undefined ? own : new Loaded(practiceApi.progress({ person: exampleId, limit: SHOWN })),
 );
@@ -40,7 +42,7 @@ const query = $derived(exampleId === undefined ? "" : `?person=${encodeURICompon
 			<a class="grid touch-target items-center text-link" href={progressHref()}>All results</a>
 		{/if}
 	</div>
-	{#if progress.value === undefined}
+	{#if progress.value === undefined || (hasNoOwnResults && demo.isLoading)}
 		<Loading problem={progress.error ? ApiError.from(progress.error).message : undefined}
 			>Analysing …</Loading
 		>

@@ -32,6 +32,10 @@ function readText({ action, reader: name, sensor_id }: MyData["reads"][number]):
 	return action === "replay" ? `Replayed by ${name}: ${sensor}` : `Viewed by ${name}: ${sensor}`;
 }
 
+function changeText({ actor, sensor_id }: MyData["changes"][number]): string {
+	return `Changed by ${actor}: ${names.get(sensor_id) ?? sensor_id}`;
+}
+
 function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string {
 	const text = numberText(Math.ceil(used / unit), 0);
 	return limit === null ? text : `${text} / ${numberText(limit / unit, 0)}`;
@@ -69,6 +73,20 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 				withdrawal applies to them too.
 			</p>
 		</SettingsCard>
+		{#if data.changes?.length}
+			<SettingsCard title="Changes by others">
+				<ul data-testid="changes">
+					{#each data.changes as entry}
+						<li>
+							<span>
+								{changeText(entry)}
+								<small>{timeText(entry.at)}</small>
+							</span>
+						</li>
+					{/each}
+				</ul>
+			</SettingsCard>
+		{/if}
 		<SettingsCard title="Usage">
 			<ul>
 				<li><span>Sensors</span>{usageText(data.usage.sensors)}</li>

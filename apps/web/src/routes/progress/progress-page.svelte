@@ -2,7 +2,7 @@
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { isDemoPerson } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { examplePersonId } from "../../features/practice/example-person.ts";
+import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
 import {
 	changeLabels,
 	conditionsText,
@@ -35,8 +35,9 @@ const PAGE = 30;
 
 const chosenId = $derived(router.query.get("person") ?? undefined);
 const isOwn = $derived(chosenId === undefined || chosenId === person.me?.id);
+const demo = new DemoHistory();
 let hasNoOwnResults = $state(false);
-const exampleId = $derived(isOwn && hasNoOwnResults ? examplePersonId() : undefined);
+const exampleId = $derived(isOwn && hasNoOwnResults ? demo.examplePersonId : undefined);
 const personId = $derived(exampleId ?? chosenId);
 /** The list has the names of people without results, and distinguishes namesakes. */
 const people = $derived(isOwn ? undefined : new Loaded(practiceApi.people()));

@@ -11,7 +11,6 @@ $effect(() => router.backGuard.start(() => (isAsking = true)));
 
 function stay(): void {
 	isAsking = false;
-	router.backGuard.arm();
 }
 </script>
 

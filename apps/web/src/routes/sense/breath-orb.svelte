@@ -20,6 +20,7 @@ span span {
 	height: 100%;
 	border-radius: 50%;
 	background: var(--s3);
+	forced-color-adjust: none;
 	opacity: 0.75;
 	/* Matches the interval between values. */
 	transition: transform 260ms linear;

@@ -145,6 +145,17 @@ $effect(() => {
 	scale: 0.8;
 }
 
+/* Forced colours remove gradients and shadows. */
+@media (forced-colors: active) {
+	.lungs:has(.orb) {
+		outline: 1px dashed;
+	}
+
+	.orb {
+		border: 4px solid;
+	}
+}
+
 .words {
 	position: relative;
 	text-align: center;
