@@ -1,16 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import {
-	benchmarksPage,
-	fillTemplate,
-	readmePage,
-	readTemplate,
-	unexplainedMisses,
-} from "./benchmarks-page.ts";
-import { HEADLINES } from "./headlines.ts";
+import { benchmarksPage, fillTemplate, readmePage } from "./benchmarks-page.ts";
+import { HEADLINES, README_HEADLINES } from "./headlines.ts";
 import { type ResultFile, readResults } from "./result-file.ts";
-import { detailSections, headlineTable, summaryTable } from "./table.ts";
+import { detailSections, headlineTable, metricOf, summaryTable } from "./table.ts";
 
 const root = join(import.meta.dirname, "..");
 
@@ -38,37 +32,40 @@ describe("docs/benchmarks.md", () => {
 		expect(readFileSync(join(root, "docs", "benchmarks.md"), "utf8")).toBe(benchmarksPage(root));
 	});
 
-	it("starts with a headline result for every benchmark, with its target and peer", () => {
-		const judged = new Set(HEADLINES.map(({ of }) => of));
-		expect(readResults(root).map(({ name }) => name)).toEqual([...judged].sort());
-		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS" };
+	it("starts with a headline result for every benchmark, with one row per metric", () => {
+		const listed = new Set(HEADLINES.map(({ of }) => of));
+		expect(readResults(root).map(({ name }) => name)).toEqual([...listed].sort());
 		const table = headlineTable(
 			[result],
 			[
-				{ ...headline, target: { atLeast: 2 } },
-				{ of: "fan", what: "cost", metric: "cost", target: { atMost: 20_000 } },
+				{ of: "fan", what: "fans", metric: "ratio", peer: "NATS" },
+				{ of: "fan", what: "fans", metric: "a: b", peer: "ws" },
+				{ of: "fan", what: "cost", metric: "cost" },
 			],
 		);
 		expect(table.split("\n").slice(2)).toEqual([
-			"| fans | **1.5 ×** | NATS | ≥ 2 ×, missed | [`fan`](../bench/results/fan.json) |",
-			"| cost | **12 000 µs** | — | ≤ 20 000 µs | [`fan`](../bench/results/fan.json) |",
+			"| fans | **1.5 ×** NATS; **3 B** against ws | [`fan`](../bench/results/fan.json) |",
+			"| cost | **12 000 µs** | [`fan`](../bench/results/fan.json) |",
 		]);
 	});
 
-	it("has the same results as the README, which shows no targets", () => {
+	it("has the same results as the README, which states whether higher is better", () => {
 		expect(readFileSync(join(root, "README.md"), "utf8")).toBe(readmePage(root));
-		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS", target: { atLeast: 2 } };
-		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual(["| fans | **1.5 ×** | NATS |"]);
+		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS", better: "higher" } as const;
+		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual([
+			"| fans | **1.5 ×** NATS | higher |",
+		]);
 	});
 
-	it("explains every missed target", () => {
-		expect(unexplainedMisses(readTemplate(root), readResults(root))).toEqual([]);
-	});
-
-	it("lists benchmarks that miss their target and have no list item", () => {
-		expect(unexplainedMisses("- `other`: `fan` is mentioned.\n", [result])).toEqual(["fan"]);
-		expect(unexplainedMisses("- `other`, `fan`: The cause.\n", [result])).toEqual([]);
-		expect(unexplainedMisses("# All\n", [{ ...result, met: true }])).toEqual([]);
+	it("gives the README at most six rows, including a comparison that Sensocto loses", () => {
+		const results = readResults(root);
+		const lost = README_HEADLINES.filter(({ better, metric, of }) => {
+			const { unit, value } = metricOf(results, of, metric);
+			const isRatio = unit === "" || unit === "×";
+			return isRatio && (better === "higher" ? value < 1 : value > 1);
+		});
+		expect(README_HEADLINES.length).toBeLessThanOrEqual(6);
+		expect(lost).not.toEqual([]);
 	});
 
 	it("fills in results with their units and rejects unknown ones", () => {

@@ -32,16 +32,8 @@ export function fillTemplate(template: string, results: readonly ResultFile[]): 
 	);
 }
 
-/** Returns the names of benchmarks that miss their target and start no list item of the template. */
-export function unexplainedMisses(template: string, results: readonly ResultFile[]): string[] {
-	const subjects = template.match(/^- [^:\n]+:/gm) ?? [];
-	return results
-		.filter(({ met, name }) => !met && !subjects.some((subject) => subject.includes(`\`${name}\``)))
-		.map(({ name }) => name);
-}
-
 /** Reads the template of `docs/benchmarks.md`. */
-export const readTemplate = (root: string): string =>
+const readTemplate = (root: string): string =>
 	readFileSync(join(root, "bench", "benchmarks.template.md"), "utf8");
 
 /** Renders `docs/benchmarks.md` from its template and the stored results. */

@@ -7,7 +7,8 @@ import { median, significant } from "./statistics.ts";
 export const name = "people";
 export const description =
 	"Loads the People page of a host with 100 people in 10 rooms. Each person has a year of weekly group sessions and of shared daily practice. As in the web UI, the list comes first, and then the results of the 10 rows on the screen, which are computed from the beats of each person's last 7 days";
-export const target = "≤ 1 s for the list, also with 2 000 rooms of other hosts on the server";
+export const target =
+	"≤ 1 s for the list and the results of the rows on the screen, with 2 000 rooms of other hosts on the server";
 
 const TARGET_S = 1;
 const OTHER_ROOMS = 2_000;
@@ -41,6 +42,11 @@ async function readResults(year: HostedYear, people: readonly HostedPerson[]): P
 	await Promise.all(Array.from({ length: ROWS.concurrent }, readRows));
 }
 
+async function readScreen(year: HostedYear): Promise<void> {
+	const people = await readList(year);
+	await readResults(year, people.slice(0, ROWS.visible));
+}
+
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
 	const year = await HostedYear.start(root, log);
 	const measure = async (work: () => Promise<unknown>): Promise<number> => {
@@ -50,28 +56,29 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		return median(seconds);
 	};
 	try {
-		const first = await timed(() => readList(year));
 		const alone = await measure(() => readList(year));
 		await year.addOtherRooms(OTHER_ROOMS);
-		const people = await readList(year);
+		const first = await timed(() => readScreen(year));
+		// The threads are now running, but their code is not optimised yet.
+		await readScreen(year);
+		const screen = await measure(() => readScreen(year));
 		const crowded = await measure(() => readList(year));
-		const screen = await measure(() => readResults(year, people.slice(0, ROWS.visible)));
-		const all = await timed(() => readResults(year, people));
+		const all = await timed(async () => readResults(year, await readList(year)));
 		const metric = (value: number) => ({ value: significant(value, 3), unit: "s" });
-		const slowest = Math.max(alone, crowded);
 		return {
 			metrics: {
-				list: metric(alone),
-				"list, first request": metric(first),
-				"list with other hosts' rooms": metric(crowded),
-				"results of one screen": metric(screen),
-				"results of all rows": metric(all),
+				screen: metric(screen),
+				"screen, first after a start": metric(first),
+				"list only": metric(crowded),
+				"list only, without other hosts' rooms": metric(alone),
+				"all rows": metric(all),
 			},
-			met: slowest <= TARGET_S,
-			acceptable: 0.6 * slowest <= TARGET_S,
+			met: Math.max(screen, first) <= TARGET_S,
+			acceptable: 0.6 * screen <= TARGET_S,
 			notes: [
-				`Each person has ${DAYS} days of sessions. Only those of the last 8 days have samples, because the page reads no older ones.`,
+				`Each person has ${DAYS} days of sessions. Only those of the last 7 days have samples, because the page reads no older ones.`,
 				"Nothing is cached. The times exclude drawing the page. Each other room has 10 sessions.",
+				"The first screen also starts three analysis threads. They stop after an idle minute, so most visits to a quiet server start them.",
 			],
 		};
 	} finally {

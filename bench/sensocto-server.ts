@@ -12,6 +12,13 @@ const READY_MS = 90_000;
 
 type Launch = ConstructorParameters<typeof SubjectProcess>[0];
 
+interface StartOptions {
+	/** A folder that `stop` has kept. The server runs on a copy of it. */
+	readonly seed?: string;
+	/** The route that shows when the server has started. The default also waits until the machine is not overloaded. */
+	readonly readyPath?: string;
+}
+
 /** Returns the Node flags that the server runs with. */
 export function serverFlags(root: string): string[] {
 	const { config } = JSON.parse(readFileSync(join(root, "apps", "server", "package.json"), "utf8")) as {
@@ -25,21 +32,29 @@ export class SensoctoServer {
 	readonly port: number;
 	readonly #launch: Launch;
 	readonly #data: string;
+	readonly #readyPath: string;
 	#process: SubjectProcess;
 
-	private constructor(port: number, launch: Launch, data: string) {
+	private constructor(port: number, launch: Launch, data: string, readyPath: string) {
 		this.port = port;
 		this.#launch = launch;
 		this.#process = new SubjectProcess(launch);
 		this.#data = data;
+		this.#readyPath = readyPath;
 	}
 
 	/** Starts a server and waits until it is ready. Throws `Unavailable` if it does not become ready. */
-	static async start(root: string, env: Readonly<Record<string, string>> = {}): Promise<SensoctoServer> {
+	static async start(
+		root: string,
+		env: Readonly<Record<string, string>> = {},
+		{ readyPath = "/health/ready", seed }: StartOptions = {},
+	): Promise<SensoctoServer> {
 		const main = join(root, "apps", "server", "src", "main.ts");
 		if (!existsSync(main)) throw new Unavailable("apps/server/src/main.ts does not exist");
 		const port = await freePort();
 		const data = mkdtempSync(join(tmpdir(), "sensocto-bench-"));
+		// Unlike `fs.cp`, this keeps the owner of the database's files.
+		if (seed !== undefined) await promisify(execFile)("cp", ["-a", `${seed}/.`, data]);
 		const launch: Launch = {
 			command: process.execPath,
 			args: [...serverFlags(root), main],
@@ -58,7 +73,7 @@ export class SensoctoServer {
 				...env,
 			},
 		};
-		const server = new SensoctoServer(port, launch, data);
+		const server = new SensoctoServer(port, launch, data, readyPath);
 		try {
 			await server.#ready();
 		} catch (error) {
@@ -90,12 +105,14 @@ export class SensoctoServer {
 		await this.#ready();
 	}
 
-	async stop(): Promise<void> {
+	/** Stops the server, and deletes its data folder or moves it to `keptAs`. */
+	async stop(keptAs?: string): Promise<void> {
 		await this.#process.stop();
+		if (keptAs !== undefined) await promisify(execFile)("mv", [this.#data, keptAs]);
 		rmSync(this.#data, { recursive: true, force: true });
 	}
 
 	async #ready(): Promise<void> {
-		await this.#process.until(() => respondsOk(`http://127.0.0.1:${this.port}/health/ready`), READY_MS);
+		await this.#process.until(() => respondsOk(`http://127.0.0.1:${this.port}${this.#readyPath}`), READY_MS);
 	}
 }

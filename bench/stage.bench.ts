@@ -10,9 +10,9 @@ import { median, significant } from "./statistics.ts";
 export const name = "stage";
 export const description =
 	"24 guests send their breathing, heartbeats and signal quality in a paced session, each over their own connection. One headless Chromium at a time shows the stage: as the host on a laptop, and as a guest on a phone. Measures the main thread's CPU time per frame, the WebSocket bytes that the phone receives, and the time from a step in another guest's breathing curve until that guest's ring has covered half of it";
-export const target = "≤ 8 ms per frame, ≤ 20 kB/s per phone, breath within 250 ms";
+export const target = "≤ 5 ms per frame, ≤ 20 kB/s per phone, breath within 250 ms";
 
-const TARGETS = { frameMs: 8, kBPerSecond: 20, latencyMs: 250 };
+const TARGETS = { frameMs: 5, kBPerSecond: 20, latencyMs: 250 };
 /** Measuring time per repetition, in s. */
 const SECONDS = 5;
 /** Time between two steps of the probe's breathing curve, in ms. It is no multiple of a batch window. */

@@ -1,5 +1,5 @@
 import type { Metric } from "./benchmark.ts";
-import type { Headline } from "./headlines.ts";
+import type { Headline, ReadmeHeadline } from "./headlines.ts";
 import type { ResultFile } from "./result-file.ts";
 
 const spaced = (x: number): string =>
@@ -35,37 +35,31 @@ export function metricOf(results: readonly ResultFile[], benchmark: string, metr
 	return found;
 }
 
-function headlineCells(results: readonly ResultFile[], { metric, of, peer, target }: Headline) {
+/** Formats a headline's result, such as `**2 ×** NATS (1.5 to 3)`. */
+function resultText(results: readonly ResultFile[], { metric, of, peer }: Headline): string {
 	const found = metricOf(results, of, metric);
 	const unit = found.unit === "" && peer !== undefined ? "×" : found.unit;
-	const [sign, limit, isMet] =
-		"atLeast" in target
-			? ["≥", target.atLeast, found.value >= target.atLeast]
-			: ["≤", target.atMost, found.value <= target.atMost];
-	return {
-		result: `**${metricText({ value: found.value, unit })}**${rangeText(found)}`,
-		baseline: peer ?? "—",
-		target: `${sign} ${metricText({ value: limit, unit })}${isMet ? "" : ", missed"}`,
-	};
+	const value = `**${metricText({ value: found.value, unit })}**`;
+	if (peer === undefined) return `${value}${rangeText(found)}`;
+	const baseline = unit === "×" ? peer : `against ${peer}`;
+	return `${value} ${baseline}${rangeText(found)}`;
 }
 
-/** Renders the table of `docs/benchmarks.md`: key results with their baselines, targets and result files. */
+/** Renders the table of `docs/benchmarks.md`: one row per metric, with its results and its result file. */
 export function headlineTable(results: readonly ResultFile[], headlines: readonly Headline[]): string {
-	const rows = headlines.map((headline) => {
-		const { baseline, result, target } = headlineCells(results, headline);
-		const file = `[\`${headline.of}\`](../bench/results/${headline.of}.json)`;
-		return [headline.what, result, baseline, target, file];
+	const groups = Map.groupBy(headlines, ({ of, what }) => `${of}: ${what}`);
+	const rows = Array.from(groups.values(), (group) => {
+		const { of, what } = group[0]!;
+		const result = group.map((headline) => resultText(results, headline)).join("; ");
+		return [what, result, `[\`${of}\`](../bench/results/${of}.json)`];
 	});
-	return table(["Metric", "Result", "Baseline", "Target", "Benchmark"], rows);
+	return table(["Metric", "Result", "Benchmark"], rows);
 }
 
-/** Renders the table of the README: results and baselines, without the project's own targets. */
-export function summaryTable(results: readonly ResultFile[], headlines: readonly Headline[]): string {
-	const rows = headlines.map((headline) => {
-		const { baseline, result } = headlineCells(results, headline);
-		return [headline.what, result, baseline];
-	});
-	return table(["Metric", "Result", "Baseline"], rows);
+/** Renders the table of the README: results, and the direction in which they improve. */
+export function summaryTable(results: readonly ResultFile[], headlines: readonly ReadmeHeadline[]): string {
+	const rows = headlines.map((headline) => [headline.what, resultText(results, headline), headline.better]);
+	return table(["Metric", "Result", "Better is"], rows);
 }
 
 /** Renders one section per benchmark, with all its results, for the terminal. */

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { queryDatabase } from "../../apps/server/test/harness/query-database.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
@@ -5,8 +6,10 @@ import { SensoctoServer } from "../sensocto-server.ts";
 export const PEOPLE = 100;
 export const DAYS = 365;
 const ROOM_SIZE = 10;
+/** Number of groups that are added concurrently, so that one is ingested while another waits for the database. */
+const CONCURRENT_GROUPS = 2;
 /** Number of days whose sessions have samples. */
-const SAMPLED_DAYS = 8;
+const SAMPLED_DAYS = 7;
 const SESSION_MS = 10 * MINUTE_MS;
 const PHASE = { name: "Paced breathing", duration_s: SESSION_MS / 1_000, paced: true };
 const STORED_PHASES = JSON.stringify([{ ...PHASE, pacer_rate: { min: 6, max: 6 } }]);
@@ -22,17 +25,25 @@ export class HostedYear {
 	readonly #server: SensoctoServer;
 	/** The starts of the last practice and of the last group session, in ms. */
 	readonly #last = { practice: Date.now() - HOUR_MS, group: Date.now() - 2 * HOUR_MS };
+	/** The statements that store the sessions. */
+	readonly #inserts: string[] = [];
 
 	private constructor(server: SensoctoServer) {
 		this.#server = server;
 	}
 
 	static async start(root: string, log: (line: string) => void): Promise<HostedYear> {
-		const settings = { HOST_SENSOR: "false", RATE_LIMIT: "0" };
+		// As with `npm start`, a new thread does not compile its modules again.
+		const NODE_COMPILE_CACHE = join(root, "node_modules", ".cache", "sensocto");
+		const settings = { HOST_SENSOR: "false", RATE_LIMIT: "0", NODE_COMPILE_CACHE };
 		const year = new HostedYear(await SensoctoServer.start(root, settings));
 		try {
-			for (let number = 1; number <= PEOPLE / ROOM_SIZE; number++) await year.#addGroup(number);
-			await year.#query("analyze recordings");
+			const waiting = Array.from({ length: PEOPLE / ROOM_SIZE }, (_, index) => index + 1).values();
+			const addGroups = async (): Promise<void> => {
+				for (const number of waiting) await year.#addGroup(number);
+			};
+			await Promise.all(Array.from({ length: CONCURRENT_GROUPS }, addGroups));
+			await year.#query([...year.#inserts, "analyze recordings"].join(";"));
 			log(`stored the sessions of ${PEOPLE} people`);
 		} catch (error) {
 			await year.stop();
@@ -76,7 +87,7 @@ export class HostedYear {
 		const belts = await Promise.all(
 			Array.from({ length: ROOM_SIZE }, (_, seat) => this.#addPerson(`${number}-${seat}`, room)),
 		);
-		await this.#addSessions(room.id, room.owner_id, belts, this.#last.group, 7);
+		this.#addSessions(room.id, room.owner_id, belts, this.#last.group, 7);
 	}
 
 	/** Returns the id of the sensor that the person wears in the group. */
@@ -92,7 +103,7 @@ export class HostedYear {
 		);
 		await this.#send(token, "DELETE", `/api/rooms/${session.room_id}/sessions/${session.id}`);
 		const phone = await this.#addSensor(token, `home-${name}`, session.room_id, this.#last.practice, 1);
-		await this.#addSessions(session.room_id, null, [phone], this.#last.practice, 1);
+		this.#addSessions(session.room_id, null, [phone], this.#last.practice, 1);
 		return this.#addSensor(token, `belt-${name}`, room.id, this.#last.group, 7);
 	}
 
@@ -124,9 +135,9 @@ export class HostedYear {
 		sensors: readonly string[],
 		lastMs: number,
 		everyDays: number,
-	): Promise<unknown> {
+	): void {
 		const offsets = Object.fromEntries(sensors.map((id) => [id, 0]));
-		return this.#query(`
+		this.#inserts.push(`
 			insert into recordings (id, owner_id, room_id, name, from_at, to_at, sensors, phases, clock_offsets)
 			select gen_random_uuid(), ${hostId && `'${hostId}'`}, '${roomId}', 'Session', to_timestamp(ms / 1000.0),
 				to_timestamp((ms + ${SESSION_MS}) / 1000.0), '${JSON.stringify(sensors)}', '${STORED_PHASES}',
