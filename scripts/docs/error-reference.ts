@@ -25,26 +25,40 @@ const INTRODUCTION = `# Errors
 
 <!-- Generated from packages/protocol/src/errors by \`npm run docs\`. Do not edit. -->
 
-Every error has a code. Programs should compare the code, because the message can change. The code appears in these places:
+Programs should compare an error's code, because its message can change. A REST response has the listed status, and the code as \`error\` in the body
+\`{"error", "message", "details"}\`. A [channel reply](protocol.md#errors) has it as \`reason\` or \`code\`, and the client library as the \`code\` of a \`SensoctoError\`.
+An error with a [close code](protocol.md#close-codes) can close the WebSocket.
 
-| Interface | Field |
-|---|---|
-| REST | \`error\` in the body \`{"error", "message", "details"}\`. The response has the HTTP status listed below. |
-| [Channel reply](protocol.md#errors) | \`reason\`, or \`code\` if present. The tables note where \`reason\` has another spelling. |
-| Client library | \`code\` of the \`SensoctoError\` |
+An error's message starts like its row below, and ends with advice. The names in parentheses are the error's details. If a row gives no advice, try again
+later after a 429 or 503, look up the ID after a 404, delete something after reaching a limit, and otherwise correct the request.`;
 
-An error with a [close code](protocol.md#close-codes) can close the WebSocket. In the messages below, \`{name}\` stands for the detail of that name.
-A sentence is omitted if its detail is missing.`;
+/** Advice that the introduction gives once for all errors. */
+const ROUTINE_ADVICE = [
+	/^Try again (later|in a few seconds|when one has finished)\.$/,
+	/^See the (protocol reference|API description) /,
+	/^GET \S+ lists /,
+	/^(Correct the (fields|values|errors) |Send (a )?(smaller|flatter) )/,
+	/^Delete a \w+ that you no longer need, then try again\.$/,
+];
 
 /** Escapes a message for a table cell, and formats its placeholders as code. */
 const cell = (text: string): string => text.replace(/[\\|<*]/g, "\\$&").replace(/\{\w+\}/g, "`$&`");
 
+/** Returns the names of the details that an error's message quotes, formatted as code. */
+function detailsOf({ also = "", received = "" }: ErrorEntry): string[] {
+	const placeholders = `${received} ${also}`.matchAll(/\{(\w+)\}/g);
+	return Array.from(placeholders, ([, name]) => `\`${name}\``);
+}
+
 function row([code, entry]: [string, ErrorEntry]): string {
-	const { advice, also, closeCode, expected, received, status, wireReason } = entry;
+	const { advice, closeCode, expected, status, wireReason } = entry;
 	const name = wireReason === code ? `\`${code}\`` : `\`${code}\` (reason \`${wireReason}\`)`;
 	const statuses = closeCode === undefined ? `${status}` : `${status}, close code ${closeCode}`;
-	const message = [expected, received, also].filter((sentence) => sentence !== undefined).join(" ");
-	return `| ${name} | ${statuses} | ${cell(message)} | ${cell(advice)} |`;
+	const sentences = [cell(expected)];
+	if (!ROUTINE_ADVICE.some((pattern) => pattern.test(advice))) sentences.push(cell(advice));
+	const details = detailsOf(entry);
+	if (details.length > 0) sentences.push(`(${details.join(", ")})`);
+	return `| ${name} | ${statuses} | ${sentences.join(" ")} |`;
 }
 
 /** Returns the content of docs/errors.md. */
@@ -53,8 +67,8 @@ export function errorReference(): string {
 		[
 			`## ${title}`,
 			"",
-			"| Code | Status | Message | What to do |",
-			"|---|---|---|---|",
+			"| Code | Status | Meaning and remedy |",
+			"|---|---|---|",
 			...Object.entries(errors)
 				.sort(([a], [b]) => (a < b ? -1 : 1))
 				.map(row),
