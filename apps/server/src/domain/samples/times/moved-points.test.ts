@@ -37,6 +37,14 @@ const STAMPS: Readonly<Record<string, (us: number, phaseUs: number) => number>> 
 	s: (us) => Math.floor(us / 1e6) * 1_000,
 };
 
+/** Steps and phases at which the fraction wraps next to a point without a close neighbour, or late points fill a millisecond. */
+const WRAPPING_LOOPS: [number[], number][] = [
+	[[1], 520],
+	[[4], 996],
+	[[1, 40], 971],
+	[[4, 2, 40], 999],
+];
+
 describe("a retried request of line protocol", () => {
 	it.each(Object.keys(STAMPS))(
 		"stores each point of a loop once, with the precision %s (property)",
@@ -55,7 +63,7 @@ describe("a retried request of line protocol", () => {
 					expect(values().length).toBe(points.length);
 					expect(new Set(values()).size).toBe(points.length);
 				}),
-				{ numRuns: 20, seed: 62 },
+				{ numRuns: 20 + WRAPPING_LOOPS.length, seed: 62, examples: WRAPPING_LOOPS },
 			);
 		},
 	);

@@ -116,7 +116,15 @@ export class SampleTimes {
 		const sent = this.#hasFractions ? this.#afterPredecessor(own, reported) : own;
 		const newest = this.#newest;
 		const isSameClock = clock === this.#clock && clock.setting === this.#setting;
-		if (own > newest.time && own >= newest.overlapsUntil && newest.packets === null && isSameClock) {
+		const isPoint = clock.source === "points";
+		if (isPoint && this.#moved?.has(reported, sample, clock.frame)) {
+			this.#resent.position = -1;
+			return Number.NaN;
+		}
+		// Among close timestamps, a retried point can have other neighbours, and thus keep a fraction that it loses now.
+		const isInexact = isPoint && this.#keepsFractions && own !== quantiseTime(reported);
+		const isNext = own > newest.time && own >= newest.overlapsUntil && newest.packets === null;
+		if (isNext && isSameClock && !isInexact) {
 			newest.reported = reported;
 			newest.sent = sent;
 			newest.time = sent;
@@ -125,11 +133,6 @@ export class SampleTimes {
 			this.#wasLate = false;
 			return sent;
 		}
-		const isPoint = clock.source === "points";
-		if (isPoint && this.#moved?.has(reported, sample, clock.frame)) {
-			this.#resent.position = -1;
-			return Number.NaN;
-		}
 		if (resumes) this.#continueStoredRun(sent, gapMs === 0);
 		const time = this.#resolve(sent, sample, arrived, clock, stepMs);
 		this.#wasLate = sent < this.#newest.sent;
@@ -137,7 +140,7 @@ export class SampleTimes {
 		this.#setting = clock.setting;
 		if (Number.isNaN(time)) return time;
 		this.#storedFrame = clock.frame;
-		if (isPoint && time !== own) {
+		if (isPoint && (time !== own || isInexact)) {
 			this.#moved ??= new MovedPoints();
 			this.#moved.add(reported, sample, clock.frame, arrived);
 		}
@@ -226,9 +229,11 @@ export class SampleTimes {
 			return !continuesPacket && !isReplaced && this.#resent.find(sent, sample, first);
 		}
 		const own = first ?? this.#attribute.ring.head - 1;
+		// Late points that found their times taken can lie behind the point with the newest timestamp.
+		if (clock.source === "points" && !isStoredFrame)
+			return this.#resent.findFrom(own, sample) || this.#resent.find(sent, sample, undefined);
 		const endsBacklog = this.#wasLate && !this.#resent.isUnderway;
-		if ((clock.source === "points" && !isStoredFrame) || endsBacklog)
-			return this.#resent.findFrom(own, sample);
+		if (endsBacklog) return this.#resent.findFrom(own, sample);
 		// A numbered batch is resent only if it was not stored. Its first sample can repeat one that another node has mirrored.
 		const isBack = clock.source === "numbered" ? this.#clock === null : !isSameClock;
 		const isResending = isBack || this.#resent.isUnderway;
