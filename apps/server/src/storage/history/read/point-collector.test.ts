@@ -12,7 +12,8 @@ const series = fc
 		let t = 0;
 		return steps.map(([step, value]) => {
 			t += step;
-			return { t, value };
+			// Either zero is a correct extreme of a bucket with 0 and -0.
+			return { t, value: value === 0 ? 0 : value };
 		});
 	});
 
