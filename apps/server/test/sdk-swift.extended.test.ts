@@ -54,7 +54,8 @@ function linesOf(child: LaunchedProcess) {
 /** Waits for the end of a program, and returns its counts or its error. */
 async function resultOf(child: LaunchedProcess) {
 	expect((await exitOf(child, WITHIN.timeout)).signal, child.output).toBeNull();
-	return linesOf(child).at(-1);
+	// Another task reports the connection's state, and can do so after the error.
+	return linesOf(child).findLast((line) => line?.state === undefined);
 }
 
 const waitForState = (child: LaunchedProcess, state: RegExp) =>

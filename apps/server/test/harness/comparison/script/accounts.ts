@@ -73,7 +73,9 @@ async function transfer(from: Person, to: Person): Promise<void> {
 async function lists({ client }: Person): Promise<void> {
 	const { run } = client.server;
 	for (const index of times(3, Number)) {
-		const file = `time,level\n${iso(dayStart(run) + index)},1\n${iso(dayStart(run) + 60_000)},2`;
+		// After a restart, sensors are listed by the time of their last sample. A tie has no defined order.
+		const lastMs = dayStart(run) + 60_000 + (index % 2) * 1_000;
+		const file = `time,level\n${iso(dayStart(run) + index)},1\n${iso(lastMs)},2`;
 		await importFile(client, "garden.csv", file, {
 			sensor: `garden-${index % 2}`,
 			recipe_key: `key-${index}`,
