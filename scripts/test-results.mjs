@@ -1,5 +1,8 @@
 import path from "node:path";
 
+/** Number of files in the summary's list of the slowest. */
+const SLOWEST_FILES = 20;
+
 /**
  * The result of one test runner.
  *
@@ -9,6 +12,7 @@ import path from "node:path";
  * @property {string[]} [failures] one description for each failure
  * @property {string[]} [failedFiles] the files to run again
  * @property {string[]} [retried] descriptions of tests that failed and then passed on a retry
+ * @property {{ file: string, ms: number }[]} [durations] the entries of one file add up
  * @property {string[]} [notes] notices for the end of the output
  */
 
@@ -19,7 +23,8 @@ import path from "node:path";
  * @param {string} root folder that file names are shown relative to
  * @returns {Outcome}
  */
-export function vitestOutcome({ numPassedTests, numPendingTests, testResults, unhandledErrors = [] }, root) {
+export function vitestOutcome(report, root) {
+	const { numPassedTests, numPendingTests, testResults, unhandledErrors = [] } = report;
 	const failedResults = testResults.filter(({ status }) => status === "failed");
 	const failures = failedResults.flatMap(({ name, message, assertionResults }) => {
 		const file = path.relative(root, name);
@@ -35,7 +40,8 @@ export function vitestOutcome({ numPassedTests, numPendingTests, testResults, un
 	const failedFiles = files.includes(undefined)
 		? []
 		: [...new Set(files)].map((file) => path.relative(root, file));
-	return { passed: numPassedTests, skipped: numPendingTests, failures, failedFiles };
+	const durations = report.durations?.map(({ file, ms }) => ({ file: path.relative(root, file), ms }));
+	return { passed: numPassedTests, skipped: numPendingTests, failures, failedFiles, durations };
 }
 
 /**
@@ -65,7 +71,13 @@ export function playwrightOutcome({ stats, suites }) {
 				const error = tests.flatMap(({ results = [] }) => results).find((result) => result.error)?.error;
 				return `e2e/${file} > ${title}${error ? `\n  ${error.stack ?? error.message}` : ""}`;
 			});
+	const durations = specsOf({ suites }).flatMap(({ file, tests }) =>
+		tests
+			.flatMap(({ results = [] }) => results)
+			.map(({ duration }) => ({ file: `e2e/${file}`, ms: duration })),
+	);
 	return {
+		durations,
 		passed: stats.expected,
 		skipped: stats.skipped,
 		failures: named("unexpected"),
@@ -104,10 +116,26 @@ export function summarize(outcomes) {
 		all("retried"),
 	];
 	const sections = [];
+	const slowest = slowestFiles(all("durations"));
+	if (slowest.length > 0) sections.push(`Slowest files:\n${slowest.join("\n")}`);
 	if (retried.length > 0)
 		sections.push(`Failed, then passed on a retry (not counted as passed):\n${retried.join("\n")}`);
 	if (failures.length > 0) sections.push(`Failed:\n${failures.join("\n")}`);
 	sections.push(...new Set(all("notes")));
 	sections.push(`${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`);
 	return { text: sections.join("\n\n"), ok: failures.length === 0 && passed > 0 };
+}
+
+/** Returns a line of a table of durations. */
+export function durationLine(name, ms) {
+	return `${String(Math.round(ms / 1_000)).padStart(5)} s  ${name}`;
+}
+
+function slowestFiles(durations) {
+	const totals = new Map();
+	for (const { file, ms } of durations) totals.set(file, (totals.get(file) ?? 0) + ms);
+	return [...totals]
+		.sort(([, a], [, b]) => b - a)
+		.slice(0, SLOWEST_FILES)
+		.map(([file, ms]) => durationLine(file, ms));
 }

@@ -2,7 +2,7 @@ import { randomInt } from "node:crypto";
 import { rmSync } from "node:fs";
 import { buildWeb, install } from "./prepare.mjs";
 import { createTestDirectory } from "./test-directory.mjs";
-import { summarize } from "./test-results.mjs";
+import { durationLine, summarize } from "./test-results.mjs";
 import { backgroundGates, gates, playwright, staticChecks, vitest } from "./test-runners.mjs";
 
 const args = process.argv.slice(2);
@@ -87,9 +87,7 @@ const durations = [];
 for (const runner of [...runners.filter(({ run }) => run), ...inBackground]) {
 	const started = performance.now();
 	outcomes.push(await runner.run());
-	durations.push(
-		`${String(Math.round((performance.now() - started) / 1_000)).padStart(5)} s  ${runner.name}`,
-	);
+	durations.push(durationLine(runner.name, performance.now() - started));
 }
 
 const { ok, text } = summarize(outcomes);

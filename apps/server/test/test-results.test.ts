@@ -24,7 +24,9 @@ describe("the summary of a test run", () => {
 	});
 
 	it("fails for a failed browser test and for a file that could not be loaded", () => {
-		const suites = [{ specs: [spec("broken", "unexpected", [{ error: { message: "timed out" } }])] }];
+		const suites = [
+			{ specs: [spec("broken", "unexpected", [{ duration: 30_000, error: { message: "timed out" } }])] },
+		];
 		const testResults = [
 			{ status: "failed", name: "/p/b.test.ts", message: "no module", assertionResults: [] },
 		];
@@ -33,7 +35,7 @@ describe("the summary of a test run", () => {
 			vitestOutcome({ numPassedTests: 3, numPendingTests: 0, testResults }, "/p"),
 		]);
 		expect(text).toBe(
-			"Failed:\ne2e/a.spec.ts > broken\n  timed out\nb.test.ts: no module\n\n3 passed, 2 failed, 1 skipped",
+			"Slowest files:\n   30 s  e2e/a.spec.ts\n\nFailed:\ne2e/a.spec.ts > broken\n  timed out\nb.test.ts: no module\n\n3 passed, 2 failed, 1 skipped",
 		);
 		expect(ok).toBe(false);
 	});
@@ -58,6 +60,26 @@ describe("the summary of a test run", () => {
 			failures: ["a.test.ts: x", "vitest: unhandled error: socket closed"],
 			failedFiles: [],
 		});
+	});
+
+	it("lists the 20 slowest files of all runners before the last line", () => {
+		const durations = Array.from({ length: 25 }, (_, n) => ({ file: `/p/${n}.test.ts`, ms: n * 1_000 }));
+		const retried = spec("shaky", "expected", [{ duration: 10_000 }, { duration: 4_000 }]);
+		const suites = [
+			{ specs: [retried], suites: [{ specs: [spec("steady", "expected", [{ duration: 9_400 }])] }] },
+		];
+		const { text } = summarize([
+			vitestOutcome({ numPassedTests: 25, testResults: [], durations }, "/p"),
+			playwrightOutcome({ stats: { expected: 2 }, suites }),
+		]);
+		const lines = text.split("\n");
+		expect(lines.slice(0, 4)).toEqual([
+			"Slowest files:",
+			"   24 s  24.test.ts",
+			"   23 s  e2e/a.spec.ts",
+			"   23 s  23.test.ts",
+		]);
+		expect(lines.slice(20)).toEqual(["    6 s  6.test.ts", "", "27 passed, 0 failed"]);
 	});
 
 	it("fails if no test ran", () => {
