@@ -1,9 +1,9 @@
-import { readdirSync, rmSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { metric } from "./harness/cluster-rig.ts";
 import { hasCommit, installRelease, PREVIOUS_RELEASE } from "./harness/previous-release.ts";
-import { TestServer, temporaryDirectory } from "./launch-server.ts";
+import { TestServer } from "./launch-server.ts";
 
 const WITHIN = { timeout: 180_000, interval: 500 };
 
@@ -14,9 +14,7 @@ it.skipIf(!hasCommit(PREVIOUS_RELEASE))(
 	"returns to the previous release with the backup from before the upgrade gate",
 	{ timeout: 900_000 },
 	async () => {
-		const directory = temporaryDirectory();
-		onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-		const previous = await installRelease(PREVIOUS_RELEASE, directory);
+		const previous = (await installRelease(PREVIOUS_RELEASE)).command;
 		const before = await TestServer.launch({}, previous);
 		await send(before, 7);
 		await before.process.stop(60_000);

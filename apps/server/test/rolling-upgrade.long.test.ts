@@ -1,5 +1,4 @@
 import { once } from "node:events";
-import { rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -7,7 +6,7 @@ import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { setDefaultCACertificates } from "node:tls";
 import { findProgram, freePort } from "@sensocto/testkit";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { GATE } from "../src/infrastructure/database/upgrade-gate.ts";
 import { Caller } from "./harness/access-fixture.ts";
 import { connect, RoomClient, SampleWatcher } from "./harness/cluster-clients.ts";
@@ -17,7 +16,7 @@ import { launchProxy, localhostCertificate } from "./harness/launch-proxy.ts";
 import { hasCommit, installRelease, PREVIOUS_RELEASE } from "./harness/previous-release.ts";
 import { BATCH_SAMPLES } from "./harness/sample-plan.ts";
 import { differences } from "./harness/stored-samples.ts";
-import { spawnServer, type TestServer, temporaryDirectory } from "./launch-server.ts";
+import { spawnServer, type TestServer } from "./launch-server.ts";
 
 const WITHIN = { timeout: 60_000, interval: 100 };
 
@@ -30,15 +29,12 @@ if (!canRun)
 const gateOf = (server: TestServer) => metric(server, "sensocto_upgrade_gate_open");
 
 describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_000 }, () => {
-	let directory: string;
 	let previous: [string, string[]];
 	let rig: ClusterRig;
 
 	beforeAll(async () => {
-		directory = temporaryDirectory();
-		previous = await installRelease(PREVIOUS_RELEASE, directory);
+		previous = (await installRelease(PREVIOUS_RELEASE)).command;
 	}, 600_000);
-	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 	beforeEach(async () => {
 		rig = await ClusterRig.create(0);
 		// The previous release must create the schema, so that the new migrations run under its load.
@@ -173,7 +169,7 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 		await expect.poll(() => gateOf(current), WITHIN).toBe(1);
 		const late = await spawnServer({ ...rig.settings, DATA_DIR: held.dataDir }, previous);
 		expect((await late.exited).code).toBe(65);
-		expect(late.output).toContain("needs Sensocto 1.3.0");
+		expect(late.output).toContain(`needs Sensocto ${GATE.version}`);
 		old.process.kill("SIGCONT");
 		expect((await old.process.exited).code).toBe(70);
 		expect((await fetch(`${current.url}/health/serving`)).status).toBe(200);
@@ -181,11 +177,8 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 
 	it("waits for a node that holds the gate of the previous release, and then opens that gate", async () => {
 		const old = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
-		const early = await spawnServer({
-			...rig.settings,
-			DATA_DIR: path.join(directory, "early"),
-			DATABASE_WAIT_S: "1",
-		});
+		const DATA_DIR = path.join(rig.database.dataDir, "early");
+		const early = await spawnServer({ ...rig.settings, DATA_DIR, DATABASE_WAIT_S: "1" });
 		await early.exited;
 		expect(early.output).toContain(`cannot run after the migrations ${GATE.previous}`);
 		expect(await gateOf(old)).toBe(0);

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { SensoctoSocket } from "@sensocto/client";
 import { CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
@@ -86,12 +86,9 @@ describe.skipIf(problem !== undefined)(
 		const withRelease = { skip: !hasCommit(RELEASE_1_1), timeout: 300_000 };
 
 		it("serves a peer of version 1.1 through the home server", withRelease, async () => {
-			const folder = path.join(home.rig.dataDir, "release");
-			mkdirSync(folder);
-			await installRelease(RELEASE_1_1, folder);
-			const program = path.join(folder, "apps/server/src/cli/sensocto.ts");
+			const { cli } = await installRelease(RELEASE_1_1);
 			await bob.note("for 1.1");
-			const old = await peer([link, "--note", "from 1.1"], program);
+			const old = await peer([link, "--note", "from 1.1"], cli);
 			expect([(await old.exited).code, old.output]).toEqual([0, expect.stringContaining("for 1.1")]);
 			await has(cy, "from 1.1");
 		});

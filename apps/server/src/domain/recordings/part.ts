@@ -45,7 +45,6 @@ export function recordingsPart(
 		clock,
 		exports: exports.signals,
 		files,
-		gate: database.gate,
 		ownership,
 		recordings,
 		uploads: quotas.uploads,

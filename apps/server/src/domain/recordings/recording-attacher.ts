@@ -5,7 +5,6 @@ import { type ExportedSignal, WRITERS } from "@sensocto/formats";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { AttachedRecording } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { SingleFlight } from "../../infrastructure/single-flight.ts";
 import { mayAttach, rangesForRoom } from "../../policy/attached-recordings.ts";
@@ -35,7 +34,6 @@ export interface RecordingAttacherContext {
 	readonly clock: Clock;
 	readonly exports: Pick<Exports, "readSelected">;
 	readonly files: Pick<RoomFiles, "spaceOf">;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "allows" | "rows">;
 	readonly uploads: Pick<Uploads, "receive">;
@@ -61,7 +59,7 @@ export class RecordingAttacher {
 	 * recording that is already attached.
 	 *
 	 * @throws SensoctoError `recording_not_found`, `recording_running`, `history_for_hosts`, `nothing_to_attach`,
-	 * `room_full`, `upgrade_pending`, or the error of an upload
+	 * `room_full`, or the error of an upload
 	 */
 	attach(who: Identity, author: Author, room: Room, recordingId: string): Promise<AttachedRecording> {
 		const key = `${room.id} ${recordingId} ${author.id}`;
@@ -69,10 +67,8 @@ export class RecordingAttacher {
 	}
 
 	async #attach(who: Identity, author: Author, room: Room, recordingId: string): Promise<AttachedRecording> {
-		const { attached, clock, gate } = this.#context;
+		const { attached, clock } = this.#context;
 		for (const feature of ["sharing", "files", "editing"] as const) room.require(feature);
-		// Version 1.2 would serve the file without a check of its grants.
-		gate.require("attached recordings");
 		const recording = await this.#find(who, author, recordingId);
 		if (recording.to_at === null) throw new SensoctoError("recording_running");
 		if (termsOf(room).history === "hosts") throw new SensoctoError("history_for_hosts");

@@ -16,7 +16,6 @@ export function repairsPart(
 	const repairs = new SampleRepairs({
 		clock,
 		database: database.ref,
-		gate: database.gate,
 		grants: rooms.grants,
 		ownership: sensorIndex.ownership,
 		peers: cluster.peers,

@@ -3,7 +3,6 @@ import { ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import {
@@ -41,7 +40,6 @@ const MAX_PENDING = 8;
 export interface SampleRepairsContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly grants: Pick<GrantStore, "rewrite">;
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly peers: Pick<Peers, "callAll" | "on">;
@@ -138,8 +136,7 @@ export class SampleRepairs {
 
 	/** Rescales the samples of an attribute. @throws SensoctoError `attribute_not_found`, `conflict` */
 	rescale(sensorId: string, rescale: Rescale): Promise<ListedEdit> {
-		const { gate, removals, sensors } = this.#context;
-		gate.require("Rescaling samples");
+		const { removals, sensors } = this.#context;
 		return this.#queue.run(async () => {
 			await sensors.find(sensorId);
 			const edit = await removals.edit(sensorId, (transaction) =>

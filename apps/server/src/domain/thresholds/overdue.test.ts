@@ -199,13 +199,3 @@ it("reveals nothing of the arrivals during a pause of sharing", async () => {
 	await clock.advance(2_000);
 	expect(cluster.nodes[0]!.thresholds.find(ID)).toMatchObject({ reason: "overdue", lastValueAt: null });
 });
-
-it("reports no overdue signal while a node of version 1.2 remains", async () => {
-	const { cluster, lose } = await watching();
-	cluster.isUpgraded = false;
-	await lose(30_000);
-	expect(cluster.status()).toBe("ok");
-	cluster.isUpgraded = true;
-	await lose(1_000);
-	expect(cluster.status()).toBe(OVERDUE);
-});

@@ -117,7 +117,6 @@ export function thresholdsPart(
 	const watch = new ThresholdWatch({
 		clock,
 		arrivals,
-		isUpgraded: () => database.gate.isOpen,
 		thresholds,
 		registry,
 		access,

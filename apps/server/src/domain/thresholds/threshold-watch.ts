@@ -26,8 +26,6 @@ export interface ThresholdWatchContext {
 	readonly clock: Clock;
 	readonly thresholds: Thresholds;
 	readonly arrivals: SharedArrivals;
-	/** Whether no node of version 1.2 remains. It would reject the reason `overdue`, and shares no arrivals. */
-	readonly isUpgraded: () => boolean;
 	readonly registry: Registry<SensorRecord>;
 	readonly attention: AttentionTable;
 	readonly watchers: Map<string, readonly SensorWatcher[]>;
@@ -82,7 +80,7 @@ export class ThresholdWatch implements Worker {
 	}
 
 	start(scope: Scope): void {
-		const { isResponsible, isUpgraded, onSensorChange, thresholds } = this.#context;
+		const { isResponsible, onSensorChange, thresholds } = this.#context;
 		this.#scope = scope;
 		scope.defer(() => {
 			this.#scope = undefined;
@@ -92,16 +90,15 @@ export class ThresholdWatch implements Worker {
 		scope.defer(onSensorChange(scope.bind((sensorId) => this.wake(thresholds.ofSensor(sensorId)))));
 		this.wake(thresholds.all());
 		// One node is responsible for all offline sensors, as it is for the empty id of a purged one.
-		const roleOfNode = (): string => `${isResponsible("")} ${isUpgraded()}`;
-		let role = roleOfNode();
+		let wasResponsible = isResponsible("");
 		let polledAt = scope.clock.now();
 		const poll = (elapsedMs: number): void => {
 			const now = scope.clock.now();
 			const isInterrupted = Math.abs(now - polledAt) > INTERRUPTION_MS;
 			if (isInterrupted) for (const { arrival } of this.#watches.values()) arrival.listen(now);
-			if (isInterrupted || role !== roleOfNode()) this.wake(thresholds.all());
+			if (isInterrupted || wasResponsible !== isResponsible("")) this.wake(thresholds.all());
 			polledAt = now;
-			role = roleOfNode();
+			wasResponsible = isResponsible("");
 			for (const id of this.#schedule.due(elapsedMs)) this.evaluate(id, scope.clock.now());
 		};
 		this.#pollFast = everyWhile(scope, POLL_MS, () => this.#schedule.hasAwake, poll);
@@ -133,7 +130,7 @@ export class ThresholdWatch implements Worker {
 
 	/** Returns whether only an event can change the state within {@link LOOKAHEAD_MS}. */
 	#update(id: string, watch: Watch, now: number): boolean {
-		const { arrivals, graceMs, isUpgraded, thresholds } = this.#context;
+		const { arrivals, graceMs, thresholds } = this.#context;
 		const { arrival, signal } = watch;
 		const shared = arrivals.get(id, watch.sensorId);
 		arrival.adopt(shared);
@@ -155,7 +152,7 @@ export class ThresholdWatch implements Worker {
 		if (arrival.isShareDue(threshold.noDataS, now)) this.#share(id, watch, now);
 
 		if (findings.crossing) raiseCrossing(thresholds, id, findings.crossing, now);
-		const silence = isUpgraded() ? arrival.silence(observation) : undefined;
+		const silence = arrival.silence(observation);
 		const facts = { ...this.#facts(observation, findings), silence };
 		const status = alarmStatus(threshold, facts, now);
 		const isBacklogAwaited = awaitsBacklog(thresholds.find(id)!, status, findings);
@@ -167,7 +164,7 @@ export class ThresholdWatch implements Worker {
 			thresholds.setState(id, { isArmed });
 		signal.recorded(thresholds.find(id)!, status, isBacklogAwaited);
 
-		const isShareWaiting = arrival.hasChanged && isUpgraded() && watch.sensorId !== "";
+		const isShareWaiting = arrival.hasChanged && watch.sensorId !== "";
 		if (!isOffline || isArmed || findings.isSettling || isShareWaiting) return false;
 		return isLasting(thresholds.find(id)!, facts, status, now);
 	}
@@ -235,8 +232,8 @@ export class ThresholdWatch implements Worker {
 	}
 
 	#share(id: string, { arrival, sensorId }: Watch, now: number): void {
-		const { arrivals, isUpgraded } = this.#context;
-		if (!isUpgraded() || sensorId === "") return;
+		const { arrivals } = this.#context;
+		if (sensorId === "") return;
 		arrivals.share({ threshold_id: id, sensor_id: sensorId, arrivals: arrival.share(now) });
 	}
 

@@ -94,6 +94,7 @@ import { attachedRecordingsMigration } from "./migrations/0245-attached-recordin
 import { typeAttributesMigration } from "./migrations/0246-type-attributes.ts";
 import { sampleViewMigration } from "./migrations/0260-sample-view.ts";
 import { erasureIndexesMigration } from "./migrations/0261-erasure-indexes.ts";
+import { upgradeGateOf14Migration } from "./migrations/0300-upgrade-gate.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -190,7 +191,7 @@ export const MIGRATIONS: Migrations = {
 	"0175-practice": { ...practiceMigration, isCompatible: true },
 	"0176-demo-room": { ...demoRoomMigration, isCompatible: true },
 	"0185-housekeeping": { ...housekeepingMigration, isCompatible: true },
-	"0200-upgrade-gate": { ...upgradeGateOf13Migration, isCompatible: true },
+	"0200-upgrade-gate": upgradeGateOf13Migration,
 	"0205-sample-edits": { ...sampleEditsMigration, isCompatible: true },
 	"0210-threshold-arrivals": { ...thresholdArrivalsMigration, isCompatible: true },
 	"0215-day-file-erasure": { ...dayFileErasureMigration, isCompatible: true },
@@ -203,4 +204,5 @@ export const MIGRATIONS: Migrations = {
 	"0246-type-attributes": { ...typeAttributesMigration, isCompatible: true },
 	"0260-sample-view": { ...sampleViewMigration, isCompatible: true },
 	"0261-erasure-indexes": { ...erasureIndexesMigration, isCompatible: true },
+	"0300-upgrade-gate": { ...upgradeGateOf14Migration, isCompatible: true },
 };

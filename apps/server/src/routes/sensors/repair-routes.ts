@@ -127,9 +127,7 @@ export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 			const isUndo = edit.undone_at !== null;
 			const { fromMs, toMs } = rangeOfEdit(edit, isUndo ? 0 : by_ms);
 			const undo = { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString(), by_ms: -by_ms };
-			// A node of version 1.2 would reject the field.
-			const namesEntry = !isUndo && edit.is_layered;
-			return { samples, undo: namesEntry ? { ...undo, edit_id: edit.id } : undo, edit: editView(edit) };
+			return { samples, undo: isUndo ? undo : { ...undo, edit_id: edit.id }, edit: editView(edit) };
 		},
 	);
 

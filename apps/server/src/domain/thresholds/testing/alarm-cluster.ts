@@ -64,7 +64,6 @@ export class AlarmCluster {
 	isSeen: (deviceMs: number) => boolean = () => true;
 	/** Number of times that a node has checked the access, which each evaluation does. */
 	accessChecks = 0;
-	isUpgraded = true;
 	#arrivalsRow: ArrivalsRow | undefined;
 	#barrier: Barrier | null = null;
 	readonly #sensorChanges = new ListenerSet<[sensorId: string]>();
@@ -195,7 +194,6 @@ export class AlarmCluster {
 		const watch = new ThresholdWatch({
 			clock,
 			arrivals,
-			isUpgraded: () => this.isUpgraded,
 			thresholds,
 			registry: { lookup } as Registry<SensorRecord>,
 			attention: live.attention,

@@ -61,7 +61,6 @@ const move = (store = (body: AsyncIterable<Uint8Array>) => blobs.store(body)) =>
 
 const removals = () =>
 	new Removals({
-		gate: { isOpen: true },
 		clock,
 		database: history.temporary,
 		log: silentLogger as never,

@@ -14,8 +14,6 @@ export interface EditTransaction {
 	/** Server time in ms. */
 	readonly now: number;
 	readonly obtain: FetchFile;
-	/** Whether the upgrade gate is open. Version 1.2 would merge the layers of `edit-layers.ts`. */
-	readonly hasLayers: boolean;
 }
 
 /** An entry in a sensor's list of edits. */
@@ -44,10 +42,7 @@ export async function nextLayer(client: pg.ClientBase): Promise<number> {
 }
 
 /** Appends an entry to the sensor's list, and drops the entries beyond {@link MAX_EDITS}. */
-export async function addEdit(
-	{ client, hasLayers, now, sensorId }: EditTransaction,
-	edit: NewEdit,
-): Promise<Edit> {
+export async function addEdit({ client, now, sensorId }: EditTransaction, edit: NewEdit): Promise<Edit> {
 	const row = {
 		id: edit.id,
 		sensor_id: sensorId,
@@ -59,7 +54,7 @@ export async function addEdit(
 		by_ms: edit.byMs,
 		factor: edit.factor,
 		value_offset: edit.offset,
-		is_layered: hasLayers,
+		is_layered: true,
 		corrects_clock: edit.correctsClock ?? false,
 		kept_as: edit.keptAs,
 		undo_until: edit.undoUntil === undefined ? null : new Date(edit.undoUntil),

@@ -50,7 +50,6 @@ beforeAll(async () => {
 		database,
 		obtain,
 		stored,
-		gate: { isOpen: true },
 		log: silentLogger as never,
 	});
 });

@@ -21,7 +21,6 @@ afterAll(() => history?.stop());
 
 const removals = () =>
 	new Removals({
-		gate: { isOpen: true },
 		clock,
 		database: history.temporary,
 		log: silentLogger as never,

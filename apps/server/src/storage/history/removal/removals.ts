@@ -5,7 +5,6 @@ import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
-import type { UpgradeGate } from "../../../infrastructure/database/upgrade-gate.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { applyErasureRules } from "../../erasure/erasure-rules.ts";
@@ -45,7 +44,6 @@ export interface RemovalsContext {
 	readonly database: DatabaseRef;
 	readonly clock: Clock;
 	readonly log: Logger;
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 	/** Resolves once all samples accepted so far are stored. */
 	readonly stored: () => Promise<void>;
 	/** Fetches the file of a day that was moved out of the database. See `DayMover`. */
@@ -133,14 +131,14 @@ export class Removals implements Worker {
 
 	/** Edits a sensor's history in one transaction, after its pending samples are stored. */
 	async edit<T>(sensorId: string, work: (transaction: EditTransaction) => Promise<T>): Promise<T> {
-		const { clock, database, gate, obtain = NO_FILES, stored, written } = this.#context;
+		const { clock, database, obtain = NO_FILES, stored, written } = this.#context;
 		// Fail fast if the database is down. `stored()` would wait for it to return.
 		await database.get().kysely.selectFrom("removals").select("id").limit(1).execute();
 		await stored();
 		const result = await inTransaction(database.get().pool, async (client) => {
 			// The edits of a sensor run one after the other, on whichever node.
 			await client.query("select pg_advisory_xact_lock(hashtextextended($1, 0))", [`edits of ${sensorId}`]);
-			return work({ client, obtain, sensorId, now: clock.now(), hasLayers: gate.isOpen });
+			return work({ client, obtain, sensorId, now: clock.now() });
 		});
 		written?.changed(sensorId);
 		return result;
@@ -170,7 +168,7 @@ export class Removals implements Worker {
 	/** Restores removed samples, all or none. @throws SensoctoError `removal_over` if a removal has expired. */
 	undo(sensorId: string, ...ids: readonly string[]): Promise<void> {
 		return this.edit(sensorId, async (transaction) => {
-			const { client, hasLayers, now } = transaction;
+			const { client, now } = transaction;
 			for (const id of ids) {
 				const { rowCount } = await client.query(
 					"select from removals where id = $1 and sensor_id = $2 and purge_at > $3 for update",
@@ -181,7 +179,7 @@ export class Removals implements Worker {
 					"select series_id, kept_as from removed_series where removal_id = $1 order by series_id",
 					[id],
 				);
-				const layer = hasLayers ? await nextLayer(client) : null;
+				const layer = await nextLayer(client);
 				for (const { kept_as: from, series_id: to } of rows)
 					await restoreSamples(transaction, { from, to }, layer);
 				await client.query("delete from removals where id = $1", [id]);

@@ -11,13 +11,13 @@ import { settled } from "./settle-chunks.ts";
  * Moves a hidden series back into its visible one. No edit can have taken its times, but a sample that has arrived
  * meanwhile can. That sample keeps its time, and the restored one gets the next free fraction of the millisecond.
  *
- * @param layer the layer for the restored samples, or null while the upgrade gate is closed. The samples in day files
- * keep their layers, because unpacking a long history would take too long.
+ * @param layer the layer for the restored samples. The samples in day files keep their layers, because unpacking a long
+ * history would take too long.
  */
 export async function restoreSamples(
 	{ client, obtain }: EditTransaction,
 	{ from, to }: { from: number; to: number },
-	layer: number | null,
+	layer: number,
 ): Promise<void> {
 	await listHours(client, from);
 	// A merged hour has no replaced samples, so it needs no work unless the visible series has that hour too.
@@ -36,11 +36,10 @@ export async function restoreSamples(
 		const placed = await settled(layered, visible);
 		if (placed !== layered) await range.replace(hidden, placed);
 	}
-	if (layer !== null)
-		await client.query("update sensor_attribute_chunks set seq = $2 where series_id = $1 and seq >= 0", [
-			from,
-			-layer,
-		]);
+	await client.query("update sensor_attribute_chunks set seq = $2 where series_id = $1 and seq >= 0", [
+		from,
+		-layer,
+	]);
 	await moveBack(client, { from, to }, obtain);
 }
 

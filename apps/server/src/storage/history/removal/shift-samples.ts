@@ -30,7 +30,7 @@ interface Move extends Shift {
  * @throws SensoctoError `conflict` if there is no sample, or if the new times are not free
  */
 export async function shiftSamples(transaction: EditTransaction, shift: Shift): Promise<Edit> {
-	const { client, hasLayers, now } = transaction;
+	const { client, now } = transaction;
 	const series = await seriesOfSensor(transaction);
 	const ranges = await openRanges(transaction, series, shift);
 	const startSeq = await nextLayer(client);
@@ -42,7 +42,7 @@ export async function shiftSamples(transaction: EditTransaction, shift: Shift): 
 		...source,
 		correctsClock,
 		upToLayer: UNEDITED,
-		addsLayers: hasLayers,
+		addsLayers: true,
 		startSeq,
 	});
 	const entry = { id: uuidV7(now), kind: "shift", attributeId: null } as const;
