@@ -2,7 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { PendingWrites, type PendingWritesOptions } from "./pending-writes.ts";
+import { MAX_FAILURES_IN_A_ROW, PendingWrites, type PendingWritesOptions } from "./pending-writes.ts";
 
 type Options = Partial<PendingWritesOptions<string, number>>;
 
@@ -85,6 +85,56 @@ describe("pending writes", () => {
 		]);
 		writes.delete("ann");
 		expect(writes.view()).toEqual({ name: "Scores", value: 0 });
+	});
+
+	it("stores the other keys of a batch if one always fails, and then retries that key alone", async () => {
+		const { clock, database, logged, rows, writes } = await setUp();
+		database.before = (keys) => keys.includes("0") && Promise.reject(new Error("invalid row"));
+		for (let n = 0; n < 200; n++) writes.mark(String(n), n);
+		await expect(writes.flush()).rejects.toThrow("invalid row");
+		expect([Object.keys(rows()).length, writes.keys()]).toEqual([199, ["0"]]);
+		database.calls = 0;
+		for (const key of ["ann", "bob"]) writes.mark(key, 1);
+		await clock.advance(500);
+		expect([database.calls, writes.view().warning, logged.length]).toEqual([2, "invalid row", 1]);
+	});
+
+	it("gives each key its turn, however many keys fail", async () => {
+		const { clock, database, rows, writes } = await setUp();
+		const invalid = new Set(Array.from({ length: 100 }, (_, n) => String(n)));
+		database.before = (keys) => keys.some((key) => invalid.has(key)) && Promise.reject(new Error("invalid"));
+		for (const key of invalid) writes.mark(key, 1);
+		await clock.advance(60_000);
+		writes.mark("ann", 1);
+		await writes.tryFlush();
+		expect(rows()).toEqual({ ann: 1 });
+		invalid.delete("50");
+		await clock.advance(60_000);
+		expect(rows()).toEqual({ ann: 1, 50: 1 });
+	});
+
+	it("stores the other batches if one always times out", async () => {
+		const { clock, database, rows, writes } = await setUp({ batchSize: 1 });
+		database.before = ([key]) => key === "ann" && outage();
+		writes.mark("ann", 1);
+		writes.mark("bob", 2);
+		await clock.advance(1_500);
+		expect(rows()).toEqual({ bob: 2 });
+	});
+
+	it.each([
+		[new SensoctoError("storage_unavailable"), 1],
+		[new Error("Connection terminated unexpectedly"), 1],
+		[new Error("cannot execute UPDATE in a read-only transaction"), MAX_FAILURES_IN_A_ROW],
+	])("does not try each key if all fail with %s", async (error, calls) => {
+		const { database, writes } = await setUp();
+		database.before = () => Promise.reject(error);
+		for (let n = 0; n < 1_000; n++) writes.mark(String(n), n);
+		await writes.tryFlush();
+		expect(database.calls).toBe(calls);
+		database.before = () => {};
+		await writes.flush();
+		expect(writes.size).toBe(0);
 	});
 
 	it("does not write a key that was deleted while an earlier batch was written", async () => {

@@ -1,14 +1,28 @@
-import { type Backoff, backoffMs, type DashboardMetric, SensoctoError } from "@sensocto/protocol";
+import { type Backoff, backoffMs, type DashboardMetric } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { coalesce } from "./coalesce.ts";
+import { isOutage } from "./database/is-outage.ts";
 import { getOrInsert } from "./get-or-insert.ts";
+import { messageOf } from "./message-of.ts";
 
 const DEFAULT_DELAY_MS = 1_000;
 const DEFAULT_BATCH_SIZE = 200;
 
 /** The maximum is short, because a crash after an outage loses the changes that are still pending. */
 const RETRY: Backoff = { firstMs: 500, maxMs: 2_000 };
+
+/**
+ * A flush ends after this many consecutive failed writes, because the cause is then unlikely to be one key. Finding one
+ * invalid key among 200 takes nine.
+ */
+export const MAX_FAILURES_IN_A_ROW = 16;
+
+interface Entry<Change> {
+	readonly change: Change;
+	/** Whether a write of only this change has failed, for another reason than an outage. */
+	hasFailedAlone: boolean;
+}
 
 /** The keys that a successful write has not stored. */
 export interface Unstored<Key> {
@@ -27,7 +41,7 @@ export interface PendingWritesOptions<Key, Change> {
 	readonly delayMs?: number;
 	/** Maximum number of keys per call of `write`. */
 	readonly batchSize?: number;
-	/** Stores a batch. It must be idempotent, because it is repeated after a failure. */
+	/** Stores a batch. It must be idempotent, because it is repeated after a failure, possibly in parts. */
 	write(batch: ReadonlyMap<Key, Change>): Promise<Unstored<Key> | undefined> | Promise<void>;
 }
 
@@ -40,16 +54,17 @@ export interface ReportsPendingWrites {
  * Stores changes that already apply in memory.
  *
  * 1. A key is pending until a write that started after its last change has succeeded.
- * 2. Writes never overlap. A failed batch is retried, and does not hold up the other batches.
- * 3. A failure is logged when it first occurs, and the dashboard shows it until a write succeeds.
- * 4. `stop` writes once more.
+ * 2. Writes never overlap. Different keys are stored in any order, and not atomically.
+ * 3. A failed batch is split, so that an invalid change delays no other. During an outage, a flush tries one batch.
+ * 4. A failure is logged when it first occurs, and the dashboard shows it until a write succeeds.
+ * 5. `stop` writes once more.
  *
  * Create it in an object that outlives the worker that starts it, so that a crash of that worker loses nothing.
  */
 export class PendingWrites<Key, Change = void> implements Worker, ReportsPendingWrites {
 	readonly #options: PendingWritesOptions<Key, Change>;
 	/** Each `mark` creates a new entry, so that a write can detect a later change. */
-	readonly #entries = new Map<Key, { readonly change: Change }>();
+	readonly #entries = new Map<Key, Entry<Change>>();
 	readonly #waiters = new Map<Key, PromiseWithResolvers<boolean>>();
 	#scope: Scope | undefined;
 	#cancelTimer: Release | undefined;
@@ -90,7 +105,7 @@ export class PendingWrites<Key, Change = void> implements Worker, ReportsPending
 
 	/** Schedules a write. The change replaces the key's pending one. */
 	mark(key: Key, change: Change): void {
-		this.#entries.set(key, { change });
+		this.#entries.set(key, { change, hasFailedAlone: false });
 		if (this.#options.delayMs === 0) void this.tryFlush();
 		else this.#schedule();
 	}
@@ -144,25 +159,56 @@ export class PendingWrites<Key, Change = void> implements Worker, ReportsPending
 
 	/** Returns the errors of the batches that failed. */
 	async #writeAll(): Promise<unknown[]> {
-		const { batchSize = DEFAULT_BATCH_SIZE } = this.#options;
-		const keys = this.keys();
+		const batches = this.#batches();
 		const errors: unknown[] = [];
-		for (let start = 0; start < keys.length; start += batchSize) {
+		let failuresInARow = 0;
+		while (batches.length > 0 && failuresInARow < MAX_FAILURES_IN_A_ROW) {
+			const entries = this.#pendingOf(batches.shift() ?? []);
+			if (entries.size === 0) continue;
 			try {
-				await this.#writeBatch(keys.slice(start, start + batchSize));
+				await this.#writeBatch(entries);
+				failuresInARow = 0;
 			} catch (error) {
 				errors.push(error);
+				failuresInARow += 1;
+				const keys = [...entries.keys()];
+				this.#moveToEnd(keys);
 				if (isOutage(error)) break;
+				if (keys.length > 1) batches.unshift(...inBatches(keys, Math.ceil(keys.length / 2)));
+				else for (const entry of entries.values()) entry.hasFailedAlone = true;
 			}
 		}
 		return errors;
 	}
 
-	async #writeBatch(keys: readonly Key[]): Promise<void> {
-		const pending = keys.filter((key) => this.has(key));
-		if (pending.length === 0) return;
-		const entries = new Map(pending.map((key) => [key, this.#entries.get(key)!]));
-		const batch = new Map(pending.map((key) => [key, entries.get(key)!.change]));
+	/** Each change that has failed alone gets its own batch, after all others. */
+	#batches(): Key[][] {
+		const { batchSize = DEFAULT_BATCH_SIZE } = this.#options;
+		const failed: Key[] = [];
+		const others: Key[] = [];
+		for (const [key, { hasFailedAlone }] of this.#entries) (hasFailedAlone ? failed : others).push(key);
+		return [...inBatches(others, batchSize), ...inBatches(failed, 1)];
+	}
+
+	#pendingOf(keys: readonly Key[]): Map<Key, Entry<Change>> {
+		const pending = new Map<Key, Entry<Change>>();
+		for (const key of keys) {
+			const entry = this.#entries.get(key);
+			if (entry !== undefined) pending.set(key, entry);
+		}
+		return pending;
+	}
+
+	/** Lets the next flush start with other keys. */
+	#moveToEnd(keys: readonly Key[]): void {
+		for (const [key, entry] of this.#pendingOf(keys)) {
+			this.#entries.delete(key);
+			this.#entries.set(key, entry);
+		}
+	}
+
+	async #writeBatch(entries: ReadonlyMap<Key, Entry<Change>>): Promise<void> {
+		const batch = new Map(Array.from(entries, ([key, { change }]) => [key, change]));
 		const { postponed = [], rejected = [] } = (await this.#options.write(batch)) ?? {};
 		for (const [key, entry] of entries) {
 			if (this.#entries.get(key) !== entry || postponed.includes(key)) continue;
@@ -184,16 +230,16 @@ export class PendingWrites<Key, Change = void> implements Worker, ReportsPending
 			if (before !== undefined) log.info({ writes: name }, "stored the pending changes");
 			return;
 		}
-		const [error] = errors;
-		const message = error instanceof Error ? error.message : String(error);
+		const error = errors.find((each) => messageOf(each) === before?.message) ?? errors[0];
+		const message = messageOf(error);
 		this.#failure = { message, retries: before === undefined ? 0 : before.retries + 1 };
 		if (message === before?.message) return;
 		log.warn({ err: error, writes: name, pending: this.size }, "failed to store changes; retrying");
 	}
 }
 
-/** Whether the other batches would fail too. */
-function isOutage(error: unknown): boolean {
-	if (!(error instanceof SensoctoError)) return false;
-	return error.code === "storage_unavailable" || error.code === "storage_busy";
+function inBatches<Key>(keys: readonly Key[], size: number): Key[][] {
+	const batches: Key[][] = [];
+	for (let start = 0; start < keys.length; start += size) batches.push(keys.slice(start, start + size));
+	return batches;
 }

@@ -2,7 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { MAX_FAILED_STEPS, Retries } from "./retries.ts";
+import { MAX_FAILED_STEPS, MAX_RUNNING_RETRIES, Retries } from "./retries.ts";
 
 async function setUp() {
 	const clock = new FakeClock();
@@ -21,7 +21,7 @@ it("repeats a failed step until it succeeds, logs it once, and shows its error m
 	const step = vi.fn().mockRejectedValue(new Error("timeout"));
 	await retries.run("load", step);
 	await clock.advance(10_000);
-	expect(retries.view()).toEqual({ name: "Steps to retry", value: 1, warning: "timeout" });
+	expect(retries.view()).toEqual({ name: "Steps to retry", value: 1, warning: "load: timeout" });
 	step.mockReset().mockResolvedValue(undefined);
 	await clock.advance(60_000);
 	expect([step.mock.calls.length, retries.view()]).toEqual([1, { name: "Steps to retry", value: 0 }]);
@@ -46,6 +46,88 @@ it("gives up on a step that is refused", async () => {
 	await retries.run("rename", step);
 	await clock.advance(60_000);
 	expect([step.mock.calls.length, warnings().at(-1)]).toEqual([2, "a background step was refused"]);
+});
+
+/** Returns a step that fails once, and then waits for `end`. */
+const hanging = (end = new Promise(() => {})) =>
+	vi.fn().mockRejectedValueOnce(new Error("timeout")).mockReturnValue(end);
+
+it("repeats the other steps while one hangs, and never overlaps that one", async () => {
+	const { clock, retries } = await setUp();
+	const end = Promise.withResolvers();
+	const [hung, later] = [hanging(end.promise), vi.fn()];
+	const other = vi
+		.fn()
+		.mockRejectedValueOnce(new Error("timeout"))
+		.mockRejectedValueOnce(new Error("timeout"));
+	await retries.run("hung", hung);
+	await retries.run("other", other);
+	await clock.advance(10_000);
+	await retries.run("hung", later);
+	await clock.advance(10_000);
+	expect([hung, other, later].map(({ mock }) => mock.calls.length)).toEqual([2, 3, 0]);
+	expect(retries.view()).toMatchObject({ value: 1, warning: "hung: timeout" });
+	end.resolve(undefined);
+	await clock.advance(10_000);
+	expect([later.mock.calls.length, retries.view().value]).toEqual([1, 0]);
+});
+
+it("limits the number of retries that run at once", async () => {
+	const { clock, retries } = await setUp();
+	const end = Promise.withResolvers();
+	const steps = Array.from({ length: 20 }, () => hanging(end.promise));
+	for (const [index, step] of steps.entries()) await retries.run(`step ${index}`, step);
+	await clock.advance(60_000);
+	expect(steps.filter(({ mock }) => mock.calls.length === 2)).toEqual(steps.slice(0, MAX_RUNNING_RETRIES));
+	end.resolve(undefined);
+	await clock.advance(1_000);
+	expect(retries.view().value).toBe(0);
+});
+
+it("tries one step at a time during an outage, and all of them afterwards", async () => {
+	const { clock, retries } = await setUp();
+	const step = vi.fn().mockRejectedValue(new SensoctoError("storage_unavailable"));
+	for (let n = 0; n < 100; n++) await retries.run(`step ${n}`, step);
+	step.mockClear();
+	await clock.advance(5_000);
+	expect(step).toHaveBeenCalledTimes(10);
+	step.mockResolvedValue(undefined);
+	await clock.advance(2_000);
+	expect(retries.view().value).toBe(0);
+});
+
+it("repeats the other steps if one always reports an outage", async () => {
+	const { clock, retries } = await setUp();
+	await retries.run("first", () => Promise.reject(new SensoctoError("storage_unavailable")));
+	await retries.run("second", vi.fn().mockRejectedValueOnce(new Error("timeout")));
+	await clock.advance(1_000);
+	expect(retries.view().value).toBe(1);
+});
+
+it("follows a step's own backoff, also if the step is requested again", async () => {
+	const { clock, retries } = await setUp();
+	const step = vi.fn().mockRejectedValue(new Error("timeout"));
+	const attempts: number[] = [];
+	for (let seconds = 0; seconds < 60; seconds += 10) {
+		await retries.run("copy", step, { backoff: { firstMs: 10_000, maxMs: 20_000 } });
+		await clock.advance(10_000);
+		attempts.push(step.mock.calls.length);
+	}
+	expect(attempts).toEqual([2, 2, 3, 3, 4, 4]);
+});
+
+it("drops the steps of a worker that has stopped, and runs those of its successor immediately", async () => {
+	const { clock, retries, warnings } = await setUp();
+	const worker = new AbortController();
+	const [step, next] = [vi.fn().mockRejectedValue(new Error("timeout")), vi.fn()];
+	for (const name of ["load", "save"]) await retries.run(name, step, worker);
+	const interrupted = retries.run("read", step, worker);
+	worker.abort();
+	await interrupted;
+	await retries.run("load", next);
+	expect(next).toHaveBeenCalledOnce();
+	await clock.advance(60_000);
+	expect([step.mock.calls.length, warnings().length, retries.view().value]).toEqual([3, 2, 0]);
 });
 
 it("limits the number of steps that wait", async () => {

@@ -62,7 +62,7 @@ it("shows and retries a failure to stop the pacer", async () => {
 	effects.ended.mockRejectedValue(new Error("timeout"));
 	load([]);
 	await clock.advance(5_000);
-	expect(retries.view()).toMatchObject({ value: 1, warning: "timeout" });
+	expect(retries.view()).toMatchObject({ value: 1, warning: expect.stringContaining("timeout") });
 	effects.ended.mockReset();
 	await clock.advance(5_000);
 	expect(effects.ended).toHaveBeenCalledOnce();
