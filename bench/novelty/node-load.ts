@@ -10,6 +10,7 @@ import { Registry } from "../../apps/server/src/domain/sensor-index/registry.ts"
 import { StreamFeatures } from "../../apps/server/src/domain/sensors/features/stream-features.ts";
 import type { Sensor } from "../../apps/server/src/domain/sensors/live/sensor.ts";
 import { SensorRecord } from "../../apps/server/src/domain/sensors/live/sensor-record.ts";
+import { Retries } from "../../apps/server/src/infrastructure/retries.ts";
 import { attributeType } from "../../packages/protocol/src/index.ts";
 import { Ref, Supervisor } from "../../packages/supervision/src/index.ts";
 import { FakeClock, SeededRng } from "../../packages/testkit/src/index.ts";
@@ -54,6 +55,7 @@ export async function nodeLoad(sensors: number): Promise<NodeLoad> {
 		wires: new Wires(),
 		decisions: new DecisionLog(),
 		modes: new ModuleModes(),
+		retries: new Retries(console),
 		states: new MemoryStates(),
 	};
 	const registry = new Registry<SensorRecord>();

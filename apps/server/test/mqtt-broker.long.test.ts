@@ -1,3 +1,4 @@
+import type { DashboardOverview } from "@sensocto/protocol";
 import { findProgram, freePort, type LaunchedService, launchMosquitto, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { metric } from "./harness/cluster-rig.ts";
@@ -75,6 +76,10 @@ describe.skipIf(findProgram("mosquitto") === undefined)("a server with an existi
 		await Promise.all([other.close(), broker.stop()]);
 		await expect.poll(async () => (await server.sensor("plug"))?.status, WITHIN).not.toBe("online");
 		expect(await metric(server, "sensocto_mqtt_broker_connected")).toBe(0);
+		const { features } = (await server.request("/api/admin/overview")).body as DashboardOverview;
+		expect(features.find(({ title }) => title === "MQTT broker")?.figures).toEqual([
+			{ name: "Connections", value: 0, warning: expect.any(String) },
+		]);
 		await post("belt", "heartrate=85");
 		await startBroker("second");
 		await post("belt", "heartrate=86");

@@ -1,4 +1,5 @@
 import type { Clock } from "@sensocto/supervision";
+import type { Retries } from "../infrastructure/retries.ts";
 import type { BioStates } from "../storage/bio/bio-state-store.ts";
 import type { BioModule, DecisionLog } from "./decision-log.ts";
 import type { ModuleModes } from "./module-modes.ts";
@@ -11,6 +12,7 @@ export interface BioContext {
 	readonly decisions: DecisionLog;
 	readonly modes: ModuleModes;
 	readonly states: BioStates;
+	readonly retries: Pick<Retries, "run">;
 }
 
 /** Logs a decision. `subject` is the ID of the sensor that it concerns, if any. */

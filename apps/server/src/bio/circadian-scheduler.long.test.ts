@@ -91,9 +91,7 @@ describe("CircadianScheduler", () => {
 		await start();
 		await until(10);
 		expect(days.every(({ quiet, setPointShift }) => quiet && setPointShift === 0)).toBe(true);
-		expect(rig.decisions.last(NAME).map(({ reason }) => reason)).toContainEqual(
-			expect.stringContaining("the database is away"),
-		);
+		expect(rig.retries.view().warning).toContain("the database is away");
 		await rig.stop();
 		rig.states.failure = undefined;
 		learn(typicalDemand, 1);

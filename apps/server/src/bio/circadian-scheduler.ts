@@ -39,7 +39,7 @@ export class CircadianScheduler implements Worker {
 	#published: Outlook | undefined;
 
 	constructor(context: BioContext, { timeZone }: CircadianSchedulerOptions) {
-		const { clock, states } = context;
+		const { clock, retries, states } = context;
 		const week = new LocalWeek(timeZone);
 		const models = { demand: new DemandModel(week), budget: new DemandModel(week) };
 		this.#context = context;
@@ -47,6 +47,7 @@ export class CircadianScheduler implements Worker {
 		this.#models = models;
 		this.#states = new LearnedStates({
 			states,
+			retries,
 			module: NAME,
 			collect: () => [
 				["demand", models.demand.snapshot()],

@@ -32,9 +32,7 @@ describe("HomeostaticTuner", () => {
 		await start();
 		await live(3, { loopDelayP99Ms: 80 });
 		expect(setPoint()).toBe(0.72);
-		expect(rig.decisions.last("HomeostaticTuner").map(({ reason }) => reason)).toContainEqual(
-			expect.stringContaining("the database is away"),
-		);
+		expect(rig.retries.view().warning).toContain("the database is away");
 		expect(rig.crashes).toEqual([]);
 	});
 

@@ -41,6 +41,7 @@ export class HomeostaticTuner implements Worker {
 		this.#record = decisionRecorder(context, NAME);
 		this.#learned = new LearnedStates({
 			states: context.states,
+			retries: context.retries,
 			module: NAME,
 			collect: () => [[STATE, JSON.stringify({ pressure: this.#state.pressure })]],
 			restore: (_subject, state) => this.#restore(state),

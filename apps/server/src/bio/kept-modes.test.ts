@@ -16,7 +16,13 @@ afterEach(() => rig.stop());
 
 const start = (): Promise<void> =>
 	rig.start(
-		() => new KeptModes({ modes: rig.modes, states: rig.states, problem: (reason) => problems.push(reason) }),
+		() =>
+			new KeptModes({
+				modes: rig.modes,
+				retries: rig.retries,
+				states: rig.states,
+				problem: (reason) => problems.push(reason),
+			}),
 	);
 const savedModes = () =>
 	Object.fromEntries([...(rig.states.stored.get(NAME) ?? [])].filter(([, mode]) => mode !== ""));

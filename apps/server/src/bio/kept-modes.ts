@@ -8,8 +8,8 @@ import { MODULE_MODES, type ModuleMode } from "./module-modes.ts";
 const NAME = "ModuleModes";
 
 /** Dependencies of {@link KeptModes}. */
-export interface KeptModesContext extends Pick<BioContext, "modes" | "states"> {
-	/** Called with a description when loading or saving fails. */
+export interface KeptModesContext extends Pick<BioContext, "modes" | "retries" | "states"> {
+	/** Called with a description when a mode cannot be read or saved. */
 	readonly problem: (reason: string) => void;
 }
 
@@ -26,10 +26,11 @@ export class KeptModes implements Worker {
 	readonly #learned: LearnedStates;
 	readonly #switched = new Set<BioModule>();
 
-	constructor({ modes, problem, states }: KeptModesContext) {
+	constructor({ modes, problem, retries, states }: KeptModesContext) {
 		this.#modes = modes;
 		this.#learned = new LearnedStates({
 			states,
+			retries,
 			problem,
 			module: NAME,
 			collect: () => BIO_MODULES.map((module) => [module, storedMode(modes.of(module))]),
@@ -60,7 +61,7 @@ export class KeptModes implements Worker {
 
 /** Applies the modes that any node has stored. */
 export async function reloadModes(
-	{ modes, states }: Pick<BioContext, "modes" | "states">,
+	{ modes, states }: Pick<BioContext, "modes" | "retries" | "states">,
 	changed: readonly string[],
 ): Promise<void> {
 	if (!changed.includes(NAME)) return;

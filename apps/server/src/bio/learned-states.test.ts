@@ -22,6 +22,7 @@ afterEach(() => rig.stop());
 async function start(): Promise<void> {
 	const states = new LearnedStates({
 		states: rig.states,
+		retries: rig.retries,
 		module: "Learner",
 		collect: () => learned,
 		restore: (subject, state) => {
@@ -48,7 +49,7 @@ describe("LearnedStates", () => {
 		rig.states.failure = new Error("the database is away");
 		await start();
 		await rig.clock.advance(2 * HOUR_MS);
-		expect(problems[0]).toBe("Failed to load the learned state (will retry): the database is away");
+		expect(rig.retries.view().warning).toBe("load the learned state of Learner: the database is away");
 		rig.states.failure = undefined;
 		expect(stored()).toEqual([["a", "old"]]);
 		await rig.clock.advance(60_000);

@@ -1,25 +1,24 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
+import type { Retries } from "../infrastructure/retries.ts";
 import type { BioStates } from "../storage/bio/bio-state-store.ts";
 
 /** Interval between saves, in ms. An abrupt exit loses at most this much learning. */
 const SAVE_MS = HOUR_MS;
-
-/** Delay before a failed load is retried, in ms. */
-const RETRY_MS = 60_000;
 
 /** Number of states written per batch. Other work can run between batches. */
 const BATCH_SIZE = 100;
 
 export interface LearnedStatesOptions {
 	readonly states: BioStates;
+	readonly retries: Pick<Retries, "run">;
 	/** Name of the module that owns the states. */
 	readonly module: string;
 	/** Returns the current states by subject. An empty state deletes the stored one. */
 	readonly collect: () => Iterable<[subject: string, state: string]>;
 	/** Restores one state. If it throws, the state is reported as unreadable and skipped. */
 	readonly restore: (subject: string, state: string) => void;
-	/** Called with a description when loading or saving fails. */
+	/** Called with a description when a state cannot be read or saved. */
 	readonly problem: (reason: string) => void;
 }
 
@@ -43,11 +42,10 @@ export class LearnedStates {
 	/** Loads the states, retrying until it succeeds, and schedules the hourly save. */
 	start(scope: Scope): void {
 		this.#scope = scope;
-		const load = async (): Promise<void> => {
-			await this.#load(scope);
-			if (!this.#loaded) scope.after(RETRY_MS, load);
-		};
-		scope.run(load());
+		const { module, retries } = this.#options;
+		void retries.run(`load the learned state of ${module}`, () => this.#load(scope), {
+			signal: scope.signal,
+		});
 		scope.every(SAVE_MS, () => this.save());
 	}
 
@@ -86,13 +84,7 @@ export class LearnedStates {
 
 	async #load(scope: Scope): Promise<void> {
 		const { module, problem, restore, states } = this.#options;
-		let stored: Map<string, string>;
-		try {
-			stored = await states.load(module);
-		} catch (error) {
-			problem(`Failed to load the learned state (will retry): ${(error as Error).message}`);
-			return;
-		}
+		const stored = await states.load(module);
 		if (scope.signal.aborted) return;
 		for (const [subject, state] of stored) {
 			if (state === "") continue;

@@ -55,6 +55,7 @@ export class NoveltyDetector implements Worker {
 		this.#bank = bank;
 		this.#learned = new LearnedStates({
 			states: context.states,
+			retries: context.retries,
 			module: MODULE,
 			collect: () => bank.snapshots(),
 			restore: (sensorId, state) => bank.remember(sensorId, state),

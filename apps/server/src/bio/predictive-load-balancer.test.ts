@@ -132,7 +132,7 @@ describe("PredictiveLoadBalancer", () => {
 		interest("a", "medium");
 		await rig.clock.advance(MINUTE_MS);
 		expect(balancer.status.sensors).toBe(1);
-		expect(decisions("learned state")[0]!.reason).toContain("the database is away");
+		expect(rig.retries.view().warning).toContain("the database is away");
 	});
 
 	it("makes no forecasts without a skill score, even for a regular pattern", async () => {

@@ -247,12 +247,13 @@ export class PredictiveLoadBalancer implements Worker {
 	}
 
 	#learnedStates(): LearnedStates[] {
-		const { clock, states } = this.#context;
+		const { clock, retries, states } = this.#context;
 		const problem = (reason: string): void => this.#record("learned state", 0, reason);
 		const [sensors, skill, coAccess] = [this.#sensors, this.#skill, this.#coAccess];
 		return [
 			new LearnedStates({
 				states,
+				retries,
 				module: NAME,
 				problem,
 				*collect() {
@@ -268,6 +269,7 @@ export class PredictiveLoadBalancer implements Worker {
 			}),
 			new LearnedStates({
 				states,
+				retries,
 				module: CO_ACCESS_STATES,
 				problem,
 				collect: () => coAccess.snapshot(clock.now()),

@@ -67,6 +67,7 @@ export class ResourceArbiter implements Worker {
 		this.#options = options;
 		this.#learned = new LearnedStates({
 			states: context.states,
+			retries: context.retries,
 			module: NAME,
 			collect: () => [[STATE, JSON.stringify({ capacity: Math.round(this.#controller.budget.capacity) })]],
 			restore: (_subject, state) => this.#restore(state),

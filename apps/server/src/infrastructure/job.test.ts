@@ -36,6 +36,17 @@ describe("a job", () => {
 		});
 	});
 
+	it("completes work that has failed outside a run, without postponing that for further failures", async () => {
+		const { clock, job, log, scope } = await setUp();
+		job.start(scope, async () => 2);
+		job.fail(new Error("disk full"));
+		await clock.advance(MINUTE_MS - 1);
+		job.fail(new Error("disk full"));
+		expect([job.error, log.warn.mock.calls.length]).toEqual(["disk full", 1]);
+		await clock.advance(1);
+		expect(job.view().last).toMatchObject({ done: 2, error: null });
+	});
+
 	it("reports a failure, retries with growing delays, and then returns to its schedule", async () => {
 		const { clock, job, log, scope } = await setUp();
 		const minutes: number[] = [];

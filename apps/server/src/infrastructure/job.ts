@@ -134,6 +134,13 @@ export class Job {
 		}
 	}
 
+	/** Records that a part of the job's work has failed outside a run, so that a retry completes it. */
+	fail(error: Error): void {
+		this.#report(error);
+		this.#last = { at: this.#options.clock.now(), took_ms: 0, done: null, error: error.message };
+		if (this.#retry === undefined) this.#planRetry();
+	}
+
 	/** Returns the job's status for the dashboard. */
 	view(): DashboardJob {
 		return {

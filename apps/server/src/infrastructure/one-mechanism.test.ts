@@ -31,6 +31,44 @@ const RULES = [
 		except: ["infrastructure/outbound/delivery-queue.ts"],
 	},
 	{
+		instead: "retry loop (Retries, PendingWrites or Job)",
+		pattern: /\bbackoffMs\(|\bRETRY(_MS)?\b|(after|setTimeout)\([^;]*[rR]etry/,
+		// Commands and the launcher of the embedded database also run without a server.
+		ignore: /^cli\/|^infrastructure\/database\/embedded\//,
+		except: [
+			"infrastructure/job.ts",
+			"infrastructure/pending-writes.ts",
+			"infrastructure/retries.ts",
+			// Queues on disk.
+			"infrastructure/outbound/delivery-queue.ts",
+			"storage/history/write/repo-replicator.ts",
+			// These keep a connection or a process alive, so no attempt is the last.
+			"domain/calls/janus/janus-process.ts",
+			"infrastructure/circuit-breaker.ts",
+			"storage/iroh/iroh-connection-manager.ts",
+			"web/mqtt/broker/broker-client.ts",
+			// A caller waits for the result.
+			"infrastructure/cluster/cluster-owners.ts",
+			"infrastructure/database/migrate.ts",
+			"storage/blobs/shared/s3-client.ts",
+			// It gives up after four retries, because a sign-in link expires.
+			"infrastructure/mail/mailer.ts",
+			// A quiet period, and no retry.
+			"bio/novelty/habituation.ts",
+		],
+	},
+	{
+		instead: "announcement of a retry (Retries, PendingWrites or Job)",
+		pattern: /["`][^"`\n]*([;(] ?retrying|will (retry|be retried|try again)|(tries|trying) again)/i,
+		ignore: /^cli\//,
+		except: [
+			"infrastructure/pending-writes.ts",
+			// Connections, whose state the dashboard shows.
+			"storage/iroh/iroh-stats.ts",
+			"web/mqtt/broker/broker-client.ts",
+		],
+	},
+	{
 		instead: "Threads",
 		pattern: /from "(node:)?worker_threads"/,
 		except: ["infrastructure/thread-pool.ts", "infrastructure/threads.ts"],
@@ -42,7 +80,7 @@ const sources = globSync("**/*.ts", { cwd: SOURCE })
 	.filter((file) => !/\.test\.ts$|\/testing\//.test(file))
 	.map((file) => ({ file, code: readFileSync(path.join(SOURCE, file), "utf8") }));
 
-it.each(RULES)("has no second $instead", ({ except, pattern }) => {
-	const matching = sources.filter(({ code }) => pattern.test(code));
+it.each(RULES)("has no second $instead", ({ except, ignore, pattern }) => {
+	const matching = sources.filter(({ code, file }) => pattern.test(code) && !ignore?.test(file));
 	expect(matching.map(({ file }) => file).sort()).toEqual(except.toSorted());
 });

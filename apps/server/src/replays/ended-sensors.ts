@@ -1,13 +1,13 @@
-import type { Logger } from "pino";
 import type { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
+import type { Retries } from "../infrastructure/retries.ts";
 import { SerialQueue } from "../infrastructure/serial-queue.ts";
 import { PLAYER } from "./open-replay.ts";
 
 /** Dependencies of {@link EndedSensors}. */
 export interface EndedSensorsContext {
-	readonly log: Logger;
+	readonly retries: Pick<Retries, "run">;
 	/** In a cluster, whether this node must clean up after an offline sensor. */
 	readonly isAbandoned?: ((sensorId: string) => boolean) | undefined;
 	readonly registry: Registry<SensorRecord>;
@@ -37,22 +37,19 @@ export class EndedSensors {
 		this.#ids.add(id);
 	}
 
-	/** Removes the queued sensors. After a database failure, the rest stay queued for the next call. */
+	/** Removes the queued sensors. Resolves after the first attempt for each. */
 	remove(): Promise<void> {
 		return this.#removals.run(() => this.#removeQueued());
 	}
 
 	async #removeQueued(): Promise<void> {
-		const { log, registry, removals } = this.#context;
+		const { registry, removals, retries } = this.#context;
 		for (const id of this.#ids) {
-			const record = registry.lookup(id);
-			try {
+			this.#ids.delete(id);
+			await retries.run(`remove replayed sensor ${id}`, async () => {
+				const record = registry.lookup(id);
 				if (record !== undefined) await removals.removeSensor(record, null);
-				this.#ids.delete(id);
-			} catch (error) {
-				log.warn({ err: error, sensor: id }, "failed to remove a replayed sensor; will retry");
-				return;
-			}
+			});
 		}
 	}
 }

@@ -1,6 +1,8 @@
 import { DAY_MS, SensoctoError } from "@sensocto/protocol";
+import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { Retries } from "../infrastructure/retries.ts";
 import { PUBLIC } from "../policy/resources.ts";
 import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
 import { Originals, type OriginalsContext } from "./originals.ts";
@@ -11,9 +13,14 @@ it("resumes reading when the database is back, and stops once the replay has end
 	const clock = new FakeClock();
 	const answers = [new SensoctoError("storage_unavailable"), { ranges: () => [] }];
 	let lookups = 0;
+	const retries = new Retries({ warn: () => {} });
+	const root = new Supervisor("root", { strategy: "one_for_one", clock }, [
+		{ id: "Retries", create: () => retries },
+	]);
+	await root.start();
+	onTestFinished(() => root.stop());
 	const originals = new Originals({
-		clock,
-		log: { warn: () => {} } as unknown as OriginalsContext["log"],
+		retries,
 		reader: {
 			runQueued: async () => {
 				const answer = answers[lookups++ % 2];
@@ -29,8 +36,8 @@ it("resumes reading when the database is back, and stops once the replay has end
 	const reading = new AbortController();
 	const next = () => originals.read(SIGNAL, [{ from: 0, to: DAY_MS }], reading.signal).next();
 	const first = next();
-	await clock.advance(4_999);
-	expect(lookups).toBe(1);
+	await clock.advance(499);
+	expect([lookups, retries.view().value]).toEqual([1, 1]);
 	await clock.advance(1);
 	expect([(await first).done, lookups]).toEqual([true, 2]);
 

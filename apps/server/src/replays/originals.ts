@@ -1,6 +1,4 @@
 import { SensoctoError } from "@sensocto/protocol";
-import type { Clock } from "@sensocto/supervision";
-import type { Logger } from "pino";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
 import type { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorIdResolver } from "../domain/sensor-index/sensor-id-resolver.ts";
@@ -8,6 +6,8 @@ import { hasDerivation } from "../domain/sensors/derived/derive.ts";
 import { LIVE_ECG_HZ } from "../domain/sensors/derived/derived-heart.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
+import { orAborted } from "../infrastructure/or-aborted.ts";
+import type { Retries } from "../infrastructure/retries.ts";
 import { clipRanges, type ReadableRange } from "../policy/grants.ts";
 import type { Identity } from "../policy/identity.ts";
 import { readableRanges } from "../policy/may.ts";
@@ -24,9 +24,6 @@ import {
 
 /** Approximate number of samples per read: more than a minute of ECG. */
 const PAGE_SAMPLES = 20_000;
-
-/** Delay before a failed read is retried, in ms. */
-const RETRY_MS = 5_000;
 
 /** A sensor whose stored samples can be replayed. */
 export interface Original {
@@ -46,8 +43,7 @@ export interface Original {
 
 /** Dependencies of {@link Originals}. */
 export interface OriginalsContext {
-	readonly clock: Clock;
-	readonly log: Logger;
+	readonly retries: Pick<Retries, "run">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly idResolver: Pick<SensorIdResolver, "resolveVisible">;
 	readonly reader: HistoryReader;
@@ -58,6 +54,8 @@ export interface OriginalsContext {
 /** Finds and reads the stored sensors to replay. */
 export class Originals {
 	readonly #context: OriginalsContext;
+	/** Numbers the reads, because several replays can read one signal. */
+	#reads = 0;
 
 	constructor(context: OriginalsContext) {
 		this.#context = context;
@@ -126,19 +124,28 @@ export class Originals {
 		{ from, to }: TimeRange,
 		stop: AbortSignal,
 	): AsyncGenerator<StoredPage> {
-		const { clock, log, reader } = this.#context;
+		const { reader, retries } = this.#context;
+		const name = `read sensor ${signal.sensor_id} for a replay (read ${++this.#reads})`;
 		let next = from;
-		while (!stop.aborted)
+		let pages = readSignal(reader, signal, { from, to }, PAGE_SAMPLES);
+		const readPage = async (): Promise<IteratorResult<StoredPage>> => {
 			try {
-				for await (const page of readSignal(reader, signal, { from: next, to }, PAGE_SAMPLES)) {
-					next = Math.floor(page.times.at(-1)!) + 1;
-					yield page;
-				}
-				return;
+				return await pages.next();
 			} catch (error) {
-				log.warn({ err: error, sensor: signal.sensor_id }, "failed to read history for a replay; will retry");
-				await new Promise<void>((done) => clock.setTimeout(done, RETRY_MS));
+				// A generator that has thrown cannot continue.
+				pages = readSignal(reader, signal, { from: next, to }, PAGE_SAMPLES);
+				throw error;
 			}
+		};
+		while (!stop.aborted) {
+			const read = Promise.withResolvers<IteratorResult<StoredPage>>();
+			void retries.run(name, () => readPage().then(read.resolve), { signal: stop });
+			// Only the end of the replay rejects.
+			const result = await orAborted(read.promise, stop).catch(() => undefined);
+			if (result === undefined || result.done) return;
+			next = Math.floor(result.value.times.at(-1)!) + 1;
+			yield result.value;
+		}
 	}
 
 	/** Returns an attribute's user-defined name, or else the name from its device. */

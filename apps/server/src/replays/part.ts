@@ -12,7 +12,7 @@ type Dependencies = Pick<
 
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(
-	{ clock, log, parts }: Base,
+	{ clock, log, parts, retries }: Base,
 	{
 		cluster,
 		mirrors,
@@ -31,13 +31,13 @@ export function replaysPart(
 		ownership,
 		registry,
 		removals,
+		retries,
 		join: devices.joinSensor,
 		newId: () => uuidV7(clock.now()),
 		stamp: (id: string) => cluster.peers.stamp(id),
 		onSensor: sensors.onChange,
 		originals: new Originals({
-			clock,
-			log,
+			retries,
 			ownership,
 			registry,
 			removals,

@@ -3,6 +3,7 @@ import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { Registry } from "../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
+import { Retries } from "../infrastructure/retries.ts";
 import { worker } from "../part.ts";
 import type { Identity } from "../policy/identity.ts";
 import { personOf } from "../policy/identity.ts";
@@ -119,6 +120,7 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 				return undefined as never;
 			},
 		},
+		retries: new Retries({ warn: () => {} }),
 		rooms: { find: () => undefined },
 		onSensor: (listener) => {
 			listeners.add(listener);

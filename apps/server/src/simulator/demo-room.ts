@@ -1,4 +1,4 @@
-import { DEMO_ROOM_ID } from "@sensocto/protocol";
+import { type Backoff, DEMO_ROOM_ID, HOUR_MS } from "@sensocto/protocol";
 import type { Scenario } from "@sensocto/simulator";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
@@ -7,18 +7,23 @@ import type { RoomRows } from "../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
 import type { DatabaseRef } from "../infrastructure/database/database.ts";
+import type { Retries } from "../infrastructure/retries.ts";
 import { type DemoSessionsContext, storeDemoSessions } from "./demo-sessions.ts";
 import type { SimulatorManager } from "./simulator-manager.ts";
 
 const SCENARIO = "demo-room";
 
-/** Interval between attempts, in ms, and their maximum number per start of the server. */
-const RETRY = { afterMs: 2_000, attempts: 30 } as const;
+/** Interval between checks for the first samples of the simulated people, in ms, and their maximum number. */
+const POLL = { everyMs: 2_000, count: 30 } as const;
+
+/** The maximum is long, because an attempt can simulate several sessions. */
+const BACKOFF: Backoff = { firstMs: 2_000, maxMs: HOUR_MS };
 
 /** Dependencies of {@link DemoRoom}. */
 export interface DemoRoomContext extends DemoSessionsContext {
 	readonly database: DatabaseRef;
 	readonly log: Logger;
+	readonly retries: Pick<Retries, "run">;
 	readonly manager: { get(): Pick<SimulatorManager, "get" | "startScenario"> };
 	readonly owner: () => Promise<string>;
 	readonly rows: Pick<RoomRows, "ids">;
@@ -39,21 +44,21 @@ export class DemoRoom implements Worker {
 	}
 
 	start(scope: Scope): void {
-		scope.run(() => this.#attempt(scope, 1));
+		scope.run(() => this.#advance(scope, 1));
 	}
 
-	async #attempt(scope: Scope, attempt: number): Promise<void> {
-		let failure: unknown;
-		try {
-			if (await this.#setUp(scope.signal)) return;
-		} catch (error) {
-			failure = error;
-			this.#context.log.debug({ err: error }, "failed to set up the demo room; retrying");
-		}
-		if (scope.signal.aborted) return;
-		if (attempt < RETRY.attempts) scope.after(RETRY.afterMs, () => this.#attempt(scope, attempt + 1));
-		else
-			this.#context.log.warn({ err: failure }, "failed to set up the demo room; the next start tries again");
+	#advance(scope: Scope, poll: number): Promise<void> {
+		const { log, retries } = this.#context;
+		const { signal } = scope;
+		const step = async (): Promise<void> => {
+			if ((await this.#setUp(signal)) || signal.aborted) return;
+			if (poll < POLL.count) scope.after(POLL.everyMs, () => this.#advance(scope, poll + 1));
+			else
+				log.warn(
+					"the demo room has no earlier sessions, because its simulated people have stored no samples",
+				);
+		};
+		return retries.run("set up the demo room", step, { backoff: BACKOFF, signal });
 	}
 
 	/** Returns false while the simulated people have not stored their first samples. */

@@ -1,5 +1,6 @@
 import { Supervisor, type Worker } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
+import { Retries } from "../../infrastructure/retries.ts";
 import type { BioContext } from "../bio-context.ts";
 import { DecisionLog } from "../decision-log.ts";
 import { ModuleModes } from "../module-modes.ts";
@@ -12,6 +13,7 @@ export class BioRig implements BioContext {
 	readonly wires = new Wires();
 	readonly decisions = new DecisionLog();
 	readonly modes = new ModuleModes();
+	readonly retries = new Retries({ warn: () => {} });
 	readonly states = new MemoryStates();
 	/** Errors that crashed a module. */
 	readonly crashes: unknown[] = [];
@@ -28,7 +30,10 @@ export class BioRig implements BioContext {
 					if (event.event === "crash") this.crashes.push(event.error);
 				},
 			},
-			[{ id: "module", create }],
+			[
+				{ id: "Retries", create: () => this.retries },
+				{ id: "module", create },
+			],
 		);
 		await this.#supervisor.start();
 		await this.clock.advance(0);

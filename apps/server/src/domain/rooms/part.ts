@@ -143,6 +143,7 @@ export function roomsPart(
 		earlierFolder: path.join(config.dataDir, "room-files"),
 		limit: config.settings.ROOM_FILES_MB * 1e6,
 		recordings: () => attached,
+		retries,
 		rooms: () => rows.ids(),
 	});
 	peers.on<{ roomId: string; address: string }>("rooms.fetch file", ({ address, roomId }) =>
@@ -238,7 +239,13 @@ export function roomsPart(
 				),
 				worker("LiveRooms", () => new LiveRooms({ ...shared, store, supervisor, surfaces: SURFACES }), live),
 			],
-			jobs: [store.purge, ...(isOn ? [copies.repair] : []), ...(ROOM_STATE === "dual" ? [phase.check] : [])],
+			jobs: [
+				store.purge,
+				outbox.job,
+				...(isOn ? [copies.repair] : []),
+				...(ROOM_STATE === "dual" ? [phase.check] : []),
+				...(ROOM_STATE === "pg" ? [phase.removal] : []),
+			],
 			pendingWrites: [savedStates.unwritten],
 			resources: roomResources(store, memberships, sharing, annotations),
 			caches: {

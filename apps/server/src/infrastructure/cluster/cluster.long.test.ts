@@ -104,7 +104,10 @@ describe.skipIf(findProgram("nats-server") === undefined && !process.env.CI)(
 			await changes.sync();
 			expect(onRemoteWrite).not.toHaveBeenCalled();
 			await record("a");
-			for (let round = 0; round < 3; round++) await changes.sync();
+			await changes.sync();
+			expect(changes.job.error).toBe("failed");
+			for (let round = 0; round < 2; round++) await changes.sync();
+			expect(changes.job.error).toBeNull();
 			expect(guests.mock.calls).toEqual([[["a"]], [["a"]]]);
 			expect([users.mock.calls.length, onRemoteWrite.mock.calls.length]).toEqual([0, 1]);
 			await record("b");

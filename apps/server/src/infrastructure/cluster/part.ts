@@ -153,7 +153,7 @@ function clustered(
 			owners,
 			peers,
 			node: { membership, owners },
-			invalidation: parts.make({ workers: [worker("RowChanges", () => changes)] }),
+			invalidation: parts.make({ workers: [worker("RowChanges", () => changes)], jobs: [changes.job] }),
 			sync: () => changes.sync(),
 			isAlone: () =>
 				membership.nodes.every(({ id, is_expired }) => id === peers.id || is_expired) &&

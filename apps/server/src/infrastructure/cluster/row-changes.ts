@@ -4,6 +4,7 @@ import type { Logger } from "pino";
 import { coalesce } from "../coalesce.ts";
 import type { DatabaseRef } from "../database/database.ts";
 import type { Schema } from "../database/schema.ts";
+import { Job } from "../job.ts";
 import type { Peers } from "./peers.ts";
 
 /**
@@ -43,6 +44,7 @@ export interface RowChangesContext {
  * To cache another table, add its trigger in a migration and list it under `caches` in the feature's `part.ts`.
  */
 export class RowChanges implements Worker {
+	readonly job: Job;
 	readonly #context: RowChangesContext;
 	#followers:
 		| { readonly table: string; readonly reload: Reload; readonly pending: Set<string> }[]
@@ -57,6 +59,7 @@ export class RowChanges implements Worker {
 
 	constructor(context: RowChangesContext) {
 		this.#context = context;
+		this.job = new Job({ name: "Reload rows that other nodes have changed", everyMs: POLL_MS, ...context });
 	}
 
 	/** Starts collecting changes. Call this before the caches are loaded, and start the worker afterwards. */
@@ -82,7 +85,7 @@ export class RowChanges implements Worker {
 				return this.#poll();
 			}),
 		);
-		scope.every(POLL_MS, () => this.#poll());
+		this.job.start(scope, this.#reload);
 		scope.every(PURGE_MS, () =>
 			database
 				.get()
@@ -109,22 +112,24 @@ export class RowChanges implements Worker {
 		await this.#context.peers.callAll("rows.reload", null, SYNC_MS);
 	});
 
-	readonly #poll = coalesce(async () => {
-		try {
-			await this.#collect();
-		} catch {
-			// The database layer logs the outage.
-			return;
-		}
-		for (const { pending, reload, table } of this.#followers!) {
+	#poll(): Promise<void> {
+		return this.job.run(this.#reload);
+	}
+
+	/** @throws the first error, after it has tried all tables. The keys of a failed table stay pending. */
+	readonly #reload = coalesce(async () => {
+		await this.#collect();
+		const errors: unknown[] = [];
+		for (const { pending, reload } of this.#followers!) {
 			if (pending.size === 0) continue;
 			try {
 				await reload([...pending]);
 				pending.clear();
 			} catch (error) {
-				this.#context.log.warn({ err: error, table }, "failed to reload changed rows; retrying");
+				errors.push(error);
 			}
 		}
+		if (errors.length > 0) throw errors[0];
 	});
 
 	async #collect(): Promise<void> {

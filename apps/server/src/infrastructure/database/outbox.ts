@@ -1,6 +1,7 @@
 import { DAY_MS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import { type Insertable, type Kysely, sql } from "kysely";
+import { Job } from "../job.ts";
 import type { DatabaseRef } from "./database.ts";
 import type { OutboxTable, Schema } from "./schema.ts";
 import { uuidV7 } from "./uuid-v7.ts";
@@ -39,6 +40,7 @@ const RETENTION_MS = DAY_MS;
  *    signals a change; the database has the current state.
  */
 export class Outbox<Event extends object> {
+	readonly job: Job;
 	readonly #context: OutboxContext;
 	/** Monotonic time in ms at which this server wrote or received each event, by id. */
 	readonly #known = new Map<string, number>();
@@ -49,6 +51,7 @@ export class Outbox<Event extends object> {
 
 	constructor(context: OutboxContext) {
 		this.#context = context;
+		this.job = new Job({ name: "Deliver stored events", everyMs: POLL_MS, ...context });
 		this.#polledAt = context.clock.monotonic();
 	}
 
@@ -70,17 +73,7 @@ export class Outbox<Event extends object> {
 
 	/** Starts calling `deliver` with the events of other servers and with undelivered events. */
 	start(scope: Scope, deliver: Deliver<Event>): void {
-		let isFailing = false;
-		scope.every(POLL_MS, async () => {
-			try {
-				await this.poll(deliver);
-				isFailing = false;
-			} catch (error) {
-				if (!isFailing)
-					this.#context.log.warn({ err: error }, "failed to poll for events of other servers; retrying");
-				isFailing = true;
-			}
-		});
+		this.job.start(scope, () => this.poll(deliver));
 	}
 
 	/** Polls once. */

@@ -5,6 +5,7 @@ import { HOUR_MS } from "@sensocto/protocol";
 import { SmallDisk } from "@sensocto/testkit";
 import { beforeEach, expect, it } from "vitest";
 import { readConfig } from "../../config.ts";
+import { Retries } from "../../infrastructure/retries.ts";
 import { BackupFolder } from "./backup-folder.ts";
 import { BackupWatch } from "./backup-watch.ts";
 
@@ -24,7 +25,8 @@ function setUp(folder: string) {
 		return file;
 	};
 	// Each call stands for a new start of the server.
-	const restart = () => new BackupWatch(config, () => NOW, { warn: () => {} });
+	const log = { warn: () => {} };
+	const restart = () => new BackupWatch(config, () => NOW, log, new Retries(log));
 	return { add, restart };
 }
 

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { StoredBackup } from "@sensocto/protocol/schemas";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import { isUnmounted } from "../../infrastructure/mount-point.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import type { Config } from "../../part.ts";
 import { BackupFolder } from "./backup-folder.ts";
 
@@ -78,7 +79,12 @@ export class BackupWatch {
 	/** Inspects the folder again. Never rejects. */
 	readonly refresh: () => Promise<FolderState>;
 
-	constructor(config: Config, now: () => number, log: { warn(fields: object, message: string): void }) {
+	constructor(
+		config: Config,
+		now: () => number,
+		log: { warn(fields: object, message: string): void },
+		retries: Pick<Retries, "run">,
+	) {
 		this.refresh = coalesce(async () => {
 			const state = await inspectBackups(config, now, this.dismissed);
 			const { missing, problem, record } = state;
@@ -87,9 +93,7 @@ export class BackupWatch {
 			if (missing !== null && missing.name !== this.state.missing?.name)
 				log.warn({ name: missing.name }, "the last backup has disappeared");
 			if (record !== undefined)
-				await writeRecord(config.dataDir, record).catch((err: unknown) =>
-					log.warn({ err }, "failed to record the last backup; will retry"),
-				);
+				await retries.run("record the last backup", () => writeRecord(config.dataDir, record));
 			this.state = state;
 			return state;
 		});

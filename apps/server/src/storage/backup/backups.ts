@@ -19,7 +19,7 @@ const PATIENCE_MS = 1_000;
 /** A backup that takes longer is cancelled, so that a hung database is reported. */
 const TIMEOUT_MS = 12 * HOUR_MS;
 
-type Context = Pick<Base, "clock" | "config" | "log">;
+type Context = Pick<Base, "clock" | "config" | "log" | "retries">;
 type Gate = Pick<UpgradeGate, "awaitsBackup" | "backedUp" | "isOpen">;
 
 /**
@@ -40,10 +40,10 @@ export class Backups implements Worker {
 	#lostFiles = 0;
 
 	constructor(context: Context, gate: Gate) {
-		const { clock, config, log } = context;
+		const { clock, config, log, retries } = context;
 		this.#context = context;
 		this.#gate = gate;
-		this.#watch = new BackupWatch(config, () => clock.now(), log);
+		this.#watch = new BackupWatch(config, () => clock.now(), log, retries);
 		this.job = new Job({
 			name: "Back up all data",
 			everyMs: DAY_MS,

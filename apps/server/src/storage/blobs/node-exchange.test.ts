@@ -8,6 +8,7 @@ import { FakeClock } from "@sensocto/testkit";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { Transport } from "../../infrastructure/cluster/transport.ts";
+import { Retries } from "../../infrastructure/retries.ts";
 import { BlobFiles } from "./blob-files.ts";
 import { NodeExchange } from "./node-exchange.ts";
 
@@ -34,7 +35,7 @@ async function startNodes(count: number) {
 			close: async () => {},
 		};
 		const store = { dropLocal: vi.fn(async () => true) };
-		const exchange = new NodeExchange({ files, log, peers, store });
+		const exchange = new NodeExchange({ files, log, peers, retries: new Retries(log), store });
 		exchange.start({ defer: () => () => {} } as unknown as Scope);
 		return { exchange, files, peers, store, links: peers.connect(transport, "test", id) };
 	};

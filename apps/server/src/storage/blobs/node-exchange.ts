@@ -2,6 +2,7 @@ import { open } from "node:fs/promises";
 import { SensoctoError } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
 import type { BlobStore } from "./blob-store.ts";
@@ -22,6 +23,7 @@ interface ChunkRequest {
 /** Dependencies of {@link NodeExchange}. */
 export interface NodeExchangeOptions {
 	readonly log: { warn(fields: object, message: string): void };
+	readonly retries: Pick<Retries, "run">;
 	readonly files: BlobFiles;
 	readonly peers: Pick<Peers, "broadcast" | "call" | "linked" | "on">;
 	readonly store: Pick<BlobStore, "dropLocal">;
@@ -36,14 +38,13 @@ export class NodeExchange {
 	}
 
 	start(scope: Scope): void {
-		const { log, peers, store } = this.#options;
+		const { peers, retries, store } = this.#options;
 		scope.defer(peers.on<ChunkRequest>(READ, (request) => this.#read(request)));
 		scope.defer(
-			peers.on<Pick<Blob, "hash">>(ERASED, ({ hash }) =>
-				store.dropLocal(checked(hash)).catch((error: unknown) => {
-					log.warn({ err: error, hash }, "failed to delete an erased file; garbage collection will retry");
-				}),
-			),
+			peers.on<Pick<Blob, "hash">>(ERASED, (erased) => {
+				const hash = checked(erased.hash);
+				return retries.run(`delete erased file ${hash}`, () => store.dropLocal(hash));
+			}),
 		);
 	}
 

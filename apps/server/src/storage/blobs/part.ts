@@ -16,7 +16,7 @@ import { localStore, NOT_ADOPTED, StoreMismatchError } from "./store-binding.ts"
 
 /** Large files, stored by their content and shared between servers. */
 export function blobsPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, log, parts, retries }: Base,
 	{
 		cluster,
 		database,
@@ -40,7 +40,7 @@ export function blobsPart(
 		database: database.ref,
 		onErased: (hash) => nodes.announceErased(hash),
 	});
-	const nodes = new NodeExchange({ files, log, store, peers: cluster.peers });
+	const nodes = new NodeExchange({ files, log, retries, store, peers: cluster.peers });
 	if (cluster.node !== undefined && shared === undefined && config.worker.natsPid === undefined)
 		log.warn(
 			"FILE_STORAGE_URL is not set: uploads and history files are stored on one node, and are lost with that node",

@@ -79,25 +79,23 @@ export class DocumentSaver {
 		});
 	}
 
-	/** Replaces the individually stored changes with a snapshot. */
+	/** Replaces the individually stored changes with a snapshot. After a failure, they remain stored. */
 	async compact(): Promise<void> {
-		const { fence, log, store } = this.#context;
+		const { fence, store } = this.#context;
 		const covers = [...this.#stored];
-		try {
-			const snapshot = this.#snapshot();
-			await store.compact(this.#roomId, { ...snapshot, covers }, fence);
-			for (const hash of covers) this.#stored.delete(hash);
-			this.#compactedEpoch = snapshot.epoch;
-		} catch (error) {
-			// Nothing is lost: the changes remain stored until the next attempt.
-			log.warn({ err: error, room: this.#roomId }, "failed to compact the document; will retry");
-		}
+		const snapshot = this.#snapshot();
+		await store.compact(this.#roomId, { ...snapshot, covers }, fence);
+		for (const hash of covers) this.#stored.delete(hash);
+		this.#compactedEpoch = snapshot.epoch;
 	}
 
 	/** Waits until all changes are stored, and compacts them. */
 	async close(): Promise<void> {
 		await this.#storing;
-		if (this.#stored.size > 0) await this.compact();
+		if (this.#stored.size === 0) return;
+		await this.compact().catch((error: unknown) => {
+			this.#context.log.warn({ err: error, room: this.#roomId }, "closed a document without compacting it");
+		});
 	}
 
 	#snapshot(): Parameters<DocumentStore["replace"]>[1] {

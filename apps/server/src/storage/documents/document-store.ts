@@ -7,6 +7,7 @@ import { batched } from "../../infrastructure/batched.ts";
 import { type Fence, holdsFence } from "../../infrastructure/cluster/owners.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { Job } from "../../infrastructure/job.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { ChangeJournal, RoomChange } from "./change-journal.ts";
@@ -72,6 +73,8 @@ export class DocumentStore implements Worker {
 	readonly activity = new DocumentActivity();
 	/** The leader records that are not stored yet, by room. */
 	readonly unsavedRecords: PendingWrites<string, LeaderRecord>;
+	/** Moves the changes from the journal to the database. */
+	readonly draining: Job;
 	readonly #context: DocumentStoreContext;
 	#waiting: Waiting[] = [];
 	#waitingChanges = 0;
@@ -79,6 +82,7 @@ export class DocumentStore implements Worker {
 
 	constructor(context: DocumentStoreContext) {
 		this.#context = context;
+		this.draining = new Job({ name: "Store buffered document changes", everyMs: DRAIN_MS, ...context });
 		this.unsavedRecords = new PendingWrites({
 			name: "Confirmations of home servers",
 			log: context.log,
@@ -94,7 +98,9 @@ export class DocumentStore implements Worker {
 		this.unsavedRecords.start(scope);
 		const { journal } = this.#context;
 		await this.#writes.run(() => journal.drainOthers((changes) => this.#insert(changes)));
-		scope.every(DRAIN_MS, () => journal.bytes > 0 && this.#writes.run(() => this.#drain()));
+		// `replace` also drains the journal. One more run then clears the job's error.
+		const isDue = () => journal.bytes > 0 || this.draining.error !== null;
+		this.draining.start(scope, () => this.#drain(), { pollMs: DRAIN_MS, isDue });
 	}
 
 	async stop(): Promise<void> {
@@ -131,7 +137,7 @@ export class DocumentStore implements Worker {
 		await this.#writes.settled;
 		const { clock, database, journal, log } = this.#context;
 		// The journal may contain changes to this document.
-		if (journal.bytes > 0) await this.#writes.run(() => this.#drain());
+		if (journal.bytes > 0) await this.draining.run(() => this.#drain());
 		const { kysely } = database.get();
 		const docId = uuidV7(clock.now());
 		const { numAffectedRows } = await sql`
@@ -310,13 +316,8 @@ export class DocumentStore implements Worker {
 		}
 	}
 
-	async #drain(): Promise<void> {
-		const { journal, log } = this.#context;
-		try {
-			await journal.drain((changes) => this.#insert(changes));
-		} catch (error) {
-			log.debug({ err: error }, "failed to drain the document journal; will retry");
-		}
+	#drain(): Promise<void> {
+		return this.#writes.run(() => this.#context.journal.drain((changes) => this.#insert(changes)));
 	}
 
 	/** @throws SensoctoError `storage_unavailable` on a timeout. An insert that completes later is harmless. */

@@ -6,6 +6,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
 import type { Fence, Owners } from "../../infrastructure/cluster/owners.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { DocumentGuard, type DocumentWriter } from "./document-guard.ts";
@@ -59,6 +60,7 @@ export interface DocumentSyncContext extends PeerServices {
 	readonly log: Logger;
 	readonly bus: Bus;
 	readonly owners: Owners;
+	readonly retries: Pick<Retries, "run">;
 	readonly store: DocumentStore;
 	readonly tables: RoomTables;
 	/** Whether tickets have been issued for a room's document. */
@@ -110,7 +112,7 @@ export class DocumentSyncWorker implements Worker {
 
 	async start(scope: Scope): Promise<void> {
 		this.#scope = scope;
-		const { clock, isShared, log, owners, store, tables } = this.#context;
+		const { clock, isShared, log, owners, retries, store, tables } = this.#context;
 		this.#fence = owners.fence(documentTopic(this.#roomId));
 		const { leaderRecord, needsPurge, peerList, saved: stored, ticket } = await store.read(this.#roomId);
 		this.#ticket = ticket;
@@ -138,7 +140,12 @@ export class DocumentSyncWorker implements Worker {
 			() => this.#ticket && store.storeLeaderRecord(this.#roomId, this.#doc.leaderRecord),
 		);
 		const readList = (list: ListState["list"]) => this.#readList(list);
-		this.#mirror = new TableMirror(this.#roomId, this.#doc, { log, readList, scope, tables });
+		this.#mirror = new TableMirror(this.#roomId, this.#doc, {
+			readList,
+			retries,
+			signal: scope.signal,
+			tables,
+		});
 		this.#guard = new DocumentGuard(
 			this.#doc,
 			tables.annotationRights(this.#roomId),
@@ -287,7 +294,7 @@ export class DocumentSyncWorker implements Worker {
 				return this.#removeFiles(call.sources);
 			case "forget history":
 				// Only the leader can start an epoch.
-				return this.#ticket === undefined ? this.#closing.run(() => this.#closeEpoch(true)) : undefined;
+				return this.#ticket === undefined ? this.#forgetHistory() : undefined;
 			case "read":
 				return {
 					lists: LISTS.map((list) => this.#readList(list)),
@@ -399,9 +406,9 @@ export class DocumentSyncWorker implements Worker {
 		return isTaken;
 	}
 
-	/** Ends a quarantine with a new epoch, if this server is the leader. After a failure, the next heartbeat retries. */
-	async #purge(): Promise<void> {
-		await this.#closing.run(async () => {
+	/** Ends a quarantine with a new epoch, if this server is the leader. */
+	#purge(): Promise<void> {
+		return this.#maintain("purge", async () => {
 			if (this.#ticket === undefined && this.#quarantine.isActive) await this.#closeEpoch(false);
 		});
 	}
@@ -449,15 +456,41 @@ export class DocumentSyncWorker implements Worker {
 		this.#peers?.beat();
 		if (this.#isWithheld && this.#links.size > 0) this.#links.disconnectAll();
 		if (this.#quarantine.isActive) await this.#purge();
-		const { changes, bytes } = this.#doc.growth;
 		const now = this.#context.clock.monotonic();
-		const isGrown = (changes >= EPOCH.changes || bytes >= EPOCH.bytes) && bytes >= this.#doc.baseSize;
-		if (this.#ticket === undefined && isGrown && now - this.#epochBeganAt >= EPOCH.afterMs)
-			await this.#closing.run(() => this.#closeEpoch(false));
-		else if (this.#saver.needsCompaction) await this.#closing.run(() => this.#saver.compact());
+		if (this.#isEpochDue || this.#saver.needsCompaction)
+			await this.#maintain("compact", () => this.#compact());
 		// The other peers depend on this copy while the leader is down.
 		const isNeeded = this.#links.size > 0 || this.#isWaiting || this.#peers?.list !== undefined;
 		if (!isNeeded && now - this.#usedAt >= IDLE_MS) this.#scope.done();
+	}
+
+	get #isEpochDue(): boolean {
+		const { changes, bytes } = this.#doc.growth;
+		const isGrown = (changes >= EPOCH.changes || bytes >= EPOCH.bytes) && bytes >= this.#doc.baseSize;
+		const ageMs = this.#context.clock.monotonic() - this.#epochBeganAt;
+		return this.#ticket === undefined && isGrown && ageMs >= EPOCH.afterMs;
+	}
+
+	async #compact(): Promise<void> {
+		if (this.#isEpochDue) await this.#closeEpoch(false);
+		else if (this.#saver.needsCompaction) await this.#saver.compact();
+	}
+
+	/** Runs a step that may close an epoch. Its retries are rare, because each can pause editing. */
+	#maintain(action: string, step: () => Promise<void>): Promise<void> {
+		const name = `${action} the document of room ${this.#roomId}`;
+		const options = { backoff: { firstMs: HEARTBEAT_MS, maxMs: HEARTBEAT_MS }, signal: this.#scope.signal };
+		return this.#context.retries.run(name, () => this.#closing.run(step), options);
+	}
+
+	/** Returns an error after a failure, so that the caller keeps its erasure queued. */
+	async #forgetHistory(): Promise<SensoctoError | undefined> {
+		try {
+			await this.#closing.run(() => this.#closeEpoch(true));
+			return undefined;
+		} catch (cause) {
+			return new SensoctoError("storage_unavailable", undefined, { cause });
+		}
 	}
 
 	/** Whether there are local changes that the leader has not yet confirmed as stored. */
@@ -477,20 +510,18 @@ export class DocumentSyncWorker implements Worker {
 	}
 
 	async #beginEpoch(forgetsEarlier: boolean): Promise<void> {
-		const { log, store } = this.#context;
+		const { store } = this.#context;
 		// The table writes for the latest frame start in a microtask.
 		await nextTurn();
 		const isPurge = this.#quarantine.isActive;
 		if (isPurge && !(await this.#mirror.moveOutSensorAnnotations())) return;
 		const root = await this.#doc.prepareRoot(nextTurn, forgetsEarlier);
-		let isFirst: boolean;
-		try {
-			isFirst = await store.beginEpoch(this.#roomId, root, this.#fence);
-		} catch (error) {
-			log.debug({ err: error, room: this.#roomId }, "failed to start the next epoch; will retry");
-			return;
+		if (!(await store.beginEpoch(this.#roomId, root, this.#fence))) {
+			const error = new Error("another server has already started the next epoch of this document");
+			// A retry cannot help. The next worker loads that epoch.
+			this.#scope.fail(error);
+			throw error;
 		}
-		if (!isFirst) throw new Error("another server has already started the next epoch of this document");
 		this.#projector.publishRoots([...this.#doc.roots, root.bytes]);
 		if (isPurge) this.#quarantine.end(() => this.#doc.closeEpoch(root));
 		else this.#doc.closeEpoch(root);

@@ -15,6 +15,7 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../infrastructure/database/temporary-database.ts";
+import { Retries } from "../../infrastructure/retries.ts";
 import { ChangeJournal } from "./change-journal.ts";
 import type { DocumentCall, DocumentContent, ListState } from "./document-messages.ts";
 import { DocumentRegistry } from "./document-registry.ts";
@@ -72,7 +73,9 @@ async function start(clock: Clock = systemClock) {
 		journal: new ChangeJournal(folder, log),
 		log,
 	});
+	const retries = new Retries(log);
 	const root = new Supervisor("test", { strategy: "rest_for_one", clock }, [
+		{ id: "Retries", create: () => retries },
 		{ id: "DocumentStore", create: () => store },
 		{
 			id: "DocumentSyncSupervisor",
@@ -123,6 +126,7 @@ async function start(clock: Clock = systemClock) {
 		log,
 		bus,
 		owners,
+		retries,
 		store,
 		supervisor,
 	});
@@ -147,6 +151,7 @@ async function start(clock: Clock = systemClock) {
 		return doc;
 	};
 	return {
+		retries,
 		store,
 		storedIds,
 		join,
@@ -200,6 +205,7 @@ it("buffers changes on disk while the database is down, and stores them once", a
 	await Promise.all(["b", "c", "d"].map((id) => server.note(id)));
 	expect(server.store.journalBytes).toBeGreaterThan(0);
 	expect(await server.notes()).toEqual(["a", "b", "c", "d"]);
+	await waitUntil(() => server.store.draining.error === "away");
 	isAway = false;
 	await waitUntil(() => server.store.journalBytes === 0);
 	expect(await rows()).toBe(4);
@@ -233,6 +239,7 @@ it("applies a peer's annotation during a database outage, and writes it to the t
 	await waitUntil(() => peer.unsaved === 0);
 	expect(await server.notes()).toEqual(["a", "b"]);
 	expect(server.storedIds).toEqual([]);
+	expect(server.retries.view().warning).toBe(`store the annotations of room ${roomId}: away`);
 	isAway = false;
 	await waitUntil(() => server.storedIds.length > 0);
 	expect(server.storedIds).toEqual(["b"]);
@@ -291,12 +298,26 @@ it("closes a due epoch once the database is back, without blocking calls", async
 	await waitUntil(() => misses > 0, { what: "the end of the epoch" });
 	await server.note("meanwhile");
 	expect([server.store.activity.epochs, (await server.notes()).length]).toEqual([0, 8]);
+	expect(server.retries.view().warning).toBe(`compact the document of room ${roomId}: away`);
 	isAway = false;
 	await waitUntil(async () => {
 		await clock.advance(10_000);
 		return server.store.activity.epochs === 1;
 	});
 	expect(await server.notes()).toHaveLength(8);
+	await server.stop();
+});
+
+it("reports a failure to forget a document's history, so that the erasure is repeated", async () => {
+	const server = await start();
+	await server.note("a");
+	isAway = true;
+	await expect(server.call({ kind: "forget history" })).rejects.toMatchObject({
+		code: "storage_unavailable",
+	});
+	isAway = false;
+	await server.call({ kind: "forget history" });
+	expect([server.store.activity.epochs, await server.notes()]).toEqual([1, ["a"]]);
 	await server.stop();
 });
 

@@ -31,7 +31,7 @@ interface Dependencies {
 
 /** Shared room state, stored as documents that many servers and browsers can edit concurrently. */
 export function documentsPart(
-	{ clock, config, log, parts }: Base,
+	{ clock, config, log, parts, retries }: Base,
 	{
 		cluster: { bus, ownerNode, owners },
 		database,
@@ -53,6 +53,7 @@ export function documentsPart(
 		log,
 		mesh,
 		owners,
+		retries,
 		store,
 		supervisor,
 		held,
@@ -74,6 +75,7 @@ export function documentsPart(
 		clock,
 		log,
 		mesh,
+		retries,
 		call: (...call) => registry.call(...call),
 		node: connection,
 		relay: IROH_RELAYS[0],
@@ -95,7 +97,7 @@ export function documentsPart(
 					supervisor,
 				),
 			],
-			jobs: [issuers.job],
+			jobs: [issuers.job, store.draining],
 			pendingWrites: [issuers.unsaved, rights.unsavedRosters, store.unsavedRecords],
 			caches: {
 				room_tickets: (signatures) => issuers.load(signatures),

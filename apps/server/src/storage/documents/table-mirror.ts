@@ -1,20 +1,18 @@
 import { isDeepStrictEqual } from "node:util";
 import { belongsInDocument } from "@sensocto/protocol";
 import type { RoomDoc } from "@sensocto/room-doc";
-import type { Scope } from "@sensocto/supervision";
-import type { Logger } from "pino";
+import { isOutage } from "../../infrastructure/database/is-outage.ts";
+import type { Retries } from "../../infrastructure/retries.ts";
 import type { ListState } from "./document-messages.ts";
 import { beginList, storedList } from "./list-changes.ts";
 import { sensorAnnotationIds } from "./quarantine.ts";
 import type { RoomTables } from "./room-tables.ts";
 
-/** Delay before a failed table write is retried, in ms. */
-const RETRY_MS = 1_000;
-
 /** Dependencies of {@link TableMirror}. */
 export interface TableMirrorContext {
-	readonly log: Logger;
-	readonly scope: Scope;
+	readonly retries: Pick<Retries, "run">;
+	/** Aborts when the document's worker stops. */
+	readonly signal: AbortSignal;
 	readonly tables: RoomTables;
 	readonly readList: (list: ListState["list"]) => ListState;
 }
@@ -24,7 +22,7 @@ export class TableMirror {
 	readonly #roomId: string;
 	readonly #doc: RoomDoc;
 	readonly #context: TableMirrorContext;
-	/** Ids of annotations whose table write failed and must be retried. */
+	/** Ids of annotations whose table write has not started, or has failed. */
 	readonly #missed = new Set<string>();
 	/** Settles when the writes that have been started so far have succeeded or failed. */
 	#writing: Promise<unknown> = Promise.resolve();
@@ -72,7 +70,10 @@ export class TableMirror {
 	 * copies diverge.
 	 */
 	storeAnnotation(id: string): Promise<void> {
-		return this.#track(this.#write(id));
+		const { retries, signal } = this.#context;
+		this.#missed.add(id);
+		const step = () => this.#track(this.#writeMissed());
+		return retries.run(`store the annotations of room ${this.#roomId}`, step, { signal });
 	}
 
 	/**
@@ -94,18 +95,28 @@ export class TableMirror {
 		return write;
 	}
 
+	/** @throws the first error, after it has tried the other annotations */
+	async #writeMissed(): Promise<void> {
+		const errors: unknown[] = [];
+		for (const id of [...this.#missed]) {
+			// A concurrent call may have taken it.
+			if (!this.#missed.delete(id)) continue;
+			try {
+				await this.#write(id);
+			} catch (error) {
+				this.#missed.add(id);
+				if (isOutage(error)) throw error;
+				errors.push(error);
+			}
+		}
+		if (errors.length > 0) throw errors[0];
+	}
+
 	async #write(id: string): Promise<void> {
-		const { log, scope, tables } = this.#context;
 		this.#correctName(id);
 		const annotation = this.#doc.state.annotations[id] ?? null;
-		try {
-			const isStored = await tables.storeAnnotation(this.#roomId, id, annotation);
-			if (!isStored && annotation !== null) this.#doc.removeAnnotation(id);
-		} catch (error) {
-			log.debug({ err: error, room: this.#roomId }, "failed to write an annotation to its table; will retry");
-			if (this.#missed.size === 0) scope.after(RETRY_MS, () => this.#track(this.#retryMissed()));
-			this.#missed.add(id);
-		}
+		const isStored = await this.#context.tables.storeAnnotation(this.#roomId, id, annotation);
+		if (!isStored && annotation !== null) this.#doc.removeAnnotation(id);
 	}
 
 	/** A browser signs with the name that it had when it connected, which a guest may have corrected since. */
@@ -114,11 +125,5 @@ export class TableMirror {
 		if (id === undefined) return;
 		const name = this.#context.tables.guestName?.(this.#roomId, id);
 		if (name !== undefined) this.#doc.renameAuthor(annotationId, { id, name });
-	}
-
-	async #retryMissed(): Promise<void> {
-		const missed = [...this.#missed];
-		this.#missed.clear();
-		for (const id of missed) await this.#write(id);
 	}
 }

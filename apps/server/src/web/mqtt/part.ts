@@ -1,3 +1,4 @@
+import type { DashboardMetric } from "@sensocto/protocol";
 import { type ChildSpec, Ref } from "@sensocto/supervision";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";
@@ -81,6 +82,9 @@ export function mqttPart(
 	return parts.make({
 		workers,
 		...(isListening && { upgrades }),
+		...(url !== undefined && {
+			statistics: { title: "MQTT broker", read: () => [connectionOf(client.peek())] },
+		}),
 		metrics: (telemetry) => {
 			if (isListening)
 				telemetry.gauge(
@@ -96,4 +100,10 @@ export function mqttPart(
 				);
 		},
 	});
+}
+
+/** In a cluster, only one node has a client. */
+function connectionOf(client: BrokerClient | undefined): DashboardMetric {
+	const metric = { name: "Connections", value: client?.isConnected ? 1 : 0 };
+	return client?.problem === undefined ? metric : { ...metric, warning: client.problem };
 }

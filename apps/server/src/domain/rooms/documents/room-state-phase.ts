@@ -33,6 +33,8 @@ export class RoomStatePhase implements Worker {
 	#checkedUntil = 0;
 	/** The job that compares documents with the tables. It runs only with `ROOM_STATE=dual`. */
 	readonly check: Job;
+	/** The job that removes documents when the server starts with `ROOM_STATE=pg`. */
+	readonly removal: Job;
 
 	constructor(context: RoomStatePhaseContext) {
 		this.#context = context;
@@ -41,26 +43,20 @@ export class RoomStatePhase implements Worker {
 			everyMs: CHECK_MS,
 			...context,
 		});
+		this.removal = new Job({ name: "Remove room documents at startup", everyMs: CHECK_MS, ...context });
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { log, phase } = this.#context;
+		const { phase } = this.#context;
 		if (phase === "dual") {
 			// Compare immediately, because after a crash the tables may lag behind a document. No writes are in flight yet,
 			// so there is no need to wait for them.
 			const now = this.#context.clock.now();
-			scope.run(
-				this.check
-					.run(() => this.#check(scope, now))
-					.catch((error: Error) => log.warn({ err: error }, "failed to compare room documents; will retry")),
-			);
+			scope.run(this.check.run(() => this.#check(scope, now)));
 			this.check.start(scope, () => this.#check(scope, this.#context.clock.now() - SETTLED_MS));
 		}
-		if (phase === "pg")
-			// Runs before clients can join and open one of these documents.
-			await this.#removeDocuments().catch((error: Error) => {
-				log.warn({ err: error }, "failed to remove room documents; will retry at the next start");
-			});
+		// This job has no schedule and no retry, because it must run before clients can open one of these documents.
+		if (phase === "pg") await this.removal.run(() => this.#removeDocuments());
 	}
 
 	/** Whether changes of a room go through its document. */

@@ -59,10 +59,7 @@ export class FileCopies implements Worker {
 	}
 
 	async #copy({ address, roomId }: ListedFile): Promise<void> {
-		const { files, log } = this.#context;
-		await files.ensureLocal(roomId, address).catch((error: Error) => {
-			log.debug({ err: error, address, room: roomId }, "failed to copy a file of a shared room; will retry");
-		});
+		await this.#context.files.ensureLocal(roomId, address).catch((error: Error) => this.repair.fail(error));
 	}
 
 	/** Returns the number of files checked. @throws the first error, after it has tried all files */

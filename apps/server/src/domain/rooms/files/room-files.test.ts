@@ -12,6 +12,7 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../../infrastructure/database/temporary-database.ts";
+import { Retries } from "../../../infrastructure/retries.ts";
 import { BlobFiles } from "../../../storage/blobs/blob-files.ts";
 import { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import {
@@ -114,6 +115,7 @@ async function server(identity: NodeIdentity, { led, visit }: Shares = {}, limit
 		log,
 		blobs: new BlobStore({ clock, database: reached, log, files: stored }),
 		obtain: ({ hash }) => stored.has(hash),
+		retries: new Retries(log),
 		earlierFolder: path.join(own, "room-files"),
 		rooms: async () => {
 			const rows = await database.get().kysely.selectFrom("rooms").select("id").execute();

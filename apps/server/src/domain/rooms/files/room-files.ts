@@ -3,6 +3,7 @@ import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import { type Retries, SLOW_BACKOFF } from "../../../infrastructure/retries.ts";
 import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
@@ -36,6 +37,7 @@ export interface RoomFilesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
 	readonly log: Logger;
+	readonly retries: Pick<Retries, "run">;
 	readonly blobs: Pick<
 		BlobStore,
 		"addReference" | "named" | "referencesTo" | "removeReference" | "sizeOf" | "store"
@@ -78,14 +80,10 @@ export class RoomFiles implements Worker {
 	}
 
 	start(scope: Scope): void {
-		const { exchange, log } = this.#context;
+		const { exchange, retries } = this.#context;
 		exchange.start(scope, (roomId, address, peer) => this.#forPeer(roomId, address, peer));
-		this.#earlier.moveAll().catch((error: Error) => {
-			log.warn(
-				{ err: error },
-				"failed to move room files into the blob store; will retry on playback or at the next start",
-			);
-		});
+		const options = { backoff: SLOW_BACKOFF, signal: scope.signal };
+		void retries.run("move room files into the blob store", () => this.#earlier.moveAll(), options);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import {
 import type { ModuleModes } from "../../../bio/module-modes.ts";
 import type { LoadReading, Wires } from "../../../bio/wires.ts";
 import { withTimeout } from "../../../infrastructure/or-aborted.ts";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
@@ -34,6 +35,7 @@ export interface SensorsContext extends Omit<SensorContext, "retire" | "dropped"
 	/** Modes of the adaptive modules. Without the arbiter, the protocol's backpressure table applies. */
 	readonly modes: ModuleModes;
 	readonly wires: Wires;
+	readonly retries: Pick<Retries, "run">;
 	readonly registry: Registry<SensorRecord>;
 	/** User-defined display settings. */
 	readonly given: Pick<DisplaySettingsStore, "apply">;
@@ -93,7 +95,12 @@ export class Sensors implements Worker {
 			record.sensor?.signals.recall(record.lastSummary?.attributes ?? []);
 			changed(record, "state");
 		};
-		this.#recall = new SensorRecall(scope, { store: stored, registry, recalled });
+		this.#recall = new SensorRecall(scope, {
+			store: stored,
+			registry,
+			recalled,
+			retries: this.#context.retries,
+		});
 		this.#findAbsent();
 		const round = new PacingRound(scope, () => registry.active());
 		const all = (): void => round.begin();

@@ -1,5 +1,6 @@
 import { LIMITS } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
@@ -11,13 +12,11 @@ export const RECALLS_WAITING = 10_000;
 /** Sensors per query. */
 const RECALLED_TOGETHER = 100;
 
-/** Retry delay while the database is unavailable, in ms. */
-const RETRY_MS = 10_000;
-
 /** Dependencies of {@link SensorRecall}. */
 export interface SensorRecallContext {
 	readonly store: Pick<SensorStore, "find">;
 	readonly registry: Registry<SensorRecord>;
+	readonly retries: Pick<Retries, "run">;
 	/** Called after a sensor's stored state has been loaded. */
 	recalled(record: SensorRecord): void;
 }
@@ -50,31 +49,28 @@ export class SensorRecall {
 		if (this.#waiting.size >= RECALLS_WAITING) return;
 		this.#waiting.set(record.id, record);
 		if (this.#runs) return;
-		this.#runs = true;
-		this.settled = this.#drain();
-		this.#scope.run(this.settled);
+		const { signal } = this.#scope;
+		this.settled = this.#context.retries.run("load the stored state of sensors", () => this.#drain(), {
+			signal,
+		});
 	}
 
 	async #drain(): Promise<void> {
-		for (let ids = this.#next(); ids.length > 0; ids = this.#next()) {
-			let stored: StoredSensor[];
-			try {
-				stored = await this.#context.store.find(ids);
-			} catch {
-				// The database layer reports the outage. Until the database is back, the sensors run without their stored
-				// state.
-				this.#scope.after(RETRY_MS, () => this.#scope.run(this.#drain()));
-				return;
+		this.#runs = true;
+		try {
+			for (let ids = this.#next(); ids.length > 0; ids = this.#next()) {
+				const stored = await this.#context.store.find(ids);
+				if (this.#scope.signal.aborted) return;
+				for (const sensor of stored) this.#recall(sensor);
+				for (const id of ids) {
+					const record = this.#waiting.get(id);
+					if (record !== undefined) record.isPastKnown = true;
+					this.#waiting.delete(id);
+				}
 			}
-			if (this.#scope.signal.aborted) return;
-			for (const sensor of stored) this.#recall(sensor);
-			for (const id of ids) {
-				const record = this.#waiting.get(id);
-				if (record !== undefined) record.isPastKnown = true;
-				this.#waiting.delete(id);
-			}
+		} finally {
+			this.#runs = false;
 		}
-		this.#runs = false;
 	}
 
 	/** Returns the next batch of sensor ids, dropping sensors that have left the registry. */

@@ -3,6 +3,7 @@ import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { ModuleModes } from "../../../bio/module-modes.ts";
 import { Wires } from "../../../bio/wires.ts";
+import { Retries } from "../../../infrastructure/retries.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { AttributeDefaults } from "../../../storage/history/tables.ts";
 import { AttentionTable } from "../../attention/attention-table.ts";
@@ -79,6 +80,7 @@ export async function liveSensors(
 		given: { apply: () => {} },
 		stored: { find: (ids: readonly string[]) => find(ids) },
 		ledger: new ByteLedger(),
+		retries: new Retries({ warn: () => {} }),
 		supervisor,
 		topics: new TopicTable(),
 		graceMs,
@@ -111,6 +113,7 @@ export async function liveSensors(
 			ref: supervisor as never,
 		},
 		{ id: "Sensors", create: () => new Sensors(context), ref: sensors as never },
+		{ id: "Retries", create: () => context.retries },
 	]);
 	await root.start();
 	const join = (id: string, device: DeviceLink, attributes = {}) =>

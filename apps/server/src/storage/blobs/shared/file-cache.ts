@@ -1,4 +1,5 @@
 import type { Clock } from "@sensocto/supervision";
+import { messageOf } from "../../../infrastructure/message-of.ts";
 import type { Blob, BlobFiles } from "../blob-files.ts";
 import type { BlobStore } from "../blob-store.ts";
 import type { SharedFiles } from "./shared-files.ts";
@@ -12,7 +13,6 @@ const IN_USE_MS = 60_000;
 /** Dependencies of {@link FileCache}. */
 export interface FileCacheOptions {
 	readonly clock: Clock;
-	readonly log: { warn(fields: object, message: string): void };
 	readonly files: BlobFiles;
 	readonly shared: SharedFiles;
 	readonly store: Pick<BlobStore, "bind" | "isStoring" | "live" | "share">;
@@ -54,7 +54,11 @@ export class FileCache {
 		this.#needsUpload = true;
 	}
 
-	/** Uploads the files that shared storage lacks, then evicts files down to the limit. @returns the number of both */
+	/**
+	 * Uploads the files that shared storage lacks, then evicts files down to the limit.
+	 * @returns the number of both
+	 * @throws the error of the first failed upload, after it has handled the other files
+	 */
 	async maintain(signal?: AbortSignal): Promise<number> {
 		const { files, limitBytes, shared, store } = this.#options;
 		if (this.#needsUpload && this.#unchecked === 0) this.#unchecked = files.count;
@@ -73,15 +77,22 @@ export class FileCache {
 			// A size that differs from the database's means that the local copy is damaged.
 			.filter(({ hash, size }) => live.get(hash) === size)
 			.sort((a, b) => lastUse(a) - lastUse(b));
-		const uploaded = this.#needsUpload ? await this.#upload(oldestFirst, signal) : 0;
-		return uploaded + (await this.#evict(oldestFirst, signal));
+		const { errors, uploaded } = await this.#upload(oldestFirst, signal);
+		const evicted = await this.#evict(oldestFirst, signal);
+		if (errors.length > 0) throw errors[0];
+		return uploaded + evicted;
 	}
 
-	async #upload(blobs: readonly Blob[], signal: AbortSignal | undefined): Promise<number> {
-		const { log, shared, store } = this.#options;
+	async #upload(
+		blobs: readonly Blob[],
+		signal: AbortSignal | undefined,
+	): Promise<{ uploaded: number; errors: unknown[] }> {
+		if (!this.#needsUpload) return { uploaded: 0, errors: [] };
+		const { shared, store } = this.#options;
 		this.#needsUpload = false;
 		this.#unchecked = blobs.length;
 		let uploaded = 0;
+		const errors: unknown[] = [];
 		try {
 			for (const blob of blobs) {
 				if (signal?.aborted) break;
@@ -91,13 +102,15 @@ export class FileCache {
 				} catch (error) {
 					// `check` throws if shared storage itself is failing, so the loop continues only if just this file failed.
 					await shared.check();
-					log.warn({ err: error, hash: blob.hash }, "failed to upload a file to shared storage; will retry");
+					errors.push(
+						new Error(`Failed to upload the file ${blob.hash}: ${messageOf(error)}`, { cause: error }),
+					);
 				}
 			}
 		} finally {
 			this.#needsUpload ||= this.#unchecked > 0;
 		}
-		return uploaded;
+		return { uploaded, errors };
 	}
 
 	async #evict(blobs: readonly Blob[], signal: AbortSignal | undefined): Promise<number> {

@@ -60,7 +60,7 @@ async function startNode(limitBytes = 0) {
 		storage,
 		shared,
 		store,
-		cache: new FileCache({ clock, files, limitBytes, log, shared, store }),
+		cache: new FileCache({ clock, files, limitBytes, shared, store }),
 	};
 }
 
@@ -162,6 +162,18 @@ it("uploads files from before the setting, and evicts none before that", async (
 	mount();
 	await cache.maintain();
 	expect([files.count, cache.unchecked, isShared(hash)]).toEqual([0, 0, true]);
+});
+
+it("reports a file that it cannot upload, after it has uploaded and evicted the others", async () => {
+	const { cache, files } = await startNode();
+	const earlier = new BlobStore({ clock, database, files, log });
+	const [film, song] = [await earlier.store(bodyOf("film")), await earlier.store(bodyOf("song"))];
+	writeFileSync(files.pathOf(film.hash), "junk");
+	await expect(cache.maintain()).rejects.toThrow(`Failed to upload the file ${film.hash}`);
+	expect([files.count, cache.unchecked, isShared(song.hash)]).toEqual([1, 1, true]);
+	writeFileSync(files.pathOf(film.hash), "film");
+	await cache.maintain();
+	expect([files.count, isShared(film.hash)]).toEqual([0, true]);
 });
 
 it("uploads a file that the storage has lost instead of evicting it", async () => {

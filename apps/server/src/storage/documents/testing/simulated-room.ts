@@ -7,6 +7,7 @@ import { FakeClock } from "@sensocto/testkit";
 import { pino } from "pino";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { LocalOwners } from "../../../infrastructure/cluster/local-owners.ts";
+import { Retries } from "../../../infrastructure/retries.ts";
 import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import { type NodeIdentity, nodeIdOf } from "../../iroh/node-identity.ts";
 import { MemoryNetwork, type MemoryNode } from "../../iroh/testing/memory-network.ts";
@@ -235,7 +236,8 @@ export class SimulatedServer {
 			admits: (peer, proof) => rights.admits(proof) || held.admits(peer, proof),
 			proof: (peer) => held.proofFor(peer),
 		});
-		const shared = { bus: new LocalBus(), clock, mesh, node };
+		const retries = new Retries(log);
+		const shared = { bus: new LocalBus(), clock, mesh, node, retries };
 		const documents = new Ref<Supervisor>("documents");
 		const { rows, store } = storageOf(this.rows, memory);
 		const registry: DocumentRegistry = new DocumentRegistry({
@@ -263,6 +265,7 @@ export class SimulatedServer {
 		});
 		const options = { strategy: "one_for_one", clock } as const;
 		const supervisor = new Supervisor("server", { ...options, maxRestarts: 0 }, [
+			{ id: "retries", create: () => retries },
 			{ id: "mesh", create: () => mesh },
 			{ id: "documents", create: () => new Supervisor("documents", options), ref: documents },
 			{ id: "rights", create: () => rights },

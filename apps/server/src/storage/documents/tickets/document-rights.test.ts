@@ -8,6 +8,7 @@ import { FakeClock } from "@sensocto/testkit";
 import fc from "fast-check";
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
+import { Retries } from "../../../infrastructure/retries.ts";
 import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import { loadOrCreateIdentity, type NodeIdentity } from "../../iroh/node-identity.ts";
 import { MemoryNetwork } from "../../iroh/testing/memory-network.ts";
@@ -56,6 +57,7 @@ beforeEach(async () => {
 		log,
 		mesh,
 		relay: undefined,
+		retries: new Retries({ warn: () => {} }),
 		node: {
 			accept: () => () => {},
 			identity: leader,

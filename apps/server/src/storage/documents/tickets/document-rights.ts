@@ -3,6 +3,7 @@ import { isRecord } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
+import type { Retries } from "../../../infrastructure/retries.ts";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import { frame } from "../../iroh/frames.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
@@ -19,9 +20,6 @@ import type { SharedDocument, TicketRows } from "./ticket-rows.ts";
 /** Maximum number of tickets that a node presents, or that are checked, per connection. */
 export const MAX_SHOWN_TICKETS = 64;
 
-/** Delay before a failed database query is retried, in ms. */
-const RETRY_MS = 5_000;
-
 /** Interval for removing revoked and expired peers from the peer lists, in ms. */
 const BEAT_MS = 1_000;
 
@@ -32,6 +30,7 @@ const MAX_ADDRESSES = 16;
 export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bus" | "call" | "mesh"> {
 	readonly clock: Clock;
 	readonly log: Logger;
+	readonly retries: Pick<Retries, "run">;
 	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
 	/** The relay through which this node is reached when a direct connection is impossible. */
 	readonly relay: string | undefined;
@@ -92,7 +91,9 @@ export class DocumentRights implements Worker {
 		scope.every(BEAT_MS, () => {
 			for (const { endpoint } of this.#endpoints.values()) endpoint.beat();
 		});
-		scope.run(this.#openAll(scope));
+		// In the background, so that a database outage does not delay the start.
+		const { signal } = scope;
+		void this.#context.retries.run("load the shared documents", () => this.#openAll(signal), { signal });
 	}
 
 	stop(): Promise<void> {
@@ -246,11 +247,9 @@ export class DocumentRights implements Worker {
 		return signPeerList({ ...roster, home_addrs, issued_at: this.#listedAt }, node.identity);
 	}
 
-	/** Retries in the background while the database is down, so that it does not delay the start. */
-	async #openAll(scope: Scope): Promise<void> {
-		const documents = await this.#context.rows.shared().catch(() => undefined);
-		if (documents === undefined) return void scope.after(RETRY_MS, () => this.#openAll(scope));
-		if (scope.signal.aborted) return;
+	async #openAll(signal: AbortSignal): Promise<void> {
+		const documents = await this.#context.rows.shared();
+		if (signal.aborted) return;
 		for (const document of documents) this.#open(document);
 		this.#isLoaded = true;
 	}

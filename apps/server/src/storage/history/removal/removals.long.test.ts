@@ -178,6 +178,10 @@ describe.each([
 		await all.purge();
 		expect(await stored()).toEqual([true, true]);
 		aheadMs = UNDO_MS + 1;
+		all.beforePurge = () => Promise.reject(new Error("timeout"));
+		await expect(all.purge()).rejects.toThrow("timeout");
+		expect(await stored()).toEqual([true, true]);
+		all.beforePurge = async () => {};
 		await all.purge();
 		aheadMs = 0;
 		expect([await stored(), deletedIds]).toEqual([[false, true], [gone]]);

@@ -217,8 +217,12 @@ export class Removals implements Worker {
 		});
 		if (purged > 0) this.#hasFilesToErase = true;
 		await this.#transaction((client) => purgeOriginals(client, this.#context.clock.now()));
-		await this.#purgeSensors("removed_at <= $1", new Date(this.#context.clock.now() - UNDO_MS));
+		const errors = await this.#purgeSensors(
+			"removed_at <= $1",
+			new Date(this.#context.clock.now() - UNDO_MS),
+		);
 		await this.#eraseFiles();
+		if (errors.length > 0) throw errors[0];
 		return purged;
 	}
 
@@ -238,22 +242,26 @@ export class Removals implements Worker {
 	}
 
 	/** Purges removed sensors early, so that an import can reuse their ids. A real device's sensor stays restorable. */
-	purgeReplaced(sensorIds: readonly string[]): Promise<void> {
+	async purgeReplaced(sensorIds: readonly string[]): Promise<void> {
 		const condition = "removed_at is not null and provenance = 'replayed' and external_id = any($1::text[])";
-		return this.#purgeSensors(condition, sensorIds);
+		for (const error of await this.#purgeSensors(condition, sensorIds)) this.job.fail(error);
 	}
 
-	/** Deletes the removed sensors that meet an SQL condition, and everything that refers to them. */
-	async #purgeSensors(condition: string, value: unknown): Promise<void> {
-		const { database, log } = this.#context;
+	/**
+	 * Deletes the removed sensors that meet an SQL condition, and everything that refers to them.
+	 * @returns the errors of {@link beforePurge}, whose sensors remain
+	 */
+	async #purgeSensors(condition: string, value: unknown): Promise<Error[]> {
+		const { database } = this.#context;
 		const expired = `select id, external_id from sensors where ${condition} and status = 'offline'`;
 		const ready: string[] = [];
+		const errors: Error[] = [];
 		for (const { external_id: sensorId, id } of (await database.get().pool.query(expired, [value])).rows)
 			await this.beforePurge(sensorId).then(
 				() => ready.push(id),
-				(err: unknown) => log.warn({ err }, "failed to purge a sensor; will retry"),
+				(error: Error) => errors.push(error),
 			);
-		if (ready.length === 0) return;
+		if (ready.length === 0) return errors;
 		const gone: string[] = [];
 		await this.#transaction(async (client) => {
 			// Skip locked rows: the device of such a sensor is reconnecting, which clears `removed_at`.
@@ -268,6 +276,7 @@ export class Removals implements Worker {
 		});
 		if (gone.length > 0) this.#hasFilesToErase = true;
 		for (const id of gone) this.#goneListeners.emit(id);
+		return errors;
 	}
 
 	#transaction(work: (client: pg.ClientBase) => Promise<void>): Promise<void> {

@@ -29,7 +29,7 @@ export class BrokerClient implements Worker {
 	readonly #paces = new Map<string, Pace>();
 	#session: BrokerSession | undefined;
 	#retries = 0;
-	#lastProblem = "";
+	#lastProblem: string | undefined;
 
 	constructor(context: BrokerClientContext) {
 		this.#context = context;
@@ -37,6 +37,11 @@ export class BrokerClient implements Worker {
 
 	get isConnected(): boolean {
 		return this.#session !== undefined;
+	}
+
+	/** The reason why the last connection has failed or ended. Undefined while connected. */
+	get problem(): string | undefined {
+		return this.#lastProblem;
 	}
 
 	start(scope: Scope): void {
@@ -92,7 +97,7 @@ export class BrokerClient implements Worker {
 				return fail(error);
 			}
 			this.#retries = 0;
-			this.#lastProblem = "";
+			this.#lastProblem = undefined;
 			log.info({ broker: url.host }, "connected to the MQTT broker");
 		});
 		client.handleMessage = (packet, done) =>
