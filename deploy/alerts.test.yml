@@ -130,6 +130,36 @@ tests:
 
   - interval: 1m
     input_series:
+      - { series: 'sensocto_backup_failed{job="sensocto", instance="bad"}', values: 1x30 }
+      - { series: 'sensocto_backup_failed{job="sensocto", instance="good"}', values: 1x7 0x9 1x12 }
+    alert_rule_test:
+      - alertname: SensoctoBackupFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { job: sensocto, instance: bad, severity: warning }
+            exp_annotations: { summary: The backups of bad are failing. }
+
+  # "idle" takes no daily backups. "new" has just started, and has no backup yet.
+  - interval: 1m
+    input_series:
+      - { series: 'sensocto_backup_timestamp_seconds{job="sensocto", instance="bad"}', values: 60x3000 }
+      - { series: 'sensocto_backup_timestamp_seconds{job="sensocto", instance="good"}', values: 60x1440 86460x1560 }
+      - { series: 'sensocto_backup_timestamp_seconds{job="sensocto", instance="idle"}', values: 0x3000 }
+      - { series: 'sensocto_backup_timestamp_seconds{job="sensocto", instance="new"}', values: _x2970 0x30 }
+      - { series: 'sensocto_backup_scheduled{job="sensocto", instance="bad"}', values: 1x3000 }
+      - { series: 'sensocto_backup_scheduled{job="sensocto", instance="good"}', values: 1x3000 }
+      - { series: 'sensocto_backup_scheduled{job="sensocto", instance="idle"}', values: 0x3000 }
+      - { series: 'sensocto_backup_scheduled{job="sensocto", instance="new"}', values: _x2970 1x30 }
+    alert_rule_test:
+      - { alertname: SensoctoBackupOverdue, eval_time: 48h, exp_alerts: [] }
+      - alertname: SensoctoBackupOverdue
+        eval_time: 50h
+        exp_alerts:
+          - exp_labels: { job: sensocto, instance: bad, severity: critical }
+            exp_annotations: { summary: bad has no backup from the last two days. }
+
+  - interval: 1m
+    input_series:
       - { series: 'sensocto_clock_skew_ms{job="sensocto", instance="bad"}', values: 2500x10 -2500x20 }
       - { series: 'sensocto_clock_skew_ms{job="sensocto", instance="good"}', values: -1500x30 }
     alert_rule_test:

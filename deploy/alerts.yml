@@ -78,6 +78,22 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has less than 10 % of its disk left."
 
+      - alert: SensoctoBackupFailing
+        expr: sensocto_backup_failed{job="sensocto"} == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The backups of {{ $labels.instance }} are failing."
+
+      - alert: SensoctoBackupOverdue
+        expr: >-
+          time() - sensocto_backup_timestamp_seconds{job="sensocto"} > 2 * 86400
+          and sensocto_backup_scheduled{job="sensocto"} == 1
+        for: 1h
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has no backup from the last two days."
+
       - alert: SensoctoClockSkewed
         expr: abs(sensocto_clock_skew_ms{job="sensocto"}) > 2000
         for: 2m

@@ -4,10 +4,12 @@ import type { BackupStatus } from "@sensocto/protocol/schemas";
 import { CLI_PROGRAM, launchProcess, SmallDisk, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { GATE } from "../src/infrastructure/database/upgrade-gate.ts";
+import { startMailServer } from "./harness/mail-server.ts";
 import { queryDatabase } from "./harness/query-database.ts";
 import { TestServer, temporaryDirectory } from "./launch-server.ts";
 
 const WAIT = { timeoutMs: 120_000 };
+const DELAYS = "select value from cluster_values where name = 'backup delay'";
 let folder: string;
 beforeAll(() => {
 	folder = temporaryDirectory();
@@ -23,19 +25,24 @@ async function backUp(server: TestServer): Promise<BackupStatus> {
 	return statusOf(server);
 }
 
+/** Returns Node options that speed up the timer that drives all long intervals. */
+function fastMinutes(): string {
+	const file = path.join(folder, "fast-minutes.cjs");
+	writeFileSync(
+		file,
+		"const real = setInterval; globalThis.setInterval = (fn, ms) => real(fn, ms === 500 ? 50 : ms);",
+	);
+	return `--require ${file}`;
+}
+
 describe("automatic backups", () => {
 	it("are taken without a request, and a downloaded one restores on another server", async () => {
-		const [passphrase, clock] = [path.join(folder, "passphrase"), path.join(folder, "fast-minutes.cjs")];
+		const passphrase = path.join(folder, "passphrase");
 		writeFileSync(passphrase, "correct horse\n");
-		// Speeds up the timer that drives all long intervals.
-		writeFileSync(
-			clock,
-			"const real = setInterval; globalThis.setInterval = (fn, ms) => real(fn, ms === 500 ? 50 : ms);",
-		);
 		const server = await TestServer.launch({
 			BACKUP_ENABLED: "true",
 			BACKUP_PASSPHRASE_FILE: passphrase,
-			NODE_OPTIONS: `--require ${clock}`,
+			NODE_OPTIONS: fastMinutes(),
 		});
 		onTestFinished(async () => void (await server.stop()));
 		// A new installation has nothing to roll back to.
@@ -57,23 +64,39 @@ describe("automatic backups", () => {
 		const restore = await launchProcess(process.execPath, args, { env });
 		expect((await restore.exited).code, restore.output).toBe(0);
 		const second = await TestServer.launch(env);
+		expect(await queryDatabase(env.DATA_DIR, DELAYS)).toEqual([]);
 		onTestFinished(async () => void (await second.stop()));
 		expect((await second.history("strap", "level"))?.v).toEqual([7]);
 	}, 300_000);
 
-	it("precede the opening of the upgrade gate, which a restore closes again", async () => {
+	it("report a failure by email, and precede the opening of the upgrade gate, which a restore closes again", async () => {
 		const gate = `select is_compatible as closed from kysely_migration where name = '${GATE.migration}'`;
 		const isClosed = async ({ dataDir }: TestServer) => (await queryDatabase(dataDir, gate))[0]!.closed;
 		const held = await TestServer.launch({ UPGRADE_GATE: "hold" });
+		const admin =
+			"insert into users (id, name, email, role) values (gen_random_uuid(), 'Ann', 'ann@example.org', 'admin')";
+		await queryDatabase(held.dataDir, admin);
 		await held.process.stop(60_000);
+		const smtp = await startMailServer();
+		onTestFinished(smtp.stop);
 		// A file in the folder's place lets the first attempt fail.
 		const backups = path.join(folder, "upgrade");
 		writeFileSync(backups, "");
 		const env = { DATA_DIR: held.dataDir, BACKUP_DIR: backups };
-		const server = await TestServer.launch({ ...env, BACKUP_ENABLED: "true" });
+		const server = await TestServer.launch({
+			...env,
+			BACKUP_ENABLED: "true",
+			METRICS_LOCAL: "true",
+			NODE_OPTIONS: fastMinutes(),
+			SMTP_URL: smtp.url,
+		});
 		onTestFinished(async () => void (await server.stop()));
 		await waitUntil(async () => (await statusOf(server)).error !== null, WAIT);
 		expect(await isClosed(server)).toBe(true);
+		await waitUntil(() => smtp.mails.length > 0, WAIT);
+		expect(smtp.mails).toEqual([{ to: "ann@example.org", text: expect.stringContaining(backups) }]);
+		const metrics = await (await fetch(`${server.url}/metrics`)).text();
+		expect(metrics).toMatch(/^sensocto_backup_failed 1$.*^sensocto_backup_scheduled 1$/ms);
 		rmSync(backups);
 		const { name } = (await backUp(server)).backups[0]!;
 		expect(name).toContain(`.before-${GATE.version}.`);

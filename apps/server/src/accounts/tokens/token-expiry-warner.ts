@@ -5,6 +5,7 @@ import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { Job } from "../../infrastructure/job.ts";
 import type { InEachLanguage } from "../../infrastructure/mail/mail-language.ts";
+import { mailTime } from "../../infrastructure/mail/mail-time.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { PermanentFailure } from "../../infrastructure/outbound/permanent-failure.ts";
 import type { UserStore } from "../users/user-store.ts";
@@ -74,8 +75,7 @@ export class TokenExpiryWarner implements Worker {
 		const { publicUrl, send, users } = this.#context;
 		const user = await users.recipient(userId);
 		if (user === undefined || user.is_local) return;
-		const timeZone = user.time_zone ?? "UTC";
-		const time = `${expiresAt.toLocaleString(user.language, { timeZone, dateStyle: "long", timeStyle: "short" })} (${timeZone})`;
+		const time = mailTime(expiresAt, user);
 		await send({ to: user.email, ...WARNING[user.language](name, time, `${publicUrl()}/settings`) }).catch(
 			(error: unknown) => {
 				// A permanent mail failure is ignored. Any other error is rethrown, so that the next run retries the warning.

@@ -166,6 +166,19 @@ export class UserStore {
 		return { ...profile, language: languageOf(String(ui_state.language ?? "")) };
 	}
 
+	/** Returns the admins who can receive email. The local user has no real address. */
+	async admins(): Promise<(UserProfile & { readonly language: MailLanguage })[]> {
+		const rows = await this.#kysely
+			.selectFrom("users")
+			.select("id")
+			.where("role", "=", "admin")
+			.where("is_local", "=", false)
+			.orderBy("email")
+			.execute();
+		const admins = await Promise.all(rows.map(({ id }) => this.recipient(id)));
+		return admins.filter((admin) => admin !== undefined);
+	}
+
 	/** Returns a user's saved UI state and last path. */
 	async preferences(userId: string): Promise<ResponseBody<typeof preferencesSchema>> {
 		const row = await this.#kysely

@@ -82,6 +82,22 @@ export class Backups implements Worker {
 		return this.#watch.state.last;
 	}
 
+	/** Whether the newest backup is less than a day old. */
+	get isCurrent(): boolean {
+		const { last } = this;
+		return last !== null && Math.abs(this.#context.clock.now() - last.at) < DAY_MS;
+	}
+
+	/** The reason why the last backup failed. */
+	get error(): string | null {
+		return this.job.error;
+	}
+
+	/** Whether this process takes the automatic backups. */
+	get isScheduled(): boolean {
+		return this.#isScheduled;
+	}
+
 	/** The state as of the last {@link refresh}. */
 	get status(): BackupStatus {
 		const { config } = this.#context;
@@ -129,7 +145,7 @@ export class Backups implements Worker {
 		if (!this.#isScheduled) return false;
 		if (this.#gate.awaitsBackup) return true;
 		const { last } = await this.#watch.refresh();
-		if (last === null || Math.abs(this.#context.clock.now() - last.at) >= DAY_MS) return true;
+		if (last === null || !this.isCurrent) return true;
 		this.job.plan(last.at);
 		return false;
 	}

@@ -6,6 +6,7 @@ import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import { describeRequirement } from "../../infrastructure/database/migrate.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
 import { bindStore, countUnknown, localStore, NOT_ADOPTED, TAKEOVER } from "../blobs/store-binding.ts";
+import { storeBackupDelay } from "./backup-delay.ts";
 import type { Manifest } from "./backup-entry.ts";
 import type { BackupFile } from "./backup-file.ts";
 import { DatabaseRestore } from "./database-restore.ts";
@@ -82,6 +83,8 @@ export async function restoreBackup(
 		const previous_id = owner === id ? null : owner;
 		await kysely.updateTable("store_identity").set({ id, generation, previous_id }).execute();
 		if (previous_id !== null) warn(NOT_ADOPTED);
+		// A daily backup is taken while one is due. The restored server would report that as overdue.
+		await storeBackupDelay(kysely, null);
 		await checkSecret(installation, manifest, staged.folder);
 		signal?.throwIfAborted();
 		await staged.install();
