@@ -1,6 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
 import pg from "pg";
@@ -9,6 +11,7 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../src/infrastructure/database/temporary-database.ts";
+import { BackupFile } from "../src/storage/backup/backup-file.ts";
 import { Caller } from "./harness/access-fixture.ts";
 import { BrowserSession, register } from "./harness/browser-session.ts";
 import { connect } from "./harness/cluster-clients.ts";
@@ -95,17 +98,31 @@ function launchOnEncryptedBackup(release: string, settings: Settings): Promise<T
 /** The stages at which the data is checked, in this order. */
 const STAGES = ["as upgraded", "after its history has been packed"] as const;
 
-/** Brings the history of a release to a stage. */
-async function advance(server: TestServer, release: string, stage: (typeof STAGES)[number]): Promise<void> {
-	if (stage === "as upgraded") return;
+/** Returns the connection settings of the database on which a release's data is being checked. */
+function connectionOf(server: TestServer, release: string): pg.ClientConfig {
 	const isEmbedded = existsSync(path.join(server.dataDir, "pg18"));
-	await packHistory(
-		isEmbedded ? embeddedConnection(server.dataDir) : { connectionString: dumpUrlOf(release) },
-	);
+	return isEmbedded ? embeddedConnection(server.dataDir) : { connectionString: dumpUrlOf(release) };
 }
 
-async function missingSurface(server: TestServer, release: string): Promise<string[]> {
-	return missingFrom(await surfaceOf(server), JSON.parse(read(FIXTURES, release, "surface.json")) as Surface);
+/** Brings the history of a release to a stage. */
+async function advance(server: TestServer, release: string, stage: (typeof STAGES)[number]): Promise<void> {
+	if (stage !== "as upgraded") await packHistory(connectionOf(server, release));
+}
+
+/** Moves the expiry of the stored access tokens from 2036 to 3036, so that the tests do not expire with them. */
+async function extendTokens(server: TestServer, release: string): Promise<void> {
+	const client = new pg.Client(connectionOf(server, release));
+	await client.connect();
+	await client.query(`update tokens set expires_at = expires_at + interval '1000 years'
+		where purpose = 'api' and extract(year from expires_at) = 2036`);
+	await client.end();
+}
+
+/** Returns the recorded answers of a release, with the expiry dates that {@link extendTokens} sets. */
+function recordedAnswers(release: string) {
+	return JSON.parse(
+		read(FIXTURES, release, "answers.json").replaceAll('"expires_at": "2036', '"expires_at": "3036'),
+	);
 }
 
 describe("release 9d9743a", () => {
@@ -122,8 +139,12 @@ describe("release 9d9743a", () => {
 		expect(await answersOf(server, baseMs)).toEqual(answers);
 	});
 
-	it("still has its exports, routes, settings and commands", async () => {
-		expect(await missingSurface(server, "9d9743a")).toEqual([]);
+	it("still has its exports, routes, settings and commands, and those of every later release", async () => {
+		const surface = await surfaceOf(server);
+		for (const release of readdirSync(FIXTURES)) {
+			const released = JSON.parse(read(FIXTURES, release, "surface.json")) as Surface;
+			expect.soft(missingFrom(surface, released), release).toEqual([]);
+		}
 	});
 });
 
@@ -138,27 +159,53 @@ const WITH_ACCOUNTS = [
 	{ release: "bf823ff5", source: "a data directory", launch: launchOnArchive },
 	{ release: "bf823ff5", source: "a backup", launch: launchOnBackup },
 	{ release: "6d3b48de", source: "a data directory", launch: launchOnArchive },
-	{ release: "6d3b48de", source: "a backup", launch: launchOnBackup },
 	{ release: "6d3b48de", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 	{ release: "9881cf1c", source: "a data directory", launch: launchOnArchive },
-	{ release: "9881cf1c", source: "a backup", launch: launchOnBackup },
 	{ release: "9881cf1c", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "f7b439a4", source: "a data directory", launch: launchOnArchive },
+	{ release: "f7b439a4", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
+/** Tables that record when the server ran, which it did between a release's two backups. */
+const RUN_TIMES = ["housekeeping", "server_runs"];
+
+/** Returns a backup's entries, without what differs between two backups of the same data. */
+async function entriesOf(release: string, name: string): Promise<object[]> {
+	const { passphrase } = JSON.parse(read(FIXTURES, release, "keys.json"));
+	const backup = await BackupFile.verify(path.join(FIXTURES, release, name), undefined, passphrase);
+	const entries: object[] = [];
+	for await (const { content, header } of backup.entries()) {
+		if (header.kind === "manifest") entries.push({ ...header, createdAt: null, secret: null });
+		else if (header.kind === "table" && RUN_TIMES.includes(header.name)) entries.push(header);
+		else entries.push({ ...header, content: (await buffer(Readable.from(content))).toString("latin1") });
+	}
+	return entries;
+}
+
+// A restore treats both kinds alike once it has opened the file, so only the encrypted one is restored below.
+it.each(WITH_ACCOUNTS.filter(({ launch }) => launch === launchOnEncryptedBackup))(
+	"reads the same data from the plain and the encrypted backup of release $release",
+	async ({ release }) => {
+		expect(await entriesOf(release, "backup")).toEqual(await entriesOf(release, "backup.age"));
+	},
+);
+
 describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release }) => {
-	/** The password, the passphrase, the token and the TOTP key are valid for this sample data only. */
+	/** The password, the passphrase, the tokens and the TOTP key are valid for this sample data only. */
 	const keys = JSON.parse(read(FIXTURES, release, "keys.json"));
-	const answers = JSON.parse(read(FIXTURES, release, "answers.json"));
+	const answers = recordedAnswers(release);
 	const room = `/api/rooms/${keys.room}`;
 	const callers: Record<string, Record<string, string>> = {
 		anonymous: {},
 		token: { authorization: `Bearer ${keys.access_token}` },
 	};
 	const people = ["owner", "member", "maker", "learner"].filter((name) => name in answers);
+	const studioTokens: Record<string, string> = keys.studio_tokens ?? {};
 	let server: TestServer;
 
 	beforeAll(async () => {
 		server = await launch(release, { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
+		await extendTokens(server, release);
 		for (const name of people) {
 			const browser = new BrowserSession(server);
 			const credentials = { email: `${name}@example.org`, password: keys.password };
@@ -171,11 +218,11 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
 		await advance(server, release, stage);
-		for (const name of people)
+		for (const name of [...people, ...Object.keys(studioTokens)]) {
+			const headers = callers[name] ?? { authorization: `Bearer ${studioTokens[name]}` };
 			for (const [route, expected] of Object.entries<object>(answers[name]))
-				expect(await recordedResponse(server, route, callers[name]!), `${name}: ${route}`).toMatchObject(
-					expected,
-				);
+				expect(await recordedResponse(server, route, headers), `${name}: ${route}`).toMatchObject(expected);
+		}
 	});
 
 	it("accepts the stored access token", async () => {
@@ -245,12 +292,16 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		}
 	});
 
+	async function expectRecipe(owner: Caller, sensor: string): Promise<void> {
+		const { recipe } = await owner.ok("GET", `/api/sensors/${sensor}/recipe`);
+		expect(recipe, sensor).toMatchObject(answers.recipes[sensor]);
+	}
+
 	describe.runIf("workshop" in keys)("the workshop", () => {
 		const maker = () => new Caller(server, keys.workshop_token);
 
 		it("returns the stored recipes", async () => {
-			for (const [sensor, recipe] of Object.entries<object>(answers.recipes))
-				expect((await maker().ok("GET", `/api/sensors/${sensor}/recipe`)).recipe).toMatchObject(recipe);
+			for (const sensor of ["tank", "boiler", "porch"]) await expectRecipe(maker(), sensor);
 		});
 
 		it("returns the stored alarm states", async () => {
@@ -299,8 +350,54 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		});
 	});
 
-	it.runIf(launch !== launchOnArchive)("still has its exports, routes, settings and commands", async () => {
-		expect(await missingSurface(server, release)).toEqual([]);
+	describe.runIf("studio" in keys)("the studio", () => {
+		const as = (name: string) => new Caller(server, studioTokens[name]!);
+
+		it("returns the stored grants, with their pauses and audiences", async () => {
+			for (const [name, expected] of Object.entries<object>(answers.grants)) {
+				const { sensors } = await as(name).ok("GET", "/api/me/data");
+				const grants: Record<string, object> = {};
+				for (const { rooms, sensor_id } of sensors) grants[sensor_id] = rooms;
+				expect(grants, name).toMatchObject(expected);
+			}
+		});
+
+		it("returns the stored recipes", async () => {
+			for (const sensor of ["kiln", "cistern"]) await expectRecipe(as("teacher"), sensor);
+		});
+
+		it("still cannot check the overdue signal, nor the limits that await conversion", async () => {
+			const { thresholds } = await as("teacher").ok("GET", "/api/me/thresholds");
+			const states: Record<string, object> = {};
+			for (const { sensor_id, status } of thresholds) states[sensor_id] = status;
+			expect(states).toMatchObject(answers["unchecked alarms"]);
+		});
+
+		it("lists the stored edits", async () => {
+			const { edits } = await as("teacher").ok("GET", "/api/sensors/scale/edits");
+			// Whether an edit can still be undone depends on its age.
+			expect(edits.map((edit: object) => ({ ...edit, undo_problem: null }))).toMatchObject(answers.edits);
+		});
+
+		it("shows the projection of another server's room for as long as its ticket lasts", async () => {
+			const { leader } = await as("teacher").ok("GET", `/api/rooms/${keys.remote_room}/leader`);
+			const hasExpired = Date.now() > keys.remote_until * 1_000;
+			expect(leader).toMatchObject({ room: hasExpired ? null : answers.projection });
+		});
+
+		it("gives a new sensor the attributes of its stored type", async () => {
+			const keeper = as("keeper");
+			await keeper.feed("new-gauge", { depth: 80 }, "?sensor_type=gauge");
+			const attributes = async () => (await keeper.ok("GET", "/api/sensors/new-gauge")).sensor.attributes;
+			await expect.poll(attributes, WITHIN).toMatchObject(answers["a new gauge"]);
+		});
+
+		it("undoes a stored shift, and leaves the samples that arrived after it", async () => {
+			await as("teacher").ok("POST", `/api/sensors/slow/edits/${keys.shift_edit}/undo`, {});
+			const headers = { authorization: `Bearer ${studioTokens.teacher}` };
+			const exported = await recordedResponse(server, "/api/export?sensors=slow&format=ndjson", headers);
+			expect(exported).toEqual(answers["undo of an edit"]);
+		});
 	});
 });
 
