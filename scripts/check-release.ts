@@ -1,22 +1,18 @@
+import { execSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { isOutdated, runtimeOfPackage } from "../apps/server/src/infrastructure/bundled-runtimes.ts";
+import { judgeVersion } from "./judge-version.ts";
 
-// The result depends on today's date, so this check is not part of any test suite.
+// The result depends on today's date and on the registry, so this check is not part of any test suite.
 const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
-const now = Date.now();
+// Nearly every run-time dependency handles input from the network, so none is exempt.
+const pinned: Record<string, string> = { ...manifest.dependencies, ...manifest.optionalDependencies };
 
-for (const [name, version] of Object.entries<string>(manifest.optionalDependencies)) {
-	const runtime = runtimeOfPackage(name, version);
-	if (runtime === undefined) continue;
-	const isRecent = runtime.published !== undefined && !isOutdated(runtime, now);
-	const status = isRecent ? "ok" : "outdated";
-	console.log(
-		`${status.padEnd(10)}${name} ${version}, published ${runtime.published ?? "on an unknown day"}`,
-	);
-	if (!isRecent) process.exitCode = 1;
+for (const [name, version] of Object.entries(pinned)) {
+	const listed = execSync(`npm view ${name} versions --json --prefer-online`, { encoding: "utf8" });
+	const { isAccepted, reason } = judgeVersion(name, version, [JSON.parse(listed)].flat(), Date.now());
+	console.log(`${(isAccepted ? "ok" : "outdated").padEnd(10)}${name} ${version}: ${reason}`);
+	if (!isAccepted) process.exitCode = 1;
 }
 
 if (process.exitCode === 1)
-	console.error(
-		'\nA release needs runtimes that are at most four months old. See "Updating Node and PostgreSQL" in DEPENDENCIES.md.',
-	);
+	console.error('\nSome dependencies are outdated. See "Updating before a release" in DEPENDENCIES.md.');
