@@ -94,6 +94,26 @@ describe("Database", () => {
 		await expect(temporary.database.health()).resolves.toMatchObject({ healthy: true });
 	});
 
+	it.each([
+		["read-only", "alter role refused set default_transaction_read_only = on", "read-only transaction"],
+		["without its permissions", "revoke pg_write_all_data from refused", "permission denied"],
+	])("is unhealthy if the role is %s", async (_, statement, reason) => {
+		const { pool } = temporary.database;
+		await pool.query(
+			"create role refused login password 'secret' in role pg_read_all_data, pg_write_all_data",
+		);
+		const databaseUrl = url.replace(/\/\/.*@/, "//refused:secret@");
+		const options = { databaseUrl, dataDir: "", clock: systemClock, logger: silentLogger, migrates: false };
+		const [before, after] = [new Database(options), new Database(options)];
+		await before.start(scope);
+		await expect(before.health()).resolves.toMatchObject({ healthy: true });
+		await pool.query(statement);
+		await after.start(scope);
+		await expect(after.health()).resolves.toEqual({ healthy: false, error: expect.stringContaining(reason) });
+		await Promise.all([before.stop(), after.stop()]);
+		await pool.query("drop role refused");
+	});
+
 	it("leaves the embedded server running for another process that uses it", async () => {
 		const other = new pg.Client({ connectionString: url, application_name: "another server" });
 		await other.connect();

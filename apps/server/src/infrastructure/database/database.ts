@@ -13,6 +13,7 @@ import { GuardedPool } from "./guarded-pool.ts";
 import { type LogEnd, logEnd } from "./log-end.ts";
 import { migrate } from "./migrate.ts";
 import { type PoolView, poolView } from "./pool-view.ts";
+import { refusalOf } from "./refusal.ts";
 import { requireSearchPath } from "./require-search-path.ts";
 import type { Schema } from "./schema.ts";
 
@@ -196,7 +197,7 @@ export class Database implements Worker, GuardedAccess {
 		if (others === 0) await this.#embedded?.stop();
 	}
 
-	/** Checks that the server responds within two seconds and has free disk space. Concurrent callers share one check. */
+	/** Checks that the server responds within two seconds, has free disk space and accepts writes. Callers share one check. */
 	async health(): Promise<DatabaseHealth> {
 		this.#checking ??= this.#check().finally(() => {
 			this.#checking = undefined;
@@ -227,7 +228,10 @@ export class Database implements Worker, GuardedAccess {
 			// because requests are still rejected.
 			if (breaker?.state === "open")
 				return { healthy: false, error: "the database is recovering from an outage" };
-			const error = await this.#diskSpace.problem(this.#embedded?.directory);
+			// Neither problem opens the breaker, because reads may still work.
+			const error =
+				(await this.#diskSpace.problem(this.#embedded?.directory)) ??
+				(await refusalOf(this.#started.health, HEALTH_TIMEOUT_MS));
 			return error === undefined
 				? { healthy: true, latency_ms: clock.monotonic() - began }
 				: { healthy: false, error };
