@@ -8,6 +8,7 @@ import { rememberOwnCode } from "./infrastructure/own-code.ts";
 import { followParent } from "./multi-process/follow-parent.ts";
 import { LocalServer } from "./multi-process/local-server.ts";
 import { SUCCESSOR_VARIABLE } from "./multi-process/messages.ts";
+import { restartDatabaseIf } from "./multi-process/prepare-database.ts";
 import { createPrimary } from "./multi-process/primary.ts";
 import { Reloads } from "./multi-process/reloads.ts";
 import { SingleServer } from "./multi-process/single-server.ts";
@@ -47,7 +48,7 @@ export async function serve(readEnvironment: () => Environment): Promise<void> {
 	if (isSuccessor || config.worker.count > 1) {
 		const stop = stopOnce(log, () => limitMs);
 		onStopSignals(log, local, (reason) => stop(reason, () => local.stop()));
-		return followParent({ config, fail, isSuccessor, local, stop });
+		return followParent({ config, fail, isSuccessor, local, log, stop });
 	}
 
 	const hasWorkers = config.settings.WEB_CONCURRENCY > 1;
@@ -65,6 +66,8 @@ export async function serve(readEnvironment: () => Environment): Promise<void> {
 			return server.stop();
 		}),
 	);
+	// The database of a killed server keeps running, also through an upgrade.
+	await restartDatabaseIf(["replaced"], config, log).catch(fail);
 	await server.start().catch(fail);
 	await reloads.listen();
 	await server.greet();

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, readlinkSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { freePort, waitUntil } from "@sensocto/testkit";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -172,6 +172,15 @@ describe.skipIf(process.platform !== "linux")("reloading a single server", { tim
 		await socket.close();
 	});
 
+	it("restarts the database with other binaries, and no request fails", async () => {
+		const databasePid = installation.databasePid;
+		settings.POSTGRES_BIN = installation.installPostgres();
+		installation.configure(settings);
+		expect(await problemsDuring(server, ports, "binaries", expectReload)).toEqual([]);
+		expect(installation.databasePid).not.toBe(databasePid);
+		expect(readlinkSync(`/proc/${installation.databasePid}/exe`)).toContain(settings.POSTGRES_BIN);
+	});
+
 	it("ends with the started process after kill -9, and the next start attaches to the database", async () => {
 		const [databasePid, [successor]] = [installation.databasePid, serverProcesses()];
 		server.process.kill("SIGKILL");
@@ -181,9 +190,18 @@ describe.skipIf(process.platform !== "linux")("reloading a single server", { tim
 		expect(await server.history("first-http", "level")).toBeDefined();
 	});
 
+	it("applies a migration that needs a stop during the handover, unless the gate is held", async () => {
+		const stopping = `import { sql } from "kysely";
+			MIGRATIONS["9999-needs-a-stop"] = { up: (db) => sql\`create table stopped ()\`.execute(db) };`;
+		installation.edit("infrastructure/database/all-migrations.ts", (code) => code + stopping);
+		await expectFailure("cannot run after the migrations 9999-needs-a-stop");
+		installation.configure({ ...settings, UPGRADE_GATE: "auto" });
+		expect(await problemsDuring(server, ports, "stop", expectReload)).toEqual([]);
+	});
+
 	it("stops the reloaded server and the database on SIGTERM", async () => {
-		await expectReload();
 		const processes = [installation.databasePid, ...serverProcesses()];
+		expect(processes).toHaveLength(2);
 		expect((await server.process.stop()).code).toBe(0);
 		await waitUntil(() => !processes.some(isAlive), { what: "the end of all processes" });
 		expect(await installation.reload()).toEqual({
@@ -214,6 +232,14 @@ describe.skipIf(LACKS_NATS || process.platform !== "linux")(
 			expect([await servingBuild(), await servingBuild()]).toEqual(["second", "second"]);
 			expect(serverProcesses().map((pid) => before.includes(pid))).toEqual([false, false]);
 			expect(installation.databasePid).toBe(databasePid);
+		});
+
+		it("restarts the database with other binaries, and loses no sample", async () => {
+			const databasePid = installation.databasePid;
+			installation.configure({ ...settings, POSTGRES_BIN: installation.installPostgres() });
+			const problems = await problemsDuring(server, ports, "binaries", expectReload);
+			expect(problems.filter((problem) => !problem.includes("status 503"))).toEqual([]);
+			expect(installation.databasePid).not.toBe(databasePid);
 			expect((await server.process.stop()).code).toBe(0);
 		});
 	},

@@ -1,14 +1,16 @@
 import cluster from "node:cluster";
+import type { Logger } from "pino";
 import type { Config } from "../config.ts";
 import { isAlive } from "../infrastructure/database/embedded/postmaster-pid.ts";
-import { withDatabase } from "../start/with-database.ts";
 import type { LocalServer } from "./local-server.ts";
 import { type Message, receiveSockets, send, sendSockets } from "./messages.ts";
+import { prepareDatabase, restartDatabaseIf } from "./prepare-database.ts";
 
 /** Dependencies of {@link followParent}. */
 export interface ChildContext {
 	readonly config: Config;
 	readonly local: LocalServer;
+	readonly log: Logger;
 	/** Whether this process replaces one that is still running. */
 	readonly isSuccessor: boolean;
 	/** Reports a failed start, and exits. */
@@ -18,9 +20,12 @@ export interface ChildContext {
 }
 
 /** Runs the server of a child process as its parent directs. `ChildServer` is the other side. */
-export async function followParent({ config, fail, isSuccessor, local, stop }: ChildContext): Promise<void> {
+export async function followParent(context: ChildContext): Promise<void> {
+	const { config, fail, isSuccessor, local, log, stop } = context;
 	const received = receiveSockets(process);
 	const start = async (): Promise<void> => {
+		// The predecessor has stored its samples, and new connections are waiting in the kernel's queue.
+		if (isSuccessor) await restartDatabaseIf(["outdated", "replaced"], config, log).catch(fail);
 		await local.start(received.splice(0)).catch(fail);
 		send(process, "ready");
 	};
@@ -56,8 +61,6 @@ export async function followParent({ config, fail, isSuccessor, local, stop }: C
 	if (!process.connected) return onParentKilled();
 
 	if (!isSuccessor) return start();
-	// Migrations only add, so they can run while the predecessor serves. They then do not lengthen the pause.
-	const status = await withDatabase(async () => 0, { stopServer: false }).catch(fail);
-	if (status !== 0) process.exit(status);
+	await prepareDatabase(config, log).catch(fail);
 	send(process, "loaded");
 }

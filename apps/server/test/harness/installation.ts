@@ -1,6 +1,8 @@
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { launchProcess } from "@sensocto/testkit";
+import { installedNative } from "../../src/infrastructure/database/embedded/embedded-binaries.ts";
+import { copyRuntime } from "../../src/infrastructure/database/embedded/runtime-copy.ts";
 import { serverSettings, TestServer, temporaryDirectory } from "../launch-server.ts";
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
@@ -56,6 +58,11 @@ export class Installation {
 				`reply.header("x-build", "${build}").header("x-request-id"`,
 			),
 		);
+	}
+
+	/** Installs further PostgreSQL binaries, and returns their folder. */
+	installPostgres(): string {
+		return path.join(copyRuntime(installedNative(), this.#folder), "bin");
 	}
 
 	async start(): Promise<TestServer> {

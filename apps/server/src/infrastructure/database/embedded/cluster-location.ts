@@ -31,7 +31,7 @@ const USER = "data-directory";
 
 /** Paths of the embedded PostgreSQL's files. */
 export interface ClusterLocation {
-	/** Contains the cluster, its log and, if needed, a readable copy of the binaries. */
+	/** Contains the cluster, its log and the copy of the binaries from npm. */
 	root: string;
 	/** The cluster itself (`pg18`). */
 	cluster: string;

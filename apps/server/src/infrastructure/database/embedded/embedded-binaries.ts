@@ -1,25 +1,18 @@
-import {
-	cpSync,
-	existsSync,
-	lstatSync,
-	readFileSync,
-	renameSync,
-	rmSync,
-	statSync,
-	symlinkSync,
-} from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { asciiPath } from "./ascii-path.ts";
 import { POSTGRES_MAJOR } from "./cluster-location.ts";
 import { findInstalled, programIn, requireInstalled } from "./installed-programs.ts";
-import { isReachable, type RunAs } from "./run-as.ts";
+import type { RunAs } from "./run-as.ts";
+import { copyRuntime, linkLibraries } from "./runtime-copy.ts";
 
 /** The platforms for which PostgreSQL is installed from npm. */
 const PLATFORMS = new Set(["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64", "windows-x64"]);
 
 /** Paths of the embedded PostgreSQL's binaries. */
 export interface EmbeddedBinaries {
+	/** The folder that contains them. On Windows, the other paths may use an alias of it. */
+	folder: string;
 	postgres: string;
 	initdb: string;
 	pgCtl: string;
@@ -31,6 +24,7 @@ export interface ChosenBinaries {
 	readonly postgresBin?: string | undefined;
 	/** The `native` directory of a package from npm. */
 	readonly native?: string;
+	readonly logger?: { warn(fields: object, message: string): void };
 }
 
 /**
@@ -38,32 +32,36 @@ export interface ChosenBinaries {
  * from npm.
  *
  * Both use the same cluster format: one major version, the built-in locale and no extensions.
- * @param root directory for a copy of the npm binaries, if one is needed
+ * @param root directory for the copy of the npm binaries
  * @throws Error with installation advice if there are no binaries
  */
 export function embeddedBinaries(
 	root: string,
 	account: RunAs | undefined,
-	{ native, postgresBin }: ChosenBinaries = {},
+	chosen: ChosenBinaries = {},
 ): EmbeddedBinaries {
+	const { native, postgresBin } = chosen;
 	const folder =
 		(postgresBin !== undefined && requireInstalled(postgresBin, account)) ||
 		(native === undefined && findInstalled(account)) ||
-		binariesFromNpm(root, account, native);
+		binariesFromNpm(root, chosen);
 	const usable = asciiPath(folder);
 	const program = (name: string) => programIn(usable, name);
-	return { postgres: program("postgres"), initdb: program("initdb"), pgCtl: program("pg_ctl") };
+	return { folder, postgres: program("postgres"), initdb: program("initdb"), pgCtl: program("pg_ctl") };
 }
 
-/**
- * Makes the binaries from npm runnable by `account`.
- *
- * npm archives contain no symbolic links, so the library links are created here. If `account` cannot access the
- * binaries, or the links cannot be created in place, the binaries are copied into `root` once per version.
- */
-function binariesFromNpm(root: string, account: RunAs | undefined, native = installedNative()): string {
-	const usable = isReachable(path.join(native, "bin"), account) && linkLibraries(native);
-	return path.join(usable ? native : readableCopy(native, root), "bin");
+/** Returns the folder of a copy of the binaries from npm. On a full or `noexec` disk, returns npm's own folder. */
+function binariesFromNpm(root: string, { logger, native = installedNative() }: ChosenBinaries): string {
+	try {
+		return path.join(copyRuntime(native, root), "bin");
+	} catch (error) {
+		logger?.warn(
+			{ reason: (error as Error).message },
+			"PostgreSQL cannot run from a copy in the data directory; stop the server before you upgrade it",
+		);
+		linkLibraries(native);
+		return path.join(native, "bin");
+	}
 }
 
 /** Returns the `native` directory of the platform's npm package. */
@@ -93,48 +91,4 @@ export function installedNative(platform: string = process.platform, arch: strin
 function hasGlibc(): boolean {
 	const report = Object.assign(process.report, { excludeNetwork: true }); // Skips reverse DNS lookups.
 	return "glibcVersionRuntime" in (report.getReport() as { header: object }).header;
-}
-
-/** Creates the missing library links. Returns false if the directory is not writable. */
-function linkLibraries(native: string): boolean {
-	const list = path.join(native, "pg-symlinks.json");
-	if (!existsSync(list)) return true;
-	const links = JSON.parse(readFileSync(list, "utf8")) as { source: string; target: string }[];
-	for (const { source, target } of links) {
-		const link = path.join(native, "..", target);
-		if (lstatSync(link, { throwIfNoEntry: false })) continue;
-		try {
-			symlinkSync(path.basename(source), link);
-		} catch (error) {
-			const { code } = error as NodeJS.ErrnoException;
-			if (code === "EEXIST") continue;
-			if (code === "EACCES" || code === "EROFS" || code === "EPERM") return false;
-			throw error;
-		}
-	}
-	return true;
-}
-
-/** Copies the binaries next to the data. The copy is atomic: it is renamed into place when complete. */
-function readableCopy(native: string, root: string): string {
-	const { version } = JSON.parse(readFileSync(path.join(native, "..", "package.json"), "utf8")) as {
-		version: string;
-	};
-	const copy = path.join(root, `pg-runtime-${version}`);
-	// A copy of the data directory may have lost the modes of the binaries.
-	const program = statSync(path.join(copy, "native", "bin", "postgres"), { throwIfNoEntry: false });
-	if (program !== undefined && (program.mode & 0o001) === 0) rmSync(copy, { recursive: true, force: true });
-	if (!existsSync(copy)) {
-		const unfinished = `${copy}.${process.pid}`;
-		rmSync(unfinished, { recursive: true, force: true });
-		cpSync(native, path.join(unfinished, "native"), {
-			recursive: true,
-			verbatimSymlinks: true,
-			filter: (file) => !file.endsWith(".a") && !file.includes(`${path.sep}pkgconfig`),
-		});
-		renameSync(unfinished, copy);
-	}
-	const home = path.join(copy, "native");
-	linkLibraries(home);
-	return home;
 }

@@ -5,28 +5,32 @@ import {
 	chownSync,
 	cpSync,
 	existsSync,
+	globSync,
 	lstatSync,
 	mkdirSync,
 	mkdtempSync,
 	readFileSync,
 	readlinkSync,
+	renameSync,
 	rmSync,
 	statSync,
+	truncateSync,
 	writeFileSync,
 } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { systemClock } from "@sensocto/supervision";
-import { FakeClock } from "@sensocto/testkit";
+import { FakeClock, temporaryDataDirectory } from "@sensocto/testkit";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { lockFile } from "../../file-lock.ts";
 import { type ChosenBinaries, installedNative } from "./embedded-binaries.ts";
 import { EmbeddedPostgres, type Launch } from "./embedded-postgres.ts";
 import { findInstalled } from "./installed-programs.ts";
 import { isAlive, readPostmaster } from "./postmaster-pid.ts";
 import { runAs } from "./run-as.ts";
+import { linkLibraries } from "./runtime-copy.ts";
 
 const isRoot = process.getuid?.() === 0;
 const directory = mkdtempSync(path.join(tmpdir(), "sensocto-postgres-"));
@@ -255,6 +259,84 @@ describe("EmbeddedPostgres", () => {
 	});
 });
 
+describe("the binaries from npm", () => {
+	const home = path.join(directory, "upgraded");
+	const copies = () => globSync("pg-runtime-*", { cwd: home });
+	const usesLibrary = "create table if not exists notes as select to_tsvector('english', 'upgraded')";
+	let native: string;
+	let embedded: EmbeddedPostgres;
+
+	function setVersion(version: string): void {
+		writeFileSync(path.join(native, "../package.json"), JSON.stringify({ version }));
+	}
+
+	beforeAll(() => {
+		native = copyPrograms(path.join(directory, "npm"));
+		setVersion("1");
+		embedded = launcher(home, { native });
+	});
+
+	it("may be deleted while the server runs", async () => {
+		const launch = await embedded.start();
+		renameSync(native, `${native}.gone`);
+		await query(launch, usesLibrary).finally(() => renameSync(`${native}.gone`, native));
+		expect(await embedded.restartIf(["outdated", "replaced"])).toBeUndefined();
+	});
+
+	it("take effect with a restart on the same port, which deletes the earlier copy", async () => {
+		const before = await embedded.start();
+		setVersion("2");
+		expect(await embedded.restartIf(["replaced"])).toBeUndefined();
+		expect(await embedded.restartIf(["outdated"])).toBe(path.join(home, "pg-runtime-2/native/bin"));
+		expect(await query(before, "select from notes")).toHaveLength(1);
+		expect(copies()).toEqual(["pg-runtime-2"]);
+	});
+
+	it("do not stop the server if they cannot run", async () => {
+		const pid = embedded.pid();
+		const broken = copyPrograms(path.join(directory, "broken-npm"));
+		truncateSync(path.join(broken, "bin/postgres"), 1_000);
+		const restart = launcher(home, { native: broken }).restartIf(["outdated"]);
+		await expect(restart).rejects.toThrow("not a working PostgreSQL 18");
+		expect(embedded.pid()).toBe(pid);
+	});
+
+	it("repair a copy whose files a power cut has emptied", async () => {
+		await embedded.stop();
+		for (const file of globSync(`${home}/pg-runtime-2/native/{bin/postgres,lib/*/plpgsql.*}`))
+			truncateSync(file);
+		await expect(query(await embedded.start(), "do $$ begin end $$")).resolves.toEqual([]);
+	});
+
+	it("replace a server whose own files npm has replaced, as happens with earlier releases", async () => {
+		linkLibraries(native);
+		await embedded.stop();
+		const launch = await launcher(home, { postgresBin: path.join(native, "bin") }).start();
+		rmSync(native, { recursive: true });
+		copyPrograms(path.join(directory, "npm"));
+		await expect(query(launch, "do $$ begin end $$")).resolves.toEqual([]);
+		expect(await embedded.restartIf(["replaced"])).toContain("pg-runtime-");
+	});
+
+	it.runIf(isRoot && process.platform === "linux").for([
+		["noexec", "EACCES"],
+		["size=300m", "MB are free"],
+	])("run in place, with a warning, on a disk with %s", async ([option, reason], { skip }) => {
+		const disk = mkdtempSync(path.join(directory, "disk-"));
+		skip(spawnSync("mount", ["-t", "tmpfs", "-o", option, "none", disk]).status !== 0, "cannot mount");
+		const logger = { warn: vi.fn() };
+		const onDisk = launcher(path.join(disk, "data"), { native, logger });
+		onTestFinished(async () => {
+			await onDisk.stop();
+			spawnSync("umount", ["-l", disk]);
+		});
+		spawnSync("mv", [temporaryDataDirectory("sensocto-disk-"), path.join(disk, "data")]);
+		expect(await onDisk.start()).toMatchObject({ programs: path.join(native, "bin") });
+		expect(logger.warn).toHaveBeenCalledWith({ reason: expect.stringContaining(reason) }, expect.any(String));
+		expect(globSync("data/pg-runtime-*", { cwd: disk })).toEqual([]);
+	});
+});
+
 const postgresBin = findInstalled(runAs());
 
 describe.skipIf(postgresBin === undefined)("a data directory and two builds of PostgreSQL", () => {
@@ -277,7 +359,7 @@ describe.skipIf(postgresBin === undefined)("a data directory and two builds of P
 				await first.stop();
 				const launch = await launcher(home, build).start();
 				expect(launch).toMatchObject({ attached: false, created: false });
-				expect(launch.programs).toBe(build.postgresBin ?? path.join(native, "bin"));
+				expect(launch.programs).toContain(build.postgresBin ?? path.join(home, "pg-runtime-"));
 				const byIndex = "-c enable_seqscan=off -c enable_sort=off";
 				const bySorting = "-c enable_indexscan=off -c enable_indexonlyscan=off -c enable_bitmapscan=off";
 				for (const way of [byIndex, bySorting]) expect(await query(launch, inOrder, way)).toEqual(before);

@@ -8,11 +8,14 @@ import { CLUSTER_ROLE, freePort, readAccess, writeAccess } from "./cluster-acces
 import { CLUSTER, type ClusterLocation, clusterLocation, UnusableClusterError } from "./cluster-location.ts";
 import { type ChosenBinaries, type EmbeddedBinaries, embeddedBinaries } from "./embedded-binaries.ts";
 import { initCluster, isInitialised } from "./init-cluster.ts";
+import { requireRunnable } from "./installed-programs.ts";
 import { withLaunchLock } from "./launch-lock.ts";
 import { disownPostmaster, isAlive, isPostmasterOf, readPostmaster } from "./postmaster-pid.ts";
 import { isResponding } from "./postmaster-probe.ts";
 import { recordEmptyFiles, repairCluster } from "./repair-cluster.ts";
 import { accountOf, type RunAs } from "./run-as.ts";
+import { type BinariesState, runningBinaries } from "./running-binaries.ts";
+import { removeOtherRuntimes } from "./runtime-copy.ts";
 import { READY_TIMEOUT_MS, startPostmaster } from "./start-postmaster.ts";
 
 const STOP_TIMEOUT_MS = 10_000;
@@ -57,7 +60,6 @@ export interface EmbeddedOptions extends ChosenBinaries {
 	shared?: string;
 	/** This server's address, reported to another server that tries to use the directory. */
 	address?: string;
-	logger?: { warn(fields: object, message: string): void };
 }
 
 /**
@@ -70,6 +72,7 @@ export interface EmbeddedOptions extends ChosenBinaries {
  * 5. Commits are durable (`fsync`, `synchronous_commit`).
  * 6. Its processes hold the directory lock. While any of them runs, in any container, no second server starts on the
  *    same files.
+ * 7. It does not run from files that npm can replace.
  */
 export class EmbeddedPostgres {
 	readonly #dataDir: string;
@@ -93,15 +96,25 @@ export class EmbeddedPostgres {
 	 */
 	async start(): Promise<Launch> {
 		const location = this.locate();
+		return withLaunchLock(location.cluster, this.#clock, READY_TIMEOUT_MS, () => this.#joinOrStart(location));
+	}
+
+	/**
+	 * Restarts a running server if its binaries are in one of these states. Its clients reconnect to the same port.
+	 *
+	 * @returns the folder of the new binaries, or undefined if there was no restart
+	 * @throws Error if the new binaries do not run. The server then keeps running.
+	 */
+	async restartIf(states: readonly BinariesState[]): Promise<string | undefined> {
+		const location = this.locate();
 		return withLaunchLock(location.cluster, this.#clock, READY_TIMEOUT_MS, async () => {
-			const found = await this.#joinOrLock(location.cluster);
-			if (typeof found === "number")
-				return this.#running(location, found, { attached: true, created: false });
-			try {
-				return await this.#startStopped(location, found);
-			} finally {
-				found.release();
-			}
+			if ((await runningPort(location.cluster)) === undefined) return undefined;
+			const { folder, postgres } = this.#binaries(location);
+			const state = runningBinaries(location.cluster, postgres);
+			if (state !== "current") requireRunnable(folder, this.#account);
+			if (!states.includes(state)) return undefined;
+			await this.stop();
+			return (await this.#joinOrStart(location)).programs;
 		});
 	}
 
@@ -152,6 +165,16 @@ export class EmbeddedPostgres {
 			);
 	}
 
+	async #joinOrStart(location: ClusterLocation): Promise<Launch> {
+		const found = await this.#joinOrLock(location.cluster);
+		if (typeof found === "number") return this.#running(location, found, { attached: true, created: false });
+		try {
+			return await this.#startStopped(location, found);
+		} finally {
+			found.release();
+		}
+	}
+
 	/** Returns the port of a server running on this machine, or the directory lock if no server uses the directory. */
 	async #joinOrLock(cluster: string): Promise<number | FileLock> {
 		const { logger } = this.#options;
@@ -197,6 +220,7 @@ export class EmbeddedPostgres {
 				`The database in ${location.cluster} is incomplete: PG_VERSION is missing. Let the copy or synchronisation finish, or restore a backup with --replace.`,
 			);
 		const binaries = this.#binaries(location);
+		removeOtherRuntimes(location.root, binaries.folder);
 		if (created) await initCluster(binaries.initdb, location.cluster, this.#account);
 		const cluster = realpathSync(location.cluster);
 		if (!created) repairCluster(cluster, this.#account);

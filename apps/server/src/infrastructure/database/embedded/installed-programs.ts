@@ -55,6 +55,13 @@ export function requireInstalled(folder: string, account: RunAs | undefined): st
 	);
 }
 
+/** Checks that the binaries in a folder run, and have the embedded server's major version. @throws Error */
+export function requireRunnable(folder: string, account: RunAs | undefined): void {
+	const major = majorOf(folder, account);
+	if (major !== String(POSTGRES_MAJOR))
+		throw new Error(`The binaries in ${folder} are not a working PostgreSQL ${POSTGRES_MAJOR}: ${major}`);
+}
+
 /** Returns the path of an executable in a folder. */
 export function programIn(folder: string, name: string): string {
 	return path.join(folder, process.platform === "win32" ? `${name}.exe` : name);
@@ -75,9 +82,10 @@ function problemOf(folder: string, account: RunAs | undefined): string | undefin
 }
 
 /** Returns the major version of the binaries in a folder, or the reason why it is unknown. */
-function majorOf(folder: string): string {
+function majorOf(folder: string, account?: RunAs): string {
 	try {
 		const output = execFileSync(programIn(folder, "postgres"), ["--version"], {
+			...account,
 			encoding: "utf8",
 			env: postgresEnvironment(),
 			stdio: ["ignore", "pipe", "pipe"],

@@ -27,6 +27,8 @@ const SETTINGS = {
 	timezone: "UTC",
 	log_timezone: "UTC",
 	jit: "off",
+	// Otherwise each connection loads the library from the disk, where a system upgrade may have replaced it.
+	shared_preload_libraries: "plpgsql",
 };
 
 /** Options of {@link startPostmaster}. */
