@@ -14,6 +14,7 @@ import path from "node:path";
 import { HOME, type Plan } from "./plan.ts";
 
 const ENTRY = "dist/apps/server/src/cli/sensocto.js";
+const SOURCE_ENTRY = "apps/server/src/cli/sensocto.ts";
 
 /** The fields of `package.json` that the copy needs. */
 interface Manifest {
@@ -42,7 +43,7 @@ export function planProgram(plan: Plan): boolean {
 	if (installed !== undefined && fingerprintOf(target) === fingerprintOf(source)) return false;
 	if (installed !== undefined && installed.localeCompare(version, "en", { numeric: true }) > 0)
 		throw new Error(
-			`${HOME} has version ${installed}, which is newer than ${version}. Run that version's command.`,
+			`${HOME} has version ${installed}, which is newer than ${version}. Run that version's command, or see "Return to an earlier version" in docs/deployment.md.`,
 		);
 	const description =
 		installed === undefined
@@ -66,7 +67,9 @@ function requireBuild(source: string): void {
 	const modifiedAt = (file: string) =>
 		statSync(path.join(source, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 	const builtAt = modifiedAt(ENTRY);
-	const sources = globSync("{apps,packages}/*/src/**/*.*", { cwd: source });
+	// Only a checkout has sources. A package has some READMEs in their folders, which npm unpacks in any order.
+	const isCheckout = existsSync(path.join(source, SOURCE_ENTRY));
+	const sources = isCheckout ? globSync("{apps,packages}/*/src/**/*.*", { cwd: source }) : [];
 	if (builtAt === 0 || sources.some((file) => modifiedAt(file) > builtAt))
 		throw new Error(`${source} has no current build. Run \`npm ci\` there, and then this command again.`);
 }
