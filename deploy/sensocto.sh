@@ -15,6 +15,9 @@ if [ "${1:-}" = install ]; then
 	exec "$(PATH=/usr/local/bin:/usr/bin:/opt/sensocto/node_modules/.bin && command -v sensocto)" "$@"
 fi
 
+# As in the unit.
+export DATA_DISK_FILE=/var/lib/sensocto-service/data-disk.json
+
 cd /opt/sensocto
 umask 077
 exec runuser -u sensocto -- node_modules/.bin/sensocto "$@"

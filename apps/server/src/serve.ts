@@ -1,8 +1,10 @@
 import path from "node:path";
+import { phraseText } from "@sensocto/protocol";
 import type { Logger } from "pino";
 import { importAuthLibrary } from "./accounts/users/auth.ts";
 import { type Config, ConfigError, readConfig } from "./config.ts";
 import { drainLimitMs, FINISH_LIMIT_MS } from "./drain.ts";
+import { missingDataDisk, recordDataDisk } from "./infrastructure/data-disk.ts";
 import { createLog } from "./infrastructure/log/create-log.ts";
 import { rememberOwnCode } from "./infrastructure/own-code.ts";
 import { followParent } from "./multi-process/follow-parent.ts";
@@ -51,6 +53,7 @@ export async function serve(readEnvironment: () => Environment): Promise<void> {
 		return followParent({ config, fail, isSuccessor, local, log, stop });
 	}
 
+	await requireDataDisk(config, log);
 	const hasWorkers = config.settings.WEB_CONCURRENCY > 1;
 	const server = hasWorkers
 		? createPrimary(config, log, PROGRAM, onGiveUp)
@@ -85,6 +88,16 @@ function configOrExit(): Config {
 		console.error(error.message);
 		return process.exit(78);
 	}
+}
+
+/** Exits while the data disk is missing. Its status lets a service manager retry until the disk is mounted. */
+async function requireDataDisk(config: Config, log: Logger): Promise<void> {
+	const missing = await missingDataDisk(config);
+	if (missing !== undefined) {
+		console.error(phraseText(missing.message), phraseText(missing.advice));
+		process.exit(69);
+	}
+	await recordDataDisk(config).catch((err: unknown) => log.warn({ err }, "failed to write DATA_DISK_FILE"));
 }
 
 /** Returns a function that shuts down and exits with the resulting status. Only its first call has an effect. */

@@ -6,6 +6,7 @@ import type { Check } from "@sensocto/protocol/schemas";
 import { readExposureRecord } from "../accounts/exposure/exposure-record.ts";
 import { type Config, ConfigError, readConfig } from "../config.ts";
 import { runtimesInUse } from "../infrastructure/bundled-runtimes.ts";
+import { missingDataDisk } from "../infrastructure/data-disk.ts";
 import { createPool } from "../infrastructure/database/create-pool.ts";
 import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts";
 import { externalConnection } from "../infrastructure/database/external-connection.ts";
@@ -14,6 +15,8 @@ import { fetchCertificate } from "../web/admin/checks/certificate-check.ts";
 import type { Observations } from "../web/admin/checks/finding.ts";
 import { runChecks } from "../web/admin/checks/run-checks.ts";
 import { publishedChecks } from "../web/admin/checks/server-checks.ts";
+import { Machine } from "./install/machine.ts";
+import { isOwnRelayDown } from "./install/probe-relay.ts";
 
 const TIMEOUT_MS = 5_000;
 
@@ -56,7 +59,9 @@ function linesOf({ advice, id, message, status }: Check): string {
 async function observe(config: Config): Promise<Observations> {
 	const { dataDir, databaseUrl, publicOrigin, settings } = config;
 	const now = Date.now();
-	const [backups, database, mailFailure, publicCertificate] = await Promise.all([
+	const [missingDisk, isRelayDown, backups, database, mailFailure, publicCertificate] = await Promise.all([
+		missingDataDisk(config),
+		isOwnRelayDown(new Machine(), config),
 		inspectBackups(config, Date.now).then((state) => ({ ...state, folder_error: state.problem })),
 		databaseUrl === undefined ? observeEmbedded(dataDir, now) : observeExternal(databaseUrl),
 		settings.SMTP_URL === undefined ? undefined : signInToMailServer(settings.SMTP_URL),
@@ -66,6 +71,8 @@ async function observe(config: Config): Promise<Observations> {
 	return {
 		config,
 		now,
+		missingDisk,
+		isRelayDown,
 		backups,
 		exposure: readExposureRecord(config),
 		runtimes,

@@ -3,10 +3,13 @@ import path from "node:path";
 import { createInterface } from "node:readline/promises";
 import { domainToASCII } from "node:url";
 import { parseArgs } from "node:util";
+import { phraseText } from "@sensocto/protocol";
 import { localUrl } from "../../start/greeting.ts";
+import { checkCalls } from "../../web/admin/checks/network-checks.ts";
 import { Machine } from "./machine.ts";
 import { HOME, type Plan } from "./plan.ts";
 import { planInstallation } from "./plan-installation.ts";
+import { isOwnRelayDown } from "./probe-relay.ts";
 import { waitForHttps, waitForServer } from "./wait-for-site.ts";
 
 const USAGE = `Usage: sensocto install HOSTNAME [--dry-run] [--yes] [--no-proxy] [--no-turn]
@@ -56,6 +59,10 @@ export async function installCommand(args: readonly string[]): Promise<number> {
 	await waitForServer(machine, local);
 	if (!withProxy) console.log(`Let your proxy forward ${config.publicOrigin} to ${local}.`);
 	const isReachable = !withProxy || (await reportHttps(hostname));
+	const isRelayDown = options.withTurn && (await isOwnRelayDown(machine, config));
+	const calls = checkCalls({ config, isRelayDown });
+	if (calls.status === "warning")
+		console.log("Warning:", phraseText(calls.message), phraseText(calls.advice));
 	console.log(`The settings are in ${HOME}/.env. Run other commands as \`sudo sensocto …\`.`);
 	const asService = [
 		"-u",
@@ -68,7 +75,7 @@ export async function installCommand(args: readonly string[]): Promise<number> {
 	console.log(
 		machine.run("runuser", ...asService, "node_modules/.bin/sensocto", "admin", "--invite").trimEnd(),
 	);
-	return isReachable ? 0 : 69;
+	return isReachable && !isRelayDown ? 0 : 69;
 }
 
 /** Returns a domain name in ASCII, or undefined for any other text. A pasted `https://` and `/` are removed. */

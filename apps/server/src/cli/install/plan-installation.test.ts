@@ -23,6 +23,8 @@ class TestMachine extends Machine {
 	address: string | undefined = "203.0.113.5";
 	own = ["203.0.113.5"];
 	failing: string | undefined;
+	/** The server's unit, as `systemctl show` reports it. */
+	properties: Record<string, string> = {};
 
 	write(file: string, content: string): void {
 		fs.mkdirSync(path.dirname(this.at(file)), { recursive: true });
@@ -40,6 +42,7 @@ class TestMachine extends Machine {
 		if (program === "id") return answer("account");
 		if (program === "ufw") return answer("ufw");
 		if (/is-active|is-enabled/.test(command)) return answer(`service ${name}`);
+		if (args[1] === "--value") return this.properties[args[2]!.replace("--property=", "")] ?? "";
 		if (args[0] === "show") return answer("mask", "masked");
 		if (this.failing !== undefined && command.startsWith(this.failing)) throw new Error("refused");
 		this.changes.push(command);
@@ -129,6 +132,34 @@ it("copies the program with the dependencies that it resolves, and replaces it o
 	expect((await install()).steps.at(-1)?.description).toBe("Restart the service sensocto");
 	writePackage("1.9.0");
 	await expect(plan()).rejects.toThrow("1.10.0, which is newer");
+});
+
+it("takes a file that is newer than the build for a change only in a checkout", async () => {
+	const writeLater = (name: string) => {
+		const file = `/project/node_modules/sensocto/apps/server/src/${name}`;
+		machine.write(file, "");
+		fs.utimesSync(machine.at(file), new Date(), new Date(Date.now() + 60_000));
+	};
+	writeLater("bio/novelty/README.md");
+	expect((await plan()).steps).not.toEqual([]);
+	writeLater("cli/sensocto.ts");
+	await expect(plan()).rejects.toThrow("no current build");
+});
+
+it("makes the operator's writable paths optional, in the last file that has any", async () => {
+	await install();
+	const [disks, limits] = ["disks", "limits"].map(
+		(name) => `/etc/systemd/system/sensocto.service.d/${name}.conf`,
+	);
+	const own = '[Service]\nReadWritePaths=/mnt/backup "/mnt/my files" -/srv';
+	const optional = '-/mnt/backup "-/mnt/my files" -/srv';
+	machine.write(disks, own);
+	machine.write(limits, "[Service]\nMemoryMax=2G");
+	machine.properties = { DropInPaths: `${disks} ${limits}`, ReadWritePaths: own.split("=")[1] };
+	expect((await install()).steps.at(-1)?.description).toBe("Restart the service sensocto");
+	expect(machine.read(disks)).toBe(`${own}\n[Service]\nReadWritePaths=\nReadWritePaths=${optional}\n`);
+	machine.properties.ReadWritePaths = optional;
+	expect((await plan()).steps).toEqual([]);
 });
 
 it("corrects a mistyped host name and keeps the secrets", async () => {

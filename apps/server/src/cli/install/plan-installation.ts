@@ -8,6 +8,7 @@ import { planProgram } from "./plan-program.ts";
 import { planProxy, requireProxyPorts } from "./plan-proxy.ts";
 import { planSettings, SETTINGS_FILE } from "./plan-settings.ts";
 import { hasOwnRelay, otherRelay, planMask, planTurn } from "./plan-turn.ts";
+import { planWritablePaths } from "./plan-writable-paths.ts";
 
 const UNIT = "/etc/systemd/system/sensocto.service";
 
@@ -59,7 +60,8 @@ export async function planInstallation(
 		throw new Error(`Another program uses port ${config.port}. Stop it, or set PORT in ${SETTINGS_FILE}.`);
 	plan.addFile({ path: "/usr/local/sbin/sensocto", content: plan.template("sensocto.sh"), mode: 0o755 });
 	const hasNewUnit = plan.addFile({ path: UNIT, content: plan.template("sensocto.service") });
-	plan.addService("sensocto", hasNewProgram || hasChanges || hasNewUnit);
+	const hasNewPaths = planWritablePaths(plan, UNIT);
+	plan.addService("sensocto", hasNewProgram || hasChanges || hasNewUnit || hasNewPaths);
 
 	const address = await machine.resolve(hostname);
 	if (address === undefined)

@@ -5,11 +5,13 @@ import type { Plan } from "./plan.ts";
 const SERVICE = "sensocto-turn";
 const CONFIGURATION = "/etc/sensocto/turnserver.conf";
 const PACKAGE_CONFIGURATION = "/etc/turnserver.conf";
-const PORT = 3478;
+
+export const RELAY_PORT = 3478;
+export const RELAY_UNIT = `/etc/systemd/system/${SERVICE}.service`;
 
 /** Returns the value of `TURN_URLS` for this machine's relay. */
 export function turnUrls(hostname: string): string {
-	return `turn:${hostname}:${PORT},turn:${hostname}:${PORT}?transport=tcp`;
+	return `turn:${hostname}:${RELAY_PORT},turn:${hostname}:${RELAY_PORT}?transport=tcp`;
 }
 
 /** Whether the installer has set up a relay on this machine before. */
@@ -26,7 +28,8 @@ export function otherRelay(plan: Plan, configuredUrls: string | undefined): stri
 	const checksum = content === undefined ? undefined : createHash("md5").update(content).digest("hex");
 	if (checksum !== undefined && !machine.attempt("dpkg-query", "--status", "coturn")?.includes(checksum))
 		return `${PACKAGE_CONFIGURATION} has your own configuration`;
-	if (machine.isListening(PORT) && !machine.isActive("coturn")) return `another program uses port ${PORT}`;
+	if (machine.isListening(RELAY_PORT) && !machine.isActive("coturn"))
+		return `another program uses port ${RELAY_PORT}`;
 	return undefined;
 }
 
@@ -61,10 +64,7 @@ export function planTurn(plan: Plan, secret: string, publicIp: string | undefine
 	}
 	const changes = [
 		plan.addFile({ path: CONFIGURATION, content, mode: 0o640, group: "turnserver" }),
-		plan.addFile({
-			path: `/etc/systemd/system/${SERVICE}.service`,
-			content: plan.template(`${SERVICE}.service`),
-		}),
+		plan.addFile({ path: RELAY_UNIT, content: plan.template(`${SERVICE}.service`) }),
 	];
 	plan.addService(SERVICE, changes.includes(true));
 }

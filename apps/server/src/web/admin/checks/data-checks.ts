@@ -8,8 +8,9 @@ import { error, type Finding, notice, type Observations, ok, timeText, warning }
 const ANNOUNCED_MS = 14 * DAY_MS;
 const MAX_SKEW_MS = 2_000;
 
-/** Checks the free space for `DATA_DIR`. */
-export async function checkDisk({ config: { dataDir } }: Observations): Promise<Finding> {
+/** Checks that the disk of `DATA_DIR` is mounted and has free space. */
+export async function checkDisk({ config: { dataDir }, missingDisk }: Observations): Promise<Finding> {
+	if (missingDisk !== undefined) return error(missingDisk.message, missingDisk.advice);
 	const { free, size } = await dataDiskUsage(dataDir);
 	const left = sizeText(free);
 	const advice = phrase`Free up disk space or enlarge the disk. To limit the history, set RETENTION_WAVEFORM_DAYS.`;

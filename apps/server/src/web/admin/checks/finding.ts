@@ -2,6 +2,7 @@ import type { DashboardJob, Phrase } from "@sensocto/protocol";
 import type { BackupStatus, Check, StorageState } from "@sensocto/protocol/schemas";
 import type { ExposureRecord } from "../../../accounts/exposure/exposure-record.ts";
 import type { BundledRuntime } from "../../../infrastructure/bundled-runtimes.ts";
+import type { MissingDisk } from "../../../infrastructure/data-disk.ts";
 import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import type { Config } from "../../../part.ts";
 import type { RoomHealth } from "../../../storage/documents/document-health.ts";
@@ -32,6 +33,7 @@ export interface Observations {
 	readonly storage?: { readonly state: StorageState; readonly lost: number };
 	readonly jobs?: readonly DashboardJob[];
 	readonly remoteRooms?: readonly (Pick<RoomHealth, "forMs" | "state"> & { readonly name: string })[];
+	readonly missingDisk?: MissingDisk | undefined;
 	readonly databaseFailure?: string | undefined;
 	readonly otherDatabases?: readonly string[];
 	/** When an existing installation got automatic backups, in ms since 1970. */
@@ -42,6 +44,8 @@ export interface Observations {
 	/** Set if the server has closed itself. */
 	readonly exposure?: ExposureRecord | undefined;
 	readonly callFailure?: string | undefined;
+	/** Whether the relay that `sensocto install` has set up does not respond. */
+	readonly isRelayDown?: boolean;
 	readonly mailFailure?: string | undefined;
 	readonly publicCertificate?: ServedCertificate | undefined;
 }

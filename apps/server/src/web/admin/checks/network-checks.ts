@@ -6,8 +6,17 @@ import { isLoopback } from "../../../infrastructure/network-addresses.ts";
 import { error, type Finding, isPublished, notice, type Observations, ok, warning } from "./finding.ts";
 
 /** Checks that browsers can find a route for their calls. */
-export function checkCalls({ callFailure, config }: Observations): Finding {
+export function checkCalls({
+	callFailure,
+	config,
+	isRelayDown,
+}: Pick<Observations, "callFailure" | "config" | "isRelayDown">): Finding {
 	const { STUN_SERVERS, TURN_URLS } = config.settings;
+	if (isRelayDown)
+		return warning(
+			phrase`The TURN relay does not run, so calls fail on some mobile and company networks.`,
+			phrase`Run systemctl restart sensocto-turn. If it fails again, journalctl -u sensocto-turn shows why.`,
+		);
 	if (callFailure !== undefined)
 		return warning(
 			phrase`Calls may fail: ${callFailure}`,

@@ -71,6 +71,7 @@ describe("the checks", () => {
 		["certificate", "ok", PUBLIC, certificate(-3, 3)],
 		["calls", "warning", PUBLIC, {}],
 		["calls", "notice", { ...PUBLIC, CALL_HOST: "0.0.0.0" }, {}],
+		["calls", "warning", { ...PUBLIC, CALL_HOST: "0.0.0.0" }, { isRelayDown: true }],
 		["email", "warning", PUBLIC, { mailFailure: "535 authentication failed" }],
 		["clock", "warning", {}, { lastRunAt: now + 365 * DAY_MS }],
 		["clock", "warning", {}, { clockSkewMs: -5_000 }],
