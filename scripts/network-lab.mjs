@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 
 // Runs a command in a network namespace that has one address besides loopback, and no route to any other network. Janus
 // cannot use loopback, and tests add routers and faulty links to the namespace. `NETWORK_LAB` is set to the address.
+// `NETWORK_LAB_OUTSIDE` is the path of the original namespace, in which a test can run npm.
 // Without root, `unshare` and `ip`, the command runs in the current network, and the tests that need the lab are skipped.
 
 const ADDRESS = "192.0.2.1";
@@ -27,8 +28,9 @@ if (command.length === 0) {
 	process.exit(64);
 }
 const inLab = (...args) => ["unshare", ["--net", "sh", "-ec", SET_UP, "sh", ...args]];
+const env = { ...process.env, NETWORK_LAB: ADDRESS, NETWORK_LAB_OUTSIDE: `/proc/${process.pid}/ns/net` };
 const { status } =
 	spawnSync(...inLab("true")).status === 0
-		? spawnSync(...inLab(...command), { stdio: "inherit", env: { ...process.env, NETWORK_LAB: ADDRESS } })
+		? spawnSync(...inLab(...command), { stdio: "inherit", env })
 		: spawnSync(command[0], command.slice(1), { stdio: "inherit" });
 process.exit(status ?? 1);

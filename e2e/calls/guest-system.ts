@@ -1,17 +1,15 @@
-import { type ChildProcess, execFile, execFileSync } from "node:child_process";
+import { type ChildProcess, execFile } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import { waitUntil } from "@sensocto/testkit";
+import { findProgram, waitUntil } from "@sensocto/testkit";
 import type { LabHosts } from "./lab-hosts.ts";
 
 /** A minimal Debian with systemd, whose apt cache has Caddy and coturn. `.ci/run --extended` creates it. */
 export const GUEST_TEMPLATE: string = process.env.GUEST_TEMPLATE ?? "/opt/sensocto-guest";
 
-const CHECKOUT = path.join(import.meta.dirname, "../..");
-
-/** A copy of the template that runs under its own systemd in the network lab. It has Node, and this checkout in `/mnt`. */
+/** A copy of the template that runs under its own systemd in the network lab. It has Node and npx. */
 export class GuestSystem {
 	/** The guest's root file system, as seen from outside. */
 	readonly root: string;
@@ -20,11 +18,13 @@ export class GuestSystem {
 
 	static async boot(lab: LabHosts, name: string, address: string): Promise<GuestSystem> {
 		const root = path.join(lab.folder, name);
-		execFileSync("cp", ["-a", GUEST_TEMPLATE, root]);
+		await promisify(execFile)("cp", ["-a", GUEST_TEMPLATE, root]);
 		mkdirSync(path.join(root, "usr/local/bin"), { recursive: true });
 		copyFileSync(process.execPath, path.join(root, "usr/local/bin/node"));
+		const npm = path.resolve(realpathSync(findProgram("npm")!), "../..");
+		symlinkSync("/opt/npm/bin/npx-cli.js", path.join(root, "usr/local/bin/npx"));
 		const container = lab.spawn("systemd-nspawn", [
-			...["--directory", root, "--boot", "--private-network", `--bind-ro=${CHECKOUT}:/mnt`],
+			...["--directory", root, "--boot", "--private-network", `--bind-ro=${npm}:/opt/npm`],
 			...["--register=no", "--keep-unit", "--link-journal=no", "--resolv-conf=off", "--console=passive"],
 		]);
 		const read = (file: string) => readFileSync(`/proc/${file}`, "utf8").trim();
@@ -38,7 +38,7 @@ export class GuestSystem {
 			`ip link add ${name} type veth peer name eth0 netns ${guest.#init}; ip link set ${name} master lab0 up`,
 		);
 		await guest.run(`ip link set eth0 up; ip address add ${address}/24 dev eth0; ip route add default dev eth0
-			timeout 90 sh -c 'until systemctl is-active multi-user.target; do sleep 1; done'`);
+			timeout 90 sh -c 'until systemctl is-active multi-user.target; do sleep 0.2; done'`);
 		return guest;
 	}
 
