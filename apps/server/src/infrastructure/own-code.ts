@@ -46,7 +46,7 @@ export function rememberOwnCode(): void {
  * files still contain that code.
  */
 export function ownCodeOptions(): string[] | undefined {
-	if (!hasChanged()) return undefined;
+	if (!hasOwnCodeChanged()) return undefined;
 	const file = path.join(mkdtempSync(path.join(tmpdir(), "sensocto-code-")), "sources.json");
 	writeFileSync(file, JSON.stringify(sources()));
 	const preload = `(${serveSources})((${takeSources})(${JSON.stringify(file)}))`;
@@ -55,9 +55,14 @@ export function ownCodeOptions(): string[] | undefined {
 
 /** Makes this thread's later imports load the remembered code. Call it before importing one of our modules lazily. */
 export function pinOwnImports(): void {
-	if (areImportsPinned || !hasChanged()) return;
+	if (areImportsPinned || !hasOwnCodeChanged()) return;
 	areImportsPinned = true;
 	serveSources(sources());
+}
+
+/** Returns whether the files no longer contain the remembered code. */
+export function hasOwnCodeChanged(): boolean {
+	return [...modules].some(([file, { stamp }]) => stampOf(file) !== stamp);
 }
 
 function sourceFolders(): string[] {
@@ -74,10 +79,6 @@ function sourceFolders(): string[] {
 function stampOf(file: string): string | undefined {
 	const stats = statSync(file, { throwIfNoEntry: false });
 	return stats && `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
-}
-
-function hasChanged(): boolean {
-	return [...modules].some(([file, { stamp }]) => stampOf(file) !== stamp);
 }
 
 function sources(): Sources {

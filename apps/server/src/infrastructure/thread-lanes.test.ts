@@ -41,20 +41,19 @@ it("lets callers take turns", async () => {
 	expect(order).toEqual(["ann", "ann", "bob", "ann", "ann"]);
 });
 
-it("replaces an idle thread of another module only when the lane has no thread left", async () => {
+it("runs the jobs of different modules on the same threads, however many run at a time", async () => {
 	const { concurrency } = THREAD_LANES.analyses;
 	const sum = async () => (await summingThreads.run(0, { term: async (n) => n })).threadId;
-	const occupy = async (count: number): Promise<void> => {
-		let started = 0;
-		const wait = async (): Promise<void> => {
-			started += 1;
-			await waitUntil(() => started === count);
-		};
-		await Promise.all(Array.from({ length: count }, () => waitingThreads.analyses.run(null, { wait })));
+	let started = 0;
+	const wait = async (): Promise<void> => {
+		started += 1;
+		await waitUntil(() => started === concurrency);
 	};
 	const first = await sum();
-	await occupy(concurrency - 1);
-	expect(await sum()).toBe(first);
-	await occupy(concurrency);
-	expect(await sum()).not.toBe(first);
+	expect(await waitingThreads.analyses.run(null, immediately)).toBe(first);
+	const all = await Promise.all(
+		Array.from({ length: concurrency }, () => waitingThreads.analyses.run(null, { wait })),
+	);
+	expect(new Set(all).size).toBe(concurrency);
+	expect(all).toEqual(expect.arrayContaining([first, ...(await Promise.all(all.map(sum)))]));
 });

@@ -1,15 +1,16 @@
 import { Worker } from "node:worker_threads";
 import { systemClock } from "@sensocto/supervision";
 import { FairQueue } from "./fair-queue.ts";
-import { ownCodeOptions } from "./own-code.ts";
+import { hasOwnCodeChanged, ownCodeOptions } from "./own-code.ts";
 import type { LaneLimits } from "./thread-lanes.ts";
 
 /** Time after which an unused thread is stopped to free its memory, in ms. */
 const IDLE_MS = 60_000;
 
-/** A worker thread that has loaded one module. */
+/** A worker thread, which loads the module of each job on first use. */
 export interface Thread {
-	readonly url: string;
+	/** The modules that it has loaded. */
+	readonly urls: Set<string>;
 	readonly worker: Worker;
 	/** Set to 1 when the result of a call has been posted. */
 	readonly isAnswered: Int32Array;
@@ -19,30 +20,29 @@ export interface Thread {
 export class ThreadPool {
 	/** A job must have a slot in this queue from `acquire` until `release`. */
 	readonly queue: FairQueue;
-	readonly #maxThreads: number;
 	/** The idle threads with the timers that stop them, the longest idle first. */
 	readonly #idle = new Map<Thread, NodeJS.Timeout>();
-	#size = 0;
 
 	constructor(limits: LaneLimits) {
 		this.queue = new FairQueue({ ...limits, clock: systemClock });
-		this.#maxThreads = limits.concurrency;
 	}
 
-	/** Returns an idle thread of a module, or a new one. At the limit, it replaces an idle thread of another module. */
+	/** Returns an idle thread, preferably one that has loaded the module, or else a new one. */
 	acquire(url: string): Thread {
 		const idle = [...this.#idle.keys()];
-		const reusable = idle.findLast((thread) => thread.url === url);
-		if (reusable !== undefined) {
-			this.#wake(reusable);
-			return reusable;
+		const thread = idle.findLast(({ urls }) => urls.has(url)) ?? idle.at(-1);
+		if (thread === undefined) return this.#start(url);
+		// After an upgrade, only a new thread can load the code of this process.
+		if (!thread.urls.has(url) && hasOwnCodeChanged()) {
+			this.stop(thread);
+			return this.#start(url);
 		}
-		const [longestIdle] = idle;
-		if (this.#size >= this.#maxThreads && longestIdle !== undefined) this.stop(longestIdle);
-		return this.#start(url);
+		this.#wake(thread);
+		thread.urls.add(url);
+		return thread;
 	}
 
-	/** Keeps a thread for the next job of its module. */
+	/** Keeps a thread for the next job. */
 	release(thread: Thread): void {
 		thread.worker.unref();
 		const timer = setTimeout(() => this.stop(thread), IDLE_MS);
@@ -51,7 +51,6 @@ export class ThreadPool {
 
 	stop(thread: Thread): void {
 		this.#wake(thread);
-		this.#size -= 1;
 		void thread.worker.terminate();
 	}
 
@@ -62,8 +61,7 @@ export class ThreadPool {
 
 	#start(url: string): Thread {
 		const isAnswered = new Int32Array(new SharedArrayBuffer(4));
-		const worker = new Worker(new URL(url), { execArgv: ownCodeOptions(), workerData: { url, isAnswered } });
-		this.#size += 1;
-		return { url, worker, isAnswered };
+		const worker = new Worker(new URL(url), { execArgv: ownCodeOptions(), workerData: { isAnswered } });
+		return { urls: new Set([url]), worker, isAnswered };
 	}
 }

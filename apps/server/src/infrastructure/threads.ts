@@ -18,6 +18,7 @@ export type Blocking<C extends Calls> = {
 export type CopiedError = Pick<SensoctoError, "details"> & { readonly code: ErrorCode };
 
 type Outcome = { readonly value: unknown } | { readonly error: CopiedError };
+type ToThread = { readonly url: string; readonly input: unknown };
 type FromThread = Outcome | { readonly call: string; readonly parameters: unknown[] };
 
 /** Options of one job. */
@@ -29,6 +30,31 @@ export interface ThreadJobOptions {
 }
 
 const pools = new Map<LaneName, ThreadPool>();
+
+/** The functions that run a job and post its outcome, by the URL of their module. */
+const jobs = new Map<string, (input: unknown) => Promise<void>>();
+
+const BLOCKING_CALLS = new Proxy(
+	{},
+	{
+		get:
+			(_, call) =>
+			(...parameters: unknown[]) => {
+				parentPort!.postMessage({ call, parameters });
+				// `wait` may also return without a new result.
+				while (Atomics.exchange(workerData.isAnswered as Int32Array, 0, 0) === 0)
+					Atomics.wait(workerData.isAnswered, 0, 0);
+				return unwrap(receiveMessageOnPort(parentPort!)!.message);
+			},
+	},
+);
+
+// Only the threads of a pool have this field.
+if (workerData?.isAnswered !== undefined)
+	parentPort!.on("message", async ({ input, url }: ToThread) => {
+		if (!jobs.has(url)) await import(url);
+		await jobs.get(url)!(input);
+	});
 
 /**
  * Runs a function on worker threads, for work whose duration depends on the size of a user's input.
@@ -52,20 +78,8 @@ export class Threads<Input, C extends Calls, Result> {
 	) {
 		this.#url = url;
 		this.#pool = getOrInsert(pools, lane, () => new ThreadPool(THREAD_LANES[lane]));
-		if (workerData?.url !== url) return;
-		const calls = new Proxy({} as Blocking<C>, {
-			get:
-				(_, call) =>
-				(...parameters: unknown[]) => {
-					parentPort!.postMessage({ call, parameters });
-					// `wait` may also return without a new result.
-					while (Atomics.exchange(workerData.isAnswered as Int32Array, 0, 0) === 0)
-						Atomics.wait(workerData.isAnswered, 0, 0);
-					return unwrap(receiveMessageOnPort(parentPort!)!.message);
-				},
-		});
-		parentPort!.on("message", async (input) => {
-			const outcome = await wrap(() => job(input, calls));
+		jobs.set(url, async (input) => {
+			const outcome = await wrap(() => job(input as Input, BLOCKING_CALLS as Blocking<C>));
 			parentPort!.postMessage(outcome, "value" in outcome ? buffersOf(outcome.value as Result) : []);
 		});
 	}
@@ -95,7 +109,7 @@ export class Threads<Input, C extends Calls, Result> {
 		const { isAnswered, worker } = thread;
 		let outcome: Outcome | undefined;
 		try {
-			worker.postMessage(input);
+			worker.postMessage({ url: this.#url, input } satisfies ToThread);
 			for await (const [message] of on(worker, "message", { signal }) as AsyncIterable<[FromThread]>) {
 				if (!("call" in message)) {
 					outcome = message;

@@ -13,6 +13,6 @@ function waitForMainThread(_input: null, { wait }: Blocking<Calls>): number {
 export const waitingThreads = Object.fromEntries(
 	(Object.keys(THREAD_LANES) as LaneName[]).map((lane) => [
 		lane,
-		new Threads(`${import.meta.url}?${lane}`, lane, waitForMainThread),
+		new Threads(new URL(`?${lane}`, import.meta.url).href, lane, waitForMainThread),
 	]),
 ) as Record<LaneName, Threads<null, Calls, number>>;
