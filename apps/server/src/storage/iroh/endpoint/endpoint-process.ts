@@ -39,7 +39,7 @@ export const launchProgram: LaunchProgram = (program, lockFd) =>
 		stdio: ["ignore", "ignore", "pipe", "overlapped", lockFd],
 		// Do not pass on the server's settings and secrets. Windows is the exception: programs cannot start there without
 		// the system's environment variables.
-		env: process.platform === "win32" ? process.env : {},
+		env: process.platform === "win32" ? process.env : { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE },
 	});
 
 /** Dependencies of {@link EndpointProcess}. */
