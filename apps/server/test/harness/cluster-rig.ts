@@ -7,6 +7,7 @@ import {
 	type TemporaryDatabase,
 } from "../../src/infrastructure/database/temporary-database.ts";
 import { SERVER_COMMAND, TestServer } from "../launch-server.ts";
+import { rowsOf } from "./query-database.ts";
 
 /** Cluster tests are skipped without `nats-server`, except in CI, where they then fail. */
 export const LACKS_NATS = findProgram("nats-server") === undefined && !process.env.CI;
@@ -107,7 +108,7 @@ export class ClusterRig {
 	}
 
 	async query<Row>(text: string, values: unknown[] = []): Promise<Row[]> {
-		return (await this.database.database.pool.query(text, values)).rows;
+		return rowsOf(await this.database.database.pool.query(text, values));
 	}
 
 	async dispose(): Promise<void> {

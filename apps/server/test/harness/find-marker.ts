@@ -4,24 +4,36 @@ import { setImmediate } from "node:timers/promises";
 import { constants, inflateRawSync } from "node:zlib";
 import type { Caller } from "./access-fixture.ts";
 
-/** Runs a query on the server's database. */
+/** Runs statements on the server's database, and returns the rows of all of them. */
 export type Query = (text: string) => Promise<Record<string, unknown>[]>;
 
-/** Whether a value contains the marker. Automerge compresses parts of a document, so bytes are inflated at every offset. */
-async function contains(value: unknown, marker: RegExp): Promise<boolean> {
-	if (!Buffer.isBuffer(value)) return marker.test(JSON.stringify(value) ?? "");
-	if (marker.test(value.toString("latin1"))) return true;
-	for (let offset = 0; offset < value.length; offset++) {
+/** The results of {@link inflateEverywhere}, by the bytes as text. Most values are the same in every search. */
+const inflatedTexts = new Map<string, string[]>();
+
+/** Automerge compresses parts of a document, so this tries to inflate at every offset. */
+async function inflateEverywhere(bytes: Buffer): Promise<string[]> {
+	const texts: string[] = [];
+	for (let offset = 0; offset < bytes.length; offset++) {
 		// While the event loop is blocked, `fetch` does not notice that a server closes an idle connection.
 		if (offset % 1_000 === 0) await setImmediate();
 		try {
-			const inflated = inflateRawSync(value.subarray(offset), { finishFlush: constants.Z_SYNC_FLUSH });
-			if (inflated.length > 32 && marker.test(inflated.toString("latin1"))) return true;
+			const inflated = inflateRawSync(bytes.subarray(offset), { finishFlush: constants.Z_SYNC_FLUSH });
+			if (inflated.length > 32) texts.push(inflated.toString("latin1"));
 		} catch {
 			// No compressed data starts here.
 		}
 	}
-	return false;
+	return texts;
+}
+
+/** Whether a value contains the marker, also in compressed form. */
+async function contains(value: unknown, marker: RegExp): Promise<boolean> {
+	if (!Buffer.isBuffer(value)) return marker.test(JSON.stringify(value) ?? "");
+	const text = value.toString("latin1");
+	if (marker.test(text)) return true;
+	const inflated = inflatedTexts.get(text) ?? (await inflateEverywhere(value));
+	inflatedTexts.set(text, inflated);
+	return inflated.some((each) => marker.test(each));
 }
 
 /** Returns the columns, as `table.column`, in which any row contains the marker. */
@@ -30,10 +42,11 @@ export async function columnsWith(query: Query, marker: RegExp): Promise<string[
 	const tables = await query(
 		"select relname from pg_class where relnamespace = current_schema()::regnamespace and relkind in ('r', 'p') and not relispartition",
 	);
-	for (const { relname } of tables)
-		for (const row of await query(`select * from ${relname}`))
-			for (const [column, value] of Object.entries(row))
-				if (await contains(value, marker)) found.add(`${relname}.${column}`);
+	// One query, because each may need a new connection.
+	const statements = tables.map(({ relname }) => `select '${relname}' as "table name", * from ${relname}`);
+	for (const { "table name": table, ...row } of await query(statements.join(";")))
+		for (const [column, value] of Object.entries(row))
+			if (await contains(value, marker)) found.add(`${table}.${column}`);
 	return [...found].sort();
 }
 

@@ -18,8 +18,13 @@ export async function queryDatabase<Row extends pg.QueryResultRow>(
 	const client = new pg.Client({ ...embeddedConnection(dataDir), options: `-c role=${role}` });
 	await client.connect();
 	try {
-		return (await client.query<Row>(text)).rows;
+		return rowsOf(await client.query<Row>(text));
 	} finally {
 		await client.end();
 	}
+}
+
+/** Returns the rows of a query, which has a list of results if it has several statements. */
+export function rowsOf<Row extends pg.QueryResultRow>(result: pg.QueryResult<Row>): Row[] {
+	return [result].flat().flatMap(({ rows }) => rows);
 }
