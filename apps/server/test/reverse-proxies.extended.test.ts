@@ -20,6 +20,9 @@ import {
 import { TestServer } from "./launch-server.ts";
 
 const MB = 1_000_000;
+const PROXIES = ["nginx", "caddy", "haproxy"] as const;
+
+const isMissing = (program: string): boolean => findProgram(program) === undefined && !process.env.CI;
 
 let server: TestServer;
 let certificate: Certificate;
@@ -36,9 +39,6 @@ beforeAll(async () => {
 		GUEST_LIMIT_PER_ADDRESS: "1",
 		ROOM_FILES_MB: "20",
 		MQTT_PORT: "0",
-		// Shortens the interval of WebSocket pings.
-		NODE_OPTIONS:
-			"--import=data:text/javascript,setInterval=(f=>(c,ms)=>f(c,ms==30000&&500||ms))(setInterval)",
 	});
 	const [, invitation] = await server.process.waitForOutput(/first-admin\/(\S+)/);
 	const admin = new BrowserSession(server);
@@ -54,8 +54,8 @@ const reply = (push: ReturnType<Channel["join"]>): Promise<unknown> =>
 		push.receive("ok", resolve).receive("error", reject).receive("timeout", reject);
 	});
 
-for (const [index, program] of (["nginx", "caddy", "haproxy"] as const).entries()) {
-	describe.skipIf(findProgram(program) === undefined && !process.env.CI)(`${program}, if installed`, () => {
+for (const [index, program] of PROXIES.entries()) {
+	describe.skipIf(isMissing(program))(`${program}, if installed`, () => {
 		let proxy: ReverseProxy;
 		beforeAll(async () => {
 			proxy = await launchProxy(program, [server.port], certificate);
@@ -150,24 +150,6 @@ for (const [index, program] of (["nginx", "caddy", "haproxy"] as const).entries(
 			await expect.poll(() => seen).toEqual([1, 2, 3]);
 		});
 
-		it("carries the pings that keep an idle MQTT connection open", async () => {
-			const socket = new NodeWebSocket(`${proxy.url}/mqtt`, "mqtt");
-			onTestFinished(() => socket.terminate());
-			await once(socket, "open");
-			socket.send(
-				generate({
-					cmd: "connect",
-					clientId: program,
-					keepalive: 600,
-					username: "u",
-					password: Buffer.from(token),
-				}),
-			);
-			await once(socket, "message");
-			for (const _ping of [1, 2]) await once(socket, "ping");
-			expect(socket.readyState).toBe(socket.OPEN);
-		});
-
 		it("delivers each event of an event stream without buffering", async () => {
 			const source = new TestEventSource(`${proxy.url}/socket/events?vsn=2.0.0&token=${token}`);
 			onTestFinished(() => source.close());
@@ -199,3 +181,28 @@ for (const [index, program] of (["nginx", "caddy", "haproxy"] as const).entries(
 		});
 	});
 }
+
+// The server sends a ping every 30 s, so the proxies wait together.
+it.concurrent.for(PROXIES)(
+	"%s carries the pings that keep an idle MQTT connection open",
+	async (program, { expect, onTestFinished, skip }) => {
+		skip(isMissing(program));
+		const proxy = await launchProxy(program, [server.port], certificate);
+		onTestFinished(() => proxy.stop());
+		const socket = new NodeWebSocket(`${proxy.url}/mqtt`, "mqtt");
+		onTestFinished(() => socket.terminate());
+		await once(socket, "open");
+		socket.send(
+			generate({
+				cmd: "connect",
+				clientId: program,
+				keepalive: 600,
+				username: "u",
+				password: Buffer.from(token),
+			}),
+		);
+		await once(socket, "message");
+		for (const _ping of [1, 2]) await once(socket, "ping");
+		expect(socket.readyState).toBe(socket.OPEN);
+	},
+);
