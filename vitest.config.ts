@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defaultExclude, defineConfig } from "vitest/config";
+import { SlowestFirst } from "./scripts/slowest-first.ts";
 
 const NEXT_TO_CODE = ["packages/*/src", "apps/*/src", "bench"];
 const SERVER_TESTS = ["apps/server/test"];
@@ -14,27 +15,53 @@ const DATABASE_TEMPLATE = "packages/testkit/src/database-template.ts";
  */
 const SUITES = ["long", "alone", "extended"];
 
+/**
+ * The source of the server and the packages, which Node loads itself, as in production. Vite would turn each use of an
+ * import into the call of a getter. Without a compile cache, Node would strip the types again for every test file.
+ */
+const LOADED_BY_NODE = process.env.NODE_COMPILE_CACHE
+	? [/\/(apps\/server|packages\/[^/]+)\/src\/.*(?<!\.test)\.ts$/]
+	: [];
+
+/** Tests that call `vi.mock`, which affects only the modules that Vite loads. */
+const WITH_MOCKS = [
+	"apps/server/src/storage/history/spill/spill-files.test.ts",
+	"apps/server/test/platforms.test.ts",
+];
+
 const filesIn = (directories: string[], suffix = ""): string[] =>
 	directories.map((directory) => `${directory}/**/*${suffix}.test.ts`);
 
-const NOT_QUICK = [...defaultExclude, ...SUITES.map((suite) => `**/*.${suite}.test.ts`)];
+const IN_OTHER_PROJECTS = [
+	...defaultExclude,
+	...WITH_MOCKS,
+	...SUITES.map((suite) => `**/*.${suite}.test.ts`),
+];
 
 export default defineConfig({
 	test: {
-		// Vitest starts the projects in alphabetical order, so the quick files fill the cores while the last long ones finish.
 		projects: [
 			// Hundreds of quick files: a process for each would take longer than they do.
 			{
 				extends: true,
-				test: { name: "units", include: filesIn(NEXT_TO_CODE), exclude: NOT_QUICK, isolate: false },
+				test: { name: "units", include: filesIn(NEXT_TO_CODE), exclude: IN_OTHER_PROJECTS, isolate: false },
 			},
 			{
 				extends: true,
 				test: {
 					name: "servers",
 					include: filesIn(SERVER_TESTS),
-					exclude: NOT_QUICK,
+					exclude: IN_OTHER_PROJECTS,
 					globalSetup: DATABASE_TEMPLATE,
+				},
+			},
+			{
+				extends: true,
+				test: {
+					name: "mocks",
+					include: WITH_MOCKS,
+					globalSetup: DATABASE_TEMPLATE,
+					server: { deps: { inline: LOADED_BY_NODE } },
 				},
 			},
 			...SUITES.map((name) => ({
@@ -46,10 +73,16 @@ export default defineConfig({
 				},
 			})),
 		],
-		globalSetup: "packages/testkit/src/run-seed.ts",
-		setupFiles: "packages/testkit/src/seed-fast-check.ts",
-		// Many tests wait for processes of their own: as many workers as cores would leave a fifth of a small machine idle.
-		maxWorkers: Math.ceil(1.5 * availableParallelism()),
+		server: { deps: { external: LOADED_BY_NODE } },
+		globalSetup: [
+			"packages/testkit/src/run-seed.ts",
+			"packages/testkit/src/file-admission.ts",
+			"apps/server/test/harness/warm-servers.ts",
+		],
+		setupFiles: ["packages/testkit/src/await-admission.ts", "packages/testkit/src/seed-fast-check.ts"],
+		sequence: { sequencer: SlowestFirst },
+		// Half of the workers run a file only while the others leave CPU time idle; see `file-admission.ts`.
+		maxWorkers: 3 * availableParallelism(),
 		// Only failures reach these: a busy machine is slow, not wrong.
 		testTimeout: 90_000,
 		hookTimeout: 120_000,

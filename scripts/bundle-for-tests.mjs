@@ -29,22 +29,45 @@ const sourceLocations = {
 	},
 };
 
+/** Lets `warm-program.ts` reset the counters of sign-in attempts, which the library keeps for the whole process. */
+function resettableRateLimits() {
+	let isFound = false;
+	return {
+		name: "resettable rate limits",
+		transform: {
+			filter: { id: /better-auth.*rate-limiter/, code: "const memory =" },
+			handler(code) {
+				isFound = true;
+				return `${code}\nglobalThis.resetRateLimits = () => memory.clear();`;
+			},
+		},
+		renderStart() {
+			if (!isFound)
+				throw new Error("The rate limiter of better-auth has changed. Update `resettableRateLimits`.");
+		},
+	};
+}
+
 /**
  * Bundles the server and the command line tool. A test run starts them hundreds of times, and loading their 1 700
  * modules separately takes half of each start.
  *
- * @returns {Promise<string>} the directory of `main.mjs` and `sensocto.mjs`
+ * @returns {Promise<string>} the directory of `main.mjs`, `sensocto.mjs` and `warm-program.mjs`
  */
 export async function bundleForTests() {
 	// Under `node_modules`, so that the bundle resolves the remaining dependencies.
 	const dir = path.join(ROOT, "node_modules", ".cache", "test-bundle");
 	const bundle = await rolldown({
 		cwd: ROOT,
-		input: ["apps/server/src/main.ts", "apps/server/src/cli/sensocto.ts"],
+		input: [
+			"apps/server/src/main.ts",
+			"apps/server/src/cli/sensocto.ts",
+			"apps/server/test/harness/warm-program.ts",
+		],
 		platform: "node",
 		treeshake: false,
 		external: staysExternal,
-		plugins: [sourceLocations],
+		plugins: [sourceLocations, resettableRateLimits()],
 	});
 	await bundle.write({
 		dir,

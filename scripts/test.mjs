@@ -40,7 +40,7 @@ const parts = [
 	[
 		"unit",
 		vitest(
-			...quick("--project=units", "--project=servers"),
+			...quick("--project=units", "--project=servers", "--project=mocks"),
 			...long("--project=long"),
 			...extended("--project=extended"),
 		),

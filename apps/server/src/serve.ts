@@ -107,8 +107,9 @@ function stopOnce(log: Logger, limitMs: () => number) {
 		if (isStopping) return;
 		isStopping = true;
 		log.info({ signal: reason }, "stopping");
-		setTimeout(() => process.exit(70), limitMs()).unref();
+		const timeout = setTimeout(() => process.exit(70), limitMs()).unref();
 		const status = await shutDown();
+		clearTimeout(timeout);
 		log.info("stopped");
 		process.exit(status);
 	};

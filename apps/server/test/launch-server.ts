@@ -10,6 +10,7 @@ import {
 	SERVER_PROGRAM,
 	temporaryDataDirectory,
 } from "@sensocto/testkit";
+import { mayStartWarm, startWarm } from "./harness/warm-servers.ts";
 
 /** Timeout for startup on a busy machine, in ms. It includes creating a database. */
 const READY_MS = 90_000;
@@ -39,7 +40,7 @@ export interface HistoryAnswer {
 	readonly v: readonly unknown[];
 }
 
-/** The real server, run as a child process with its own data directory. */
+/** The real server, run in another process with its own data directory. */
 export class TestServer {
 	readonly port: number;
 	readonly dataDir: string;
@@ -61,7 +62,8 @@ export class TestServer {
 	/**
 	 * Starts a server with these settings and waits until it is ready. Set `DATA_DIR` to reuse a directory.
 	 *
-	 * Its load level is `normal` until {@link setLoad} changes it.
+	 * Its load level is `normal` until {@link setLoad} changes it. Without `DATA_DIR`, it may run in the process of a
+	 * server that has stopped. Use {@link spawnServer} to test the process itself.
 	 *
 	 * @param command wraps the server's command, for example to run it in a network namespace
 	 */
@@ -71,7 +73,11 @@ export class TestServer {
 	): Promise<TestServer> {
 		const dataDir = settings.DATA_DIR ?? temporaryDataDirectory("sensocto-server-");
 		const env = { ...QUIET, ...settings, DATA_DIR: dataDir };
-		return TestServer.ready(await spawnServer(env, command), env);
+		const isNew = settings.DATA_DIR === undefined && command === SERVER_COMMAND;
+		return TestServer.ready(
+			isNew && mayStartWarm(env) ? startWarm(env) : await spawnServer(env, command),
+			env,
+		);
 	}
 
 	/** Waits until a server that was started with these settings is ready. */

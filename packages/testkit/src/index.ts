@@ -13,7 +13,7 @@ export { launchMosquitto, launchNats } from "./launch-broker.ts";
 export { launchPostgres, type PostgresOptions } from "./launch-postgres.ts";
 export {
 	type Account,
-	type LaunchedProcess,
+	LaunchedProcess,
 	type LaunchOptions,
 	launchProcess,
 	type ProcessExit,

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
+import { type EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitUntil } from "./wait-until.ts";
 
@@ -38,7 +38,7 @@ export class LaunchedProcess {
 	#output = "";
 	#exit: ProcessExit | undefined;
 
-	constructor(command: string, child: ChildProcess) {
+	constructor(command: string, child: EventEmitter & Pick<ChildProcess, "pid" | "stdout" | "stderr">) {
 		if (child.pid === undefined) throw new Error(`${command} did not start`);
 		this.#command = command;
 		this.pid = child.pid;

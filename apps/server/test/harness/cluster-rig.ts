@@ -108,7 +108,7 @@ export class ClusterRig {
 	}
 
 	async query<Row>(text: string, values: unknown[] = []): Promise<Row[]> {
-		return rowsOf(await this.database.database.pool.query(text, values));
+		return rowsOf(await this.database.database.pool.query(text, values)) as Row[];
 	}
 
 	async dispose(): Promise<void> {
