@@ -155,10 +155,20 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 		}
 	});
 
-	it("allows a rollback while the gate is held, and excludes the previous release once it is open", async () => {
+	it("waits for the previous gate, allows a rollback while its own is held, and then excludes the previous release", async () => {
+		const holder = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
+		const DATA_DIR = path.join(rig.database.dataDir, "early");
+		const early = await spawnServer({ ...rig.settings, DATA_DIR, DATABASE_WAIT_S: "1" });
+		await early.exited;
+		expect(early.output).toContain(`cannot run after the migrations ${GATE.previous}`);
+		expect(await gateOf(holder)).toBe(0);
+		await holder.process.stop(60_000);
+
 		const held = (await rig.add({ UPGRADE_GATE: "hold" })).server;
 		const current = (await rig.add()).server;
-		const old = (await rig.add({}, previous)).server;
+		// This node cannot have opened its own gate, so the migration has.
+		const old = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
+		expect(await gateOf(old)).toBe(1);
 		// A starting node of the previous release writes its own holder into the lease, which must not stop the others.
 		await rig.linked();
 		await delay(2_000);
@@ -173,19 +183,5 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 		old.process.kill("SIGCONT");
 		expect((await old.process.exited).code).toBe(70);
 		expect((await fetch(`${current.url}/health/serving`)).status).toBe(200);
-	});
-
-	it("waits for a node that holds the gate of the previous release, and then opens that gate", async () => {
-		const old = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
-		const DATA_DIR = path.join(rig.database.dataDir, "early");
-		const early = await spawnServer({ ...rig.settings, DATA_DIR, DATABASE_WAIT_S: "1" });
-		await early.exited;
-		expect(early.output).toContain(`cannot run after the migrations ${GATE.previous}`);
-		expect(await gateOf(old)).toBe(0);
-
-		await old.process.stop(60_000);
-		await rig.add({ UPGRADE_GATE: "hold" });
-		const rolledBack = (await rig.add({ UPGRADE_GATE: "hold" }, previous)).server;
-		expect(await gateOf(rolledBack)).toBe(1);
 	});
 });
