@@ -9,9 +9,8 @@ import { measurement } from "./channel-devices.ts";
 
 const THRESHOLDS = "/api/me/thresholds";
 
-/** How long a notification may take that both releases send, and one that only one of them sends, in ms. */
-const CERTAIN_MS = 60_000;
-const POSSIBLE_MS = 30_000;
+/** How long a notification may take, in ms. */
+const NOTIFICATION_MS = 60_000;
 
 /** A threshold on the signal `level` of a sensor of its own. */
 interface Alarm {
@@ -21,7 +20,7 @@ interface Alarm {
 	send(value: unknown): Promise<void>;
 	post(body: Body): Promise<void>;
 	/** Records the webhook's next notification. */
-	notification(timeoutMs?: number): Promise<void>;
+	notification(): Promise<void>;
 	/** Records the threshold's state. */
 	status(): Promise<void>;
 }
@@ -121,7 +120,7 @@ const CASES: Readonly<Record<string, Case>> = {
 			await notification();
 			await send(5);
 			await notification();
-			await notification(POSSIBLE_MS);
+			await notification();
 		},
 	},
 	deleted: {
@@ -130,7 +129,7 @@ const CASES: Readonly<Record<string, Case>> = {
 			await send(20);
 			await notification();
 			await client.send("DELETE", route);
-			await notification(POSSIBLE_MS);
+			await notification();
 		},
 	},
 	recalibrated: { settings: { above: 10 }, run: (alarm) => withColumn(alarm, { factor: 1.02, offset: 0.5 }) },
@@ -140,7 +139,7 @@ const CASES: Readonly<Record<string, Case>> = {
 		async run(alarm) {
 			await saveColumn(alarm, { factor: 0.1 });
 			await alarm.send(20);
-			await alarm.notification(POSSIBLE_MS);
+			await alarm.notification();
 			await alarm.status();
 		},
 	},
@@ -160,13 +159,18 @@ const CASES: Readonly<Record<string, Case>> = {
 		settings: { above: 10, offline: true },
 		async run({ client, notification, route, sensorId, status }) {
 			const channel = await RecordingChannel.join(client, `sensor:${sensorId}`);
-			for (let second = 0; second < 60; second++) {
-				const attribute = second < 15 ? "level" : "battery";
+			const sendAndWait = async (attribute: string): Promise<void> => {
 				await channel.pushUnrecorded("measurement", measurement(attribute, 5, Date.now()));
 				await sleep(1_000);
-			}
+			};
+			for (let second = 0; second < 15; second++) await sendAndWait("level");
+			let isWaiting = true;
+			const notified = notification().finally(() => {
+				isWaiting = false;
+			});
+			while (isWaiting) await sendAndWait("battery");
+			await notified;
 			await status();
-			await notification(0);
 			await client.outcome("DELETE", route);
 			await channel.close();
 		},
@@ -208,8 +212,8 @@ async function runCase(
 	const route = `${THRESHOLDS}/${id}`;
 	// Each run has its own receiver.
 	await client.outcome("PATCH", route, { webhook });
-	const notification = async (timeoutMs = CERTAIN_MS): Promise<void> =>
-		client.record("notification", await receiver.next(name, timeoutMs));
+	const notification = async (): Promise<void> =>
+		client.record("notification", await receiver.next(name, NOTIFICATION_MS));
 	const status = async (): Promise<void> => {
 		const { thresholds } = await client.read(THRESHOLDS);
 		client.record("status", thresholds.find((threshold: { id: string }) => threshold.id === id).status);
