@@ -78,6 +78,8 @@ export class Transcript {
 		const fields = Object.entries(typeof value.error === "string" ? withoutProse(value) : value).map(
 			([key, inner]) => [this.#text(key, atMs), this.#field(key, inner, atMs)],
 		);
+		// The spacing of samples with one timestamp follows the times at which they arrived.
+		if (value.reason === "same_timestamp" && value.by_ms !== null) fields.push(["by_ms", "<measured>"]);
 		return Object.fromEntries(fields);
 	}
 
