@@ -80,6 +80,11 @@ async function enter(
 	return page;
 }
 
+/** Waits until a reload works without the server. `waitForFunction` would take the promise for a true result. */
+async function untilCached(page: Page): Promise<void> {
+	await expect.poll(() => page.evaluate(async () => (await caches.match("/")) !== undefined)).toBe(true);
+}
+
 async function mark(page: Page, text: string): Promise<void> {
 	await page.getByTestId("mark").click();
 	await page.getByTestId("mark-text").fill(text);
@@ -119,7 +124,7 @@ test("annotations sync between browsers while the server is down, and survive a 
 	for (const page of [ann, bob])
 		await page.waitForFunction(() => window.dataChannels.some(({ readyState }) => readyState === "open"));
 	await expect.poll(() => stunRequests).toBeGreaterThan(0);
-	await eve.waitForFunction(async () => (await caches.match("/")) !== undefined);
+	await untilCached(eve);
 
 	await platform.halt("SIGKILL");
 	await expect(ann.getByTestId("connection-banner")).toBeVisible();
@@ -177,7 +182,7 @@ test("an annotation counts as saved on this device only after the browser has co
 	const status = page.getByTestId("marks-saved");
 	await mark(page, "online");
 	await expect(status).toHaveText("Saved");
-	await page.waitForFunction(async () => (await caches.match("/")) !== undefined);
+	await untilCached(page);
 	await platform.halt("SIGKILL");
 	await expect(page.getByTestId("connection-banner")).toBeVisible();
 
@@ -250,7 +255,7 @@ test("a local copy that cannot merge takes the server's content, and keeps its u
 	const page = await enter(browser, platform, room);
 	await mark(page, "first");
 	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
-	await page.waitForFunction(async () => (await caches.match("/")) !== undefined);
+	await untilCached(page);
 	await platform.halt("SIGKILL");
 	await expect(page.getByTestId("connection-banner")).toBeVisible();
 	// A copy in a later epoch is what a browser has after the server was restored from a backup.
@@ -284,4 +289,40 @@ test("a local copy that cannot merge takes the server's content, and keeps its u
 	await expect(page.getByTestId("marked")).toHaveText([/first|offline/, /first|offline/]);
 	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
 	await platform.launch();
+});
+
+test("a room reloads offline if the service worker is older than the visit, and after another file was opened", async ({
+	page,
+	platform,
+}) => {
+	await makeRoom(platform, "Cellar");
+	await page.goto("/rooms");
+	// An alarm's notification does this on a phone.
+	await page.evaluate(() => navigator.serviceWorker.register("/service-worker.js"));
+	await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+	await page.getByRole("link", { name: "Cellar" }).click();
+	await mark(page, "online");
+	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
+	await untilCached(page);
+	await (await page.context().newPage()).goto("/favicon.svg");
+
+	await platform.halt("SIGKILL");
+	await page.reload();
+	await expect(page.getByTestId("marked")).toHaveCount(1);
+	await platform.launch();
+});
+
+test("the app loads from the server when the browser's storage is full", async ({
+	context,
+	page,
+	platform,
+}) => {
+	await page.goto("/rooms");
+	const session = await context.newCDPSession(page);
+	await page.evaluate(() => navigator.serviceWorker.register("/service-worker.js"));
+	await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+	await session.send("Storage.overrideQuotaForOrigin", { origin: platform.url, quotaSize: 1 });
+	await page.goto("/help");
+	await expect(page.locator("h1")).toBeVisible();
+	expect(await page.evaluate(async () => (await caches.match("/")) === undefined)).toBe(true);
 });

@@ -1,18 +1,24 @@
 // Allows the app to be reloaded while the server is unreachable. The cache never serves an outdated version while the
 // server is up: the HTML is always requested from the network first, and asset names contain a content hash.
 
-/** keep-page.ts also fills this cache, with the files that were loaded before this worker started. */
+/** cache-page.ts also fills this cache, with the files that were loaded before this worker started. */
 const CACHE = "page";
 
 /** Paths for which the server does not return the app's HTML. Must match the server's list. */
 const isServerPath = (path) => /^\/(api|assets|socket|health|metrics)(\/|$)/.test(path);
+
+/** A tab can also open other files, such as the icon. */
+const isHtml = (response) => response.ok && response.headers.get("content-type")?.startsWith("text/html");
+
+/** A full or failing storage must not fail a request to which the server has responded. */
+const ignoreStorageError = () => {};
 
 async function servePage(request) {
 	try {
 		const response = await fetch(request);
 		// A reverse proxy responds with a 5xx status while the server is down.
 		if (response.status < 500) {
-			if (response.ok) await cachePage(response.clone());
+			if (isHtml(response)) await cachePage(response.clone()).catch(ignoreStorageError);
 			return response;
 		}
 	} catch {
@@ -34,8 +40,12 @@ async function serveAsset(request) {
 	const kept = await caches.match(request);
 	if (kept !== undefined) return kept;
 	const response = await fetch(request);
-	if (response.ok) await (await caches.open(CACHE)).put(request, response.clone());
+	if (response.ok) await cacheAsset(request, response.clone()).catch(ignoreStorageError);
 	return response;
+}
+
+async function cacheAsset(request, response) {
+	await (await caches.open(CACHE)).put(request, response);
 }
 
 addEventListener("install", () => skipWaiting());

@@ -5,16 +5,18 @@ const CACHE = "page";
 export async function cachePage(): Promise<void> {
 	// Service workers require a secure context. Caching is disabled in development.
 	if (!("serviceWorker" in navigator) || import.meta.env.DEV) return;
-	const isFirst = navigator.serviceWorker.controller === null;
 	await navigator.serviceWorker.register("/service-worker.js");
-	if (!isFirst) return;
-	// The service worker did not see the files that this tab loaded before it started, so cache them here.
+	await navigator.serviceWorker.ready;
+	// The service worker did not see the files that this tab loaded before it started, so cache them here. Another tab or
+	// a notification may have started it, or an earlier attempt may have failed.
 	const page = await fetch("/");
 	const entry = document.querySelector('script[type="module"]')?.getAttribute("src") ?? "";
 	// Stop if the server already has a newer version of the app. The next page load caches that version.
 	if (!(await page.clone().text()).includes(entry)) return;
 	const loaded = performance.getEntriesByType("resource").map(({ name }) => name);
 	const cache = await caches.open(CACHE);
-	await cache.addAll(new Set(loaded.filter((url) => url.startsWith(`${location.origin}/assets/`))));
+	const cached = new Set((await cache.keys()).map(({ url }) => url));
+	const missing = loaded.filter((url) => url.startsWith(`${location.origin}/assets/`) && !cached.has(url));
+	await cache.addAll(new Set(missing));
 	await cache.put("/", page);
 }
