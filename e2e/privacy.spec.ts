@@ -4,26 +4,13 @@ import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
 import { tileOf } from "./fixtures/lobby.ts";
 import { joinAsGuest, openMoreSignals } from "./fixtures/room.ts";
+import { confirmSignInLink } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: { AUTH_MODE: "required" } });
 
-async function signInByLink(page: Page, email: string): Promise<void> {
-	await page.goto("/sign-in");
-	await page.locator("input[type=email]").fill(email);
-	await page.getByTestId("send").click();
-	await expect(page.getByRole("status")).toBeVisible();
-	await page.goto("/dev/mailbox");
-	await page.goto(
-		new URL((await page.getByRole("listitem").first().getByRole("link").getAttribute("href"))!).pathname,
-	);
-	await page.getByTestId("send").click();
-	await expect(page).not.toHaveURL(/magic-link/);
-}
-
 async function inspect(page: Page, name: string): Promise<void> {
-	expect(await graveFindings(page)).toEqual([]);
-	await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+	expect(await graveFindings(page), name).toEqual([]);
 }
 
 test("a guest sees who gets their signals, is asked before that widens, and can stop a recording", async ({
@@ -33,7 +20,7 @@ test("a guest sees who gets their signals, is asked before that widens, and can 
 }) => {
 	const api = async (path: string, data: object) =>
 		(await page.request.post(path, { data, headers: { origin: platform.url } })).json();
-	await signInByLink(page, "therapist@example.org");
+	await confirmSignInLink(page, "therapist@example.org", "/");
 	const { room } = await api("/api/rooms", { name: "Practice" });
 	await page.goto(`/rooms/${room.id}/settings`);
 	await page.getByLabel("Who sees live signals").selectOption("hosts");
@@ -100,7 +87,7 @@ test("a pause keeps the earlier times for the room, and a withdrawal removes the
 	platform,
 }) => {
 	const headers = { origin: platform.url };
-	await signInByLink(page, "coach@example.org");
+	await confirmSignInLink(page, "coach@example.org", "/");
 	const { room } = await (
 		await page.request.post("/api/rooms", { data: { name: "Tuesday group" }, headers })
 	).json();
@@ -160,7 +147,7 @@ test("a user sets up two-factor authentication and an alarm for an on/off signal
 	page,
 	platform,
 }) => {
-	await signInByLink(page, "maker@example.org");
+	await confirmSignInLink(page, "maker@example.org", "/");
 	await page.goto("/settings");
 	await page.getByTestId("toggle-totp").click();
 	const key = await page.getByTestId("totp-key").innerText();
@@ -170,7 +157,7 @@ test("a user sets up two-factor authentication and an alarm for an on/off signal
 	await expect(page.getByTestId("toggle-totp")).toHaveText("Turn off");
 	const recovery = await browser.newContext({ baseURL: platform.url });
 	const other = await recovery.newPage();
-	await signInByLink(other, "maker@example.org");
+	await confirmSignInLink(other, "maker@example.org", "/");
 	await other.getByTestId("second-factor").fill(totpCode(key, 1));
 	await other.getByTestId("send").click();
 	await expect(other.getByTestId("person")).toBeVisible();
