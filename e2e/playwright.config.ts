@@ -8,7 +8,7 @@ import type { Options } from "./fixtures/test.ts";
 /** The main paths through the product, which `npm test` runs. */
 const SMOKE = /\.smoke\.spec\.ts$/;
 
-/** Timing-sensitive tests, which must not run in parallel with others. */
+/** Timing-sensitive tests, which need a core to themselves. They run only beside each other. */
 const ALONE = /\.alone\.spec\.ts$/;
 
 /** The slowest tests, which `npm run test:extended` runs. */

@@ -7,6 +7,8 @@ import { expect, test } from "./fixtures/test.ts";
 import { texturedModel } from "./fixtures/textured-model.ts";
 
 test.use({ settings: { AUTH_MODE: "required" } });
+// Its 3D scenes take every core.
+test.describe.configure({ lock: "-exclusive-" });
 
 /** Builds a ring of Gaussian splats. Each has 32 bytes: position, scale, colour and rotation. */
 function ring(count: number): Buffer {

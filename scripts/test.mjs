@@ -33,7 +33,7 @@ const parts = [
 		["bench", backgroundGates("signals", "controller", "predictor")],
 		["bench", gates("wire-ecg")],
 		["unit", vitest("--project=alone", "--maxWorkers=1")],
-		["browser", playwright(["alone"], 1)],
+		["browser", playwright(["alone"], 2)],
 		["browser", playwright(["calls"], 1, true)],
 	),
 	...extended(["browser", playwright(["extended-calls"], 1, true)]),
