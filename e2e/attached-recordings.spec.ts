@@ -1,8 +1,9 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 test("a person attaches their part of a session, which can be downloaded, imported, replayed and removed", async ({
 	page,

@@ -5,8 +5,9 @@ import type { Platform } from "./fixtures/platform.ts";
 import { joinAsGuest, ringOf } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 const PLAN = [{ name: "Paced breathing", duration_s: 600, paced: true }];
 

@@ -1,8 +1,9 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { register } from "./fixtures/register.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 test("search finds a public profile, which lists the user's public rooms", async ({ page }) => {
 	await register(page, "Cleo Diver", "cleo@example.org");

@@ -12,8 +12,9 @@ import type { Platform } from "./fixtures/platform.ts";
 import { countTaps, joinAsGuest, visibleControls } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 const DAY_MS = 86_400_000;
 

@@ -1,7 +1,8 @@
 import { register, signIn } from "./fixtures/register.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 test("theme, time window, layout, units and language follow a user to another browser", async ({
 	browser,

@@ -1,8 +1,9 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" } });
+test.use({ settings: WITH_ACCOUNTS });
 
 test("a guest joins by code and is made a viewer, and a deleted room is restored", async ({
 	browser,
@@ -55,7 +56,7 @@ test("a guest joins by code and is made a viewer, and a deleted room is restored
 });
 
 test("an open room page follows changes to a sensor type's normal range", async ({ page, platform }) => {
-	await signIn(page, "pia@example.org", "/rooms");
+	await signIn(page, "runner@example.org", "/rooms");
 	const headers = { origin: platform.url };
 	const made = await page.request.post("/api/rooms", { data: { name: "Run" }, headers });
 	const { room } = (await made.json()) as { room: { id: string } };
@@ -64,15 +65,15 @@ test("an open room page follows changes to a sensor type's normal range", async 
 	).json()) as { token: string };
 	const beat = setInterval(() => {
 		const data = { heartrate: 171 };
-		void page.request.post(`/api/sensors/belt/data?token=${token}`, { data }).catch(() => {});
+		void page.request.post(`/api/sensors/running-belt/data?token=${token}`, { data }).catch(() => {});
 	}, 1_000);
-	await expect.poll(async () => (await page.request.get("/api/sensors/belt")).status()).toBe(200);
-	await page.request.post(`/api/rooms/${room.id}/sensors/belt`, { headers });
+	await expect.poll(async () => (await page.request.get("/api/sensors/running-belt")).status()).toBe(200);
+	await page.request.post(`/api/rooms/${room.id}/sensors/running-belt`, { headers });
 	await page.goto(`/rooms/${room.id}`);
 	await expect(page.getByTestId("tile").locator('[data-state="live"]').first()).toBeVisible();
 	await expect(page.getByTestId("beyond")).toHaveCount(0);
 
-	const { sensor } = (await (await page.request.get("/api/sensors/belt")).json()) as {
+	const { sensor } = (await (await page.request.get("/api/sensors/running-belt")).json()) as {
 		sensor: { sensor_type: string };
 	};
 	const kind = `/api/rooms/${room.id}/sensor-types/${encodeURIComponent(sensor.sensor_type)}`;

@@ -2,19 +2,14 @@ import type { RoomView } from "@sensocto/protocol";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
 import { tileOf } from "./fixtures/lobby.ts";
 import { navigateTo } from "./fixtures/navigation.ts";
+import { confirmSignInLink } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
-test.use({ settings: { AUTH_MODE: "required" }, viewport: { width: 390, height: 844 } });
+test.use({ settings: WITH_ACCOUNTS, viewport: { width: 390, height: 844 } });
 
 test("a guest joins a room by code and shares their breathing", async ({ browser, page, platform }) => {
-	await page.goto("/sign-in");
-	await page.getByLabel("Email address").fill("ada@example.org");
-	await page.getByTestId("send").click();
-	await expect(page.getByRole("status")).toContainText("works once");
-	await page.goto("/dev/mailbox");
-	const link = await page.getByRole("listitem").first().getByRole("link").getAttribute("href");
-	await page.goto(new URL(link!).pathname);
-	await page.getByTestId("send").click();
+	await confirmSignInLink(page, "ada@example.org", "/");
 	await expect(page.getByTestId("bar-home")).toBeVisible();
 	const room = await page.evaluate(async () => {
 		const headers = { "content-type": "application/json" };

@@ -106,10 +106,10 @@ test("samples are shifted, marked as missing and rescaled, and each edit is undo
 });
 
 test("an offline sensor is deleted with its last samples and can be restored", async ({ page, device }) => {
-	const sensor = await device({ ...ORANGERY, id: "shed", name: "Shed" });
+	const sensor = await device({ ...ORANGERY, id: "barn", name: "Barn" });
 	for (let i = 0; i < 100; i++) sensor.record("temperature", i, Date.now() - 20_000 + i * 100);
 	sensor.stream.flush();
-	await page.goto("/sensors/shed");
+	await page.goto("/sensors/barn");
 	await expect(page.getByTestId("attribute-temperature")).toBeVisible();
 	await sensor.drop();
 	await page.getByTestId("sensor-care").click();
