@@ -17,8 +17,13 @@ interface HistoryColumns {
 export async function differences(server: TestServer, writer: Sent, firstSeq = 1): Promise<string[]> {
 	const first = (firstSeq - 1) * BATCH_SAMPLES;
 	const end = writer.lastSeq * BATCH_SAMPLES;
-	if (first === end) return [];
-	const found = await Promise.all(PLAN.map((attribute) => compare(server, writer, attribute, first, end)));
+	const found: string[][] = [];
+	// The server would decimate a longer range.
+	for (let from = first; from < end; from += MAX_POINTS) {
+		const to = Math.min(from + MAX_POINTS, end);
+		const page = { first: from, end: to, isLast: to === end };
+		found.push(...(await Promise.all(PLAN.map((attribute) => compare(server, writer, attribute, page)))));
+	}
 	return found.flat();
 }
 
@@ -26,11 +31,11 @@ async function compare(
 	server: TestServer,
 	{ sensorId, startMs }: Sent,
 	attribute: PlannedAttribute,
-	first: number,
-	end: number,
+	{ end, first, isLast }: { first: number; end: number; isLast: boolean },
 ): Promise<string[]> {
 	// Read past the last sample, to detect samples that were never sent.
-	const range = `from=${timeOf(startMs, first)}&to=${timeOf(startMs, end) + 86_400_000}&max_points=${MAX_POINTS}`;
+	const toMs = timeOf(startMs, end) + (isLast ? 86_400_000 : -1);
+	const range = `from=${timeOf(startMs, first)}&to=${toMs}&max_points=${MAX_POINTS}`;
 	const route = `/api/sensors/${encodeURIComponent(sensorId)}/attributes/${attribute.id}/history?${range}`;
 	const { body, status } = await server.request(route);
 	const where = `${sensorId}/${attribute.id}`;
