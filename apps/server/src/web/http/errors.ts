@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import { ERRORS, type ErrorCode, SensoctoError } from "@sensocto/protocol";
+import { SupervisionError } from "@sensocto/supervision";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { hasZodFastifySchemaValidationErrors } from "fastify-type-provider-zod";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -44,6 +45,11 @@ export function answer(error: FastifyError, request: FastifyRequest, reply: Fast
 		const seconds = error.details?.retry_after;
 		if (typeof seconds === "number") reply.header("retry-after", seconds);
 		return reply.code(error.status).send(error.toJSON());
+	}
+	// The request needed a worker that is restarting, or has stopped with the server.
+	if (error instanceof SupervisionError && error.code === "unavailable") {
+		const unavailable = new SensoctoError("unavailable");
+		return reply.code(unavailable.status).send(unavailable.toJSON());
 	}
 	if (hasZodFastifySchemaValidationErrors(error)) {
 		const details = error.validation.map(({ instancePath, message }) => ({
