@@ -110,7 +110,7 @@ it("reports a backup that stays due for a day without an error, also across rest
 	expect(await recipientsOf(await startNode())).toEqual([]);
 	await clock.advance(1);
 	await (await startNode()).check();
-	expect(smtp.mails[0].text).toMatch(/due for more than a day.*There is no backup yet/s);
+	expect(smtp.mails[0].text).toMatch(/due for more than a day.*finds no backup/s);
 });
 
 it.each([

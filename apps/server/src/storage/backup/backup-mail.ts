@@ -20,7 +20,7 @@ const en = {
 	failed: (error: string) => `The last backup failed: ${error}`,
 	overdue: "A backup has been due for more than a day, but none has finished.",
 	last: (time: string) => `The newest backup is from ${time}.`,
-	none: "There is no backup yet.",
+	none: "The server finds no backup in its backup folder.",
 	advice: "The server keeps trying. Check the current state, correct the cause and start a backup:",
 };
 
@@ -29,7 +29,7 @@ const de: typeof en = {
 	failed: (error) => `Die letzte Sicherung ist fehlgeschlagen: ${error}`,
 	overdue: "Seit mehr als einem Tag ist eine Sicherung fällig, aber keine wurde abgeschlossen.",
 	last: (time) => `Die neueste Sicherung ist vom ${time}.`,
-	none: "Es gibt noch keine Sicherung.",
+	none: "Der Server findet keine Sicherung in seinem Sicherungsordner.",
 	advice:
 		"Der Server versucht es weiter. Prüfe den aktuellen Stand, behebe die Ursache und starte eine Sicherung:",
 };
