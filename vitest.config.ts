@@ -57,6 +57,8 @@ export default defineConfig({
 			},
 			{
 				extends: true,
+				// A Vite option gives the project its own Vite server. Projects that share one also share `external`.
+				cacheDir: "node_modules/.vite/mocks",
 				test: {
 					name: "mocks",
 					include: WITH_MOCKS,
