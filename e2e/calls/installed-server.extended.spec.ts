@@ -190,10 +190,10 @@ test("an installed server carries calls between networks, and its backup restore
 			systemd-run --unit=other node -e 'dgram.createSocket("udp4").bind(3478)'
 			until ss -Hlun | grep -q :3478; do sleep 0.1; done`);
 		const [output, check] = await Promise.all([
-			second.run(`sensocto install ${HOSTNAME} || echo "status $?"`),
+			second.run(`sensocto install ${HOSTNAME}; echo "status $?"`),
 			doctor(second, "calls"),
 		]);
-		expect(output).toMatch(/Warning: The TURN relay does not run[\s\S]*already has an admin.*\nstatus 69/);
+		expect(output).toMatch(/Warning: The TURN relay does not run[\s\S]*already has an admin.*\nstatus 0/);
 		expect(check).toMatchObject({
 			status: "warning",
 			message: expect.stringContaining("relay does not run"),

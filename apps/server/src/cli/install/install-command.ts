@@ -75,7 +75,7 @@ export async function installCommand(args: readonly string[]): Promise<number> {
 	console.log(
 		machine.run("runuser", ...asService, "node_modules/.bin/sensocto", "admin", "--invite").trimEnd(),
 	);
-	return isReachable && !isRelayDown ? 0 : 69;
+	return isReachable ? 0 : 69;
 }
 
 /** Returns a domain name in ASCII, or undefined for any other text. A pasted `https://` and `/` are removed. */
