@@ -34,7 +34,7 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 	const { recipe } = await ann.ok("GET", `${path}/recipe`);
 	expect(recipe).toEqual({
 		version: 1,
-		rules: "1.3",
+		rules: "1.4",
 		columns: { temp: {}, raw: {}, door: {}, gap_mm: { unit: "mm" } },
 	});
 	await expect.poll(() => stored("fridge"), WAIT).toContain("gap_mm");
@@ -110,5 +110,5 @@ it("stores the recipe of a sensor whose first message arrives just before a shut
 	const second = await first.restart();
 	onTestFinished(() => second.stop());
 	const { recipe } = await new Caller(second, "").ok("GET", "/api/sensors/last/recipe");
-	expect(recipe).toMatchObject({ rules: "1.3", columns: { gap_mm: { unit: "mm" } } });
+	expect(recipe).toMatchObject({ rules: "1.4", columns: { gap_mm: { unit: "mm" } } });
 });

@@ -69,10 +69,11 @@ export const RULES: Readonly<Record<Release, Rules>> = {
 	"1.1": rulesOf("1.1"),
 	"1.2": rulesOf("1.2"),
 	"1.3": rulesOf("1.3"),
+	"1.4": rulesOf("1.4"),
 };
 
 /** The release whose rules a new sensor gets. */
-export const CURRENT: Release = "1.3";
+export const CURRENT: Release = "1.4";
 
 /** The rules for files. */
 export const FILE_RULES: Rules = rulesOf(CURRENT, "file");

@@ -47,6 +47,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				recipes,
 				registry,
 				directory: sensors.directory,
+				gate: server.database.gate,
 				thresholds: server.thresholds.thresholds,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });

@@ -15,6 +15,7 @@ import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { storedUnit } from "../../domain/thresholds/signal-level.ts";
 import type { Thresholds } from "../../domain/thresholds/thresholds.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -33,6 +34,7 @@ interface RecipeRoutesContext
 	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
 	readonly clock: Clock;
 	readonly directory: Ref<SensorsStateAgent>;
+	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -51,7 +53,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, given, ownership, reader, recent, recipes, registry } = context;
+	const { directory, gate, given, ownership, reader, recent, recipes, registry } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -139,6 +141,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		},
 		async ({ body, identity, params }) => {
 			const { attributes, before, labels, recipe, record } = change(params.id, body.recipe);
+			if (recipe.rules === "1.4") gate.require("A recipe with the rules of 1.4");
 			const unitAfter = ({ attribute_id: id, unit }: AttributeSummary): string | null => {
 				const label = labels.get(id)?.unit;
 				return label === undefined ? unit : (label ?? storedUnit(record, id));

@@ -2,6 +2,7 @@ import type { Recipe } from "@sensocto/formats";
 import type { Misfit } from "@sensocto/formats/messages";
 import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { RawMessage, RecentMessages } from "./recent-messages.ts";
@@ -18,6 +19,7 @@ export interface SenderRecipes {
 
 /** Dependencies of {@link senderRecipes}. */
 export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" | "registry" | "idResolver"> {
+	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
 }
@@ -25,16 +27,19 @@ export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" 
 /** Version 1.1 stores no recipes. The sensors of 1.0 have got theirs from a migration. */
 export const RECIPE_OF_1_1: Recipe = { version: 1, rules: "1.1" };
 
+/** Version 1.3 cannot read a recipe with later rules. */
+const NEW_SENSOR_OF_1_3: SensorSetup = { ...NEW_SENSOR, recipe: { version: 1, rules: "1.3" } };
+
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
+	{ gate, ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
 	const resolve = (sensorId: string) => ownership.resource(idResolver.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
-			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
+			if (sensor.isNew || !may(sender, "feed", sensor)) return gate.isOpen ? NEW_SENSOR : NEW_SENSOR_OF_1_3;
 			return {
 				recipe: recipes.get(sensor.id) ?? RECIPE_OF_1_1,
 				given: registry.lookup(sensor.id)?.given?.attributes,

@@ -9,4 +9,10 @@ interface AcceptedDifference {
 }
 
 /** Every way in which this version responds differently to the script, other than with a new field. */
-export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [];
+export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
+	{
+		kind: "corrected result",
+		reason: "A new sensor gets the corrected reading rules. An existing one keeps those of 1.3.",
+		lines: ['new: *recipe*.rules: "1.3" → "1.4"'],
+	},
+];
