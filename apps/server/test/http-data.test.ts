@@ -119,6 +119,30 @@ describe("POST /api/sensors/:id/data", () => {
 		]);
 	});
 
+	it.each(["", "json", "text/plain;;"])("ignores the invalid content type %j", async (type) => {
+		const [id, headers] = [`hd-type-${type.length}`, { "content-type": type }];
+		// InfluxDB's Go client also sends every parameter that is not set.
+		const url = `${server.url}/write?consistency=&db=lab&precision=&rp=`;
+		expect((await fetch(url, { method: "POST", body: `${id} level=20.5`, headers })).status).toBe(204);
+		expect(await post(id, '{"depth": 31.5}', headers)).toMatchObject({ status: 200 });
+		const values = (await server.sensor(id))!.attributes.map(({ last_value }) => last_value?.payload);
+		expect(values.toSorted()).toEqual([20.5, 31.5]);
+	});
+
+	it.each([
+		["bytes", `hd-large note="${"x".repeat(1_000)}"\n`.repeat(5_000)],
+		["lines", "hd-large a=1\n".repeat(250_001)],
+		["sensors", Array.from({ length: 1_001 }, (_, n) => `hd-large${n || ""} a=1`).join("\n")],
+	])("responds with 413 to a compressed batch with too many %s, and stores nothing", async (limit, lines) => {
+		const response = await fetch(`${server.url}/api/v2/write`, { method: "POST", body: gzipSync(lines) });
+		expect(response.status).toBe(413);
+		expect(await response.json()).toMatchObject({
+			error: "data_too_large",
+			message: expect.stringContaining(limit),
+		});
+		expect((await server.request("/api/sensors/hd-large")).status).toBe(404);
+	});
+
 	it("passes the connection checks of InfluxDB clients", async () => {
 		for (const method of ["GET", "HEAD"]) {
 			const { headers, status } = await fetch(`${server.url}/ping`, { method });

@@ -4,7 +4,7 @@ export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { addPoint, MAX_LINE, parseLine } from "./message/line-protocol.ts";
-export { checkLines, PAYLOAD_LIMITS, unreadable } from "./message/payload-limits.ts";
+export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
 	type KnownAttribute,

@@ -128,6 +128,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	body_too_large: 413,
 	invalid_payload: 422,
 	unreadable_data: 422,
+	data_too_large: 413,
 	invalid_attribute_id: 422,
 	missing_fields: 422,
 	invalid_timestamp: 422,

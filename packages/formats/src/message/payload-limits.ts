@@ -22,17 +22,22 @@ export function unreadable(received: string): SensoctoError {
 	return new SensoctoError("unreadable_data", { received });
 }
 
-/** Rejects text with too many lines. @throws SensoctoError `unreadable_data` */
+/** Like {@link unreadable}, for a payload that must be split. Telegraf does so after status 413, and drops it after 422. */
+export function tooLarge(received: string): SensoctoError {
+	return new SensoctoError("data_too_large", { received });
+}
+
+/** Rejects text with too many lines. @throws SensoctoError `data_too_large` */
 export function checkLines(content: string): void {
 	if (content.length <= PAYLOAD_LIMITS.records) return;
 	let lines = 0;
 	for (const _ of content.matchAll(/\r\n?|\n/g))
 		if (++lines > PAYLOAD_LIMITS.records)
-			throw unreadable(`text with more than ${PAYLOAD_LIMITS.records} lines`);
+			throw tooLarge(`text with more than ${PAYLOAD_LIMITS.records} lines`);
 }
 
-/** Rejects a message with too many rows. @throws SensoctoError `unreadable_data` */
+/** Rejects a message with too many rows. @throws SensoctoError `data_too_large` */
 export function checkRows(count: number): void {
 	if (count > PAYLOAD_LIMITS.records)
-		throw unreadable(`a message with more than ${PAYLOAD_LIMITS.records} rows`);
+		throw tooLarge(`a message with more than ${PAYLOAD_LIMITS.records} rows`);
 }

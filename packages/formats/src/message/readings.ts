@@ -25,7 +25,7 @@ import { isBatteryVoltage } from "./battery-volts.ts";
 import { FieldColumn } from "./field-column.ts";
 import { isNumeric, numberIn } from "./field-values.ts";
 import { restoreLatin1 } from "./latin-1.ts";
-import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
+import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
 import { readDate } from "./record-time.ts";
 import { eventsOf } from "./sensor-events.ts";
 import { idOf } from "./signal-names.ts";
@@ -403,7 +403,7 @@ export class Readings {
 			// The addressed sensor comes first. It does not count if it is only a gateway.
 			const gateways = this.#sensors.values().next().value?.isEmpty ? 1 : 0;
 			if (this.#sensors.size - gateways >= PAYLOAD_LIMITS.sensors)
-				throw unreadable(`a message for more than ${PAYLOAD_LIMITS.sensors} sensors`);
+				throw tooLarge(`a message for more than ${PAYLOAD_LIMITS.sensors} sensors`);
 			sensor = new SensorReadings(id, this);
 			this.#sensors.set(id, sensor);
 		}

@@ -1,6 +1,6 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
-import { PAYLOAD_LIMITS, unreadable } from "./payload-limits.ts";
+import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
 import type { Signal } from "./readings.ts";
 
 /** How a field contributes to the names of the signals in it. */
@@ -29,7 +29,7 @@ export class Position {
 	/** @param budget Counts the positions of the whole message. */
 	constructor(budget: { fields: number }, from?: { parent: Position; key: string; step: Step }) {
 		if (++budget.fields > PAYLOAD_LIMITS.fields)
-			throw unreadable(`a message with more than ${PAYLOAD_LIMITS.fields} different fields`);
+			throw tooLarge(`a message with more than ${PAYLOAD_LIMITS.fields} different fields`);
 		this.#budget = budget;
 		this.#taken = from === undefined ? new Set() : from.parent.#taken;
 		if (from === undefined) {

@@ -93,6 +93,12 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "It was {received}.",
 		advice: "Send one of these formats, or map the value under Unrecognised messages.",
 	},
+	data_too_large: {
+		status: 413,
+		expected: "The message is too large. None of its values were stored.",
+		received: "It was {received}.",
+		advice: "Split it into several messages.",
+	},
 	unread_topic: {
 		status: 404,
 		expected:

@@ -50,9 +50,9 @@ const writeQuery = z.object({
 	token: querystring.shape.token,
 	p: querystring.shape.token.describe("The access token, as InfluxDB 1 clients send a password."),
 	precision: z
-		.enum(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[])
+		.enum([...(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[]), ""])
 		.optional()
-		.describe("Unit of the timestamps. Default: inferred from their magnitude."),
+		.describe("Unit of the timestamps. If it is absent or empty, it is inferred from their magnitude."),
 });
 
 const DESCRIPTION =
@@ -126,6 +126,11 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 	}
 
 	await app.register(async (scope: TypedApp) => {
+		// Fastify rejects an invalid content type before any parser runs. InfluxDB's Go client sends an empty one.
+		scope.addHook("onRequest", ({ headers }, _reply, done) => {
+			headers["content-type"] = undefined;
+			done();
+		});
 		scope.removeAllContentTypeParsers();
 		scope.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
 		for (const method of ["POST", "GET"])
@@ -192,7 +197,7 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 						throw new SensoctoError("unauthorized");
 					const message = await reader.read(
 						{ sender: sender.identity, topic, payload: bodyOf(request) },
-						{ kind: "lines", precision },
+						{ kind: "lines", precision: precision || undefined },
 					);
 					const forwarded = forward(request, reply, sender, message.sensors[0]?.id);
 					if (forwarded !== undefined) return forwarded;

@@ -7,7 +7,7 @@ import {
 	Readings,
 	type SetupOf,
 	timesIn,
-	unreadable,
+	tooLarge,
 } from "@sensocto/formats/messages";
 import {
 	isRecord,
@@ -84,7 +84,8 @@ export class Inbox {
 			if (!(error instanceof SensoctoError)) throw error;
 			message = new Readings(at, known, setupOf, topic);
 			const isMapped = text !== undefined && this.#map(owner, topic, text, message);
-			const problem = error.code === "unreadable_data" && !isMapped ? String(error.details?.received) : null;
+			const isDescribed = error.code === "unreadable_data" || error.code === "data_too_large";
+			const problem = isDescribed && !isMapped ? String(error.details?.received) : null;
 			const value = text ? parseDocument(text) : undefined;
 			unrecognised.add({ owner, topic, at, problem }, [{ path: undefined, value }]);
 			if (isMapped) return message;
@@ -119,7 +120,7 @@ export class Inbox {
 			// A wildcard costs time even where it selects nothing.
 			count += selector.includes(null) ? text.length : 0;
 			if (count > MAX_SEARCHED)
-				throw unreadable("a message that is too large for its number of mappings with [*]");
+				throw tooLarge("a message that is too large for its number of mappings with [*]");
 			const signal = { name: mapping.attribute_id, unit: mapping.unit ?? undefined };
 			const column = applyColumn({ factor: mapping.scale, offset: mapping.offset });
 			const scaled = (value: unknown): unknown =>

@@ -9,7 +9,7 @@ import type {
 	SensorSetup,
 	SetupOf,
 } from "@sensocto/formats/messages";
-import { type OffsetOf, placeTimes, timeZones, unreadable } from "@sensocto/formats/messages";
+import { type OffsetOf, placeTimes, timeZones, tooLarge } from "@sensocto/formats/messages";
 import {
 	CATALOGUE,
 	formatPath,
@@ -189,7 +189,7 @@ function readInThread(
 		if (parts.length > 1) return parts.flatMap(pack);
 		bytes += packed.length;
 		if (bytes > MAX_EVENT_BYTES)
-			throw unreadable(`a message whose values take more than ${MAX_EVENT_BYTES} bytes`);
+			throw tooLarge(`a message whose values take more than ${MAX_EVENT_BYTES} bytes`);
 		// The serialiser's own buffer cannot be moved to another thread.
 		return [new Uint8Array(packed)];
 	};

@@ -6,6 +6,7 @@ import {
 	RULES,
 	readTable,
 	type Table,
+	tooLarge,
 	unreadable,
 } from "@sensocto/formats/messages";
 import { parseJson } from "@sensocto/protocol";
@@ -114,7 +115,7 @@ function readForm(content: string, { unquotedKeys } = RULES[CURRENT]): unknown {
 		: content.replace(/(?<![\s,;])[\s,;]+(?=[A-Za-z][\w.-]{0,63}=)/g, "&");
 	const fields = [...new URLSearchParams(pairs)];
 	if (fields.length > PAYLOAD_LIMITS.fields)
-		throw unreadable(`a form with more than ${PAYLOAD_LIMITS.fields} fields`);
+		throw tooLarge(`a form with more than ${PAYLOAD_LIMITS.fields} fields`);
 	return checkLimits(
 		Object.fromEntries(
 			fields.map(([name, value]) => [name, parseValue(unquotedKeys ? quoteKeys(value) : value)]),
@@ -130,10 +131,10 @@ function checkLimits(document: unknown): unknown {
 	const { depth, records, values } = PAYLOAD_LIMITS;
 	const counts = { records: 0, values: 0 };
 	const visit = (value: unknown, level: number): void => {
-		if (++counts.values > values) throw unreadable(`JSON with more than ${values} values`);
+		if (++counts.values > values) throw tooLarge(`JSON with more than ${values} values`);
 		if (typeof value !== "object" || value === null) return;
 		if (level === depth) throw unreadable(`JSON with more than ${depth} levels`);
-		if (++counts.records > records) throw unreadable(`JSON with more than ${records} objects and arrays`);
+		if (++counts.records > records) throw tooLarge(`JSON with more than ${records} objects and arrays`);
 		for (const member of Array.isArray(value) ? value : Object.values(value)) visit(member, level + 1);
 	};
 	visit(document, 0);

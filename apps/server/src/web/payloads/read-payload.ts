@@ -6,7 +6,7 @@ import { parseText } from "./parse-text.ts";
 /**
  * Reads a payload in any supported format into `message`. HTTP and MQTT share this reader.
  *
- * @throws SensoctoError `unreadable_data` if the format is not supported or a limit is exceeded
+ * @throws SensoctoError `unreadable_data` if the format is not supported, `data_too_large` beyond a limit
  */
 export function readPayload(text: string, message: Readings, target: Target): void {
 	const parsed = parseText(text, message.sensor(target.sensorId).recipe);

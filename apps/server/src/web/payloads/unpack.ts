@@ -1,6 +1,6 @@
 import { isAscii, isUtf8 } from "node:buffer";
 import { unzipSync } from "node:zlib";
-import { BYTE_ESCAPE, PAYLOAD_LIMITS, unreadable } from "@sensocto/formats/messages";
+import { BYTE_ESCAPE, PAYLOAD_LIMITS, tooLarge, unreadable } from "@sensocto/formats/messages";
 
 /** The first bytes of gzip (RFC 1952) and of deflate with a zlib header (RFC 1950). */
 const COMPRESSED = [0x1f8b, 0x7801, 0x785e, 0x789c, 0x78da];
@@ -25,7 +25,7 @@ const CONTROL = /[\0-\x08\x0e-\x1a]/;
  * Decodes a payload to text. Compression (gzip or deflate) and UTF-16 are detected from the first bytes, because MQTT has
  * no headers.
  *
- * @throws SensoctoError `unreadable_data` for binary data, and for compressed data that is damaged or too large
+ * @throws SensoctoError `unreadable_data` for binary or damaged data, `data_too_large` if it unpacks to too many bytes
  */
 export function unpack(payload: Buffer | string): string {
 	if (typeof payload === "string") return payload.replace(/^\uFEFF/, "");
@@ -63,10 +63,9 @@ function decompress(bytes: Buffer): Buffer {
 	try {
 		return unzipSync(bytes, { maxOutputLength: PAYLOAD_LIMITS.unpackedBytes });
 	} catch (error) {
-		throw unreadable(
-			(error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE"
-				? `compressed data that unpacks to more than ${PAYLOAD_LIMITS.unpackedBytes} bytes`
-				: `damaged gzip or deflate data (${(error as Error).message})`,
-		);
+		const { code, message } = error as NodeJS.ErrnoException;
+		if (code === "ERR_BUFFER_TOO_LARGE")
+			throw tooLarge(`compressed data that unpacks to more than ${PAYLOAD_LIMITS.unpackedBytes} bytes`);
+		throw unreadable(`damaged gzip or deflate data (${message})`);
 	}
 }
