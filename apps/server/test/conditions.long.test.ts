@@ -143,6 +143,28 @@ it("equals the analysis of the ECG, with and without detrending", async () => {
 	expect(sdnn[1]).toBeLessThan(sdnn[0]!);
 });
 
+it("gives the same results for an ECG whose packets have nearly equal timestamps", async () => {
+	const ecg = gunzipSync(readFileSync(CALM_ECG)).toString().trim().split("\n");
+	const rmssd: number[] = [];
+	for (const size of [1, 500]) {
+		const timeOf = (n: number): number => START + 4 * (n - (n % size)) + (n % size) / 100;
+		await upload(
+			`packets-${size}`,
+			"ecg",
+			`time,ecg\n${ecg.map((mv, n) => `${timeOf(n)},${mv}`).join("\n")}`,
+		);
+		for (const attribute of ["ecg", "ecg_rr"]) {
+			const analysis = await ann.ok(
+				"GET",
+				`/api/sensors/packets-${size}/analysis/hrv?attribute=${attribute}`,
+			);
+			expect(analysis).toMatchObject({ attribute_id: attribute, problem: null, gaps: 0 });
+			rmssd.push(analysis.hrv.rmssd);
+		}
+	}
+	for (const each of rmssd) expect(each).toBeCloseTo(rmssd[0]!, 0);
+});
+
 it("prefers a corrected ECG to the file's own intervals, in every result", async () => {
 	const ecg = gunzipSync(readFileSync(CALM_ECG)).toString().trim().split("\n");
 	const rows = ecg.slice(0, 35_000).map((mv, n) => `${START + 4 * n},${mv},${n % 200 === 0 ? 800 : ""}`);

@@ -1,6 +1,7 @@
 export { assumedUnits, noteAssumedUnit } from "./columns/assumed-units.ts";
 export { fieldIndex, storedForm } from "./columns/stored-form.ts";
 export { CountedFile } from "./counted-file.ts";
+export { evenTime, withEvenTimes } from "./even-times.ts";
 export type {
 	BeatCorrection,
 	Exported,
@@ -8,6 +9,7 @@ export type {
 	ExportedSignal,
 	SamplePage,
 } from "./export/exported-signals.ts";
+export { leadingTimes } from "./export/leading-times.ts";
 export { EXPORT_FORMATS, type ExportFormat, type FileWriter, WRITERS } from "./export/writers.ts";
 export { type BeatInterval, correctBeats, withCorrectedBeats } from "./heart/correct-beats.ts";
 export { beatRuns, intervalRuns, splitAtGaps } from "./heart/stored-beats.ts";
@@ -21,6 +23,7 @@ export {
 	medianRateHz as usualRateHz,
 } from "./median-rate.ts";
 export { openRecordings, type Recording } from "./open-recordings.ts";
+export { PACKET_STEP_MS, type PacketPace, packetPaceOf } from "./packet-pace.ts";
 export { type AppliedRow, apply, choosesRows } from "./recipe/apply.ts";
 export { applyColumn, type ColumnReader, columnOf } from "./recipe/apply-column.ts";
 export { type CheckedSignal, check, type Finding } from "./recipe/check.ts";

@@ -1,22 +1,30 @@
-/** Maximum interval between two packets of samples, in ms. Longer intervals are pauses. */
-const MAX_PACKET_MS = 2_000;
+import { agrees, distancesOf, LOOP_HZ, MAX_PACKET_MS, packetPaceOf, sumOf } from "./packet-pace.ts";
+
+/** Fast samples that cover less than this may be a single packet, in ms. */
+const MIN_SPAN_MS = 100;
 
 /** A block whose rate differs from the first estimate by more than this fraction contains a pause. */
 const MAX_DEVIATION = 0.02;
-
-const sumOf = (steps: Float64Array): number => steps.reduce((sum, step) => sum + step, 0);
 
 /**
  * Returns the mean sampling rate in Hz of times in ms, in either order, excluding pauses. Returns null without an interval.
  *
  * A single interval is not reliable: timestamps in whole ms make 256 Hz look like 250 Hz, and samples that are
  * timestamped on arrival come in bursts.
+ *
+ * @param declaredHz With a declared rate, the result is also null if the times are too few to contradict it.
  */
-export function measuredRateHz(times: Float64Array): number | null {
-	const steps = times
-		.slice(1)
-		.map((time, index) => Math.abs(time - times[index]!))
-		.sort();
+export function measuredRateHz(times: Float64Array, declaredHz: number | null = null): number | null {
+	const pace = packetPaceOf(times, declaredHz);
+	if (pace !== null) return rateOf(times.length, (1_000 * times.length) / pace.rateHz, 1);
+	const rateHz = steadyRateHz(distancesOf(times).sort());
+	if (rateHz === null || declaredHz === null || agrees(declaredHz, rateHz)) return rateHz;
+	const mayBeOnePacket = rateHz > LOOP_HZ && (1_000 * times.length) / rateHz < MIN_SPAN_MS;
+	return mayBeOnePacket ? null : rateHz;
+}
+
+/** Returns the rate of sorted steps. */
+function steadyRateHz(steps: Float64Array): number | null {
 	const median = steps[steps.length >> 1] ?? 0;
 	const tolerance = Math.max(median / 4, Math.min(median, 1.01));
 	const regular = steps.filter((step) => Math.abs(step - median) <= tolerance);

@@ -1,5 +1,7 @@
 import { measuredRateHz } from "../measured-rate.ts";
+import { packetPaceOf } from "../packet-pace.ts";
 import type { ExportedSignal } from "./exported-signals.ts";
+import { leadingTimes } from "./leading-times.ts";
 
 /** The timing of an evenly sampled signal. Times are in ms. */
 export interface Sampling {
@@ -35,39 +37,40 @@ export async function samplingOf(signal: ExportedSignal): Promise<Sampling | nul
 	// A steady heart looks evenly sampled, but the times of its beats are the measurement.
 	const isPerBeat = attributeType === "rr" || (attributeType === "heartrate" && provenance === "derived");
 	if (precision === "json" || isPerBeat) return null;
-	const head: number[] = [];
-	for await (const { times } of signal.read())
-		if (head.push(...times.subarray(0, HEAD_SAMPLES - head.length)) === HEAD_SAMPLES) break;
-	const nominalHz = head.length === 0 ? 0 : rateOf(Float64Array.from(head), signal.rateHz);
+	const head = await leadingTimes(signal, HEAD_SAMPLES);
+	const packetMs = packetPaceOf(head, signal.rateHz)?.packetMs ?? 0;
+	const nominalHz = head.length === 0 ? 0 : rateOf(head, signal.rateHz, packetMs > 0);
 	if (nominalHz < MIN_RATE) return null;
 	const stepMs = 1_000 / nominalHz;
-	const jitterMs = jitterOf(head, stepMs);
+	const jitterMs = jitterOf(head, stepMs, packetMs);
 	const maxStepMs = stepMs + Math.max(0.7 * stepMs, jitterMs);
-	let [lastMs, steps, spanMs] = [Number.NaN, 0, 0];
+	let [lastMs, steps, spanMs, runs] = [Number.NaN, 0, 0, 0];
 	for await (const { times } of signal.read())
 		for (const time of times) {
 			if (time - lastMs <= maxStepMs) {
 				steps++;
 				spanMs += time - lastMs;
-			}
+			} else runs++;
 			lastMs = time;
 		}
 	const driftMs = Math.abs(spanMs - steps * stepMs);
-	const isDrifting = driftMs > Math.max(stepMs, 20) + jitterMs && driftMs < MAX_DRIFT * spanMs;
+	// The timestamps of each run lack the duration of its first packet.
+	const errorMs = Math.max(stepMs, 20) + jitterMs + runs * packetMs;
+	const isDrifting = driftMs > errorMs && driftMs < MAX_DRIFT * spanMs;
 	const rateHz = isDrifting ? (1_000 * steps) / spanMs : nominalHz;
 	const maxShiftMs = Math.max(2 * stepMs, 100) + 2 * jitterMs;
 	return { signal, rateHz, isDrifting, firstMs: head[0]!, lastMs, maxStepMs, maxShiftMs };
 }
 
 /** Returns how late a sample can be, in ms. Late samples are followed by early ones, whereas lost samples are not. */
-function jitterOf(times: readonly number[], stepMs: number): number {
+function jitterOf(times: Float64Array, stepMs: number, packetMs: number): number {
 	let [earlyMs, maxMs] = [0, 0];
 	for (let index = 1; index < times.length; index++) {
 		earlyMs = Math.max(0, earlyMs + (1 - MAX_DRIFT) * stepMs - (times[index]! - times[index - 1]!));
 		maxMs = Math.max(maxMs, earlyMs);
 	}
 	// A longer run of early samples is a change of the rate.
-	return maxMs > MAX_JITTER_MS ? 0 : 1.5 * maxMs;
+	return maxMs > MAX_JITTER_MS + 2 * packetMs ? 0 : 1.5 * maxMs;
 }
 
 /**
@@ -91,10 +94,13 @@ export function slotsOf(
 }
 
 /** Returns the nominal rate in Hz, or 0 for an irregularly sampled signal. */
-function rateOf(times: Float64Array, stated: number | null): number {
-	const [regular, mean] = [regularRateOf(times, stated), measuredRateHz(times) ?? 0];
+function rateOf(times: Float64Array, stated: number | null, isInPackets: boolean): number {
+	const mean = measuredRateHz(times, stated);
+	if (mean === null) return stated ?? 0;
+	const regular = regularRateOf(times, stated);
 	// Samples that are timestamped on arrival come in bursts, so only their mean rate is meaningful.
-	if (mean < WAVEFORM_HZ || (regular > 0 && (regular === stated || regular < 1.5 * mean))) return regular;
+	const isRegular = regular > 0 && (regular === stated || regular < 1.5 * mean);
+	if (!isInPackets && (mean < WAVEFORM_HZ || isRegular)) return regular;
 	return stated !== null && Math.abs(stated / mean - 1) < MAX_DRIFT ? stated : mean;
 }
 

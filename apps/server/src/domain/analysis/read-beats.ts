@@ -96,7 +96,7 @@ async function detectBeats(signal: ExportedSignal, limit: number): Promise<Beats
 	for await (const { times, values } of signal.read()) {
 		cover(recorded, times, WAVEFORM_GAP_MS);
 		if (detector === undefined) {
-			const rateHz = rateOf(times);
+			const rateHz = rateOf(times, signal.rateHz);
 			if (WaveformIntervals.supports(rateHz, waveform))
 				detector = new WaveformIntervals(rateHz, undefined, waveform);
 			// One sample gives no rate.
@@ -162,7 +162,8 @@ export function listBeats(intervals: readonly BeatInterval[], options: HrvOption
 }
 
 /** Returns the sampling rate at the start of a page in Hz, or 0 if it is unknown. */
-export const rateOf = (times: Float64Array): number => measuredRateHz(times.subarray(0, RATE_SAMPLES)) ?? 0;
+export const rateOf = (times: Float64Array, storedHz: number | null = null): number =>
+	measuredRateHz(times.subarray(0, RATE_SAMPLES), storedHz) ?? 0;
 
 /** Returns the total length of ranges. */
 export const lengthOf = (ranges: readonly TimeRange[]): number =>

@@ -5,6 +5,7 @@ import {
 	type SamplePage,
 	WRITERS,
 	withCorrectedBeats,
+	withEvenTimes,
 } from "@sensocto/formats";
 import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
@@ -151,7 +152,8 @@ export class Exports {
 	}
 
 	/**
-	 * Opens one or all stored signals of a sensor for analysis, under the same permissions as an export.
+	 * Opens one or all stored signals of a sensor for analysis, under the same permissions as an export. A waveform that
+	 * was stamped in packets gets even times.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `storage_unavailable`
 	 */
 	async read(
@@ -172,7 +174,13 @@ export class Exports {
 		for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
 		return found.map((readable) => {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
-			return this.#exported(readable, { from: range.from - shiftMs, to: range.to - shiftMs }, pageSamples);
+			const signal = this.#exported(
+				readable,
+				{ from: range.from - shiftMs, to: range.to - shiftMs },
+				pageSamples,
+			);
+			if (!typeOfAttribute(readable.signal).waveform) return signal;
+			return { ...signal, read: () => withEvenTimes(signal.read(), signal.rateHz) };
 		});
 	}
 

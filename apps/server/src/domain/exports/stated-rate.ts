@@ -1,4 +1,4 @@
-import { type ExportedSignal, measuredRateHz } from "@sensocto/formats";
+import { type ExportedSignal, leadingTimes, measuredRateHz } from "@sensocto/formats";
 import { typeOfAttribute } from "@sensocto/protocol";
 
 /** Number of leading samples from which a rate is measured. */
@@ -18,18 +18,11 @@ export async function statedRateHz(signal: ExportedSignal): Promise<number | nul
 	if (rateHz === null) return null;
 	const type = typeOfAttribute({ attribute_id: attributeId, attribute_type: attributeType });
 	const isDefault = Math.abs((rateHz * type.intervalMs) / 1_000 - 1) < 1e-9;
-	const times = await firstTimes(signal);
-	const measuredHz = type.delivery === "event" ? null : measuredRateHz(times);
+	const times = await leadingTimes(signal, RATE_SAMPLES);
+	const measuredHz = type.delivery === "event" ? null : measuredRateHz(times, rateHz);
 	const tolerance = isDefault ? TOLERANCE.default : TOLERANCE.stored;
 	if (measuredHz !== null && Math.abs(rateHz / measuredHz - 1) < tolerance) return rateHz;
 	// One interval can confirm a rate, but is too little to replace it.
 	if (measuredHz !== null && times.length > 2) return measuredHz;
 	return isDefault ? null : rateHz;
-}
-
-async function firstTimes(signal: ExportedSignal): Promise<Float64Array> {
-	const head: number[] = [];
-	for await (const { times } of signal.read())
-		if (head.push(...times.subarray(0, RATE_SAMPLES - head.length)) === RATE_SAMPLES) break;
-	return Float64Array.from(head);
 }

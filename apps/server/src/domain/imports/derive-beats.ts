@@ -1,3 +1,4 @@
+import { withEvenTimes } from "@sensocto/formats";
 import { type AttributeMetadata, typeOfAttribute } from "@sensocto/protocol";
 import { WaveformIntervals } from "@sensocto/signals";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
@@ -44,7 +45,7 @@ export async function deriveBeats(
 			writeRate?.(time, heartRate);
 			if (!Number.isNaN(interval)) writeInterval?.(time, interval);
 		});
-		for await (const { times, values } of staged.read(ecg))
+		for await (const { times, values } of withEvenTimes(staged.read(ecg), rateHz))
 			for (let from = 0; from < times.length; from += SLICE_SAMPLES) {
 				abort.throwIfAborted();
 				const to = from + SLICE_SAMPLES;

@@ -123,3 +123,20 @@ describe("samples skipped by a device", () => {
 		expect(marked(heart).at(-1)).toBe(39 * 60_000);
 	});
 });
+
+it("measures the rate of packets whose samples have nearly equal times, until the device stops sending them", () => {
+	const type = typeOfAttribute({ attribute_id: "ecg", attribute_type: "ecg" });
+	const meta = {
+		unit: null,
+		displayName: null,
+		samplingRateHz: null,
+		provenance: "real",
+		derivedFrom: null,
+	} as const;
+	const ecg = new Attribute("ecg", type, meta);
+	for (let k = 0; k < 20 * 73; k++) ecg.append((k - (k % 73)) / 0.13 + (k % 73) / 100, 0, 0);
+	expect(ecg.measuredRateHz).toBeCloseTo(130, 3);
+	expect(ecg.intervalMs).toBeCloseTo(1_000 / 130, 3);
+	for (let k = 0; k < 5_000; k++) ecg.append(12_000 + 10 * k, 0, 0);
+	expect([ecg.measuredRateHz, ecg.intervalMs, ecg.packetPace]).toEqual([100, 10, null]);
+});

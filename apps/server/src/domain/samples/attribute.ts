@@ -1,3 +1,4 @@
+import type { PacketPace } from "@sensocto/formats";
 import {
 	type AttributeType,
 	DAY_MS,
@@ -11,6 +12,7 @@ import { AttributeRing, type RingLimits } from "./attribute-ring.ts";
 import { type ByteLedger, NO_LEDGER } from "./budget/byte-ledger.ts";
 import type { DevicePauses } from "./device-pauses.ts";
 import { LeftOutMarks } from "./left-out-marks.ts";
+import { PacketMeter } from "./packet-meter.ts";
 import { RecentArrivals } from "./recent-arrivals.ts";
 import type { SampleListener } from "./sample-listener.ts";
 import { IntervalEstimator } from "./times/interval-estimator.ts";
@@ -59,8 +61,8 @@ const RATE_SAMPLES = 64;
  * Invariants:
  * 1. Only {@link Attribute.append} appends to `ring`. Every appended sample reaches the history series and, if the
  *    attribute is watched, the delivery topic.
- * 2. `intervalMs` is learned from the observed gaps. Until then it comes from the declared rate, or else from the type.
- *    Events are irregular and always use their type's interval.
+ * 2. `intervalMs` is learned from the observed gaps, or from whole packets if their samples have nearly equal times. Until
+ *    then it comes from the declared rate, or else from the type. Events are irregular and always use their type's interval.
  * 3. A sample is marked in `leftOut` if it follows a hole during which the devices were asked to pause.
  */
 export class Attribute {
@@ -93,6 +95,7 @@ export class Attribute {
 	ownFrom = 0;
 	readonly #pauses: DevicePauses | null;
 	readonly #typicalInterval = new IntervalEstimator();
+	readonly #packets = new PacketMeter();
 
 	/**
 	 * @param ledger tracks the memory used by the samples.
@@ -138,15 +141,23 @@ export class Attribute {
 		const { delivery, intervalMs } = this.type;
 		if (delivery === "event") return intervalMs;
 		const { samplingRateHz } = this.meta;
-		const { isKnown, ms } = this.#typicalInterval;
+		const { pace } = this.#packets;
+		const isKnown = pace !== null || this.#typicalInterval.isKnown;
+		const ms = pace === null ? this.#typicalInterval.ms : 1_000 / pace.rateHz;
 		if (samplingRateHz === null) return ms || intervalMs;
 		const stated = 1_000 / samplingRateHz;
 		return !isKnown || Math.abs(ms - stated) < CONFIRMED_WITHIN * stated ? stated : ms;
 	}
 
+	/** How the samples arrive if they are stamped in packets, or else null. */
+	get packetPace(): PacketPace | null {
+		return this.#packets.pace;
+	}
+
 	/** Samples per second, measured from the timestamps of the newest samples, or 0 if there are too few. */
 	get measuredRateHz(): number {
-		const { ring } = this;
+		const { packetPace, ring } = this;
+		if (packetPace !== null) return packetPace.rateHz;
 		const from = Math.max(ring.tail, ring.head - RATE_SAMPLES);
 		const count = ring.head - 1 - from;
 		if (count < 1) return 0;
@@ -165,7 +176,8 @@ export class Attribute {
 		const { ring, topic } = this;
 		const gap = time - ring.lastTime;
 		let isAfterHole = false;
-		if (gap > 0 && gap < Number.POSITIVE_INFINITY && this.type.delivery !== "event") {
+		const isSampled = gap > 0 && gap < Number.POSITIVE_INFINITY && this.type.delivery !== "event";
+		if (isSampled) {
 			isAfterHole = gap > MIN_HOLE_MS && this.#isLeftOut(gap);
 			if (!isAfterHole) this.#typicalInterval.learn(gap);
 			else if (this.meta.provenance !== "derived")
@@ -174,6 +186,7 @@ export class Attribute {
 		this.arrivedAt = arrived;
 		this.arrivals.add(arrived);
 		const position = ring.append(time, sample);
+		if (isSampled) this.#packets.add(ring, gap, this.meta.samplingRateHz);
 		if (isAfterHole) this.#mark(position);
 		else if (this.leftOut !== null && position >= 0 && position < ring.head - 1)
 			this.leftOut.insertedAt(position);

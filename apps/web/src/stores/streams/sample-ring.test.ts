@@ -66,4 +66,11 @@ describe("SampleRing", () => {
 		expect(slow.rateHz()).toBeCloseTo(1 / 60, 9);
 		expect(new SampleRing(1, false).rateHz()).toBe(0);
 	});
+
+	it.each([73, 1_300])("measures the rate of packets of %i samples with nearly equal times", (size) => {
+		const ring = new SampleRing(1, false);
+		const times = Array.from({ length: 20 * size }, (_, k) => (k - (k % size)) / 0.13 + (k % size) / 100);
+		ring.append(0, times, times, 0);
+		expect(ring.rateHz()).toBeCloseTo(130, 3);
+	});
 });

@@ -10,6 +10,9 @@ const SPAN_MS = 330_000;
 /** Time over which the sample rate is measured, milliseconds. */
 export const RATE_SPAN_MS = 5000;
 
+/** Samples that are closer than this may have been stamped together, in milliseconds. */
+const PACKET_STEP_MS = 0.5;
+
 /**
  * A stream's times and values in typed ring buffers, which grow up to a limit and then overwrite the oldest samples.
  *
@@ -93,7 +96,9 @@ export class SampleRing {
 		if (this.#length < 2) return 0;
 		const last = this.lastTime;
 		const bySpan = this.indexAfter(last - RATE_SPAN_MS);
-		const first = Math.max(0, Math.min(bySpan, this.#length - 4));
+		let first = Math.max(0, Math.min(bySpan, this.#length - 4));
+		// The samples of a packet were measured since the previous packet.
+		if (first > 0 && this.time(first + 2) - this.time(first + 1) < PACKET_STEP_MS) first--;
 		const span = last - this.time(first);
 		return span <= 0 ? 0 : ((this.#length - 1 - first) * 1000) / span;
 	}

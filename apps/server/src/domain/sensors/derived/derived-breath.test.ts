@@ -6,7 +6,12 @@ import { DerivedBreath } from "./derived-breath.ts";
 const RATE_HZ = 25;
 
 /** Breathing rates derived from a waveform of `seconds`. */
-function rates(wave: (seconds: number) => number, seconds: number, declaredHz = RATE_HZ): number[] {
+function rates(
+	wave: (seconds: number) => number,
+	seconds: number,
+	declaredHz = RATE_HZ,
+	packet = 1,
+): number[] {
 	const type = typeOfAttribute({ attribute_id: "respiration", attribute_type: "respiration" });
 	const meta = {
 		unit: "%",
@@ -19,7 +24,7 @@ function rates(wave: (seconds: number) => number, seconds: number, declaredHz = 
 	const derived: number[] = [];
 	const breath = new DerivedBreath(belt, (_metadata, _time, sample) => derived.push(sample as number));
 	for (let k = 0; k < seconds * RATE_HZ; k++) {
-		const time = Math.trunc((k * 1_000) / RATE_HZ);
+		const time = Math.trunc(((k - (k % packet)) * 1_000) / RATE_HZ) + (k % packet) / 100;
 		const value = wave(k / RATE_HZ);
 		breath.sample(belt.append(time, value, time), time, value, time);
 	}
@@ -32,6 +37,10 @@ describe("DerivedBreath", () => {
 		expect(derived).toHaveLength(59);
 		expect(derived[0]).toBeNaN();
 		expect(derived.at(-1)).toBeCloseTo(15, 0);
+	});
+
+	it("measures a waveform that is stamped in packets as long as a breath", () => {
+		expect(rates((t) => Math.sin(2 * Math.PI * 0.25 * t), 80, RATE_HZ, 100).at(-1)).toBeCloseTo(15, 0);
 	});
 
 	it.each([1, 10, 100])("ignores a declared rate of %i Hz that the timestamps contradict", (declaredHz) => {

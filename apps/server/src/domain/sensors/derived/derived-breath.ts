@@ -1,3 +1,4 @@
+import { evenTime } from "@sensocto/formats";
 import { TimedBreaths } from "@sensocto/signals";
 import type { Attribute } from "../../samples/attribute.ts";
 import { type Derivation, type DerivedSink, derivedMetadata } from "./derivation.ts";
@@ -15,6 +16,7 @@ export class DerivedBreath implements Derivation {
 	readonly #respiration: Attribute;
 	readonly #breaths = new TimedBreaths();
 	#lastRate = Number.POSITIVE_INFINITY;
+	#measuredAt = Number.NEGATIVE_INFINITY;
 	#isEmitting = false;
 
 	constructor(respiration: Attribute, sink: DerivedSink) {
@@ -26,7 +28,9 @@ export class DerivedBreath implements Derivation {
 	sample(position: number, time: number, value: number, arrived: number): void {
 		const isLate = position !== this.#respiration.ring.head - 1;
 		if (isLate) return;
-		this.#breaths.push(time, value);
+		const pace = this.#respiration.packetPace;
+		this.#measuredAt = pace === null ? time : evenTime(this.#measuredAt, time, pace);
+		this.#breaths.push(this.#measuredAt, value);
 		// The first sample, or a clock that was set back, starts the schedule.
 		this.#lastRate = Math.min(this.#lastRate, time);
 		if (time - this.#lastRate < RATE_INTERVAL_MS) return;

@@ -22,6 +22,7 @@ function derive(
 		pauseAt = Number.POSITIVE_INFINITY,
 		unit = "mV",
 		isLost = (_index: number): boolean => false,
+		timeOf = (index: number): number => Math.trunc((index * 1_000) / RATE_HZ),
 	} = {},
 ) {
 	const type = typeOfAttribute({ attribute_id: "ecg", attribute_type: "ecg" });
@@ -40,7 +41,7 @@ function derive(
 	});
 	ecg.forEach((value, index) => {
 		if (isLost(index)) return;
-		const time = Math.trunc((index * 1_000) / RATE_HZ) + (index >= pauseAt ? 60_000 : 0);
+		const time = timeOf(index) + (index >= pauseAt ? 60_000 : 0);
 		heart.sample(attribute.append(time, value, time), time, value, time);
 	});
 	return derived;
@@ -49,6 +50,25 @@ function derive(
 describe("DerivedHeart", () => {
 	const noisy = recording("nstdb-118e00-360hz");
 	const clean = noisy.slice(0, CLEAN_S * RATE_HZ);
+
+	it.each([
+		[200, RATE_HZ],
+		[200, null],
+		[1_080, RATE_HZ],
+	])(
+		"finds the same beats in packets of %i samples with nearly equal times, declared as %s Hz",
+		(size, rate) => {
+			const timeOf = (index: number): number =>
+				((index - (index % size) + size - 1) * 1_000) / RATE_HZ + (index % size) / 100;
+			const [expected, found] = [derive(clean), derive(clean, { rate, timeOf })].map(({ ecg_rr }) =>
+				ecg_rr!.slice(-20),
+			);
+			for (const [beat, { sample, time }] of found!.entries()) {
+				expect(Math.abs(Number(sample) - Number(expected![beat]!.sample))).toBeLessThan(3);
+				expect(Math.abs(time - expected![beat]!.time)).toBeLessThan(30);
+			}
+		},
+	);
 
 	it("estimates the breathing rate from the beats", () => {
 		const ecg = Array.from({ length: 70 * RATE_HZ }, (_, index) => {

@@ -1,7 +1,7 @@
-import { measuredRateHz } from "@sensocto/formats";
+import { evenTime, measuredRateHz } from "@sensocto/formats";
 import type { Attribute } from "../../samples/attribute.ts";
 
-/** A gap longer than both this (in ms) and three sample intervals restarts the analysis. */
+/** A gap longer than both this (in ms) and three sample intervals restarts the analysis, unless it is usual between packets. */
 const BREAK_MS = 1_000;
 
 /** Signal duration used to measure the sampling rate if the device did not declare one, in ms. */
@@ -9,6 +9,9 @@ const MEASURE_RATE_MS = 2_000;
 
 /** Interval at which the rate is compared with the timestamps, in ms, and the relative difference that is tolerated. */
 const CHECK = { everyMs: 4_000, tolerance: 0.08 } as const;
+
+/** Number of recent samples whose even times are kept. A detector reports a beat within a few seconds. */
+const EVEN_SAMPLES = 4_096;
 
 /** An analyser of an evenly sampled signal. */
 export interface Monitor {
@@ -33,6 +36,9 @@ export class SignalFollower<M extends Monitor> {
 	#checked = { position: 0, time: 0 };
 	#origin = -1;
 	#lastTime = Number.NEGATIVE_INFINITY;
+	/** The even times of the recent samples by position, while they are stamped in packets. Earlier ones are NaN. */
+	#evenTimes: Float64Array | null = null;
+	#hasLongPackets = false;
 
 	/** @param make Creates the monitor once the rate is known and within `usableHz`. */
 	constructor(
@@ -51,10 +57,12 @@ export class SignalFollower<M extends Monitor> {
 	at(position: number, time: number): M | null {
 		if (position !== this.#attribute.ring.head - 1) {
 			this.#origin++;
+			this.#evenTimes?.fill(Number.NaN);
 			return null;
 		}
 		const elapsed = time - this.#lastTime;
 		if (this.#origin < 0 || elapsed < 0 || elapsed > this.#breakMs) this.#restart(position, time);
+		this.#spread(position, time);
 		this.#lastTime = time;
 		const { samplingRateHz } = this.#attribute.meta;
 		if (this.#rateHz === null && samplingRateHz !== null) this.#useRate(samplingRateHz, position);
@@ -66,11 +74,35 @@ export class SignalFollower<M extends Monitor> {
 	/** Returns the device time in ms of the monitor's sample number `index`. */
 	timeOf(index: number): number {
 		const { ring } = this.#attribute;
-		return ring.timeAt(Math.min(Math.max(this.#origin + index, ring.tail), ring.head - 1));
+		const position = Math.min(Math.max(this.#origin + index, ring.tail), ring.head - 1);
+		return this.#evenTimeAt(position) ?? ring.timeAt(position);
+	}
+
+	#evenTimeAt(position: number): number | undefined {
+		if (this.#evenTimes === null || this.#attribute.ring.head - position > EVEN_SAMPLES) return undefined;
+		const time = this.#evenTimes[position % EVEN_SAMPLES]!;
+		return Number.isNaN(time) ? undefined : time;
+	}
+
+	#spread(position: number, time: number): void {
+		const pace = this.#attribute.packetPace;
+		if (pace === null) {
+			this.#evenTimes = null;
+			return;
+		}
+		if (pace.packetMs > BREAK_MS && !this.#hasLongPackets) {
+			this.#hasLongPackets = true;
+			// The monitor has learned from beats that had the same timestamp, so it is replaced.
+			if (this.#rateHz !== null) this.#useRate(this.#rateHz, position);
+		}
+		this.#evenTimes ??= new Float64Array(EVEN_SAMPLES).fill(Number.NaN);
+		const previous = this.#evenTimeAt(position - 1) ?? this.#lastTime;
+		this.#evenTimes[position % EVEN_SAMPLES] = evenTime(previous, time, pace);
 	}
 
 	get #breakMs(): number {
-		return Math.max(BREAK_MS, 3 * this.#attribute.intervalMs);
+		const { intervalMs, packetPace } = this.#attribute;
+		return Math.max(BREAK_MS, 3 * intervalMs, packetPace?.maxPacketMs ?? 0);
 	}
 
 	#restart(position: number, time: number): void {
@@ -81,17 +113,17 @@ export class SignalFollower<M extends Monitor> {
 	}
 
 	#checkRate(position: number, time: number): void {
-		const { meta, ring } = this.#attribute;
+		const { meta, packetPace, ring } = this.#attribute;
 		const from = Math.max(this.#checked.position, ring.tail);
 		this.#checked = { position, time };
-		const countedHz = ((position - from) * 1_000) / (time - ring.timeAt(from));
+		const countedHz = packetPace?.rateHz ?? ((position - from) * 1_000) / (time - ring.timeAt(from));
 		if (this.#monitor !== null) {
 			if (agrees(this.#rateHz, countedHz)) return;
 			// Lost packets also lower the count, so a slower measurement that leaves them out must confirm it.
 			const times = Float64Array.from({ length: position - from + 1 }, (_, index) =>
 				ring.timeAt(from + index),
 			);
-			const measuredHz = measuredRateHz(times) ?? 0;
+			const measuredHz = packetPace?.rateHz ?? measuredRateHz(times) ?? 0;
 			if (agrees(this.#rateHz, measuredHz) || !agrees(countedHz, measuredHz)) return;
 		}
 		if (this.#rateHz !== null) this.#restart(position, time);

@@ -1,0 +1,40 @@
+import { PACKET_STEP_MS, type PacketPace, packetPaceOf } from "@sensocto/formats";
+import type { AttributeRing } from "./attribute-ring.ts";
+
+/** Number of recent samples from which the pace is measured. */
+const SAMPLES = 8_192;
+
+/** Minimum time between two measurements, in ms of the device's clock. */
+const CHECK_MS = { first: 500, again: 10_000 } as const;
+
+/** Number of measurements that follow each other quickly, because the first packets give only a rough pace. */
+const FIRST_CHECKS = 8;
+
+type Times = Pick<AttributeRing<number>, "head" | "lastTime" | "tail" | "timeAt">;
+
+/** Follows the pace of a live signal whose samples are stamped in packets, with nearly equal times. */
+export class PacketMeter {
+	/** Null for any other signal, and before the third packet. */
+	pace: PacketPace | null = null;
+	#lastGapMs = Number.POSITIVE_INFINITY;
+	#checkedAt = Number.NEGATIVE_INFINITY;
+	#checks = 0;
+
+	/** Records that the ring's newest sample came `gapMs` after its predecessor. Hot path. */
+	add(ring: Times, gapMs: number, declaredHz: number | null): void {
+		const mayStartPacket =
+			gapMs > Math.max(PACKET_STEP_MS, 4 * this.#lastGapMs) && this.#lastGapMs <= PACKET_STEP_MS;
+		this.#lastGapMs = gapMs;
+		if (!mayStartPacket && this.pace === null) return;
+		const waitMs = this.#checks < FIRST_CHECKS ? CHECK_MS.first : CHECK_MS.again;
+		if (Math.abs(ring.lastTime - this.#checkedAt) < waitMs) return;
+		this.#checkedAt = ring.lastTime;
+		this.#checks++;
+		this.pace = packetPaceOf(recentTimes(ring), declaredHz);
+	}
+}
+
+function recentTimes(ring: Times): Float64Array {
+	const from = Math.max(ring.tail, ring.head - SAMPLES);
+	return new Float64Array(ring.head - from).map((_, index) => ring.timeAt(from + index));
+}
