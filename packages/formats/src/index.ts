@@ -42,3 +42,4 @@ export {
 	surveyFiles,
 } from "./survey.ts";
 export { cellOf, commentOf } from "./table/cells.ts";
+export { MAX_IMPORTED_SIGNALS } from "./table/signal-limit.ts";

@@ -5,6 +5,7 @@ import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { Reading } from "../recording.ts";
 import { isComment, tidy } from "../table/cells.ts";
 import { isUnitRow, splitTitle } from "../table/column-titles.ts";
+import { repeatedBy } from "../table/repeated-header.ts";
 import { suggestRows } from "../table/suggest-rows.ts";
 import { isLog, LogRecords } from "../table/text-log.ts";
 import { findRecordTimes } from "../time/record-times.ts";
@@ -48,24 +49,25 @@ export function readTable(
 	const first = Object.values(plain?.rows[0] ?? {}).map(String);
 	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
 	if (plain !== undefined && !hasUnitRow) return plain;
-	const table = rules.fileNames ? suggestedTable(text, rows.delimiter) : undefined;
+	const table = rules.fileNames ? suggestedTable(text, rows.delimiter, rules) : undefined;
 	return table !== undefined && findRecordTimes(table.rows) !== undefined ? table : plain;
 }
 
 /** Reads a text with the layout that the import would suggest. */
-function suggestedTable(text: string, delimiter: string | undefined): Table | undefined {
+function suggestedTable(text: string, delimiter: string | undefined, rules: Rules): Table | undefined {
 	const lines = text.split(/\r\n?|\n/);
 	const sample = text.slice(0, SAMPLE.length).split(/\r\n?|\n/, SAMPLE.lines);
 	if (delimiter === undefined && isLog(sample)) return logRecords(lines);
 	try {
 		const reading = new Reading(0, { recipe: { version: 1, rows: { delimiter } } });
-		const { headLines, names, separator, units } = suggestRows(sample, "", reading, {});
+		const { headLines, names, separator, titleRows, units } = suggestRows(sample, "", reading, {});
 		// Nobody would see that rows were left out, so a text with several tables stays unrecognised.
 		if (reading.notes.some(({ reason }) => reason === "layout_assumed")) return undefined;
 		const body = lines.slice(headLines).filter((line) => !isComment(line));
 		// A time's unit is part of its notation.
 		const columns = names.map((name, at) => ({ name, unit: isTimeName(name) ? null : units[at] }));
-		return tableOf(columns, readCells(body.map((line) => tidy(line, separator)).join("\n"), separator));
+		const rows = readCells(body.map((line) => tidy(line, separator)).join("\n"), separator);
+		return tableOf(columns, rules.repeatedHeaders ? rows.filter((row) => !repeatedBy(row, titleRows)) : rows);
 	} catch (error) {
 		if (isUnreadable(error)) return undefined;
 		throw error;
@@ -102,7 +104,8 @@ function plainTable(
 		return undefined;
 	if (!split && !rows.some((cells) => cells.some(isValue))) return undefined;
 	const columns = names.map((name) => splitTitle(name, rules));
-	return tableOf(columns, rows);
+	const isHeader = (cells: readonly string[]): boolean => names.every((name, at) => cells[at] === name);
+	return tableOf(columns, rules.repeatedHeaders ? rows.filter((cells) => !isHeader(cells)) : rows);
 }
 
 const isLong = (cells: readonly string[], header: readonly unknown[]): boolean =>

@@ -146,6 +146,10 @@ export const SIGNAL_TITLE =
 /** Headers of the column with the values of such a table. */
 export const VALUE_TITLE = /^(?:_?val(?:ue)?|payload|reading|wert|messwert|valeur)$/i;
 
+/** Headers of the column with the units of such a table. */
+export const UNIT_TITLE =
+	/^(?:(?:(?:value|measurement|result|eng(?:ineering)?)[-_ ]?)?units?(?:[-_ ]?(?:name|symbol|of[-_ ]?measure(?:ment)?))?|uom|(?:ma(?:ß|ss))?einheit(?:en)?|unités?|unidad(?:es)?)$/i;
+
 /** Fields that name the subject of a record in a list. */
 export const LABEL_NAMES: readonly string[] = words("name n sensor label title id channel address");
 

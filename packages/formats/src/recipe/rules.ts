@@ -30,6 +30,8 @@ const SINCE = {
 	quotients: "1.3",
 	/** A record that is alone in its list is named as it would be among others. */
 	singleRecords: "1.3",
+	/** A row of a table that repeats its header has no values. */
+	repeatedHeaders: "1.4",
 } as const satisfies Record<string, Release>;
 
 /**

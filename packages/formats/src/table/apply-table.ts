@@ -12,6 +12,7 @@ import { INTERVAL_LIST } from "./beat-rows.ts";
 import { cellsOf, endsInQuotes, hasSummaryLabel, isComment, isTotal, textOfCell, tidy } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
+import { hasOtherTitles, repeatedBy } from "./repeated-header.ts";
 import { withSplitCells } from "./split-columns.ts";
 import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
 import { numberOrText, originalSignal, type RowConsumer, signalsOf, valueOfCell } from "./table-signals.ts";
@@ -121,11 +122,13 @@ export class TableRun {
 		const width = fields.length;
 		const cells = typeof line === "string" ? this.#cellsOf(line) : line;
 		if (cells === undefined) return;
+		// Nearly all rows start with a digit, and then are neither a header nor a summary.
+		const mayBeText = !(cells[0]! >= "0" && cells[0]! < ":");
+		if (mayBeText && this.#skipsHeader(cells)) return;
 		if (splits.length > 0) withSplitCells(cells, splits);
 		if (filter !== null && !passes(filter, cells[filter.column])) return;
 		if (cells.length > width && !this.#hasExtraCells) this.#checkExtraCells(cells.slice(width));
-		// Nearly all rows start with a digit, and then need no further test.
-		if (!(cells[0]! >= "0" && cells[0]! < ":") && this.#isSummary(cells)) {
+		if (mayBeText && this.#isSummary(cells)) {
 			this.#reading.note("left_out", phrase`${this.#file}, line ${this.#line}: a summary row was skipped.`);
 			return;
 		}
@@ -154,6 +157,17 @@ export class TableRun {
 			if (wrong !== undefined) this.#skip(wrong, taker.builder.signal.name);
 			this.#collect(taker.builder);
 		}
+	}
+
+	/** Returns whether a row repeats the header. Reports it if the repetition has other titles. */
+	#skipsHeader(cells: readonly string[]): boolean {
+		const header = repeatedBy(cells, this.#layout.titleRows);
+		if (header !== undefined && hasOtherTitles(cells, header))
+			this.#reading.note(
+				"layout_assumed",
+				phrase`${this.#file}: the header is repeated with other titles after column ${header.words.length}. The titles of the first header were used for all rows.`,
+			);
+		return header !== undefined;
 	}
 
 	#isSummary(cells: readonly string[]): boolean {
@@ -256,7 +270,7 @@ export class TableRun {
 				origin === undefined
 					? {
 							name,
-							unit: unit === null ? null : cells[unit] || null,
+							unit: unit === null ? null : cells[unit]?.trim() || null,
 							rateHz: null,
 							...(owner !== null && { device: owner }),
 						}

@@ -1,3 +1,5 @@
+import { readNumberText } from "@sensocto/protocol";
+
 /** The separators of cells, in order of preference. */
 export const SEPARATORS = ["\t", ";", "|", ",", " "] as const;
 
@@ -55,6 +57,11 @@ export const withoutQuoted = (line: string): string => line.replace(/"[^"]*"/g, 
 /** Returns whether a line is a comment. Spreadsheet errors such as `#DIV/0!` and `#N/A` start with the same sign. */
 export const isComment = (line: string): boolean =>
 	line.charCodeAt(0) === 35 && !/^#(?:[A-Z][A-Z/0]*[!?]|N\/A|NV\b|#+[,;\t])/.test(line);
+
+/** Returns whether a cell is a number, a date or a time. */
+export const isValue = (cell: string): boolean =>
+	typeof readNumberText(cell.replace(/(?<=\d),(?=\d)/, ".")) === "object" ||
+	/^\s*\d[\d.:/\-TZ+ ]*\d/.test(cell);
 
 /** Encodes a row of a generated tab-separated table. */
 export function rowText(cells: readonly string[]): string {

@@ -1,11 +1,52 @@
-import { isMissing, phrase } from "@sensocto/protocol";
+import { isMissing, phrase, readAttributeName } from "@sensocto/protocol";
+import { baseName } from "../base-name.ts";
+import { namedFields } from "../recipe/row-fields.ts";
 import type { Reading } from "../recording.ts";
 import { unreadable } from "../unreadable.ts";
+import { cellsOf, isValue, tidy } from "./cells.ts";
+import { fieldName } from "./table-recipe.ts";
 
 /** Number of leading data rows among which a header may have been overlooked. */
 const SEARCHED_ROWS = 30;
 
 const filled = (row: readonly string[]): string[] => row.filter((cell) => cell.trim() !== "");
+
+/** Returns whether the recipe or the target sensor comes from a file that was read without these titles. */
+export function wasReadWithout(
+	titles: readonly string[],
+	file: string,
+	{ recipe, stored }: Reading,
+): boolean {
+	const fields = new Set([...namedFields(recipe), ...Object.keys(recipe.columns ?? {})]);
+	const isNumbered = (index: number): boolean => {
+		const id = stored.size > 0 && readAttributeName(`${baseName(file)} ${index + 1}`)?.id;
+		return fields.has(fieldName("", index)) || stored.has(id || "");
+	};
+	return titles.some((title, index) => title.trim() !== "" && isNumbered(index));
+}
+
+/**
+ * Returns the header if it looks like the last of these comments. NumPy writes its header as a comment, and loggers call
+ * the column of row numbers `#`.
+ */
+export function commentedHeader(
+	comments: readonly string[],
+	separator: string,
+	width: number,
+	file: string,
+	reading: Reading,
+): string[] | undefined {
+	if (width < 2) return undefined;
+	const split = (line = ""): string[] => cellsOf(tidy(line, separator), separator);
+	const uncommented = split(comments.at(-1)?.replace(/^[#%]\s*/, ""));
+	if (uncommented.length === width && uncommented.every((cell) => /^\s*\p{L}[^:=]*$/u.test(cell)))
+		return uncommented;
+	if (separator === " ") return undefined;
+	const titles = split(comments.findLast((line) => line.trim() !== ""));
+	const isWide = titles.length >= width && filled(titles).length > Math.max(1, width / 2);
+	const isHeader = isWide && /^#(?:\p{L}+\.?| ?)$/u.test(titles[0]!) && !titles.some(isValue);
+	return isHeader && !wasReadWithout(titles, file, reading) ? titles : undefined;
+}
 
 /**
  * Reports that a table has no header, and the line that may be one.

@@ -1,4 +1,4 @@
-import { phrase, readNumberText } from "@sensocto/protocol";
+import { phrase } from "@sensocto/protocol";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { namedFields, splitFields } from "../recipe/row-fields.ts";
@@ -10,14 +10,17 @@ import {
 	filterIfMajority,
 	hasSummaryLabel,
 	isComment,
+	isValue,
 	SEPARATORS,
 	tidy,
 	withoutQuoted,
 } from "./cells.ts";
 import { alignTitles, hasRowNames, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
 import { isFact } from "./header-facts.ts";
-import { reportMissingHeader } from "./missing-header.ts";
+import { headerBelowSettings, isLabelled } from "./listed-settings.ts";
+import { commentedHeader, reportMissingHeader, wasReadWithout } from "./missing-header.ts";
 import { isDecimalColumn } from "./number-cells.ts";
+import { repeatedBy, startsWithRepeatedHeader, titleRowsOf } from "./repeated-header.ts";
 import type { KnownLayout, TableLayout, TableSample } from "./table-layout.ts";
 import { isPreambleLine, readPreamble } from "./table-preamble.ts";
 
@@ -32,7 +35,7 @@ const MAX_FACT_ROWS = 100;
 
 /** The position of a table in its file, its headers and its first rows. */
 export interface TableRows
-	extends Pick<TableLayout, "separator" | "headLines" | "lastLine" | "valued">,
+	extends Pick<TableLayout, "separator" | "headLines" | "lastLine" | "titleRows" | "valued">,
 		Pick<TableSample, "head" | "names" | "units"> {
 	readonly data: string[][];
 }
@@ -58,10 +61,9 @@ export function suggestRows(
 			: (known.headLines ?? sample.findIndex((line) => line.trim() !== "" && !isPreambleLine(line)));
 	const above = headEnd === -1 ? sample : sample.slice(0, headEnd);
 	const lines = sample.slice(above.length);
+	const statedSeparator = known.separator ?? delimiter ?? readPreamble(above).separator;
 	const separator =
-		known.separator ??
-		delimiter ??
-		readPreamble(above).separator ??
+		statedSeparator ??
 		(isDecimalColumn(lines, file, reading) ? ";" : separatorOf(joinQuotedRows(lines, "\t;|,").body));
 	const { body, starts } = joinQuotedRows(lines, separator);
 	const split = (line: string): string[] => cellsOf(tidy(line, separator), separator);
@@ -84,13 +86,27 @@ export function suggestRows(
 	const withNamedHeader = (row: number): TableRows =>
 		suggestRows(sample, file, reading, known, above.length + starts[row]! + 1);
 	if (first === -1 && named !== undefined) return withNamedHeader(named.row);
+	const isOpen = !isDescribed && (headerLine ?? firstLine) === undefined;
+	if (isOpen && startsWithRepeatedHeader(rows) && !wasReadWithout(rows[0]!, file, reading))
+		return withNamedHeader(0);
+	const later = isOpen && first !== -1 ? largerTable(rows, first) : undefined;
+	// With a given rate, rows need neither a date nor a number at their start.
+	const maySkipSettings = isOpen && later === undefined && reading.options.rateHz === undefined;
+	const belowSettings =
+		maySkipSettings && (first === -1 || isLabelled(rows[first]!))
+			? headerBelowSettings(body, Math.max(0, first), statedSeparator ? [separator] : SEPARATORS)
+			: undefined;
+	if (belowSettings !== undefined) {
+		const line = above.length + starts[belowSettings]! + 1;
+		reading.note("left_out", phrase`${file}: the lines above the header in line ${line} were not imported.`);
+		return withNamedHeader(belowSettings);
+	}
 	if (first === -1)
 		throw unreadable(
 			file,
 			phrase`no row of numbers`,
 			phrase`A table needs a column of numbers, and either a time column or a sampling rate. If the numbers are among words, set the delimiter and the header line.`,
 		);
-	const later = isDescribed || (headerLine ?? firstLine) !== undefined ? undefined : largerTable(rows, first);
 	if (later !== undefined) {
 		const line = above.length + starts[later.header]! + 1;
 		const lastLine = later.next === undefined ? undefined : above.length + starts[later.next]!;
@@ -106,7 +122,9 @@ export function suggestRows(
 	// A word such as "total" or "min" marks a summary row only in a column of values. In a text column, it is a name or a
 	// unit.
 	const valued = filled[0]?.flatMap((cell, index) => (isValue(cell) ? [index] : [])) ?? [];
-	const data = filled.filter((row) => !hasSummaryLabel(row, valued));
+	const leading = (isDescribed ? [] : rows.slice(0, first)).filter((_, index) => !facts.has(index));
+	const titleRows = titleRowsOf(firstLine === undefined ? leading : leading.slice(0, 1), valued);
+	const data = filled.filter((row) => !hasSummaryLabel(row, valued) && !repeatedBy(row, titleRows));
 	// A summary can have its labels in one row and their values in the next.
 	const summary =
 		facts.has(1) && !rows[0]!.some(isValue) ? rows[0]!.map((label, at) => `${label}: ${rows[1]![at]}`) : [];
@@ -115,18 +133,16 @@ export function suggestRows(
 		...known,
 	};
 	const dataWidth = Math.max(0, ...data.map((row) => row.length));
-	const detected = (isDescribed ? [] : rows.slice(0, first))
-		.filter(
-			(row, index) => !facts.has(index) && !/^[-=+|\s,]*[-=]{3}[-=+|\s,]*$/.test(row.join().slice(0, 500)),
-		)
+	const detected = leading
+		.filter((row) => !/^[-=+|\s,]*[-=]{3}[-=+|\s,]*$/.test(row.join().slice(0, 500)))
 		// A recipe can skip the first rows.
 		.filter((row) => firstLine === undefined || !row.some(isValue))
 		.map((row) => (isNumbering(row) ? [] : alignTitles(row, dataWidth, separator)));
-	// NumPy writes the header row as a comment.
-	const commented = split(above.at(-1)?.replace(/^[#%]\s*/, "") ?? "");
-	const isHeader =
-		commented.length === dataWidth && commented.every((cell) => /^\s*\p{L}[^:=]*$/u.test(cell));
-	if (isHeader && dataWidth > 1 && !isDescribed && head.names === null) detected.unshift(commented);
+	const commented =
+		isDescribed || head.names !== null
+			? undefined
+			: commentedHeader(above, separator, dataWidth, file, reading);
+	if (commented !== undefined) detected.unshift(commented);
 	const chosen = headerLine
 		? [split(body[0]!.replace(/^[#%]\s*(?=\w)/, "")), ...rows.slice(1, first).filter(isUnitRow).slice(0, 1)]
 		: [];
@@ -135,9 +151,9 @@ export function suggestRows(
 		headers.length === 1 &&
 		headers[0]!.length === dataWidth - 1 &&
 		hasRowNames(body.slice(first, first + SAMPLE_ROWS).filter(Boolean));
-	const titleRows = lacksFirstTitle ? [["", ...headers[0]!]] : headers;
+	const titles = lacksFirstTitle ? [["", ...headers[0]!]] : headers;
 	// Rows may omit their trailing empty cells.
-	const width = Math.max(dataWidth, 1 + (titleRows.at(-1)?.findLastIndex((cell) => cell.trim() !== "") ?? 0));
+	const width = Math.max(dataWidth, 1 + (titles.at(-1)?.findLastIndex((cell) => cell.trim() !== "") ?? 0));
 
 	if (width > MAX_COLUMNS)
 		throw unreadable(
@@ -145,7 +161,7 @@ export function suggestRows(
 			phrase`more than ${MAX_COLUMNS} columns`,
 			phrase`Save it with one line per sample.`,
 		);
-	const { names, units: stated } = titlesOf(titleRows, width, dataWidth, head);
+	const { names, units: stated } = titlesOf(titles, width, dataWidth, head);
 	const units = stated.map((unit, index) => unit ?? known.unitOf?.(names[index]!) ?? null);
 	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
@@ -156,7 +172,7 @@ export function suggestRows(
 		reportMissingHeader(rows.slice(first, first + SAMPLE_ROWS), lineOf, file, reading);
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))
 		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
-	return { data, head, headLines: above.length + starts[first]!, names, separator, units, valued };
+	return { data, head, headLines: above.length + starts[first]!, names, separator, titleRows, units, valued };
 }
 
 /** Finds the first row that contains a field of the recipe. */
@@ -246,10 +262,6 @@ function mode(counts: readonly number[]): number {
 	for (const [count, { length }] of times) if (length > maxCount) [commonest, maxCount] = [count, length];
 	return commonest;
 }
-
-const isValue = (cell: string): boolean =>
-	typeof readNumberText(cell.replace(/(?<=\d),(?=\d)/, ".")) === "object" ||
-	/^\s*\d[\d.:/\-TZ+ ]*\d/.test(cell);
 
 /** Returns the typical number of cells of the rows with values, and whether their first cell is a value. */
 function shapeOf(rows: readonly (readonly string[])[]): { width: number; startsWithValue: boolean } {

@@ -27,6 +27,7 @@ import { withoutUnit } from "./column-titles.ts";
 import { longOf } from "./long-table.ts";
 import { decimalSign, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
+import { checkSignalColumns } from "./signal-limit.ts";
 import { withSplitColumns } from "./split-columns.ts";
 import { suggestRows } from "./suggest-rows.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
@@ -57,6 +58,7 @@ export function suggestTable(
 			: null;
 	const matching = unfiltered.filter((row) => filter !== null && passes(filter, row[filter.column]));
 	const data = matching.length > 0 ? matching : unfiltered;
+	checkSignalColumns({ chosen, file, names, rows: data });
 	const column = (index: number): string[] =>
 		data.flatMap((row) => ((row[index] ?? "").trim() === "" ? [] : [row[index]!]));
 	const intervalLists = [...names.keys()].filter((index) => hasIntervalLists(names[index]!, column(index)));

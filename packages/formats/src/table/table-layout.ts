@@ -2,6 +2,7 @@ import type { FieldRole } from "../recipe/row-fields.ts";
 import type { Device, Reading, ReadOptions } from "../recording.ts";
 import type { TimeNotation, Timing } from "../time/timing.ts";
 import type { ReadNumber } from "./number-cells.ts";
+import type { TitleRow } from "./repeated-header.ts";
 
 /** A table column that contains values. */
 export interface ValueColumn {
@@ -112,6 +113,8 @@ export interface TableLayout {
 	readonly filter: { readonly column: number; readonly equals: string } | null;
 	/** Number of lines before the first data row. */
 	readonly headLines: number;
+	/** The rows of names and units, which are skipped where they occur again. */
+	readonly titleRows: readonly TitleRow[];
 	/** Number of the last line, if another table follows. */
 	readonly lastLine?: number | undefined;
 	/** Whether the times are numbers that count from the start of a recording. */

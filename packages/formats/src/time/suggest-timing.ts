@@ -114,7 +114,7 @@ function beatTiming({ column, file, names, number, reading }: TableSample, start
 			phrase`no time column and no sampling rate`,
 			index !== -1 || names.join() === ""
 				? phrase`Specify the number of samples per second. Beat intervals need no rate if their header is "RR" and at least a quarter of them are between 0.2 and 3 s.`
-				: phrase`Specify the number of samples per second.`,
+				: phrase`Specify the number of samples per second. If the table has times, set its header line and its time field in the recipe.`,
 		);
 	reading.note(
 		"layout_assumed",

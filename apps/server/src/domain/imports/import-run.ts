@@ -1,6 +1,7 @@
 import {
 	check,
 	type Device,
+	MAX_IMPORTED_SIGNALS,
 	noteAssumedUnit,
 	RateMeter,
 	Reading,
@@ -17,9 +18,6 @@ import { HISTORY } from "../../storage/history/history-limits.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
 import type { BatchedSeries } from "./sample-batches.ts";
 import { continuationOf, type TargetSignal } from "./stored-signal.ts";
-
-/** Maximum number of signals per import. */
-const MAX_SIGNALS = 10_000;
 
 /** Maximum number of samples of a block that are checked for signs of a misreading. */
 const CHECKED_SAMPLES = 4_096;
@@ -179,10 +177,10 @@ export class ImportRun {
 		const { signal } = block;
 		const known = this.#writers.get(signal);
 		if (known !== undefined) return known;
-		if (this.#writers.size >= MAX_SIGNALS)
+		if (this.#writers.size >= MAX_IMPORTED_SIGNALS)
 			throw new SensoctoError("unreadable_file", {
 				file: recording.name,
-				received: phrase`more than ${MAX_SIGNALS} signals`,
+				received: phrase`more than ${MAX_IMPORTED_SIGNALS} signals`,
 			});
 		this.#fields.add(this.reading.fieldOf(signal.name));
 		const correction = this.reading.correctionOf(signal.name);
