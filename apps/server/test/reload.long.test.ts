@@ -76,6 +76,19 @@ function serverProcesses(): number[] {
 describe.skipIf(process.platform !== "linux")("reloading a single server", { timeout: TIMEOUT_MS }, () => {
 	runServer({ UPGRADE_GATE: "hold" });
 
+	it("gives a new sensor rules that the previous release can read while the gate is closed", async () => {
+		await post("/api/sensors/gated/data", { level: 1 });
+		const url = `${server.url}/api/sensors/gated/recipe`;
+		expect(await (await fetch(url)).json()).toMatchObject({ recipe: { rules: "1.3" } });
+		const body = JSON.stringify({ recipe: { version: 1, rules: "1.4" } });
+		const response = await fetch(url, {
+			method: "PUT",
+			headers: { "content-type": "application/json" },
+			body,
+		});
+		expect(await response.json()).toMatchObject({ error: "upgrade_pending" });
+	});
+
 	it("rolls back if the new code cannot start, without refusing a connection", async () => {
 		const databasePid = installation.databasePid;
 		installation.configure({

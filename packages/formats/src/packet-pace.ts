@@ -11,7 +11,7 @@ export interface PacketPace {
 /** Maximum step between the timestamps of one packet, in ms. */
 export const PACKET_STEP_MS = 1;
 
-/** Number of samples that contain a few packets at any usual rate. */
+/** Number of samples that contain a few packets at the rates of body signals. */
 export const PACE_SAMPLES = 65_536;
 
 /** A longer interval is a pause, unless the samples between such intervals are implausibly fast. In ms. */

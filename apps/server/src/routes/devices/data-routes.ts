@@ -50,9 +50,13 @@ const writeQuery = z.object({
 	token: querystring.shape.token,
 	p: querystring.shape.token.describe("The access token, as InfluxDB 1 clients send a password."),
 	precision: z
-		.enum([...(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[]), ""])
+		// InfluxDB's Go client sends an empty value if it has none.
+		.preprocess(
+			(value) => value || undefined,
+			z.enum(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[]).optional(),
+		)
 		.optional()
-		.describe("Unit of the timestamps. If it is absent or empty, it is inferred from their magnitude."),
+		.describe("Unit of the timestamps. Default: inferred from their magnitude."),
 });
 
 const DESCRIPTION =
@@ -197,7 +201,7 @@ export async function dataRoutes(app: TypedApp, context: DataRoutesContext): Pro
 						throw new SensoctoError("unauthorized");
 					const message = await reader.read(
 						{ sender: sender.identity, topic, payload: bodyOf(request) },
-						{ kind: "lines", precision: precision || undefined },
+						{ kind: "lines", precision },
 					);
 					const forwarded = forward(request, reply, sender, message.sensors[0]?.id);
 					if (forwarded !== undefined) return forwarded;

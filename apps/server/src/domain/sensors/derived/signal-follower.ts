@@ -1,7 +1,7 @@
 import { evenTime, measuredRateHz } from "@sensocto/formats";
 import type { Attribute } from "../../samples/attribute.ts";
 
-/** A gap longer than both this (in ms) and three sample intervals restarts the analysis, unless it is usual between packets. */
+/** A gap longer than both this (in ms) and three sample intervals restarts the analysis, unless packets are that far apart. */
 const BREAK_MS = 1_000;
 
 /** Signal duration used to measure the sampling rate if the device did not declare one, in ms. */
