@@ -248,14 +248,79 @@ describe("a shift", () => {
 	});
 });
 
-it("restores a sample beside one that has taken its time, and lets no later one replace it", async () => {
-	const { post, remove, send, stored } = sensor("restored");
-	await send({ 0: 1, 1: 2, 2: 3, 3: 4 });
-	await remove(0, 2);
-	await send({ 0: 5, 1: 2 });
-	await post("restore");
-	await send({ 2: 6 });
-	expect(await stored()).toBe("0:5 0+:1 1:2 2:3 2+:6 3:4");
+describe("an undo leaves no trace", () => {
+	it("of a deletion, so that later samples correct the restored ones", async () => {
+		const { remove, send, stored, undo } = sensor("restored");
+		await send({ 0: 1, 1: 2, 2: 3 });
+		const removal = await remove(0, 1);
+		await send({ 0: 10 });
+		await undo(removal);
+		await send({ 1: 20 });
+		expect(await stored()).toBe("0:10 1:20 2:3");
+	});
+
+	it("of a deletion of shifted samples, but leaves a sample that has arrived meanwhile at its time", async () => {
+		const { remove, send, shift, stored, undo } = sensor("restored-beside");
+		await send({ 0: 1, 1: 2, 2: 3 });
+		await shift(10);
+		const removal = await remove(10, 11);
+		await send({ 10: 4 });
+		await undo(removal);
+		expect(await stored()).toBe("10:4 10+:1 11:2 12:3");
+	});
+
+	it("of a shift", async () => {
+		const { send, shift, stored, undo } = sensor("shifted-back");
+		await send({ 0: 1, 1: 2, 2: 3 });
+		await undo((await shift(10)).edit);
+		await send({ 0: 10 });
+		expect(await stored()).toBe("0:10 1:2 2:3");
+	});
+});
+
+describe("a point", () => {
+	const table = (values: readonly number[], first: number): string =>
+		`time,level\n${values.map((value, k) => `${at(first + k)},${value}\n`).join("")}`;
+
+	it("of line protocol replaces an edited sample, which a stream's sample does not, and is counted", async () => {
+		const { path, send, shift, stored } = sensor("rewritten");
+		await send({ 0: 1, 1: 2, 2: 3 });
+		await shift(10);
+		await send({ 10: 4 });
+		await owner.ok("POST", "/write?precision=ms", `rewritten level=2 ${at(11)}\nrewritten level=5 ${at(12)}`);
+		expect(await stored()).toBe("10:1 10+:4 11:2 12:5");
+		await expect.poll(async () => (await owner.ok("GET", `${path}/edits`)).replaced).toBe(1);
+	});
+
+	it("of an import replaces an edited sample and is counted, and an earlier file brings its values back", async () => {
+		const { path, shift, stored } = sensor("imported");
+		const upload = async (text: string) =>
+			(await owner.ok("POST", "/api/imports?wait=50&name=log.csv&sensor=imported", text)).import.replaced;
+		await upload(table([1, 2, 3], 0));
+		await shift(10);
+		expect(await upload(table([1, 20, 30], 10))).toBe(2);
+		expect(await upload(table([7, 8], 11))).toBe(2);
+		expect(await stored()).toBe("10:1 11:7 12:8");
+		expect(await upload(table([1, 20, 30], 10))).toBe(2);
+		expect(await stored()).toBe("10:1 11:20 12:30");
+		expect((await owner.ok("GET", `${path}/edits`)).replaced).toBe(6);
+	});
+});
+
+it("edits the whole history from the first hour that has not expired", async () => {
+	const { post, send, stored } = sensor("expired");
+	await send({ 0: 10, 120: 20 });
+	const series =
+		"(select series_id from sensor_attributes a join sensors s on s.id = a.sensor_id where external_id = 'expired')";
+	const hour = `'${new Date(START).toISOString()}'`;
+	await sql(`update history_hours set expired_at = now() where series_id in ${series} and hour = ${hour};
+		delete from sensor_attribute_chunks where series_id in ${series} and t0 = ${hour}`);
+	await post("samples/rescale", { attribute: "level", factor: 0.1 });
+	await post("samples/shift", { by_ms: MINUTE_MS });
+	expect(await stored()).toBe("121:2");
+	expect((await post("samples/shift", { by_ms: MINUTE_MS, from: at(0) })).details.received).toMatch(
+		/retention/,
+	);
 });
 
 describe("a recipe with a new factor", () => {

@@ -1,4 +1,4 @@
-import { BoundedMap, DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
+import { BoundedMap, DAY_MS, HOUR_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Reading } from "./recording.ts";
 
 /** Day zero of spreadsheet dates. A time of day or a duration is stored as a date shortly after it. */
@@ -81,6 +81,13 @@ export class LocalClock {
 	/** Returns the local date and time of an instant, interpreted as UTC. */
 	toWall(utcMs: number): number {
 		return this.#format === null ? utcMs : utcMs + this.#offsetAt(this.#format, utcMs - (utcMs % 1_000));
+	}
+
+	/** Returns whether the local time of an instant occurs twice. */
+	isRepeated(utcMs: number): boolean {
+		if (this.#format === null || !(Math.abs(utcMs) < MAX_MS)) return false;
+		const wallMs = this.toWall(utcMs);
+		return wallMs === this.toWall(utcMs + HOUR_MS) || wallMs === this.toWall(utcMs - HOUR_MS);
 	}
 
 	#cacheOffsets(format: Intl.DateTimeFormat, day: number): void {

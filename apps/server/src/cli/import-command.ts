@@ -119,6 +119,8 @@ async function follow(request: ImportRequest, started: Import, url: string): Pro
 	console.log(
 		`${latest.samples.toLocaleString("en")} samples of ${latest.files.map(({ name }) => name).join(", ")}`,
 	);
+	if (latest.replaced > 0)
+		console.log(`${latest.replaced.toLocaleString("en")} stored samples were replaced`);
 	for (const { attributes, from, sensor_id, to } of latest.sensors)
 		console.log(
 			`${url}/sensors/${encodeURIComponent(sensor_id)}  ${attributes.join(", ")}  ${from} to ${to}`,

@@ -88,7 +88,7 @@ export const sensorApi = {
 	unlink: (id: string, other: string) =>
 		rest.request(at(id, `/links/${encodeURIComponent(other)}`), { method: "DELETE" }),
 	removals: async (id: string) => (await rest.request<{ removals: Removal[] }>(at(id, "/removals"))).removals,
-	edits: async (id: string) => (await rest.request<{ edits: SampleEdit[] }>(at(id, "/edits"))).edits,
+	edits: (id: string) => rest.request<{ edits: SampleEdit[]; replaced: number }>(at(id, "/edits")),
 	undoEdit: (id: string, edit: string) =>
 		rest.request(at(id, `/edits/${edit}/undo`), { method: "POST", body: {} }),
 	removeSamples: (id: string, range: SampleRange) => {

@@ -129,6 +129,7 @@ export class JsonReader {
 		sensor.isHeartbeat ||= sensor.recipe.sensor?.own === undefined;
 		return apply(sensor.recipe, document, {
 			arrived,
+			previous: () => sensor.newestTime(Object.keys(sensor.recipe.columns ?? {})),
 			topic,
 			checkRows,
 			isSecret,

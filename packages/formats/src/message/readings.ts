@@ -243,6 +243,12 @@ export class SensorReadings {
 		return decoded;
 	}
 
+	/** Returns the time of the newest stored sample of these signals in ms, or undefined if they have none. */
+	newestTime(names: readonly string[]): number | undefined {
+		const times = [...new Set(names)].flatMap((name) => this.#known(name)?.last?.timestamp ?? []);
+		return times.length === 0 ? undefined : Math.max(...times);
+	}
+
 	/** Returns whether the recipe gives a meaning to the texts of a field. */
 	readsText(name: string): boolean {
 		return hasTextCodes(this.#storedColumn(name));

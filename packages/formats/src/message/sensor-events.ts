@@ -1,4 +1,11 @@
-import { HOUR_MS, isAttributeId, isFractionalSeconds, isRecord, LIMITS } from "@sensocto/protocol";
+import {
+	EARLIEST_DATE_MS,
+	HOUR_MS,
+	isAttributeId,
+	isFractionalSeconds,
+	isRecord,
+	LIMITS,
+} from "@sensocto/protocol";
 import type { Reading, SensorEvent, SensorReadings } from "./readings.ts";
 import { readDate } from "./record-time.ts";
 
@@ -26,7 +33,10 @@ function columnsOf(readings: readonly Reading[], arrived: number): SensorEvent[]
 	const events: SensorEvent[] = [];
 	// The columns are in ms, so they no longer show that their timestamps are to be rounded.
 	const rounds = readings.some(({ time }) => isFractionalSeconds(time));
-	let last = readDate(readings[0]!.time, arrived) ?? 0;
+	const first = readings[0]!.time;
+	// Only the sensor's clock can distinguish Unix seconds from an uptime of weeks in ms.
+	if (Number.isInteger(first) && Number(first) < EARLIEST_DATE_MS) return undefined;
+	let last = readDate(first, arrived) ?? 0;
 	for (let from = 0; from < readings.length; from += LIMITS.batchMeasurements) {
 		const t0 = last;
 		const columns = new Map<string, { dt: number[]; v: number[] }>();

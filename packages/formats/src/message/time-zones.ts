@@ -1,5 +1,6 @@
 import { BoundedMap, HOUR_MS, phrase } from "@sensocto/protocol";
 import { LocalClock } from "../local-clock.ts";
+import { inRepeatedHour } from "../time/repeated-hour.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { isLocal, readDate } from "./record-time.ts";
 
@@ -62,8 +63,14 @@ export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: 
 	const dates = new Map([...texts].map((text) => [text, readDate(text, arrived)!]));
 	const chosen = sensor.recipe.time?.zone ?? sensor.parent?.recipe.time?.zone;
 	if (chosen !== undefined || !(sensor.rules.learnedZones || sensor.isLive)) {
-		const clock = new LocalClock(chosen ?? "UTC", arrived);
-		for (const reading of local) reading.time = clock.toUtc(dates.get(reading.time)!);
+		const zone = chosen ?? "UTC";
+		const read = (nearMs: number): number[] => {
+			const clock = new LocalClock(zone, nearMs);
+			return local.map(({ time }) => clock.toUtc(dates.get(time)!));
+		};
+		const previous = (): number | undefined => sensor.newestTime(local.map(({ name }) => name));
+		const times = inRepeatedHour(read(arrived), zone, { arrived, previous }, read);
+		for (const [index, reading] of local.entries()) reading.time = times[index];
 		return;
 	}
 	const ahead = [...dates.values()].reduce((a, b) => Math.max(a, b)) - arrived;

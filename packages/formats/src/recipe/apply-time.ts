@@ -1,5 +1,6 @@
 import { YEAR_FIRST, YEAR_LAST } from "../time/date-cells.ts";
 import { stampReader } from "../time/read-stamps.ts";
+import { inRepeatedHour, type MessageTiming } from "../time/repeated-hour.ts";
 import { chosenTimeCells } from "../time/time-cells.ts";
 import type { TimeField, TimeNotation } from "../time/timing.ts";
 import type { Recipe } from "./recipe.ts";
@@ -33,10 +34,11 @@ function isStandard(text: string, format: TimeNotation["format"]): boolean {
 export function applyTime(
 	time: NonNullable<Recipe["time"]>,
 	rows: readonly RowTexts[],
-	arrived: number,
+	timing: MessageTiming,
 	sensorField?: string | null,
 ): (number | null | undefined)[] {
 	const { fields, format, rate_hz, start, start_field, unit, zone = "UTC", zone_field } = time;
+	const { arrived } = timing;
 	if (!fields?.length && rate_hz === undefined) return rows.map(() => fields && null);
 	const table = rows.map((text) => [
 		fields?.map(text).join(" ") ?? "",
@@ -46,7 +48,9 @@ export function applyTime(
 	const read = (column: number, notation: TimeField["notation"], startColumn?: number): number[] => {
 		const parts = [{ kind: "cell", columns: [column] } as const];
 		const field = { parts, notation, startColumn, zone, zoneColumn: CELLS.zone, isPerPacket: false };
-		return table.map(stampReader({ kind: "field", field }, number, MAX_ZONES));
+		const near = (nearMs?: number): number[] =>
+			table.map(stampReader({ kind: "field", field: { ...field, nearMs } }, number, MAX_ZONES));
+		return inRepeatedHour(near(), zone, timing, near);
 	};
 	if (!fields?.length) {
 		const stepMs = 1_000 / rate_hz!;

@@ -7,6 +7,7 @@ import {
 	parseSelector,
 	phrase,
 } from "@sensocto/protocol";
+import type { MessageTiming } from "../time/repeated-hour.ts";
 import { applyTime } from "./apply-time.ts";
 import type { Recipe } from "./recipe.ts";
 import {
@@ -24,9 +25,7 @@ import { type Location, nameOfRows, type SelectedRow, selectRows } from "./selec
 import { splitText } from "./split-text.ts";
 
 /** The circumstances of a message. */
-export interface MessageContext {
-	/** In ms since 1970. */
-	readonly arrived: number;
+export interface MessageContext extends MessageTiming {
 	readonly topic: string;
 	readonly isSecret: IsSecret;
 	/** Receives each part of the message that does not fit the recipe. */
@@ -107,7 +106,7 @@ export function apply(recipe: Recipe, document: unknown, context: MessageContext
 				textOf(scopes, field),
 	);
 	const counted = recipe.rows?.name_field ? undefined : recipe.sensor?.field;
-	const times = applyTime(recipe.time ?? {}, texts, context.arrived, counted);
+	const times = applyTime(recipe.time ?? {}, texts, context, counted);
 	const timeFields = [
 		...(recipe.time?.fields ?? []),
 		recipe.time?.start_field,

@@ -32,6 +32,8 @@ const SINCE = {
 	singleRecords: "1.3",
 	/** A row of a table that repeats its header has no values. */
 	repeatedHeaders: "1.4",
+	/** A point of line protocol with the signal's newest timestamp replaces that sample, instead of being spaced after it. */
+	newestPoints: "1.4",
 } as const satisfies Record<string, Release>;
 
 /**

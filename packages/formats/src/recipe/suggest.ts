@@ -47,7 +47,7 @@ const isRecent = (ms: number, arrived: number): boolean =>
 
 function isDate(value: unknown, arrived: number): boolean {
 	if (typeof value === "object") return false;
-	const [time] = applyTime({ fields: [""] }, [() => String(value)], arrived);
+	const [time] = applyTime({ fields: [""] }, [() => String(value)], { arrived });
 	return isRecent(time!, arrived);
 }
 

@@ -65,7 +65,7 @@ function aligned(device: RowClock, calendar: RowClock): RowClock {
 }
 
 function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES): RowClock {
-	const { isPerPacket, notation, parts, startColumn, zone, zoneColumn } = field;
+	const { isPerPacket, nearMs, notation, parts, startColumn, zone, zoneColumn } = field;
 	if (startColumn !== undefined) {
 		const elapsed = { ...field, startColumn: undefined };
 		const start = { ...elapsed, notation: {}, parts: [{ kind: "cell", columns: [startColumn] } as const] };
@@ -73,7 +73,7 @@ function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES)
 		return (cells) => startOf!(cells) + elapsedOf!(cells);
 	}
 	const text = textReader(parts);
-	const read = timeReader(notation, zone, number);
+	const read = timeReader(notation, zone, number, nearMs);
 	const zoned = new Map<string, ReadTime | undefined>();
 	let last = "";
 	return (cells) => {
@@ -121,14 +121,15 @@ export function timeReader(
 	{ day, format, rewrite, unit }: OpenNotation,
 	zone: string,
 	number: ReadNumber,
+	nearMs?: number,
 ): ReadTime {
-	const clock = new LocalClock(zone);
+	const clock = new LocalClock(zone, nearMs);
 	const inMs = toMs(format === "spreadsheet" ? "d" : (unit ?? "s"));
 	const count: ReadTime = (cell) => inMs(number(cell) ?? Number.NaN);
 	switch (format) {
 		case undefined: {
 			const unix = timeReader({ format: "unix", unit }, zone, number);
-			const date = timeReader({ format: "ymd" }, zone, number);
+			const date = timeReader({ format: "ymd" }, zone, number, nearMs);
 			return (cell) => unix(cell) || (Number.isNaN(Number(cell)) ? date(cell) : Number.NaN);
 		}
 		case "elapsed":

@@ -44,7 +44,7 @@ export function findRecordTimes(records: readonly JsonRecord[]): RecordTimes | u
 	const { zone } = found.stamps.field;
 	const time = { ...recipeOfStamps(found.stamps, names), ...(zone !== "UTC" && { zone }) };
 	const texts = rows.map((row) => (name: string) => row[names.indexOf(name)]);
-	const dates = applyTime(time, texts, 0) as number[];
+	const dates = applyTime(time, texts, { arrived: 0 }) as number[];
 	return Number.isNaN(dates[0]) ? undefined : { time, dates, isExact: !reasons.has("zone_assumed") };
 }
 

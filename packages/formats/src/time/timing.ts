@@ -32,6 +32,8 @@ export interface TimeField {
 	readonly zoneColumn: number | null;
 	/** Index of the column with the date from which an elapsed time counts. */
 	readonly startColumn?: number | undefined;
+	/** The instant that resolves a first time in the repeated hour of autumn, in ms. */
+	readonly nearMs?: number | undefined;
 }
 
 /** The timestamps of a table. */

@@ -12,6 +12,8 @@ export interface StoredImport {
 	readonly files: readonly ImportedFile[];
 	readonly sensors: readonly ImportedSensor[];
 	readonly samples: number;
+	/** Number of stored samples that it has given other values. */
+	readonly replaced: number;
 	readonly problems: readonly ImportProblem[];
 	readonly recipe: Recipe | null;
 	readonly createdAt: Date;
@@ -29,6 +31,7 @@ export const MAX_LISTED = 20;
 const importOf = (row: Selectable<ImportsTable>): StoredImport => ({
 	...row,
 	samples: Number(row.samples),
+	replaced: Number(row.replaced),
 	createdAt: row.created_at,
 });
 
@@ -65,7 +68,10 @@ export class ImportStore {
 		return rows.map(importOf);
 	}
 
-	/** Returns this user's earlier import of a recording, if at least one of its sensors still exists. */
+	/**
+	 * Returns this user's earlier import of a recording, if at least one of its sensors still exists. An import that a later
+	 * one has overwritten does not count, so that its values can return, unless its samples have been edited too.
+	 */
 	async findRecording(owner: string, fingerprint: string): Promise<StoredImport | undefined> {
 		const { rows } = await this.#database.get().pool.query<{ import_id: string }>(
 			`select r.import_id from imported_recordings r join imports i on i.id = r.import_id
@@ -74,7 +80,22 @@ export class ImportStore {
 				where s.removed_at is null)`,
 			[owner, fingerprint],
 		);
-		return rows[0] && this.find(rows[0].import_id);
+		const earlier = rows[0] && (await this.find(rows[0].import_id));
+		const mayReturn = earlier && (await this.#isOverwritten(earlier)) && !(await this.isEdited(earlier));
+		return mayReturn ? undefined : earlier;
+	}
+
+	async #isOverwritten({ createdAt, id, sensors }: StoredImport): Promise<boolean> {
+		const { rows } = await this.#database.get().pool.query(
+			`select from jsonb_to_recordset($1) as s (sensor_id text, "from" timestamptz, "to" timestamptz)
+			join imports i on i.sensors @> jsonb_build_array(jsonb_build_object('sensor_id', s.sensor_id))
+			cross join jsonb_to_recordset(i.sensors) as later (sensor_id text, "from" timestamptz, "to" timestamptz)
+			where (i.created_at, i.id) > ($2, $3) and i.replaced > 0
+				and later.sensor_id = s.sensor_id and later."from" <= s."to" and later."to" >= s."from"
+			limit 1`,
+			[JSON.stringify(sensors), createdAt, id],
+		);
+		return rows.length > 0;
 	}
 
 	/** Whether samples in the times of an import have been deleted or repaired since, and that was not undone. */
@@ -110,8 +131,8 @@ export class ImportStore {
 		recipeKey: string | undefined,
 	): Promise<void> {
 		await client.query(
-			`insert into imports (id, owner, files, sensors, samples, problems, created_at, recipe, recipe_key)
-			values ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+			`insert into imports (id, owner, files, sensors, samples, problems, created_at, recipe, recipe_key, replaced)
+			values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
 			[
 				done.id,
 				done.owner,
@@ -122,6 +143,7 @@ export class ImportStore {
 				done.createdAt,
 				done.recipe && JSON.stringify(done.recipe),
 				done.recipe && recipeKey,
+				done.replaced,
 			],
 		);
 		await client.query(

@@ -376,7 +376,7 @@ export class Imports implements Worker {
 			new Map(sensors.map(({ adopted, sensor }) => [adopted.sensorId, [...sensor.attributes.keys()]])),
 		);
 		if (refusal !== null) throw refusal;
-		const done: StoredImport = {
+		let done: StoredImport = {
 			id: active.id,
 			owner: active.owner,
 			files: filesOf(active),
@@ -388,6 +388,7 @@ export class Imports implements Worker {
 				to: new Date(sensor.toMs).toISOString(),
 			})),
 			samples: parsed.samples,
+			replaced: 0,
 			problems: parsed.notes,
 			recipe: Object.keys(parsed.recipe).length > 1 ? parsed.recipe : null,
 			createdAt: active.createdAt,
@@ -397,7 +398,10 @@ export class Imports implements Worker {
 		await this.#context.removals.purgeReplaced(done.sensors.map(({ sensor_id }) => sensor_id));
 		await staged.adopt(
 			sensors.map(({ adopted }) => adopted),
-			(client) => store.add(client, done, fingerprints, options.recipeKey),
+			(client, replaced) => {
+				done = { ...done, replaced };
+				return store.add(client, done, fingerprints, options.recipeKey);
+			},
 		);
 		for (const { adopted } of sensors) await targets.reveal(active.who, adopted);
 		return done;
@@ -414,6 +418,7 @@ function viewOf(active: ActiveImport): ImportView {
 		sensors: [],
 		recipe: null,
 		samples: failure === null ? (progress?.samples ?? 0) : 0,
+		replaced: 0,
 		progress: total === 0 ? 0 : (progress?.readBytes ?? 0) / total,
 		problems: [
 			...(failure === null

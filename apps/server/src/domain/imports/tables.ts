@@ -1,6 +1,6 @@
 import type { Recipe } from "@sensocto/formats";
 import type { ErrorDetails, PhraseData } from "@sensocto/protocol";
-import type { ColumnType } from "kysely";
+import type { ColumnType, Generated } from "kysely";
 import type { Stamp } from "../../infrastructure/database/schema.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
@@ -20,6 +20,8 @@ export interface ImportsTable {
 	/** The sensors that received the samples. */
 	sensors: ColumnType<readonly ImportedSensor[], string, never>;
 	samples: number;
+	/** Number of stored samples that it has given other values. */
+	replaced: Generated<number>;
 	problems: ColumnType<readonly ImportProblem[], string, never>;
 	/** The user's choices; null if there were none. */
 	recipe: ColumnType<Recipe | null, string | null, never>;

@@ -157,9 +157,10 @@ function append(attribute: Attribute, { arrived, times, values }: StreamBlock, k
 	const { stride } = ring;
 	for (let k = 0; k < times.length; k++) {
 		const time = times[k]!;
-		if (time <= knownUntil && ring.timeAt(ring.positionAt(time)) === time) continue;
 		const sample =
 			stride === 1 ? values[k]! : (values as Float64Array).subarray(k * stride, (k + 1) * stride);
-		attribute.append(time, sample, arrived);
+		const known = time <= knownUntil ? ring.positionOf(time) : null;
+		const replacesNewest = known === ring.head - 1 && !ring.holds(known, sample);
+		if (known === null || replacesNewest) attribute.append(time, sample, arrived);
 	}
 }

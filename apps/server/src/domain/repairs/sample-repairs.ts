@@ -4,6 +4,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
+import { replacedSamples } from "../../storage/history/hours/replaced-samples.ts";
 import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import {
 	type Edit,
@@ -96,6 +97,11 @@ export class SampleRepairs {
 		const { clock, database } = this.#context;
 		const edits = await listEdits(database.get().pool, sensorId);
 		return edits.map((edit) => ({ ...edit, undoProblem: undoProblem(edit, edits, clock.now()) }));
+	}
+
+	/** Returns how many of a sensor's samples later writes have replaced with other values. */
+	replaced(sensorId: string): Promise<number> {
+		return replacedSamples(this.#context.database.get().pool, sensorId);
 	}
 
 	/** Hides the samples with certain values, as a removal that can be undone. @throws SensoctoError `conflict` if none matches */

@@ -63,10 +63,11 @@ const RELATIVE: Record<string, string> = {
 	sensor_attribute_rollups: "at first_ms gap_from gap_to hi_ms last_ms lo_ms",
 };
 
-/** Columns that record the times that samples had when they were imported, attached or edited. */
+/** Columns that record the times that samples had when they were imported, attached, edited or replaced. */
 const RECORDS: Record<string, string> = {
 	attached_recordings: "sensors",
 	imports: "sensors",
+	replaced_samples: "hour",
 	sample_edits: "from_at to_at",
 };
 

@@ -1,6 +1,6 @@
 import { type ByteLedger, NO_LEDGER } from "./budget/byte-ledger.ts";
 import { structuredSize } from "./budget/structured-size.ts";
-import { type Component, quantiseTime, SampleChunk } from "./sample-chunk.ts";
+import { type Component, quantiseTime, SampleChunk, TIME_STEP_MS } from "./sample-chunk.ts";
 
 /** Retention limits of a ring, by age and by number of samples. */
 export interface RingLimits {
@@ -36,7 +36,7 @@ export const REORDER_WINDOW_MS = 2_000;
  *    `keepMs` or the ring is full, and when memory is low. When memory is low, the last chunk is also halved
  *    repeatedly, down to the newest samples.
  * 4. A late sample is inserted in order if it is at most {@link REORDER_WINDOW_MS} behind the newest and not older than
- *    the retained samples. Otherwise it is rejected.
+ *    the retained samples. Otherwise it is rejected, and only corrects the value of a sample at its time.
  *
  * Hot path: `append` allocates at most once per chunk, and not at all once the ring wraps around.
  */
@@ -166,6 +166,20 @@ export class AttributeRing<V extends Component = number> {
 		return low;
 	}
 
+	/** Returns the position of the sample that was last stored at a time, or null if the ring has none. */
+	positionOf(time: number): number | null {
+		if (time > this.#lastTime) return null;
+		const position = this.positionAt(time + TIME_STEP_MS / 2) - 1;
+		return position >= this.#base && this.timeAt(position) === time ? position : null;
+	}
+
+	/** Returns whether the ring has a sample with this value at a position. */
+	holds(position: number | null, sample: V | Float64Array): boolean {
+		if (position === null || position < this.#base || position >= this.head) return false;
+		if (!(sample instanceof Float64Array)) return isSameValue(this.valueAt(position), sample);
+		return sample.every((value, k) => isSameValue(this.valueAt(position, k), value));
+	}
+
 	/** Whether {@link evictOldest} would free any memory. */
 	get canEvict(): boolean {
 		const only = this.#newest;
@@ -275,9 +289,12 @@ export class AttributeRing<V extends Component = number> {
 	}
 
 	#insertLate(time: number, sample: V | Float64Array): number {
-		if (this.#lastTime - time > REORDER_WINDOW_MS) return -1;
 		const isFull = this.#fill === 1 << this.#shift;
-		if (isFull && this.#mustEvictOldest(this.#lastTime) && time < this.secondOldestTime) return -1;
+		const wouldBeEvicted = isFull && this.#mustEvictOldest(this.#lastTime) && time < this.secondOldestTime;
+		if (this.#lastTime - time > REORDER_WINDOW_MS || wouldBeEvicted) {
+			this.#correct(time, sample);
+			return -1;
+		}
 		const chunk = this.#newest!;
 		if (this.#fill === chunk.capacity) this.#makeRoom(this.#lastTime);
 		this.#fill++;
@@ -294,6 +311,15 @@ export class AttributeRing<V extends Component = number> {
 		return position;
 	}
 
+	#correct(time: number, sample: V | Float64Array): void {
+		const position = this.positionOf(time);
+		if (position === null) return;
+		const offset = position - this.#base;
+		const chunk = this.#chunks[offset >> this.#shift]!;
+		if (this.#kind === "json") this.#accountStructured(chunk, -structuredSize(this.valueAt(position)));
+		this.#write(chunk, offset & ((1 << this.#shift) - 1), sample);
+	}
+
 	#copy(from: number, to: number): void {
 		const offset = to - this.#base;
 		const target = this.#chunks[offset >> this.#shift]!;
@@ -308,7 +334,7 @@ export class AttributeRing<V extends Component = number> {
 		const { stride } = this;
 		if (stride === 1) {
 			chunk.values[index] = (sample instanceof Float64Array ? sample[0] : sample) as never;
-			if (this.#kind === "json") this.#accountStructured(chunk, sample);
+			if (this.#kind === "json") this.#accountStructured(chunk, structuredSize(sample));
 			return;
 		}
 		const vector = sample as Float64Array;
@@ -316,8 +342,7 @@ export class AttributeRing<V extends Component = number> {
 		for (let k = 0; k < stride; k++) chunk.values[from + k] = vector[k]! as never;
 	}
 
-	#accountStructured(chunk: SampleChunk<V>, sample: V | Float64Array): void {
-		const size = structuredSize(sample);
+	#accountStructured(chunk: SampleChunk<V>, size: number): void {
 		chunk.structuredBytes += size;
 		this.#account(size);
 	}
@@ -327,4 +352,11 @@ export class AttributeRing<V extends Component = number> {
 		if (this.#kind === "json") this.#ledger.changeHeap(bytes);
 		else this.#ledger.change(bytes);
 	}
+}
+
+/** Returns whether two values are equal, allowing for a stored number having been rounded to 32 bits. */
+export function isSameValue(stored: unknown, value: unknown): boolean {
+	if (typeof stored !== "number" || typeof value !== "number")
+		return JSON.stringify(stored) === JSON.stringify(value);
+	return Object.is(stored, value) || stored === Math.fround(value);
 }

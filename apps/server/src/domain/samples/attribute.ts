@@ -21,6 +21,17 @@ import { SampleTimes } from "./times/sample-times.ts";
 /** A canonical sample: a number, a vector of `stride` numbers, or a structured value. */
 export type Sample = number | Float64Array | JsonValue;
 
+/** A sample that has no final time yet. */
+export interface SentSample {
+	/** Its timestamp in ms, as its clock has resolved it. */
+	readonly time: number;
+	readonly sample: Sample;
+	/** Distance in ms to the timestamp of the attribute's next sample in the frame, or Infinity if there is none. */
+	readonly gapMs: number;
+	/** Time in ms since the previous sample of the same chunk, if the chunk specifies it. */
+	readonly stepMs?: number | undefined;
+}
+
 /** An attribute's metadata, apart from its type. */
 export interface AttributeMeta {
 	readonly unit: string | null;

@@ -95,6 +95,7 @@ import { typeAttributesMigration } from "./migrations/0246-type-attributes.ts";
 import { sampleViewMigration } from "./migrations/0260-sample-view.ts";
 import { erasureIndexesMigration } from "./migrations/0261-erasure-indexes.ts";
 import { upgradeGateOf14Migration } from "./migrations/0300-upgrade-gate.ts";
+import { pointsMigration } from "./migrations/0310-points.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -205,4 +206,5 @@ export const MIGRATIONS: Migrations = {
 	"0260-sample-view": { ...sampleViewMigration, isCompatible: true },
 	"0261-erasure-indexes": { ...erasureIndexesMigration, isCompatible: true },
 	"0300-upgrade-gate": { ...upgradeGateOf14Migration, isCompatible: true },
+	"0310-points": { ...pointsMigration, isCompatible: true },
 };

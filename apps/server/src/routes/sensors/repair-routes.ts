@@ -55,6 +55,12 @@ const missing = z
 	})
 	.refine(({ max, min }) => (min ?? max) !== undefined, "expected min, max or both");
 
+const replaced = z
+	.int()
+	.describe(
+		"Number of samples that later writes have given other values. It includes an hour ten minutes after its end.",
+	);
+
 /** Registers the routes that repair stored samples, and those of the list of edits. */
 export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 	app.get(
@@ -65,10 +71,13 @@ export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 				summary: "List the edits of stored samples, newest first",
 				tags,
 				params: sensorParams,
-				response: { 200: z.object({ edits: z.array(sampleEditSchema) }) },
+				response: { 200: z.object({ edits: z.array(sampleEditSchema), replaced }) },
 			},
 		},
-		async ({ params }) => ({ edits: (await repairs.list(params.id)).map(editView) }),
+		async ({ params }) => ({
+			edits: (await repairs.list(params.id)).map(editView),
+			replaced: await repairs.replaced(params.id),
+		}),
 	);
 
 	app.post(

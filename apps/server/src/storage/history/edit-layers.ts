@@ -1,9 +1,7 @@
 /*
- * A chunk's `seq` is positive as the writer stores it. The first edit that shifts, rescales or restores the chunk replaces
- * it with a new negative number, which names the chunk's layer from then on. Rows, day files and backups all have
- * `seq`, so a layer survives packing, archiving and a restore.
+ * The first edit that shifts or rescales a chunk puts it into a new layer, where it stays until an undo.
  *
- * 1. A sample replaces only samples of its own layer, so a sample that arrives later never replaces an edited one.
+ * 1. A stream's sample replaces only samples of its own layer, so it never replaces an edited one. A point replaces any.
  * 2. Merging keeps the layers in separate rows.
  * 3. An edit takes a layer for each series, and then its own number, from one sequence. The samples of a shift are thus
  *    exactly those in its range whose layer is below its number.
@@ -12,18 +10,39 @@
 /** The layer of the samples that no edit has changed. It is the newest. */
 export const UNEDITED = Number.POSITIVE_INFINITY;
 
-/** Returns the layer of a chunk with this `seq`. */
-export function layerOf(seq: number): number {
-	return seq < 0 ? -seq : UNEDITED;
+/** The facts that decide between the samples of two chunks at one time. */
+export interface Precedence {
+	readonly layer: number;
+	/** The write order among unedited chunks. It is 0 in other layers, which have no two samples at one time. */
+	readonly seq: number;
+	/** Whether its samples are points. */
+	readonly hasPoints: boolean;
 }
 
-/** Returns the `seq` of a chunk after an edit. Without a new layer, it stays as it is. */
-export function seqAfterEdit(seq: number, newLayer: number | null): number {
-	return seq < 0 || newLayer === null ? seq : -newLayer;
+/**
+ * Decodes the columns `seq` and `has_points`. The column `seq` of an edited chunk contains its negated layer, because day
+ * files and earlier releases have no other place for it.
+ */
+export function decodePrecedence(storedSeq: number, hasPoints: boolean): Precedence {
+	return storedSeq < 0 ? inLayer(-storedSeq) : { layer: UNEDITED, seq: storedSeq, hasPoints };
+}
+
+/** Returns the value of the column `seq`. */
+export function storedSeq({ layer, seq }: Precedence): number {
+	return layer === UNEDITED ? seq : -layer;
+}
+
+/** Returns the precedence of the chunks in an edit's layer. */
+export function inLayer(layer: number): Precedence {
+	return { layer, seq: 0, hasPoints: false };
+}
+
+/** Returns a chunk as an edit with this new layer leaves it. */
+export function afterEdit<Chunk extends Precedence>(chunk: Chunk, newLayer: number): Chunk {
+	return chunk.layer === UNEDITED ? { ...chunk, ...inLayer(newLayer) } : chunk;
 }
 
 /** Orders chunks from the oldest layer to the newest, and by write order within a layer. */
-export function byWriteOrder(a: { readonly seq: number }, b: { readonly seq: number }): number {
-	if (a.seq < 0 && b.seq < 0) return b.seq - a.seq;
-	return a.seq - b.seq;
+export function byWriteOrder(a: Precedence, b: Precedence): number {
+	return a.layer === b.layer ? a.seq - b.seq : a.layer - b.layer;
 }

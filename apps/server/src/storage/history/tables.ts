@@ -117,6 +117,8 @@ export interface SensorAttributeChunksTable {
 	t0: Date;
 	/** Write order. Of two samples with the same time, the one written later applies. Negative after an edit; see `edit-layers.ts`. */
 	seq: Generated<number>;
+	/** True if its samples replace any others at their times, even edited ones. Otherwise null. */
+	has_points: true | null;
 	/** Milliseconds since `t0`, one per sample, never descending. */
 	dt: number[];
 	v: number[] | null;

@@ -217,7 +217,7 @@ const CORRECTED: Record<string, object> = {
 	"a SenML pack": { offsetMs: 0 },
 	// Version 1.2 left these devices in the past.
 	"an uptime after a restart in its first minute": {
-		times: [0, 1_000, 2_000, -7_700, 4_000, 5_000, 6_000],
+		times: [0, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000],
 		newest: 7,
 		setMs: NOW + 2_700,
 	},

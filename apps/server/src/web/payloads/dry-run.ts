@@ -39,13 +39,12 @@ export class DryRun {
 		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, rounds });
 		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));
 		const isUntimed = event.event === "data" && !("timestamp" in (event.payload as JsonRecord));
-		this.#times.assign(frame, arrived, isUntimed ? null : source);
-		const byId = Map.groupBy(frame.samples, ({ attributeId }) => attributeId);
+		const placed = this.#times.assign(frame, arrived, isUntimed ? null : source);
+		const byId = Map.groupBy(placed, ({ attributeId }) => attributeId);
 		for (const { metadata, type } of frame.registrations) {
 			const { attribute_id } = metadata;
 			const { times, values } = this.samples.get(attribute_id) ?? { times: [], values: [] };
-			for (const { sample, time } of byId.get(attribute_id)!) {
-				if (Number.isNaN(time)) continue;
+			for (const { sample, time } of byId.get(attribute_id) ?? []) {
 				times.push(time);
 				values.push(present(type, sample));
 			}

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
+import { crc32 } from "node:zlib";
 import { choosesRows } from "@sensocto/formats";
 import type {
 	KnownAttribute,
@@ -96,6 +97,8 @@ function read(
 	offsetOf: OffsetOf,
 ): ReadMessage<SensorEvent[]> {
 	let publication: Publication = {};
+	let checksum: number | undefined;
+	const checksumOf = (): number => (checksum ??= crc32(incoming.payload));
 	const message = new Inbox(context).read(incoming, (text, into) => {
 		if (format.kind === "any") readPayload(text, into, format);
 		else if (format.kind === "lines") readLineProtocol(text, into, "", format.precision, format.budget);
@@ -119,7 +122,7 @@ function read(
 			id,
 			isRepeated,
 			name,
-			timeSource: timeSourceOf(sensor),
+			timeSource: timeSourceOf(sensor, checksumOf),
 			events: sensor.events(),
 		};
 	});
@@ -135,9 +138,12 @@ function read(
 	};
 }
 
-function timeSourceOf({ hasPoints, isRecording }: SensorReadings): TimeSource {
+function timeSourceOf(
+	{ hasPoints, isRecording, rules }: SensorReadings,
+	checksumOf: () => number,
+): TimeSource {
 	if (!isRecording) return "stream";
-	return hasPoints ? "points" : "recording";
+	return hasPoints ? { checksum: checksumOf(), replacesNewest: rules.newestPoints } : "recording";
 }
 
 interface Job {

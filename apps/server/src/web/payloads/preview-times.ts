@@ -3,6 +3,7 @@ import { AttributeStore } from "../../domain/samples/attribute-store.ts";
 import { DeviceClock } from "../../domain/samples/times/device-clock.ts";
 import { SERVER_CLOCK, type TimeSource } from "../../domain/samples/times/sample-clock.ts";
 import { timeCorrections } from "../../domain/samples/times/time-corrections.ts";
+import type { ReadSample } from "../../domain/sensors/live/frame-reader.ts";
 import type { PendingFrame } from "../../domain/sensors/live/pending-frame.ts";
 
 /** Assigns times to the samples of a preview, with the code that does so for a live sensor. */
@@ -21,11 +22,15 @@ export class PreviewTimes {
 	}
 
 	/**
-	 * Replaces the timestamps of a frame's samples with their times. That of a duplicate becomes NaN.
+	 * Returns a frame's samples with their times, without the duplicates.
 	 *
 	 * @param source Null if the samples get their arrival time.
 	 */
-	assign({ registrations, rounds, samples }: PendingFrame, arrived: number, source: TimeSource | null): void {
+	assign(
+		{ registrations, rounds, samples }: PendingFrame,
+		arrived: number,
+		source: TimeSource | null,
+	): ReadSample[] {
 		for (const { metadata, type } of registrations)
 			this.#store.define(metadata.attribute_id, type, {
 				unit: null,
@@ -37,18 +42,14 @@ export class PreviewTimes {
 		this.#clock.source = source ?? this.#clock.source;
 		const clock = source === null ? SERVER_CLOCK : this.#clock;
 		clock.resolve(samples, arrived);
+		const placed: ReadSample[] = [];
 		for (const each of samples) {
 			const attribute = this.#store.get(each.attributeId)!;
-			each.time = attribute.times.place(
-				each.time,
-				each.sample,
-				arrived,
-				clock,
-				each.gapMs,
-				each.stepMs,
-				rounds,
-			);
-			if (!Number.isNaN(each.time)) attribute.append(each.time, each.sample, arrived);
+			const time = attribute.times.place(each, { arrived, clock, rounds });
+			if (typeof time !== "number") continue;
+			attribute.append(time, each.sample, arrived);
+			placed.push({ ...each, time });
 		}
+		return placed;
 	}
 }

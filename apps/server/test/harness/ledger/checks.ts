@@ -46,15 +46,16 @@ export async function checkExport({ ledger, rig, sensorId }: Device): Promise<vo
 	for (const [sample, { time }] of found) Object.assign(sample, { time, slackMs: STORED_SLACK_MS });
 }
 
-/** The SQL view has each visible sample that is not archived. It may have a row for each copy that the device sent. */
+/** The SQL view has each visible sample that is not archived. It may have a row for each copy that the device sent, and for each replaced point. */
 export async function checkView({ ledger, rig, sensorId }: Device): Promise<void> {
 	type Series = { signal: Signal; rows: [number, number][]; archived: number[] };
 	const { rows: series } = await rig.pool.query<Series>(VIEW, [sensorId]);
 	const rows = series.flatMap(({ rows, signal }) => rows.map(([time, value]) => ({ signal, time, value })));
 	const archived = new Map(series.map((each) => [each.signal, each.archived]));
-	match("the SQL view", ledger.visible, rows, ({ copies, signal, time }) => {
+	match("the SQL view", [...ledger.visible, ...ledger.replaced], rows, (sample) => {
+		const { copies, signal, time } = sample;
 		const isArchived = archived.get(signal)?.includes(time - (time % DAY_MS));
-		return [isArchived ? 0 : 1, copies];
+		return [isArchived || ledger.replaced.includes(sample) ? 0 : 1, copies];
 	});
 }
 
@@ -104,11 +105,24 @@ export async function checkLastValues({ ledger, rig, sensorId }: Device): Promis
 }
 
 /** The device's clock is right, so the server reports no offset and no correction. */
-export async function checkClock({ rig, sensorId }: Device): Promise<void> {
+export async function checkClock({ rig, sendings, sensorId }: Device): Promise<void> {
 	const { sensor } = (await rig.owner.send("GET", `/api/sensors/${sensorId}`)).body;
 	const { clock_offset_ms: offsetMs, clock_set_ms: setMs } = sensor ?? {};
-	if (Math.abs(offsetMs ?? 0) > MAX_OFFSET_MS || setMs)
+	const isWrong = Math.abs(offsetMs ?? 0) > MAX_OFFSET_MS && !wasSteady(sendings, offsetMs);
+	if (isWrong || setMs)
 		throw new Error(`the clock is reported as wrong: offset ${offsetMs} ms, corrected by ${setMs} ms`);
+}
+
+/** Whether two frames have had this delay by chance, so that no server could distinguish them from a slow clock's. */
+function wasSteady(sendings: Device["sendings"], offsetMs: number): boolean {
+	const frames = sendings.flatMap(({ acceptedAt, message, sentAt }) => {
+		// Some ways in send each reading as a frame, and a busy machine can draw that out.
+		const readings = acceptedAt - sentAt < 500 ? message.slice(-1) : message;
+		return readings.filter(
+			({ time }) => time + offsetMs > sentAt - 2_000 && time + offsetMs < acceptedAt + 2_000,
+		);
+	});
+	return frames.length >= 2;
 }
 
 /**

@@ -1,12 +1,20 @@
 import type { SeededRng } from "@sensocto/testkit";
-import type { Ledger } from "./ledger.ts";
+import type { Ledger, Reading } from "./ledger.ts";
 import type { LedgerRig } from "./rig.ts";
+
+/** A message, with the server times between which it has arrived. */
+export interface Sending {
+	readonly message: readonly Reading[];
+	readonly sentAt: number;
+	readonly acceptedAt: number;
+}
 
 /** What the steps of one seed work with. */
 export interface Device {
 	readonly rig: LedgerRig;
 	readonly rng: SeededRng;
 	readonly ledger: Ledger;
+	readonly sendings: readonly Sending[];
 	readonly sensorId: string;
 	/** The whole minute before the first step. Backlogs are older, and live samples are newer. */
 	readonly startMs: number;

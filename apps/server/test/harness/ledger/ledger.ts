@@ -1,10 +1,10 @@
-/** The signals of a simulated sensor. `heartrate` belongs to its session, and `emg` fills its large batch. */
-export type Signal = "emg" | "heartrate" | "level";
+/** The signals of a simulated sensor. `heartrate` belongs to its session, `emg` fills its large batch, and `total` has points. */
+export type Signal = "emg" | "heartrate" | "level" | "total";
 
 /** A sample as a device sends it. */
 export interface Reading {
 	readonly signal: Signal;
-	/** Unique within the sensor. */
+	/** Unique within the sensor, unless a point returns to it. */
 	readonly value: number;
 	readonly time: number;
 	/** How far from `time` the server may store it, in ms. Default: less than 1. */
@@ -23,7 +23,8 @@ export interface Sample {
 	/** The number of the message with which it counts as having arrived. */
 	arrival: number;
 	isHidden: boolean;
-	isEdited: boolean;
+	/** The number of shifts and rescalings that have changed it, and were not undone. */
+	edits: number;
 }
 
 /** An edit that has not been undone. */
@@ -44,6 +45,8 @@ export interface Range {
 /** The reference model: the samples of one sensor, and the edits that can be undone. It knows nothing about storage. */
 export class Ledger {
 	readonly samples: Sample[] = [];
+	/** The points that later ones have replaced, as they were then. */
+	readonly replaced: Sample[] = [];
 	readonly entries: Entry[] = [];
 	readonly #byReading = new Map<Reading, Sample>();
 	#messages = 0;
@@ -71,8 +74,9 @@ export class Ledger {
 				arrival,
 				copies: 1,
 				isHidden: false,
-				isEdited: false,
+				edits: 0,
 			};
+			if (reading.signal === "total") this.#replaceAt(reading.time);
 			this.#byReading.set(reading, sample);
 			this.samples.push(sample);
 		}
@@ -119,16 +123,25 @@ export class Ledger {
 		entry.revert();
 	}
 
+	#replaceAt(time: number): void {
+		for (const sample of this.within({ from: time, to: time }, "total")) {
+			this.samples.splice(this.samples.indexOf(sample), 1);
+			this.replaced.push({ ...sample });
+		}
+	}
+
 	/** @param change changes a sample, and returns the function that reverts this */
 	#edit(
 		entry: Omit<Entry, "revert">,
 		samples: readonly Sample[],
 		change: (sample: Sample) => () => void,
 	): void {
-		for (const sample of samples) sample.isEdited = true;
+		const count = entry.kind === "removal" ? 0 : 1;
+		for (const sample of samples) sample.edits += count;
 		const reverts = samples.map(change);
 		const revert = (): void => {
 			for (const each of reverts) each();
+			for (const sample of samples) sample.edits -= count;
 		};
 		this.entries.push({ ...entry, revert });
 	}

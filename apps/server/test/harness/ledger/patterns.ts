@@ -85,7 +85,8 @@ export const PATTERNS = {
 
 	"points of earlier steps": ({ ledger }) => {
 		const unchanged = ledger.samples.filter(
-			({ isEdited, reading, signal, time }) => signal === "level" && !isEdited && time === reading.time,
+			({ edits, isHidden, reading, signal, time }) =>
+				signal === "level" && edits === 0 && !isHidden && time === reading.time,
 		);
 		// Whether a fraction is stored depends on a point's neighbours, so a repetition among others may get another time.
 		const isExact = ({ slackMs, time }: Reading) => slackMs === undefined && Number.isInteger(time);
@@ -97,15 +98,32 @@ export const PATTERNS = {
 		const { ledger } = device;
 		const levels = ledger.within({ from: Date.now() - 20 * HOUR_MS, to: Date.now() }, "level");
 		const byTime = Map.groupBy(levels, ({ time }) => Math.floor(time));
-		const times = [...byTime].filter(([, samples]) => samples.every(({ isEdited }) => isEdited));
+		const times = [...byTime].filter(([, samples]) =>
+			samples.every(({ edits, isHidden }) => edits > 0 && !isHidden),
+		);
 		const chosen = times.slice(0, 8).map(([time]) => time);
 		const newest = Math.floor(Math.max(...levels.map(({ reading }) => reading.time)));
-		// The server spaces a sample that has the timestamp of the last late sample, or of the newest one.
-		const readingAt = (time: number, index: number): Reading => {
-			const mayBeSpaced = index === 0 || time >= newest;
+		// The server spaces a sample that has the timestamp of the last late sample, or of the newest one, and those just after it.
+		const readingAt = (time: number): Reading => {
+			const mayBeSpaced = time < Math.min(...chosen) + 2 * SPACING_MS || time >= newest;
 			return { ...level(device, time), ...(mayBeSpaced && { slackMs: SPACING_MS }) };
 		};
 		return { messages: [chosen.sort((a, b) => a - b).map(readingAt)] };
+	},
+
+	"points that are corrected, retried and taken back": (device) => {
+		const { ledger, rng, startMs } = device;
+		const totals = ledger.within({ from: 0, to: startMs - HOUR_MS }, "total");
+		const hidden = new Set(totals.filter(({ isHidden }) => isHidden).map(({ time }) => time));
+		const known = rng.shuffle(totals.map(({ time }) => time)).slice(0, 4);
+		const times = new Set([...steps(startMs - rng.int(6, 9) * HOUR_MS, 3, 2 * HOUR_MS), ...known]);
+		const write = (): Reading[] =>
+			[...times]
+				.filter((time) => !hidden.has(time))
+				.map((time) => ({ signal: "total", time, value: device.nextValue() }));
+		const first = write();
+		const messages = [first, first, write(), first.map((reading) => ({ ...reading }))];
+		return { messages: messages.slice(0, rng.int(1, messages.length)) };
 	},
 } satisfies Record<string, (device: Device) => Upload>;
 

@@ -27,7 +27,7 @@ export const PAYLOAD_WAYS = {
 	"line protocol": ({ rig, sensorId }) => ({
 		async send(message) {
 			const lines = message.map(
-				({ time, value }) => `${sensorId} level=${value} ${Math.round(time * 1_000)}000`,
+				({ signal, time, value }) => `${sensorId} ${signal}=${value} ${Math.round(time * 1_000)}000`,
 			);
 			await rig.owner.ok("POST", "/api/v2/write?precision=ns", lines.join("\n"));
 		},

@@ -1,10 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { MINUTE_MS } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
+import { Board, COUNTERS } from "./board.ts";
 import { CHANNEL_WAYS } from "./channel-ways.ts";
 import { checkClock, checkExport, checkLastValues, checkReport, checkView } from "./checks.ts";
 import { CLIENT_WAYS } from "./client-ways.ts";
-import type { Device } from "./device.ts";
+import type { Device, Sending } from "./device.ts";
 import { tryEdit } from "./edits.ts";
 import { Ledger } from "./ledger.ts";
 import { FIXED_PATTERNS, heartRates, PATTERNS, type Upload } from "./patterns.ts";
@@ -32,6 +33,9 @@ const WAYS_OF: Partial<Record<PatternName, readonly WayName[]>> = {
 	// Only line protocol identifies a point by its time.
 	"repeated points": ["line protocol"],
 	"points of earlier steps": ["line protocol"],
+	"points that are corrected, retried and taken back": ["line protocol"],
+	// A point would replace them.
+	"the times of edited samples": USUAL_WAYS.filter((way) => way !== "line protocol"),
 };
 
 /**
@@ -47,6 +51,9 @@ const OPENINGS: readonly [pattern: keyof typeof UPLOADS, way: WayName][] = [
 	["a fraction, and then its whole millisecond", "numbered batches"],
 ];
 const OPENING_PERIOD = 20;
+
+/** Any this many consecutive seeds have one board with each of the counters. */
+const BOARD_PERIOD = 5;
 
 /** The uploads that a kill divides. In each period, their seeds follow those of the openings. */
 const DIVIDED_BY_KILL: readonly (keyof typeof UPLOADS)[] = [
@@ -65,6 +72,8 @@ const PATTERNS_FOR_KILLS = ALL_PATTERNS.filter((pattern) =>
  */
 const PACKETS: readonly string[] = ["one timestamp for many samples", "overlapping packets, a second apart"];
 
+const POINTS = "points that are corrected, retried and taken back";
+
 /** By how much a session's device seems to be ahead. No sum of shifts comes close to it. */
 const RECORDED_CLOCK_AHEAD_MS = 1_234_567;
 
@@ -75,11 +84,13 @@ export class Scenario implements Device {
 	readonly ledger = new Ledger();
 	readonly sensorId: string;
 	readonly startMs = Math.floor(Date.now() / MINUTE_MS - 1) * MINUTE_MS;
+	readonly sendings: Sending[] = [];
 	readonly steps: string[] = [];
 	/** The outcome of each edit, by route. */
 	readonly edits: { route: string; outcome: "accepted" | "refused" }[] = [];
 	failure: string | undefined;
 	readonly #editRoutes: readonly string[];
+	readonly #board: Board | undefined;
 	#session: { id: string; lengthMs: number } | undefined;
 	#lastValue = 1_000;
 	/** The patterns from which an upload chooses. */
@@ -91,6 +102,8 @@ export class Scenario implements Device {
 		this.rng = new SeededRng(seed);
 		this.sensorId = `seed-${this.rng.seed}`;
 		this.#editRoutes = editRoutes;
+		const counter = COUNTERS[this.rng.seed % BOARD_PERIOD];
+		this.#board = counter && new Board(this, counter);
 	}
 
 	nextValue(): number {
@@ -108,7 +121,8 @@ export class Scenario implements Device {
 
 	/** Sends a random pattern through a random way in. */
 	upload(): Promise<void> {
-		return this.#attempt(() => {
+		return this.#attempt(async () => {
+			await this.#board?.send();
 			const opening = this.steps.length === 1 ? OPENINGS[this.rng.seed % OPENING_PERIOD] : undefined;
 			if (opening !== undefined) {
 				const [name, way] = opening;
@@ -117,6 +131,9 @@ export class Scenario implements Device {
 			if (this.#session === undefined && this.rng.chance(0.12)) return this.#recordSession();
 			if (this.#mayAddLargeBatch(0.005))
 				return this.#send("a large batch", UPLOADS["a large batch"], NUMBERED);
+			const hasPoints = this.ledger.samples.some(({ signal }) => signal === "total");
+			if (this.rng.chance(hasPoints ? 0.5 : 0.15))
+				return this.#send(POINTS, PATTERNS[POINTS], ["line protocol"]);
 			const mayCollide = this.ledger.entries.length > 0 && this.rng.chance(0.3);
 			const pattern = mayCollide ? "the times of edited samples" : this.rng.pick(this.#patterns);
 			return this.#send(pattern, PATTERNS[pattern], WAYS_OF[pattern] ?? USUAL_WAYS);
@@ -164,6 +181,7 @@ export class Scenario implements Device {
 			await checkView(this);
 			await checkLastValues(this);
 			await checkClock(this);
+			await this.#board?.check();
 			if (this.#session !== undefined) await checkReport(this, this.#session);
 		});
 	}
@@ -198,7 +216,11 @@ export class Scenario implements Device {
 			for (const message of messages.filter(({ length }) => length > 0)) {
 				await delay(Math.max(0, Math.max(dueAt, message.at(-1)!.time) - Date.now()));
 				dueAt = Date.now() + intervalMs;
+				const sentAt = Date.now();
 				await link.send(message);
+				// Only this pattern has send times that must overrule its pace.
+				if (name !== "a backlog at the pace of its samples")
+					this.sendings.push({ message, sentAt, acceptedAt: Date.now() });
 				this.ledger.accept(message);
 			}
 		} finally {

@@ -24,6 +24,7 @@ export const importSchema = z.object({
 		)
 		.describe("Result of the import, once it is done."),
 	samples: z.int(),
+	replaced: z.int().describe("Number of stored samples that the import has given other values."),
 	progress: z.number().min(0).max(1).describe("Fraction of the files read so far."),
 	problems: z
 		.array(

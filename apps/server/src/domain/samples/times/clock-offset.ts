@@ -32,7 +32,8 @@ export class ClockOffset {
 	readonly #lateSendTimes = new SteadyDelay();
 	/** The offset before the clock was set back, in ms; otherwise 0. */
 	#previousMs = 0;
-	#wasLate = false;
+	/** The smallest delay of the late frames since the last one on time, in ms. */
+	#leastLateMs = Number.POSITIVE_INFINITY;
 	/** The latest time that the clock was seen to show, in ms. */
 	#shownMs = Number.NEGATIVE_INFINITY;
 	#sendTimes: "none" | "believed" | "ignored" = "none";
@@ -69,7 +70,7 @@ export class ClockOffset {
 			const isSetBack = mayBeLive && this.#isSetBack(delayMs, arrived);
 			return isSetBack ? this.#set(delayMs, attributeId) : "late";
 		}
-		this.#wasLate = false;
+		this.#leastLateMs = Number.POSITIVE_INFINITY;
 		this.#shownMs = arrived - delayMs;
 		this.#late.reset();
 		const isLive = mayBeLive && this.#onTime.observe(delayMs, arrived) > 0;
@@ -111,8 +112,10 @@ export class ClockOffset {
 		const overrules = steadyMs >= OVERRULE_MS && this.#late.frames >= OVERRULE_FRAMES;
 		if (this.#sendTimes === "believed") return overrules;
 		// A backlog also passes through the present time of other zones, but rarely starts there.
-		const isFirst = !this.#wasLate;
-		this.#wasLate = true;
+		const isFirst = this.#leastLateMs === Number.POSITIVE_INFINITY;
+		this.#leastLateMs = Math.min(this.#leastLateMs, delayMs);
+		// The clock has shown a later time, so these frames are out of order, and can have one delay by chance.
+		if (delayMs >= this.#leastLateMs + ON_TIME_MS) return overrules;
 		return steadyMs > 0 || (isFirst && this.#isZoneChange(delayMs));
 	}
 
@@ -126,7 +129,7 @@ export class ClockOffset {
 		this.#previousMs = offsetMs > this.ms ? this.ms : 0;
 		this.#least = new LeastDelay(offsetMs, attributeId);
 		this.#late.reset();
-		this.#wasLate = false;
+		this.#leastLateMs = Number.POSITIVE_INFINITY;
 		if (this.#sendTimes === "believed") this.#sendTimes = "ignored";
 		return "set";
 	}

@@ -134,6 +134,62 @@ describe("DeviceClock", () => {
 		expect(interpret(fresh, every(1_000, 10, seconds - 500), 1_000).slice(1)).toEqual(every(1_000, 9, 1_000));
 	});
 
+	const WEEKS_MS = 17 * DAY_MS;
+
+	it.each(["stream", "recording", "numbered"] as const)(
+		"recognises an uptime of 17 days in a %s",
+		(source) => {
+			const clock = new DeviceClock();
+			clock.source = source;
+			expect(interpret(clock, every(3_000, 5, WEEKS_MS), 3_000).slice(1)).toEqual(every(3_000, 4, 3_000));
+		},
+	);
+
+	it("follows an uptime through its third week, with drift and restarts of the server (property)", () => {
+		const board = fc.record({
+			ppm: fc.integer({ min: -500, max: 500 }),
+			stepMs: fc.constantFrom(10 * 60_000, HOUR_MS, 6 * HOUR_MS),
+			restarts: fc.uniqueArray(fc.integer({ min: 1, max: 30 })),
+		});
+		fc.assert(
+			fc.property(board, ({ ppm, restarts, stepMs }) => {
+				let clock = new DeviceClock();
+				// The days end before the counter looks like a date of the last month.
+				for (let k = 0; k * stepMs < 6 * DAY_MS; k++) {
+					if (restarts.includes(k)) clock = new DeviceClock(clock.offsetMs + clock.addedMs);
+					const counter = Math.round(14.6 * DAY_MS + k * stepMs * (1 + ppm / 1e6));
+					const [errorMs] = interpret(clock, [counter], 0, NOW + k * stepMs);
+					expect(Math.abs(errorMs! + clock.offsetMs)).toBeLessThan(2_000);
+					expect(clock.correction?.reason).toBe("no_date");
+				}
+			}),
+			{ numRuns: 30 },
+		);
+	});
+
+	it("follows an uptime through the minutes in which it looks like the present", () => {
+		const clock = new DeviceClock();
+		interpret(clock, every(1_000, 3, NOW / 1_000 - 3_600_000), 1_000, NOW - 3_600_000);
+		expect(interpret(clock, every(1_000, 3, NOW / 1_000), 1_000)).toEqual([0, 1_000, 2_000]);
+	});
+
+	it("believes Unix seconds from a board that has sent an uptime of weeks", () => {
+		const clock = new DeviceClock();
+		interpret(clock, every(1_000, 3, WEEKS_MS), 1_000, NOW - 3_000);
+		expect(interpret(clock, [NOW / 1_000 - 600], 0)).toEqual([-600_000]);
+	});
+
+	it.each([6_000, 300_000])("aligns each reading of a board that sleeps for %i ms", (sleepMs) => {
+		const counters = [3_104, 3_187, 3_090, 3_251, 3_320, 3_155, 3_155, 3_398];
+		expect(interpret(new DeviceClock(), counters, sleepMs)).toEqual(every(sleepMs, 8, 0));
+	});
+
+	it("keeps the spacing of a running counter's backlog that arrives one by one", () => {
+		const clock = new DeviceClock();
+		interpret(clock, every(1_000, 5, 3_000), 1_000);
+		expect(interpret(clock, every(1_000, 3, 8_000), 20, NOW + 60_000)).toEqual(every(1_000, 3, -55_000));
+	});
+
 	it("uses a device's times as soon as its clock has been synchronised", () => {
 		const clock = new DeviceClock();
 		interpret(clock, [1_000, 2_000, 3_000], 20);
@@ -179,6 +235,12 @@ describe("a clock that was set back", () => {
 		const reported = [9, 0, 1, 2, 4, 3, 3, 4, 5, 6, 7, 8, 7, 8].map((n) => NOW - (9 - n) * 10_000);
 		expect(interpret(clock, reported, 20)).toEqual(reported.map((time) => time - NOW));
 		expect(clock.setting).toBe(setting);
+	});
+
+	it("is not inferred from two messages out of order that have one delay by chance", () => {
+		const clock = new DeviceClock();
+		interpret(clock, [NOW - 89_000, NOW - 101_000, NOW - 95_000], 6_000);
+		expect(clock.offsetMs).toBe(0);
 	});
 
 	it("is not inferred from a device that buffered its samples for days", () => {

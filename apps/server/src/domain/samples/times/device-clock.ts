@@ -1,10 +1,13 @@
-import { DAY_MS, EARLIEST_DATE_MS, type TimeCorrection, YEAR_MS } from "@sensocto/protocol";
+import { DAY_MS, EARLIEST_DATE_MS, MINUTE_MS, type TimeCorrection, YEAR_MS } from "@sensocto/protocol";
 import { ClockOffset, type Verdict } from "./clock-offset.ts";
 import { ON_TIME_MS, type SampleClock, type TimedSample, type TimeSource } from "./sample-clock.ts";
 import { LIVE_MS, SteadyDelay } from "./steady-delay.ts";
-import { UptimeClock } from "./uptime-clock.ts";
+import { counterLag, UptimeClock } from "./uptime-clock.ts";
 
 const MONTH_MS = 31 * DAY_MS;
+
+/** The fraction by which a board's counter may run fast. */
+const MAX_DRIFT = 0.01;
 
 /** Number of previous offsets retained per clock. */
 const EARLIER_OFFSETS = 8;
@@ -18,8 +21,8 @@ let settings = 0;
  * 1. A timestamp that is no date, such as an uptime or a date before 2010, is aligned with its arrival.
  * 2. A clock that is proven to be more than a day ahead is shifted by its offset. So is the clock of a stream that is
  *    proven to be between a day and a year behind. See {@link ClockOffset} for the evidence.
- * 3. An integer that is a date in seconds counts seconds. The pace of arrival overrules that only if the date is in the
- *    future or older than a month.
+ * 3. An integer that is a date in seconds counts seconds, unless it continues a known uptime. If that date is in the
+ *    future or older than a month, it is also an uptime if it grows like one in ms.
  */
 export class DeviceClock implements SampleClock {
 	frame = 0;
@@ -172,10 +175,14 @@ export class DeviceClock implements SampleClock {
 	#isDate(reported: number, arrived: number): boolean {
 		if (reported >= EARLIEST_DATE_MS) return true;
 		const ageMs = arrived - dateOf(reported, arrived);
-		if (Number.isNaN(ageMs) || this.#uptime?.expects(reported, arrived)) return false;
-		const isPlausible = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
+		if (Number.isNaN(ageMs)) return false;
+		const isRecent = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
+		const lagMs = counterLag(reported, arrived - this.offsetMs - this.addedMs);
+		// A backlog has raised the offset, and the counter makes up for that afterwards.
+		const maxLeadMs = ON_TIME_MS + this.offsetMs + (this.isKnown ? MAX_DRIFT * (arrived - this.#arrived) : 0);
+		if (lagMs !== null && (isRecent ? Math.abs(lagMs) < MINUTE_MS : lagMs > -maxLeadMs)) return false;
 		const countsMs = this.#asUptime.observe(arrived - reported, arrived) > 0;
-		return isPlausible || this.source !== "stream" || !countsMs;
+		return isRecent || !countsMs;
 	}
 
 	#observeDate(date: number, first: number, arrived: number, attributeId: string): Verdict {

@@ -1,12 +1,20 @@
+/** One sensor's part of a request of line protocol. Each request has an object of its own. */
+export interface LineRequest {
+	/** A checksum of the request's text, by which a retry is recognised. */
+	readonly checksum: number;
+	/** False under the rules of earlier releases, by which another value with the newest timestamp is another sample. */
+	readonly replacesNewest: boolean;
+}
+
 /**
  * What the way in implies about a frame's timestamps.
  *
  * - `stream`: nothing.
  * - `recording`: old dates are real, however steadily they arrive.
  * - `numbered`: a recording in numbered batches. The device resends only samples that were not stored.
- * - `points`: a recording in which a timestamp identifies a value, as in line protocol.
+ * - A {@link LineRequest}: a recording in which a timestamp identifies a value.
  */
-export type TimeSource = "stream" | "recording" | "numbered" | "points";
+export type TimeSource = "stream" | "recording" | "numbered" | LineRequest;
 
 /** A sample of a frame. `time` is the device's timestamp until {@link SampleClock.resolve} has replaced it. */
 export interface TimedSample {
@@ -29,6 +37,21 @@ export interface SampleClock {
 	resolve(samples: readonly TimedSample[], arrived: number): void;
 }
 
+/** What the samples of one frame have in common. */
+export interface Frame {
+	readonly clock: SampleClock;
+	/** Server time in ms. */
+	readonly arrived: number;
+	/** Whether a needless fraction of a millisecond is rounded instead of truncated. */
+	readonly rounds: boolean;
+}
+
+/** The result for a sample that the server already has. */
+export interface Duplicate {
+	/** The ring position of the stored sample, or null if that is not in memory. */
+	readonly original: number | null;
+}
+
 /** The clock for samples that get their arrival time. */
 export const SERVER_CLOCK: SampleClock = {
 	frame: 0,
@@ -45,4 +68,9 @@ export const ON_TIME_MS = 2_000;
 /** Returns whether a sample's time is still to come on its clock, which means that the clock was set back since. */
 export function isInFuture(time: number, offsetMs: number, now: number): boolean {
 	return time + offsetMs - now > ON_TIME_MS;
+}
+
+/** Returns whether a timestamp is a point's: it comes from line protocol, and is not the present time of its clock. */
+export function isPoint(timestamp: number, { arrived, clock }: Frame): boolean {
+	return typeof clock.source === "object" && Math.abs(arrived - clock.offsetMs - timestamp) >= ON_TIME_MS;
 }

@@ -1,3 +1,4 @@
+import type { Sample } from "../attribute.ts";
 import { quantiseTime, TIME_STEP_MS } from "../sample-chunk.ts";
 import { PacketTimes } from "./packet-times.ts";
 
@@ -9,32 +10,40 @@ const BETWEEN_MS = 0.3;
 
 /** Gives strictly ascending times to samples whose timestamps ascend or repeat. */
 export class SampleRun {
-	/** The newest sample's timestamp, the same without a needless fraction, and its assigned time, in ms. */
-	reported = Number.NaN;
-	sent: number;
+	/** The last sample's timestamp, the same without a needless fraction, and its final time, in ms. */
+	timestamp = Number.NaN;
+	rounded: number;
 	time: number;
+	/** The last sample's value, and the number of its frame. */
+	sample: Sample | undefined;
+	frame = -1;
 	/** Set while samples share timestamps. */
 	packets: PacketTimes | null = null;
 	/** The time until which stored samples that are not in memory may overlap this run, in ms. */
 	overlapsUntil = Number.NEGATIVE_INFINITY;
 
-	/** @param time The time of a sample that precedes the run. */
-	constructor(time = Number.NEGATIVE_INFINITY) {
-		this.sent = time;
+	/** The parameters describe a sample that precedes the run. */
+	constructor(rounded = Number.NEGATIVE_INFINITY, time = rounded) {
+		this.rounded = rounded;
 		this.time = time;
 	}
 
 	/**
-	 * Returns the time of a sample with a later timestamp.
+	 * Returns the time of a sample with a later timestamp. Hot path.
 	 *
 	 * @param position The ring position that it will get.
 	 * @param beatMs For a heartbeat, the interval since the previous beat; otherwise 0.
 	 */
-	next(sent: number, position: number, beatMs: number): number {
+	next(rounded: number, position: number, beatMs: number): number {
+		const gapMs = rounded - this.rounded;
+		this.rounded = rounded;
+		if (this.packets === null && rounded > this.time && rounded >= this.overlapsUntil) {
+			this.time = rounded;
+			return rounded;
+		}
 		// With whole milliseconds, a run that is ahead of such close timestamps would never catch up.
-		const isFine = sent - this.sent < 2 || !Number.isInteger(sent) || this.packets?.isFine === true;
-		this.sent = sent;
-		const time = this.packets?.begin(sent, position, beatMs) ?? sent;
+		const isFine = gapMs < 2 || !Number.isInteger(rounded) || this.packets?.isFine === true;
+		const time = this.packets?.begin(rounded, position, beatMs) ?? rounded;
 		if (this.packets?.isOver) this.packets = null;
 		return this.#assign(time, isFine);
 	}
@@ -45,7 +54,7 @@ export class SampleRun {
 	 * @param position The ring position of the previous sample.
 	 */
 	same(stepMs: number, position: number): number {
-		this.packets ??= new PacketTimes(this.sent, this.time, position);
+		this.packets ??= new PacketTimes(this.rounded, this.time, position);
 		return this.#assign(this.packets.add(stepMs), this.packets.isFine);
 	}
 

@@ -2,7 +2,7 @@ import { typeOfAttribute } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute, type Sample } from "../attribute.ts";
-import { SERVER_CLOCK, type TimeSource } from "./sample-clock.ts";
+import { SERVER_CLOCK } from "./sample-clock.ts";
 
 const T = 1_700_000_000_000;
 
@@ -22,18 +22,14 @@ class Fed {
 	frame(arrived: number, samples: readonly (readonly [number, Sample])[], stepMs = 0): (number | null)[] {
 		this.clock.frame++;
 		return samples.map(([reported, sample], k) => {
-			const step = k === 0 ? 0 : stepMs;
-			const gap = (samples[k + 1]?.[0] ?? Number.POSITIVE_INFINITY) - reported;
-			const time = this.attribute.times.place(
-				T + reported,
-				sample,
-				T + arrived,
-				this.clock,
-				gap,
-				step,
-				this.rounds,
-			);
-			if (Number.isNaN(time)) return null;
+			const gapMs = (samples[k + 1]?.[0] ?? Number.POSITIVE_INFINITY) - reported;
+			const sent = { time: T + reported, sample, gapMs, stepMs: k === 0 ? 0 : stepMs };
+			const time = this.attribute.times.place(sent, {
+				arrived: T + arrived,
+				clock: this.clock,
+				rounds: this.rounds,
+			});
+			if (typeof time !== "number") return null;
 			this.attribute.append(time, sample, T + arrived);
 			return time - T;
 		});
@@ -171,7 +167,7 @@ describe("samples with the same timestamp", () => {
 	it("continue after the stored samples when numbered batches resume after a restart", () => {
 		const level = new Fed("numeric");
 		level.clock.source = "numbered";
-		level.attribute.times.storedUntil = T + 60;
+		level.attribute.times.stream.storedUntil = T + 60;
 		const times = level.frame(
 			0,
 			[1, 2, 3].map((value) => [1, value] as const),
@@ -185,7 +181,7 @@ describe("samples with the same timestamp", () => {
 		const stored = new Fed("numeric").frame(0, packet(0));
 		const level = new Fed("numeric");
 		level.clock.source = "numbered";
-		level.attribute.times.storedUntil = T + 3_600_000;
+		level.attribute.times.stream.storedUntil = T + 3_600_000;
 		const resumed = [1, 2].flatMap((time) => level.frame(time, packet(time)));
 		expect(new Set([...stored, ...resumed]).size).toBe(180);
 		expect(Math.max(...(resumed as number[]))).toBeLessThan(200);
@@ -261,14 +257,12 @@ describe("samples with fractional timestamps", () => {
 		);
 	});
 
-	it("stay in order behind a sample that was rounded up, and are stored once if they are repeated", () => {
+	it("stay in order behind a sample that was rounded up", () => {
 		const motor = new Fed("numeric");
 		motor.rounds = true;
-		motor.clock.source = "points";
 		const burst = [0.625, 0.75, 0.875, 1, 1.25].map((time) => [time, time] as const);
 		for (const sample of burst) motor.frame(10, [sample]);
 		expect(motor.times.map((time) => Number(time.toFixed(3)))).toEqual([1, 1.002, 1.004, 1.006, 1.25]);
-		expect(motor.frame(20, burst.slice(1))).toEqual([null, null, null, null]);
 	});
 
 	it("are truncated to integer milliseconds for slower signals", () => {
@@ -286,7 +280,7 @@ describe("numbered batches that resume after a restart", () => {
 		const level = new Fed("numeric");
 		level.clock.source = "numbered";
 		level.rounds = rounds;
-		level.attribute.times.storedUntil = T + Math.floor(Math.max(...(stored as number[]))) + 1;
+		level.attribute.times.stream.storedUntil = T + Math.floor(Math.max(...(stored as number[]))) + 1;
 		return level;
 	}
 
@@ -349,14 +343,10 @@ describe("resent samples", () => {
 		expect(belt.times).toEqual([...times, 4_000]);
 	});
 
-	it("are stored once if they repeat the newest point of line protocol, but not if they come from a stream", () => {
-		const poll = (source: TimeSource) => {
-			const gauge = new Fed("numeric");
-			gauge.clock.source = source;
-			return [1, 1, 2, 1, 2].map((value, n) => gauge.frame(n * 100, [[0, value]])[0]);
-		};
-		expect(poll("points")).toEqual([0, null, 200, null, null]);
-		expect(poll("stream")).toEqual([0, 100, 200, 300, 400]);
+	it("are not assumed while a clock with whole seconds repeats its newest timestamp", () => {
+		const gauge = new Fed("numeric");
+		const times = [1, 1, 2, 1, 2].map((value, n) => gauge.frame(n * 100, [[0, value]])[0]);
+		expect(times).toEqual([0, 100, 200, 300, 400]);
 	});
 
 	it("are not assumed when numbered batches continue within the second after a reconnect", () => {

@@ -10,8 +10,8 @@ export function timeCorrections(
 	const corrections = clock?.correction ? [clock.correction] : [];
 	let largestMs: number | null = null;
 	for (const { meta, times } of attributes)
-		if (times.spacedMs !== null && meta.derivedFrom === null)
-			largestMs = Math.max(largestMs ?? 0, times.spacedMs);
+		if (times.runs.spacedMs !== null && meta.derivedFrom === null)
+			largestMs = Math.max(largestMs ?? 0, times.runs.spacedMs);
 	if (largestMs !== null) corrections.push({ reason: "same_timestamp", by_ms: Math.ceil(largestMs) || null });
 	return corrections;
 }

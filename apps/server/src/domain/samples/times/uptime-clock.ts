@@ -22,6 +22,7 @@ export class UptimeClock {
 	#highest = Number.NaN;
 	#aligned = Number.NaN;
 	#alignedAt = Number.NaN;
+	#lastArrival = Number.NaN;
 	readonly #repeating: SteadyDelay;
 
 	/** @param before The state of the device's previous connection. */
@@ -33,17 +34,12 @@ export class UptimeClock {
 		this.#highest = before.#highest;
 		this.#aligned = before.#aligned;
 		this.#alignedAt = before.#alignedAt;
+		this.#lastArrival = before.#lastArrival;
 	}
 
 	/** Returns the date of a timestamp in ms. */
 	timeOf(reported: number): number {
 		return reported * this.#unitMs + this.addedMs;
-	}
-
-	/** Returns whether a timestamp is about as far from its arrival as the previous ones. */
-	expects(reported: number, arrived: number): boolean {
-		const delayMs = arrived - this.timeOf(reported);
-		return delayMs > -EARLY_MS && delayMs < REPEATED_MS;
 	}
 
 	/** Records the newest timestamp of a frame. Returns whether the counter was aligned again. */
@@ -57,6 +53,7 @@ export class UptimeClock {
 			this.#repeating.reset();
 		}
 		this.#highest = isAligned ? reported : Math.max(this.#highest, reported);
+		this.#lastArrival = arrived;
 		this.delay.add(arrived - this.timeOf(reported), arrived, attributeId);
 		return isAligned;
 	}
@@ -74,10 +71,22 @@ export class UptimeClock {
 	#continues(reported: number, arrived: number): boolean {
 		const delayMs = arrived - this.timeOf(reported);
 		if (!(delayMs > -EARLY_MS)) return false;
-		if (delayMs < ON_TIME_MS || reported >= this.#highest) return true;
+		if (delayMs < ON_TIME_MS) return true;
+		const silenceMs = arrived - this.#lastArrival;
+		// A board that sleeps shows about the same counter at each wake.
+		const hasRun = (this.#highest - this.#aligned) * this.#unitMs >= ON_TIME_MS;
+		if (!hasRun && silenceMs >= ON_TIME_MS) return false;
+		if (reported >= this.#highest) return true;
+		const fitsRestart = reported * this.#unitMs < silenceMs;
 		const backMs = (this.#highest - reported) * this.#unitMs;
-		return backMs < REPEATED_MS && this.#repeating.observe(delayMs, arrived) === 0;
+		return !fitsRestart && backMs < REPEATED_MS && this.#repeating.observe(delayMs, arrived) === 0;
 	}
+}
+
+/** Returns by how many ms a timestamp is behind a counter of ms or µs with this uptime. Returns null if it fits neither. */
+export function counterLag(reported: number, uptimeMs: number): number | null {
+	const unitMs = unitOf(uptimeMs / reported);
+	return unitMs === undefined || unitMs > 1 ? null : uptimeMs - reported * unitMs;
 }
 
 /** Infers a counter's unit in ms from the measured duration of one step. Returns undefined if no unit matches. */

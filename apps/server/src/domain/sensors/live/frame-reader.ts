@@ -25,20 +25,17 @@ import {
 	valueReader,
 } from "@sensocto/protocol";
 import { countWellFormed, ILL_FORMED } from "../../../infrastructure/database/storable-json.ts";
-import type { Attribute, Sample } from "../../samples/attribute.ts";
+import type { Attribute, Sample, SentSample } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import { registered, registeredLive } from "./register-again.ts";
 import { type DefaultsOf, withDefaults } from "./type-defaults.ts";
 
 /** One measurement, ready to be stored. */
-export interface ReadSample {
+export interface ReadSample extends SentSample {
 	readonly attributeId: string;
 	time: number;
 	sample: Sample;
-	/** Distance in ms to the timestamp of the attribute's next sample in the frame, or Infinity if there is none. */
 	gapMs: number;
-	/** Time in ms since the previous sample of the same chunk, if the chunk specifies it. */
-	readonly stepMs?: number | undefined;
 	/** The number of further samples that it counts as in a step, because it is a large structured value. */
 	readonly extraWork?: number;
 }

@@ -6,8 +6,12 @@ import type { SensorRecord } from "./sensor-record.ts";
 export interface SensorHistory {
 	/** Connects an attribute to its series, so that {@link append} finds it. */
 	follow(record: SensorRecord, attribute: Attribute): void;
-	/** Appends one sample. Hot path: it is synchronous and never throws because of an outage. */
-	append(attribute: Attribute, time: number, sample: Sample, arrived: number): void;
+	/**
+	 * Appends one sample. Hot path: it is synchronous and never throws because of an outage.
+	 *
+	 * @param isPoint Whether it replaces any sample at its time, even an edited one.
+	 */
+	append(attribute: Attribute, time: number, sample: Sample, arrived: number, isPoint: boolean): void;
 	/** Starts a group of the sensor's samples that are stored together, however long it takes to append them. */
 	stage(record: SensorRecord): Pick<HeldRows, "collect" | "commit">;
 	/** Hides an attribute from lists after its device unregistered it. Its history is kept. */

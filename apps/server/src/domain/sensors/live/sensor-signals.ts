@@ -8,10 +8,16 @@ import {
 } from "@sensocto/protocol";
 import type { AttributeDefaults } from "../../../storage/history/tables.ts";
 import type { TopicTable } from "../../delivery/topics/topic-table.ts";
-import type { Attribute, Sample } from "../../samples/attribute.ts";
+import type { Attribute, Sample, SentSample } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { SensorWatcher } from "../../samples/sample-listener.ts";
-import { type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
+import {
+	type Duplicate,
+	type Frame,
+	isPoint,
+	type SampleClock,
+	SERVER_CLOCK,
+} from "../../samples/times/sample-clock.ts";
 import type { AxisRange } from "../../sensor-index/display-settings.ts";
 import { type Derivation, mayFollowBeats } from "../derived/derivation.ts";
 import { derive } from "../derived/derive.ts";
@@ -42,8 +48,8 @@ export interface SensorSignalsContext extends Pick<SensorDevicesContext, "change
 export class SensorSignals {
 	/** Number of changes to the attributes. */
 	revision = 0;
-	/** The clock of the samples that are being appended. */
-	clock: SampleClock = SERVER_CLOCK;
+	/** The clock of the sample from which values are being derived. */
+	#sourceClock: SampleClock = SERVER_CLOCK;
 	readonly #record: SensorRecord;
 	readonly #store: AttributeStore;
 	readonly #context: SensorSignalsContext;
@@ -179,38 +185,27 @@ export class SensorSignals {
 			({ attribute_id }) => attribute_id === attribute.id,
 		);
 		// The listed timestamp has no fraction.
-		if (past?.last_value) attribute.times.storedUntil = past.last_value.timestamp + 1;
+		if (past?.last_value) attribute.times.stream.storedUntil = past.last_value.timestamp + 1;
 		this.revision++;
 		this.#follow(attribute);
 		this.#context.changed(this.#record, "state");
 		return attribute;
 	}
 
-	/**
-	 * Appends a sample, unless it is a duplicate. Hot path.
-	 *
-	 * @param reportedTime The sample's time on {@link clock}, in ms.
-	 * @param gapMs See `SampleTimes.place`, as for `stepMs` and `rounds`.
-	 */
-	append(
-		attribute: Attribute,
-		reportedTime: number,
-		sample: Sample,
-		arrived: number,
-		gapMs?: number,
-		stepMs?: number,
-		rounds?: boolean,
-	): void {
-		const { clock } = this;
-		const time = attribute.times.place(reportedTime, sample, arrived, clock, gapMs, stepMs, rounds);
-		if (Number.isNaN(time)) return this.#duplicate(attribute, sample, arrived);
+	/** Appends a sample, unless it is a duplicate. Hot path. */
+	append(attribute: Attribute, sent: SentSample, frame: Frame): void {
+		const { arrived, clock } = frame;
+		const { sample } = sent;
+		const time = attribute.times.place(sent, frame);
+		if (typeof time !== "number") return this.#duplicate(attribute, time, sent, frame);
 		const position = attribute.append(time, sample, arrived);
-		this.#context.history.append(attribute, time, sample, arrived);
+		this.#context.history.append(attribute, time, sample, arrived, isPoint(sent.time, frame));
 		const watchers = this.#context.watchers.get(this.#record.id);
 		if (watchers)
 			for (const watcher of watchers)
 				watcher.sample(attribute.id, time, attribute.type, sample, clock.offsetMs);
 		if (position < 0 || this.#derivations === null) return;
+		this.#sourceClock = clock;
 		this.#derivations.get(attribute.id)?.sample(position, time, sample as number, arrived);
 	}
 
@@ -218,12 +213,15 @@ export class SensorSignals {
 	 * Stores a resent sample again if its original may be only in memory: its numbered batch was not committed, or it came
 	 * from a node that may have died before storing it. Otherwise, reads merge the two copies.
 	 */
-	#duplicate(attribute: Attribute, sample: Sample, arrived: number): void {
-		const position = attribute.times.duplicateOf;
-		const mayBeLost = this.clock.source === "numbered" || position < attribute.ownFrom;
-		this.clock.duplicates++;
-		if (position >= 0 && mayBeLost)
-			this.#context.history.append(attribute, attribute.ring.timeAt(position), sample, arrived);
+	#duplicate(
+		attribute: Attribute,
+		{ original }: Duplicate,
+		{ sample }: SentSample,
+		{ arrived, clock }: Frame,
+	): void {
+		clock.duplicates++;
+		if (original !== null && (clock.source === "numbered" || original < attribute.ownFrom))
+			this.#context.history.append(attribute, attribute.ring.timeAt(original), sample, arrived, false);
 	}
 
 	/** Connects an attribute to its readers. */
@@ -265,6 +263,7 @@ export class SensorSignals {
 	): void {
 		const known = this.#store.get(metadata.attribute_id);
 		const attribute = known ?? this.define(metadata, typeOfAttribute(metadata), from.id);
-		this.append(attribute, time, sample, arrived);
+		const frame = { arrived, clock: this.#sourceClock, rounds: false };
+		this.append(attribute, { time, sample, gapMs: Number.POSITIVE_INFINITY }, frame);
 	}
 }

@@ -2,7 +2,7 @@ import type { BackpressureConfig } from "@sensocto/protocol";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import { runInSlices, type Sliced } from "../../../infrastructure/time-slice.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
-import { type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
+import { type Frame, type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
 import { ConfigPusher, type Pace } from "../pacing/config-pusher.ts";
 import type { ReadSample } from "./frame-reader.ts";
 import { type FrameOptions, PendingFrame, type SampleRefusal } from "./pending-frame.ts";
@@ -151,14 +151,15 @@ export class Sensor implements Worker {
 		const { count, ends, ids, offsets, t0, values } = columns;
 		const { signals } = this;
 		for (let k = 0; k < count; k++) if (this.#store.get(ids[k]!)?.type.shape !== "scalar") return false;
-		signals.clock = clock;
+		const frame = reusedFrame(clock, arrived, rounds);
 		try {
 			for (let k = 0, at = 0; k < count; k++) {
 				const attribute = this.#store.get(ids[k]!)!;
 				for (const end = ends[k]!; at < end; at++) {
-					const gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
-					const sample = attribute.reader.number(values[at]!);
-					signals.append(attribute, t0 + offsets[at]!, sample, arrived, gapMs, 0, rounds);
+					SENT.time = t0 + offsets[at]!;
+					SENT.sample = attribute.reader.number(values[at]!);
+					SENT.gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
+					signals.append(attribute, SENT, frame);
 				}
 			}
 		} catch (error) {
@@ -182,9 +183,11 @@ export class Sensor implements Worker {
 	): boolean {
 		const attribute = this.#store.get(attributeId);
 		if (attribute === undefined || attribute.type.shape !== "scalar") return false;
-		this.signals.clock = clock;
 		try {
-			this.signals.append(attribute, time, attribute.reader.number(value), arrived);
+			SENT.time = time;
+			SENT.sample = attribute.reader.number(value);
+			SENT.gapMs = Number.POSITIVE_INFINITY;
+			this.signals.append(attribute, SENT, reusedFrame(clock, arrived, false));
 		} catch (error) {
 			this.#scope.fail(error);
 		}
@@ -242,7 +245,7 @@ export class Sensor implements Worker {
 		const stage = onCommit !== undefined && parts.length > 1 ? history.stage(this.#record) : undefined;
 		for (const [index, part] of parts.entries()) {
 			if (index > 0) yield;
-			const append = (): void => this.#append(part, arrived, clock, frame.rounds);
+			const append = (): void => this.#append(part, { arrived, clock, rounds: frame.rounds });
 			if (stage === undefined) append();
 			else stage.collect(append);
 		}
@@ -252,12 +255,11 @@ export class Sensor implements Worker {
 		return refusal;
 	}
 
-	#append(samples: readonly ReadSample[], arrived: number, clock: SampleClock, rounds: boolean): void {
-		this.signals.clock = clock;
-		for (const { attributeId, gapMs, sample, stepMs, time } of samples) {
-			const attribute = this.#store.get(attributeId);
+	#append(samples: readonly ReadSample[], frame: Frame): void {
+		for (const sent of samples) {
+			const attribute = this.#store.get(sent.attributeId);
 			if (attribute === undefined) continue;
-			this.signals.append(attribute, time, sample, arrived, gapMs, stepMs, rounds);
+			this.signals.append(attribute, sent, frame);
 			if (attribute === this.#store.battery) this.#pusher.changed(false);
 		}
 	}
@@ -294,3 +296,14 @@ export class Sensor implements Worker {
 const IMMEDIATE_STEPS = 24;
 
 const ABANDONED = { done: true, value: undefined } as const;
+
+/** The hot paths reuse these objects, which no callee retains. */
+const SENT = { time: Number.NaN, sample: Number.NaN, gapMs: Number.NaN, stepMs: undefined };
+const FRAME = { clock: SERVER_CLOCK, arrived: Number.NaN, rounds: false };
+
+function reusedFrame(clock: SampleClock, arrived: number, rounds: boolean): Frame {
+	FRAME.clock = clock;
+	FRAME.arrived = arrived;
+	FRAME.rounds = rounds;
+	return FRAME;
+}

@@ -116,6 +116,8 @@ function recalled(attribute: Attribute, query: HistoryQuery, clockOffsetMs: numb
 	for (let position = ring.positionAt(from); position < ring.head; position++) {
 		const time = ring.timeAt(position);
 		if (time >= to + 1) break;
+		const isReplaced = position + 1 < ring.head && ring.timeAt(position + 1) === time;
+		if (isReplaced) continue;
 		samples++;
 		collector.add(time, [ring.valueAt(position) as number], 0);
 		gaps.see(time);

@@ -7,12 +7,12 @@ import type pg from "pg";
 import { from as copyFrom, to as copyTo } from "pg-copy-streams";
 import { SECTION_MS } from "../history-limits.ts";
 import { fromDifferences, toDifferences } from "../packing/code-differences.ts";
-import { bytesField, NULL_FIELD } from "../packing/packed-row.ts";
+import { bytesField } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
 import { decodeChunk, READ_COLUMNS, READ_FIELDS, type StoredChunk, timestamp } from "../read/chunk-query.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import type { TimeRange } from "../read/stored-hours.ts";
-import { COPY_HEADER, COPY_TRAILER, PACKED_COLUMNS } from "../write/copy-encoder.ts";
+import { COPY_HEADER, COPY_TRAILER, NULL_FIELD, PACKED_COLUMNS } from "../write/copy-encoder.ts";
 
 /** The columns that readers decode, followed by the remaining columns of a chunk row. */
 const COLUMNS = `${READ_COLUMNS}, series_id, lo, hi, arrived_at, clock_set_ms`;

@@ -113,7 +113,7 @@ async function* readChunks(
 ): AsyncGenerator<[seriesId: number, chunks: HourChunk[]]> {
 	const stream = client.query(
 		copyTo(`copy (
-			select series_id, ${READ_COLUMNS}, arrived_at, clock_set_ms, ${PACKED_COLUMNS}
+			select series_id, ${READ_COLUMNS}, arrived_at, clock_set_ms, ${PACKED_COLUMNS}, has_points
 			from sensor_attribute_chunks
 			where series_id in (${seriesIds.map(Math.trunc).join(",")}) and ${condition}
 			order by series_id, t0, seq) to stdout (format binary)`),
@@ -154,9 +154,4 @@ export async function inSlices(
 		await yieldIfBusy();
 		visit(chunk);
 	}
-}
-
-/** Returns the highest write sequence number. */
-export function newestSeq(chunks: readonly HourChunk[]): number {
-	return chunks.reduce((newest, { seq }) => Math.max(newest, seq), 0);
 }

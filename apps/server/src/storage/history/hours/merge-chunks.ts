@@ -1,5 +1,5 @@
 import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
-import { layerOf, UNEDITED } from "../edit-layers.ts";
+import { inLayer, type Precedence, UNEDITED } from "../edit-layers.ts";
 import { HISTORY } from "../history-limits.ts";
 import { encodePackedRow } from "../packing/packed-row.ts";
 import { SampleMerger, type SampleVisitor } from "../read/sample-merger.ts";
@@ -8,9 +8,9 @@ import {
 	isPackedRow,
 	type SampleOffsets,
 	toJsonbText,
-	withSeq,
+	withPrecedence,
 } from "../write/copy-encoder.ts";
-import { type HourChunk, inSlices, newestSeq } from "./hour-chunks.ts";
+import { type HourChunk, inSlices } from "./hour-chunks.ts";
 
 /** Rows that replace the source chunks. */
 export interface MergedChunks {
@@ -18,6 +18,8 @@ export interface MergedChunks {
 	rows: Buffer[];
 	/** Duration of the longest row, in ms. */
 	spanMs: number;
+	/** Number of samples that later ones have replaced with other values. */
+	replaced: number;
 }
 
 /** Overhead of a row in bytes: the row header and the array headers. */
@@ -48,7 +50,7 @@ export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedC
 	const sourceOf = new Map<unknown, HourChunk>();
 	const add: SampleVisitor<ArrayLike<unknown>> = (t, values, at) => {
 		const source = sourceOf.get(values)!;
-		getOrInsert(layers, layerOf(source.seq), createRows).add(t, values, at, source);
+		getOrInsert(layers, source.layer, createRows).add(t, values, at, source);
 	};
 	const merger = new SampleMerger<ArrayLike<unknown>>(stride, add);
 	// An undo may move the edited sample away, and the later one must then still be there.
@@ -60,7 +62,7 @@ export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedC
 	});
 	merger.finish();
 	const merged = [...layers].map(([layer, each]) =>
-		each.finish(layer === UNEDITED ? newestSeq(chunks) : -layer),
+		each.finish(layer === UNEDITED ? uneditedPrecedence(chunks) : inLayer(layer)),
 	);
 	const rows = merged.flatMap((each) => each.rows);
 	const spanMs = Math.max(0, ...merged.map((each) => each.spanMs));
@@ -68,7 +70,13 @@ export async function mergeChunks(chunks: readonly HourChunk[]): Promise<MergedC
 		rows.length <= chunks.length * HISTORY.mergeGain ||
 		(rows.some(isPackedRow) && isMostlyArrays(chunks)) ||
 		!isResolved(chunks);
-	return isWorthwhile ? { rows, spanMs } : undefined;
+	return isWorthwhile ? { rows, spanMs, replaced: merger.replaced } : undefined;
+}
+
+function uneditedPrecedence(chunks: readonly HourChunk[]): Precedence {
+	const unedited = chunks.filter(({ layer }) => layer === UNEDITED);
+	const seq = unedited.reduce((newest, chunk) => Math.max(newest, chunk.seq), 0);
+	return { layer: UNEDITED, seq, hasPoints: unedited.every(({ hasPoints }) => hasPoints) };
 }
 
 /** Checks whether so many samples are stored as arrays that they take about as much space as the packed ones. */
@@ -128,9 +136,9 @@ abstract class MergedRows {
 		this.samples += 1;
 	}
 
-	finish(seq: number): MergedChunks {
+	finish(precedence: Precedence): Pick<MergedChunks, "rows" | "spanMs"> {
 		this.#cut();
-		return { rows: this.#encoded.map((row) => withSeq(row, seq)), spanMs: this.#spanMs };
+		return { rows: this.#encoded.map((row) => withPrecedence(row, precedence)), spanMs: this.#spanMs };
 	}
 
 	#cut(): void {

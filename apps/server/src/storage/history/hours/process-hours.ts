@@ -7,6 +7,7 @@ import { SERIES_COLUMNS, type StoredSeries } from "../read/stored-series.ts";
 import { setSeriesId } from "../write/copy-encoder.ts";
 import { chunksOfHour, findCrossing, type HourChunk, readWithin } from "./hour-chunks.ts";
 import { mergeChunks } from "./merge-chunks.ts";
+import { countReplaced } from "./replaced-samples.ts";
 import type { Rollup } from "./rollup.ts";
 import { storeRollups } from "./rollup-store.ts";
 import { splitChunks } from "./split-chunks.ts";
@@ -34,6 +35,8 @@ interface Outcome {
 	rows: Buffer[] | undefined;
 	rollups: Rollup[];
 	spanMs: number;
+	/** Number of samples that later ones have replaced with other values. */
+	replaced: number;
 }
 
 /**
@@ -93,6 +96,7 @@ async function inTransaction(
 		client,
 		outcomes.flatMap(({ rollups, seriesId }) => rollups.map((rollup) => [seriesId, rollup] as const)),
 	);
+	for (const each of outcomes) await countReplaced(client, each.seriesId, hour, each.replaced);
 	await clearDirtyFlags(client, hour, expired, outcomes);
 	return expired.length + outcomes.length;
 }
@@ -172,7 +176,8 @@ async function processAll(
 		for (const row of outcome.rows ?? []) bytes += row.length;
 		outcomes.push(outcome);
 	}
-	for (const seriesId of empty.keys()) outcomes.push({ seriesId, rows: undefined, rollups: [], spanMs: 0 });
+	for (const seriesId of empty.keys())
+		outcomes.push({ seriesId, rows: undefined, rollups: [], spanMs: 0, replaced: 0 });
 	return outcomes;
 }
 
@@ -182,7 +187,13 @@ async function processSeries(hourRow: HourRow, hour: number, chunks: readonly Ho
 	for (const row of merged?.rows ?? []) setSeriesId(row, 0, seriesId);
 	const isNumeric = value_kind !== null && value_kind !== "jsonb";
 	const rollups = isNumeric ? await summariseHour({ ...hourRow, value_kind }, hour, chunks) : [];
-	return { seriesId, rows: merged?.rows, rollups, spanMs: merged?.spanMs ?? spanOf(chunks) };
+	return {
+		seriesId,
+		rows: merged?.rows,
+		rollups,
+		spanMs: merged?.spanMs ?? spanOf(chunks),
+		replaced: merged?.replaced ?? 0,
+	};
 }
 
 function spanOf(chunks: readonly HourChunk[]): number {

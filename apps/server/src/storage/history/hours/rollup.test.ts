@@ -1,6 +1,7 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { decodePrecedence } from "../edit-layers.ts";
 import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";
 import { decodeTime } from "../read/binary-arrays.ts";
 import { CopyRowReader } from "../read/copy-row-reader.ts";
@@ -56,7 +57,7 @@ function toChunks(drawn: { t0: number; samples: [number, number[]][] }[]): HourC
 			}
 			return {
 				t0: HOUR + t0,
-				seq: index + 1,
+				...decodePrecedence(index + 1, false),
 				dt,
 				kind: 64,
 				values: undefined,
@@ -116,7 +117,7 @@ describe("rollups of an hour", () => {
 	it("give a plot both extremes if they lie within one millisecond", async () => {
 		const chunk: HourChunk = {
 			t0: HOUR,
-			seq: 1,
+			...decodePrecedence(1, false),
 			kind: 64,
 			values: undefined,
 			arrivedMs: 0,
@@ -134,7 +135,7 @@ describe("rollups of an hour", () => {
 	it("include one-second windows only if they reduce the data", async () => {
 		const chunk = (stepMs: number): HourChunk => ({
 			t0: HOUR,
-			seq: 1,
+			...decodePrecedence(1, false),
 			kind: 64,
 			values: undefined,
 			arrivedMs: 0,
@@ -178,7 +179,7 @@ describe("merging the chunks of an hour", () => {
 	it("returns undefined if no row would be saved and no timestamp repeats", async () => {
 		const chunk = (t0: number): HourChunk => ({
 			t0: HOUR + t0,
-			seq: 1,
+			...decodePrecedence(1, false),
 			kind: 32,
 			values: undefined,
 			arrivedMs: 0,

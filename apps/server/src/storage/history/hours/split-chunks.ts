@@ -1,8 +1,15 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
+import { storedSeq } from "../edit-layers.ts";
 import { encodePackedRow } from "../packing/packed-row.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { encodeJsonRow, encodeNumericRow, setSeriesId, toJsonbText, withSeq } from "../write/copy-encoder.ts";
+import {
+	encodeJsonRow,
+	encodeNumericRow,
+	setSeriesId,
+	toJsonbText,
+	withPrecedence,
+} from "../write/copy-encoder.ts";
 import { type HourChunk, inSlices, readAcross, readCrossing } from "./hour-chunks.ts";
 import { storeChunks } from "./store-chunks.ts";
 
@@ -63,7 +70,7 @@ export async function deleteChunks(
 			timestamp(starts[0]!),
 			timestamp(starts.at(-1)!),
 			chunks.map(({ t0 }) => timestamp(t0)),
-			chunks.map(({ seq }) => seq),
+			chunks.map(storedSeq),
 		],
 	);
 }
@@ -79,7 +86,7 @@ export async function storePieces(
 	const spans = new Map<number, number>();
 	await inSlices(chunks, (chunk) => {
 		for (const [from, to] of pieces(chunk)) {
-			const row = withSeq(encodePiece(chunk, from, to), chunk.seq);
+			const row = withPrecedence(encodePiece(chunk, from, to), chunk);
 			setSeriesId(row, 0, seriesId);
 			rows.push(row);
 			const hour = hourOf(chunk, from);

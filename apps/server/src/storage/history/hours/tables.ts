@@ -4,6 +4,7 @@ declare module "../../../infrastructure/database/schema.ts" {
 	interface Schema {
 		history_hours: HistoryHoursTable;
 		partition_rewrites: PartitionRewritesTable;
+		replaced_samples: ReplacedSamplesTable;
 		sensor_attribute_rollups: SensorAttributeRollupsTable;
 	}
 }
@@ -14,6 +15,13 @@ export interface PartitionRewritesTable {
 	due_at: Date;
 	/** The transaction of the last request. Older snapshots can still read the deleted rows. */
 	requested_by: Generated<string>;
+}
+
+/** How many samples of an hour later writes have replaced with other values. */
+export interface ReplacedSamplesTable {
+	series_id: number;
+	hour: Date;
+	samples: number;
 }
 
 /** Status of one hour of a series. */

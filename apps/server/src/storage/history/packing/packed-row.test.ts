@@ -4,10 +4,11 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../../infrastructure/database/temporary-database.ts";
+import { decodePrecedence } from "../edit-layers.ts";
 import { storeChunks } from "../hours/store-chunks.ts";
 import { eachHour } from "../read/chunk-overview.ts";
 import { eachChunk } from "../read/chunk-query.ts";
-import { encodeNumericRow, isPackedRow, setSeriesId, withSeq } from "../write/copy-encoder.ts";
+import { encodeNumericRow, isPackedRow, setSeriesId, withPrecedence } from "../write/copy-encoder.ts";
 import { decodeCodes, encodeCodes } from "./bit-codes.ts";
 import { fromDifferences, toDifferences } from "./code-differences.ts";
 import { encodePackedRow } from "./packed-row.ts";
@@ -97,7 +98,7 @@ describe("packed rows in the database", () => {
 
 	/** Stores a row, and returns what the reader, the overview and the SQL view find. */
 	async function readBack(encoded) {
-		const row = withSeq(encoded, 1);
+		const row = withPrecedence(encoded, decodePrecedence(1, false));
 		setSeriesId(row, 0, seriesId);
 		const client = await temporary.database.pool.connect();
 		try {

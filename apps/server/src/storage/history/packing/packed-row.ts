@@ -6,6 +6,7 @@ import {
 	FRACTIONS,
 	findExtremes,
 	hasFractions,
+	NULL_FIELD,
 	rareFields,
 	type SampleOffsets,
 	withFields,
@@ -103,9 +104,6 @@ export function decodeNumbers(v: Field, w: Field, packed: readonly Field[]): Flo
 	};
 	return unpackValues(values, v ? 32 : 64);
 }
-
-/** The length of a field of a COPY row that is null. */
-export const NULL_FIELD = Buffer.from([0xff, 0xff, 0xff, 0xff]);
 
 /** Returns a field of a COPY row: the length and the content. */
 export function bytesField(content: Buffer): Buffer {

@@ -1,18 +1,17 @@
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
+import { decodePrecedence, type Precedence } from "../edit-layers.ts";
 import { HISTORY } from "../history-limits.ts";
 import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";
-import { PACKED_COLUMNS, type SampleOffsets } from "../write/copy-encoder.ts";
+import { PACKED_COLUMNS, PACKED_FIELDS, type SampleOffsets } from "../write/copy-encoder.ts";
 import { decodeTime } from "./binary-arrays.ts";
 import { CopyRowReader } from "./copy-row-reader.ts";
 import type { TimeRange } from "./stored-hours.ts";
 
 /** The decoded samples of one chunk row. */
-export interface StoredChunk {
+export interface StoredChunk extends Precedence {
 	/** In ms. */
 	t0: number;
-	/** Write sequence number. */
-	seq: number;
 	/** ms since `t0`. */
 	dt: SampleOffsets;
 	/** Numbers, `stride` per sample, when the chunk holds numbers. */
@@ -138,7 +137,7 @@ async function copyChunks(
 ): Promise<void> {
 	const stream = client.query(
 		copyTo(`copy (
-			select ${READ_COLUMNS}, ${PACKED_COLUMNS} from sensor_attribute_chunks
+			select ${READ_COLUMNS}, ${PACKED_COLUMNS}, has_points from sensor_attribute_chunks
 			where series_id = ${Math.trunc(seriesId)} and ${start} order by t0, seq) to stdout (format binary)`),
 	);
 	const rows = new CopyRowReader((columns) => visit(decodeChunk(columns, columns.slice(READ_FIELDS))));
@@ -152,16 +151,20 @@ export function timestamp(ms: number): string {
 
 /**
  * Decodes a row that starts with {@link READ_COLUMNS}.
- * @param packed the row's fields of `PACKED_COLUMNS`, which older day files lack
+ * @param packed the row's fields of `PACKED_COLUMNS`, which older day files lack, and `has_points`, which all lack
  */
 export function decodeChunk(
 	columns: readonly (Buffer | null)[],
 	packed: readonly (Buffer | null)[],
 ): StoredChunk {
-	const [t0, seq, dt, v, w, j, fraction, offset] = columns;
+	const [t0, storedSeq, dt, v, w, j, fraction, offset] = columns;
+	const isPoints = packed[PACKED_FIELDS]?.[0] === 1;
+	const { hasPoints, layer, seq } = decodePrecedence(Number(storedSeq!.readBigInt64BE()), isPoints);
 	return {
 		t0: decodeTime(t0!),
-		seq: Number(seq!.readBigInt64BE()),
+		layer,
+		seq,
+		hasPoints,
 		dt: decodeOffsets(dt!, fraction, packed),
 		numbers: decodeNumbers(v, w, packed),
 		// The first byte of a binary jsonb is its version.

@@ -1,6 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { decodePrecedence } from "../edit-layers.ts";
 import { SampleMerger, type TimedValues } from "./sample-merger.ts";
+
+const stream = (seq: number) => decodePrecedence(seq, false);
 
 const chunks = fc.array(
 	fc.record({
@@ -18,7 +21,7 @@ describe("SampleMerger", () => {
 				const stored: TimedValues<number[]>[] = written.map(({ t0, dt }, seq) => {
 					// The first sample of a chunk is at t0, and no later sample is before it.
 					const times = Int32Array.from([0, ...dt]);
-					return { t0, dt: times, seq, values: Array.from(times, () => value++) };
+					return { t0, dt: times, ...stream(seq), values: Array.from(times, () => value++) };
 				});
 				const expected = new Map<number, number>();
 				for (const { t0, dt, values } of stored)
@@ -37,7 +40,7 @@ describe("SampleMerger", () => {
 			const merged: number[][] = [];
 			const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t * 1_024, values[at]!]));
 			for (const [seq, fractions, value] of samples)
-				merger.add({ t0: 0, dt: Float64Array.of(fractions / 1_024), seq, values: [value] });
+				merger.add({ t0: 0, dt: Float64Array.of(fractions / 1_024), ...stream(seq), values: [value] });
 			merger.finish();
 			return merged.join(" ");
 		};
@@ -49,12 +52,24 @@ describe("SampleMerger", () => {
 		expect(merge([-5, 0, 1], [8, 1, 2], [9, 0, 3])).toBe("0,1 1,2 2,3");
 	});
 
+	it("lets a point replace edited samples and those of another clock, and counts the changed values", () => {
+		const merged: number[][] = [];
+		const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t, values[at]!]));
+		const dt = Int32Array.of(0, 1_000);
+		merger.add({ t0: 0, dt, ...stream(-5), values: [1, 2] });
+		merger.add({ t0: 0, dt, ...stream(8), offsetMs: -3_600_000, values: [3, 4] });
+		merger.add({ t0: 0, dt, ...decodePrecedence(9, true), offsetMs: 0, values: [1, 5] });
+		merger.finish();
+		expect([merged.join(" "), merger.replaced]).toEqual(["0,1 1000,5", 3]);
+	});
+
 	it("merges a long run of overlapping chunks in parts", () => {
 		const merged: [number, number][] = [];
 		const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t, values[at]!]));
 		const dt = Int32Array.from({ length: 1_000 }, (_, ms) => ms);
 		// Every second chunk was written later, and replaces half of each neighbour.
-		for (let n = 0; n <= 100; n++) merger.add({ t0: 500 * n, dt, seq: n % 2, values: Array(1_000).fill(n) });
+		for (let n = 0; n <= 100; n++)
+			merger.add({ t0: 500 * n, dt, ...stream(n % 2), values: Array(1_000).fill(n) });
 		expect(merged.length).toBeGreaterThan(40_000);
 		merger.finish();
 		const winnerAt = (t: number) => (t < 500 ? 0 : t >= 50_500 ? 100 : 2 * Math.floor((t - 500) / 1_000) + 1);
@@ -67,8 +82,8 @@ describe("SampleMerger", () => {
 			merged.push([t, ...values.slice(at, at + 2)]),
 		);
 		const dt = Int32Array.of(0, 1_000);
-		merger.add({ t0: 0, dt, seq: 1, offsetMs: -3_600_000, values: [1, 2, 5, 6] });
-		merger.add({ t0: 0, dt, seq: 2, offsetMs: 4, values: [1, 3, 5, 6] });
+		merger.add({ t0: 0, dt, ...stream(1), offsetMs: -3_600_000, values: [1, 2, 5, 6] });
+		merger.add({ t0: 0, dt, ...stream(2), offsetMs: 4, values: [1, 3, 5, 6] });
 		merger.finish();
 		expect(merged).toEqual([
 			[0, 1, 2],
@@ -81,9 +96,9 @@ describe("SampleMerger", () => {
 		const merged: [number, number][] = [];
 		const merger = new SampleMerger<number[]>(1, (t, values, at) => merged.push([t, values[at]!]));
 		const dt = Int32Array.of(0, 1_000, 2_000);
-		merger.add({ t0: 0, dt, seq: 1, offsetMs: -3_600_000, values: [1, 2, 3] });
-		merger.add({ t0: 0, dt, seq: 2, offsetMs: 4, values: [11, 2, 13] });
-		merger.add({ t0: 0, dt, seq: 3, offsetMs: 9, values: [11, 2, 14] });
+		merger.add({ t0: 0, dt, ...stream(1), offsetMs: -3_600_000, values: [1, 2, 3] });
+		merger.add({ t0: 0, dt, ...stream(2), offsetMs: 4, values: [11, 2, 13] });
+		merger.add({ t0: 0, dt, ...stream(3), offsetMs: 9, values: [11, 2, 14] });
 		merger.finish();
 		const hair = 1 / 1_024;
 		expect(merged).toEqual([

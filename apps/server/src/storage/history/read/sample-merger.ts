@@ -1,14 +1,12 @@
-import { byWriteOrder, layerOf } from "../edit-layers.ts";
+import { byWriteOrder, type Precedence } from "../edit-layers.ts";
 import { FRACTIONS, type SampleOffsets } from "../write/copy-encoder.ts";
 
 /** Samples of one chunk: `values` holds `stride` entries per sample. */
-export interface TimedValues<V extends ArrayLike<unknown>> {
+export interface TimedValues<V extends ArrayLike<unknown>> extends Precedence {
 	t0: number;
 	/** ms since `t0`, in write order. */
 	dt: SampleOffsets;
 	values: V;
-	/** Write sequence number of the chunk. */
-	seq: number;
 	/** Server time minus device time in ms; absent or NaN while unknown. */
 	offsetMs?: number;
 }
@@ -19,12 +17,11 @@ const SAME_CLOCK_MS = 1_000;
 /** Number of overlapping samples that are collected before the earlier ones are merged. */
 const MERGE_SAMPLES = 8_192;
 
-interface MergedSample<V> {
+interface MergedSample<V extends ArrayLike<unknown>> {
 	t: number;
-	values: V;
+	chunk: TimedValues<V>;
+	/** Its start index in the chunk's values. */
 	at: number;
-	offsetMs: number;
-	layer: number;
 }
 
 /** Receives a sample: its time in ms and its start index in `values`. */
@@ -33,15 +30,17 @@ export type SampleVisitor<V> = (t: number, values: V, at: number) => void;
 /**
  * Merges chunks, added in order of `t0`, into one strictly ascending sequence of samples.
  *
- * 1. If samples have the same timestamp, the last one written wins. The exceptions are a device clock that was set back
- *    and repeats timestamps, and samples of different layers (see `edit-layers.ts`). Samples with different values are
- *    then all kept: the oldest at its time, and each other one at the next free fraction of a millisecond.
+ * 1. If samples have the same timestamp, the last one written wins. Streams have two exceptions: a device clock that was
+ *    set back and repeats timestamps, and samples of different layers (see `edit-layers.ts`). Samples with different
+ *    values are then all kept: the oldest at its time, and each other one at the next free fraction of a millisecond.
  * 2. Chunks that overlap no other chunk are passed through. Only overlapping chunks are buffered, sorted and merged.
  * 3. A long run of overlapping chunks is merged in parts, so that no call takes time in proportion to the whole run.
  */
 export class SampleMerger<V extends ArrayLike<unknown>> {
 	/** Receives each sample that is left out because an older layer has the same time and value. */
 	onRepeat: SampleVisitor<V> | undefined;
+	/** Number of samples so far that a later one has replaced with another value. */
+	replaced = 0;
 	readonly #stride: number;
 	readonly #visit: SampleVisitor<V>;
 	readonly #takeWhole: ((chunk: TimedValues<V>) => boolean) | undefined;
@@ -102,18 +101,17 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 
 	#merge(until: number): void {
 		const samples: MergedSample<V>[] = [];
-		for (const { t0, dt, offsetMs = Number.NaN, seq, values } of this.#cluster.sort(byWriteOrder))
-			for (let index = 0; index < dt.length; index += 1) {
-				const t = t0 + dt[index]!;
-				if (t >= this.#mergedUntil && t < until)
-					samples.push({ t, values, at: index * this.#stride, offsetMs, layer: layerOf(seq) });
+		for (const chunk of this.#cluster.sort(byWriteOrder))
+			for (let index = 0; index < chunk.dt.length; index += 1) {
+				const t = chunk.t0 + chunk.dt[index]!;
+				if (t >= this.#mergedUntil && t < until) samples.push({ t, chunk, at: index * this.#stride });
 			}
 		samples.sort((a, b) => a.t - b.t); // Stable: samples with equal timestamps stay in write order.
 		let displaced: MergedSample<V>[] = [];
 		for (let from = 0, to = 1; from < samples.length; from = to++) {
-			const { t } = samples[from]!;
+			const { at, chunk, t } = samples[from]!;
 			while (samples[to]?.t === t) to += 1;
-			if (to - from === 1 && displaced.length === 0) this.#visit(t, samples[from]!.values, samples[from]!.at);
+			if (to - from === 1 && displaced.length === 0) this.#visit(t, chunk.values, at);
 			else displaced = this.#passAt(t, samples.slice(from, to), displaced, samples[to]?.t);
 		}
 	}
@@ -130,16 +128,16 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 	): MergedSample<V>[] {
 		const [first, ...others] = this.#distinct(samples);
 		// A sample that was displaced in an earlier merge is at this time. Its resent copy is a duplicate.
-		const waiting = displaced.filter((sample) => this.#textOf(sample) !== this.#textOf(first!));
-		this.#visit(t, first!.values, first!.at);
+		const waiting = displaced.filter((sample) => !this.#isEqual(sample, first!));
+		this.#visit(t, first!.chunk.values, first!.at);
 		for (const sample of others) {
-			const isRepeat = sample.layer !== first!.layer && this.#textOf(sample) === this.#textOf(first!);
-			if (isRepeat) this.onRepeat?.(t, sample.values, sample.at);
+			const isRepeat = sample.chunk.layer !== first!.chunk.layer && this.#isEqual(sample, first!);
+			if (isRepeat) this.onRepeat?.(t, sample.chunk.values, sample.at);
 			else waiting.push(sample);
 		}
 		for (let free = t + 1 / FRACTIONS; free < next && waiting.length > 0; free += 1 / FRACTIONS) {
-			const { at, values } = waiting.shift()!;
-			this.#visit(free, values, at);
+			const { at, chunk } = waiting.shift()!;
+			this.#visit(free, chunk.values, at);
 		}
 		return waiting;
 	}
@@ -147,19 +145,28 @@ export class SampleMerger<V extends ArrayLike<unknown>> {
 	/** Takes samples with the same timestamp, and drops each one that a later sample repeats or corrects. */
 	#distinct(samples: readonly MergedSample<V>[]): MergedSample<V>[] {
 		return samples.filter((sample, index) => {
-			for (let later = index + 1; later < samples.length; later += 1)
-				if (this.#replaces(samples[later]!, sample)) return false;
+			for (let later = index + 1; later < samples.length; later += 1) {
+				if (!this.#replaces(samples[later]!, sample)) continue;
+				if (!this.#isEqual(samples[later]!, sample)) this.replaced += 1;
+				return false;
+			}
 			return true;
 		});
 	}
 
 	#replaces(later: MergedSample<V>, sample: MergedSample<V>): boolean {
-		if (later.layer !== sample.layer) return false;
-		const isOtherClock = Math.abs(sample.offsetMs - later.offsetMs) > SAME_CLOCK_MS;
-		return !isOtherClock || this.#textOf(sample) === this.#textOf(later);
+		if (later.chunk.hasPoints) return true;
+		if (later.chunk.layer !== sample.chunk.layer) return false;
+		const offsetChangeMs = (sample.chunk.offsetMs ?? Number.NaN) - (later.chunk.offsetMs ?? Number.NaN);
+		const isOtherClock = Math.abs(offsetChangeMs) > SAME_CLOCK_MS;
+		return !isOtherClock || this.#isEqual(sample, later);
 	}
 
-	#textOf({ at, values }: MergedSample<V>): string {
-		return JSON.stringify(Array.from({ length: this.#stride }, (_, field) => values[at + field]));
+	#isEqual(a: MergedSample<V>, b: MergedSample<V>): boolean {
+		for (let field = 0; field < this.#stride; field += 1) {
+			const [left, right] = [a.chunk.values[a.at + field], b.chunk.values[b.at + field]];
+			if (left !== right && JSON.stringify(left) !== JSON.stringify(right)) return false;
+		}
+		return true;
 	}
 }

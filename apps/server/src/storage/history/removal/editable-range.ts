@@ -2,6 +2,7 @@ import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { type FetchFile, restoreDay } from "../files/restore-day.ts";
 import { type HourChunk, readWithin } from "../hours/hour-chunks.ts";
+import { countReplaced } from "../hours/replaced-samples.ts";
 import { deleteChunks, splitAt, storePieces } from "../hours/split-chunks.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import type { RemovalRange } from "./move-samples.ts";
@@ -69,8 +70,9 @@ export class EditableRange {
 		for (const hour of order === "oldest first" ? this.#hours : this.#hours.toReversed()) {
 			const until = Math.min(hour + HOUR_MS, toMs + 1);
 			const stored = await readWithin(this.#client, this.seriesId, Math.max(hour, fromMs), until);
-			const chunks = await settled(stored);
+			const { chunks, replaced } = await settled(stored);
 			if (chunks !== stored) await this.replace(stored, chunks);
+			await countReplaced(this.#client, this.seriesId, hour, replaced);
 			yield [...chunks];
 		}
 	}

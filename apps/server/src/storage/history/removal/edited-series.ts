@@ -1,6 +1,7 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { HOUR_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
 import { LAST } from "../hours/hour-chunks.ts";
+import { timestamp } from "../read/chunk-query.ts";
 import type { EditTransaction } from "./edit-list.ts";
 import { EditableRange } from "./editable-range.ts";
 import type { RemovalRange } from "./move-samples.ts";
@@ -49,6 +50,43 @@ export async function listHours(client: pg.ClientBase, seriesId: number): Promis
 		from sensor_attribute_chunks where series_id = $1 group by 2
 		on conflict do nothing`,
 		[seriesId],
+	);
+}
+
+/** Returns the times of an edit. If it starts with the whole history, it starts after the last hour that has expired. */
+export async function retained(
+	{ client }: EditTransaction,
+	series: readonly EditedSeries[],
+	{ fromMs, toMs }: RemovalRange,
+): Promise<RemovalRange> {
+	if (fromMs > 0) return { fromMs, toMs };
+	const { rows } = await client.query<{ hour: Date | null }>(
+		"select max(hour) as hour from history_hours where series_id = any($1) and expired_at is not null",
+		[series.map(({ id }) => id)],
+	);
+	const expired = rows[0]!.hour;
+	// A range that has expired entirely stays as it is, so that the refusal names this cause.
+	const isPartlyExpired = expired !== null && expired.getTime() + HOUR_MS <= toMs;
+	return { fromMs: isPartlyExpired ? expired.getTime() + HOUR_MS : fromMs, toMs };
+}
+
+/**
+ * Makes the samples in a range unedited again after an undo, unless another edit may have changed them. Such an edit has a
+ * higher number than their layer.
+ */
+export async function leaveLayers(
+	{ client, sensorId }: EditTransaction,
+	series: readonly EditedSeries[],
+	{ fromMs, toMs }: RemovalRange,
+): Promise<void> {
+	const visible = series.filter(({ role }) => role === "visible");
+	// They precede all later writes. A visible sample at the time of a hidden one was written after it.
+	await client.query(
+		`update sensor_attribute_chunks set seq = case when series_id = any($5) then 1 else 0 end
+		where series_id = any($1) and t0 between $2::timestamptz and $3::timestamptz and -seq > (
+			select coalesce(max(number), 0) from sample_edits
+			where sensor_id = $4 and kind in ('shift', 'rescale') and undone_at is null)`,
+		[series.map(({ id }) => id), timestamp(fromMs), timestamp(toMs), sensorId, visible.map(({ id }) => id)],
 	);
 }
 

@@ -71,7 +71,7 @@ interface Sample {
 	time: number;
 	value: number;
 	isHidden: boolean;
-	/** Whether a later sample must not replace it. Undefined if that is open, after a restore from a day file. */
+	/** Whether a later sample must not replace it. Undefined if that is open, after an undo beside other edits. */
 	isProtected: boolean | undefined;
 }
 
@@ -82,6 +82,8 @@ class Model {
 	readonly sensorId: string;
 	readonly #series: SeriesHandle;
 	#sent = 0;
+	/** The number of shifts and rescalings that were not undone. */
+	#changes = 0;
 
 	constructor() {
 		const sensor = history.newSensor();
@@ -95,21 +97,23 @@ class Model {
 	}
 
 	/** Sends values that no rescaling can turn into each other, and that have no short decimal. */
-	async send({ fromMs, toMs }: Range): Promise<void> {
+	async send({ fromMs, toMs }: Range, isPoint = false): Promise<void> {
 		for (let time = fromMs; time <= toMs; time += STEP_MS) {
 			const there = this.visible.filter((each) => each.time === time);
 			// Which of several samples in one millisecond a later one corrects is not modelled.
-			if (there.length > 1 || there.some(({ isProtected }) => isProtected === undefined)) continue;
-			if (there[0]?.isProtected === false && this.#shared.has(there[0])) continue;
+			if (there.length > 1 || there.some((each) => this.#shared.has(each))) continue;
+			if (!isPoint && there.some(({ isProtected }) => isProtected === undefined)) continue;
+			if (this.samples.some((each) => each.isHidden && each.time === time)) continue;
+			const survives = !isPoint && there[0]?.isProtected;
 			const sample = {
 				time,
 				value: Math.sqrt(2) + ++this.#sent * Math.PI,
 				isHidden: false,
 				isProtected: false,
 			};
-			this.#series.append(time, sample.value);
-			this.samples = [...this.samples.filter((each) => !there.includes(each) || each.isProtected), sample];
-			if (there[0]?.isProtected) this.#shared.add(sample);
+			this.#series.append(time, sample.value, Number.NaN, isPoint);
+			this.samples = [...this.samples.filter((each) => !there.includes(each) || survives), sample];
+			if (survives) this.#shared.add(sample);
 		}
 		await history.pool.drain();
 	}
@@ -117,13 +121,10 @@ class Model {
 	/** The samples that have been displaced. */
 	readonly #shared = new Set<Sample>();
 
-	hide(id: string, samples: readonly Sample[], isArchived: boolean): void {
+	hide(id: string, samples: readonly Sample[]): void {
 		for (const sample of samples) sample.isHidden = true;
 		this.undos.set(id, () => {
-			for (const sample of samples) {
-				sample.isHidden = false;
-				sample.isProtected ||= isArchived ? undefined : true;
-			}
+			for (const sample of samples) sample.isHidden = false;
 		});
 	}
 
@@ -132,9 +133,13 @@ class Model {
 		const old = new Map(within(this.samples, range).map((sample) => [sample, sample[field]]));
 		for (const sample of old.keys())
 			Object.assign(sample, { [field]: change(sample[field]), isProtected: true });
+		this.#changes++;
 		this.undos.set(id, () => {
-			for (const [sample, before] of old)
+			this.#changes--;
+			for (const [sample, before] of old) {
 				sample[field] = field === "value" ? before : sample.time - change(0);
+				sample.isProtected = this.#changes === 0 ? false : undefined;
+			}
 		});
 	}
 }
@@ -150,7 +155,7 @@ const within = (samples: readonly Sample[], { fromMs, toMs }: Range): Sample[] =
 const steps = fc.array(
 	fc.record({
 		kind: fc.constantFrom(
-			...(["send", "send", "delete", "mark", "shift", "shift", "rescale"] as const),
+			...(["send", "send", "write points", "delete", "mark", "shift", "shift", "rescale"] as const),
 			...(["undo", "undo", "undo", "merge", "archive"] as const),
 		),
 		first: fc.integer({ min: -3, max: 14 }),
@@ -163,25 +168,21 @@ const steps = fc.array(
 
 type Step = typeof steps extends fc.Arbitrary<(infer Each)[]> ? Each : never;
 
-async function apply(
-	model: Model,
-	{ by, first, kind, length, pick }: Step,
-	isArchived: boolean,
-): Promise<void> {
+async function apply(model: Model, { by, first, kind, length, pick }: Step): Promise<void> {
 	const { sensorId } = model;
-	const fromMs = START + (length === 40 && kind !== "send" ? -20 : first) * STEP_MS;
-	const range = { fromMs, toMs: fromMs + (kind === "send" ? Math.min(length, 8) : length) * STEP_MS };
+	const isWrite = kind === "send" || kind === "write points";
+	const fromMs = START + (length === 40 && !isWrite ? -20 : first) * STEP_MS;
+	const range = { fromMs, toMs: fromMs + (isWrite ? Math.min(length, 8) : length) * STEP_MS };
 	const request = { ...range, sensorId, attributeId: "x", actorId: null };
-	if (kind === "send") await model.send(range);
+	if (isWrite) await model.send(range, kind === "write points");
 	else if (kind === "merge" || kind === "archive") await maintain(kind === "archive");
-	else if (kind === "delete")
-		model.hide((await removals.remove(request)).id, within(model.visible, range), isArchived);
+	else if (kind === "delete") model.hide((await removals.remove(request)).id, within(model.visible, range));
 	else if (kind === "mark") {
 		const sample = model.visible[pick % model.visible.length];
 		if (sample === undefined) return;
 		const all = { ...request, fromMs: 0, toMs: Date.now() };
 		const { id } = await removals.removeValues(all, { min: sample.value, max: sample.value });
-		model.hide(id, [sample], isArchived);
+		model.hide(id, [sample]);
 	} else if (kind === "shift") {
 		const byMs = by * STEP_MS;
 		const { id } = await removals.edit(sensorId, (edit) => shiftSamples(edit, { ...range, byMs }));
@@ -228,11 +229,9 @@ it("changes exactly the samples of each edit and undo, or refuses and changes no
 	const property = fc.asyncProperty(steps, async (all) => {
 		const model = new Model();
 		await model.send({ fromMs: START, toMs: START + 12 * STEP_MS });
-		let isArchived = false;
 		let exactTimes = new Map<number, number>();
 		for (const step of all) {
-			isArchived ||= step.kind === "archive";
-			await apply(model, step, isArchived).then(
+			await apply(model, step).then(
 				() => outcomes.done++,
 				(error: unknown) => {
 					if (!(error instanceof SensoctoError && error.code === "conflict")) throw error;

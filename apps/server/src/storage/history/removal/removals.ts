@@ -10,12 +10,12 @@ import { Job } from "../../../infrastructure/job.ts";
 import { applyErasureRules } from "../../erasure/erasure-rules.ts";
 import { type FetchFile, NO_FILES } from "../files/restore-day.ts";
 import { affectedSeries, type SelectedSamples } from "./affected-series.ts";
-import { addEdit, type EditTransaction, markUndone, nextLayer } from "./edit-list.ts";
+import { addEdit, type EditTransaction, markUndone } from "./edit-list.ts";
 import { discardRollups, EditableRange } from "./editable-range.ts";
+import { restoreSamples } from "./join-series.ts";
 import { deleteSensors, deleteSeries, moveOut, restoreNewestDay } from "./move-samples.ts";
 import { type ChangedSamples, moveValuesOut, type ValueRange } from "./move-values.ts";
 import { purgeOriginals } from "./rescale-samples.ts";
-import { restoreSamples } from "./restore-samples.ts";
 import type { RemovedSeriesTable } from "./tables.ts";
 
 /** A request to remove samples. */
@@ -168,7 +168,7 @@ export class Removals implements Worker {
 	/** Restores removed samples, all or none. @throws SensoctoError `removal_over` if a removal has expired. */
 	undo(sensorId: string, ...ids: readonly string[]): Promise<void> {
 		return this.edit(sensorId, async (transaction) => {
-			const { client, now } = transaction;
+			const { client, now, obtain } = transaction;
 			for (const id of ids) {
 				const { rowCount } = await client.query(
 					"select from removals where id = $1 and sensor_id = $2 and purge_at > $3 for update",
@@ -179,9 +179,8 @@ export class Removals implements Worker {
 					"select series_id, kept_as from removed_series where removal_id = $1 order by series_id",
 					[id],
 				);
-				const layer = await nextLayer(client);
 				for (const { kept_as: from, series_id: to } of rows)
-					await restoreSamples(transaction, { from, to }, layer);
+					await restoreSamples(client, { from, to }, obtain);
 				await client.query("delete from removals where id = $1", [id]);
 				await markUndone(transaction, id);
 			}

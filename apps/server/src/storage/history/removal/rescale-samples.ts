@@ -1,13 +1,20 @@
 import { HOUR_MS, phrase, type Scale, SensoctoError, scaled } from "@sensocto/protocol";
 import type pg from "pg";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
-import { seqAfterEdit } from "../edit-layers.ts";
+import { afterEdit } from "../edit-layers.ts";
 import { type HourChunk, inSlices, readWithin } from "../hours/hour-chunks.ts";
 import { strideOf } from "../hours/merge-chunks.ts";
 import { storePieces } from "../hours/split-chunks.ts";
 import { addEdit, type Edit, type EditTransaction, markUndone, nextLayer } from "./edit-list.ts";
 import { discardRollups, type EditableRange } from "./editable-range.ts";
-import { type EditedSeries, extentOf, openRanges, seriesOfSensor } from "./edited-series.ts";
+import {
+	type EditedSeries,
+	extentOf,
+	leaveLayers,
+	openRanges,
+	retained,
+	seriesOfSensor,
+} from "./edited-series.ts";
 import { deleteSeries, type RemovalRange } from "./move-samples.ts";
 
 /** Multiplies the numbers of one attribute in a time range by a factor, and adds an offset. */
@@ -44,14 +51,14 @@ export async function rescaleSamples(
 	const series = samplesOf(all, rescale.attributeId);
 	if (series.length === 0)
 		throw new SensoctoError("attribute_not_found", { attribute_id: rescale.attributeId });
-	const ranges = await openRanges(transaction, series, rescale);
+	const ranges = await openRanges(transaction, series, await retained(transaction, series, rescale));
 	const extent = await extentOf(ranges);
 	const keptAs = await newSeriesId(client);
 	let samples = 0;
 	for (const { range, role } of ranges) {
 		const layer = await nextLayer(client);
 		await rewrite(transaction, range, extent, async (chunks) => {
-			const originals = chunks.map((chunk) => ({ ...chunk, seq: seqAfterEdit(chunk.seq, layer) }));
+			const originals = chunks.map((chunk) => afterEdit(chunk, layer));
 			await storePieces(client, keptAs, originals);
 			if (role === "visible") for (const { dt } of chunks) samples += dt.length;
 			return mapInSlices(originals, (chunk) => ({
@@ -91,6 +98,7 @@ export async function undoRescale(transaction: EditTransaction, edit: Edit): Pro
 		});
 	await deleteSeries(client, [keptAs]);
 	await markUndone(transaction, edit.id);
+	await leaveLayers(transaction, series, times);
 	return times;
 }
 
@@ -110,7 +118,7 @@ export async function purgeOriginals(client: pg.ClientBase, nowMs: number): Prom
 /** Returns a chunk in which each rescaled sample has its original value. */
 function withOriginals(chunk: HourChunk, originals: readonly HourChunk[], scale: Scale): HourChunk {
 	const stride = strideOf(chunk);
-	const sources = originals.filter((each) => each.seq === chunk.seq && strideOf(each) === stride);
+	const sources = originals.filter((each) => each.layer === chunk.layer && strideOf(each) === stride);
 	const numbers = chunk.numbers!.slice();
 	for (const source of sources) {
 		if (source.t0 > lastTime(chunk) || chunk.t0 > lastTime(source)) continue;

@@ -3,13 +3,18 @@ import { type HourChunk, inSlices } from "../hours/hour-chunks.ts";
 import { isResolved, strideOf } from "../hours/merge-chunks.ts";
 import { SampleMerger, type SampleVisitor } from "../read/sample-merger.ts";
 
-/** The `seq` of a layer before the first edit's. */
-const OLDEST_LAYER = -0.5;
-
 /** The samples of a chunk that remain: their times in ms, and their start indexes in its values. */
 interface Remaining {
 	readonly times: number[];
 	readonly starts: number[];
+}
+
+/** The result of {@link settled}. */
+export interface Settled {
+	/** The given array itself if nothing has changed. */
+	readonly chunks: readonly HourChunk[];
+	/** Number of samples that later ones have replaced with other values. */
+	readonly replaced: number;
 }
 
 /**
@@ -17,16 +22,16 @@ interface Remaining {
  * and displaced ones have their own time. Each sample stays in its chunk.
  *
  * @param chunks in order of `t0`
- * @param fixed other chunks, whose samples keep their times and displace those of `chunks`
- * @returns `chunks` itself if nothing changes
+ * @param others chunks that can replace or displace those samples, and are not returned
  */
 export async function settled(
 	chunks: readonly HourChunk[],
-	fixed: readonly HourChunk[] = [],
-): Promise<readonly HourChunk[]> {
-	const all = [...fixed.map((chunk) => ({ ...chunk, seq: OLDEST_LAYER })), ...chunks];
+	others: readonly HourChunk[] = [],
+): Promise<Settled> {
+	const all = [...chunks, ...others];
 	all.sort((a, b) => a.t0 - b.t0);
-	if (isResolved(all)) return chunks;
+	if (isResolved(all)) return { chunks, replaced: 0 };
+	let replaced = 0;
 	const remaining = new Map<unknown, Remaining>();
 	const keep: SampleVisitor<ArrayLike<unknown>> = (t, values, at) => {
 		const { starts, times } = getOrInsert(remaining, values, () => ({ times: [], starts: [] }));
@@ -38,6 +43,7 @@ export async function settled(
 		merger.onRepeat = keep;
 		await inSlices(alike, (chunk) => merger.add({ ...chunk, values: valuesOf(chunk) }));
 		merger.finish();
+		replaced += merger.replaced;
 	}
 	const result: HourChunk[] = [];
 	await inSlices(chunks, (chunk) => {
@@ -45,7 +51,7 @@ export async function settled(
 		if (own !== undefined) result.push(reduced(chunk, own));
 	});
 	const isSame = result.length === chunks.length && result.every((chunk, index) => chunk === chunks[index]);
-	return isSame ? chunks : result;
+	return { chunks: isSame ? chunks : result, replaced };
 }
 
 function valuesOf({ numbers, values }: HourChunk): ArrayLike<unknown> {

@@ -1,11 +1,18 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
-import { layerOf, seqAfterEdit, UNEDITED } from "../edit-layers.ts";
+import { afterEdit, UNEDITED } from "../edit-layers.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { addEdit, type Edit, type EditTransaction, markUndone, nextLayer, rangeOfEdit } from "./edit-list.ts";
 import { discardRollups } from "./editable-range.ts";
-import { type EditedSeries, extentOf, openRanges, seriesOfSensor } from "./edited-series.ts";
+import {
+	type EditedSeries,
+	extentOf,
+	leaveLayers,
+	openRanges,
+	retained,
+	seriesOfSensor,
+} from "./edited-series.ts";
 import { type RemovalRange, restoreNewestDay } from "./move-samples.ts";
 
 /** Moves the samples of a sensor in a time range by a whole number of ms. */
@@ -32,7 +39,7 @@ interface Move extends Shift {
 export async function shiftSamples(transaction: EditTransaction, shift: Shift): Promise<Edit> {
 	const { client, now } = transaction;
 	const series = await seriesOfSensor(transaction);
-	const ranges = await openRanges(transaction, series, shift);
+	const ranges = await openRanges(transaction, series, await retained(transaction, series, shift));
 	const startSeq = await nextLayer(client);
 	if ((await extentOf(ranges.filter(({ role }) => role === "visible"))) === undefined)
 		throw new SensoctoError("conflict", { received: phrase`the time range has no samples` });
@@ -56,7 +63,8 @@ export async function shiftSamples(transaction: EditTransaction, shift: Shift): 
  * @throws SensoctoError `conflict` if the old times are no longer free
  */
 export async function undoShift(transaction: EditTransaction, edit: Edit): Promise<number> {
-	const samples = await move(transaction, await seriesOfSensor(transaction), {
+	const series = await seriesOfSensor(transaction);
+	const samples = await move(transaction, series, {
 		...reverseOf(edit),
 		correctsClock: edit.corrects_clock,
 		upToLayer: edit.is_layered ? edit.number : UNEDITED,
@@ -64,6 +72,7 @@ export async function undoShift(transaction: EditTransaction, edit: Edit): Promi
 		startSeq: Number.MAX_SAFE_INTEGER,
 	});
 	await markUndone(transaction, edit.id);
+	await leaveLayers(transaction, series, rangeOfEdit(edit));
 	return samples;
 }
 
@@ -91,11 +100,10 @@ async function move(
 		const newLayer = addsLayers ? await nextLayer(client) : null;
 		// In this order, no sample moves into an hour that has yet to be read.
 		for await (const chunks of range.hours(byMs > 0 ? "newest first" : "oldest first")) {
-			const own = chunks.filter(({ seq }) => layerOf(seq) <= upToLayer);
+			const own = chunks.filter(({ layer }) => layer <= upToLayer);
 			const moved = own.map((chunk) => ({
-				...chunk,
+				...(newLayer === null ? chunk : afterEdit(chunk, newLayer)),
 				t0: chunk.t0 + byMs,
-				seq: seqAfterEdit(chunk.seq, newLayer),
 				offsetMs: correctsClock ? chunk.offsetMs - byMs : chunk.offsetMs,
 			}));
 			await range.replace(own, moved);

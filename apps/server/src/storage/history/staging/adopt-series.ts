@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import { onlyUuids } from "../../../infrastructure/database/uuid-v7.ts";
 import type { FetchFile } from "../files/restore-day.ts";
-import { moveBack } from "../removal/move-samples.ts";
+import { addPoints } from "../removal/join-series.ts";
 import { listSensorTypes, storable } from "../write/describe-sensors.ts";
 
 /** A sensor that receives staged samples. */
@@ -38,12 +38,15 @@ interface Dependencies {
 	readonly obtain: FetchFile;
 }
 
+/** Runs in the transaction of an adoption. `replaced` counts the stored samples that have got other values. */
+export type AfterAdoption = (client: pg.ClientBase, replaced: number) => Promise<void>;
+
 /** Transfers staged series to their target sensors and deletes the staging sensors, in one transaction. */
 export async function adoptSeries(
 	{ database, obtain }: Dependencies,
 	stagingIds: readonly string[],
 	sensors: readonly AdoptedSensor[],
-	also: (client: pg.ClientBase) => Promise<void>,
+	also: AfterAdoption,
 ): Promise<void> {
 	await inTransaction(database.get().pool, async (client) => {
 		const { rows } = await client.query<{ series_id: number; key: string }>(
@@ -52,16 +55,18 @@ export async function adoptSeries(
 			[stagingIds],
 		);
 		const staged = new Map(rows.map(({ key, series_id }) => [key, series_id]));
+		let replaced = 0;
 		for (const sensor of sensors) {
 			const rowId = await sensorRow(client, sensor);
 			for (const { attributeId, key, rateHz = null } of sensor.attributes) {
 				const series = staged.get(key);
 				// A series without samples was never stored.
-				if (series !== undefined) await adoptOne(client, { attributeId, obtain, rateHz, rowId, series });
+				if (series !== undefined)
+					replaced += await adoptOne(client, { attributeId, obtain, rateHz, rowId, series });
 			}
 		}
 		await client.query("delete from sensors where external_id = any($1::text[])", [stagingIds]);
-		await also(client);
+		await also(client, replaced);
 	});
 }
 
@@ -105,11 +110,11 @@ interface Adoption {
 	readonly series: number;
 }
 
-/** Reassigns the series if the attribute is new. Otherwise, moves its samples into the existing series. */
+/** Reassigns the series if the attribute is new. Otherwise, moves its samples into the existing series. Returns the number of replaced samples. */
 async function adoptOne(
 	client: pg.ClientBase,
 	{ attributeId, obtain, rateHz, rowId, series }: Adoption,
-): Promise<void> {
+): Promise<number> {
 	const { rows } = await client.query<{ series_id: number; is_same: boolean; units: (string | null)[] }>(
 		`select a.series_id, (a.value_kind, a.stride) is not distinct from (n.value_kind, n.stride) as is_same,
 			array[a.unit, n.unit] as units
@@ -126,12 +131,12 @@ async function adoptOne(
 			where series_id = $3`,
 			[rowId, attributeId, series, rateHz],
 		);
-		return;
+		return 0;
 	}
 	const [before, next] = known.units.map((unit) => unit && unitSymbol(unit));
 	if (!known.is_same || before !== next)
 		throw new SensoctoError("conflict", {
 			received: phrase`the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
 		});
-	await moveBack(client, { from: series, to: known.series_id }, obtain);
+	return addPoints(client, { from: series, to: known.series_id }, obtain);
 }

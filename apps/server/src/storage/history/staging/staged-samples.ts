@@ -1,4 +1,3 @@
-import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { inTransaction } from "../../../infrastructure/database/in-transaction.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
@@ -11,7 +10,7 @@ import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { RepoReplicatorPool } from "../write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { SeriesHandle } from "../write/series-handle.ts";
-import { type AdoptedSensor, adoptSeries } from "./adopt-series.ts";
+import { type AdoptedSensor, type AfterAdoption, adoptSeries } from "./adopt-series.ts";
 
 /** Number of appended samples after which `waitForCapacity` applies backpressure. */
 const MAX_WAITING = 131_072;
@@ -118,10 +117,7 @@ export class StagedSamples {
 	 * Transfers the samples to their target sensors and runs `also` in the same transaction.
 	 * @throws Error on failure, in which case nothing is transferred
 	 */
-	async adopt(
-		sensors: readonly AdoptedSensor[],
-		also: (client: pg.ClientBase) => Promise<void>,
-	): Promise<void> {
+	async adopt(sensors: readonly AdoptedSensor[], also: AfterAdoption): Promise<void> {
 		await this.#waiting;
 		await this.#stored();
 		await adoptSeries(this.#context, this.#ids, sensors, also);

@@ -4,7 +4,7 @@ import { HISTORY } from "../history-limits.ts";
 import { type HourChunk, readWithin } from "../hours/hour-chunks.ts";
 import { storeChunks } from "../hours/store-chunks.ts";
 import { timestamp } from "../read/chunk-query.ts";
-import { encodeNumericRow, setSeriesId, withSeq } from "../write/copy-encoder.ts";
+import { encodeNumericRow, setSeriesId, withPrecedence } from "../write/copy-encoder.ts";
 
 /** Space for the samples of a merged row, without its headers. */
 const ARRAY_BYTES = HISTORY.mergedBytes - 110;
@@ -43,7 +43,7 @@ function asArrays(chunk: HourChunk): Buffer[] {
 		const dt = chunk.dt.slice(from, from + rowSamples).map((ms) => ms - startMs);
 		const values = chunk.numbers!.subarray(from * stride);
 		const row = encodeNumericRow(chunk.t0 + startMs, dt, dt.length, values, stride, bits, chunk);
-		rows.push(withSeq(row, chunk.seq));
+		rows.push(withPrecedence(row, chunk));
 	}
 	return rows;
 }

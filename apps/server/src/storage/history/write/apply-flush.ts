@@ -4,7 +4,7 @@ import type pg from "pg";
 import { from as copyFrom } from "pg-copy-streams";
 import { HISTORY } from "../history-limits.ts";
 import { claimFlush } from "./claim-flush.ts";
-import { COPY_HEADER, COPY_TRAILER, columnsOf, setSeriesId } from "./copy-encoder.ts";
+import { COPY_HEADER, COPY_TRAILER, columnsOf, fieldsOf, padded, setSeriesId } from "./copy-encoder.ts";
 import { type DescribedSensors, describeSensors, emptyDescription, storable } from "./describe-sensors.ts";
 import type { Flush, SealedRow } from "./flush.ts";
 import type { SensorHandle } from "./sensor-handle.ts";
@@ -89,26 +89,26 @@ function sensorsToDescribe(flush: Flush, dirty: Iterable<SensorHandle>): SensorH
 	return [...sensors];
 }
 
-/** Copies rows, with one COPY per column list. */
+/** Copies rows with one COPY, so that their `seq` has the order in which they were written. */
 async function copy(
 	client: pg.ClientBase,
 	rows: readonly SealedRow[],
 	seriesIdOf: (row: SealedRow) => number,
 ): Promise<void> {
-	for (const [columns, group] of Map.groupBy(rows, ({ bytes }) => columnsOf(bytes))) {
-		const payload = Buffer.concat([COPY_HEADER, ...group.map((row) => row.bytes), COPY_TRAILER]);
-		let at = COPY_HEADER.length;
-		for (const row of group) {
-			setSeriesId(payload, at, seriesIdOf(row));
-			at += row.bytes.length;
-		}
-		const stream = client.query(
-			copyFrom(`copy sensor_attribute_chunks (${columns}) from stdin (format binary)`),
-		);
-		const done = finished(stream);
-		stream.end(payload);
-		await done;
+	const fields = rows.reduce((most, { bytes }) => Math.max(most, fieldsOf(bytes)), 0);
+	const encoded = rows.map(({ bytes }) => padded(bytes, fields));
+	const payload = Buffer.concat([COPY_HEADER, ...encoded, COPY_TRAILER]);
+	let at = COPY_HEADER.length;
+	for (const [index, row] of rows.entries()) {
+		setSeriesId(payload, at, seriesIdOf(row));
+		at += encoded[index]!.length;
 	}
+	const stream = client.query(
+		copyFrom(`copy sensor_attribute_chunks (${columnsOf(fields)}) from stdin (format binary)`),
+	);
+	const done = finished(stream);
+	stream.end(payload);
+	await done;
 }
 
 /** Copies each row under a savepoint. Returns the rows that the database rejects because of their content. */

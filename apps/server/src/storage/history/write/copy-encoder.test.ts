@@ -14,6 +14,7 @@ import {
 	columnsOf,
 	encodeJsonRow,
 	encodeNumericRow,
+	fieldsOf,
 	setSeriesId,
 	toJsonbText,
 } from "./copy-encoder.ts";
@@ -55,7 +56,7 @@ describe("binary COPY rows", () => {
 		const client = await temporary.database.pool.connect();
 		try {
 			const copy = client.query(
-				copyFrom(`copy sensor_attribute_chunks (${columnsOf(row)}) from stdin (format binary)`),
+				copyFrom(`copy sensor_attribute_chunks (${columnsOf(fieldsOf(row))}) from stdin (format binary)`),
 			);
 			copy.end(Buffer.concat([COPY_HEADER, row, COPY_TRAILER]));
 			await finished(copy);

@@ -1,3 +1,5 @@
+import { type Precedence, storedSeq } from "../edit-layers.ts";
+
 /** PostgreSQL counts time from 2000-01-01. */
 const EPOCH_MS = 946_684_800_000;
 const OID = { int2: 21, int4: 23, float4: 700, float8: 701 } as const;
@@ -12,14 +14,19 @@ const POSITION_BYTES = 2;
 const SERIES_ID_AT = 6;
 
 /** The columns of an encoded row, in order. */
-export const CHUNK_COLUMNS = "series_id, lo, hi, t0, dt, v, w, j, arrived_at, offset_ms";
+const CHUNK_COLUMNS = "series_id, lo, hi, t0, dt, v, w, j, arrived_at, offset_ms";
 /** Optional columns that follow `CHUNK_COLUMNS`. Few rows have them. */
 const RARE_COLUMNS = ", dt_fraction, clock_set_ms";
 const RARE_FIELDS = 2;
 /** The columns of a packed row that follow the rare ones. */
 export const PACKED_COLUMNS =
 	"samples, dt_start, dt_step, dt_codes, value_base, value_step, value_divisor, value_bits, value_codes";
-const PACKED_FIELDS = 9;
+export const PACKED_FIELDS = 9;
+const ALL_COLUMNS = `${CHUNK_COLUMNS}${RARE_COLUMNS}, ${PACKED_COLUMNS}, has_points`.split(", ");
+
+/** An encoded null. */
+export const NULL_FIELD = Buffer.from([0xff, 0xff, 0xff, 0xff]);
+const TRUE_FIELD = Buffer.from([0, 0, 0, 1, 1]);
 
 /** Timestamp resolution: the number of steps per millisecond. */
 export const FRACTIONS = 1_024;
@@ -133,24 +140,33 @@ export function encodeJsonRow(
 /** Time offsets of a chunk's samples, in ms. A `Float64Array` is used only if some offsets are fractional. */
 export type SampleOffsets = Int32Array | Float64Array;
 
-/** Returns the column list of a row encoded by this module, including `seq` if present. */
-export function columnsOf(row: Buffer): string {
-	let more = row.readInt16BE(0) - FIELDS;
-	let columns = CHUNK_COLUMNS;
-	if (more >= RARE_FIELDS) {
-		columns += RARE_COLUMNS;
-		more -= RARE_FIELDS;
-	}
-	if (more >= PACKED_FIELDS) {
-		columns += `, ${PACKED_COLUMNS}`;
-		more -= PACKED_FIELDS;
-	}
-	return more === 1 ? `${columns}, seq` : columns;
+/** Returns the columns of a row with this many fields. A row ends after the last group of columns that it uses. */
+export function columnsOf(fields: number): string {
+	return ALL_COLUMNS.slice(0, fields).join(", ");
+}
+
+/** Returns the number of fields of an encoded row. */
+export function fieldsOf(row: Buffer): number {
+	return row.readInt16BE(0);
+}
+
+/** Appends null fields to an encoded row, until it has this many. */
+export function padded(row: Buffer, fields: number): Buffer {
+	const missing = fields - fieldsOf(row);
+	return missing === 0 ? row : withFields(row, Array(missing).fill(NULL_FIELD));
+}
+
+/** Sets the column `has_points` of an encoded row. */
+export function asPoints(row: Buffer): Buffer {
+	return withFields(padded(row, ALL_COLUMNS.length - 1), [TRUE_FIELD]);
 }
 
 /** Whether an encoded row is packed. */
 export function isPackedRow(row: Buffer): boolean {
-	return row.readInt16BE(0) >= FIELDS + RARE_FIELDS + PACKED_FIELDS;
+	if (fieldsOf(row) < FIELDS + RARE_FIELDS + PACKED_FIELDS) return false;
+	let at = 2;
+	for (let field = 0; field < FIELDS + RARE_FIELDS; field += 1) at += 4 + Math.max(0, row.readInt32BE(at));
+	return row.readInt32BE(at) !== NULL;
 }
 
 /** Whether one of the offsets has a fraction of a millisecond. */
@@ -194,12 +210,12 @@ export function setSeriesId(buffer: Buffer, at: number, seriesId: number): void 
 	buffer.writeInt32BE(seriesId, at + SERIES_ID_AT);
 }
 
-/** Appends the column `seq`, the write sequence number, to an encoded row. */
-export function withSeq(row: Buffer, seq: number): Buffer {
+/** Completes an encoded row with its precedence. The column `seq` is then its last one. */
+export function withPrecedence(row: Buffer, precedence: Precedence): Buffer {
 	const column = Buffer.alloc(12);
 	column.writeInt32BE(8);
-	column.writeBigInt64BE(BigInt(seq), 4);
-	return withFields(row, [column]);
+	column.writeBigInt64BE(BigInt(storedSeq(precedence)), 4);
+	return withFields(precedence.hasPoints ? asPoints(row) : row, [column]);
 }
 
 /**

@@ -3,6 +3,7 @@ import { HISTORY } from "../history-limits.ts";
 import { encodePackedRow } from "../packing/packed-row.ts";
 import {
 	type ArrivalStamp,
+	asPoints,
 	encodeJsonRow,
 	FRACTIONS,
 	type SampleOffsets,
@@ -29,9 +30,22 @@ abstract class OpenChunk {
 	samples = 0;
 	/** Server time at which the last sample arrived, in ms; NaN while unknown. */
 	arrivedMs = Number.NaN;
+	/** Whether its samples are points; see `edit-layers.ts`. */
+	hasPoints = false;
 	protected dt: SampleOffsets = NO_TIMES;
 	#last = 0;
 	#until = 0;
+
+	/** Whether a sample is of this chunk's kind. The current lines of a request share a chunk with its points. */
+	isOfKind(isPoint: boolean, arrivedMs: number): boolean {
+		return this.samples === 0 || isPoint === this.hasPoints || arrivedMs === this.arrivedMs;
+	}
+
+	/** Records the arrival and the kind of the sample that was just added. */
+	stamp(arrivedMs: number, isPoint: boolean): void {
+		this.arrivedMs = arrivedMs;
+		this.hasPoints = isPoint || (this.hasPoints && this.samples > 1);
+	}
 
 	protected accepts(t: number, maxSamples: number): boolean {
 		return this.samples > 0 && t >= this.#last && t <= this.#until && this.samples < maxSamples;
@@ -104,7 +118,7 @@ export class NumericChunk extends OpenChunk {
 			stamp,
 		);
 		this.samples = 0;
-		return row;
+		return this.hasPoints ? asPoints(row) : row;
 	}
 
 	#grow(atLeast: number): void {
@@ -143,6 +157,6 @@ export class JsonChunk extends OpenChunk {
 		this.samples = 0;
 		this.#texts = [];
 		this.length = 0;
-		return row;
+		return this.hasPoints ? asPoints(row) : row;
 	}
 }

@@ -69,23 +69,24 @@ export class SeriesHandle {
 	 * Appends a sample. Hot path.
 	 * @param t sample time in ms, in steps of 1/1024. A sample outside the years 1 to 9999 is dropped and counted.
 	 * @param arrivedMs server time of arrival, in ms
+	 * @param isPoint whether it replaces any sample at its time; see `edit-layers.ts`
 	 */
-	append(t: number, sample: HistorySample, arrivedMs = Number.NaN): void {
+	append(t: number, sample: HistorySample, arrivedMs = Number.NaN, isPoint = false): void {
 		if (!(t >= HISTORY.time.min && t <= HISTORY.time.max)) {
 			this.#queue.reject(1);
 			return;
 		}
 		const chunk = this.#numeric;
 		if (chunk !== undefined && typeof sample === "number") {
-			if (!chunk.fits(t, 1)) this.#seal(chunk);
+			if (!chunk.fits(t, 1) || !chunk.isOfKind(isPoint, arrivedMs)) this.#seal(chunk);
 			chunk.pushNumber(t, sample);
-			chunk.arrivedMs = arrivedMs;
+			chunk.stamp(arrivedMs, isPoint);
 		} else if (chunk !== undefined && sample instanceof Float64Array && sample.length > 0) {
-			if (!chunk.fits(t, sample.length)) this.#seal(chunk);
+			if (!chunk.fits(t, sample.length) || !chunk.isOfKind(isPoint, arrivedMs)) this.#seal(chunk);
 			chunk.pushVector(t, sample);
-			chunk.arrivedMs = arrivedMs;
+			chunk.stamp(arrivedMs, isPoint);
 		} else {
-			this.#appendJson(t, sample, arrivedMs);
+			this.#appendJson(t, sample, arrivedMs, isPoint);
 			return;
 		}
 		this.#queue.appended(this);
@@ -98,13 +99,13 @@ export class SeriesHandle {
 		this.dirty = false;
 	}
 
-	#appendJson(t: number, sample: HistorySample, arrivedMs: number): void {
+	#appendJson(t: number, sample: HistorySample, arrivedMs: number, isPoint: boolean): void {
 		this.#json ??= new JsonChunk();
-		if (!this.#json.fits(t)) this.#sealJson(this.#json);
+		if (!this.#json.fits(t) || !this.#json.isOfKind(isPoint, arrivedMs)) this.#sealJson(this.#json);
 		const before = this.#json.length;
 		try {
 			this.#json.push(t, sample instanceof Float64Array ? Array.from(sample) : sample);
-			this.#json.arrivedMs = arrivedMs;
+			this.#json.stamp(arrivedMs, isPoint);
 		} catch {
 			this.#queue.reject(1); // The value is nested too deeply to serialize, so it cannot be stored.
 			return;

@@ -33,7 +33,7 @@ export type StoredSignal = [
 const AS_READ: Pick<PreviewTimes, "assign"> = {
 	assign({ rounds, samples }, arrived) {
 		const toWhole = rounds ? Math.round : Math.floor;
-		for (const each of samples) each.time = toWhole(readDate(each.time, arrived) ?? arrived);
+		return samples.map((each) => ({ ...each, time: toWhole(readDate(each.time, arrived) ?? arrived) }));
 	},
 };
 

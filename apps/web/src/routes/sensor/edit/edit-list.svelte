@@ -5,6 +5,7 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
+import { roundedText } from "../../../text/number-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import { editText, rangeText, undoText } from "./edit-text.ts";
 import { sampleEdits, samplesEdited } from "./sample-edits.svelte.ts";
@@ -17,6 +18,7 @@ const FIRST_SHOWN = 5;
 const loading = new Attempt();
 const undoing = new Attempt();
 let edits = $state.raw<readonly SampleEdit[]>([]);
+let replaced = $state(0);
 let showsAll = $state(false);
 let isBusy = $state(false);
 
@@ -28,7 +30,7 @@ $effect(() => {
 	void loading.run(async () => {
 		const listed = await sensorApi.edits(sensorId);
 		// The response for an earlier edit can arrive last.
-		if (count === sampleEdits.count) edits = listed;
+		if (count === sampleEdits.count) ({ edits, replaced } = listed);
 	});
 });
 
@@ -40,9 +42,12 @@ async function undo(edit: SampleEdit): Promise<void> {
 }
 </script>
 
-{#if edits.length > 0}
+{#if edits.length > 0 || replaced > 0}
 	<section class="grid gap-2" data-testid="edits" aria-labelledby="sample-edits">
 		<h3 id="sample-edits" class="font-semibold">Edits</h3>
+		{#if replaced > 0}
+			<p class="text-sm">Samples replaced by later writes or imports: {roundedText(replaced)}</p>
+		{/if}
 		<ol class="grid gap-2" aria-live="polite">
 			{#each showsAll ? edits : edits.slice(0, FIRST_SHOWN) as edit (edit.id)}
 				{@const isRemoval = edit.kind === "delete" || edit.kind === "mark"}

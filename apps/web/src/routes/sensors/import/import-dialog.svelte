@@ -126,10 +126,13 @@ function chosen({ currentTarget }: Event): void {
 	<label class="field"> {step.doing} … <progress max="1" value={step.share}></progress> </label>
 	<p>Nothing is stored until the import is complete.</p>
 {:else}
-	{@const { problems, samples, sensors } = step.result}
+	{@const { problems, replaced, samples, sensors } = step.result}
 	<p role="status" data-testid="import-done">
 		Imported {counted(samples, "sample")} into {counted(sensors.length, "sensor")}.
 	</p>
+	{#if replaced > 0}
+		<p>The import replaced {counted(replaced, "sample")} with other values.</p>
+	{/if}
 	<ul>
 		{#each sensors as sensor (sensor.sensor_id)}
 			<li><a class="link" href={sensorHref(sensor)}>{sensor.sensor_name}</a></li>

@@ -1,0 +1,92 @@
+import type { Sample, SentSample } from "../attribute.ts";
+import { isSameValue } from "../attribute-ring.ts";
+import { type Duplicate, type Frame, ON_TIME_MS, type SampleClock } from "./sample-clock.ts";
+import { MIN_STEP_MS, SampleRun } from "./sample-run.ts";
+import type { Resent, SignalRuns } from "./signal-runs.ts";
+
+/** What the previous sample was: the newest, an older one, or a copy of an older one in memory. */
+type Phase = "live" | "backlog" | { readonly resending: Resent };
+
+/**
+ * Gives the samples of a stream their times.
+ *
+ * 1. A sample with the timestamp and value of an earlier frame's sample is a duplicate. But a clock with whole seconds
+ *    repeats its newest timestamp, so a live sample with that timestamp is a duplicate only after a reconnect.
+ * 2. Consecutive samples with one timestamp are spaced, live and in a backlog.
+ * 3. Another late sample replaces the one at its time, unless that one may have been sent with another timestamp.
+ */
+export class StreamTimes {
+	/** A time just after the newest sample that was stored before this attribute was in memory, in ms. */
+	storedUntil = Number.NEGATIVE_INFINITY;
+	/** The clock of the previous sample's connection. Null if this node has had no sample. */
+	connection: SampleClock | null = null;
+	readonly #runs: SignalRuns;
+	#phase: Phase = "live";
+	/** Whether the last late sample has replaced one in memory. The same timestamp then corrects it again. */
+	#hasCorrected = false;
+
+	constructor(runs: SignalRuns) {
+		this.#runs = runs;
+	}
+
+	/** Returns a sample's time in ms. Hot path. */
+	place(sent: SentSample, frame: Frame): number | Duplicate {
+		const { clock } = frame;
+		const { newest, rounding } = this.#runs;
+		const resumes = this.connection === null && clock.source === "numbered";
+		const rounded = resumes ? this.#resume(sent, frame) : rounding.round(sent.time, sent.gapMs, frame.rounds);
+		const duplicate = rounded > newest.rounded ? undefined : this.#asDuplicate(rounded, sent.sample, clock);
+		this.connection = clock;
+		this.#phase = this.#phaseAfter(rounded, duplicate?.original ?? null);
+		if (duplicate !== undefined) return duplicate;
+		if (rounded < newest.rounded) return this.#placeLate(rounded, sent, frame);
+		return this.#runs.add(newest, rounded, sent, frame);
+	}
+
+	/** Keeps numbered batches off the times of samples that were stored before a restart. Returns the rounded timestamp. */
+	#resume({ gapMs, time }: SentSample, { rounds }: Frame): number {
+		const { newest, ring, rounding } = this.#runs;
+		const mayHaveNeighbour = time < this.storedUntil && ring.length === 0;
+		const rounded = rounding.round(time, mayHaveNeighbour ? MIN_STEP_MS : gapMs, rounds);
+		const isPacket = gapMs === 0;
+		const isRecent = this.storedUntil - rounded < ON_TIME_MS;
+		// The stored samples of a packet may have run ahead of their timestamp.
+		if (isPacket && isRecent) newest.time = Math.max(newest.time, this.storedUntil);
+		// A later sample, such as a shifted one, hides how far they ran.
+		else if (isPacket) newest.overlapsUntil = rounded + ON_TIME_MS;
+		// A single sample may be the last of a packet or a late one, so it stays near its timestamp.
+		else if (isRecent) newest.overlapsUntil = this.storedUntil;
+		return rounded;
+	}
+
+	#asDuplicate(rounded: number, sample: Sample, clock: SampleClock): Duplicate | undefined {
+		const { backlog, newest } = this.#runs;
+		const isNewest = rounded === newest.rounded;
+		// A numbered batch is resent only if it was not stored. Its first sample can repeat one that another node has mirrored.
+		const isBack = clock.source === "numbered" ? this.connection === null : clock !== this.connection;
+		if (isNewest && this.#phase === "live" && !isBack) return undefined;
+		const continuesBacklog = !isNewest && rounded === backlog?.rounded;
+		if (continuesBacklog && clock.frame === backlog.frame) return undefined;
+		const resent = typeof this.#phase === "object" ? this.#phase.resending : null;
+		const original = this.#runs.findOriginal(rounded, sample, resent);
+		if (original !== null) return { original };
+		return continuesBacklog && isSameValue(backlog.sample, sample) ? { original: null } : undefined;
+	}
+
+	#phaseAfter(rounded: number, original: number | null): Phase {
+		if (original !== null && original < this.#runs.ring.head - 1)
+			return { resending: { rounded, position: original } };
+		return rounded < this.#runs.newest.rounded ? "backlog" : "live";
+	}
+
+	#placeLate(rounded: number, sent: SentSample, frame: Frame): number {
+		const { backlog, newest, ring, rounding } = this.#runs;
+		const isAgain = rounded === backlog?.rounded && frame.clock.frame !== backlog.frame;
+		const continues = backlog !== null && rounded >= backlog.rounded && !(isAgain && this.#hasCorrected);
+		const time = this.#runs.add(continues ? backlog : new SampleRun(), rounded, sent, frame);
+		const wasSpaced = newest.packets !== null && newest.packets.positionOf(time) === undefined;
+		const mayReplace = rounding.fractions === "none" && !wasSpaced;
+		this.#hasCorrected = mayReplace && ring.positionOf(time) !== null;
+		return mayReplace ? time : this.#runs.freeTime(time);
+	}
+}
