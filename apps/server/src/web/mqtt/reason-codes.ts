@@ -30,7 +30,6 @@ const BY_ERROR: Readonly<Partial<Record<ErrorCode, number>>> = {
 	join_crashed: REASONS.badTopic,
 	too_many_channels: REASONS.tooMuch,
 	too_many_attributes: REASONS.tooMuch,
-	data_too_large: REASONS.badPayload,
 };
 
 /** Returns the most specific reason code for an error. */

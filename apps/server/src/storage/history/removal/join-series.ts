@@ -77,8 +77,8 @@ async function* sharedHours(
 			{ fromMs: hour, toMs: hour + HOUR_MS - 1 },
 			obtain,
 		);
-		const [chunks = []] = await Array.fromAsync(range.hours("oldest first"));
-		return { range, chunks };
+		for await (const chunks of range.hours("oldest first")) return { range, chunks };
+		return { range, chunks: [] };
 	};
 	for (const row of rows) {
 		const hour = row.hour.getTime();
