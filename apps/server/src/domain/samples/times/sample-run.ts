@@ -12,8 +12,8 @@ const BETWEEN_MS = 0.3;
 export class SampleRun {
 	/** The last sample's timestamp, the same without a needless fraction, and its final time, in ms. */
 	timestamp = Number.NaN;
-	rounded: number;
-	time: number;
+	rounded = Number.NaN;
+	time = Number.NaN;
 	/** The last sample's value, and the number of its frame. */
 	sample: Sample | undefined;
 	frame = -1;
