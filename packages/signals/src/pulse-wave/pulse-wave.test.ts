@@ -1,5 +1,6 @@
 import { SeededRng } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
+import { WaveformIntervals } from "../hrv/waveform-intervals.ts";
 import { PulseWave } from "./pulse-wave.ts";
 
 /** Simulated camera frames of a finger: beats with a smaller second wave, slow drift, noise and uneven frame times. */
@@ -148,4 +149,23 @@ describe("PulseWave", () => {
 			expect(pulse.push(60_000, 100)).toEqual([]);
 		}
 	});
+});
+
+it("does not count a reflected wave as a beat after a movement", () => {
+	const times = Float64Array.from({ length: 9_000 }, (_, index) => 10 * index);
+	let [beatMs, intervalMs] = [0, 800];
+	const values = times.map((ms) => {
+		if (ms >= beatMs + intervalMs) {
+			beatMs += intervalMs;
+			intervalMs = 800 + 40 * Math.sin(beatMs / 700);
+		}
+		const bump = (at: number, rise: number, fall: number): number =>
+			Math.exp(-(((ms - beatMs - at) / (ms - beatMs < at ? rise : fall)) ** 2));
+		const movement = ms > 8_000 && ms < 11_000 ? Math.sin((2 * Math.PI * 2.8 * ms) / 1_000) : 0;
+		return 500 + 300 * (bump(150, 60, 100) + 0.3 * bump(520, 75, 130) + movement);
+	});
+	const detector = new WaveformIntervals(100, undefined, "ppg");
+	detector.push(times, values);
+	const last = detector.runs.flat().slice(-60);
+	expect(last.filter((ms) => Math.abs(ms - 800) < 50)).toHaveLength(60);
 });
