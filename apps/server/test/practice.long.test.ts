@@ -290,10 +290,12 @@ it.each([
 
 it("remembers the last resonance rate that a report has named", async () => {
 	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: null });
+	const ratio = { inhale: 5, hold: 0, exhale: 5 };
 	const phases = RESONANCE_RATES.map((rate) => ({
 		name: String(rate),
 		duration_s: 120,
 		paced: true,
+		rhythm: { rate, ratio },
 		pacer_rate: { min: rate, max: rate },
 	}));
 	// The later test has no peak.
@@ -305,7 +307,7 @@ it("remembers the last resonance rate that a report has named", async () => {
 		await upload("at-home", resonatingPerson(START - days * DAY_MS, amplitudes), room_id);
 		await backdate(server.dataDir, id, START - days * DAY_MS, ["at-home"], phases);
 	}
-	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: 5.5 });
+	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: 5.5, ratio });
 });
 
 it("moves a guest's practice to an account, together with the choice to share it", async () => {

@@ -1,5 +1,6 @@
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { version } from "../src/infrastructure/version.ts";
 import { AUTH_REQUIRED, Caller, push } from "./harness/access-fixture.ts";
 import {
 	backdate,
@@ -120,8 +121,20 @@ it("leaves other people and private notes out of the part that a host hands over
 it("exports one value per row, and keeps names as text", async () => {
 	const rows = ((await host.ok("GET", path("/csv"))) as string).trim().split("\r\n");
 	expect(rows).toHaveLength(1 + 3 * (2 * 8 + 2));
-	expect(new Set(rows.map((row) => row.split(",").length))).toEqual(new Set([15]));
-	expect(rows.join("\n")).toMatch(/,'=Bob,2,Slow breathing,true,.*,rmssd,,ms,no_beats,,none$/m);
+	expect(new Set(rows.map((row) => row.split(",").length))).toEqual(new Set([26]));
+	expect(rows.join("\n")).toMatch(/,'=Bob,2,Slow breathing,true,.*,rmssd,,ms,no_beats,,none,/m);
+	const header = rows[0]!.split(",");
+	const paced = rows.find((row) => /,Ann,2,.*,rmssd,/.test(row))!.split(",");
+	const cells = Object.fromEntries(header.map((name, index) => [name, paced[index]]));
+	expect(header.slice(13, 17)).toEqual(["beat_source", "detrend", "pacer_rate_min", "pacer_rate_max"]);
+	expect(cells).toMatchObject({
+		corrected_beats: "0",
+		lf_hf_warning: expect.stringContaining("slow"),
+		version: version(),
+	});
+	// A sine wave of 110 ms has a power of 6 050 ms².
+	expect(Number(cells.lf) / 6_050).toBeCloseTo(1, 0);
+	expect(Number(cells.hf)).toBeLessThan(300);
 });
 
 it("compares a person's sessions for that person and for the host", async () => {
@@ -196,6 +209,8 @@ it("names the resonance rate of each person, or none", async () => {
 		return (await host.ok("GET", `/api/reports/${session.id}`)).report.people[0].resonance;
 	};
 	expect(await resonanceWith("peaked")).toEqual({ rate: 5.5, problem: null });
+	const csv: string = await host.ok("GET", `/api/reports/${session.id}/csv`);
+	expect(csv).toMatch(/,coherence,.*,none,6\.5,6\.5,followed,6\.[456],5\.5,/);
 	expect(await resonanceWith("flat")).toEqual({ rate: null, problem: null });
 });
 

@@ -16,7 +16,15 @@ export { forecastIntervals } from "./forecast-intervals.ts";
 export { analyseHrv, type Hrv, type HrvAnalysis } from "./hrv/analyse-hrv.ts";
 export { COHERENCE, type Coherence, heartCoherence } from "./hrv/coherence.ts";
 export { coherenceAcrossGaps, type TimedInterval } from "./hrv/coherence-across-gaps.ts";
+export {
+	breathingRateOfHeart,
+	type CoherenceLevel,
+	coherenceLevel,
+	type PacerVerdict,
+	pacerVerdict,
+} from "./hrv/coherence-rating.ts";
 export { type FittedWave, fitWave } from "./hrv/fit-wave.ts";
+export { arePlausibleIntervals, isIntervalOfRate } from "./hrv/plausible-intervals.ts";
 export { type HrvOptions, type HrvProblem, normalIntervals } from "./hrv/time-domain.ts";
 export {
 	type Waveform,

@@ -14,7 +14,7 @@ export const QUALITY_ATTRIBUTES = {
 } as const;
 
 /** Causes of a source's state other than its contact with the body. */
-const SOURCE_REASONS = ["slow", "hidden", "interrupted", "paused", "offline", "ended"] as const;
+const SOURCE_REASONS = ["slow", "hidden", "interrupted", "paused", "offline", "ended", "rate_only"] as const;
 
 export type SourceReason = (typeof SOURCE_REASONS)[number];
 

@@ -114,7 +114,10 @@ function isNumeric(payload: unknown): boolean {
 	return true;
 }
 
-/** Whether a signal's beats come from a pulse wave: the wave itself, or RR intervals with the ID `pulse_interval`. */
+/** Whether a signal's beats come from a pulse wave: the wave itself, or RR intervals with the ID `pulse_interval` or `strap_pulse_interval`. */
 export function hasPulseBeats(attributeId: string, type: string): boolean {
-	return type === "ppg" || (type === "rr" && attributeId === "pulse_interval");
+	return (
+		type === "ppg" ||
+		(type === "rr" && (attributeId === "pulse_interval" || attributeId === "strap_pulse_interval"))
+	);
 }

@@ -12,7 +12,12 @@ const MAX_SHARE = { abnormal: 0.04, excluded: 0.2 } as const;
 const IRREGULAR_SHARE = 0.15;
 
 /** Why heart rate variability is withheld; docs/analysis.md describes each reason. */
-export type HrvProblem = "too_short" | "too_many_artefacts" | "irregular_rhythm" | "no_heartbeat";
+export type HrvProblem =
+	| "too_short"
+	| "too_many_artefacts"
+	| "irregular_rhythm"
+	| "no_heartbeat"
+	| "implausible_intervals";
 
 /** How the intervals are analysed. */
 export interface HrvOptions {

@@ -9,6 +9,7 @@ import {
 import { roundTo } from "@sensocto/protocol";
 import {
 	analyseHrv,
+	arePlausibleIntervals,
 	type HrvAnalysis,
 	type HrvOptions,
 	normalIntervals,
@@ -134,7 +135,9 @@ function runsOf(intervals: readonly BeatInterval[]) {
 /** Computes the heart rate variability of intervals from {@link readBeats}. */
 export function analyseBeats(intervals: readonly BeatInterval[], options: HrvOptions = {}): HrvAnalysis {
 	const { runs, ...flags } = runsOf(intervals);
-	return analyseHrv(runs, { ...options, ...flags });
+	const analysis = analyseHrv(runs, { ...options, ...flags });
+	if (options.correct === false || arePlausibleIntervals(intervals)) return analysis;
+	return { ...analysis, hrv: null, problem: "implausible_intervals", spectrum: null, poincare: [] };
 }
 
 /** The beats of an analysis, by column. The interval that a beat ends is null after a gap. */

@@ -155,6 +155,17 @@ describe("heart measures", () => {
 		expect(result).toMatchObject({ heart_rate: { value: 72 }, rmssd: without("no_beats") });
 	});
 
+	it("give only the heart rate for intervals that are computed from it, also in a part with few values", async () => {
+		const rates = Array.from({ length: 200 }, (_, n) => (n < 70 ? 60 : 60 + ((n >> 3) % 5)));
+		const computed = signal("rr", beats(rates.map((rate) => Math.round(60_000 / rate))));
+		const withheld = without("implausible_intervals");
+		expect(await measured([computed], 0, MINUTE)).toMatchObject({
+			heart_rate: { value: 60 },
+			rmssd: withheld,
+			sdnn: withheld,
+		});
+	});
+
 	it.each([
 		["too_short", [signal("rr", beats(wavy(25)))]],
 		["too_noisy", [signal("rr", beats(wavy(120).map((ms, n) => ms + ([-300, 300][n % 10] ?? 0))))]],

@@ -1,4 +1,4 @@
-import { roundTo } from "@sensocto/protocol";
+import { MINUTE_MS, roundTo } from "@sensocto/protocol";
 import type { Measurement, Measures, ReportProblem } from "@sensocto/protocol/schemas";
 import type { Hrv, HrvOptions, TimeRange } from "@sensocto/signals";
 import { analyseBeats, lengthOf } from "../analysis/read-beats.ts";
@@ -35,6 +35,8 @@ export const withheld = (problem: ReportProblem): Measurement => ({ value: null,
 export interface Measured {
 	readonly measures: Measures;
 	readonly hrv: Hrv | null;
+	/** Share of the beats that were left out, from 0 to 1. Null without beats. */
+	readonly correctedShare: number | null;
 	readonly beats: readonly Span[];
 	/** The breaths per minute. Empty if the breathing rate is withheld. */
 	readonly breaths: readonly Span[];
@@ -60,12 +62,24 @@ export function measure(tracks: readonly Track[], range: TimeRange, options: Hrv
 	const isSameSensor = pulse.track?.sensorName === beats.track?.sensorName;
 	const heart = { ...beats, recordedMs: Math.max(beats.recordedMs, isSameSensor ? pulse.recordedMs : 0) };
 	const pulseProblem = problemOf(pulse);
-	const beatsProblem =
-		contactProblem(excerpt(tracks, "contact", range), beats) ??
-		(beats.track === undefined
-			? (pulseProblem ?? "no_beats")
-			: (problemOf(heart) ?? (analysis.problem === "too_short" ? "too_many_gaps" : "too_noisy")));
-	const hrv = problemOf(heart) === null ? analysis.hrv : null;
+	const heartProblem = problemOf(heart);
+	const isImplausible = beats.track?.isImplausible === true || analysis.problem === "implausible_intervals";
+	const hrv = heartProblem === null && !isImplausible ? analysis.hrv : null;
+	const whyNoBeats = (): ReportProblem => {
+		if (beats.track === undefined) return pulseProblem ?? "no_beats";
+		if (heartProblem !== null) return heartProblem;
+		if (isImplausible) return "implausible_intervals";
+		// The recording is long enough, so too few intervals mean gaps.
+		return analysis.problem === "too_short" ? "too_many_gaps" : "too_noisy";
+	};
+	const beatsProblem = contactProblem(excerpt(tracks, "contact", range), beats) ?? whyNoBeats();
+	// Implausible intervals still have the right mean.
+	const hasRateOfBeats = beatsProblem === "implausible_intervals" && pulseProblem !== null;
+	const heartRate = (): Measurement => {
+		if (hrv) return found(hrv.mean_hr);
+		if (hasRateOfBeats) return found((MINUTE_MS * beats.spans.length) / totalOf(beats.spans));
+		return pulseProblem === null ? found(meanOverTime(pulse.spans)) : withheld(beatsProblem);
+	};
 	const rmssdOf = ({ rmssd }: Hrv): Measurement =>
 		hasInexactBeats(tracks, beats, range) ? withheld("too_many_gaps") : found(rmssd);
 	const breathsProblem = problemOf(breaths);
@@ -76,11 +90,7 @@ export function measure(tracks: readonly Track[], range: TimeRange, options: Hrv
 			: found(Math.min(100, (100 * share * usableMs) / (range.to - range.from)));
 	return {
 		measures: {
-			heart_rate: hrv
-				? found(hrv.mean_hr)
-				: pulseProblem === null
-					? found(meanOverTime(pulse.spans))
-					: withheld(beatsProblem),
+			heart_rate: heartRate(),
 			rmssd: hrv ? rmssdOf(hrv) : withheld(beatsProblem),
 			sdnn: hrv ? found(hrv.sdnn) : withheld(beatsProblem),
 			breathing_rate:
@@ -89,9 +99,10 @@ export function measure(tracks: readonly Track[], range: TimeRange, options: Hrv
 			breathing_quality: quality(breaths),
 		},
 		hrv,
+		correctedShare: analysis.intervals > 0 ? analysis.corrected_share : null,
 		beats: beats.spans,
 		breaths: breathsProblem === null ? breaths.spans : [],
-		heartRateMs: hrv ? beats.usableMs : pulse.usableMs,
+		heartRateMs: hrv || hasRateOfBeats ? beats.usableMs : pulse.usableMs,
 		isPulse: beats.track?.isPulse === true,
 		sources: [beats, ...(hrv ? [] : [pulse]), breaths].flatMap(({ track }) => track?.sensorName ?? []),
 	};
@@ -156,6 +167,8 @@ function hasInexactBeats(tracks: readonly Track[], { extentMs, track }: Excerpt,
 	const own = tracks.filter(({ sensorName }) => sensorName === track.sensorName);
 	return excerpt(own, "slow", range).recordedMs > MAX_SLOW_SHARE * extentMs;
 }
+
+const totalOf = (spans: readonly Span[]): number => spans.reduce((sum, { value }) => sum + value, 0);
 
 /** Returns the mean over time. */
 export const meanOverTime = (spans: readonly Span[]): number =>

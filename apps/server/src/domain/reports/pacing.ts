@@ -1,6 +1,6 @@
 import { roundTo } from "@sensocto/protocol";
 import type { Following, Measures, PacedResults, Pacing } from "@sensocto/protocol/schemas";
-import type { TimeRange } from "@sensocto/signals";
+import { pacerVerdict, type TimeRange } from "@sensocto/signals";
 import { lengthOf } from "../analysis/read-beats.ts";
 import type { PhaseCoherence } from "./coherence-results.ts";
 import { clip, medianOverTime } from "./measures.ts";
@@ -9,12 +9,6 @@ import { withinPhase } from "./pauses.ts";
 import { rangeOf, type Subject } from "./subjects.ts";
 import type { Span } from "./tracks.ts";
 
-/** A rate follows the pacer if it is this near: in breaths per minute, or as a fraction of the pacer's rate. */
-const TOLERANCE = { perMinute: 1, fraction: 0.15 } as const;
-/** If the pacer's rates in a phase differ by more, a rate between them does not show that a person followed it. */
-const MAX_PACER_SPREAD = 2;
-/** Below this rate, the heart can make several waves per breath. */
-const ONE_WAVE_FROM = 4.5;
 /** The shares of the measured time at which the verdicts start. */
 const SHARE = { followed: 0.7, partly: 0.3, notFollowed: 0.5 } as const;
 
@@ -72,19 +66,20 @@ function sourceOf(paced: readonly MeasuredPhase[], results: PacedResults): Pacin
 	return measured.some(({ isPulse }) => isPulse) ? "pulse" : "heart";
 }
 
-function followingOf(paced: readonly MeasuredPhase[]): Following | null {
+/** Returns whether a person followed the pacer in these phases, or null if nothing shows it. */
+export function followingOf(paced: readonly MeasuredPhase[]): Following | null {
 	const known = paced.filter(({ phase }) => phase.pacer_rate !== undefined);
 	const basis = usesBreaths(known) ? "breathing" : "heart";
 	const spans = known.flatMap(({ breaths, heartRhythm, phase }) =>
 		clip(basis === "breathing" ? breaths : heartRhythm, steadyPartOf(phase)).map((span) => ({
 			...span,
-			pace: paceOf(span.value, phase.pacer_rate!, basis),
+			pace: pacerVerdict(span.value, phase.pacer_rate!, basis),
 		})),
 	);
 	const measuredMs = lengthOf(spans);
 	if (measuredMs === 0) return null;
-	const same = spans.filter(({ pace }) => pace === "same");
-	const other = spans.filter(({ pace }) => pace === "other");
+	const same = spans.filter(({ pace }) => pace === "followed");
+	const other = spans.filter(({ pace }) => pace === "not_followed");
 	const share = lengthOf(same) / measuredMs;
 	const verdict = verdictOf(share, lengthOf(other) / measuredMs);
 	const typical = { followed: same, partly: same, not_followed: other, unclear: [] }[verdict];
@@ -95,19 +90,6 @@ function followingOf(paced: readonly MeasuredPhase[]): Following | null {
 /** During a ramp, the pacer has not reached its stored rate yet. */
 function steadyPartOf(phase: Phase): TimeRange {
 	return withinPhase(rangeOf({ from: phase.pacer_rate?.ramp_until ?? phase.from, to: phase.to }), phase);
-}
-
-function paceOf(
-	rate: number,
-	{ max, min }: NonNullable<Phase["pacer_rate"]>,
-	basis: Following["basis"],
-): "same" | "other" | "unknown" {
-	if (Number.isNaN(rate)) return "unknown";
-	const toleranceAt = (pacer: number): number => Math.max(TOLERANCE.perMinute, TOLERANCE.fraction * pacer);
-	if (rate >= min - toleranceAt(min) && rate <= max + toleranceAt(max))
-		return max - min > MAX_PACER_SPREAD ? "unknown" : "same";
-	const mayBeHarmonic = basis === "heart" && min < ONE_WAVE_FROM && rate > max && rate < 2.5 * max;
-	return mayBeHarmonic ? "unknown" : "other";
 }
 
 function verdictOf(same: number, other: number): Following["verdict"] {

@@ -1,6 +1,6 @@
 import type { ExportedSignal } from "@sensocto/formats";
 import { MINUTE_MS } from "@sensocto/protocol";
-import type { Report } from "@sensocto/protocol/schemas";
+import type { Measurement, Report } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
@@ -10,11 +10,11 @@ import { phaseCoherence } from "./coherence-results.ts";
 import { courseOf } from "./course.ts";
 import { estimatedBreathing } from "./estimated-breathing.ts";
 import { interruptionsOf } from "./interruptions.ts";
-import { MIN_USABLE_MS, measure } from "./measures.ts";
+import { found, type Measured, MIN_USABLE_MS, measure, withheld } from "./measures.ts";
 import { pacedResults } from "./paced-results.ts";
-import { type MeasuredPhase, pacingOf } from "./pacing.ts";
+import { followingOf, type MeasuredPhase, pacingOf } from "./pacing.ts";
 import { pausesOf, withoutPauses } from "./pauses.ts";
-import { resonanceOf } from "./resonance.ts";
+import { ownRateOf, resonanceOf, testedRateOf } from "./resonance.ts";
 import { type Member, rangeOf, type Subject } from "./subjects.ts";
 import { beatSourceOf, readTracks, type Track } from "./tracks.ts";
 
@@ -29,7 +29,7 @@ type Results = Report["people"][number];
 
 /** Options of a person's results. */
 export interface ResultOptions extends Pick<Report, "detrend"> {
-	/** The step of the timeline. Null leaves out what only a report shows: timeline, course and estimated breathing rates. */
+	/** The step of the timeline. Null leaves out what only a report shows: timeline, course, LF, HF and estimated breathing rates. */
 	readonly step_ms: number | null;
 }
 
@@ -72,39 +72,41 @@ export function personResults(
 	{ detrend, infos, member, outline, step_ms: stepMs }: Job,
 	tracks: readonly Track[],
 ): Results {
-	const options = { detrend: detrend !== "none", timeDomainOnly: true };
 	const used = new Set<string>();
 	const pauses = pausesOf(outline);
-	const measureEach = (ranges: readonly TimeRange[]) =>
+	const measureEach = (ranges: readonly TimeRange[], timeDomainOnly: boolean) =>
 		ranges.map((range) => {
-			const result = measure(...withoutPauses(tracks, range, pauses), options);
+			const result = measure(...withoutPauses(tracks, range, pauses), {
+				detrend: detrend !== "none",
+				timeDomainOnly,
+			});
 			for (const source of result.sources) used.add(source);
 			return result;
 		});
 	const session = rangeOf(outline);
 	const isDetailed = stepMs !== null;
 	const steps = isDetailed ? stepsOf(session, stepMs) : [];
-	const phases = measureEach(outline.phases.map(rangeOf));
-	const timeline = measureEach(steps).map(({ measures }) => measures);
-	const waves = phases.map(({ beats, measures }) => phaseCoherence(beats, measures.sdnn));
-	const estimates = isDetailed ? estimatedBreathing(phases) : undefined;
-	const resonance = resonanceOf(outline, waves);
-	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
-	const byPhase = waves.map(({ coherence, heart_swing }, index) => ({
-		...phases[index]!.measures,
-		coherence,
-		heart_swing,
-		...(estimates && { estimated_breathing_rate: estimates[index]! }),
-	}));
-	const paced = pacedResults(outline.phases, byPhase);
-	const measured = (paced ? waves : []).map(
-		(wave, index): MeasuredPhase => ({
-			...phases[index]!,
+	const phases = measureEach(outline.phases.map(rangeOf), !isDetailed);
+	const timeline = measureEach(steps, true).map(({ measures }) => measures);
+	const hasPacer = outline.phases.some((phase) => phase.paced);
+	const measured = phases.map((results, index): Measured & MeasuredPhase => {
+		const wave = phaseCoherence(results.beats, results.measures.sdnn);
+		return {
+			...results,
 			...wave,
 			phase: outline.phases[index]!,
-			heartRhythm: rhythmOfHeart(wave),
-		}),
-	);
+			heartRhythm: hasPacer ? rhythmOfHeart(wave) : [],
+		};
+	});
+	const estimates = isDetailed ? estimatedBreathing(phases) : undefined;
+	const resonance = resonanceOf(outline, measured);
+	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
+	const byPhase = measured.map((each, index) => ({
+		...phaseResults(each),
+		...(estimates && { estimated_breathing_rate: estimates[index]! }),
+		...(resonance && testedRateOf(each.phase) !== undefined && { own_rate: ownRateOf(each) }),
+	}));
+	const paced = pacedResults(outline.phases, byPhase);
 	const interruptedIn = (ranges: readonly TimeRange[]) => {
 		const interruptions = interruptionsOf(tracks, ranges, pauses);
 		return interruptions.length > 0 && { interruptions };
@@ -125,6 +127,21 @@ export function personResults(
 		}),
 		...(resonance && { resonance }),
 		timeline,
+	};
+}
+
+function phaseResults(measured: Measured & MeasuredPhase): Results["phases"][number] {
+	const { coherence, correctedShare, heart_swing, hrv, measures } = measured;
+	const unlessMissing = (value: number | null | undefined, digits: number): Measurement =>
+		typeof value === "number" ? found(value, digits) : withheld(measures.sdnn.problem ?? "too_short");
+	return {
+		...measures,
+		coherence,
+		heart_swing,
+		lf: unlessMissing(hrv?.lf, 2),
+		hf: unlessMissing(hrv?.hf, 2),
+		corrected_beats: unlessMissing(correctedShare && 100 * correctedShare, 1),
+		following: followingOf([measured]),
 	};
 }
 

@@ -1,6 +1,6 @@
 import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
-import type { Comparison, Progress, Report } from "@sensocto/protocol/schemas";
+import type { Comparison, Progress, Report, Resonance } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import { withListedIds } from "../../policy/identity.ts";
 import { hasSamples } from "../analysis/read-beats.ts";
@@ -155,8 +155,8 @@ export class Reports {
 		return { sessions, has_more: false };
 	}
 
-	/** Returns the resonance rate that a person's reports have named last, per minute. */
-	async resonanceRate(who: Identity, personId: string): Promise<number | null> {
+	/** Returns the resonance rate that a person's reports have named last, with the ratio at which it was tested. */
+	async resonance(who: Identity, personId: string): Promise<Resonance> {
 		const reader = this.#readerOf(who);
 		let tests = 0;
 		const filter = { minPacerRates: MIN_TESTED_RATES };
@@ -164,9 +164,13 @@ export class Reports {
 			if (!isResonanceTest(subject.outline)) continue;
 			const { results } = await this.#analyse(reader, member, subject, SUMMARY);
 			const rate = results.resonance?.rate ?? null;
-			if (rate !== null || ++tests === MAX_TESTS) return rate;
+			if (rate !== null) {
+				const ratio = subject.plan.find(({ paced, rhythm }) => paced && rhythm?.rate === rate)?.rhythm?.ratio;
+				return { rate, ...(ratio && { ratio }) };
+			}
+			if (++tests === MAX_TESTS) break;
 		}
-		return null;
+		return { rate: null };
 	}
 
 	#readerOf(who: Identity): Reader {

@@ -1,10 +1,13 @@
 import type { BeatInterval } from "@sensocto/formats";
 import { MINUTE_MS } from "@sensocto/protocol";
-import type { Report } from "@sensocto/protocol/schemas";
+import type { Measurement, Report } from "@sensocto/protocol/schemas";
 import { COHERENCE, fitWave, median, normalIntervals } from "@sensocto/signals";
 import { lengthOf } from "../analysis/read-beats.ts";
+import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import type { PhaseCoherence } from "./coherence-results.ts";
+import { found, medianOverTime, withheld } from "./measures.ts";
 import type { Subject } from "./subjects.ts";
+import type { Span } from "./tracks.ts";
 
 /** The range of the rates of a resonance test, per minute. */
 const TEST = { min: 4, max: 7 } as const;
@@ -18,13 +21,26 @@ const MIN_LEAD = { ratio: 1.1, errors: 2.6 } as const;
 /** The scatter is measured between blocks of this many breaths, in which this share of the time has normal beats. */
 const BLOCK = { breaths: 2, minShare: 0.7 } as const;
 
+/** The rates per minute at which the heart's own wave is sought. */
+const OWN_RATE = { min: 3, max: 8.5, step: 0.05 } as const;
+/** The share of a trial's windows in which the heart rhythm must show a rate. */
+const MIN_RHYTHM_SHARE = 0.5;
+/** A person's rate must make this share of the pacer's steps. One who keeps a single pace has tested nothing. */
+const MIN_TRACKING = 0.4;
+
+/** A person's results in one phase. */
+interface PhaseResults extends PhaseCoherence {
+	/** The measured breaths per minute. */
+	readonly breaths?: readonly Span[];
+}
+
 /** A phase with a steady pacer. */
-interface Trial extends PhaseCoherence {
+interface Trial extends PhaseResults {
 	readonly rate: number;
 }
 
 /** Returns the pacer's rate in a phase that can be part of a resonance test. */
-function testedRateOf({ pacer_rate: rate }: Subject["outline"]["phases"][number]): number | undefined {
+export function testedRateOf({ pacer_rate: rate }: Subject["outline"]["phases"][number]): number | undefined {
 	return rate && rate.min === rate.max && rate.min >= TEST.min && rate.min <= TEST.max ? rate.min : undefined;
 }
 
@@ -38,7 +54,7 @@ export function isResonanceTest({ is_running, phases }: Subject["outline"]): boo
 /** Returns the pacer rate with the largest heart rate swing, or undefined unless the session is a resonance test. */
 export function resonanceOf(
 	outline: Subject["outline"],
-	results: readonly PhaseCoherence[],
+	results: readonly PhaseResults[],
 ): Report["people"][number]["resonance"] {
 	if (!isResonanceTest(outline)) return undefined;
 	const trials = outline.phases.flatMap((phase, index) => {
@@ -52,11 +68,15 @@ export function resonanceOf(
 	const unnamed = { rate: null, problem: missing[0]?.heart_swing.problem ?? null };
 	if (ratesOf(measured).length < MIN_TESTED_RATES) return unnamed;
 
+	const tracking = trackingOf(measured);
+	if (tracking < MIN_TRACKING) return { rate: null, problem: null, ignored_steps: true };
+
 	const best = measured.reduce((a, b) => (b.heart_swing.value! > a.heart_swing.value! ? b : a));
 	const others = measured.filter(({ rate }) => rate !== best.rate);
 	const position = rates.indexOf(best.rate);
 	const lacksNeighbour = missing.some(({ rate }) => Math.abs(rates.indexOf(rate) - position) === 1);
-	if (lacksNeighbour || !followsPacer(best) || !standsOut(best, others)) return unnamed;
+	if (lacksNeighbour || Number.isNaN(tracking) || !followsPacer(best) || !standsOut(best, others))
+		return unnamed;
 	const named = { rate: best.rate, problem: null };
 	if (position === 0) return { ...named, edge: "slowest" };
 	return position === rates.length - 1 ? { ...named, edge: "fastest" } : named;
@@ -68,6 +88,45 @@ const ratesOf = (trials: readonly Trial[]): number[] =>
 /** A bin of the spectrum is about 1 per minute wide. */
 const followsPacer = ({ coherence, peakRate, rate }: Trial): boolean =>
 	coherence.value! >= 100 * COHERENCE.medium && Math.abs(peakRate! - rate) < 1;
+
+/** Returns the share of the pacer's steps that the person's own rate made (Theil-Sen slope), or NaN if that rate is unknown. */
+function trackingOf(trials: readonly Trial[]): number {
+	const points = trials.flatMap((trial) => {
+		const { value } = ownRateOf(trial);
+		return value === null ? [] : { pacer: trial.rate, own: value };
+	});
+	if (new Set(points.map(({ pacer }) => pacer)).size < MIN_TESTED_RATES) return Number.NaN;
+	const slopes = points.flatMap((a) =>
+		points.filter((b) => b.pacer > a.pacer).map((b) => (b.own - a.own) / (b.pacer - a.pacer)),
+	);
+	return median(slopes);
+}
+
+/** Returns the breaths per minute at which a person really breathed in a trial: measured, or else from the heart rhythm. */
+export function ownRateOf(results: PhaseResults): Measurement {
+	const { beats = [], breaths = [], coherence, windows = [] } = results;
+	if (breaths.length > 0) return found(medianOverTime(breaths));
+	if (coherence.value === null) return coherence;
+	const rhythm = rhythmOfHeart(results).filter(({ value }) => !Number.isNaN(value));
+	if (lengthOf(rhythm) < MIN_RHYTHM_SHARE * lengthOf(windows)) return withheld("no_rhythm");
+	const roughRate = medianOverTime(rhythm);
+	if (roughRate < OWN_RATE.min || roughRate > OWN_RATE.max) return found(roughRate);
+	// The tested rates are half a bin of a window's spectrum apart, so the wave is fitted over the whole trial.
+	const heartRates = normalHeartRates(beats);
+	let best = { rate: roughRate, amplitude: 0 };
+	for (let rate: number = OWN_RATE.min; rate <= OWN_RATE.max; rate += OWN_RATE.step) {
+		const { amplitude } = fitWave(heartRates, rate / 60);
+		if (amplitude > best.amplitude) best = { rate, amplitude };
+	}
+	return found(best.rate);
+}
+
+function normalHeartRates(beats: readonly BeatInterval[]): BeatInterval[] {
+	const isNormal = normalIntervals([beats.map(({ value }) => value)], {});
+	return beats
+		.filter(({ isAtypical }, index) => isNormal[index] && !isAtypical)
+		.map((beat) => ({ ...beat, value: MINUTE_MS / beat.value }));
+}
 
 /** Compares the lead of the best rate with the scatter of the person's swing within each rate. */
 function standsOut(best: Trial, others: readonly Trial[]): boolean {
@@ -85,10 +144,7 @@ function standsOut(best: Trial, others: readonly Trial[]): boolean {
 /** Returns the heart rate's swing at the pacer's rate in each block of a trial, in beats per minute. */
 function blockSwings({ beats = [], rate }: Trial): number[] {
 	const blockMs = (BLOCK.breaths * MINUTE_MS) / rate;
-	const isNormal = normalIntervals([beats.map(({ value }) => value)], {});
-	const heartRates: BeatInterval[] = beats
-		.filter(({ isAtypical }, index) => isNormal[index] && !isAtypical)
-		.map((beat) => ({ ...beat, value: MINUTE_MS / beat.value }));
+	const heartRates = normalHeartRates(beats);
 	const blocks = Map.groupBy(heartRates, ({ to }) => Math.floor((to - beats[0]!.from) / blockMs));
 	return [...blocks.values()]
 		.filter((block) => lengthOf(block) >= BLOCK.minShare * blockMs)

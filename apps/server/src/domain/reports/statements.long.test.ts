@@ -147,8 +147,8 @@ describe("a resonance rate", () => {
 	const RATES = [6.5, 6, 5.5, 5, 4.5];
 
 	/** Tests a heart with these swings in bpm, on top of resting variability. */
-	function namedRate(rng: SeededRng, swings: number[]): number | null {
-		const results = RATES.map((rate, index) => {
+	function namedRate(rng: SeededRng, swings: number[], ownRates = RATES): number | null {
+		const results = ownRates.map((rate, index) => {
 			const beats: BeatInterval[] = [];
 			let noise = 0;
 			for (let from = 0; from < 120_000; from = beats.at(-1)!.to) {
@@ -166,6 +166,11 @@ describe("a resonance rate", () => {
 		expect(await shareOf(100, (rng) => namedRate(rng, [12, 12, 12, 12, 12]) !== null)).toBeLessThanOrEqual(
 			0.05,
 		);
+	});
+
+	it("is not named for a person who keeps one pace, whose swing drifts", async () => {
+		const ownRates = RATES.map(() => 5.5);
+		expect(await shareOf(40, (rng) => namedRate(rng, [9, 12, 16, 12, 9], ownRates) !== null)).toBe(0);
 	});
 
 	it("is found at a peak", async () => {

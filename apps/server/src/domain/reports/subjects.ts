@@ -17,6 +17,8 @@ export interface Member {
 export interface Subject {
 	readonly outline: Pick<Report, "from" | "id" | "is_practice" | "is_running" | "name" | "phases" | "to">;
 	readonly roomId: string | null;
+	/** The phases as planned. Empty for a plain recording. */
+	readonly plan: GuidedSession["plan"];
 	readonly members: readonly Member[];
 }
 
@@ -27,11 +29,12 @@ export type Source = Pick<
 > & {
 	readonly room_id: string | null;
 	readonly paused_at?: string | null;
+	readonly plan?: GuidedSession["plan"];
 };
 
 /** Returns the subject of a report. A running session ends at `nowMs`. */
 export function subjectOf(
-	{ from, id, is_practice, name, participants, paused_at, phases, room_id, to }: Source,
+	{ from, id, is_practice, name, participants, paused_at, phases, plan = [], room_id, to }: Source,
 	nowMs: number,
 ): Subject {
 	const end = to ?? new Date(Math.max(nowMs, Date.parse(paused_at ?? phases.at(-1)!.from))).toISOString();
@@ -51,6 +54,7 @@ export function subjectOf(
 			})),
 		},
 		roomId: room_id,
+		plan,
 		members: participants.map(({ name, sensors, user_id }) => ({
 			id: user_id ?? `${SENSOR_PREFIX}${sensors[0]}`,
 			userId: user_id,

@@ -1,7 +1,7 @@
 import { type ExportedSignal, medianRateHz } from "@sensocto/formats";
 import { convertUnit, hasPulseBeats } from "@sensocto/protocol";
 import type { Interruption } from "@sensocto/protocol/schemas";
-import { median, TimedBreaths, type TimeRange } from "@sensocto/signals";
+import { arePlausibleIntervals, median, TimedBreaths, type TimeRange } from "@sensocto/signals";
 import {
 	analyseBeats,
 	BEAT_TYPES,
@@ -40,6 +40,8 @@ export interface Track {
 	readonly spans: readonly Span[];
 	/** Set if a waveform has too few samples per second. */
 	readonly isTooSlow?: boolean;
+	/** Set if the beats as a whole are implausible, which a short part of them may not show. */
+	readonly isImplausible?: boolean;
 	/** Set if the beats come from a pulse wave, also if the device has detected them. */
 	readonly isPulse?: boolean;
 }
@@ -98,7 +100,7 @@ export async function readTracks(all: readonly ExportedSignal[], prefersEcg = fa
 	const beats = BEAT_TYPES.map((type): [string, Reader] => [type, readIntervals]);
 	// A phone sends only clear beats, so only its wave shows how long the finger was on the camera.
 	const isFingertip = signals.some(
-		({ attributeId, attributeType }) => attributeType === "rr" && hasPulseBeats(attributeId, attributeType),
+		({ attributeId, attributeType }) => attributeType === "rr" && attributeId === "pulse_interval",
 	);
 	const states = (await readStates(all)).map(({ cause, ranges, signal }) => ({
 		kind: cause,
@@ -145,6 +147,7 @@ const readIntervals: Reader = async (signal) => {
 		recorded: shift(recorded),
 		spans: shift(intervals),
 		isTooSlow: tooSlowHz !== undefined,
+		isImplausible: !arePlausibleIntervals(intervals),
 		isPulse: hasPulseBeats(signal.attributeId, signal.attributeType),
 	};
 };

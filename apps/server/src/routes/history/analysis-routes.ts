@@ -54,7 +54,9 @@ const analysis = z.object({
 		})
 		.nullable()
 		.describe("Null if there is a problem. A measure that needs more data is null."),
-	problem: z.enum(["too_short", "too_many_artefacts", "irregular_rhythm", "no_heartbeat"]).nullable(),
+	problem: z
+		.enum(["too_short", "too_many_artefacts", "irregular_rhythm", "no_heartbeat", "implausible_intervals"])
+		.nullable(),
 	intervals: always,
 	duration_s: always,
 	gaps: always,

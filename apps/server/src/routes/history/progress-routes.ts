@@ -1,4 +1,4 @@
-import { hostedPersonSchema, progressSchema } from "@sensocto/protocol/schemas";
+import { hostedPersonSchema, progressSchema, resonanceSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { HostedPeople } from "../../domain/reports/hosted-people.ts";
 import type { Reports } from "../../domain/reports/reports.ts";
@@ -9,7 +9,7 @@ import type { Identity } from "../../policy/identity.ts";
 export interface ProgressRoutesContext {
 	readonly me: { view(who: Identity): Promise<{ readonly id: string }> };
 	readonly people: Pick<HostedPeople, "list">;
-	readonly reports: Pick<Reports, "progress" | "resonanceRate">;
+	readonly reports: Pick<Reports, "progress" | "resonance">;
 }
 
 /** Maximum number of sessions per page. Each is analysed on request. */
@@ -66,9 +66,9 @@ export function progressRoutes(app: TypedApp, { me, people, reports }: ProgressR
 			schema: {
 				summary: "Get the resonance rate that my reports have named last",
 				tags,
-				response: { 200: z.object({ rate: z.number().nullable().describe("Breaths per minute.") }) },
+				response: { 200: resonanceSchema },
 			},
 		},
-		async ({ identity }) => ({ rate: await reports.resonanceRate(identity, (await me.view(identity)).id) }),
+		async ({ identity }) => reports.resonance(identity, (await me.view(identity)).id),
 	);
 }

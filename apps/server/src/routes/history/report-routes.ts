@@ -11,6 +11,7 @@ import { csvOf, reportCsv } from "../../domain/reports/report-csv.ts";
 import type { Reports } from "../../domain/reports/reports.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+import { version } from "../../infrastructure/version.ts";
 import { rangeParameters, readRange } from "./requested-range.ts";
 
 const READ = { permission: "platform:see", audit: { inHandler: "read history" } } satisfies RouteConfig;
@@ -53,6 +54,7 @@ const attach = (reply: FastifyReply, name: string) =>
 
 /** Registers the routes for reports. */
 export async function reportRoutes(app: TypedApp, reports: Reports, context: ConditionsContext) {
+	const serverVersion = version();
 	app.get(
 		"/api/reports/:id",
 		route(
@@ -68,7 +70,7 @@ export async function reportRoutes(app: TypedApp, reports: Reports, context: Con
 		route("Export a report as CSV, with one value per row", { params, querystring: part }, CSV),
 		async ({ identity, params, query }, reply) => {
 			const report = await reports.report(identity, params.id, query);
-			return attach(reply, `report-${report.from.slice(0, 10)}`).send(reportCsv(report));
+			return attach(reply, `report-${report.from.slice(0, 10)}`).send(reportCsv(report, serverVersion));
 		},
 	);
 

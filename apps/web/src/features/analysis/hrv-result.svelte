@@ -47,6 +47,12 @@ const abnormal = $derived(numberText(100 * (abnormal_share ?? 0), 1));
 		{#if gaps > 0}
 			<span>Gaps or noisy parts left out: {gaps}.</span>
 		{/if}
+		{#if hrv.lf_hf !== null}
+			<span
+				>LF/HF has no usual meaning at fewer than 9 breaths per minute, because the breathing then lies in the
+				LF band.</span
+			>
+		{/if}
 		{#if hrv.vlf === null}
 			<span>LF and HF need 2 minutes without a gap, and VLF needs 5 minutes.</span>
 		{/if}
@@ -60,6 +66,11 @@ const abnormal = $derived(numberText(100 * (abnormal_share ?? 0), 1));
 	<p role="status">
 		No result: the rhythm is too irregular for these measures. {abnormal} % of the beats are early, missed or
 		extra.
+	</p>
+{:else if problem === "implausible_intervals"}
+	<p role="status">
+		No result: the intervals are computed from a heart rate, or add up to more than the elapsed time. Use a
+		sensor that measures each beat.
 	</p>
 {:else if problem === "no_heartbeat"}
 	<p role="status">No result: the signal has no clear heartbeat. Check the sensor's contact with the skin.</p>

@@ -2,13 +2,13 @@
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import type { RoomPerson } from "../meeting/room-people.ts";
-import type { PacerLevel } from "./pacer-history.svelte.ts";
+import type { PacerHistory } from "./pacer-history.svelte.ts";
 import PersonRow from "./person-row.svelte";
 import { pacerPath } from "./wave-path.ts";
 
 interface Props {
 	people: readonly RoomPerson[];
-	pacerLevel: PacerLevel;
+	pacerHistory: PacerHistory;
 	colorOf: (person: RoomPerson) => string;
 	/** The people who have asked for a pause. */
 	pausedIds: readonly string[];
@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** The host's table, with one row per person. */
-const { people, pacerLevel, colorOf, pausedIds, isInRoom, muteOf }: Props = $props();
+const { people, pacerHistory, colorOf, pausedIds, isInRoom, muteOf }: Props = $props();
 
 /** Maximum number of rows. Each one needs up to eight streams. */
 const MAX_ROWS = 60;
@@ -27,7 +27,7 @@ const MAX_ROWS = 60;
 const DRAW_MS = 500;
 
 const now = $derived(pulse.poll(() => DRAW_MS * Math.floor(session.serverNow() / DRAW_MS)));
-const pacer = $derived(pacerPath(pacerLevel, now));
+const pacer = $derived(pacerPath(pacerHistory.levelAt, now));
 </script>
 
 <div class="rows" style:--count={people.length}>
@@ -57,6 +57,7 @@ const pacer = $derived(pacerPath(pacerLevel, now));
 						{person}
 						token={colorOf(person)}
 						{pacer}
+						{pacerHistory}
 						{now}
 						needsPause={pausedIds.includes(person.id)}
 						{isInRoom}

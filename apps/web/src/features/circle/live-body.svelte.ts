@@ -11,6 +11,7 @@ import type { LensEntry } from "../../tiles/lens-entry.ts";
 import { meeting } from "../meeting/meeting.svelte.ts";
 import type { RoomPerson } from "../meeting/room-people.ts";
 import { type LiveCoherence, liveCoherence } from "./live-coherence.ts";
+import type { PacerHistory } from "./pacer-history.svelte.ts";
 
 type Signals<T> = Partial<
 	Record<"beats" | "rate" | "breath" | "breaths" | "estimatedBreaths", T | undefined>
@@ -29,7 +30,9 @@ function ageOf(buffer: StreamBuffer | undefined, now: number): number {
 function ownBuffers(): Signals<StreamBuffer> {
 	const { sensor } = meeting;
 	return {
-		beats: sensor?.firstBuffer("belt", ["rr"]) ?? sensor?.firstBuffer("pulse", ["pulse_interval"]),
+		beats:
+			sensor?.firstBuffer("belt", ["rr", "strap_pulse_interval"]) ??
+			sensor?.firstBuffer("pulse", ["pulse_interval"]),
 		rate: sensor?.firstBuffer("belt", ["heartrate"]) ?? sensor?.firstBuffer("pulse", ["pulse"]),
 		breath: sensor?.firstBuffer("breath", ["respiration"]),
 	};
@@ -44,6 +47,7 @@ function sharedSignals({ body }: RoomPerson): Signals<LensEntry> {
 /** A person's live heart and breath. Must be created during component initialization. */
 export class LiveBody {
 	readonly #person: () => RoomPerson;
+	readonly #pacerRateAt: PacerHistory["rateAt"];
 	/** Spreads the work of a group's coherence over time. */
 	readonly #staggerMs = Math.random() * COHERENCE.stepMs;
 	#shared = $state.raw<Signals<StreamBuffer>>({});
@@ -94,11 +98,25 @@ export class LiveBody {
 	readonly coherence: LiveCoherence = $derived.by(() => {
 		this.#coherenceStep;
 		this.#hasBeats;
-		return liveCoherence(this.beats, session.serverNow(), this.#usesCamera);
+		// The rate changes more often than coherence is worth computing.
+		const rate = untrack(() => this.breathingRate);
+		const breathing = {
+			pacerRateAt: this.#pacerRateAt,
+			measuredRate: rate?.isEstimated ? undefined : rate?.value,
+		};
+		return liveCoherence(this.beats, session.serverNow(), this.#usesCamera, breathing);
 	});
 
-	/** @param spanMs the past that is needed of the heart and the breathing curve */
-	constructor(person: () => RoomPerson, spanMs: number = BREATH_SPAN_MS) {
+	/**
+	 * @param spanMs the past that is needed of the heart and the breathing curve
+	 * @param pacerRateAt the pacer against which coherence is rated
+	 */
+	constructor(
+		person: () => RoomPerson,
+		spanMs: number = BREATH_SPAN_MS,
+		pacerRateAt: PacerHistory["rateAt"] = () => undefined,
+	) {
+		this.#pacerRateAt = pacerRateAt;
 		this.#person = person;
 		$effect(() => {
 			const signals = Object.entries<LensEntry>(JSON.parse(this.#signalsKey));

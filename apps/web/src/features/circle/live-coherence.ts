@@ -1,6 +1,17 @@
 import { splitAtGaps } from "@sensocto/formats";
-import { COHERENCE, coherenceAcrossGaps, type TimedInterval } from "@sensocto/signals";
+import {
+	arePlausibleIntervals,
+	BreathingEstimate,
+	breathingRateOfHeart,
+	type Coherence,
+	coherenceAcrossGaps,
+	coherenceLevel,
+	pacerVerdict,
+	type TimedInterval,
+} from "@sensocto/signals";
 import type { StreamBuffer } from "../../stores/streams/stream-buffer.ts";
+import { levelText, otherPaceTitle } from "../practice/progress-measures.ts";
+import type { PacerHistory } from "./pacer-history.svelte.ts";
 
 /** The span of intervals that coherence needs, in ms. */
 export const COHERENCE_SPAN_MS = 90_000;
@@ -8,12 +19,29 @@ export const COHERENCE_SPAN_MS = 90_000;
 /** Age at which the intervals are stale, in ms. */
 const STALE_MS = 15_000;
 
+/** The pacer is sampled at these ages, in ms. */
+const PACER_AGES_MS = [0, 10_000, 20_000, 30_000, 40_000, 50_000];
+
+/** The number of filled parts of the ring. */
+const RING = { low: 1, medium: 2, high: 3 } as const;
+
 /** A person's coherence for display. */
 export interface LiveCoherence {
-	/** From 1 (low) to 3 (high); 0 if there is no result. */
+	/** From 1 (low) to 3 (high); 0 if there is no level. */
 	readonly level: number;
 	/** The level, or why there is none. */
 	readonly text: string;
+	/** Set if there is a coherence, also one without a level. */
+	readonly hasResult?: true;
+	/** Set if the person is not following the pacer. */
+	readonly isOtherPace?: true;
+}
+
+/** What a coherence is rated against. */
+interface Breathing {
+	readonly pacerRateAt: PacerHistory["rateAt"];
+	/** The measured breaths per minute. Without it, the heart rhythm gives the rate. */
+	readonly measuredRate?: number | undefined;
 }
 
 function recentIntervals({ lastTime, ring }: StreamBuffer): TimedInterval[] {
@@ -34,17 +62,51 @@ export function liveCoherence(
 	beats: StreamBuffer | undefined,
 	now: number,
 	usesCamera: boolean,
+	breathing: Breathing = { pacerRateAt: () => undefined },
 ): LiveCoherence {
 	if (beats === undefined && !usesCamera)
 		return { level: 0, text: "Needs beat-to-beat intervals, for example from a chest strap" };
 	// A fingertip can give a heart rate while its beats are too unclear for intervals.
 	if (beats === undefined || !(now - beats.offsetMs - beats.lastTime <= STALE_MS))
 		return { level: 0, text: "Waiting for clear heartbeats" };
-	const result = coherenceAcrossGaps(recentIntervals(beats));
+	const intervals = recentIntervals(beats);
+	if (!arePlausibleIntervals(intervals)) return { level: 0, text: "This sensor does not measure each beat" };
+	const result = coherenceAcrossGaps(intervals);
 	if (result === "too_short") return { level: 0, text: "Measuring. This takes about a minute." };
 	if (result === "too_many_gaps")
 		return { level: 0, text: "Too many beats are missing from the last minute" };
 	if (typeof result === "string") return { level: 0, text: "The signal is too unsteady" };
-	if (result.share >= COHERENCE.high) return { level: 3, text: "High" };
-	return result.share >= COHERENCE.medium ? { level: 2, text: "Medium" } : { level: 1, text: "Low" };
+	return rated(result, intervals, now, breathing);
+}
+
+function rated(
+	result: Coherence,
+	intervals: readonly TimedInterval[],
+	now: number,
+	{ measuredRate, pacerRateAt }: Breathing,
+): LiveCoherence {
+	const rates = PACER_AGES_MS.flatMap((age) => pacerRateAt(now - age) ?? []);
+	if (rates.length === 0) return shown(result, "no_pacer");
+	const pacer = { min: Math.min(...rates), max: Math.max(...rates) };
+	const rate = measuredRate ?? breathingRateOfHeart(result, estimateOf(intervals));
+	const verdict = pacerVerdict(rate, pacer, measuredRate === undefined ? "heart" : "breathing");
+	if (verdict !== "not_followed") return shown(result, verdict);
+	// The other rate may come from the time before the pacer started, or after it stopped.
+	if (rates.length < PACER_AGES_MS.length) return shown(result, "unclear");
+	return { level: 0, text: otherPaceTitle(rate, pacer), hasResult: true, isOtherPace: true };
+}
+
+function shown({ share }: Coherence, verdict: Parameters<typeof coherenceLevel>[1]): LiveCoherence {
+	const level = coherenceLevel(share, verdict);
+	if (level === null) return { level: 0, text: `${Math.round(100 * share)} %`, hasResult: true };
+	return { level: RING[level], text: levelText(level), hasResult: true };
+}
+
+/** Returns the latest estimate of the breaths per minute, or NaN. */
+function estimateOf(intervals: readonly TimedInterval[]): number {
+	const estimator = new BreathingEstimate();
+	const estimates = intervals.flatMap(
+		({ to, value }) => estimator.pushDeferred({ timeMs: to, lengthMs: value }) ?? [],
+	);
+	return estimates.at(-1)?.() ?? Number.NaN;
 }

@@ -7,19 +7,23 @@ import BodyWave from "./body-wave.svelte";
 import CoherenceRing from "./coherence-ring.svelte";
 import { LiveBody } from "./live-body.svelte.ts";
 import { COHERENCE_SPAN_MS } from "./live-coherence.ts";
-import type { PacerLevel } from "./pacer-history.svelte.ts";
+import type { PacerHistory } from "./pacer-history.svelte.ts";
 import { pacerPath } from "./wave-path.ts";
 
 /** The user's heart rate over the pacer's wave, with their pulse, breathing rate and coherence. */
-const { person, pacerLevel }: { person: RoomPerson; pacerLevel: PacerLevel } = $props();
+const { person, pacerHistory }: { person: RoomPerson; pacerHistory: PacerHistory } = $props();
 
 /** Interval between two drawings, in ms. The wave moves by about a pixel in this time. */
 const DRAW_MS = 100;
 
-const body = new LiveBody(() => person, COHERENCE_SPAN_MS);
+const body = new LiveBody(
+	() => person,
+	COHERENCE_SPAN_MS,
+	(time) => pacerHistory.rateAt(time),
+);
 const { breathingRate, coherence, pulse } = $derived(body);
 let now = $state(session.serverNow());
-const pacer = $derived(pacerPath(pacerLevel, now));
+const pacer = $derived(pacerPath(pacerHistory.levelAt, now));
 
 $effect(() => {
 	const timer = setInterval(() => {
@@ -44,6 +48,8 @@ $effect(() => {
 					<span class="max-[380px]:sr-only">Coherence</span>
 					<CoherenceRing level={coherence.level} />
 					<span class="font-semibold text-strong">{coherence.text}</span>
+				{:else if coherence.isOtherPace}
+					<span class="text-right">{coherence.text}</span>
 				{:else}
 					<span class="text-right text-xs">Coherence: {coherence.text}</span>
 				{/if}

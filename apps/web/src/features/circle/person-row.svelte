@@ -14,6 +14,7 @@ import BodyWave from "./body-wave.svelte";
 import CoherenceRing from "./coherence-ring.svelte";
 import { LiveBody } from "./live-body.svelte.ts";
 import { COHERENCE_SPAN_MS } from "./live-coherence.ts";
+import type { PacerHistory } from "./pacer-history.svelte.ts";
 
 interface Props {
 	person: RoomPerson;
@@ -22,6 +23,7 @@ interface Props {
 	/** The path of the pacer's wave, and the server time at its right edge in ms. */
 	pacer: string;
 	now: number;
+	pacerHistory: PacerHistory;
 	needsPause: boolean;
 	/** Returns whether the room still lists a sensor. It drops a sensor whose sharing is paused. */
 	isInRoom: (sensorId: string) => boolean;
@@ -30,9 +32,13 @@ interface Props {
 }
 
 /** A person's wave and values for the host, or what is wrong with their signal. */
-const { person, token, pacer, now, needsPause, isInRoom, mute }: Props = $props();
+const { person, token, pacer, pacerHistory, now, needsPause, isInRoom, mute }: Props = $props();
 
-const body = new LiveBody(() => person, COHERENCE_SPAN_MS);
+const body = new LiveBody(
+	() => person,
+	COHERENCE_SPAN_MS,
+	(time) => pacerHistory.rateAt(time),
+);
 const { breathingRate, coherence, pulse } = $derived(body);
 const sources = $derived(person.body?.sensors.flatMap(sharedSources) ?? []);
 const origin = $derived(originOf(person));
@@ -113,10 +119,14 @@ function muteAndKeepFocus(): void {
 			{/if}
 		</td>
 		<td>
-			{#if body.wave === "heart"}
+			{#if body.wave === "heart" && coherence.isOtherPace}
+				<span class="block pl-2 text-xs text-warn max-[420px]:pl-1 max-[420px]:text-[10px]"
+					>{coherence.text}</span
+				>
+			{:else if body.wave === "heart"}
 				<span class="hstack gap-1.5 pl-2 text-sm" title={coherence.text}>
 					<CoherenceRing level={coherence.level} />
-					<span class={coherence.level === 0 ? "sr-only" : "max-[420px]:sr-only"}>{coherence.text}</span>
+					<span class={coherence.hasResult ? "max-[420px]:sr-only" : "sr-only"}>{coherence.text}</span>
 				</span>
 			{/if}
 		</td>

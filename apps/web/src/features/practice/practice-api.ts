@@ -1,4 +1,10 @@
-import type { GuidedSession, HostedPerson, PlannedPhase, Progress } from "@sensocto/protocol/schemas";
+import type {
+	GuidedSession,
+	HostedPerson,
+	PlannedPhase,
+	Progress,
+	Resonance,
+} from "@sensocto/protocol/schemas";
 import { isDemoPerson, withDemoName } from "../../api/demo-names.ts";
 import { rest } from "../../api/rest-client.ts";
 import { withTaggedNames } from "../../text/tagged-names.ts";
@@ -21,7 +27,7 @@ export const practiceApi = {
 				body: { name, plan },
 			})
 		).session,
-	resonanceRate: async () => (await rest.request<{ rate: number | null }>("/api/me/resonance")).rate,
+	resonance: () => rest.request<Resonance>("/api/me/resonance"),
 	progress: async ({ before, limit, person }: ProgressQuery): Promise<Progress> => {
 		const query = new URLSearchParams({
 			limit: String(limit),

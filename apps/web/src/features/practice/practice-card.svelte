@@ -30,7 +30,7 @@ const DEFAULTS = { minutes: 10, rate: 6 };
 
 const attempt = new Attempt();
 const loading = new Attempt();
-const resonanceRequest = practiceApi.resonanceRate();
+const resonanceRequest = practiceApi.resonance();
 const resonance = new Loaded(resonanceRequest);
 const storedChoice = (key: string, choices: number[]): number | undefined =>
 	choices.find((each) => String(each) === remembered(key));
@@ -43,7 +43,7 @@ let isStarting = $state(false);
 let waiting = $state.raw<Prepared>();
 
 const { sources } = $derived(meeting);
-const ownRate = $derived(roundedText(resonance.value ?? DEFAULTS.rate, 1));
+const ownRate = $derived(roundedText(resonance.value?.rate ?? DEFAULTS.rate, 1));
 const rateText = $derived(chosenRate === undefined ? ownRate : roundedText(chosenRate, 1));
 
 $effect(() => {
@@ -55,6 +55,7 @@ $effect(() => {
 	if (sources.length > 0) void loading.run(() => meeting.loadSensor());
 });
 const isLoading = $derived(sources.length > 0 && meeting.sensor === undefined && loading.problem === "");
+const hasHeart = $derived(sources.some((id) => id !== "breath"));
 const canMeasure = $derived(sources.some((id) => meeting.sensor?.view(id).missing === ""));
 
 function toggle(id: SourceId): void {
@@ -63,8 +64,11 @@ function toggle(id: SourceId): void {
 
 async function pacedPlan(): Promise<PlannedPhase[]> {
 	// The card shows the default rate if the request fails.
-	const rate = chosenRate ?? (await resonanceRequest.catch(() => null)) ?? DEFAULTS.rate;
-	const rhythm = { ...PRESETS["Longer exhale"], rate };
+	const tested = chosenRate === undefined ? await resonanceRequest.catch(() => undefined) : undefined;
+	const rhythm = {
+		rate: chosenRate ?? tested?.rate ?? DEFAULTS.rate,
+		ratio: tested?.ratio ?? PRESETS["Longer exhale"].ratio,
+	};
 	return [{ name: "Paced breathing", duration_s: 60 * minutes, paced: true, rhythm }];
 }
 
@@ -108,7 +112,7 @@ onDestroy(() => waiting && cancel());
 		<div class="min-w-0 flex-1">
 			<h2 id="practise" class="text-[22px] leading-tight">Practise</h2>
 			<p class="text-soft" data-testid="practice-plan">
-				{#if chosenRate === undefined && resonance.value}
+				{#if chosenRate === undefined && resonance.value?.rate}
 					{minutes}
 					minutes at your resonance rate, {rateText} breaths per minute
 				{:else}
@@ -158,6 +162,9 @@ onDestroy(() => waiting && cancel());
 	{:else}
 		<p class="text-sm text-soft">Without a measurement, you get the pacer but no results.</p>
 	{/each}
+	{#if sources.length > 0 && !hasHeart}
+		<p class="text-sm text-soft">Coherence needs the heartbeat. To get it, measure your pulse.</p>
+	{/if}
 	{#if isChanging}
 		<div class="grid grid-cols-2 gap-2 text-sm text-soft">
 			<label class="vstack gap-1">
@@ -199,14 +206,13 @@ onDestroy(() => waiting && cancel());
 		</button>
 	</div>
 	{#if isChanging}
-		{@const hasHeart = sources.some((id) => id !== "breath")}
 		<button
 			type="button"
 			class="btn h-auto"
 			disabled={isLoading || isStarting || !hasHeart}
 			onclick={() => prepare("Resonance test", resonancePlan())}
 		>
-			Find my resonance rate, 10 min
+			Find my resonance rate, 16 min
 		</button>
 		<p class="text-caption">
 			The test finds the rate at which your heart rate rises and falls most. It needs your pulse.

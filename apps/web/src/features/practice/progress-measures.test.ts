@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { coherenceLevel, measuredIn, type ProgressEntry } from "./progress-measures.ts";
+import { measuredIn, type ProgressEntry } from "./progress-measures.ts";
 
 it("leads with breathing for a person who has never measured their heart", () => {
 	const none = { value: null };
@@ -11,8 +11,4 @@ it("leads with breathing for a person who has never measured their heart", () =>
 		breathing_rate: { value: 6 },
 	};
 	expect(measuredIn([{ results } as ProgressEntry]).map(({ key }) => key)).toEqual(["breathing_rate"]);
-});
-
-it("has the levels of the live ring", () => {
-	expect([49.9, 50, 75].map(coherenceLevel)).toEqual(["Low", "Medium", "High"]);
 });

@@ -1,5 +1,5 @@
-import type { PacedResults, Progress } from "@sensocto/protocol/schemas";
-import { COHERENCE } from "@sensocto/signals";
+import type { PacedResults, Pacing, Progress } from "@sensocto/protocol/schemas";
+import type { CoherenceLevel } from "@sensocto/signals";
 
 /** One person's results in one paced session. */
 export type ProgressEntry = Progress["sessions"][number];
@@ -31,8 +31,12 @@ export const valuesOf = (entries: readonly ProgressEntry[], key: keyof PacedResu
 export const measuredIn = (entries: readonly ProgressEntry[]): ProgressMeasure[] =>
 	progressMeasures().filter(({ key }) => valuesOf(entries, key).length > 0);
 
-/** Names the level of a coherence in percent, as the live ring does. */
-export function coherenceLevel(percent: number): string {
-	if (percent >= 100 * COHERENCE.high) return "High";
-	return percent >= 100 * COHERENCE.medium ? "Medium" : "Low";
+/** Names a level of coherence in the user's language. */
+export const levelText = (level: CoherenceLevel): string =>
+	({ low: "Low", medium: "Medium", high: "High" })[level];
+
+/** Says how a breathing rate differs from the pacer's. */
+export function otherPaceTitle(rate: number, pacer: NonNullable<Pacing["pacer_rate"]>): string {
+	if (rate > pacer.max) return "Faster than the pacer";
+	return rate < pacer.min ? "Slower than the pacer" : "Not at the pacer's rate";
 }

@@ -241,9 +241,9 @@ export class Sensing {
 	#outputOf(id: SourceId, run: Run): SourceOutput {
 		const isCurrent = (): boolean => run.output === output;
 		const output: SourceOutput = {
-			note: (note, quality = note === "" ? "good" : "none", reason = undefined) => {
+			note: (note, quality = note === "" ? "good" : "none", reason = undefined, batchMs = 0) => {
 				if (!isCurrent()) return;
-				if (isBodySource(id)) run.monitor.report({ note, quality, reason }, this.#clock.now());
+				if (isBodySource(id)) run.monitor.report({ note, quality, reason }, this.#clock.now(), batchMs);
 				else this.#set(id, { note, quality });
 			},
 			interrupt: () => isCurrent() && this.#suspend(id, run, "interrupted"),
@@ -274,7 +274,8 @@ export class Sensing {
 		if (!isRecorded) return;
 		const timeMs = this.#time.toServer(this.#time.now());
 		// The room cannot receive "offline" or "paused" while they apply. It needs "hidden" before the samples stop.
-		const isHidden = this.#conditions.has("hidden") && (measured.reason ?? "slow") === "slow";
+		const isHidden =
+			this.#conditions.has("hidden") && [undefined, "slow", "rate_only"].includes(measured.reason);
 		const reason = isHidden ? "hidden" : measured.reason;
 		if (reason !== undefined) this.#take(id, REASON_ATTRIBUTES[id], { reason }, timeMs);
 		this.#take(id, QUALITY_ATTRIBUTES[id], QUALITY_PERCENT[measured.quality], timeMs);

@@ -47,7 +47,7 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 		icon: HeartPulse,
 		token: "--s4",
 		values: ["heartrate"],
-		curves: ["ecg", "rr", "heartrate"],
+		curves: ["ecg", "rr", "strap_pulse_interval", "heartrate"],
 	},
 	motion: {
 		title: "Movement",

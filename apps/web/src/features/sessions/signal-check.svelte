@@ -1,4 +1,6 @@
 <script lang="ts">
+import type { SensorSummary } from "@sensocto/protocol";
+import { signalOf } from "../../lenses/people/people-of.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { peopleNames } from "../../stores/people-names.svelte.ts";
 import { sharedSources } from "../../stores/source-quality.ts";
@@ -16,6 +18,12 @@ const people = $derived(
 		({ body, isMe }) => body !== undefined || !isMe,
 	),
 );
+
+/** A phone sends its first interval only when the beats are clear, and reports a strap that has none. */
+function givesBeats(sensors: readonly SensorSummary[]): boolean {
+	const measuresPulse = sensors.flatMap(sharedSources).some(({ source }) => source !== "breath");
+	return measuresPulse || signalOf(sensors, ["rr", "ecg", "ppg"]) !== undefined;
+}
 </script>
 
 <!-- The keyboard must be able to scroll a long list. -->
@@ -36,6 +44,9 @@ const people = $derived(
 				{:else}
 					<span class="text-soft">{body ? "Sensor connected" : "Not sharing pulse or breathing"}</span>
 				{/each}
+				{#if body && !givesBeats(body.sensors)}
+					<small class="block text-xs text-warn">No coherence: it needs the time of each beat.</small>
+				{/if}
 			</div>
 		</div>
 	{:else}

@@ -4,6 +4,8 @@ import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
 
 /** The rates of Lehrer's protocol for finding the resonance rate, per minute. */
 const RESONANCE_RATES = [6.5, 6, 5.5, 5, 4.5];
+/** Faster than any rate that a report evaluates, so that the warm-up is no trial. */
+const WARM_UP_RATE = 8;
 
 /** A plan that a host can start from. */
 export interface Template {
@@ -18,11 +20,15 @@ const phase = (name: string, minutes: number | null, paced = false): PlannedPhas
 });
 
 /** Returns the phases of a resonance test in the user's language. */
-export const resonancePlan = (): PlannedPhase[] =>
-	RESONANCE_RATES.map((rate) => ({
-		...phase(`Breathing at ${numberText(rate, 1)}/min`, 2, true),
+export function resonancePlan(): PlannedPhase[] {
+	const paced = (name: string, rate: number): PlannedPhase => ({
+		...phase(name, 2, true),
 		rhythm: { ...PRESETS.Even, rate },
-	}));
+	});
+	const trials = RESONANCE_RATES.map((rate) => paced(`Breathing at ${numberText(rate, 1)}/min`, rate));
+	const withRests = trials.flatMap((trial, index) => (index === 0 ? trial : [phase("Rest", 1), trial]));
+	return [paced("Warm-up", WARM_UP_RATE), ...withRests];
+}
 
 /** Returns the built-in templates in the user's language. */
 export function builtInTemplates(): Template[] {
@@ -36,7 +42,7 @@ export function builtInTemplates(): Template[] {
 			plan: [phase("Baseline", 5), phase("Paced breathing", 20, true), phase("Rest", 5)],
 		},
 		{
-			title: "Find the resonance rate, 10 min",
+			title: "Find the resonance rate, 16 min",
 			plan: resonancePlan(),
 		},
 		{ title: "Resting measurement, 6 min", plan: [phase("Settle in", 1), phase("Rest", 5)] },

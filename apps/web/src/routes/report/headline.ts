@@ -1,8 +1,9 @@
 import type { Following, PacedResults, Pacing } from "@sensocto/protocol/schemas";
-import { COHERENCE } from "@sensocto/signals";
+import { type CoherenceLevel, coherenceLevel } from "@sensocto/signals";
 import { isComparable, MIN_MEASURED } from "../../features/practice/like-sessions.ts";
 import {
-	coherenceLevel,
+	levelText,
+	otherPaceTitle,
 	type ProgressMeasure,
 	progressMeasures,
 } from "../../features/practice/progress-measures.ts";
@@ -42,21 +43,16 @@ export function headlineOf(results: PacedResults, pacing: Pacing): Headline | un
 	const measure = progressMeasures().find(({ key }) => results[key].value !== null);
 	if (measure === undefined) return undefined;
 	const value = results[measure.key].value!;
-	const hasLevel = measure.key === "coherence" && isRated(value, pacing);
-	const title = hasLevel ? [measure.title, coherenceLevel(value)].join(": ") : measure.title;
+	const level = measure.key === "coherence" ? levelOf(value, pacing) : null;
+	const title = level === null ? measure.title : [measure.title, levelText(level)].join(": ");
 	return { measure, value, title, ...facts };
 }
 
-/** "High" is praise, which a person gets only for following the pacer. Early versions did not store its rate. */
-function isRated(coherence: number, pacing: Pacing): boolean {
-	if (!isComparable(pacing)) return false;
-	if (coherence < 100 * COHERENCE.high) return true;
-	return pacing.pacer_rate === null || pacing.following?.verdict === "followed";
-}
-
-function otherPaceTitle(rate: number, pacer: NonNullable<Pacing["pacer_rate"]>): string {
-	if (rate > pacer.max) return "Faster than the pacer";
-	return rate < pacer.min ? "Slower than the pacer" : "Not at the pacer's rate";
+/** Early versions did not store the pacer's rate. */
+function levelOf(percent: number, pacing: Pacing): CoherenceLevel | null {
+	if (!isComparable(pacing)) return null;
+	const verdict = pacing.pacer_rate === null ? "no_pacer" : (pacing.following?.verdict ?? "unclear");
+	return coherenceLevel(percent / 100, verdict);
 }
 
 function measuredFact(percent: number): Fact {

@@ -27,7 +27,10 @@ const phases = $derived(phaseBands(report).map((band, index) => ({ ...band, name
 		label="Results for {person.name}"
 		heading="Phase"
 		columns={personColumns(person.resonance !== undefined)}
-		rows={phaseRows(report, person.phases)}
+		rows={phaseRows(
+			report,
+			person.phases.map(({ following: _, ...cells }) => cells),
+		)}
 		source={person.beat_source}
 	/>
 	{#each interruptionFacts(person.interruptions) as { text } (text)}

@@ -10,6 +10,10 @@ export const problemTexts = (): Record<ReportProblem, readonly [label: string, e
 		"Heart rate only",
 		"The sensor sent a heart rate, but RMSSD, SDNN and coherence need the time of each beat.",
 	],
+	implausible_intervals: [
+		"Implausible intervals",
+		"The sensor computed its intervals from the heart rate, or repeated them. RMSSD, SDNN and coherence need a sensor that measures each beat.",
+	],
 	no_rhythm: ["Unclear", "The heartbeat showed no clear breathing rhythm."],
 	low_sampling_rate: ["Too coarse", "The sensor sent too few samples per second to detect beats or breaths."],
 	too_few_people: ["Too few people", "Synchrony needs clear signals from at least two people."],
@@ -26,13 +30,14 @@ export const chartedMeasures = () =>
 		{ key: "breathing_rate", title: "Breaths per minute", minSpan: 4 },
 	] as const;
 
-/** Returns the columns of a person's results. The swing is shown only for a resonance test. */
+/** Returns the columns of a person's results. The swing and the own rate are shown only for a resonance test. */
 export const personColumns = (hasSwing = false) => [
 	{ key: "heart_rate", title: "Heart rate", unit: "bpm", digits: 0 },
 	{ key: "rmssd", title: "RMSSD", unit: "ms", digits: 0 },
 	{ key: "sdnn", title: "SDNN", unit: "ms", digits: 0 },
 	{ key: "coherence", title: "Coherence", unit: "%", digits: 0 },
 	...(hasSwing ? [{ key: "heart_swing", title: "Heart rate swing", unit: "bpm", digits: 1 }] : []),
+	...(hasSwing ? [{ key: "own_rate", title: "Own rate", unit: "/min", digits: 1 }] : []),
 	{ key: "breathing_rate", title: "Breathing rate", unit: "/min", digits: 1 },
 	{ key: "estimated_breathing_rate", title: "Estimated breathing rate", unit: "/min", digits: 0 },
 	{ key: "heart_quality", title: "Signal quality", unit: "heart, %", digits: 0 },

@@ -2,6 +2,7 @@
 import type { Report } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { valueTicks } from "../../charts/chart-scale.ts";
+import { paceText } from "../../features/practice/like-sessions.ts";
 import { personColors } from "../../lenses/people/sensor-colors.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { roundedText } from "../../text/number-text.ts";
@@ -15,11 +16,11 @@ const DASHES = [undefined, "7 4", "2 4", "10 4 2 4"];
 
 const { people, phases } = $derived(report);
 const isAlone = $derived(people.length === 1);
-/** The phases with a steady pacer, slowest first. */
+/** The tested phases, slowest first. */
 const trials = $derived(
 	phases
 		.flatMap(({ pacer_rate: rate }, index) =>
-			rate && rate.min === rate.max ? { rate: rate.min, index } : [],
+			rate && people[0]!.phases[index]!.own_rate ? { rate: rate.min, index } : [],
 		)
 		.sort((a, b) => a.rate - b.rate),
 );
@@ -45,8 +46,17 @@ const ticks = $derived(valueTicks(swings, 6));
 const left = (rate: number): number => (100 * (rates.indexOf(rate) + 0.5)) / rates.length;
 const top = (swing: number): number => (100 * (ticks.at(-1)! - swing)) / (ticks.at(-1)! - ticks[0]!);
 
+/** A rate can be tested more than once. */
+function ownRatesText(pacerRate: number): string {
+	const own = trials.flatMap(({ index, rate }) =>
+		rate === pacerRate ? (people[0]!.phases[index]!.own_rate!.value ?? []) : [],
+	);
+	return own.map((rate) => roundedText(rate, 1)).join(" / ") || "—";
+}
+
 function resultText({ resonance }: ReportPerson): string {
 	if (resonance!.rate !== null) return `${roundedText(resonance!.rate, 1)} breaths per minute`;
+	if (resonance!.ignored_steps) return "The rates were not followed";
 	return resonance!.problem === null ? "No rate stood out" : "Too little clear signal";
 }
 </script>
@@ -96,6 +106,16 @@ function resultText({ resonance }: ReportPerson): string {
 				</svg>
 			</div>
 		</figure>
+	{/if}
+	{#if isAlone}
+		<div data-testid="own-rates">
+			<p class="text-caption">Breaths per minute that were really taken</p>
+			<ul class="grid auto-cols-fr grid-flow-col pl-7 text-center text-sm">
+				{#each rates as rate (rate)}
+					<li><span class="sr-only">{paceText({ min: rate, max: rate })}:</span> {ownRatesText(rate)}</li>
+				{/each}
+			</ul>
+		</div>
 	{/if}
 	{#if !isAlone}
 		<ul class="card-grid-260 gap-x-6">

@@ -96,8 +96,7 @@ function cellText(cell: Measurement | undefined, digits: number): string {
 	</ScrollRegion>
 	{#if source === "ppg"}
 		<p class="text-caption">
-			Pulse rate variability: these beats come from a pulse wave, which varies a little more than the
-			heartbeat.
+			Pulse rate variability: these beats come from a pulse wave, whose RMSSD can be far above an ECG's.
 		</p>
 	{/if}
 	{#if shown.some(({ key }) => key === "estimated_breathing_rate")}

@@ -42,10 +42,12 @@ export function summaryOf(report: Report, isOwn: boolean): string[] {
 /** Describes a person's result in a resonance test. */
 export function resonanceText({
 	edge,
+	ignored_steps,
 	problem,
 	rate,
 }: NonNullable<Report["people"][number]["resonance"]>): string {
 	if (problem !== null) return "There was too little clear heart signal to compare the breathing rates.";
+	if (ignored_steps) return "The breathing did not change with the pacer, so the rates were not compared.";
 	if (rate === null) return "No breathing rate stood out.";
 	if (edge === "slowest")
 		return `The heart rate rose and fell most at ${roundedText(rate, 1)} breaths per minute, the slowest rate tested. The resonance rate may be lower.`;

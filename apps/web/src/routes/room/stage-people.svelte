@@ -36,7 +36,7 @@ interface Props {
 const { live, room, view, tiles, clock, now }: Props = $props();
 
 peopleNames.follow(() => live.sensors);
-const pacerLevel = followPacer(
+const pacerHistory = followPacer(
 	() => live.pacer,
 	() => clock.now(),
 );
@@ -118,7 +118,7 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 </div>
 {#if isCircleLarge && me?.body}
 	<div class="own" style:--colour="var({colorOf(me)})">
-		<OwnWave person={me} {pacerLevel} />
+		<OwnWave person={me} {pacerHistory} />
 		<div class="cluster justify-center gap-x-4 text-center text-sm">
 			{#each otherSources as shared (shared.sensorId + shared.source)}
 				<SharedQuality {shared} />
@@ -143,7 +143,7 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 		{#await import("../../features/circle/host-rows.svelte") then { default: HostRows }}
 			<HostRows
 				people={rows}
-				{pacerLevel}
+				{pacerHistory}
 				{colorOf}
 				{pausedIds}
 				isInRoom={(id) => live.sensorIds.has(id)}

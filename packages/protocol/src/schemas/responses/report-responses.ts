@@ -14,6 +14,7 @@ const problemSchema = z.enum([
 	"too_large",
 	"no_events",
 	"too_many_events",
+	"implausible_intervals",
 ]);
 
 /** Why a report has no value. */
@@ -131,6 +132,15 @@ const personSchema = z.object({
 					.describe(
 						"Breaths per minute, estimated from the beats. Present if it fills a gap in the measured rates.",
 					),
+				own_rate: measurementSchema
+					.exactOptional()
+					.describe(
+						"In a tested phase of a resonance test, the person's breaths per minute: measured, or else from the beats.",
+					),
+				lf: measurementSchema.describe("In ms². It includes the breathing below 9 breaths per minute."),
+				hf: measurementSchema.describe("In ms²."),
+				corrected_beats: measurementSchema.describe("Percentage of the beats that were left out."),
+				following: followingSchema.nullable().describe("Null without breaths, coherence or a pacer."),
 			}),
 		)
 		.describe("One entry per phase."),
@@ -149,6 +159,10 @@ const personSchema = z.object({
 				.enum(["slowest", "fastest"])
 				.optional()
 				.describe("Set if the peak may lie beyond the tested rates."),
+			ignored_steps: z
+				.literal(true)
+				.optional()
+				.describe("Set if the person's own rate did not follow the pacer's steps."),
 		})
 		.optional()
 		.describe(

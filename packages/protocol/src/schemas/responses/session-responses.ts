@@ -18,6 +18,16 @@ const rhythmSchema = z.object({
 /** The rate of a pacer, and the relative lengths of the stages of its breath. */
 export type Rhythm = z.infer<typeof rhythmSchema>;
 
+/** A person's resonance rate. */
+export const resonanceSchema = z.object({
+	rate: z.number().nullable().describe("Breaths per minute."),
+	ratio: rhythmSchema.shape.ratio
+		.optional()
+		.describe("The stages of the tested breath, if the test's plan set them."),
+});
+
+export type Resonance = z.infer<typeof resonanceSchema>;
+
 /** A phase of a session's plan. */
 export const plannedPhaseSchema = z.object({
 	name: z.string().trim().min(1).max(SESSION_LIMITS.phaseName),

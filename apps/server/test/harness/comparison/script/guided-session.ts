@@ -65,7 +65,13 @@ export async function guidedSession(server: ComparedServer): Promise<void> {
 	// The synchrony's time grid depends on when a session starts, so only one stored session gives equal results.
 	await read(host, `/api/reports/${id}`);
 	await read(member, `/api/reports/${id}`);
-	await read(host, `/api/reports/${id}/csv`);
+	const csv = `/api/reports/${id}/csv`;
+	host.client.record(`GET ${csv}`, cellsByPosition(await host.client.read(csv)));
+}
+
+/** Splits a table without quoted commas, so that an appended column is a new field, and a moved one is a difference. */
+function cellsByPosition(csv: string): object[] {
+	return csv.split("\r\n").map((line) => ({ ...line.split(",") }));
 }
 
 async function holdSession(room: Room): Promise<string> {

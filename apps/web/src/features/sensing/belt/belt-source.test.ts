@@ -130,6 +130,48 @@ describe("BeltSource", () => {
 		expect(browser.records).toHaveLength(2);
 	});
 
+	it("reads the pulse intervals of a Polar without an ECG, and leaves out the invalid ones", async () => {
+		const belt = Object.assign(new TestBelt("heart_rate", POLAR_UUIDS.service), {
+			polarStatus: 3,
+			polarPulseStatus: 0,
+		});
+		const { browser } = await worn(belt);
+		await browser.clock.advance(25_000);
+		belt.notify("heart_rate_measurement", [0, 0]);
+		expect(belt.written[1]).toEqual([2, 3]);
+		expect([browser.notes.at(-1), browser.quality]).toEqual([expect.stringContaining("25 seconds"), "weak"]);
+		const send = (...pulses: [ms: number, flags: number][]) =>
+			belt.notify(POLAR_UUIDS.data, [
+				3,
+				...new Array<number>(9).fill(0),
+				...pulses.flatMap(([ms, flags]) => [62, ms & 255, ms >> 8, 10, 0, flags]),
+			]);
+		send([1_000, 6], [900, 7], [950, 0], [980, 4], [1_020, 6]);
+		expect(browser.records.splice(0)).toEqual([
+			["strap_pulse_interval", 1_000, 1_021_150],
+			["strap_pulse_interval", 950, 1_023_000],
+			["strap_pulse_interval", 1_020, 1_025_000],
+			["heartrate", 62, 1_025_000],
+		]);
+		expect([browser.notes.at(-1), browser.quality]).toEqual(["", "good"]);
+		send([1_000, 7], [900, 7]);
+		expect([browser.records, browser.quality]).toEqual([[], "weak"]);
+	});
+
+	it.each<[string, string | undefined, (rate: number) => number[]]>([
+		["no intervals", "rate_only", () => []],
+		["intervals that are computed from its heart rate", "rate_only", (rate) => [60_000 / rate]],
+		["measured intervals", undefined, (rate) => [60_000 / rate + (rate % 2) * 7]],
+	])("gives a strap with %s the reason %s", async (_, reason, intervalsAt) => {
+		const belt = new TestBelt("heart_rate");
+		const { browser } = await worn(belt);
+		for (const rate of [66, 66, 67, 67, 67, 68, 68, 67, 67, 66]) {
+			const ticks = intervalsAt(rate).map((ms) => Math.round(1.024 * ms));
+			belt.notify("heart_rate_measurement", [16, rate, ...ticks.flatMap((tick) => [tick & 255, tick >> 8])]);
+		}
+		expect([browser.quality, browser.reason]).toEqual(["good", reason]);
+	});
+
 	it("reads Movesense's ECG at 125 Hz in both sample sizes", async () => {
 		const belt = new TestBelt("heart_rate", MOVESENSE_UUIDS.service);
 		const { browser } = await worn(belt);
@@ -214,7 +256,15 @@ describe("BeltSource", () => {
 		async (uuids) => {
 			const belt = new TestBelt(uuids.service);
 			const { browser } = await worn(belt);
-			const header = fc.constantFrom([], [1, 1], [2, 1], [2, 2], [0xf0, 2, 0], new Array<number>(10).fill(0));
+			const header = fc.constantFrom(
+				[],
+				[1, 1],
+				[2, 1],
+				[2, 2],
+				[0xf0, 2, 0],
+				[3, ...new Array<number>(9).fill(0)],
+				new Array<number>(10).fill(0),
+			);
 			fc.assert(
 				fc.property(header, fc.uint8Array({ maxLength: 70, size: "max" }), (start, rest) => {
 					for (const id of [uuids.data, uuids.commands]) belt.notify(id, [...start, ...rest]);

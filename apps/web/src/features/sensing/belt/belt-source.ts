@@ -9,16 +9,13 @@ import {
 	findService,
 	onValue,
 } from "./bluetooth.ts";
+import { HeartOutput } from "./heart-output.ts";
 import { type HeartRateMeasurement, readHeartRate } from "./heart-rate-measurement.ts";
 import { MOVESENSE } from "./movesense.ts";
 import { POLAR } from "./polar.ts";
-import { SampleTimeline } from "./sample-timeline.ts";
-import type { VendorListener, VendorService } from "./vendor-service.ts";
+import type { PulseInterval, VendorListener, VendorService } from "./vendor-service.ts";
 
 const VENDOR_SERVICES: readonly VendorService[] = [POLAR, MOVESENSE];
-
-/** Maximum time by which a beat's timestamp may exceed its arrival, in ms. The server treats more as a fast clock. */
-const BEAT_LEAD_MS = 100;
 
 const RECONNECT = { firstMs: 1_000, maxMs: 15_000 };
 
@@ -34,6 +31,7 @@ const ECG_DROPS = { count: 2, withinMs: 20_000 };
  * 1. The user selects the strap in the browser's dialog. The app sees no other nearby devices.
  * 2. A strap that goes out of range is reconnected automatically, without another selection.
  * 3. Some adapters drop the link when the ECG starts. The strap then continues with the heart rate only.
+ * 4. A strap that does not measure each beat reports the reason `rate_only`.
  */
 export class BeltSource implements SignalSource {
 	readonly #bluetooth: Bluetooth;
@@ -84,8 +82,6 @@ class BeltConnection {
 	#ecgDrops = 0;
 	#retries = 0;
 	#timer: unknown;
-	/** Why the vendor's service sends no data; "" if there is no known problem. */
-	#vendorProblem = "";
 
 	constructor(device: BluetoothDevice, clock: ClientClock, time: SampleClock, output: SourceOutput) {
 		this.#device = device;
@@ -157,11 +153,12 @@ class BeltConnection {
 
 	async #connect(): Promise<void> {
 		this.#attempt++;
+		const heart = new HeartOutput(this.#output, this.#time);
 		try {
 			const server = await this.#device.gatt?.connect();
 			if (server === undefined) throw new Error("the device has no GATT server");
 			if (this.#isClosed) return server.disconnect();
-			await this.#subscribe(server);
+			await this.#subscribe(server, heart);
 			if (!server.connected) throw new Error("the link dropped while connecting");
 		} catch (error) {
 			this.#linkEnded();
@@ -169,7 +166,7 @@ class BeltConnection {
 		}
 		this.#isEstablished = true;
 		this.#retries = 0;
-		this.#output.note(this.#vendorProblem, "good");
+		heart.noteConnected();
 	}
 
 	/** Limits a listener to the current attempt. A characteristic keeps its listeners for as long as the link is up. */
@@ -184,72 +181,54 @@ class BeltConnection {
 		return this.#ecgDrops < ECG_DROPS.count;
 	}
 
-	async #subscribe(server: BluetoothServer): Promise<void> {
-		this.#vendorProblem = this.#wantsEcg ? "" : "Heart rate only: the ECG kept dropping the connection.";
-		const beats = new SampleTimeline(BEAT_LEAD_MS);
-		const takeHeartRate = this.#duringAttempt((heart: HeartRateMeasurement | undefined) =>
-			this.#takeHeartRate(heart, beats),
+	async #subscribe(server: BluetoothServer, heart: HeartOutput): Promise<void> {
+		if (!this.#wantsEcg) heart.setVendorProblem("Heart rate only: the ECG kept dropping the connection.");
+		const takeHeartRate = this.#duringAttempt((measurement: HeartRateMeasurement | undefined) =>
+			heart.takeHeartRate(measurement),
 		);
 		const standard = await findService(server, "heart_rate");
 		if (standard !== undefined) {
 			await onValue(standard, "heart_rate_measurement", (value) => takeHeartRate(readHeartRate(value)));
-			await this.#startVendorService(server).catch(() => {
+			await this.#startVendorService(server, heart).catch(() => {
 				// The heart rate still works.
-				this.#vendorProblem = "The ECG could not be started. Reconnect the chest strap to try again.";
+				heart.setVendorProblem("The ECG could not be started. Reconnect the chest strap to try again.");
 			});
-		} else if (!(await this.#startVendorService(server, takeHeartRate))) {
+		} else if (!(await this.#startVendorService(server, heart, takeHeartRate))) {
 			const message = "This device offers neither a heart rate nor an ECG. It may need a firmware update.";
 			throw new SourceError(message);
 		}
 	}
 
-	#takeHeartRate(heart: HeartRateMeasurement | undefined, beats: SampleTimeline): void {
-		if (heart === undefined) return;
-		if (heart.hasContact === false) {
-			this.#output.note("No skin contact. Moisten the strap's electrodes.");
-			return;
-		}
-		const now = this.#time.now();
-		if (heart.rate > 0) {
-			this.#output.note(this.#vendorProblem, "good");
-			this.#output.record("heartrate", heart.rate, now);
-		} else this.#output.note("No heartbeat yet. Moisten and tighten the strap.", "weak");
-		const times = beats.place(heart.intervals, now);
-		for (const [index, interval] of heart.intervals.entries())
-			this.#output.record("rr", interval, times[index]!);
-	}
-
 	/** Starts the vendor service that the strap has. Returns false if it has none, or if none is needed. */
 	async #startVendorService(
 		server: BluetoothServer,
+		heart: HeartOutput,
 		heartRate?: VendorListener["heartRate"],
 	): Promise<boolean> {
 		if (!this.#wantsEcg && heartRate === undefined) return false;
 		for (const vendor of VENDOR_SERVICES) {
 			const service = await findService(server, vendor.uuid);
 			if (service === undefined) continue;
-			const samples = new SampleTimeline();
 			const ecg = this.#duringAttempt((millivolts: readonly number[]) =>
-				this.#takeEcg(millivolts, vendor.ecgRateHz, samples),
+				heart.takeEcg(millivolts, vendor.ecgRateHz),
 			);
 			this.#output.declareRate("ecg", vendor.ecgRateHz);
 			if (this.#wantsEcg) this.#ecgRequestedAt = this.#time.now();
 			await vendor.start(service, {
 				...(heartRate && { heartRate }),
 				...(this.#wantsEcg && { ecg }),
+				pulsesStarted: this.#duringAttempt<void>(() => {
+					this.#ecgRequestedAt = undefined;
+					heart.awaitPulses();
+				}),
+				pulses: this.#duringAttempt((pulses: readonly PulseInterval[]) => heart.takePulses(pulses)),
 				rejected: this.#duringAttempt((reason: string) => {
-					this.#vendorProblem = reason;
-					this.#output.note(reason, "good");
+					heart.setVendorProblem(reason);
+					heart.noteConnected();
 				}),
 			});
 			return true;
 		}
 		return false;
-	}
-
-	#takeEcg(millivolts: readonly number[], rateHz: number, samples: SampleTimeline): void {
-		const lengths = millivolts.map(() => 1_000 / rateHz);
-		const times = samples.place(lengths, this.#time.now());
-		for (const [index, value] of millivolts.entries()) this.#output.record("ecg", value, times[index]!);
 	}
 }

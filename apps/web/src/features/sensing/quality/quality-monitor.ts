@@ -27,7 +27,7 @@ export function stateUnder(conditions: ReadonlySet<Condition>, measured: SourceS
 	if (conditions.has("offline"))
 		return { quality, note: note || REASON_TEXTS.offline.note, reason: "offline" };
 	// A slow phone with a good signal still gives every live value. Only the report needs its reason.
-	return { note, quality, reason: quality === "good" ? undefined : reason };
+	return { note, quality, reason: quality === "good" && reason === "slow" ? undefined : reason };
 }
 
 /** Time without output after which a source has no signal, in ms. A strap sends about once per second. */
@@ -49,11 +49,14 @@ const STALLED: SourceState = {
 export class QualityMonitor {
 	#reported = WAITING;
 	#reportedAt = 0;
+	#silenceMs = SILENCE_MS;
 	#sampledAt = Number.NEGATIVE_INFINITY;
 	#shown = WAITING;
 	#heldUntil = 0;
 
-	report(state: SourceState, now: number): void {
+	/** @param batchMs the time between two batches of samples, if the source sends them less often than once per second */
+	report(state: SourceState, now: number, batchMs = 0): void {
+		this.#silenceMs = SILENCE_MS + batchMs;
 		this.#reported = state;
 		this.#reportedAt = now;
 	}
@@ -73,8 +76,8 @@ export class QualityMonitor {
 
 	#current(now: number): SourceState {
 		const { quality } = this.#reported;
-		if (quality === "none" || now - this.#sampledAt < SILENCE_MS) return this.#reported;
-		if (now - this.#reportedAt >= SILENCE_MS) return STALLED;
+		if (quality === "none" || now - this.#sampledAt < this.#silenceMs) return this.#reported;
+		if (now - this.#reportedAt >= this.#silenceMs) return STALLED;
 		return quality === "weak" ? this.#reported : WAITING;
 	}
 }

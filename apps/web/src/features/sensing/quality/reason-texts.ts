@@ -27,6 +27,11 @@ export const REASON_TEXTS: Readonly<Record<SourceReason, Record<"label" | "note"
 		note: "Measuring continues. The values are sent when the connection returns.",
 		advice: "Ask them to unlock their device and check its connection.",
 	},
+	rate_only: {
+		label: "Heart rate only",
+		note: "This sensor does not measure the time of each beat, so it gives no coherence. Use a fingertip or another strap.",
+		advice: "Their sensor gives no coherence. Ask them to use a fingertip or another strap.",
+	},
 	ended: {
 		label: "Camera off",
 		note: "The camera and its light stopped with the session.",

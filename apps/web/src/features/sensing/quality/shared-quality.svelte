@@ -41,7 +41,8 @@ const { quality, reason } = $derived.by(() => {
 		};
 	}
 	const latest = subject?.buffer?.length ? qualityOf(subject.buffer.latest()) : shared.quality;
-	return { quality: latest, reason: latest === "good" ? undefined : shared.reason };
+	const hasReason = latest !== "good" || shared.reason === "rate_only";
+	return { quality: latest, reason: hasReason ? shared.reason : undefined };
 });
 const advice = $derived.by(() => {
 	if (reason !== undefined) return word(REASON_TEXTS[reason].advice);

@@ -24,6 +24,11 @@ export const DESCRIPTIONS = {
 	},
 	heartrate: { attribute_type: "heartrate", sampling_rate: 1 },
 	rr: { attribute_type: "rr", sampling_rate: 1 },
+	strap_pulse_interval: {
+		attribute_type: "rr",
+		sampling_rate: 1,
+		display_name: "Beat-to-beat interval by armband",
+	},
 	ecg: { attribute_type: "ecg", sampling_rate: 130, unit: "mV" },
 	breath_quality: { ...QUALITY, display_name: "Breathing signal quality" },
 	fingertip_quality: { ...QUALITY, display_name: "Fingertip signal quality" },

@@ -13,8 +13,9 @@ export interface SourceOutput {
 	 * @param text what the user can do about it; "" if nothing is needed
 	 * @param quality defaults to "none" with a text, and to "good" without one
 	 * @param reason the cause, if it is the device and not the contact with the body
+	 * @param batchMs the time between two batches of samples, if that is more than a second
 	 */
-	note(text: string, quality?: SignalQuality, reason?: SourceReason): void;
+	note(text: string, quality?: SignalQuality, reason?: SourceReason, batchMs?: number): void;
 	/** Reports that the system has taken the sensor away. The source is stopped until the user resumes it. */
 	interrupt(): void;
 }

@@ -27,6 +27,8 @@ export class TestBelt extends EventTarget {
 	connections = 0;
 	/** Status of Polar's control point responses. */
 	polarStatus = 0;
+	/** Status of the response to a request for pulse intervals. Only optical sensors accept it. */
+	polarPulseStatus = 3;
 	/** The two status bytes of Movesense's responses. Older firmware sends no response on success. */
 	movesenseStatus: readonly number[] | undefined = [200, 0];
 	/** Called before each write. It can throw to fail the write. */
@@ -100,7 +102,8 @@ export class TestBelt extends EventTarget {
 	#respond(id: string, command: number[]): void {
 		this.beforeWrite(command);
 		this.written.push(command);
-		if (id === POLAR_UUIDS.commands) this.notify(id, [0xf0, command[0]!, command[1]!, this.polarStatus, 0]);
+		const polarStatus = command[1] === 3 ? this.polarPulseStatus : this.polarStatus;
+		if (id === POLAR_UUIDS.commands) this.notify(id, [0xf0, command[0]!, command[1]!, polarStatus, 0]);
 		if (id === MOVESENSE_UUIDS.commands && this.movesenseStatus !== undefined)
 			this.notify(MOVESENSE_UUIDS.data, [1, command[1]!, ...this.movesenseStatus]);
 	}
