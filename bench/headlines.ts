@@ -99,8 +99,8 @@ export const HEADLINES: readonly Headline[] = [
 	{ of: "people", what: "time to fill a screen of People, with 100 people", metric: "screen" },
 	{
 		of: "people",
-		what: "the same when no analysis thread is running",
-		metric: "screen, first after a start",
+		what: "time of all 100 rows, divided by that of the bare list",
+		metric: "all rows / list",
 	},
 	{ of: "import", what: "CSV samples imported per second", metric: "CSV, samples/s" },
 	{ of: "import", what: "memory to import a 1 GB file", metric: "memory for 1 GB" },

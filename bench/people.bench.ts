@@ -1,16 +1,18 @@
 import { DAY_MS } from "@sensocto/protocol";
 import type { HostedPerson, Progress } from "@sensocto/protocol/schemas";
 import type { BenchContext, Result } from "./benchmark.ts";
-import { DAYS, HostedYear, PEOPLE } from "./load/hosted-year.ts";
+import { DAYS, HostedYear, PEOPLE, VETERAN } from "./load/hosted-year.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "people";
 export const description =
-	"Loads the People page of a host with 100 people in 10 rooms. Each person has a year of weekly group sessions and of shared daily practice. As in the web UI, the list comes first, and then the results of the 10 rows on the screen, which are computed from the beats of each person's last 7 days";
+	"Loads the People page of a host with 100 people in 10 rooms. Each person has a year of weekly group sessions and of shared daily practice. As in the web UI, the list comes first, and then the results and trends of the 10 rows on the screen";
 export const target =
-	"≤ 1 s for the list and the results of the rows on the screen, with 2 000 rooms of other hosts on the server";
+	"≤ 1 s for the list and the results of the rows on the screen, with 2 000 rooms of other hosts on the server; all 100 rows in ≤ 8 times the time of the list, once their results are stored";
 
 const TARGET_S = 1;
+/** Maximum time of all rows, as a multiple of that of the list. */
+const TARGET_RATIO = 8;
 const OTHER_ROOMS = 2_000;
 /** The rows on a laptop's screen, and how many of them the web UI requests concurrently. */
 const ROWS = { visible: 10, concurrent: 3 };
@@ -33,10 +35,10 @@ async function readResults(year: HostedYear, people: readonly HostedPerson[]): P
 	const waiting = people.values();
 	const readRows = async (): Promise<void> => {
 		for (const { id, recent_sessions } of waiting) {
-			const path = `/api/progress?person=${id}&limit=${recent_sessions.length}`;
-			const { sessions } = await year.asHost<Progress>(path);
+			const path = `/api/progress?person=${id}&limit=${recent_sessions.length}&trends=wait`;
+			const { sessions, trends } = await year.asHost<Progress>(path);
 			const measured = sessions.filter(({ results }) => results.coherence.value !== null);
-			if (measured.length < recent_sessions.length) throw new Error("a row has no results");
+			if (measured.length < recent_sessions.length || !trends?.[0]) throw new Error("a row has no results");
 		}
 	};
 	await Promise.all(Array.from({ length: ROWS.concurrent }, readRows));
@@ -45,6 +47,16 @@ async function readResults(year: HostedYear, people: readonly HostedPerson[]): P
 async function readScreen(year: HostedYear): Promise<void> {
 	const people = await readList(year);
 	await readResults(year, people.slice(0, ROWS.visible));
+}
+
+/** Reads all pages of one person's Progress, as the web UI does. */
+async function readYear(year: HostedYear, { id }: HostedPerson): Promise<void> {
+	const path = `/api/progress?person=${id}&limit=30`;
+	let page = await year.asHost<Progress>(`${path}&trends=if_ready`);
+	let { trends } = page;
+	while (page.has_more) page = await year.asHost<Progress>(`${path}&before=${page.sessions.at(-1)!.from}`);
+	trends ??= (await year.asHost<Progress>(`${path}&trends=wait`)).trends;
+	if (trends![0]!.measures.coherence.weeks < 52) throw new Error("the year is incomplete");
 }
 
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
@@ -58,27 +70,33 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	try {
 		const alone = await measure(() => readList(year));
 		await year.addOtherRooms(OTHER_ROOMS);
-		const first = await timed(() => readScreen(year));
-		// The threads are now running, but their code is not optimised yet.
-		await readScreen(year);
+		const veteran = (await readList(year)).find(({ name }) => name === VETERAN)!;
+		const readAll = async (): Promise<void> => readResults(year, await readList(year));
+		const newYear = await timed(() => readYear(year, veteran));
+		const newRows = await timed(readAll);
 		const screen = await measure(() => readScreen(year));
 		const crowded = await measure(() => readList(year));
-		const all = await timed(async () => readResults(year, await readList(year)));
+		const all = await measure(readAll);
+		const storedYear = await measure(() => readYear(year, veteran));
+		const yearRow = await measure(() => readResults(year, [veteran]));
 		const metric = (value: number) => ({ value: significant(value, 3), unit: "s" });
 		return {
 			metrics: {
 				screen: metric(screen),
-				"screen, first after a start": metric(first),
 				"list only": metric(crowded),
 				"list only, without other hosts' rooms": metric(alone),
 				"all rows": metric(all),
+				"all rows / list": { value: significant(all / crowded, 3), unit: "×" },
+				"all rows, not stored": metric(newRows),
+				"row with a year of samples": metric(yearRow),
+				"year of progress": metric(storedYear),
+				"year of progress, not stored": metric(newYear),
 			},
-			met: Math.max(screen, first) <= TARGET_S,
-			acceptable: 0.6 * screen <= TARGET_S,
+			met: screen <= TARGET_S && all <= TARGET_RATIO * crowded,
+			acceptable: 0.6 * screen <= TARGET_S && 0.6 * all <= TARGET_RATIO * crowded,
 			notes: [
-				`Each person has ${DAYS} days of sessions. Only those of the last 7 days have samples, because the page reads no older ones.`,
-				"Nothing is cached. The times exclude drawing the page. Each other room has 10 sessions.",
-				"The first screen also starts three analysis threads. They stop after an idle minute, so most visits to a quiet server start them.",
+				`Each person has ${DAYS} days of sessions. One has samples for all of them. The others have samples for the last 7 days, and their rows look up 80 sessions each.`,
+				"Results are stored unless a metric says otherwise. The times exclude drawing the page. Each other room has 10 sessions.",
 			],
 		};
 	} finally {

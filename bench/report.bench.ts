@@ -2,6 +2,7 @@ import { mkdtempSync, openAsBlob, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Report } from "@sensocto/protocol/schemas";
+import { queryDatabase } from "../apps/server/test/harness/query-database.ts";
 import type { BenchContext, Result } from "./benchmark.ts";
 import { writeEdf } from "./edf-file.ts";
 import { ECG_HZ, ecgSignal } from "./load/ecg-signal.ts";
@@ -56,6 +57,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 
 		const runs: { seconds: number; groupSeconds: number; cpuSeconds: number; blockMs: number }[] = [];
 		for (let turn = 0; turn < repeats; turn++) {
+			await queryDatabase(server.dataDir, "delete from session_results");
 			const probe = await LiveProbe.start(server.port);
 			const [before, startedAt] = [treeUsage(server.pid), performance.now()];
 			const read = async (only: string) => {
@@ -95,7 +97,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			met: reaches(1),
 			acceptable: reaches(0.6),
 			notes: [
-				"Reports are not cached. The time excludes drawing the page. CPU time includes PostgreSQL.",
+				"Stored results are deleted before each run. The time excludes drawing the page. CPU time includes PostgreSQL.",
 				"The longest block is the slowest response to a health check, which waits for the same event loop as live viewers.",
 			],
 		};

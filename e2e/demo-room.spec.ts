@@ -43,7 +43,9 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await expect(page.getByTestId("progress-session")).toHaveCount(6);
 	await page.getByTestId("nav-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
-	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(/Followed the pacer.*→/s);
+	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(
+		/Followed the pacer.*Coherence.*at first.*end of 5 weeks/s,
+	);
 });
 
 test("Home shows the demo room and its example as soon as they exist", async ({ page, platform }) => {

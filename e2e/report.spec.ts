@@ -137,8 +137,12 @@ test("a report says what was measured, and progress compares only like sessions"
 		/Week 4.*5 per minute/s,
 	]);
 	const chart = page.getByTestId("progress-coherence");
+	await expect(page.getByTestId("trend-coherence")).toHaveText(
+		/No clear change: \d+\s% at first and \d+\s% at the end of 6 weeks/,
+	);
 	await expect(chart).toContainText(/Usual range.*Not compared.*Pace changed/s);
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByLabel("Compare sessions with").selectOption({ index: 1 });
 	await expect(chart).not.toContainText("Usual range");
+	await expect(page.getByTestId("trend-coherence")).toContainText("Too few weeks to tell");
 });

@@ -1,6 +1,11 @@
 import { join } from "node:path";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
-import { queryDatabase } from "../../apps/server/test/harness/query-database.ts";
+import { systemClock } from "@sensocto/supervision";
+import pg from "pg";
+import type { DatabaseAccess } from "../../apps/server/src/infrastructure/database/database.ts";
+import { silentLogger } from "../../apps/server/src/infrastructure/database/temporary-database.ts";
+import { HistoryMaintenance } from "../../apps/server/src/storage/history/hours/maintenance.ts";
+import { embeddedConnection, queryDatabase } from "../../apps/server/test/harness/query-database.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 
 export const PEOPLE = 100;
@@ -8,7 +13,9 @@ export const DAYS = 365;
 const ROOM_SIZE = 10;
 /** Number of groups that are added concurrently, so that one is ingested while another waits for the database. */
 const CONCURRENT_GROUPS = 2;
-/** Number of days whose sessions have samples. */
+/** The name of the one person who has samples for all sessions. */
+export const VETERAN = "1-0";
+/** Number of days whose sessions have samples, for the other people. It is also the size of one upload. */
 const SAMPLED_DAYS = 7;
 const SESSION_MS = 10 * MINUTE_MS;
 const PHASE = { name: "Paced breathing", duration_s: SESSION_MS / 1_000, paced: true };
@@ -75,10 +82,26 @@ export class HostedYear {
 			from room, generate_series(1, 10) n`);
 		await this.#query("analyze recordings");
 		await this.#server.restart();
+		await this.#mergeHours();
 	}
 
 	stop(): Promise<void> {
 		return this.#server.stop();
+	}
+
+	/** Merges the uploaded hours now, as the server would over some minutes. Merging discards their stored results. */
+	async #mergeHours(): Promise<void> {
+		const pool = new pg.Pool(embeddedConnection(this.#server.dataDir));
+		const database = { get: () => ({ pool }) as DatabaseAccess };
+		const retention = { waveform: 0, scalar: 0, rollup: 0 };
+		const maintenance = new HistoryMaintenance({
+			database,
+			clock: systemClock,
+			logger: silentLogger,
+			waiting: () => 0,
+			retention,
+		});
+		await maintenance.runOnce().finally(() => pool.end());
 	}
 
 	async #addGroup(number: number): Promise<void> {
@@ -114,10 +137,13 @@ export class HostedYear {
 		lastMs: number,
 		everyDays: number,
 	): Promise<string> {
-		const lines = ["time,rr"];
-		for (let day = SAMPLED_DAYS - 1; day >= 0; day--)
+		let lines: string[] = [];
+		for (let day = (id.endsWith(`-${VETERAN}`) ? DAYS : SAMPLED_DAYS) - 1; day >= 0; day--) {
 			if (day % everyDays === 0) lines.push(...beatsFrom(lastMs - day * DAY_MS));
-		await this.#send(token, "POST", `/api/sensors/${id}/data`, lines.join("\n"));
+			if (day % SAMPLED_DAYS > 0) continue;
+			await this.#send(token, "POST", `/api/sensors/${id}/data`, ["time,rr", ...lines].join("\n"));
+			lines = [];
+		}
 		// Without a current sample, the old ones would look like a device clock that is behind.
 		await this.#send(token, "POST", `/api/sensors/${id}/data`, `time,battery\n${Date.now()},90`);
 		await this.#send(token, "POST", `/api/rooms/${roomId}/sensors/${id}`, { history: "all" });

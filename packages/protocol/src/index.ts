@@ -48,6 +48,7 @@ export { isAttributeId, isEntityId, readText } from "./ids.ts";
 export * from "./json.ts";
 export * from "./json-path.ts";
 export { hashLease } from "./lease-hash.ts";
+export * from "./like-sessions.ts";
 export * from "./limits.ts";
 export { ListenerSet } from "./listener-set.ts";
 export { readMacAddress } from "./mac-address.ts";

@@ -55,6 +55,7 @@ export { type PhaseRefusal, PhaseTrack, phaseNumber } from "./phase/phase-track.
 export { type PulseInterval, type PulseReading, PulseWave } from "./pulse-wave/pulse-wave.ts";
 export { RPeakDetector } from "./r-peak-detector.ts";
 export type { Series, TimeRange } from "./series.ts";
+export { SESSION_MEASURES, studentQuantile } from "./session-measures.ts";
 export { BeatRateSignal } from "./synchrony/beat-rate-signal.ts";
 export { type GroupIndex, groupIndex, groupTrend } from "./synchrony/group-index.ts";
 export { type HeartSpectrum, heartSpectrum } from "./synchrony/heart-spectrum.ts";

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import {
 	existsSync,
 	mkdtempSync,
@@ -58,6 +59,13 @@ export function pinOwnImports(): void {
 	if (areImportsPinned || !hasOwnCodeChanged()) return;
 	areImportsPinned = true;
 	serveSources(sources());
+}
+
+/** Returns a hash of the remembered code. Processes that run the same build have the same one. */
+export function ownCodeHash(): string {
+	const hash = createHash("sha256");
+	for (const file of [...modules.keys()].sort()) hash.update(modules.get(file)!.source);
+	return hash.digest("base64url");
 }
 
 /** Returns whether the files no longer contain the remembered code. */

@@ -4,7 +4,7 @@ import { pastSamples, type Scenario } from "@sensocto/simulator";
 import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
 import type { StoredPhase } from "../domain/recordings/tables.ts";
-import { LEAD_IN_MS } from "../domain/reports/reports.ts";
+import { LEAD_IN_MS } from "../domain/reports/member-signals.ts";
 import type { Room } from "../domain/rooms/room.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
 import type { HistoryPart } from "../storage/history/part.ts";

@@ -33,7 +33,7 @@ import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
-import { type SensorDescription, SignalCatalogue } from "./signal-catalogue.ts";
+import { SignalCatalogue } from "./signal-catalogue.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
 import { RATE_SAMPLES, statedRateHz } from "./stated-rate.ts";
 
@@ -56,8 +56,17 @@ interface ReadOptions {
 	/** The clock offsets of that time in ms, by sensor id. Default: each sensor's latest. */
 	readonly clockOffsets?: ReadonlyMap<string, number> | undefined;
 	readonly pageSamples?: number;
+	/** Whether the audit log records the read. Only work whose results no one receives may turn this off. Default: true. */
+	readonly isAudited?: boolean;
 	/** Shares the lookups of a request that reads many times. See {@link Exports.catalogue}. */
 	readonly catalogue?: SignalCatalogue | undefined;
+}
+
+/** A signal, and the source of its samples. */
+export interface OpenedSignal extends ExportedSignal {
+	readonly seriesId: number;
+	/** The requested device times that the caller may read, in order. */
+	readonly ranges: readonly TimeRange[];
 }
 
 /** The content and format of an export. */
@@ -161,8 +170,14 @@ export class Exports {
 		sensorId: string,
 		attributeId: string | undefined,
 		range: TimeRange,
-		{ catalogue, clock = "device", clockOffsets, pageSamples = MAX_PAGE_SAMPLES }: ReadOptions = {},
-	): Promise<ExportedSignal[]> {
+		{
+			catalogue,
+			clock = "device",
+			clockOffsets,
+			isAudited = true,
+			pageSamples = MAX_PAGE_SAMPLES,
+		}: ReadOptions = {},
+	): Promise<OpenedSignal[]> {
 		const { audit, ownership } = this.#context;
 		const { found, offsets } = await this.#find(
 			who,
@@ -171,7 +186,7 @@ export class Exports {
 			clockOffsets,
 			catalogue,
 		);
-		for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
+		if (isAudited) for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
 		return found.map((readable) => {
 			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
 			const signal = this.#exported(
@@ -254,27 +269,22 @@ export class Exports {
 	): Promise<{ found: Readable[]; offsets: Map<string, number> }> {
 		const found: Readable[] = [];
 		const offsets = new Map<string, number>();
-		await catalogue.settle(sensorIds);
+		await catalogue.settle();
 		for (const requestedId of sensorIds) {
-			const { sensor, signals } = await this.#describe(who, requestedId, attributeIds, catalogue);
+			const signals = await this.#signalsOf(who, requestedId, attributeIds, catalogue);
 			const [first] = signals;
 			if (first === undefined) continue;
 			const recordedMs = clockOffsets?.get(first.sensor_id);
-			const offsetMs = recordedMs ?? sensor?.clockOffsetMs ?? null;
-			const { ownership, reader, registry } = this.#context;
+			const offsetMs = recordedMs ?? (await catalogue.sensor(first.sensor_id))?.clockOffsetMs ?? null;
+			const { ownership, registry } = this.#context;
 			const ranges = readableRanges(
 				who,
 				ownership.resource(first.sensor_id),
 				recordedMs ?? registry.lookup(first.sensor_id)?.clockOffsetMs ?? offsetMs ?? 0,
 			);
 			if (ranges.length === 0) throw new SensoctoError("history_not_shared");
-			for (const signal of signals) {
-				const last = sensor?.attributes.find(({ attributeId }) => attributeId === signal.attribute_id)?.last;
-				const isKnown =
-					knowsSignal(who, ownership.resource(first.sensor_id), signal.attribute_id, last?.timestamp) ||
-					(await firstTime(reader, signal, clipRanges(ranges, ALL_TIME))) !== undefined;
-				if (isKnown) found.push({ signal, offsetMs, ranges });
-			}
+			for (const signal of signals)
+				if (await this.#knows(who, signal, ranges, catalogue)) found.push({ signal, offsetMs, ranges });
 			offsets.set(first.sensor_id, offsetMs ?? 0);
 		}
 		const missing = attributeIds?.find((id) => found.every(({ signal }) => signal.attribute_id !== id));
@@ -282,24 +292,40 @@ export class Exports {
 		return { found, offsets };
 	}
 
-	async #describe(
+	/** Whether the caller may learn that a signal exists. The checks that need a query come last. */
+	async #knows(
+		who: Identity,
+		signal: StoredSignal,
+		ranges: readonly ReadableRange[],
+		catalogue: SignalCatalogue,
+	): Promise<boolean> {
+		const { attribute_id, sensor_id } = signal;
+		const knowsWith = (lastMs?: number): boolean =>
+			knowsSignal(who, this.#context.ownership.resource(sensor_id), attribute_id, lastMs);
+		if (knowsWith()) return true;
+		const sensor = await catalogue.sensor(sensor_id);
+		const last = sensor?.attributes.find(({ attributeId }) => attributeId === attribute_id)?.last;
+		return knowsWith(last?.timestamp) || catalogue.hasSamples(signal, clipRanges(ranges, ALL_TIME));
+	}
+
+	async #signalsOf(
 		who: Identity,
 		requestedId: string,
 		attributeIds: ExportRequest["attributeIds"],
 		catalogue: SignalCatalogue,
-	): Promise<SensorDescription> {
+	): Promise<readonly StoredSignal[]> {
 		const { ownership, idResolver } = this.#context;
 		const sensorId = idResolver.resolveForReading(who, requestedId);
 		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: requestedId });
 		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
-		const { sensor, signals } = await catalogue.describe(sensorId, attributeIds);
+		const signals = await catalogue.signals(sensorId, attributeIds);
 		if (
 			signals.length === 0 &&
 			this.#context.registry.lookup(sensorId) === undefined &&
 			attributeIds === undefined
 		)
 			throw notFound();
-		return { sensor, signals };
+		return signals;
 	}
 
 	/**
@@ -338,13 +364,15 @@ export class Exports {
 		requested: TimeRange,
 		pageSamples: number,
 		isCounted = false,
-	): ExportedSignal {
+	): OpenedSignal {
 		const { reader, registry } = this.#context;
 		const { attribute_id: attributeId, attribute_type: attributeType, stride, value_kind } = signal;
 		const type = typeOfAttribute(signal);
 		const readable = clipRanges(ranges, requested);
 		const isVector = value_kind !== "jsonb" && type.shape === "vector";
 		return {
+			seriesId: signal.series_id,
+			ranges: readable,
 			sensorId: signal.sensor_id,
 			sensorName: registry.lookup(signal.sensor_id)?.name ?? signal.sensor_name,
 			attributeId,

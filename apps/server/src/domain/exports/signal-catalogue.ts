@@ -1,26 +1,26 @@
+import { sql } from "kysely";
+import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
-import { findSignals, type StoredSignal } from "../../storage/history/read/stored-signals.ts";
+import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { findSignals, firstTime, type StoredSignal } from "../../storage/history/read/stored-signals.ts";
 import type { SensorStore, StoredSensor } from "../../storage/history/sensor-store.ts";
 
 /** Dependencies of {@link SignalCatalogue}. */
 export interface SignalCatalogueContext {
+	readonly database: DatabaseRef;
 	readonly reader: HistoryReader;
 	readonly stored: Pick<SensorStore, "find">;
 	/** Resolves once all samples ingested so far are stored. */
 	readonly settled: () => Promise<void>;
 }
 
-/** A sensor's row and its stored signals. A derived sensor has no row. */
-export interface SensorDescription {
-	readonly sensor: StoredSensor | undefined;
-	readonly signals: readonly StoredSignal[];
-}
-
 /** Describes stored sensors for one request, with one lookup per sensor. It checks no permissions. */
 export class SignalCatalogue {
 	readonly #context: SignalCatalogueContext;
-	readonly #descriptions = new Map<string, Promise<SensorDescription>>();
+	readonly #signals = new Map<string, Promise<readonly StoredSignal[]>>();
+	readonly #sensors = new Map<string, Promise<StoredSensor | undefined>>();
+	readonly #firstTimes = new Map<string, Promise<number | undefined>>();
 	#settled: Promise<void> | undefined;
 
 	constructor(context: SignalCatalogueContext) {
@@ -28,20 +28,28 @@ export class SignalCatalogue {
 	}
 
 	/** Resolves once the samples that were ingested before the first call are stored. @throws SensoctoError `storage_unavailable` */
-	settle(sensorIds: readonly string[]): Promise<void> {
-		const { settled, stored } = this.#context;
+	settle(): Promise<void> {
+		const { database, settled } = this.#context;
 		// This query only makes the request fail early if the database is unavailable. `settled` would wait until it is back.
-		this.#settled ??= stored.find(sensorIds.slice(0, 1)).then(() => settled());
+		this.#settled ??= sql`select 1`.execute(database.get().kysely).then(() => settled());
 		return this.#settled;
 	}
 
-	/** @param attributeIds Limits the signals. Default: all. */
-	describe(sensorId: string, attributeIds?: readonly string[]): Promise<SensorDescription> {
-		return getOrInsert(this.#descriptions, JSON.stringify([sensorId, attributeIds]), async () => {
-			const { reader, stored } = this.#context;
-			const signals = await findSignals(reader, sensorId, attributeIds);
-			const [sensor] = signals.length === 0 ? [] : await stored.find([sensorId]);
-			return { sensor, signals };
-		});
+	/** Returns whether a signal has a sample within ranges that are in order. */
+	async hasSamples(signal: StoredSignal, ranges: readonly TimeRange[]): Promise<boolean> {
+		const key = JSON.stringify([signal.series_id, ranges]);
+		const first = getOrInsert(this.#firstTimes, key, () => firstTime(this.#context.reader, signal, ranges));
+		return (await first) !== undefined;
+	}
+
+	/** Returns a sensor's stored signals. @param attributeIds Limits the signals. Default: all. */
+	signals(sensorId: string, attributeIds?: readonly string[]): Promise<readonly StoredSignal[]> {
+		const key = JSON.stringify([sensorId, attributeIds]);
+		return getOrInsert(this.#signals, key, () => findSignals(this.#context.reader, sensorId, attributeIds));
+	}
+
+	/** Returns a sensor with its newest samples, which takes several queries. A derived sensor has none. */
+	sensor(sensorId: string): Promise<StoredSensor | undefined> {
+		return getOrInsert(this.#sensors, sensorId, async () => (await this.#context.stored.find([sensorId]))[0]);
 	}
 }

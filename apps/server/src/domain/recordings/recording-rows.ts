@@ -68,6 +68,31 @@ export class RecordingRows {
 		return row && withKind(row);
 	}
 
+	/** Returns the stored clock offsets of recordings in ms, by recording id and sensor id. */
+	async clockOffsets(ids: readonly string[]): Promise<Map<string, Map<string, number>>> {
+		const rows = await this.#kysely
+			.selectFrom("recordings")
+			.select(["id", "clock_offsets"])
+			.where(sql<boolean>`id = any(${ids}::uuid[])`)
+			.execute();
+		return new Map(rows.map(({ clock_offsets, id }) => [id, new Map(Object.entries(clock_offsets))]));
+	}
+
+	/** Returns the ids of ended sessions between two ids, highest first. An id starts with the time of its creation. */
+	async endedSessionIds(above: string, below: string, limit: number): Promise<string[]> {
+		const rows = await this.#kysely
+			.selectFrom("recordings")
+			.select("id")
+			.where("id", ">", above)
+			.where("id", "<", below)
+			.where("room_id", "is not", null)
+			.where("to_at", "is not", null)
+			.orderBy("id", "desc")
+			.limit(limit)
+			.execute();
+		return rows.map(({ id }) => id);
+	}
+
 	/** Returns the recordings of all kinds that have not ended. */
 	async running(): Promise<RecordingRow[]> {
 		const rows = await this.#select().where("to_at", "is", null).execute();
@@ -85,14 +110,17 @@ export class RecordingRows {
 	}
 
 	/** Yields the sessions that match a condition in pages, newest first. A page is read only when it is needed. */
-	async *sessions(condition: RawBuilder<boolean>): AsyncGenerator<SessionRow[]> {
+	async *sessions(
+		condition: RawBuilder<boolean>,
+		firstPageSize = FIRST_PAGE_SIZE,
+	): AsyncGenerator<SessionRow[]> {
 		const all = this.#select()
 			.where("room_id", "is not", null)
 			.where(condition)
 			.orderBy("from_at", "desc")
 			.orderBy("id", "desc");
 		let query = all;
-		for (let size = FIRST_PAGE_SIZE; ; size = Math.min(2 * size, PAGE_SIZE)) {
+		for (let size = firstPageSize; ; size = Math.min(2 * size, PAGE_SIZE)) {
 			const rows = await query.limit(size).execute();
 			yield rows.map(withKind).filter(isSession);
 			const last = rows[size - 1];

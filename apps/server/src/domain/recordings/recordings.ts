@@ -123,15 +123,6 @@ export class Recordings implements Worker {
 		return row?.kind === "plain" && row.owner_id === owner ? viewOf(row) : undefined;
 	}
 
-	/**
-	 * Returns the clock offsets of a recording's sensors in ms, by sensor id. They keep its samples in place if a device's
-	 * clock changes later.
-	 */
-	async clockOffsets(id: string): Promise<ReadonlyMap<string, number>> {
-		const row = await this.rows.find(id);
-		return new Map(Object.entries(row?.clock_offsets ?? {}));
-	}
-
 	/** Starts a recording, or creates one from a past time range. @throws SensoctoError `too_many_recordings` */
 	async add(
 		owner: string,

@@ -45,6 +45,7 @@ export const TIME_RULES = {
 	"sensor_attribute_rollups.t0": WITH_SAMPLES,
 	"history_hours.hour": WITH_SAMPLES,
 	"history_files.day": WITH_SAMPLES,
+	"session_results.results": WITH_SAMPLES,
 	"removals.from_at": moveRemovals,
 	"removals.to_at": moveRemovals,
 	"beat_corrections.from_ms": moveBeatCorrections,

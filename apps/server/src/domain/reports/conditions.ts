@@ -9,8 +9,9 @@ import type { ImportStore } from "../imports/import-store.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./event-phases.ts";
 import { found, measure, withheld } from "./measures.ts";
+import { LEAD_IN_MS, unlessMissing } from "./member-signals.ts";
 import { UNITS } from "./report-csv.ts";
-import { LEAD_IN_MS, maxHours, type ReportQuery, type ReportsContext, unlessMissing } from "./reports.ts";
+import { maxHours, type ReportQuery, type ReportsContext } from "./reports.ts";
 import { beatSourceOf, readTracks } from "./tracks.ts";
 
 /** Maximum number of conditions per sensor. */

@@ -4,25 +4,18 @@ import type { Clock } from "@sensocto/supervision";
 import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { hostsRoom, readsAllResults } from "../../policy/may.ts";
-import { BEAT_TYPES } from "../analysis/read-beats.ts";
 import type { Participants } from "../recordings/sessions/participants.ts";
 import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { ReportAccess } from "./report-access.ts";
 import { SENSOR_PREFIX } from "./subjects.ts";
+import { BODY_TYPES } from "./tracks.ts";
 
 /** Sessions that started within this time are recent, in ms. */
 const RECENT_MS = 7 * DAY_MS;
 
 /** Number of rooms whose sessions are read concurrently. */
 const CONCURRENT_ROOMS = 4;
-
-const BODY_TYPES: ReadonlySet<string> = new Set([
-	...BEAT_TYPES,
-	"heartrate",
-	"respiration",
-	"breathing_rate",
-]);
 
 /** Dependencies of {@link HostedPeople}. */
 export interface HostedPeopleContext {

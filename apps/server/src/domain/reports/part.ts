@@ -1,4 +1,6 @@
-import type { Base } from "../../part.ts";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
+import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
@@ -8,8 +10,11 @@ import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { HostedPeople } from "./hosted-people.ts";
+import { PersonProgress } from "./person-progress.ts";
 import { ReportAccess } from "./report-access.ts";
 import { Reports } from "./reports.ts";
+import { ResultsFiller } from "./results-filler.ts";
+import { SessionResults } from "./session-results.ts";
 
 interface Dependencies {
 	readonly accounts: {
@@ -17,6 +22,8 @@ interface Dependencies {
 		readonly roles: { identityOf(id: string): Identity };
 	};
 	readonly analysis: AnalysisPart;
+	readonly cluster: Pick<ClusterPart, "isLeader">;
+	readonly database: DatabasePart;
 	readonly exports: ExportsPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
@@ -27,8 +34,19 @@ interface Dependencies {
 
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
-	{ clock, parts }: Base,
-	{ accounts, analysis, exports, sensorIndex, recordings, rooms, sensors, sessions }: Dependencies,
+	{ clock, log, parts }: Base,
+	{
+		accounts,
+		analysis,
+		cluster,
+		database,
+		exports,
+		sensorIndex,
+		recordings,
+		rooms,
+		sensors,
+		sessions,
+	}: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
@@ -43,7 +61,25 @@ export function reportsPart(
 	});
 	const { synchrony } = analysis;
 	const context = { synchrony, annotations: rooms.annotations, exports: exports.signals };
-	const reports = new Reports({ ...context, access });
+	const { rows } = recordings.recordings;
+	const results = new SessionResults({
+		...context,
+		database: database.ref,
+		log,
+		reads: database.reads,
+		rows,
+	});
+	const reports = new Reports({ ...context, access, results, rows });
+	const progress = new PersonProgress({ ...context, access, results });
+	const filler = new ResultsFiller({
+		clock,
+		exports: exports.signals,
+		isLeader: cluster.isLeader,
+		log,
+		results,
+		rows,
+		sessions: sessions.sessions,
+	});
 	const people = new HostedPeople({
 		access,
 		clock,
@@ -51,5 +87,8 @@ export function reportsPart(
 		store: rooms.store,
 		summaryOf: (id) => sensors.directory.peek()?.get(id),
 	});
-	return parts.make({}, { context, people, reports });
+	return parts.make(
+		{ workers: [worker("ResultsFiller", () => filler)], jobs: [filler.job] },
+		{ context, people, progress, reports },
+	);
 }

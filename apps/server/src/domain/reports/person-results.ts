@@ -33,13 +33,23 @@ export interface ResultOptions extends Pick<Report, "detrend"> {
 	readonly step_ms: number | null;
 }
 
-interface Job extends ResultOptions {
+/** A person's results. */
+export interface Analysed {
+	readonly results: Results;
+	/** False if the person has no samples of the heart or of breathing. */
+	readonly hasSignals: boolean;
+}
+
+/** Options for results of which only the summary is used. */
+export const SUMMARY: ResultOptions = { detrend: "none", step_ms: null };
+
+interface Job<Info = Pick<SignalInfo, "provenance">> extends ResultOptions {
 	readonly member: Pick<Member, "id" | "name">;
-	readonly infos: readonly SignalInfo[];
+	readonly infos: readonly Info[];
 	readonly outline: Subject["outline"];
 }
 
-const threads = new Threads<Job, PageCalls, { results: Results; hasSignals: boolean }>(
+const threads = new Threads<Job<SignalInfo>, PageCalls, Analysed>(
 	import.meta.url,
 	"analyses",
 	async (job, calls) => {
@@ -53,18 +63,27 @@ const threads = new Threads<Job, PageCalls, { results: Results; hasSignals: bool
 	},
 );
 
-/** Reads a person's signals and measures them on a worker thread. `hasSignals` is false if none of them is relevant. */
+/** The results belong to no one until the caller names them, so that a new name changes nothing in them. */
+const ANONYMOUS = { id: "", name: "" };
+
+/** Reads a person's signals and measures them on a worker thread. The results have sensor ids as `sources`. */
 export function analysePerson(
 	who: Identity,
-	{ id, name }: Member,
-	read: () => Promise<readonly ExportedSignal[]>,
+	signals: readonly ExportedSignal[],
 	outline: Subject["outline"],
 	options: ResultOptions,
-): ReturnType<typeof threads.run> {
-	return threads.withThread({ caller: personOf(who)?.id }, async (run) => {
-		const [infos, calls] = servePages(await read());
-		return run({ member: { id, name }, infos, outline, ...options }, calls);
-	});
+): Promise<Analysed> {
+	const [infos, calls] = servePages(signals.map((signal) => ({ ...signal, sensorName: signal.sensorId })));
+	return threads.run({ member: ANONYMOUS, infos, outline, ...options }, calls, { caller: personOf(who)?.id });
+}
+
+/** Returns what {@link analysePerson} would for signals that have no samples. It needs no thread. */
+export function withoutSamples(
+	infos: Job["infos"],
+	outline: Subject["outline"],
+	options: ResultOptions,
+): Analysed {
+	return { results: personResults({ member: ANONYMOUS, infos, outline, ...options }, []), hasSignals: false };
 }
 
 /** Measures a person in each phase and each step. */

@@ -21,6 +21,10 @@ export interface StateTimes {
 	readonly ranges: readonly TimeRange[];
 }
 
+/** Whether {@link readStates} uses a signal. */
+export const isStateSignal = ({ attributeId }: ExportedSignal): boolean =>
+	SOURCES.some((source) => attributeId === `${source}_state` || attributeId === `${source}_quality`);
+
 /** Reads when the sources of one phone were too slow, hidden or interrupted. Other sensors have no such times. */
 export async function readStates(signals: readonly ExportedSignal[]): Promise<StateTimes[]> {
 	const all: StateTimes[] = [];

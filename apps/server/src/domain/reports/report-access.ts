@@ -9,7 +9,7 @@ import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import { type Member, rangeOf, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
+import { type Attendance, type Member, rangeOf, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
 
 /** Dependencies of {@link ReportAccess}. */
 export interface ReportAccessContext {
@@ -18,7 +18,7 @@ export interface ReportAccessContext {
 	readonly identityOf: (personId: string) => Identity;
 	readonly annotations: Pick<Annotations, "ofSensor" | "read">;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly recordings: Pick<Recordings, "clockOffsets" | "findPlain">;
+	readonly recordings: Pick<Recordings, "findPlain">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn">;
 	readonly store: Pick<RoomStore, "resource">;
@@ -45,11 +45,6 @@ export class ReportAccess {
 			.map((each) => ({ user_id: null, name: registry.lookup(each)?.name ?? each, sensors: [each] }));
 		const phases = [{ name, from, to, paced: false }];
 		return subjectOf({ id, name, from, to, room_id: null, participants, phases }, clock.now());
-	}
-
-	/** Returns the clock offsets that applied during a session or recording in ms, by sensor id. */
-	clockOffsets({ outline }: Subject): Promise<ReadonlyMap<string, number>> {
-		return this.#context.recordings.clockOffsets(outline.id);
 	}
 
 	/** Returns the people whose results a reader gets: all for a host, and their own for a participant. */
@@ -93,11 +88,7 @@ export class ReportAccess {
 	}
 
 	/** Yields the sessions in which the reader gets the results of a person or a sensor, newest first. */
-	async *attendedBy(
-		who: Identity,
-		memberId: string,
-		filter: SessionFilter,
-	): AsyncGenerator<[Subject, Member]> {
+	async *attendedBy(who: Identity, memberId: string, filter: SessionFilter): AsyncGenerator<Attendance> {
 		const { clock, sessions } = this.#context;
 		const sought = memberId.startsWith(SENSOR_PREFIX)
 			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
@@ -105,7 +96,7 @@ export class ReportAccess {
 		for await (const session of sessions.attendedBy(who, sought, filter)) {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
-			if (member !== undefined) yield [subject, member];
+			if (member !== undefined) yield { subject, member };
 		}
 	}
 

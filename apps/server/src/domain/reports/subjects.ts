@@ -22,6 +22,12 @@ export interface Subject {
 	readonly members: readonly Member[];
 }
 
+/** One person in one session or recording. */
+export interface Attendance {
+	readonly subject: Subject;
+	readonly member: Member;
+}
+
 /** The fields of a session that a report uses. A plain recording has no room and one phase. */
 export type Source = Pick<
 	GuidedSession,
@@ -63,6 +69,10 @@ export function subjectOf(
 		})),
 	};
 }
+
+/** Whether a session counts for a person's progress: it has ended, and has a paced phase. */
+export const isPacedSession = ({ outline }: Subject): boolean =>
+	!outline.is_running && outline.phases.some(({ paced }) => paced);
 
 /** @throws SensoctoError `participant_not_found` */
 export function findMember(members: readonly Member[], id: string): Member {

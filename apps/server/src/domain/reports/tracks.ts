@@ -12,7 +12,7 @@ import {
 	WAVEFORM_GAP_MS,
 } from "../analysis/read-beats.ts";
 import { MIN_BREATHING_HZ } from "../sensors/derived/derived-breath.ts";
-import { readStates } from "./phone-states.ts";
+import { isStateSignal, readStates } from "./phone-states.ts";
 
 /** Range of the longest pause between two values of a rate, in ms. */
 const RATE_GAP_MS = [10_000, 90_000] as const;
@@ -20,6 +20,14 @@ const RATE_GAP_MS = [10_000, 90_000] as const;
 const BREATH_REACH = 6;
 /** Derived intervals lack the beats' shapes. Their ECG is read instead above this share of abnormal beats, up to this many. */
 const NEEDS_SHAPES = { abnormalShare: 0.005, maxIntervals: 20_000 };
+
+/** The types of the heart and breathing signals. */
+export const BODY_TYPES: ReadonlySet<string> = new Set([
+	...BEAT_TYPES,
+	"heartrate",
+	"respiration",
+	"breathing_rate",
+]);
 
 /** A value that applies to a time range. */
 export interface Span extends TimeRange {
@@ -118,6 +126,10 @@ export async function readTracks(all: readonly ExportedSignal[], prefersEcg = fa
 		...(await read("breathing_rate", ["respiration", readBreaths], ["breathing_rate", readRate])),
 	];
 }
+
+/** Whether {@link readTracks} can use a signal. */
+export const isReported = (signal: ExportedSignal): boolean =>
+	BODY_TYPES.has(signal.attributeType) || isStateSignal(signal);
 
 /** Returns the type of signal that gives a person's beats. It is a pulse wave only if there is nothing else. */
 export const beatSourceOf = (tracks: readonly Track[]) =>

@@ -26,7 +26,7 @@ export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): 
 			await analysisRoutes(app, analysis.hrv, analysis.synchrony);
 			await correctionRoutes(app, { clock, database: database.ref, exports: exports.signals });
 			await reportRoutes(app, reports.reports, { ...reports.context, imports: imports.store });
-			progressRoutes(app, { me, people: reports.people, reports: reports.reports });
+			progressRoutes(app, { me, people: reports.people, progress: reports.progress });
 			await replayRoutes(app, {
 				audit: audit.log,
 				clock,

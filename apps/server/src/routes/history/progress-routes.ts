@@ -1,7 +1,7 @@
 import { hostedPersonSchema, progressSchema, resonanceSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { HostedPeople } from "../../domain/reports/hosted-people.ts";
-import type { Reports } from "../../domain/reports/reports.ts";
+import type { PersonProgress } from "../../domain/reports/person-progress.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 
@@ -9,10 +9,10 @@ import type { Identity } from "../../policy/identity.ts";
 export interface ProgressRoutesContext {
 	readonly me: { view(who: Identity): Promise<{ readonly id: string }> };
 	readonly people: Pick<HostedPeople, "list">;
-	readonly reports: Pick<Reports, "progress" | "resonance">;
+	readonly progress: Pick<PersonProgress, "page" | "resonance">;
 }
 
-/** Maximum number of sessions per page. Each is analysed on request. */
+/** Maximum number of sessions per page. Each may need an analysis. */
 const MAX_PAGE = 30;
 
 const config = { permission: "platform:see", audit: { inHandler: "read history" } } satisfies RouteConfig;
@@ -25,10 +25,16 @@ const querystring = z.object({
 		.optional()
 		.describe("Only sessions that started before this time."),
 	limit: z.coerce.number().int().min(1).max(MAX_PAGE).default(12),
+	trends: z
+		.enum(["wait", "if_ready"])
+		.optional()
+		.describe(
+			"Adds `trends`. With `if_ready`, they are left out while many sessions still need an analysis.",
+		),
 });
 
 /** Registers the routes for a person's results over many sessions. */
-export function progressRoutes(app: TypedApp, { me, people, reports }: ProgressRoutesContext): void {
+export function progressRoutes(app: TypedApp, { me, people, progress }: ProgressRoutesContext): void {
 	app.get(
 		"/api/progress",
 		{
@@ -42,7 +48,7 @@ export function progressRoutes(app: TypedApp, { me, people, reports }: ProgressR
 			},
 		},
 		async ({ identity, query }) =>
-			reports.progress(identity, query.person ?? (await me.view(identity)).id, query),
+			progress.page(identity, query.person ?? (await me.view(identity)).id, query),
 	);
 
 	app.get(
@@ -69,6 +75,6 @@ export function progressRoutes(app: TypedApp, { me, people, reports }: ProgressR
 				response: { 200: resonanceSchema },
 			},
 		},
-		async ({ identity }) => reports.resonance(identity, (await me.view(identity)).id),
+		async ({ identity }) => progress.resonance(identity, (await me.view(identity)).id),
 	);
 }

@@ -7,13 +7,14 @@ import type { BackupEntry, DatabaseDescription, SequenceState, TableDescription 
 import { announceBackup } from "./backup-lock.ts";
 import { listTables, NO_TRANSACTION_TIMEOUT, quote, TRANSACTION_SETTINGS } from "./long-transaction.ts";
 
-/** Tables whose rows describe running processes, or the files of this particular database. */
+/** Tables whose rows describe running processes, or the files and transactions of this particular database. */
 const TRANSIENT: readonly string[] = [
 	"server_lease",
 	"nodes",
 	"claims",
 	"row_changes",
 	"partition_rewrites",
+	"session_results",
 	"kysely_migration_lock",
 ];
 

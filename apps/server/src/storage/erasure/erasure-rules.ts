@@ -69,6 +69,7 @@ export const ERASURE_RULES = {
 		// The deletion of the sensor has removed these files already, unless the server has failed since.
 		"attached_recordings.sensors": `delete from blob_refs f using attached_recordings r
 			where f.room_id = r.room_id and f.name = r.source and jsonb_path_query_array(r.sensors, '$[*].sensor_id') ?| $1`,
+		"session_results.results": `delete from session_results where session_id = any(${RECORDINGS})`,
 		// A recording has offsets only for its sensors, so this rule comes before the next.
 		"recordings.clock_offsets": `update recordings set clock_offsets = clock_offsets - $1::text[]
 			where id = any(${RECORDINGS})`,

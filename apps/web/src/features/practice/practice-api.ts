@@ -4,6 +4,7 @@ import type {
 	PlannedPhase,
 	Progress,
 	Resonance,
+	Trends,
 } from "@sensocto/protocol/schemas";
 import { isDemoPerson, withDemoName } from "../../api/demo-names.ts";
 import { rest } from "../../api/rest-client.ts";
@@ -14,6 +15,7 @@ export interface ProgressQuery {
 	readonly person?: string | undefined;
 	readonly before?: string | undefined;
 	readonly limit: number;
+	readonly trends?: "wait" | "if_ready" | undefined;
 }
 
 const sharingPath = (roomId: string): string => `/api/rooms/${encodeURIComponent(roomId)}/practice`;
@@ -28,11 +30,12 @@ export const practiceApi = {
 			})
 		).session,
 	resonance: () => rest.request<Resonance>("/api/me/resonance"),
-	progress: async ({ before, limit, person }: ProgressQuery): Promise<Progress> => {
+	progress: async ({ before, limit, person, trends }: ProgressQuery): Promise<Progress> => {
 		const query = new URLSearchParams({
 			limit: String(limit),
 			...(person && { person }),
 			...(before && { before }),
+			...(trends && { trends }),
 		});
 		const page = await rest.request<Progress>(`/api/progress?${query}`);
 		return person && isDemoPerson(person) ? { ...page, sessions: page.sessions.map(withDemoName) } : page;
@@ -43,6 +46,11 @@ export const practiceApi = {
 	people: async () =>
 		withTaggedNames((await rest.request<{ people: HostedPerson[] }>("/api/me/people")).people),
 };
+
+/** Returns the trends of a page that was requested with `if_ready`. If it has none, this waits for the server's analyses. */
+export async function trendsOf({ trends }: Progress, person?: string): Promise<Trends[]> {
+	return trends ?? (await practiceApi.progress({ person, limit: 1, trends: "wait" })).trends ?? [];
+}
 
 /** Returns the URL of a person's progress, by default of the user's own. */
 export const progressHref = (personId?: string): string =>

@@ -1,17 +1,18 @@
 <script lang="ts">
-import type { Pacing } from "@sensocto/protocol/schemas";
+import { differingConditions, isComparable, kindsOf, likeSessions } from "@sensocto/protocol";
+import type { Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
 import { valueTicks } from "../../charts/chart-scale.ts";
 import { dayText } from "../../text/date-text.ts";
 import { numberText, rangeText, roundedText } from "../../text/number-text.ts";
-import { changeLabels, differences, isComparable, likeSessions } from "./like-sessions.ts";
-import { type ProgressEntry, type ProgressMeasure, valuesOf } from "./progress-measures.ts";
-import { usualRange } from "./usual-range.ts";
+import { changeLabels, conditionsText } from "./condition-texts.ts";
+import { type ProgressMeasure, valuesOf } from "./progress-measures.ts";
+import { MAX_FOR_RANGE, usualRange } from "./usual-range.ts";
 
 interface Props {
 	/** Oldest first. */
 	entries: readonly ProgressEntry[];
 	measure: ProgressMeasure;
-	/** Only the sessions with these conditions are joined, and give the usual range. */
+	/** Only the sessions with these conditions give the main line and the usual range. */
 	reference: Pacing | undefined;
 	/** Whether the last entry is compared with the others, and therefore is no part of their usual range. */
 	comparesLast?: boolean;
@@ -20,12 +21,34 @@ interface Props {
 /** One measure over a person's sessions, which are evenly spaced. */
 const { entries, measure, reference, comparesLast = false }: Props = $props();
 
+/** The other kinds of session that get a line of their own: their colours, and the sessions that each needs. */
+const OTHER_LINES = { tokens: ["--s2", "--s3"], minSessions: 3 };
+
 /** With more sessions, the dots are smaller. */
 const MAX_LARGE_DOTS = 24;
 
 const { digits, key, scale, title, unit } = $derived(measure);
 const alike = $derived(reference ? likeSessions(entries, reference) : []);
-const range = $derived(usualRange(valuesOf(comparesLast ? alike.slice(0, -1) : alike, key), key));
+const kinds = $derived(
+	kindsOf(entries).map(({ pacing }) => ({ pacing, sessions: likeSessions(entries, pacing) })),
+);
+const otherLines = $derived(
+	kinds
+		.filter(({ pacing }) => reference && differingConditions(pacing, reference).length > 0)
+		.filter(({ sessions }) => valuesOf(sessions, key).length >= OTHER_LINES.minSessions)
+		.slice(0, OTHER_LINES.tokens.length)
+		.map((kind, index) => ({ ...kind, token: OTHER_LINES.tokens[index]! })),
+);
+const lines = $derived([
+	...(reference ? [{ pacing: reference, sessions: alike, token: "--s1" }] : []),
+	...otherLines,
+]);
+const usual = $derived(
+	(comparesLast ? alike.slice(0, -1) : alike)
+		.filter(({ results }) => results[key].value !== null)
+		.slice(-MAX_FOR_RANGE),
+);
+const range = $derived(usualRange(valuesOf(usual, key), key));
 const ticks = $derived(
 	typeof scale === "number" ? valueTicks([...valuesOf(entries, key), ...(range ?? [])], scale) : scale,
 );
@@ -37,16 +60,18 @@ const left = (index: number): number => (entries.length === 1 ? 50 : 4 + (92 * i
 const points = $derived(
 	entries.flatMap((entry, index) => {
 		const { value } = entry.results[key];
-		return value === null
-			? []
-			: { ...entry, value, isAlike: alike.includes(entry), x: left(index), y: top(value) };
+		const token = lines.find(({ sessions }) => sessions.includes(entry))?.token;
+		return value === null ? [] : { ...entry, value, token, x: left(index), y: top(value) };
 	}),
 );
-/** The places between two comparable sessions at which a condition changed. */
+/** The band starts just before the first session that it describes. */
+const bandLeft = $derived(Math.max(0, left(entries.indexOf(usual[0]!)) - 4));
+/** The places at which a kind of session first appears. Kinds that alternate afterwards are distinguished by their lines. */
 const changes = $derived.by(() => {
 	const comparable = points.filter(({ pacing }) => isComparable(pacing));
-	return comparable.slice(1).flatMap(({ pacing, x }, index) => {
-		const changed = differences(comparable[index]!.pacing, pacing);
+	return comparable.slice(1).flatMap(({ id, pacing, x }, index) => {
+		if (!kinds.some(({ sessions }) => sessions[0]!.id === id)) return [];
+		const changed = differingConditions(comparable[index]!.pacing, pacing);
 		return changed.length === 0 ? [] : { changed, x: x - 46 / (entries.length - 1) };
 	});
 });
@@ -55,9 +80,9 @@ const changesText = $derived.by(() => {
 	return second ? "Pace, source or length changed" : first && changeLabels()[first];
 });
 const radius = $derived(entries.length > MAX_LARGE_DOTS ? 2.5 : 4.5);
-function textOf({ from, isAlike, value }: (typeof points)[number]): string {
+function textOf({ from, token, value }: (typeof points)[number]): string {
 	const text = [dayText(from), [numberText(value, digits), unit].join(" ")].join(": ");
-	return isAlike ? text : [text, "Not compared"].join(", ");
+	return token ? text : [text, "Not compared"].join(", ");
 }
 </script>
 
@@ -74,14 +99,23 @@ function textOf({ from, isAlike, value }: (typeof points)[number]): string {
 			{/each}
 			<svg class="overflow-visible" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
 				{#if range}
-					<rect class="tint" width="100" y={top(range[1])} height={top(range[0]) - top(range[1])} />
+					<rect
+						class="tint"
+						x={bandLeft}
+						width={100 - bandLeft}
+						y={top(range[1])}
+						height={top(range[0]) - top(range[1])}
+					/>
 				{/if}
-				<polyline
-					points={points
-						.filter(({ isAlike }) => isAlike)
-						.map(({ x, y }) => [x, y])
-						.join(" ")}
-				/>
+				{#each lines as { token } (token)}
+					<polyline
+						style:--colour="var({token})"
+						points={points
+							.filter((point) => point.token === token)
+							.map(({ x, y }) => [x, y])
+							.join(" ")}
+					/>
+				{/each}
 			</svg>
 			{#each changes as { x } (x)}
 				<line class="change" x1="{x}%" x2="{x}%" y2="100%" />
@@ -93,7 +127,8 @@ function textOf({ from, isAlike, value }: (typeof points)[number]): string {
 				<circle
 					class="dot"
 					class:alone={point.is_practice}
-					class:other={!point.isAlike}
+					class:other={!point.token}
+					style:--colour={point.token && `var(${point.token})`}
 					cx="{point.x}%"
 					cy="{point.y}%"
 					r={radius}
@@ -124,7 +159,10 @@ function textOf({ from, isAlike, value }: (typeof points)[number]): string {
 		{#if range}
 			<span><i class="key band"></i>Usual range: {rangeText(range[0], range[1], digits)} {unit}</span>
 		{/if}
-		{#if points.some(({ isAlike }) => !isAlike)}
+		{#each otherLines.length > 0 ? lines : [] as { pacing, token } (token)}
+			<span><i class="key line" style:--colour="var({token})"></i>{conditionsText(pacing)}</span>
+		{/each}
+		{#if points.some(({ token }) => !token)}
 			<span><i class="key other"></i>Not compared</span>
 		{/if}
 		{#if changesText}
@@ -134,16 +172,20 @@ function textOf({ from, isAlike, value }: (typeof points)[number]): string {
 </figure>
 
 <style>
+figure {
+	--colour: var(--s1);
+}
+
 polyline {
 	fill: none;
-	stroke: var(--s1);
+	stroke: var(--colour);
 	stroke-width: 2;
 	stroke-linejoin: round;
 	vector-effect: non-scaling-stroke;
 }
 
 .tint {
-	fill: var(--s1);
+	fill: var(--colour);
 	opacity: 0.16;
 }
 
@@ -153,13 +195,13 @@ polyline {
 }
 
 .other {
-	--s1: var(--text-2);
+	--colour: var(--text-2);
 	opacity: 0.5;
 }
 
 .dot {
-	fill: var(--s1);
-	stroke: var(--s1);
+	fill: var(--colour);
+	stroke: var(--colour);
 	stroke-width: 2;
 }
 
@@ -173,8 +215,8 @@ polyline {
 	height: 10px;
 	margin-right: 6px;
 	vertical-align: -1px;
-	background: var(--s1);
-	border: 2px solid var(--s1);
+	background: var(--colour);
+	border: 2px solid var(--colour);
 	border-radius: 50%;
 	print-color-adjust: exact;
 }
@@ -188,6 +230,14 @@ polyline {
 	background: none;
 	border: 0;
 	border-left: 2px dotted var(--text-2);
+	border-radius: 0;
+}
+
+.key.line {
+	width: 14px;
+	height: 2px;
+	vertical-align: 3px;
+	border: 0;
 	border-radius: 0;
 }
 

@@ -1,5 +1,6 @@
+import type { ProgressEntry } from "@sensocto/protocol/schemas";
 import { expect, it } from "vitest";
-import { measuredIn, type ProgressEntry } from "./progress-measures.ts";
+import { measuredIn } from "./progress-measures.ts";
 
 it("leads with breathing for a person who has never measured their heart", () => {
 	const none = { value: null };

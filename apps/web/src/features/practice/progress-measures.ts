@@ -1,8 +1,5 @@
-import type { PacedResults, Pacing, Progress } from "@sensocto/protocol/schemas";
+import type { PacedResults, Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
 import type { CoherenceLevel } from "@sensocto/signals";
-
-/** One person's results in one paced session. */
-export type ProgressEntry = Progress["sessions"][number];
 
 /** A measure that progress is drawn for. */
 export interface ProgressMeasure {

@@ -70,3 +70,11 @@ it("allows for the error of the measurement, and stays within the possible value
 	expect(range.map(Math.round)).toEqual([96, 100]);
 	expect([95.4, 95.6].map((value) => placeIn(range, value, 0))).toEqual(["below", "within"]);
 });
+
+it("leaves out the start of a steady rise", () => {
+	const [low] = usualRange(
+		Array.from({ length: 40 }, (_, index) => 46 + index),
+		"coherence",
+	)!;
+	expect(low).toBeGreaterThan(65);
+});

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { HostedPerson } from "@sensocto/protocol/schemas";
-import { untrack } from "svelte";
+import { onDestroy, untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { practiceApi } from "../../features/practice/practice-api.ts";
@@ -19,6 +19,7 @@ import { RowSummaries } from "./row-summaries.svelte.ts";
 
 const people = new Loaded(practiceApi.people());
 const summaries = new RowSummaries();
+onDestroy(() => summaries.close());
 
 const { hosted } = $derived(myRooms);
 const all = $derived(people.value ?? []);
@@ -87,8 +88,9 @@ function roomsOf({ room_ids }: HostedPerson): string {
 			</ul>
 		</div>
 		<p class="text-caption">
-			Days and minutes cover the last 7 days, and the pacer the last paced session. The trend joins up to 6
-			sessions with the same pace, source and length. You see practice only if a person shares it.
+			Days and minutes cover the last 7 days, and the pacer the last paced session within 14 days. The trend
+			tests the weekly means of the kind of session that covers the most weeks. You see practice only if a
+			person shares it.
 		</p>
 	{/if}
 </div>
@@ -97,7 +99,7 @@ function roomsOf({ room_ids }: HostedPerson): string {
 .list :global(.person-columns) {
 	position: relative;
 	display: grid;
-	grid-template-columns: minmax(0, 1.6fr) repeat(3, minmax(0, 1fr)) minmax(0, 1.3fr) 180px;
+	grid-template-columns: minmax(0, 1.6fr) repeat(3, minmax(0, 1fr)) minmax(0, 1.2fr) minmax(0, 3fr);
 	align-items: center;
 	gap: 8px 12px;
 }

@@ -2,6 +2,7 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { avatarText } from "../../charts/series-color.ts";
 import { progressHref } from "../../features/practice/practice-api.ts";
+import { isOld, mainMeasure } from "../../features/practice/trend-text.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
 import { roundedText } from "../../text/number-text.ts";
@@ -30,14 +31,20 @@ const { last_session: last, name } = $derived(person);
 const days = $derived(practiceDays(person, session.serverNow()));
 const loaded = $derived(summaries.of(person));
 const summary = $derived(typeof loaded === "string" ? undefined : loaded);
-const following = $derived(summary?.lastPacing && followingFact(summary.lastPacing));
+const lastPaced = $derived(summary?.lastPaced);
+const following = $derived(
+	lastPaced && !isOld(lastPaced.from, session.serverNow()) ? followingFact(lastPaced.pacing) : undefined,
+);
+const trends = $derived(summary?.trends?.[0]);
+const measure = $derived(trends && mainMeasure(trends));
+const isAnalysing = $derived(summary !== undefined && summary.trends === undefined);
 const placeholder = $derived(loaded === undefined ? "…" : "—");
 </script>
 
 <a
 	class="person-columns rounded-lg px-2 py-2.5 hover:bg-surface-2"
 	href={progressHref(person.id)}
-	aria-busy={loaded === undefined}
+	aria-busy={loaded === undefined || isAnalysing}
 	data-testid="hosted-person"
 	{@attach summaries.whileVisible(person)}
 >
@@ -87,10 +94,10 @@ const placeholder = $derived(loaded === undefined ? "…" : "—");
 	</span>
 	<span class="trend">
 		<small class="cell-label">Trend</small>
-		{#if summary?.trend}
-			<TrendLine trend={summary.trend} {token} />
+		{#if trends && measure}
+			<TrendLine {trends} {measure} {token} />
 		{:else}
-			<span class="text-muted">{placeholder}</span>
+			<span class="text-muted">{isAnalysing ? "Analysing …" : placeholder}</span>
 		{/if}
 	</span>
 	{#if typeof loaded === "string"}
@@ -130,12 +137,19 @@ const placeholder = $derived(loaded === undefined ? "…" : "—");
 		grid-column: span 3;
 	}
 
-	.pacer {
-		grid-column: 1;
+	.pacer,
+	.trend {
+		grid-column: span 3;
 	}
 
-	.trend {
-		grid-column: span 2;
+	.pacer .cell-label {
+		display: inline;
+		margin-right: 6px;
+	}
+
+	.trend .cell-label {
+		position: absolute;
+		clip-path: inset(50%);
 	}
 }
 </style>

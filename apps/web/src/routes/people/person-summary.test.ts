@@ -1,6 +1,5 @@
-import type { HostedPerson, Pacing } from "@sensocto/protocol/schemas";
+import type { HostedPerson, Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
 import { expect, it } from "vitest";
-import type { ProgressEntry } from "../../features/practice/progress-measures.ts";
 import { practiceDays, readResults, summarise } from "./person-summary.ts";
 
 const NONE = { value: null, problem: "no_data" } as const;
@@ -36,21 +35,11 @@ it("counts each calendar day with practice once, and no group session", () => {
 	expect(days.map(({ hasPractice }) => Number(hasPractice))).toEqual([1, 0, 0, 0, 0, 1, 0]);
 });
 
-it("adds up the measured time of the recent sessions, and draws only like sessions", () => {
-	const results = [
-		entry("half", 99, { measured_percent: 40 }),
-		entry("new", 80),
-		entry("faster", 20, { pacer_rate: { min: 8, max: 8 } }),
-		entry("old", 60),
-	];
-	const summary = summarise(personWith([{ id: "half" }, { id: "new" }]), results);
-	expect(summary.measuredMinutes).toBe(14);
-	expect(summary.lastPacing).toBe(results[0]!.pacing);
-	expect(summary.trend).toMatchObject({ measure: { key: "coherence" }, values: [60, 80] });
-	expect(summarise(personWith([]), [])).toEqual({
-		measuredMinutes: 0,
-		lastPacing: undefined,
-		trend: undefined,
+it("adds up the measured time of the recent sessions", () => {
+	const sessions = [entry("half", 99, { measured_percent: 40 }), entry("new", 80), entry("old", 60)];
+	expect(summarise(personWith([{ id: "half" }, { id: "new" }]), { sessions })).toEqual({
+		measuredMinutes: 14,
+		lastPaced: sessions[0],
 	});
 });
 
@@ -60,6 +49,6 @@ it("reads all recent sessions, even if they need several pages", async () => {
 		const from = Number(before) + 1;
 		return { sessions: all.slice(from, from + limit), has_more: from + limit < all.length };
 	};
-	expect(await readResults(personWith(all.slice(0, 35)), readPage)).toEqual(all.slice(0, 35));
-	expect(await readResults(personWith([]), readPage)).toEqual(all.slice(0, 6));
+	expect((await readResults(personWith(all.slice(0, 35)), readPage)).sessions).toEqual(all.slice(0, 35));
+	expect((await readResults(personWith([]), readPage)).sessions).toEqual(all.slice(0, 1));
 });

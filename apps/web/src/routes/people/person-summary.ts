@@ -1,14 +1,5 @@
-import type { HostedPerson, Pacing } from "@sensocto/protocol/schemas";
-import { kindsOf, likeSessions } from "../../features/practice/like-sessions.ts";
-import {
-	measuredIn,
-	type ProgressEntry,
-	type ProgressMeasure,
-	valuesOf,
-} from "../../features/practice/progress-measures.ts";
+import type { HostedPerson, Progress, ProgressEntry, Trends } from "@sensocto/protocol/schemas";
 
-/** Number of sessions in a trend. */
-const TREND_SESSIONS = 6;
 /** Maximum number of sessions in one response of the server. */
 const MAX_PAGE = 30;
 
@@ -23,10 +14,10 @@ export interface PracticeDay {
 export interface PersonSummary {
 	/** The measured time of the paced phases in the last 7 days. */
 	readonly measuredMinutes: number;
-	/** The conditions of the last paced session. */
-	readonly lastPacing: Pacing | undefined;
-	/** The main result in the last comparable session and in those like it, oldest first. */
-	readonly trend: { readonly measure: ProgressMeasure; readonly values: readonly number[] } | undefined;
+	/** The last paced session. */
+	readonly lastPaced: ProgressEntry | undefined;
+	/** The trends of each kind of session. Undefined while the server is analysing earlier sessions. */
+	readonly trends: readonly Trends[] | undefined;
 }
 
 /** Returns the last seven calendar days, ending with today. */
@@ -42,38 +33,32 @@ export function practiceDays({ recent_sessions }: HostedPerson, nowMs: number): 
 	return days.map((at) => ({ at, hasPractice: practised.has(at) }));
 }
 
-/** Reads as many of a person's results as a summary needs, newest first. */
+/** Reads a person's recent results, or else the last one, with the trends that come with the first page. */
 export async function readResults(
 	{ recent_sessions }: HostedPerson,
-	readPage: (limit: number, before?: string) => Promise<{ sessions: ProgressEntry[]; has_more: boolean }>,
-): Promise<ProgressEntry[]> {
-	const wanted = Math.max(TREND_SESSIONS, recent_sessions.length);
-	const results: ProgressEntry[] = [];
-	while (results.length < wanted) {
-		const page = await readPage(Math.min(MAX_PAGE, wanted - results.length), results.at(-1)?.from);
-		results.push(...page.sessions);
-		if (!page.has_more) break;
+	readPage: (limit: number, before?: string) => Promise<Progress>,
+): Promise<Progress> {
+	const wanted = Math.max(1, recent_sessions.length);
+	let found = await readPage(Math.min(MAX_PAGE, wanted));
+	while (found.has_more && found.sessions.length < wanted) {
+		const page = await readPage(
+			Math.min(MAX_PAGE, wanted - found.sessions.length),
+			found.sessions.at(-1)!.from,
+		);
+		found = { ...found, sessions: [...found.sessions, ...page.sessions], has_more: page.has_more };
 	}
-	return results;
+	return found;
 }
 
-/** Summarises a person's results, which are newest first. */
+/** Summarises the results of {@link readResults}. */
 export function summarise(
 	{ recent_sessions }: HostedPerson,
-	results: readonly ProgressEntry[],
+	{ sessions, trends }: Omit<Progress, "has_more">,
 ): PersonSummary {
-	const recent = results.filter(({ id }) => recent_sessions.some((each) => each.id === id));
+	const recent = sessions.filter(({ id }) => recent_sessions.some((each) => each.id === id));
 	const measuredS = recent.reduce(
 		(sum, { pacing }) => sum + (pacing.duration_s * pacing.measured_percent) / 100,
 		0,
 	);
-	const entries = results.toReversed();
-	const [reference] = kindsOf(entries);
-	const alike = reference === undefined ? [] : likeSessions(entries, reference.pacing).slice(-TREND_SESSIONS);
-	const [measure] = measuredIn(alike);
-	return {
-		measuredMinutes: measuredS / 60,
-		lastPacing: results[0]?.pacing,
-		trend: measure && { measure, values: valuesOf(alike, measure.key) },
-	};
+	return { measuredMinutes: measuredS / 60, lastPaced: sessions[0], trends };
 }

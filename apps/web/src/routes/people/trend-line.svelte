@@ -1,41 +1,39 @@
 <script lang="ts">
+import type { Trends } from "@sensocto/protocol/schemas";
 import { valueTicks } from "../../charts/chart-scale.ts";
-import { numberText } from "../../text/number-text.ts";
-import type { PersonSummary } from "./person-summary.ts";
+import type { ProgressMeasure } from "../../features/practice/progress-measures.ts";
+import TrendSentence from "../../features/practice/trend-sentence.svelte";
 
-/** A small chart of a person's last results, with the first and the last value. */
-const { trend, token }: { trend: NonNullable<PersonSummary["trend"]>; token: string } = $props();
+/** The sentence about a person's main result, with a small chart of its weekly means. */
+const { trends, measure, token }: { trends: Trends; measure: ProgressMeasure; token: string } = $props();
 
-const SIZE = { width: 64, height: 28 };
+const SIZE = { width: 64, height: 36 };
 
-const { measure, values } = $derived(trend);
-const ticks = $derived(
-	typeof measure.scale === "number" ? valueTicks([...values], measure.scale) : measure.scale,
-);
+const { verdict, weekly_means: values } = $derived(trends.measures[measure.key]);
+const ticks = $derived(typeof measure.scale === "number" ? valueTicks(values, measure.scale) : measure.scale);
 const points = $derived(
 	values.map((value, index) => [
-		SIZE.width * (values.length === 1 ? 1 : index / (values.length - 1)),
+		(SIZE.width * index) / (values.length - 1),
 		(SIZE.height * (ticks.at(-1)! - value)) / (ticks.at(-1)! - ticks[0]!),
 	]),
 );
-const ends = $derived(values.length === 1 ? values : [values[0]!, values.at(-1)!]);
 </script>
 
-<span class="hstack gap-3">
-	<svg class="flex-none overflow-visible" width={SIZE.width} height={SIZE.height} aria-hidden="true">
-		<line class="stroke-line" x2={SIZE.width} y1={SIZE.height} y2={SIZE.height} />
-		<polyline
-			class="fill-none stroke-2"
-			stroke="var({token})"
-			stroke-linejoin="round"
-			points={points.join(" ")}
-		/>
-		<circle cx={points.at(-1)![0]} cy={points.at(-1)![1]} r="3" fill="var({token})" />
-	</svg>
+<span class="hstack justify-between gap-3">
 	<span class="min-w-0">
-		<span class="whitespace-nowrap"
-			>{ends.map((value) => numberText(value, measure.digits)).join(" → ")} {measure.unit}</span
-		>
-		<small class="block truncate text-caption">{measure.title}</small>
+		<small class="block text-caption">{measure.title}</small>
+		<TrendSentence {trends} {measure} />
 	</span>
+	{#if verdict !== "too_few_weeks"}
+		<svg class="flex-none overflow-visible" width={SIZE.width} height={SIZE.height} aria-hidden="true">
+			<line class="stroke-line" x2={SIZE.width} y1={SIZE.height} y2={SIZE.height} />
+			<polyline
+				class="fill-none stroke-2"
+				stroke="var({token})"
+				stroke-linejoin="round"
+				points={points.join(" ")}
+			/>
+			<circle cx={points.at(-1)![0]} cy={points.at(-1)![1]} r="3" fill="var({token})" />
+		</svg>
+	{/if}
 </span>

@@ -1,28 +1,29 @@
 <script lang="ts">
-import { Attempt } from "../../api/attempt.svelte.ts";
-import { isDemoPerson } from "../../api/demo-names.ts";
-import PageHeader from "../../features/page-header/page-header.svelte";
-import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
 import {
-	changeLabels,
-	conditionsText,
-	differences,
+	differingConditions,
 	isComparable,
 	kindsOf,
 	likeSessions,
-	MIN_MEASURED,
-} from "../../features/practice/like-sessions.ts";
-import { practiceApi } from "../../features/practice/practice-api.ts";
+	MIN_MEASURED_PERCENT,
+} from "@sensocto/protocol";
+import type { ProgressEntry, Trends } from "@sensocto/protocol/schemas";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { isDemoPerson } from "../../api/demo-names.ts";
+import PageHeader from "../../features/page-header/page-header.svelte";
+import { changeLabels, conditionsText } from "../../features/practice/condition-texts.ts";
+import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
+import { practiceApi, trendsOf } from "../../features/practice/practice-api.ts";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
-import { measuredIn, type ProgressEntry, valuesOf } from "../../features/practice/progress-measures.ts";
-import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
+import { measuredIn, valuesOf } from "../../features/practice/progress-measures.ts";
+import TrendSentence from "../../features/practice/trend-sentence.svelte";
+import { MAX_FOR_RANGE, MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
 import { roomApi } from "../../features/rooms/room-api.ts";
 import { reportHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { counted } from "../../text/counted.ts";
-import { dateTimeText } from "../../text/date-text.ts";
+import { dateText, dateTimeText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
@@ -45,6 +46,7 @@ const attempt = new Attempt();
 const rooms = new Loaded(roomApi.mine());
 /** Newest first. */
 let sessions = $state.raw<readonly ProgressEntry[]>([]);
+let trends = $state.raw<readonly Trends[]>([]);
 let isComplete = $state(false);
 
 const personName = $derived(
@@ -52,27 +54,34 @@ const personName = $derived(
 );
 const entries = $derived(sessions.toReversed());
 const kinds = $derived(kindsOf(entries));
-const kind = $derived(kinds.find(({ id }) => id === router.query.get("like")) ?? kinds[0]);
+const kindOf = (sessionId: string | null | undefined) => kinds.find(({ id }) => id === sessionId);
+const kind = $derived(kindOf(router.query.get("like")) ?? kindOf(trends[0]?.session_id) ?? kinds[0]);
+const kindTrends = $derived(trends.find(({ session_id }) => session_id === kind?.id));
 const compared = $derived(kind ? likeSessions(entries, kind.pacing) : entries);
 const measures = $derived(measuredIn(compared));
 const otherRooms = $derived(
 	person.me?.restricted_to ? [] : (rooms.value ?? []).filter(({ my_role }) => my_role !== "owner"),
 );
 
-/** Shows each page as it arrives, because the server analyses every session on request. */
+/** Shows each page as it arrives, because the server may have to analyse its sessions first. */
 async function load(who: string | undefined, signal: AbortSignal): Promise<void> {
-	let found: readonly ProgressEntry[] = [];
-	sessions = found;
+	sessions = [];
+	trends = [];
 	isComplete = false;
-	for (let hasMore = true; hasMore; ) {
-		const page = await practiceApi.progress({ person: who, before: found.at(-1)?.from, limit: PAGE });
+	const first = await practiceApi.progress({ person: who, limit: PAGE, trends: "if_ready" });
+	if (signal.aborted) return;
+	sessions = first.sessions;
+	trends = first.trends ?? [];
+	for (let page = first; page.has_more; ) {
+		page = await practiceApi.progress({ person: who, before: page.sessions.at(-1)!.from, limit: PAGE });
 		if (signal.aborted) return;
-		found = [...found, ...page.sessions];
-		sessions = found;
-		hasMore = page.has_more;
+		sessions = [...sessions, ...page.sessions];
 	}
+	const found = await trendsOf(first, who);
+	if (signal.aborted) return;
+	trends = found;
 	isComplete = true;
-	if (who === undefined) hasNoOwnResults = found.length === 0;
+	if (who === undefined) hasNoOwnResults = sessions.length === 0;
 }
 
 $effect(() => {
@@ -87,9 +96,9 @@ function tagsOf(index: number): string[] {
 	const { pacing } = sessions[index]!;
 	if (pacing.source === null) return [];
 	if (pacing.following?.verdict === "not_followed") return ["Pacer not followed"];
-	if (pacing.measured_percent < MIN_MEASURED) return [`${pacing.measured_percent} % measured`];
+	if (pacing.measured_percent < MIN_MEASURED_PERCENT) return [`${pacing.measured_percent} % measured`];
 	const previous = sessions.find((each, at) => at > index && isComparable(each.pacing));
-	return previous ? differences(previous.pacing, pacing).map((change) => changeLabels()[change]) : [];
+	return previous ? differingConditions(previous.pacing, pacing).map((change) => changeLabels()[change]) : [];
 }
 
 const hrefOf = (id: string): string =>
@@ -162,15 +171,24 @@ const hrefOf = (id: string): string =>
 							{measure.unit}
 						</p>
 					</div>
+					{#if kindTrends}
+						<TrendSentence trends={kindTrends} {measure} />
+					{/if}
 					<ProgressChart {entries} {measure} reference={kind?.pacing} />
 				</section>
 			{/each}
 		</div>
+		{#if kindTrends}
+			<p class="text-sm text-soft">
+				The sentences test the weekly means since {dateText(kindTrends.from)}, and give those of the first and
+				the last two weeks.
+			</p>
+		{/if}
 		<p class="text-sm text-soft">
 			Each dot is the paced breathing of one session.
 			{compared.length < MIN_FOR_RANGE
 				? `The usual range appears after ${MIN_FOR_RANGE} sessions with the same pace, source and length.`
-				: "If nothing changes, 19 of 20 sessions with the same pace, source and length lie within the usual range."}
+				: `The usual range comes from up to ${MAX_FOR_RANGE} recent sessions with the same pace, source and length. If nothing changes, 19 of 20 lie within it.`}
 			Values change with sleep, posture, time of day and the sensor. They describe the signal, and are no
 			measure of health.
 		</p>

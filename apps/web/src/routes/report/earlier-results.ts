@@ -1,7 +1,6 @@
-import type { Report } from "@sensocto/protocol/schemas";
-import { likeSessions } from "../../features/practice/like-sessions.ts";
+import { likeSessions } from "@sensocto/protocol";
+import type { ProgressEntry, Report } from "@sensocto/protocol/schemas";
 import { practiceApi } from "../../features/practice/practice-api.ts";
-import type { ProgressEntry } from "../../features/practice/progress-measures.ts";
 
 /** A person in a report. */
 export type ReportPerson = Report["people"][number];

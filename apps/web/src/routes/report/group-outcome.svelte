@@ -1,8 +1,8 @@
 <script lang="ts">
+import { isComparable, likeSessions } from "@sensocto/protocol";
 import type { PacedResults, Report } from "@sensocto/protocol/schemas";
 import { SvelteMap } from "svelte/reactivity";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { isComparable, likeSessions } from "../../features/practice/like-sessions.ts";
 import { valuesOf } from "../../features/practice/progress-measures.ts";
 import { numberText } from "../../text/number-text.ts";
 import Problem from "../../ui/problem.svelte";

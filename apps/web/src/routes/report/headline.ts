@@ -1,6 +1,6 @@
+import { isComparable, MIN_MEASURED_PERCENT } from "@sensocto/protocol";
 import type { Following, PacedResults, Pacing } from "@sensocto/protocol/schemas";
 import { type CoherenceLevel, coherenceLevel } from "@sensocto/signals";
-import { isComparable, MIN_MEASURED } from "../../features/practice/like-sessions.ts";
 import {
 	levelText,
 	otherPaceTitle,
@@ -57,7 +57,7 @@ function levelOf(percent: number, pacing: Pacing): CoherenceLevel | null {
 
 function measuredFact(percent: number): Fact {
 	const short = `${percent} % measured`;
-	if (percent >= MIN_MEASURED)
+	if (percent >= MIN_MEASURED_PERCENT)
 		return { tone: "neutral", text: `Measured for ${percent} % of the paced time.`, short };
 	const text = `Measured for only ${percent} % of the paced time, which is too little to rate or compare.`;
 	return { tone: "warning", text, short };

@@ -2,11 +2,11 @@
 import CircleCheck from "@lucide/svelte/icons/circle-check";
 import Info from "@lucide/svelte/icons/info";
 import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
-import type { PacedResults, Pacing, Report } from "@sensocto/protocol/schemas";
-import { isComparable, likeSessions } from "../../features/practice/like-sessions.ts";
+import { isComparable, likeSessions } from "@sensocto/protocol";
+import type { PacedResults, Pacing, ProgressEntry, Report } from "@sensocto/protocol/schemas";
 import { progressHref } from "../../features/practice/practice-api.ts";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
-import { type ProgressEntry, valuesOf } from "../../features/practice/progress-measures.ts";
+import { valuesOf } from "../../features/practice/progress-measures.ts";
 import { placeIn, usualRange } from "../../features/practice/usual-range.ts";
 import { numberText } from "../../text/number-text.ts";
 import type { ReportPerson } from "./earlier-results.ts";

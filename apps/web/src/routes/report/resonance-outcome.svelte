@@ -2,7 +2,7 @@
 import type { Report } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { valueTicks } from "../../charts/chart-scale.ts";
-import { paceText } from "../../features/practice/like-sessions.ts";
+import { paceText } from "../../features/practice/condition-texts.ts";
 import { personColors } from "../../lenses/people/sensor-colors.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { roundedText } from "../../text/number-text.ts";
@@ -109,7 +109,7 @@ function resultText({ resonance }: ReportPerson): string {
 	{/if}
 	{#if isAlone}
 		<div data-testid="own-rates">
-			<p class="text-caption">Breaths per minute that were really taken</p>
+			<p class="text-caption">Own breathing rate (per minute)</p>
 			<ul class="grid auto-cols-fr grid-flow-col pl-7 text-center text-sm">
 				{#each rates as rate (rate)}
 					<li><span class="sr-only">{paceText({ min: rate, max: rate })}:</span> {ownRatesText(rate)}</li>

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Comparison, Measures } from "@sensocto/protocol/schemas";
 import { lengthOf, minuteTicks, type Point, stepPoints } from "../../charts/chart-scale.ts";
-import { paceText } from "../../features/practice/like-sessions.ts";
+import { paceText } from "../../features/practice/condition-texts.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { dateText, dateTimeText, dayText, timeText } from "../../text/date-text.ts";
 import { rangeText } from "../../text/number-text.ts";

@@ -207,6 +207,30 @@ export const comparisonSchema = z.object({
 
 export type Comparison = z.infer<typeof comparisonSchema>;
 
+const trendSchema = z.object({
+	verdict: z
+		.enum(["higher", "lower", "no_clear_change", "too_few_weeks"])
+		.describe("Compared with the start."),
+	weeks: z.number().describe("Number of weeks with a value."),
+	start: z.number().nullable().describe("Mean of the first two of them. Null if there are too few weeks."),
+	recent: z.number().nullable().describe("Mean of the last two of them. Null if there are too few weeks."),
+	weekly_means: z.array(z.number()).describe("Oldest first."),
+});
+
+/** How one measure has changed over the weeks. */
+export type Trend = z.infer<typeof trendSchema>;
+
+const trendsSchema = z.object({
+	session_id: z.string().describe("The newest session of this kind."),
+	conditions: pacingSchema.pick({ pacer_rate: true, source: true, duration_s: true }),
+	from: z.iso.datetime().describe("The start of the first session."),
+	to: z.iso.datetime().describe("The start of the last session."),
+	measures: z.record(pacedSchema.keyof(), trendSchema),
+});
+
+/** The trends in one kind of session. */
+export type Trends = z.infer<typeof trendsSchema>;
+
 /** One person's results in their finished paced sessions, newest first. */
 export const progressSchema = z.object({
 	sessions: z.array(
@@ -215,9 +239,18 @@ export const progressSchema = z.object({
 			.extend({ person_name: z.string(), results: pacedSchema, pacing: pacingSchema }),
 	),
 	has_more: z.boolean().describe("If true, pass the last session's `from` as `before` to continue."),
+	trends: z
+		.array(trendsSchema)
+		.optional()
+		.describe(
+			"One entry per kind of session, over all pages. The first covers the most weeks. See [the manual](/help/sessions#progress).",
+		),
 });
 
 export type Progress = z.infer<typeof progressSchema>;
+
+/** One person's results in one paced session. */
+export type ProgressEntry = Progress["sessions"][number];
 
 const attendedSchema = outlineSchema.pick({ id: true, name: true, from: true, is_practice: true });
 

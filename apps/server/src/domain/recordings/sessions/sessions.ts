@@ -44,6 +44,8 @@ export interface SessionFilter {
 	readonly before?: Date | undefined;
 	/** Only sessions in which at least this many phases have a pacer rate. */
 	readonly minPacerRates?: number;
+	/** The number of sessions that the caller will probably read. */
+	readonly expected?: number;
 }
 
 /**
@@ -63,6 +65,11 @@ export class Sessions {
 		const [session] = await collect(this.#list(who, sql`id = ${id}`));
 		if (session === undefined) throw new SensoctoError("session_not_found", { id });
 		return session;
+	}
+
+	/** Returns those of these sessions that the caller may see, newest first. */
+	withIds(who: Identity, ids: readonly string[]): Promise<GuidedSession[]> {
+		return collect(this.#list(who, sql`id = any(${ids}::uuid[])`));
 	}
 
 	/** Returns a room's sessions that the caller may see, newest first. */
@@ -95,7 +102,7 @@ export class Sessions {
 	async *attendedBy(
 		who: Identity,
 		{ personId, sensorId }: { personId?: string; sensorId?: string },
-		{ before, minPacerRates }: SessionFilter = {},
+		{ before, expected, minPacerRates }: SessionFilter = {},
 	): AsyncGenerator<GuidedSession> {
 		const { ownership, store } = this.#context;
 		const worn = personId === undefined ? [sensorId] : ownership.ownedBy(personId);
@@ -108,7 +115,7 @@ export class Sessions {
 			conditions.push(
 				sql`jsonb_array_length(jsonb_path_query_array(phases, '$[*].pacer_rate')) >= ${minPacerRates}`,
 			);
-		for await (const session of this.#list(who, sql`${sql.join(conditions, sql` and `)}`)) {
+		for await (const session of this.#list(who, sql`${sql.join(conditions, sql` and `)}`, expected)) {
 			const isAttended = session.participants.some(
 				({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id)),
 			);
@@ -223,8 +230,13 @@ export class Sessions {
 		sessionInRoom(await this.#context.rows.find(id), roomId, id);
 	}
 
-	async *#list(who: Identity, condition: RawBuilder<boolean>): AsyncGenerator<GuidedSession> {
-		for await (const page of this.#context.rows.sessions(condition)) yield* await this.#views(who, page);
+	async *#list(
+		who: Identity,
+		condition: RawBuilder<boolean>,
+		expected?: number,
+	): AsyncGenerator<GuidedSession> {
+		for await (const page of this.#context.rows.sessions(condition, expected))
+			yield* await this.#views(who, page);
 	}
 
 	async #views(who: Identity, rows: readonly SessionRow[]): Promise<GuidedSession[]> {

@@ -1,7 +1,6 @@
-import type { Pacing } from "@sensocto/protocol/schemas";
 import { expect, it } from "vitest";
-import { differences, kindsOf, likeSessions } from "./like-sessions.ts";
-import type { ProgressEntry } from "./progress-measures.ts";
+import { differingConditions, kindsOf, likeSessions } from "./like-sessions.ts";
+import type { Pacing, ProgressEntry } from "./schemas.ts";
 
 const USUAL: Pacing = {
 	pacer_rate: { min: 6, max: 6 },
@@ -11,7 +10,14 @@ const USUAL: Pacing = {
 	following: { verdict: "followed", basis: "heart", percent: 90, rate: 6 },
 };
 const entries = (...changes: Partial<Pacing>[]) =>
-	changes.map((change, index) => ({ id: String(index), pacing: { ...USUAL, ...change } }) as ProgressEntry);
+	changes.map(
+		(change, index) =>
+			({
+				id: String(index),
+				from: new Date(index).toISOString(),
+				pacing: { ...USUAL, ...change },
+			}) as ProgressEntry,
+	);
 
 it.each<[Partial<Pacing>, string[]]>([
 	[{ duration_s: 520 }, []],
@@ -20,7 +26,7 @@ it.each<[Partial<Pacing>, string[]]>([
 	[{ pacer_rate: null }, ["pace"]],
 	[{ source: "heart", duration_s: 300 }, ["source", "length"]],
 ])("finds the differences of %j", (change, expected) => {
-	expect(differences(USUAL, { ...USUAL, ...change })).toEqual(expected);
+	expect(differingConditions(USUAL, { ...USUAL, ...change })).toEqual(expected);
 });
 
 it("compares neither a session at the person's own pace nor one that was hardly measured", () => {

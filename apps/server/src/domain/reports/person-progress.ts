@@ -1,0 +1,135 @@
+import type { Progress, ProgressEntry, Resonance } from "@sensocto/protocol/schemas";
+import type { Identity } from "../../policy/identity.ts";
+import type { Exports } from "../exports/exports.ts";
+import type { SessionFilter } from "../recordings/sessions/sessions.ts";
+import { type Reader, readerOf } from "./member-signals.ts";
+import { SUMMARY } from "./person-results.ts";
+import type { ReportAccess } from "./report-access.ts";
+import { isResonanceTest, MIN_TESTED_RATES } from "./resonance.ts";
+import { getAll, type Lookup, type SessionResults } from "./session-results.ts";
+import { type Attendance, isPacedSession } from "./subjects.ts";
+import { isBeforeBreak, trendsOf } from "./trends.ts";
+
+/** Maximum number of resonance tests that are analysed to find one that names a rate. */
+const MAX_TESTS = 5;
+/** Number of sessions that are looked up together: about ten weeks of daily practice. */
+const BATCH = 80;
+/** Trends count as ready if at most this many sessions need an analysis. */
+const MAX_UNREADY = 12;
+
+/** Dependencies of {@link PersonProgress}. */
+export interface PersonProgressContext {
+	readonly access: Pick<ReportAccess, "attendedBy">;
+	readonly exports: Pick<Exports, "catalogue">;
+	readonly results: Pick<SessionResults, "lookUp">;
+}
+
+/** Selects a page of a person's results. The route describes the fields. */
+export interface ProgressQuery {
+	readonly before?: string | undefined;
+	readonly limit: number;
+	readonly trends?: "wait" | "if_ready" | undefined;
+}
+
+/** The results of a person's newest sessions. */
+interface Newest {
+	readonly entries: ProgressEntry[];
+	readonly hasMore: boolean;
+}
+
+/** Reads a person's results over many sessions. An unknown person has none. */
+export class PersonProgress {
+	readonly #context: PersonProgressContext;
+
+	constructor(context: PersonProgressContext) {
+		this.#context = context;
+	}
+
+	/** Returns one page of the results in finished paced sessions. @throws SensoctoError `too_many_analyses` */
+	async page(who: Identity, personId: string, { before, limit, trends }: ProgressQuery): Promise<Progress> {
+		const reader = readerOf(this.#context.exports, who);
+		const filter = { before: before === undefined ? undefined : new Date(before) };
+		const maxUnready = trends === "wait" ? Number.POSITIVE_INFINITY : MAX_UNREADY;
+		const course = trends && (await this.#sinceBreak(reader, personId, filter, maxUnready));
+		const hasPage = course !== undefined && (course.entries.length >= limit || !course.hasMore);
+		const { entries, hasMore } = hasPage ? course : await this.#newest(reader, personId, filter, limit);
+		return {
+			sessions: entries.slice(0, limit),
+			has_more: hasMore || entries.length > limit,
+			...(course && { trends: trendsOf(course.entries) }),
+		};
+	}
+
+	/** Returns the resonance rate that a person's reports have named last, with the ratio at which it was tested. */
+	async resonance(who: Identity, personId: string): Promise<Resonance> {
+		const { access, exports, results } = this.#context;
+		const reader = readerOf(exports, who);
+		let tests = 0;
+		for await (const attendance of access.attendedBy(who, personId, { minPacerRates: MIN_TESTED_RATES })) {
+			const { outline, plan } = attendance.subject;
+			if (!isResonanceTest(outline)) continue;
+			const [analysed] = await getAll(await results.lookUp(reader, [attendance], SUMMARY));
+			const rate = analysed!.results.resonance?.rate ?? null;
+			if (rate !== null) {
+				const ratio = plan.find(({ paced, rhythm }) => paced && rhythm?.rate === rate)?.rhythm?.ratio;
+				return { rate, ...(ratio && { ratio }) };
+			}
+			if (++tests === MAX_TESTS) break;
+		}
+		return { rate: null };
+	}
+
+	async #newest(reader: Reader, personId: string, filter: SessionFilter, limit: number): Promise<Newest> {
+		const found: Attendance[] = [];
+		for await (const attendance of this.#paced(reader, personId, filter))
+			if (found.push(attendance) > limit) break;
+		const page = found.slice(0, limit);
+		const lookups = await this.#context.results.lookUp(reader, page, SUMMARY);
+		return { entries: await entriesOf(page, lookups), hasMore: found.length > limit };
+	}
+
+	/** Reads back to at least the last long break. Returns undefined if that needs more than `maxUnready` analyses. */
+	async #sinceBreak(
+		reader: Reader,
+		personId: string,
+		filter: SessionFilter,
+		maxUnready: number,
+	): Promise<Newest | undefined> {
+		const sessions = this.#paced(reader, personId, { ...filter, expected: BATCH + 1 });
+		const entries: ProgressEntry[] = [];
+		let unready = 0;
+		let next = await sessions.next();
+		while (!next.done && !isBeforeBreak(next.value.subject.outline.from, entries)) {
+			const batch: Attendance[] = [];
+			for (; !next.done && batch.length < BATCH; next = await sessions.next()) batch.push(next.value);
+			const lookups = await this.#context.results.lookUp(reader, batch, SUMMARY);
+			unready += lookups.filter(({ isReady }) => !isReady).length;
+			if (unready > maxUnready) return undefined;
+			entries.push(...(await entriesOf(batch, lookups)));
+		}
+		return { entries, hasMore: !next.done };
+	}
+
+	async *#paced({ who }: Reader, personId: string, filter: SessionFilter): AsyncGenerator<Attendance, void> {
+		for await (const attendance of this.#context.access.attendedBy(who, personId, filter))
+			if (isPacedSession(attendance.subject)) yield attendance;
+	}
+}
+
+async function entriesOf(
+	attendances: readonly Attendance[],
+	lookups: readonly Lookup[],
+): Promise<ProgressEntry[]> {
+	return (await getAll(lookups)).map(({ results }, index) => {
+		const { from, id, is_practice, name } = attendances[index]!.subject.outline;
+		return {
+			id,
+			name,
+			from,
+			is_practice,
+			person_name: results.name,
+			results: results.paced!,
+			pacing: results.pacing!,
+		};
+	});
+}

@@ -1,0 +1,23 @@
+<script lang="ts">
+import type { Trends } from "@sensocto/protocol/schemas";
+import { session } from "../../stores/session.svelte.ts";
+import { dateText } from "../../text/date-text.ts";
+import type { ProgressMeasure } from "./progress-measures.ts";
+import { isOld, trendText } from "./trend-text.ts";
+
+/** The sentence that says whether a measure has changed. It is the same on every page. */
+const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props();
+
+const trend = $derived(trends.measures[measure.key]);
+const [verdict, values] = $derived(trendText(trend, measure));
+const isCurrent = $derived(!isOld(trends.to, session.serverNow()));
+const isChange = $derived(trend.verdict === "higher" || trend.verdict === "lower");
+</script>
+
+<span class="block text-sm text-soft" data-testid="trend-{measure.key}">
+	<b class="font-semibold" class:text-strong={isChange && isCurrent}>{verdict}:</b>
+	{values}
+	{#if !isCurrent}
+		<span class="text-warn">Last result: {dateText(trends.to)}.</span>
+	{/if}
+</span>

@@ -1,0 +1,32 @@
+import { DAY_MS, MIN_TREND_WEEKS } from "@sensocto/protocol";
+import type { Trend, Trends } from "@sensocto/protocol/schemas";
+import { numberText } from "../../text/number-text.ts";
+import { type ProgressMeasure, progressMeasures } from "./progress-measures.ts";
+
+/** An older result is not shown as current, in ms. */
+const CURRENT_MS = 14 * DAY_MS;
+
+/** Whether a session is too old to describe a person now. */
+export const isOld = (from: string, nowMs: number): boolean => nowMs - Date.parse(from) > CURRENT_MS;
+
+/** Returns the first measure that has enough weeks for a trend, or else the first that has a value. */
+export function mainMeasure({ measures }: Trends): ProgressMeasure | undefined {
+	const withWeeks = (min: number) => progressMeasures().find(({ key }) => measures[key].weeks >= min);
+	return withWeeks(MIN_TREND_WEEKS) ?? withWeeks(1);
+}
+
+/** Returns the two halves of the sentence about a trend. */
+export function trendText(
+	{ recent, start, verdict, weeks }: Trend,
+	{ digits, unit }: ProgressMeasure,
+): [verdict: string, values: string] {
+	if (verdict === "too_few_weeks")
+		return ["Too few weeks to tell", `${weeks} of the ${MIN_TREND_WEEKS} weeks needed.`];
+	const [first, last] = [start!, recent!].map((value) => [numberText(value, digits), unit].join("\u00a0"));
+	const verdicts = {
+		higher: "Higher than at the start",
+		lower: "Lower than at the start",
+		no_clear_change: "No clear change",
+	};
+	return [verdicts[verdict], `${first} at first and ${last} at the end of ${weeks} weeks.`];
+}
