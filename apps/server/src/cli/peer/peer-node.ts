@@ -223,7 +223,7 @@ export class PeerNode {
 			files: this.#files.files,
 			held: this.#held,
 			neighbours: () => this.#mesh.neighbours,
-			rights: { opens: () => undefined, writers: () => [] },
+			rights: { opens: () => undefined, opensRecordings: () => false, writers: () => [] },
 			rows: { shared: async () => [], visiting: async () => [visit] },
 		});
 		exchange.start(scope, async (_room, address) => this.#files.find(address));

@@ -36,6 +36,8 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
 	const ticketContext = {
+		admitsGuests: config.settings.GUESTS !== "off",
+		authenticator: server.accounts.authenticator,
 		audit,
 		guard,
 		me,

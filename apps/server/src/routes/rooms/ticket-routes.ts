@@ -8,13 +8,16 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
+import type { Authenticator } from "../../accounts/authenticator.ts";
 import { credentialOf } from "../../accounts/credentials.ts";
 import type { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
 import type { Room } from "../../domain/rooms/room.ts";
+import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
+import { CODE_TICKET_S } from "../../policy/tickets.ts";
 import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
 import {
 	encodeTicket,
@@ -23,10 +26,13 @@ import {
 	type RoomTicket,
 	readTicket,
 } from "../../storage/documents/tickets/room-ticket.ts";
+import type { TicketIssuer } from "../../storage/documents/tickets/ticket-issuers.ts";
 import type { RoomRoutesContext } from "./room-routes.ts";
 import { codeText, roomParams } from "./room-routes.ts";
 
 interface TicketRoutesContext extends Omit<RoomRoutesContext, "rows" | "sharing"> {
+	readonly admitsGuests: boolean;
+	readonly authenticator: Pick<Authenticator, "request">;
 	readonly now: () => number;
 	readonly others: RemoteRooms;
 	/** Public base URL of this server. If undefined, it is derived from the request. */
@@ -97,6 +103,32 @@ async function give(
 	};
 }
 
+/** Returns the issuer of a caller's ticket. @param mayIssue The permission that the ticket needs. */
+async function issuerOf(
+	{ me }: Pick<TicketRoutesContext, "me">,
+	who: Identity,
+	mayIssue: (who: Identity) => boolean,
+): Promise<TicketIssuer | undefined> {
+	if (who.kind === "open") return { id: await me.account(who), parent: null };
+	const parent = credentialOf(who, mayIssue);
+	return parent === null ? undefined : { id: personOf(who)?.id ?? parent, parent };
+}
+
+/**
+ * Returns the issuer of a ticket for a room code. On a server without guests, a ticket needs one to reach samples, so it
+ * is the caller if they could have issued the ticket anyway.
+ */
+async function codeIssuerOf(
+	context: TicketRoutesContext,
+	request: FastifyRequest,
+	room: Room,
+): Promise<TicketIssuer | undefined> {
+	if (context.admitsGuests) return undefined;
+	const caller = await context.authenticator.request(request.headers, proximityOf(request));
+	const mayIssue = (who: Identity): boolean => may(who, "see", room);
+	return caller !== null && mayIssue(caller) ? issuerOf(context, caller, mayIssue) : undefined;
+}
+
 /** The public route that exchanges a room code for a ticket. */
 export async function openTicketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
 	addOkToErrors(app);
@@ -106,6 +138,8 @@ export async function openTicketRoutes(app: TypedApp, context: TicketRoutesConte
 			config: { permission: "in handler", audit: { exempt: "authentication" } },
 			schema: {
 				summary: "Issue a read-only ticket for a room code",
+				description:
+					"With `GUESTS=off`, it reaches no attached recordings, unless the caller can see the room.",
 				tags,
 				params: z.object({ code: codeText }),
 				response: { 200: given },
@@ -113,7 +147,8 @@ export async function openTicketRoutes(app: TypedApp, context: TicketRoutesConte
 		},
 		async (request) => {
 			const room = await context.guard.open(context.store, request.params.code, request.ip);
-			return give(context, request, room, { rights: "read", lifetimeS: DAY_S });
+			const issuer = await codeIssuerOf(context, request, room);
+			return give(context, request, room, { rights: "read", lifetimeS: CODE_TICKET_S, issuer });
 		},
 	);
 }
@@ -149,16 +184,15 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 				response: { 200: given },
 			},
 		},
-		(request) => {
+		async (request) => {
 			const { identity, params, query } = request;
 			const room = store.get(params.id);
 			const mayIssue = (who: Identity): boolean => may(who, query.include_secret ? "change" : "see", room);
 			if (!mayIssue(identity)) throw new SensoctoError("forbidden");
-			const parent = credentialOf(identity, mayIssue);
 			return give(context, request, room, {
 				rights: query.include_secret ? "write" : "read",
 				lifetimeS: query.expires_in,
-				issuer: parent === null ? undefined : { id: personOf(identity)?.id ?? parent, parent },
+				issuer: await issuerOf(context, identity, mayIssue),
 			});
 		},
 	);

@@ -70,6 +70,7 @@ export function documentsPart(
 	const tickets = new TicketRows(database.ref);
 	const issuers = new TicketIssuers({ checkCredentials, clock, database: database.ref, log, mayIssue });
 	const rights = new DocumentRights({
+		admitsGuests: config.settings.GUESTS !== "off",
 		issuers,
 		bus,
 		clock,

@@ -48,7 +48,7 @@ export interface RoomTicketsTable {
 	room_id: string;
 	/** Null once the ticket is revoked. */
 	issuer_id: string | null;
-	/** Name of the session or token that issued the ticket. Null for tickets of earlier versions. */
+	/** Name of the session or token that issued the ticket. Null in open mode, and for tickets of earlier versions. */
 	parent: string | null;
 	rights: "read" | "write";
 	expires_at: Date;

@@ -25,11 +25,27 @@ import {
  */
 const MIN_HTTP_BYTES = 1_000_000;
 
+/** The node that requests a file. */
+export interface Requester {
+	readonly peer: string;
+	/** Whether it may get attached recordings. */
+	readonly readsRecordings: boolean;
+}
+
+/** A request whose sender may access a room's files. */
+interface AllowedRequest extends Pick<Requester, "readsRecordings"> {
+	readonly address: string;
+	readonly borrows: boolean;
+	readonly roomId: string;
+	/** Whether the sender still has access. */
+	readonly isAllowed: () => boolean;
+}
+
 /** Dependencies of {@link FileExchange}. */
 export interface FileExchangeOptions extends FileDownloaderOptions, FileLinksOptions {
 	readonly downloads: Pick<OneTimeDownloads, "offer">;
 	readonly held: Pick<HeldTickets, "find">;
-	readonly rights: Pick<DocumentRights, "opens" | "writers">;
+	readonly rights: Pick<DocumentRights, "opens" | "opensRecordings" | "writers">;
 	readonly rows: Pick<TicketRows, "shared" | "visiting">;
 	/** Returns the ids of the connected nodes. */
 	readonly neighbours: () => ReadonlySet<string>;
@@ -57,11 +73,11 @@ export class FileExchange {
 	/** @param find Obtains a room's file for a peer, without requesting it from that peer. */
 	start(
 		scope: Scope,
-		find: (roomId: string, address: string, forPeer: string) => Promise<Blob | undefined>,
+		find: (roomId: string, address: string, requester: Requester) => Promise<Blob | undefined>,
 	): void {
 		const answer = async (question: unknown, link: Link) => {
-			const { address, borrows, isAllowed, roomId } = await this.#read(question, link.peer);
-			const file = await find(roomId, address, link.peer);
+			const { address, borrows, isAllowed, readsRecordings, roomId } = await this.#read(question, link.peer);
+			const file = await find(roomId, address, { peer: link.peer, readsRecordings });
 			if (file === undefined || !isAllowed()) throw new Error("file not found");
 			const loan =
 				borrows && file.size >= MIN_HTTP_BYTES ? this.#options.downloads.offer(file, isAllowed) : undefined;
@@ -126,17 +142,15 @@ export class FileExchange {
 	}
 
 	/** Finds the local room that a request refers to. @throws Error if the peer may not access its files */
-	async #read(
-		question: unknown,
-		peer: string,
-	): Promise<{ address: string; borrows: boolean; roomId: string; isAllowed: () => boolean }> {
+	async #read(question: unknown, peer: string): Promise<AllowedRequest> {
 		const { held, rights, rows } = this.#options;
 		const { address, borrows: wantsHttp, document, ticket } = isRecord(question) ? question : {};
 		const borrows = wantsHttp === true;
 		if (typeof address === "string" && typeof ticket === "string") {
 			const roomId = rights.opens(ticket);
 			const isAllowed = (): boolean => rights.opens(ticket) === roomId;
-			if (roomId !== undefined) return { address, borrows, roomId, isAllowed };
+			const readsRecordings = rights.opensRecordings(ticket);
+			if (roomId !== undefined) return { address, borrows, roomId, isAllowed, readsRecordings };
 		}
 		if (typeof address === "string" && typeof document === "string")
 			for (const visit of await rows.visiting()) {
@@ -144,7 +158,7 @@ export class FileExchange {
 				if (own?.docs_namespace !== document) continue;
 				const isAllowed = (): boolean =>
 					leaderOf(own) === peer || held.find(own)?.rightsOf(peer) !== undefined;
-				if (isAllowed()) return { address, borrows, roomId: visit.roomId, isAllowed };
+				if (isAllowed()) return { address, borrows, roomId: visit.roomId, isAllowed, readsRecordings: true };
 			}
 		throw new Error("expected a valid ticket, or the id of a document that you lead or are listed for");
 	}

@@ -88,6 +88,7 @@ async function server(identity: NodeIdentity, { led, visit }: Shares = {}, limit
 		held: { find: () => undefined },
 		rights: {
 			opens: (text) => (led !== undefined && text === encodeTicket(led.ticket) ? led.roomId : undefined),
+			opensRecordings: () => true,
 			writers: (roomId) => (led?.roomId === roomId ? led.visitors : []),
 		},
 		rows: {

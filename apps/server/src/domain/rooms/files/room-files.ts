@@ -8,7 +8,7 @@ import { SingleFlight } from "../../../infrastructure/single-flight.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { Space } from "../../quotas/space-pools.ts";
-import type { FileExchange } from "./file-exchange.ts";
+import type { FileExchange, Requester } from "./file-exchange.ts";
 import { isRecordingFile, readFileKind } from "./file-kinds.ts";
 import { LegacyFiles } from "./legacy-files.ts";
 
@@ -81,7 +81,7 @@ export class RoomFiles implements Worker {
 
 	start(scope: Scope): void {
 		const { exchange, retries } = this.#context;
-		exchange.start(scope, (roomId, address, peer) => this.#forPeer(roomId, address, peer));
+		exchange.start(scope, (roomId, address, requester) => this.#forPeer(roomId, address, requester));
 		const options = { backoff: SLOW_BACKOFF, signal: scope.signal };
 		void retries.run("move room files into the blob store", () => this.#earlier.moveAll(), options);
 	}
@@ -179,13 +179,24 @@ export class RoomFiles implements Worker {
 		return await this.#fetching.run(key, () => this.#fetch(roomId, address, known?.size ?? 0, forPeer));
 	}
 
-	/** Returns a room's file for another server. @param requested The file's URL path or content hash. */
-	async #forPeer(roomId: string, requested: string, peer: string): Promise<Blob | undefined> {
+	/**
+	 * Returns a room's file for another server.
+	 *
+	 * @param requested The file's URL path or content hash.
+	 * @throws Error if it is a recording that the server may not get
+	 */
+	async #forPeer(
+		roomId: string,
+		requested: string,
+		{ peer, readsRecordings }: Requester,
+	): Promise<Blob | undefined> {
 		const { blobs, recordings } = this.#context;
 		const address = HASH.test(requested)
 			? (await blobs.referencesTo(requested)).find((each) => each.roomId === roomId)?.name
 			: requested;
 		if (address === undefined) return undefined;
+		if (isRecordingFile(address) && !readsRecordings)
+			throw new Error("this server admits no guests, so a recording needs a ticket that a member has issued");
 		const file = await this.ensureLocal(roomId, address, peer);
 		if (file !== undefined && isRecordingFile(address)) await recordings?.().sent(roomId, address);
 		return file;

@@ -120,6 +120,20 @@ describe("without the home server, the peers", () => {
 });
 
 describe("a peer", () => {
+	it("with a ticket for a room code leaves the list, but keeps the document, once the server admits no guests", async () => {
+		const { clock, room, servers } = await start(["write"]);
+		const [home, b] = servers;
+		const holder = await room.add("read", 3_600);
+		expect(idsOn(b)).toContain(holder.identity.id);
+		await home.kill();
+		room.admitsGuests = false;
+		await home.start();
+		await b.note("through the home server");
+		await clock.advance(MERGE_MS);
+		expect(idsOn(b)).toEqual([b.identity.id]);
+		expect(await holder.notes()).toEqual(["through the home server"]);
+	});
+
 	it.each(["read", "write"] as const)(
 		"with %s access writes through another only if it may",
 		async (rights) => {

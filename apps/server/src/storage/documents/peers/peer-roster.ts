@@ -11,10 +11,14 @@ const RENEW_MS = HOUR_MS;
 /** Maximum number of lists that announcements cause between two heartbeats. Every peer verifies and stores each one. */
 const MAX_LISTS_PER_BEAT = 5;
 
+/** The fields of a peer's ticket that decide whether it is listed. */
+export interface TicketFields extends Pick<RoomTicket, "expires_at" | "rights" | "signature"> {
+	/** Absent in the rosters of version 1.3, until the peer connects again. */
+	readonly created_at?: number;
+}
+
 /** A listed peer with the fields that only the home server knows. */
-interface AdmittedPeer extends ListedPeer {
-	/** The signature of the peer's ticket. */
-	readonly signature: string;
+interface AdmittedPeer extends ListedPeer, TicketFields {
 	/** When the peer was last connected, in ms since 1970, to within {@link RENEW_MS}. */
 	readonly seen_at: number;
 }
@@ -29,7 +33,8 @@ export interface PeerRosterContext {
 	readonly clock: Pick<Clock, "now">;
 	/** Whether this node of the cluster runs Iroh at present. */
 	readonly isUp: () => boolean;
-	readonly isRevoked: (ticket: Pick<RoomTicket, "signature">) => boolean;
+	/** Whether the holder of an unexpired ticket may be listed. */
+	readonly mayList: (ticket: TicketFields) => boolean;
 	/** Signs a list that is later than `issued_at` and than all lists that were signed before. */
 	readonly sign: (roster: StoredRoster) => PeerList;
 	/** Returns the roster that was last passed to `save`, even if it is not stored yet. */
@@ -78,8 +83,8 @@ export class PeerRoster {
 	}
 
 	/** Lists a peer that has presented this ticket. */
-	enter(node_id: string, { expires_at, rights, signature }: RoomTicket, addrs: string[]): void {
-		this.#connected.set(node_id, { node_id, addrs, rights, expires_at, signature });
+	enter(node_id: string, { created_at, expires_at, rights, signature }: RoomTicket, addrs: string[]): void {
+		this.#connected.set(node_id, { node_id, addrs, rights, created_at, expires_at, signature });
 		this.#waiting.add(node_id);
 		if (this.#listsSinceBeat < MAX_LISTS_PER_BEAT) this.#evaluate();
 	}
@@ -118,11 +123,11 @@ export class PeerRoster {
 	}
 
 	#dial(): void {
-		const { clock, isRevoked, isUp } = this.#context;
+		const { clock, isUp, mayList } = this.#context;
 		if (this.#isClosed || !isUp()) this.#known = undefined;
 		else if (this.#known === undefined) this.#load();
 		const peers = this.#known ?? [];
-		this.#dialled.set(peers.filter((peer) => !isExpired(peer, clock.now()) && !isRevoked(peer)));
+		this.#dialled.set(peers.filter((peer) => !isExpired(peer, clock.now()) && mayList(peer)));
 	}
 
 	#evaluate(): void {
@@ -149,14 +154,14 @@ export class PeerRoster {
 
 	/** Returns the peers to list, ordered by id. A full list prefers connected peers, then those with write access. */
 	#peers({ peers }: StoredRoster): AdmittedPeer[] {
-		const { clock, isRevoked } = this.#context;
+		const { clock, mayList } = this.#context;
 		const now = clock.now();
 		const absent = peers.filter(({ node_id }) => !this.#connected.has(node_id));
 		const present = Array.from(this.#connected.values(), (peer) => ({ ...peer, seen_at: now }));
 		const writersFirst = (a: AdmittedPeer, b: AdmittedPeer): number =>
 			Number(b.rights === "write") - Number(a.rights === "write") || b.seen_at - a.seen_at;
 		return [...present.sort(writersFirst), ...absent.sort(writersFirst)]
-			.filter((peer) => now - peer.seen_at < PEER_LIST_S * 1_000 && !isExpired(peer, now) && !isRevoked(peer))
+			.filter((peer) => now - peer.seen_at < PEER_LIST_S * 1_000 && !isExpired(peer, now) && mayList(peer))
 			.slice(0, MAX_LISTED_PEERS)
 			.sort((a, b) => (a.node_id < b.node_id ? -1 : 1));
 	}

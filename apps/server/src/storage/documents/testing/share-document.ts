@@ -62,7 +62,7 @@ export async function shareDocument(
 	const roster = {
 		clock: systemClock,
 		isUp: () => true,
-		isRevoked: () => false,
+		mayList: () => true,
 		sign: (content: StoredRoster) => signPeerList(content, leader.identity),
 		load: async () => null,
 		save: () => {},

@@ -106,6 +106,8 @@ export class SimulatedRoom {
 	);
 	readonly network = new MemoryNetwork();
 	readonly random: () => number;
+	/** Applies from a server's next start. No ticket has an issuer. */
+	admitsGuests = true;
 	/** The home server comes first. */
 	readonly servers: SimulatedServer[] = [];
 
@@ -256,9 +258,11 @@ export class SimulatedServer {
 			log,
 			rows,
 			call: (...call) => registry.call(...call),
+			admitsGuests: this.#room.admitsGuests,
 			issuers: {
 				add: async () => true,
 				check: async () => {},
+				hasIssuer: () => false,
 				isRevoked: ({ signature }) => this.rows.revoked.has(signature),
 			},
 			relay: undefined,

@@ -51,7 +51,8 @@ beforeEach(async () => {
 	const secrets = new Map<string, string>();
 	let made = 0;
 	rights = new DocumentRights({
-		issuers: { add: async () => true, check: async () => {}, isRevoked: () => false },
+		admitsGuests: true,
+		issuers: { add: async () => true, check: async () => {}, hasIssuer: () => true, isRevoked: () => false },
 		bus,
 		clock,
 		log,

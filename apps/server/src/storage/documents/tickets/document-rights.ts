@@ -5,13 +5,14 @@ import type { Logger } from "pino";
 import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
+import { reachesSamples } from "../../../policy/tickets.ts";
 import { frame } from "../../iroh/frames.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
 import type { Link } from "../../iroh/link.ts";
 import { listenOnce } from "../../iroh/one-request.ts";
 import { PROTOCOLS } from "../../iroh/protocols.ts";
 import { type PeerList, readAddresses, signPeerList } from "../peers/peer-list.ts";
-import type { StoredRoster } from "../peers/peer-roster.ts";
+import type { StoredRoster, TicketFields } from "../peers/peer-roster.ts";
 import { DocumentEndpoint, type DocumentEndpointContext } from "./document-endpoint.ts";
 import { isExpired, leaderOf, type RoomTicket, readTicket, signTicket } from "./room-ticket.ts";
 import type { TicketIssuer, TicketIssuers } from "./ticket-issuers.ts";
@@ -28,13 +29,15 @@ const MAX_ADDRESSES = 16;
 
 /** Dependencies of {@link DocumentRights}. */
 export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bus" | "call" | "mesh"> {
+	/** Whether people without an account can join rooms. */
+	readonly admitsGuests: boolean;
 	readonly clock: Clock;
 	readonly log: Logger;
 	readonly retries: Pick<Retries, "run">;
 	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
 	/** The relay through which this node is reached when a direct connection is impossible. */
 	readonly relay: string | undefined;
-	readonly issuers: Pick<TicketIssuers, "add" | "check" | "isRevoked">;
+	readonly issuers: Pick<TicketIssuers, "add" | "check" | "hasIssuer" | "isRevoked">;
 	readonly rows: Pick<TicketRows, "roster" | "share" | "shared" | "storeRoster" | "unshare">;
 }
 
@@ -52,6 +55,7 @@ export interface TicketRequest {
  *    are revoked.
  * 2. A document has an endpoint ({@link DocumentEndpoint}) while it has tickets. Its worker starts when a peer connects.
  * 3. Every revocation results in a newer peer list, with which the peers enforce it among themselves.
+ * 4. Listed peers send each other all files, so the holder of a ticket that reaches no samples is not listed.
  */
 export class DocumentRights implements Worker {
 	/** The rosters that are not stored yet, by room. */
@@ -201,6 +205,12 @@ export class DocumentRights implements Worker {
 		return this.#read(text)?.room_id;
 	}
 
+	/** Whether a text is a valid ticket whose holder may get attached recordings. */
+	opensRecordings(text: string): boolean {
+		const ticket = this.#read(text);
+		return ticket !== undefined && this.#reachesSamples(ticket);
+	}
+
 	/** Returns the ids of the nodes that are connected to a room's document with a ticket. */
 	visitors(roomId: string): string[] {
 		return this.#endpoints.get(roomId)?.endpoint.visitors ?? [];
@@ -226,6 +236,12 @@ export class DocumentRights implements Worker {
 	#read(text: string): RoomTicket | undefined {
 		const ticket = readTicket(text);
 		return ticket !== undefined && this.isValid(ticket) ? ticket : undefined;
+	}
+
+	#reachesSamples({ created_at = 0, expires_at, rights, signature }: TicketFields): boolean {
+		const { admitsGuests, issuers } = this.#context;
+		const hasIssuer = issuers.hasIssuer({ signature });
+		return reachesSamples({ hasIssuer, lifetimeS: expires_at - created_at, rights }, admitsGuests);
 	}
 
 	/** Sends the list that revokes all peers to one that was not connected when its room's tickets were revoked. */
@@ -273,7 +289,7 @@ export class DocumentRights implements Worker {
 			roster: {
 				clock,
 				isUp: () => node.state.kind === "up",
-				isRevoked: (ticket) => issuers.isRevoked(ticket),
+				mayList: (ticket) => !issuers.isRevoked(ticket) && this.#reachesSamples(ticket),
 				sign: (roster) => this.#signList(roster),
 				load: async () => this.unsavedRosters.get(roomId) ?? rows.roster(roomId),
 				save: (roster) => this.unsavedRosters.mark(roomId, roster),

@@ -1,4 +1,4 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { BoundedMap, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
 import type { Logger } from "pino";
@@ -11,15 +11,18 @@ import type { RoomTicket } from "./room-ticket.ts";
 /** Interval for checking that issuers still have access, in ms. */
 const CHECK_MS = 1_000;
 
-/** Maximum number of unexpired tickets per issuer. */
+/** Maximum number of unexpired tickets per issuer, except in open mode. */
 const MAX_PER_ISSUER = 1_000;
+
+/** Number of recent tickets without an issuer that are remembered. Only those of the same second can be identical. */
+const MAX_ANONYMOUS = 1_000;
 
 /** The origin of a ticket, on which its validity depends. */
 export interface TicketIssuer {
 	/** The user or guest. For an operator token, it equals `parent`. */
 	readonly id: string;
-	/** Name of the session or token. */
-	readonly parent: string;
+	/** Name of the session or token. Null in open mode. */
+	readonly parent: string | null;
 }
 
 /** Dependencies of {@link TicketIssuers}. */
@@ -35,7 +38,7 @@ export interface TicketIssuersContext {
 
 /**
  * Permanently revokes a ticket when the session or token that issued it ends, or its issuer is no longer allowed to
- * issue it. Tickets for a room code and those of open mode are not tracked.
+ * issue it. A ticket for a room code has no issuer, and is not tracked.
  */
 export class TicketIssuers implements Worker {
 	/** Signatures whose revocation is not stored yet. */
@@ -44,6 +47,8 @@ export class TicketIssuers implements Worker {
 	readonly #context: TicketIssuersContext;
 	/** By signature. */
 	readonly #tickets = new Map<string, Selectable<RoomTicketsTable>>();
+	/** Signatures of the last tickets without an issuer. A member's identical ticket would give their holders its rights. */
+	readonly #anonymous = new BoundedMap<string, true>(MAX_ANONYMOUS);
 
 	constructor(context: TicketIssuersContext) {
 		this.#context = context;
@@ -79,16 +84,21 @@ export class TicketIssuers implements Worker {
 	}
 
 	/**
-	 * Records a ticket's issuer. Returns false if an identical ticket is revoked or has another issuer.
+	 * Records a ticket's issuer. Returns false if an identical ticket is revoked, or has another issuer or none.
 	 * @throws SensoctoError `room_full`, `storage_unavailable`
 	 */
 	async add(ticket: RoomTicket, issuer: TicketIssuer | undefined): Promise<boolean> {
 		const { expires_at, rights, room_id, signature } = ticket;
 		const known = this.#tickets.get(signature);
 		if (known !== undefined) return known.issuer_id === issuer?.id && known.parent === issuer.parent;
-		if (issuer === undefined) return true;
+		if (issuer === undefined) {
+			this.#anonymous.set(signature, true);
+			return true;
+		}
+		if (this.#anonymous.get(signature)) return false;
 		const { id: issuer_id, parent } = issuer;
-		if ([...this.#tickets.values()].filter((each) => each.issuer_id === issuer_id).length >= MAX_PER_ISSUER)
+		const own = [...this.#tickets.values()].filter((each) => each.issuer_id === issuer_id);
+		if (parent !== null && own.length >= MAX_PER_ISSUER)
 			throw new SensoctoError("room_full", { limit: MAX_PER_ISSUER, of: phrase`tickets per person` });
 		const row = { signature, room_id, issuer_id, parent, rights, expires_at: new Date(expires_at * 1_000) };
 		this.#tickets.set(signature, row);
@@ -107,6 +117,10 @@ export class TicketIssuers implements Worker {
 			this.#tickets.delete(signature);
 			throw error;
 		}
+	}
+
+	hasIssuer({ signature }: Pick<RoomTicket, "signature">): boolean {
+		return this.#tickets.has(signature);
 	}
 
 	isRevoked({ signature }: Pick<RoomTicket, "signature">): boolean {

@@ -1,0 +1,27 @@
+import { DAY_S } from "@sensocto/protocol";
+
+/** Lifetime of the ticket that a room code gets, in seconds. */
+export const CODE_TICKET_S = DAY_S;
+
+/** A valid room ticket in a permission check. */
+export interface TicketResource {
+	readonly rights: "read" | "write";
+	readonly lifetimeS: number;
+	/** Whether a caller who can see the room is recorded as its issuer. */
+	readonly hasIssuer: boolean;
+}
+
+/**
+ * Whether a ticket's holder may get the samples of the room's attached recordings.
+ *
+ * Anyone who has a room's code gets a ticket without an issuer, so its holder is a guest, and gets no more than a guest
+ * could by joining. Earlier versions recorded no issuer in open mode either. Those tickets count as issued if a code
+ * cannot have produced them.
+ */
+export function reachesSamples(
+	{ hasIssuer, lifetimeS, rights }: TicketResource,
+	admitsGuests: boolean,
+): boolean {
+	const mayBeForCode = !hasIssuer && rights === "read" && lifetimeS <= CODE_TICKET_S;
+	return admitsGuests || !mayBeForCode;
+}
