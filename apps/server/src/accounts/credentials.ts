@@ -33,10 +33,10 @@ export function credentialOf(caller: Identity, isAllowed?: (who: Identity) => bo
 /** Returns the `KIND:ID` of a credential name, which stays the same when the user's epoch or role changes. */
 export const withoutConditions = (name: string): string => name.replace(/[@+].*/, "");
 
-/** Returns a credential name that is valid if the person was never banned, demoted or deleted. Null without a person. */
+/** Returns a credential name that is valid if the person was never banned, demoted or deleted. Null without a person, and in open mode. */
 export function personCredentialOf(who: Identity): string | null {
 	const person = personOf(who);
-	if (person === null) return null;
+	if (person === null || person.hostsAllRooms) return null;
 	return person.role === "guest"
 		? `guest:${person.id}`
 		: `user:${person.id}${person.role === "admin" ? ADMIN : ""}`;

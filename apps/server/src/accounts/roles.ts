@@ -25,10 +25,16 @@ export interface RolesContext {
  */
 export class Roles implements Worker {
 	readonly #context: RolesContext;
+	#localUserId: string | undefined;
 	#special = new Map<string, "admin" | "admin without TOTP" | "banned">();
 
 	constructor(context: RolesContext) {
 		this.#context = context;
+	}
+
+	/** Id of the local user of open mode, once that user has been stored. */
+	get localUserId(): string | undefined {
+		return this.#localUserId;
 	}
 
 	async start(scope: Scope): Promise<void> {
@@ -42,11 +48,13 @@ export class Roles implements Worker {
 		const rows = await database
 			.get()
 			.kysely.selectFrom("users")
-			.select(["id", "banned", "is_local", "two_factor_enabled"])
-			.where(sql<boolean>`(role = 'admin' or banned)`)
+			.select(["id", "banned", "is_local", "role", "two_factor_enabled"])
+			.where(sql<boolean>`(role = 'admin' or banned or is_local)`)
 			.execute();
+		this.#localUserId = rows.find(({ is_local }) => is_local)?.id;
+		const special = rows.filter(({ banned, role }) => banned || role === "admin");
 		this.#special = new Map(
-			rows.map(({ banned, id, is_local, two_factor_enabled }) => {
+			special.map(({ banned, id, is_local, two_factor_enabled }) => {
 				const lacksTotp = isTotpRequired && !two_factor_enabled && !is_local;
 				return [id, banned ? "banned" : lacksTotp ? "admin without TOTP" : "admin"];
 			}),

@@ -11,8 +11,8 @@ export type Identity = Credential & {
 type Credential =
 	/** No token: may only join sensor channels by sending a valid token with the join. */
 	| { readonly kind: "anonymous" }
-	/** `AUTH_MODE=open`: the caller is the server's admin. */
-	| { readonly kind: "open" }
+	/** `AUTH_MODE=open`: the caller is the server's admin. `localUserId` is unset until that user has been stored. */
+	| { readonly kind: "open"; readonly localUserId?: string | undefined }
 	/** An access token: either a personal token with its owner's permissions, or an operator token. */
 	| {
 			readonly kind: "token";
@@ -73,8 +73,8 @@ export interface Person {
 	readonly role: "user" | "admin" | "guest";
 	/** See {@link Guest.restrictedTo}. */
 	readonly restrictedTo?: string;
-	/** Set in open mode, where the caller has no id and counts as a host of every room. */
-	readonly hostsAllRooms?: true;
+	/** Set in open mode, where the caller counts as a host of every room that has hosts. */
+	readonly hostsAllRooms?: true | undefined;
 }
 
 export const GUEST_ID_PREFIX = "guest_";
@@ -87,11 +87,15 @@ export const OPEN: Identity = { kind: "open" };
 /** The server itself, or a caller with the same unrestricted access. */
 export const UNRESTRICTED: Identity = { kind: "open", ignoresStops: true };
 
-const LOCAL_ADMIN: Person = { id: "", role: "admin", hostsAllRooms: true };
+/** Like {@link personOf}, but in open mode it returns the local user. */
+export function actorOf(who: Identity): Person | null {
+	if (who.kind !== "open") return personOf(who);
+	return { id: who.localUserId ?? "", role: "admin", hostsAllRooms: true };
+}
 
 /** Returns the person whose permissions limit what a caller reads, or null if nothing does. */
 export function readerOf(who: Identity): Person | null {
-	const person = who.kind === "open" ? LOCAL_ADMIN : personOf(who);
+	const person = actorOf(who);
 	return person?.role === "admin" && who.ignoresStops ? null : person;
 }
 

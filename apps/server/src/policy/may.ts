@@ -8,14 +8,15 @@ import {
 	type ReadableRange,
 	subtractRanges,
 } from "./grants.ts";
-import { type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
+import { actorOf, type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
 import { pairingAllows } from "./pairing.ts";
-import type {
-	NoteResource,
-	ProfileResource,
-	Resource,
-	SensorResource,
-	SessionResource,
+import {
+	type NoteResource,
+	type ProfileResource,
+	type Resource,
+	roomOf,
+	type SensorResource,
+	type SessionResource,
 } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
 import { mayInRoom, mayKick, type RoomAction, type RoomResource, readsPractice } from "./rooms.ts";
@@ -33,7 +34,7 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
  * Whether a caller may perform an action on a resource. This is the only permission check, for every transport.
  *
  * 1. Operator tokens have full access. So have admins and open mode, except to the samples that an owner has stopped
- *    sharing. Anonymous callers have none.
+ *    sharing, and to other people's practice. Anonymous callers have none.
  * 2. A person sees their own resources, public resources, and sensors shared in their rooms, and can change their own
  *    resources. The first person to send data to a new sensor becomes its owner. A replay is visible only to callers
  *    who can also see the original sensor.
@@ -46,7 +47,8 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 		return false;
 	const reader = readerOf(who);
 	if (reader === null) return true;
-	if (reader.role !== "admin") return mayPerson(reader, action, resource);
+	if (reader.role !== "admin" || isOthersPractice(reader, resource))
+		return mayPerson(reader, action, resource);
 	if (!isRead) return true;
 	if (resource.kind === "sensor") return mayWithSensor(reader, action, resource);
 	if (resource.kind !== "note" || resource.sensor === undefined) return true;
@@ -108,7 +110,7 @@ export function readsAsOwner(who: Identity, sensor: SensorResource): boolean {
 
 /** Whether a caller gets more of a sensor than its owner shares, because the caller is an admin on a route with full access. */
 export function usesAdminAccess(who: Identity, sensor: SensorResource): boolean {
-	return who.ignoresStops === true && sensor.owner !== personOf(who)?.id && wasStopped(sensor);
+	return who.ignoresStops === true && sensor.owner !== actorOf(who)?.id && wasStopped(sensor);
 }
 
 /**
@@ -118,7 +120,7 @@ export function usesAdminAccess(who: Identity, sensor: SensorResource): boolean 
  */
 export function mayConsent(who: Identity, sensor: SensorResource, includesPast: boolean): boolean {
 	if (!may(who, "share", sensor)) return false;
-	if (!isAdmin(who) || sensor.owner === personOf(who)?.id || !wasStopped(sensor)) return true;
+	if (!isAdmin(who) || sensor.owner === actorOf(who)?.id || !wasStopped(sensor)) return true;
 	return !includesPast && isLiveForAdmins(sensor);
 }
 
@@ -175,6 +177,12 @@ export function maySeeInLobby(
 export function seesEverything(who: Identity): boolean {
 	const person = personOf(who);
 	return who.kind !== "anonymous" && who.kind !== "view" && (person === null || person.role === "admin");
+}
+
+/** A practice room has no host, so the admin role gives no access to it, its sessions or its annotations. */
+function isOthersPractice({ id }: Person, resource: Resource): boolean {
+	const practiceOf = roomOf(resource)?.practiceOf;
+	return practiceOf !== undefined && practiceOf !== id;
 }
 
 function isNamed({ sensors }: { sensors: ReadonlySet<string> | null }, id: string): boolean {

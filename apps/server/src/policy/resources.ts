@@ -83,6 +83,12 @@ export type Resource =
 	/** Operational data, which reveals information about all users' sensors. */
 	| { readonly kind: "operations" };
 
+/** Returns the room that a resource is, or is in. */
+export function roomOf(resource: Resource): RoomResource | undefined {
+	if (resource.kind === "room") return resource;
+	return "room" in resource ? resource.room : undefined;
+}
+
 /** Fields of a sensor that has no owner and that every authenticated caller may see. */
 export const PUBLIC = { kind: "sensor", owner: null, visibility: "public", rooms: [] } as const;
 

@@ -1,6 +1,6 @@
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { Action } from "./may.ts";
-import type { Resource } from "./resources.ts";
+import { type Resource, roomOf } from "./resources.ts";
 
 /**
  * The most that a restricted sign-in may do, by kind of resource. Such a sign-in comes from a host's link, so the host
@@ -85,7 +85,7 @@ export const RESTRICTED_ROUTES: Readonly<
 /** Whether a person's restriction, if any, leaves an action open. The person's other permissions still apply. */
 export function restrictionAllows({ restrictedTo }: Person, action: Action, resource: Resource): boolean {
 	if (restrictedTo === undefined) return true;
-	const room = resource.kind === "room" ? resource : "room" in resource ? resource.room : undefined;
+	const room = roomOf(resource);
 	return (
 		(room === undefined || room.id === restrictedTo) && ACTIONS[resource.kind]?.includes(action) === true
 	);

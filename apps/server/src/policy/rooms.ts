@@ -73,9 +73,9 @@ export const mustWait = (personId: string | null, { hasWaitingRoom, members }: R
 /** Whether everyone can see a room. */
 export const isOpenToAll = (room: RoomResource): boolean => room.isPublic && !mustWait(null, room);
 
-/** Returns a person's role in a room, or undefined for a person who is not a member. */
+/** Returns a person's role in a room, or undefined for a person who is not a member. A practice room has no host. */
 export function roleIn({ hostsAllRooms, id }: Person, room: RoomResource): RoomRole | undefined {
-	return hostsAllRooms ? "admin" : room.members.get(id);
+	return hostsAllRooms && room.practiceOf === undefined ? "admin" : room.members.get(id);
 }
 
 /** Whether a person may perform an action in a room. */

@@ -28,7 +28,13 @@ const claimsSchema = z.object({
 	viewId: z.string(),
 	sensors: z.array(z.string()).nullable(),
 	owners: z.array(z.string().nullable()).optional(),
-	person: z.object({ id: z.string(), role: z.enum(["user", "admin", "guest"]) }).optional(),
+	person: z
+		.object({
+			id: z.string(),
+			role: z.enum(["user", "admin", "guest"]),
+			hostsAllRooms: z.literal(true).optional(),
+		})
+		.optional(),
 	credential: z.string().nullish(),
 	expiresAt: z.number(),
 });

@@ -24,6 +24,9 @@ interface ConnectorRow extends Selectable<ConnectorsTable> {
 	readonly forgotten_at: Date | null;
 }
 
+/** Whether the caller may see a sensor. */
+export type SensorFilter = (sensorId: string) => boolean;
+
 /** Dependencies of {@link Connectors}. */
 export interface ConnectorsContext {
 	readonly clock: Clock;
@@ -60,13 +63,13 @@ export class Connectors {
 	}
 
 	/** Returns the connectors that have not been removed, most recently seen first. */
-	async list(person: Person | null): Promise<Connector[]> {
-		return (await this.#rows(person, null)).flatMap((carrier) => this.#view(carrier) ?? []);
+	async list(person: Person | null, sees: SensorFilter): Promise<Connector[]> {
+		return limitedTo(await this.#rows(person, null), sees).flatMap((carrier) => this.#view(carrier) ?? []);
 	}
 
 	/** Returns a connector, or undefined if it does not exist or was removed. */
-	async find(id: string, person: Person | null): Promise<Connector | undefined> {
-		const [carrier] = await this.#rows(person, id);
+	async find(id: string, person: Person | null, sees: SensorFilter): Promise<Connector | undefined> {
+		const [carrier] = limitedTo(await this.#rows(person, id), sees);
 		return carrier && this.#view(carrier);
 	}
 
@@ -183,6 +186,14 @@ export class Connectors {
 	get #kysely() {
 		return this.#context.database.get().kysely;
 	}
+}
+
+/** Omits the sensors that a caller may not see, and the connectors that have no others. */
+function limitedTo(rows: readonly ConnectorRow[], sees: SensorFilter): ConnectorRow[] {
+	return rows.flatMap((row) => {
+		const sensors = row.sensors.filter(({ sensor_id }) => sees(sensor_id));
+		return sensors.length === 0 ? [] : { ...row, sensors };
+	});
 }
 
 /** Returns a connector's name, or the name of its first sensor if it reports none. */

@@ -1,7 +1,7 @@
 import { ListenerSet } from "@sensocto/protocol";
 import { listsSignal } from "../../policy/computed-values.ts";
 import { type Sharing, someResumed } from "../../policy/grants.ts";
-import { type Identity, personOf, readerOf } from "../../policy/identity.ts";
+import { actorOf, type Identity, personOf, readerOf } from "../../policy/identity.ts";
 import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.ts";
@@ -111,7 +111,7 @@ export class SensorAudience {
 		const hasResumed = (id: string): boolean => someResumed(sensors.resource(id), () => true);
 		return {
 			lists: (id, attributeId, lastMs) => listsSignal(who, sensors.resource(id), attributeId, lastMs),
-			isPersonal: () => sensors.ownedBy(personOf(who)?.id ?? "").some(hasResumed),
+			isPersonal: () => sensors.ownedBy(actorOf(who)?.id ?? "").some(hasResumed),
 		};
 	}
 }

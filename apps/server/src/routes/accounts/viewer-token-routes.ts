@@ -5,7 +5,7 @@ import { credentialOf } from "../../accounts/credentials.ts";
 import { ownerTag, type ViewerTokens } from "../../accounts/tokens/viewer-tokens.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { personOf } from "../../policy/identity.ts";
+import { actorOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 
 interface ViewerRoutesContext {
@@ -51,8 +51,10 @@ export async function viewerRoutes(app: TypedApp, context: ViewerRoutesContext):
 		},
 		(request) => {
 			const viewId = request.body?.view_id ?? randomUUID();
-			const { id, role } = personOf(request.identity) ?? {};
-			const person = id === undefined || role === undefined ? undefined : { id, role };
+			const actor = actorOf(request.identity);
+			const person = actor
+				? { id: actor.id, role: actor.role, hostsAllRooms: actor.hostsAllRooms }
+				: undefined;
 			const owners = request.body?.sensors
 				?.map((sensorId) => context.ownership.resource(sensorId))
 				.map((sensor) =>

@@ -3,15 +3,17 @@ import { connectorSchema } from "@sensocto/protocol/schemas";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
 import type { Connector } from "../../domain/connectors/connector-resources.ts";
-import type { Connectors } from "../../domain/connectors/connectors.ts";
+import type { Connectors, SensorFilter } from "../../domain/connectors/connectors.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { type Person, personOf } from "../../policy/identity.ts";
+import { type Identity, type Person, personOf } from "../../policy/identity.ts";
 import { may, seesEverything } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 
 interface ConnectorRoutesContext {
 	readonly audit: AuditLog;
 	readonly connectors: Connectors;
+	readonly ownership: Pick<Ownership, "resource">;
 }
 
 const tags = ["connectors"];
@@ -21,8 +23,14 @@ const answer = { 200: z.object({ connector: connectorSchema }) };
 /** Registers the routes for listing, renaming and removing the caller's devices. */
 export async function connectorRoutes(
 	app: TypedApp,
-	{ audit, connectors }: ConnectorRoutesContext,
+	{ audit, connectors, ownership }: ConnectorRoutesContext,
 ): Promise<void> {
+	/** An admin reaches other people's devices, but an owner's stop applies. */
+	const seenBy =
+		(who: Identity): SensorFilter =>
+		(sensorId) =>
+			may(who, "see", ownership.resource(sensorId));
+
 	/** Returns the requested connector and the user whose sensors it is scoped to. @throws SensoctoError `not_found` */
 	const found = async (
 		{ identity, params, url }: FastifyRequest,
@@ -30,7 +38,7 @@ export async function connectorRoutes(
 	): Promise<{ connector: Connector; person: Person | null }> => {
 		const { id } = params as { id: string };
 		const person = seesEverything(identity) ? null : personOf(identity);
-		const connector = await connectors.find(id, person);
+		const connector = await connectors.find(id, person, seenBy(identity));
 		const isAllowed = may(identity, action, { kind: "connector", id, owner: person?.id ?? null });
 		if (connector === undefined || !isAllowed) throw new SensoctoError("not_found", { path: url });
 		return { connector, person };
@@ -46,7 +54,7 @@ export async function connectorRoutes(
 				response: { 200: z.object({ connectors: z.array(connectorSchema) }) },
 			},
 		},
-		async ({ identity }) => ({ connectors: await connectors.list(personOf(identity)) }),
+		async ({ identity }) => ({ connectors: await connectors.list(personOf(identity), seenBy(identity)) }),
 	);
 
 	app.get(

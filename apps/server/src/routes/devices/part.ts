@@ -35,7 +35,7 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 			});
 		},
 		routes: async (app) => {
-			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors });
+			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors, ownership });
 			await mappingRoutes(app, { clock, mappings, unrecognised });
 			await recipeRoutes(app, {
 				clock,
