@@ -288,6 +288,40 @@ it.each([
 	},
 );
 
+it.each([false, true])(
+	"keeps the practice of the time in which a room was deleted from that room only (paused meanwhile: %s)",
+	async (isPaused) => {
+		const lea = await Caller.guest(server, "Lea");
+		const [deleted, other] = [await host.room(lea), await bob.room(lea)];
+		for (const { path } of [deleted, other]) await lea.ok("PUT", `${path}/practice`);
+		const sensorId = `belt-${isPaused}`;
+		await lea.feed(sensorId);
+		const sessionIds: string[] = [];
+		async function practise(heartrate: number): Promise<void> {
+			const { id, room_id } = await start(lea);
+			await lea.ok("POST", `/api/rooms/${room_id}/sensors/${sensorId}`);
+			await lea.feed(sensorId, { heartrate });
+			await lea.ok("PATCH", `/api/rooms/${room_id}/sessions/${id}`, { ended: true });
+			sessionIds.push(id);
+		}
+		const pause = (paused: boolean) => lea.ok("PATCH", `/api/me/rooms/${deleted.id}/sensors`, { paused });
+		await practise(101);
+		await host.ok("DELETE", deleted.path);
+		await practise(102);
+		if (isPaused) await pause(true);
+		await host.ok("POST", `${deleted.path}/restore`);
+		if (isPaused) await pause(false);
+		await practise(103);
+
+		const readBy = async (reader: Caller) =>
+			(await reader.ok("GET", `/api/export?sensors=${sensorId}`)).match(/(?<=,)10\d$/gm);
+		expect(await readBy(host)).toEqual(["101", "103"]);
+		expect(await readBy(bob)).toEqual(["101", "102", "103"]);
+		const statuses = await Promise.all(sessionIds.map((id) => host.status(`/api/sessions/${id}`)));
+		expect(statuses).toEqual([200, 404, 200]);
+	},
+);
+
 it("remembers the last resonance rate that a report has named", async () => {
 	expect(await gil.ok("GET", "/api/me/resonance")).toEqual({ rate: null });
 	const ratio = { inhale: 5, hold: 0, exhale: 5 };

@@ -19,6 +19,7 @@ import type { RoomDetails } from "./room-resources.ts";
 import { RoomRows } from "./room-rows.ts";
 import { RoomStore } from "./room-store.ts";
 import { GrantStore } from "./sharing/grant-store.ts";
+import { PracticeSharing } from "./sharing/practice-sharing.ts";
 import { RoomSharing } from "./sharing/room-sharing.ts";
 import { VisitingSensors } from "./visiting-sensors.ts";
 
@@ -104,7 +105,8 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		stored: { find: async () => [] },
 	});
 	const memberships = new Memberships({ clock, retries, rows, store });
-	const sharing = new RoomSharing({ ...sensors, grants, memberships, rows, store });
+	const practice = new PracticeSharing({ clock, database, grants, rows, store });
+	const sharing = new RoomSharing({ ...sensors, grants, memberships, practice, rows, store });
 	return { clock, codes, follow, grants, memberships, rows, shared, sharing, steps, store };
 }
 

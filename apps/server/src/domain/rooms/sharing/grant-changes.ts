@@ -109,6 +109,19 @@ export function interrupt(sharing: Sharing, until: number, now: Moment): Sharing
 	};
 }
 
+/** Divides the closed grant that contains a server time into two, which together cover the same samples. */
+export function divideAt(sharing: Sharing, at: number, { offsetMs }: Moment): Sharing {
+	const divide = (grant: Grant): Grant[] => {
+		if (grant.until === null || at >= grant.until || at <= (grant.from ?? -Infinity)) return [grant];
+		const { from, to } = rangeOf(grant, offsetMs);
+		const deviceAt = Math.min(Math.max(Math.floor(at - offsetMs), from), to + 1);
+		// A signal may have been sent only in the later part, so the earlier one names none.
+		const earlier = { ...grant, until: at, deviceUntil: deviceAt, signals: [] };
+		return [earlier, { ...grant, from: at, deviceFrom: deviceAt }];
+	};
+	return { ...sharing, grants: sharing.grants.flatMap(divide) };
+}
+
 /** Brings back a visiting sensor. Samples that reached the server while it was away stay hidden. */
 export function comeBack(sharing: Sharing, now: Moment): Sharing {
 	const { leftAt } = sharing;

@@ -4,16 +4,25 @@ import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { UUID } from "../../../infrastructure/database/uuid-v7.ts";
-import { isActive } from "../../../policy/grants.ts";
+import { isActive, type Sharing, UNLIMITED } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
 import type { PracticeGrant } from "../../../policy/rooms.ts";
+import { NO_CONSENT } from "../../../policy/sharing.ts";
 import type { RoomEvent } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
-import { interrupt, MAX_GRANTS } from "./grant-changes.ts";
+import { divideAt, interrupt, newSharing, settle } from "./grant-changes.ts";
+import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantStore } from "./grant-store.ts";
+import type { Moment } from "./moment.ts";
 
 type Grants = readonly PracticeGrant[];
+
+interface StoredGrants {
+	readonly grants: Grants;
+	/** Server time in ms, or null unless the room is deleted. */
+	readonly roomDeletedAt: number | null;
+}
 
 /** Dependencies of {@link PracticeSharing}. */
 export interface PracticeSharingContext {
@@ -30,10 +39,10 @@ const isOpen = (grants: Grants): boolean => grants.at(-1)?.until === null;
 
 /**
  * The grants with which people share their practice with the hosts of a room. They are stored with the membership, and
- * end with it. A pause and a withdrawal also work in a deleted room.
+ * end with it. They follow the same events as the grants of a sensor, also in a deleted room.
  *
  * A host reads those grants of the practice room's sensors that lie within a grant of practice. The sensors' grants are
- * split at each pause and resumption, because only their ends have device times.
+ * split wherever a grant of practice starts or ends, because only their ends have device times.
  */
 export class PracticeSharing {
 	readonly #context: PracticeSharingContext;
@@ -48,30 +57,29 @@ export class PracticeSharing {
 		if (!isMember) throw new SensoctoError("not_in_room", { id: personId });
 	}
 
-	/** Deletes the grants, if there are any. */
-	async withdraw(roomId: string, personId: string): Promise<void> {
-		await this.#change(roomId, personId, () => []);
+	/** Applies an event to a person's grants. Practice that was never shared, or was withdrawn, stays private. */
+	async apply(event: GrantEvent, roomId: string, personId: string): Promise<void> {
+		const { clock } = this.#context;
+		const stored = await this.#read(roomId, personId);
+		if (stored === undefined) return;
+		const next = (grants: Grants): Grants => grantsAfter(event, grants, clock.now(), stored.roomDeletedAt);
+		const expected = next(stored.grants);
+		if (isDeepStrictEqual(expected, stored.grants)) return;
+		// A sensor's grant must end no later, and start no earlier, than the grant of practice that contains it.
+		if (isOpen(stored.grants) && expected.length > 0)
+			await this.#splitSensorGrants(personId, stored.roomDeletedAt);
+		await this.#change(roomId, personId, next);
+		if (isOpen(expected)) await this.#splitSensorGrants(personId, null);
 	}
 
-	/** Closes the open grant, if there is one. The hosts keep the earlier practice. */
-	async pause(roomId: string, personId: string): Promise<void> {
-		if (!isOpen((await this.#read(roomId, personId)) ?? [])) return;
-		await this.#splitSensorGrants(personId);
-		const until = this.#context.clock.now();
-		await this.#change(roomId, personId, (grants) =>
-			grants.map((grant) => (grant.until === null ? { ...grant, until } : grant)),
+	/** Returns the ids of the people who have grants to a room, which may be deleted. */
+	async sharersOf(roomId: string): Promise<string[]> {
+		const { rows } = await sql<{ id: string }>`
+			select user_id::text as id from room_memberships where room_id = ${roomId} and practice_grants <> '[]'
+			union all select guest_id from room_guests where room_id = ${roomId} and practice_grants <> '[]'`.execute(
+			this.#context.database.get().kysely,
 		);
-	}
-
-	/** Opens a new grant after a pause. Practice that was never shared, or was withdrawn, stays private. */
-	async resume(roomId: string, personId: string): Promise<void> {
-		const from = this.#context.clock.now();
-		let isResumed = false;
-		await this.#change(roomId, personId, (grants) => {
-			isResumed = grants.length > 0 && !isOpen(grants);
-			return isResumed ? [...grants, { from, until: null }].slice(-MAX_GRANTS) : grants;
-		});
-		if (isResumed) await this.#splitSensorGrants(personId);
+		return rows.map(({ id }) => id);
 	}
 
 	/** Gives an account a guest's grants. If both have practised, a room keeps only the times that both share with it. */
@@ -84,13 +92,16 @@ export class PracticeSharing {
 		}
 	}
 
-	async #splitSensorGrants(personId: string): Promise<void> {
+	/** Splits the grants of a person's practice rooms now, and at an earlier server time in ms if there is one. */
+	async #splitSensorGrants(personId: string, earlier: number | null): Promise<void> {
 		const { grants, store } = this.#context;
+		const split = (before: Sharing, now: Moment): Sharing => {
+			const closed = isActive(before) ? interrupt(before, now.serverMs, now) : before;
+			return earlier === null ? closed : divideAt(closed, earlier, now);
+		};
 		for (const room of store.practiceRoomsOf(personId))
-			for (const sensorId of [...room.sensors.keys()])
-				await grants.change(room.id, sensorId, (before, now) =>
-					before !== undefined && isActive(before) ? interrupt(before, now.serverMs, now) : before,
-				);
+			for (const sensorId of [...room.sharing.keys()])
+				await grants.change(room.id, sensorId, (before, now) => before && split(before, now));
 	}
 
 	/** Changes the stored grants, and starts again if another request was faster. Returns false without a membership. */
@@ -98,7 +109,7 @@ export class PracticeSharing {
 		const { rows, store } = this.#context;
 		const event: RoomEvent = { kind: "practice sharing changed" };
 		for (;;) {
-			const before = await this.#read(roomId, personId);
+			const before = (await this.#read(roomId, personId))?.grants;
 			if (before === undefined) return false;
 			const after = change(before);
 			if (isDeepStrictEqual(before, after)) return true;
@@ -116,16 +127,35 @@ export class PracticeSharing {
 	}
 
 	/** Returns undefined without a membership. */
-	async #read(roomId: string, personId: string): Promise<Grants | undefined> {
+	async #read(roomId: string, personId: string): Promise<StoredGrants | undefined> {
 		if (!UUID.test(roomId)) return undefined;
 		const row = await this.#context.database
 			.get()
 			.kysely.selectFrom(tableOf(personId))
 			.select("practice_grants")
+			.select(sql<Date | null>`(select deleted_at from rooms where id = ${roomId})`.as("deleted_at"))
 			.where(isMembership(roomId, personId))
 			.executeTakeFirst();
-		return row?.practice_grants;
+		return row && { grants: row.practice_grants, roomDeletedAt: row.deleted_at?.getTime() ?? null };
 	}
+}
+
+/** Returns grants of practice after an event. They change like those of a sensor that has no device times. */
+function grantsAfter(
+	event: GrantEvent,
+	grants: Grants,
+	serverMs: number,
+	roomDeletedAt: number | null,
+): Grants {
+	if (grants.length === 0) return grants;
+	const now: Moment = { serverMs, offsetMs: 0, provenOffsetMs: null, nextDeviceMs: null, newest: new Map() };
+	const before: Sharing = {
+		...newSharing(null, NO_CONSENT, true),
+		grants: grants.map((grant) => ({ ...UNLIMITED, ...grant })),
+		isPaused: !isOpen(grants),
+	};
+	const after = settle(afterEvent(event, before, now), now, roomDeletedAt);
+	return after.grants.map(({ from, until }) => ({ from, until }));
 }
 
 const tableOf = (personId: string) => (isGuestId(personId) ? "room_guests" : "room_memberships");

@@ -1,6 +1,6 @@
 import { type RoomAudience, SensoctoError } from "@sensocto/protocol";
 import { isActive, type Sharing } from "../../../policy/grants.ts";
-import { type Identity, pairingOf, personOf } from "../../../policy/identity.ts";
+import { actorOf, type Identity, pairingOf, personOf } from "../../../policy/identity.ts";
 import { may, mayConsent } from "../../../policy/may.ts";
 import { NO_CONSENT, needsConsent, termsOf, withinShown } from "../../../policy/sharing.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
@@ -11,14 +11,8 @@ import type { Memberships } from "../memberships.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
-import {
-	comeBack,
-	interrupt,
-	newSharing,
-	withAllHistory,
-	withoutAllHistory,
-	withTerms,
-} from "./grant-changes.ts";
+import { comeBack, newSharing, withAllHistory, withoutAllHistory, withTerms } from "./grant-changes.ts";
+import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantStore } from "./grant-store.ts";
 import type { PracticeSharing } from "./practice-sharing.ts";
 
@@ -44,18 +38,22 @@ export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
 	readonly memberships: Pick<Memberships, "leave">;
 	readonly ownership: Pick<Ownership, "change" | "reload" | "resource">;
-	readonly practice: Pick<PracticeSharing, "pause" | "resume" | "withdraw">;
+	readonly practice: Pick<PracticeSharing, "apply" | "sharersOf">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
 	readonly store: Pick<RoomStore, "find" | "get" | "restore">;
 }
+
+const PAUSE: GrantEvent = { kind: "pause" };
+const RESUME: GrantEvent = { kind: "resume" };
+const WITHDRAW: GrantEvent = { kind: "withdraw" };
 
 const RESUMED = { isPaused: false, isHidden: false } as const;
 
 /**
  * The effect of each event on a sensor's grants. Only a caller who may share a sensor gives consent for it.
  *
- * Pausing, resuming or withdrawing a sensor has the same effect on its owner's grants of practice to that room.
+ * A {@link GrantEvent} of a sensor also applies to its owner's grants of practice to that room.
  */
 export class RoomSharing {
 	readonly #context: RoomSharingContext;
@@ -148,12 +146,12 @@ export class RoomSharing {
 		if (isResuming && room?.practiceOf === undefined) await this.#resumePublic(sensorId);
 		const { owner } = ownership.resource(sensorId);
 		if (isResuming) await this.#resumePractice(who, roomId, owner);
-		else if (paused && owner !== null) await this.#context.practice.pause(roomId, owner);
+		else if (paused && owner !== null) await this.#context.practice.apply(PAUSE, roomId, owner);
 	}
 
 	/** Pauses or resumes all of a person's sensors and their practice in a room. Withdrawn sensors stay withdrawn. */
 	async pauseAll(who: Identity, personId: string, roomId: string, paused: boolean): Promise<void> {
-		if (paused) await this.#context.practice.pause(roomId, personId);
+		if (paused) await this.#context.practice.apply(PAUSE, roomId, personId);
 		for (const [sensorId, { isWithdrawn }] of await this.#sharingOf(personId, roomId))
 			if (paused || !isWithdrawn) await this.update(who, roomId, sensorId, { paused });
 		if (!paused) await this.#resumePractice(who, roomId, personId);
@@ -161,7 +159,7 @@ export class RoomSharing {
 
 	/** Withdraws all of a person's sensors from a room, and stops sharing their practice with it. */
 	async withdrawAll(personId: string, roomId: string): Promise<void> {
-		await this.#context.practice.withdraw(roomId, personId);
+		await this.#context.practice.apply(WITHDRAW, roomId, personId);
 		for (const [sensorId] of await this.#sharingOf(personId, roomId)) await this.withdraw(roomId, sensorId);
 	}
 
@@ -170,7 +168,7 @@ export class RoomSharing {
 		const { ownership, practice } = this.#context;
 		const roomIds = await this.#pauseGrants(sensorId);
 		const { owner } = ownership.resource(sensorId);
-		if (owner !== null) for (const roomId of roomIds) await practice.pause(roomId, owner);
+		if (owner !== null) for (const roomId of roomIds) await practice.apply(PAUSE, roomId, owner);
 	}
 
 	/** Closes all of a sensor's grants, except those to one room. Returns the ids of the rooms. */
@@ -181,22 +179,17 @@ export class RoomSharing {
 		const stored = await rows.grants.read({ sensorId });
 		const roomIds = new Set([...Array.from(rooms, ([{ id }]) => id), ...stored.map((row) => row.roomId)]);
 		if (exceptRoomId !== undefined) roomIds.delete(exceptRoomId);
-		for (const roomId of roomIds) await this.#pause(roomId, sensorId);
+		for (const roomId of roomIds) await this.#apply(PAUSE, roomId, sensorId);
 		return roomIds;
 	}
 
 	/** Deletes a room's grants at the owner's request. A device that reconnects with the room's id does not share again. */
 	async withdraw(roomId: string, sensorId: string): Promise<void> {
-		const { grants, ownership, practice } = this.#context;
+		const { ownership, practice } = this.#context;
 		const { owner } = ownership.resource(sensorId);
-		if (owner !== null) await practice.withdraw(roomId, owner);
+		if (owner !== null) await practice.apply(WITHDRAW, roomId, owner);
 		await this.#endPublic(sensorId, "withdraw", roomId);
-		await grants.change(roomId, sensorId, (before, now) => {
-			if (before === undefined) return undefined;
-			// A running visit continues, so that the owner can resume without reconnecting the device.
-			const leftAt = before.isPermanent ? now.serverMs : before.leftAt;
-			return { ...before, grants: [], isPaused: true, isWithdrawn: true, isPermanent: false, leftAt };
-		});
+		await this.#apply(WITHDRAW, roomId, sensorId);
 		// The database has marked the sensor as withdrawn.
 		await ownership.reload([sensorId]);
 	}
@@ -235,22 +228,18 @@ export class RoomSharing {
 		// The grants close first, so that a crash cannot leave them open after the removal.
 		if (personId !== room.ownerId && room.members.has(personId))
 			for (const [sensorId, { isPermanent, owner }] of [...room.sharing])
-				if (owner === personId && isPermanent) await this.#pause(room.id, sensorId);
+				if (owner === personId && isPermanent) await this.#apply(PAUSE, room.id, sensorId);
 		await this.#context.memberships.leave(room, personId, "kicked");
 	}
 
 	/** Restores a deleted room, without access to the time in which it was deleted. @throws SensoctoError `room_not_found` */
 	async restoreRoom(roomId: string, ownerId: string): Promise<Room> {
-		const { grants, rows, store } = this.#context;
+		const { practice, rows, store } = this.#context;
 		const deleted = (await rows.deleted(ownerId)).find(({ id }) => id === roomId);
 		if (deleted === undefined) throw new SensoctoError("room_not_found", { room_id: roomId });
-		const deletedAt = deleted.deleted_at.getTime();
-		for (const { sensorId } of await rows.grants.read({ roomId }))
-			await grants.change(
-				roomId,
-				sensorId,
-				(before, now) => before && interrupt(before, Math.min(deletedAt, before.leftAt ?? deletedAt), now),
-			);
+		const event: GrantEvent = { kind: "restore room", deletedAt: deleted.deleted_at.getTime() };
+		for (const { sensorId } of await rows.grants.read({ roomId })) await this.#apply(event, roomId, sensorId);
+		for (const personId of await practice.sharersOf(roomId)) await practice.apply(event, roomId, personId);
 		return store.restore(roomId, ownerId);
 	}
 
@@ -297,9 +286,9 @@ export class RoomSharing {
 
 	/** Only the person resumes their practice: not an admin, a paired phone or a sign-in with a host's link. */
 	async #resumePractice(who: Identity, roomId: string, owner: string | null): Promise<void> {
-		const person = personOf(who);
+		const person = actorOf(who);
 		if (person?.id !== owner || person.restrictedTo !== undefined || pairingOf(who) !== undefined) return;
-		await this.#context.practice.resume(roomId, person.id);
+		await this.#context.practice.apply(RESUME, roomId, person.id);
 	}
 
 	/**
@@ -312,15 +301,19 @@ export class RoomSharing {
 			return;
 		}
 		for (const [other, sharing] of [...this.#context.ownership.resource(sensorId).rooms])
-			if (other.practiceOf !== undefined && isActive(sharing)) await this.#pause(other.id, sensorId);
+			if (other.practiceOf !== undefined && isActive(sharing)) await this.#apply(PAUSE, other.id, sensorId);
 	}
 
 	#checkChangeable({ id }: Room): void {
 		this.#context.store.get(id).require("sharing");
 	}
 
-	#pause(roomId: string, sensorId: string): Promise<void> {
-		return this.#context.grants.change(roomId, sensorId, (before) => before && { ...before, isPaused: true });
+	#apply(event: GrantEvent, roomId: string, sensorId: string): Promise<void> {
+		return this.#context.grants.change(
+			roomId,
+			sensorId,
+			(before, now) => before && afterEvent(event, before, now),
+		);
 	}
 
 	/** Lets one room see a private sensor. The other rooms stay without access. */
