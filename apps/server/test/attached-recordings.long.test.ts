@@ -186,10 +186,16 @@ it.each(Object.keys(ENDINGS))("leaves the room and the disk when %s", async (end
 	await expect.poll(() => isOnDisk(recording), WITHIN).toBe(false);
 });
 
-it("shows a guest's corrected name", async () => {
+it("shows a guest's corrected name, also in the file", async () => {
 	const lea = await Caller.guest(server, "Lae");
+	await lea.feed(`belt-${serial + 1}`, { level: 0 }, "?sensor_name=Lae’s phone");
 	const { at, attach } = await session(lea);
-	expect((await attach()).body.recording.author_name).toBe("Lae");
+	const { recording } = (await attach()).body;
+	expect(recording.author_name).toBe("Lae");
+	const before = await download(bob, `${at}/${recording.id}/file`);
+	expect(before).toContain("Lae’s phone");
 	await lea.ok("PUT", "/api/me/name", { name: "Lea" });
 	expect((await bob.ok("GET", at)).recordings).toMatchObject([{ author_name: "Lea" }]);
+	expect(await download(bob, `${at}/${recording.id}/file`)).toBe(before.replaceAll("Lae’s", "Lea’s"));
+	expect(isOnDisk(recording)).toBe(false);
 });

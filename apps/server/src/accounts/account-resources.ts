@@ -12,6 +12,7 @@ export function accountResources({ users }: { users: UserStore }): AdminResource
 			title: "Users",
 			about: "A person with an account",
 			label: "name",
+			secret: ["former_names"],
 			edit: person
 				.pick({ name: true, role: true, banned: true, ban_reason: true })
 				.extend({ email_verified: z.boolean() })

@@ -1,8 +1,8 @@
 import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { type Guest, type Identity, personOf } from "../policy/identity.ts";
-import type { Guests } from "./guests/guests.ts";
+import { type Identity, personOf } from "../policy/identity.ts";
 import type { Me } from "./me.ts";
+import type { RenamedPeople } from "./names/renamed-people.ts";
 
 /** A person as shown to others in a room. */
 export interface Named {
@@ -24,39 +24,39 @@ const MAX_NAMES = 1_000;
  */
 export class RecentNames {
 	readonly #clock: Pick<Clock, "monotonic">;
-	readonly #guests: Pick<Guests, "nameOf">;
+	readonly #renamed: Pick<RenamedPeople, "find">;
 	readonly #me: Pick<Me, "view">;
 	readonly #names = new BoundedMap<string, { readonly at: number; readonly named: Named }>(MAX_NAMES);
 
-	constructor(clock: Pick<Clock, "monotonic">, me: Pick<Me, "view">, guests: Pick<Guests, "nameOf">) {
-		this.#guests = guests;
+	constructor(clock: Pick<Clock, "monotonic">, me: Pick<Me, "view">, renamed: Pick<RenamedPeople, "find">) {
+		this.#renamed = renamed;
 		this.#clock = clock;
 		this.#me = me;
 	}
 
 	/** Returns a cached name synchronously, otherwise a promise. @throws SensoctoError `account_needed` */
 	of(who: Identity): Named | Promise<Named> {
-		if (who.kind === "guest") return this.#ofGuest(who);
+		if (who.kind === "guest") return this.#following(who);
 		const key = who.kind === "open" ? "" : personOf(who)?.id;
 		const known = key === undefined ? undefined : this.#names.get(key);
 		if (known !== undefined && this.#clock.monotonic() - known.at < CACHE_MS) return known.named;
 		return this.#load(who, key);
 	}
 
-	/** A guest can change their name while their connection, whose identity has the old one, stays open. */
-	#ofGuest({ id, name }: Guest): Named {
-		const guests = this.#guests;
+	/** A person can change their name while their connection stays open. */
+	#following({ id, name }: Named): Named {
+		const renamed = this.#renamed;
 		return {
 			id,
 			get name() {
-				return guests.nameOf(id) ?? name;
+				return renamed.find(id)?.name ?? name;
 			},
 		};
 	}
 
 	async #load(who: Identity, key: string | undefined): Promise<Named> {
 		const { display_name: name, id } = await this.#me.view(who);
-		const named = { id, name };
+		const named = this.#following({ id, name });
 		if (key === undefined) return named;
 		this.#names.set(key, { at: this.#clock.monotonic(), named });
 		return named;

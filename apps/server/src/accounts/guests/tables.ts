@@ -10,6 +10,8 @@ declare module "../../infrastructure/database/schema.ts" {
 export interface GuestsTable {
 	id: string;
 	name: string;
+	/** Earlier names, newest first; see `RenamedPeople`. */
+	former_names: Generated<string[]>;
 	/** SHA-256 of each of the guest's secrets. */
 	key_hashes: Buffer[];
 	/** Keyed hash of the IP network from which the guest was created. */

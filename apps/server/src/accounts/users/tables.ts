@@ -18,6 +18,8 @@ declare module "../../infrastructure/database/schema.ts" {
 export interface UsersTable extends Stamped {
 	id: string;
 	name: string;
+	/** Earlier names, newest first; see `RenamedPeople`. */
+	former_names: Generated<string[]>;
 	email: string;
 	email_verified: Generated<boolean>;
 	image: string | null;

@@ -30,6 +30,8 @@ const OLD_LOCAL_NAME = "You";
 
 /** Stores users and their related data, except for the data that better-auth manages. */
 export class UserStore {
+	/** Called after this node has stored a user's name. */
+	onRenamed: (userId: string) => Promise<void> = async () => {};
 	readonly #database: DatabaseRef;
 	readonly #clock: Clock;
 	readonly #listeners = new Set<(userId: string) => Promise<void>>();
@@ -109,6 +111,7 @@ export class UserStore {
 			.where("id", "=", userId)
 			.execute();
 		await this.#notify(userId);
+		if (change.name !== undefined) await this.onRenamed(userId);
 	}
 
 	/** Removes a user's second factor, for one who lost both the authenticator and the recovery codes. */

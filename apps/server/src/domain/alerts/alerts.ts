@@ -53,6 +53,13 @@ export class Alerts {
 		this.#recent = this.#recent.filter(({ at, sensor_id }) => sensor_id !== sensorId || at < fromMs);
 	}
 
+	/** Changes the name of a sensor in its alerts. */
+	renameSensor(sensorId: string, rename: (name: string) => string): void {
+		this.#recent = this.#recent.map((alert) =>
+			alert.sensor_id === sensorId ? { ...alert, sensor_name: rename(alert.sensor_name) } : alert,
+		);
+	}
+
 	#keep(alert: Alert): Alert {
 		this.#recent.unshift(alert);
 		if (this.#recent.length > MAX_ALERTS) this.#recent.length = MAX_ALERTS;

@@ -15,6 +15,7 @@ import {
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
 import type { Owners } from "../../infrastructure/cluster/owners.ts";
+import type { RoomPerson } from "../rooms/live/presence.ts";
 import { invalid } from "../rooms/live/read-request.ts";
 import type { RoomEvent } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
@@ -118,6 +119,13 @@ export class CallServer implements Worker {
 		scope.defer(janus.onChange(scope.bind(() => this.#janusChanged())));
 		scope.defer(store.onChange((room, event) => room.id === this.#roomId && this.#roomChanged(event)));
 		if (this.#members.size === 0) this.#startIdleTimer();
+	}
+
+	/** Changes a participant's name. */
+	rename({ id, name }: RoomPerson): void {
+		const own = [...this.#members.values()].filter(({ personId }) => personId === id);
+		for (const { view } of own) view.user_info = { name };
+		if (own.length > 0) this.#emitState();
 	}
 
 	#handle(request: LinkedRequest): Answer {

@@ -3,6 +3,7 @@ import { Ref, Supervisor } from "@sensocto/supervision";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, type Config, UNBOUNDED, worker } from "../../part.ts";
 import type { DomainParts } from "../domain-parts.ts";
+import type { RoomPerson } from "../rooms/live/presence.ts";
 import { CallHandle, type CallListener } from "./call-handle.ts";
 import { CallRegistry } from "./call-registry.ts";
 import type { CallServer } from "./call-server.ts";
@@ -82,6 +83,10 @@ export function callsPart(
 			/** Returns a channel's handle to the call of a room. */
 			open: (roomId: string, listener: CallListener): CallHandle =>
 				new CallHandle({ bus, owners, topic: callTopic(roomId), link: uuidV7(clock.now()) }, listener),
+			/** Changes a person's name in the calls that run on this node. */
+			rename: (person: RoomPerson): void => {
+				for (const call of running) call.rename(person);
+			},
 			/** Returns the STUN and TURN servers for a participant, with new credentials. */
 			networkFor: (userId: string): CallNetwork => {
 				const { CALL_RELAY_ONLY, STUN_SERVERS, TURN_SECRET, TURN_URLS } = settings;

@@ -51,7 +51,11 @@ interface Dependencies
 		| "sensorIndex"
 		| "sensors"
 	> {
-	readonly accounts: { readonly secret: string; readonly roles: { identityOf(personId: string): Identity } };
+	readonly accounts: {
+		readonly renamed: { find(personId: string): RoomPerson | undefined };
+		readonly secret: string;
+		readonly roles: { identityOf(personId: string): Identity };
+	};
 }
 
 /** Rooms: their members, sensors and live state. */
@@ -163,6 +167,7 @@ export function roomsPart(
 	const attached = new AttachedRecordings({
 		audit: audit.log,
 		blobs: blobs.blobs,
+		clock,
 		copies,
 		documents: phase,
 		files,
@@ -170,6 +175,7 @@ export function roomsPart(
 		retries,
 		roomRows: rows,
 		rows: attachedRows,
+		stored: blobs.files,
 		store,
 	});
 	store.onChange((room) => attached.check(room.id));
@@ -195,13 +201,15 @@ export function roomsPart(
 	peers.on<{ roomId: string; event: AnnotationEvent }>("rooms.annotation", ({ event, roomId }) =>
 		annotations.receive(roomId, event),
 	);
-	/** Shows a guest's corrected name in their rooms. A room that they have left does not learn it. */
-	async function renameGuest(person: RoomPerson): Promise<void> {
+	/** Shows a person's new name in their rooms. A room that they have left does not learn it. */
+	async function renamePerson(person: RoomPerson, renameDevice: (name: string) => string): Promise<void> {
 		live.peek()?.rename(person);
+		await waiting.rename(person);
 		const own = [...store.of(person.id), ...store.practiceRoomsOf(person.id)];
 		const roomIds = [LOBBY_ROOM_ID, ...own.map(({ id }) => id)];
 		await annotations.renameAuthor(roomIds, person);
-		for (const roomId of await attachedRows.renameAuthor(roomIds, person)) attached.follow(roomId);
+		for (const roomId of await attachedRows.renameAuthor(roomIds, person))
+			await attached.renameSensors(roomId, person.id, renameDevice);
 	}
 	const visiting = new VisitingSensors({
 		clock,
@@ -277,13 +285,13 @@ export function roomsPart(
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
 				attached,
 				clock,
-				identityOf: (id) => accounts.roles.identityOf(id),
+				newNameOf: (id) => accounts.renamed.find(id)?.name,
 				owners,
 				ownership: sensorIndex.ownership,
 				retries,
 			}),
 			notePermissions,
-			renameGuest,
+			renamePerson,
 			rows,
 			store,
 			visiting,

@@ -6,6 +6,7 @@ import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
+import type { RoomPerson } from "./live/presence.ts";
 import type { Joiner, Memberships } from "./memberships.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import type { RoomRows } from "./room-rows.ts";
@@ -94,6 +95,18 @@ export class WaitingRooms implements Worker {
 	async withdraw(id: string): Promise<void> {
 		for (const room of this.#context.store.having("join requests"))
 			if (room.joinRequests.get(id)?.is_declined === false) await this.#remove(room, id);
+	}
+
+	/** Changes a person's name in their requests. */
+	async rename({ id, name }: RoomPerson): Promise<void> {
+		const { rows, store } = this.#context;
+		for (const room of store.having("join requests")) {
+			if (!room.joinRequests.has(id)) continue;
+			const event: RoomEvent = { kind: "join requests changed" };
+			const requests = rows.with(room.id, event).updateTable("room_join_requests").set({ name });
+			await requests.where("room_id", "=", room.id).where("person_id", "=", id).execute();
+			await store.follow(room.id, event);
+		}
 	}
 
 	/** Deletes the requests of a person who no longer exists. */

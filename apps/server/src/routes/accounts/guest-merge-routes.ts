@@ -18,6 +18,8 @@ import { mayCallRoute } from "../../policy/restricted.ts";
 
 /** Dependencies of {@link guestMergeRoute}. */
 export interface GuestMergeContext {
+	/** Updates the copies of a person's name. */
+	readonly announceName: (personId: string) => Promise<void>;
 	readonly database: DatabaseRef;
 	readonly endRevoked: () => Promise<void>;
 	readonly guests: Pick<Guests, "byToken" | "remove">;
@@ -77,12 +79,13 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 		), actions as (
 			update audit_log set actor_id = ${user.id}, actor_guest_id = null where actor_guest_id = ${guestId}
 		)
-		update users set guest_ids = array_append(array_remove(guest_ids, ${guestId}), ${guestId}) where id = ${user.id}`.execute(
-		database.get().kysely,
-	);
+		update users set guest_ids = array_append(array_remove(guest_ids, ${guestId}), ${guestId}),
+			former_names = (select g.name || g.former_names from guests g where g.id = ${guestId}) || former_names[1:20]
+		where id = ${user.id}`.execute(database.get().kysely);
 	guests.remove(guestId);
 	await guestStore.save();
 	await endRevoked();
+	await context.announceName(user.id);
 }
 
 /** Gives a user the guest's place in a room, unless a host has removed that user from it. */

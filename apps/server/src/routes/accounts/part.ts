@@ -84,7 +84,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				erase,
 				guests,
 				guestStore,
-				announceName: rooms.renameGuest,
+				announceName: accounts.announceName,
 			});
 			await tokenRoutes(app, { me, store: tokens });
 			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });
@@ -92,7 +92,13 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
 			createDeviceLinkRoute(app, linking);
 			pairPhoneRoutes(app, pairing);
-			guestMergeRoute(app, { ...moving, quotas, memberships: rooms.memberships, practice: rooms.practice });
+			guestMergeRoute(app, {
+				...moving,
+				announceName: accounts.announceName,
+				quotas,
+				memberships: rooms.memberships,
+				practice: rooms.practice,
+			});
 			await myDataRoutes(app, { audit, me, quotas, ownSensors: privacy.ownSensors });
 		},
 	});

@@ -15,8 +15,8 @@ interface RememberRoutesContext {
 	readonly canRemember: boolean;
 	readonly guests: Pick<Guests, "remove">;
 	readonly guestStore: Pick<GuestUserStore, "remember" | "rename" | "save">;
-	/** Shows a new name in the guest's rooms, also on what they have added there. */
-	readonly announceName: (person: { readonly id: string; readonly name: string }) => Promise<void>;
+	/** Updates the copies of a person's name. */
+	readonly announceName: (personId: string) => Promise<void>;
 	/** Immediately closes the connections whose credential is no longer valid. */
 	readonly endRevoked: () => Promise<void>;
 	/** Erases the data that other features store about a person. */
@@ -44,7 +44,7 @@ export function rememberRoutes(app: TypedApp, context: RememberRoutesContext): v
 		async ({ body: { name }, identity }) => {
 			const id = guestId(identity);
 			await guestStore.rename(id, name);
-			await announceName({ id, name: name.toWellFormed() });
+			await announceName(id);
 			return { ok: true };
 		},
 	);

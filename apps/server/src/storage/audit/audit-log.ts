@@ -7,7 +7,7 @@ import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { onlyUuids, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { isLiveForAdmins } from "../../policy/admins.ts";
-import { type Identity, personOf } from "../../policy/identity.ts";
+import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import { usesAdminAccess } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { DELETED_USER } from "../erasure/erasure-rules.ts";
@@ -80,6 +80,9 @@ const adminMark = (who: Identity, sensor: SensorResource): { as_admin?: true } =
 	usesAdminAccess(who, sensor) ? { as_admin: true } : {};
 
 const OPEN_MODE_ACTOR = "this machine";
+
+/** Matches what follows a user's name in the entries of a personal token, as a regular expression of PostgreSQL. */
+const VIA_TOKEN = " [(]token .*[)]$";
 
 /** Records changes and who made them. */
 export class AuditLog {
@@ -222,21 +225,32 @@ export class AuditLog {
 		const accountId = person === null || person.role === "guest" ? null : person.id;
 		// The account may no longer exist: its deletion is logged afterwards.
 		const actorId = sql<string | null>`(select id from users where id = ${accountId}::uuid)`;
+		// A connection's identity keeps the name that the guest had when it opened.
+		const guestId = who.kind === "guest" ? who.id : null;
 		const via = who.kind === "token" ? ` (${nameOf(who)})` : "";
 		return {
 			id,
 			at: new Date(this.#clock.now()),
 			actor_id: actorId,
-			actor_guest_id: who.kind === "guest" ? who.id : null,
+			actor_guest_id: guestId,
 			actor:
 				accountId === null
-					? nameOf(who)
+					? sql<string>`coalesce((select name from guests where id = ${guestId}), ${nameOf(who)})`
 					: sql<string>`coalesce((select name || ${via}::text from users where id = ${accountId}::uuid), ${DELETED_USER})`,
 			action,
 			entity,
 			entity_id: entityId,
 			changes: json.length > MAX_CHANGES_LENGTH ? "{}" : json,
 		};
+	}
+
+	/** Changes a person's name in their entries, which other people read in My data. The entries keep the person's id. */
+	async renameActor(personId: string, name: string): Promise<void> {
+		const renamed = sql<string>`${name} || coalesce(substring(actor from ${VIA_TOKEN}), '')`;
+		const isOwn = isGuestId(personId) ? sql`actor_guest_id = ${personId}` : sql`actor_id = ${personId}`;
+		await sql`update audit_log set actor = ${renamed} where ${isOwn} and actor <> ${renamed}`.execute(
+			this.#database.get().kysely,
+		);
 	}
 
 	/** Deletes the entries from before a time in ms since 1970, and returns their number. */

@@ -29,8 +29,8 @@ export interface RoomTables {
 	/** Returns the ids of a room's deleted annotations. */
 	removedAnnotations(roomId: string): Promise<string[]>;
 	annotationRights(roomId: string): AnnotationRights;
-	/** Returns the current name of a guest who may write annotations in a room. */
-	guestName?(roomId: string, personId: string): string | undefined;
+	/** Returns the name of a person who has changed it, and who may write annotations in a room. */
+	newName?(roomId: string, personId: string): string | undefined;
 	/** Returns the rules for list edits, given the room's current settings and controllers. Never rejects. */
 	listReview(roomId: string): Promise<ListReview>;
 	/** Returns a list without the items and the player state that the room channel would reject from anyone. */

@@ -119,11 +119,11 @@ export class TableMirror {
 		if (!isStored && annotation !== null) this.#doc.removeAnnotation(id);
 	}
 
-	/** A browser signs with the name that it had when it connected, which a guest may have corrected since. */
+	/** A browser signs with the name that it had when it connected, which its person may have changed since. */
 	#correctName(annotationId: string): void {
 		const id = this.#doc.state.annotations[annotationId]?.author.id;
 		if (id === undefined) return;
-		const name = this.#context.tables.guestName?.(this.#roomId, id);
+		const name = this.#context.tables.newName?.(this.#roomId, id);
 		if (name !== undefined) this.#doc.renameAuthor(annotationId, { id, name });
 	}
 }

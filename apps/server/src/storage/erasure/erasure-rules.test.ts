@@ -20,7 +20,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	connectors: "external_id connector_type",
 	sensor_recipes: "recipe",
 	given_names: "attribute_id color unit attribute_type",
-	guests: "id name key_hashes network_hash replaced_key_hashes restricted_to",
+	guests: "id name former_names key_hashes network_hash replaced_key_hashes restricted_to",
 	imported_recordings: "fingerprint",
 	imports: "files problems recipe recipe_key",
 	ingest_sessions: "session",
@@ -47,7 +47,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	tokens: "token_hash claims parent",
 	two_factors: "secret backup_codes",
 	user_preferences: "ui_state last_path",
-	users: "name email image ban_reason time_zone guest_ids",
+	users: "name former_names email image ban_reason time_zone guest_ids",
 	verifications: "id identifier",
 };
 

@@ -12,7 +12,7 @@ export function callEndpointsPart(
 	{ clock, parts }: Base,
 	{ accounts, calls, rooms: { store } }: Dependencies,
 ) {
-	const recentNames = new RecentNames(clock, accounts.me, accounts.guests);
+	const recentNames = new RecentNames(clock, accounts.me, accounts.renamed);
 	const byRoom = new Map<string, Set<CallChannel>>();
 	store.onChange((room, event) => {
 		for (const channel of [...(byRoom.get(room.id) ?? [])]) channel.roomChanged(event);
@@ -23,12 +23,18 @@ export function callEndpointsPart(
 		const roomId = socket.topic.id;
 		const early = callRefusal(identity, store.find(roomId));
 		if (early !== undefined) return early;
-		const { id: personId, name } = await recentNames.of(identity);
+		const person = await recentNames.of(identity);
 		// The room may have changed while the name was loading.
 		const room = store.find(roomId);
 		const late = callRefusal(identity, room);
 		if (late !== undefined) return late;
-		const caller = { personId, name, isShared: personOf(identity) === null };
+		const caller = {
+			personId: person.id,
+			get name() {
+				return person.name;
+			},
+			isShared: personOf(identity) === null,
+		};
 		const channel = new CallChannel(socket, room!, { caller, calls, clock });
 		return {
 			channel,

@@ -35,7 +35,7 @@ export function roomEndpointsPart(
 		registry,
 		store,
 	});
-	const recentNames = new RecentNames(clock, me, accounts.guests);
+	const recentNames = new RecentNames(clock, me, accounts.renamed);
 	const { registry: shared, rights, tickets } = documents;
 	const others = new RemoteRooms({
 		clock,

@@ -2,7 +2,7 @@ import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/pr
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
-import type { RoomPerson } from "../../domain/rooms/live/presence.ts";
+import { ANONYMOUS_GUEST, type RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { waitingIn } from "../../domain/rooms/waiting-room.ts";
@@ -99,7 +99,7 @@ export class RoomViews {
 	nameIn(room: Room, { id, name }: RoomPerson): RoomPerson {
 		return {
 			id,
-			name: room.isLobby && isGuestId(id) && this.#context.store.of(id).length > 0 ? "Guest" : name,
+			name: room.isLobby && isGuestId(id) && this.#context.store.of(id).length > 0 ? ANONYMOUS_GUEST : name,
 		};
 	}
 

@@ -4,6 +4,7 @@ import {
 	belongsInDocument,
 	LIMITS,
 	ListenerSet,
+	LOBBY_ROOM_ID,
 	phrase,
 	SensoctoError,
 } from "@sensocto/protocol";
@@ -17,7 +18,7 @@ import { may, readsBetween } from "../../../policy/may.ts";
 import { MAX_ANNOTATIONS } from "../../../storage/documents/document-guard.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
-import type { RoomPerson } from "../live/presence.ts";
+import { ANONYMOUS_GUEST, type RoomPerson } from "../live/presence.ts";
 import type { Room } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
 import type { AnnotationPermissions } from "./annotation-permissions.ts";
@@ -289,7 +290,8 @@ export class Annotations {
 
 	/** Corrects a person's name in their annotations in these rooms. It can be repeated after a failure. */
 	async renameAuthor(roomIds: readonly string[], author: RoomPerson): Promise<void> {
-		const isOutdated = sql<boolean>`author_id = ${author.id} and author_name <> ${author.name}`;
+		const isOutdated = sql<boolean>`author_id = ${author.id} and author_name <> ${author.name}
+			and (room_id, author_name) <> (${LOBBY_ROOM_ID}, ${ANONYMOUS_GUEST})`;
 		const outdated = await this.#kysely
 			.selectFrom("room_annotations")
 			.select(["room_id", "id"])

@@ -91,6 +91,15 @@ export class ControlLease {
 		if (this.#holder?.id === id) this.#pass();
 	}
 
+	/** Changes the name of the holder, or of a person in the queue. */
+	rename({ id, name }: Controller): void {
+		const follow = (each: Controller): Controller => (each.id === id ? { ...each, name } : each);
+		if (this.#holder?.id !== id && !this.#queue.some((each) => each.id === id)) return;
+		this.#holder &&= follow(this.#holder);
+		this.#queue = this.#queue.map(follow);
+		this.#notify();
+	}
+
 	/** Takes control immediately. The caller must check permission. */
 	force(by: Controller): void {
 		if (this.#holder?.id !== by.id) this.#handTo(by);

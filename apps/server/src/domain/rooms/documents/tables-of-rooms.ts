@@ -3,7 +3,6 @@ import type { RoomProjection } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
-import type { Identity } from "../../../policy/identity.ts";
 import type { AnnotationRights, ListReview } from "../../../storage/documents/document-guard.ts";
 import type { ListState } from "../../../storage/documents/document-messages.ts";
 import { LISTS } from "../../../storage/documents/list-changes.ts";
@@ -25,7 +24,8 @@ import { surfaceOf } from "./shared-list.ts";
 interface Services {
 	readonly attached: Pick<AttachedRecordings, "check" | "follow">;
 	readonly clock: Clock;
-	readonly identityOf: (personId: string) => Identity;
+	/** Returns the name of a person who has changed it. */
+	readonly newNameOf: (personId: string) => string | undefined;
 	readonly owners: Owners;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly retries: Pick<Retries, "run">;
@@ -82,12 +82,11 @@ export class TablesOfRooms implements RoomTables {
 		return this.#permissions.rightsIn(roomId);
 	}
 
-	guestName(roomId: string, personId: string): string | undefined {
+	newName(roomId: string, personId: string): string | undefined {
 		const room = this.#store.find(roomId);
-		// Another server can write any author's id, and must not learn the name of a guest who is not in the room.
+		// Another server can write any author's id, and must not learn the name of a person who is not in the room.
 		if (!room?.members.has(personId) || !room.offers("editing")) return undefined;
-		const who = this.#live.identityOf(personId);
-		return who.kind === "guest" ? who.name : undefined;
+		return this.#live.newNameOf(personId);
 	}
 
 	async listReview(roomId: string): Promise<ListReview> {

@@ -85,6 +85,26 @@ export class AttachedRecordingRows {
 		});
 	}
 
+	/** Gives a recording another file, unless the recording has been removed. */
+	async replaceFile(row: AttachedRow, source: string, hash: string): Promise<void> {
+		const { id, room_id, source: oldSource, uploader_id } = row;
+		await this.#kysely.transaction().execute(async (transaction) => {
+			const recording = transaction.selectFrom("attached_recordings").select("id").where("id", "=", id);
+			if ((await recording.where("source", "=", oldSource).forUpdate().executeTakeFirst()) === undefined)
+				return;
+			await transaction
+				.insertInto("blob_refs")
+				.values({ room_id, name: source, hash, uploader_id })
+				.execute();
+			await transaction.updateTable("attached_recordings").set({ source }).where("id", "=", id).execute();
+			await transaction
+				.deleteFrom("blob_refs")
+				.where("room_id", "=", room_id)
+				.where("name", "=", oldSource)
+				.execute();
+		});
+	}
+
 	/** Corrects a person's name in these rooms. Returns the ids of the rooms in which they have attached a recording. */
 	async renameAuthor(roomIds: readonly string[], { id, name }: RoomPerson): Promise<Set<string>> {
 		const rows = await this.#kysely

@@ -1,13 +1,14 @@
 import { SensoctoError } from "@sensocto/protocol";
 import { type AttachedRecording, attachedRecordingSchema } from "@sensocto/protocol/schemas";
 import type { ListedRecording } from "@sensocto/room-doc";
-import type { Scope, Worker } from "@sensocto/supervision";
+import type { Clock, Scope, Worker } from "@sensocto/supervision";
+import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { mayReadAttached, mayRemoveAttached, roomMayHave } from "../../../policy/attached-recordings.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { AuditLog } from "../../../storage/audit/audit-log.ts";
-import type { Blob } from "../../../storage/blobs/blob-files.ts";
+import type { Blob, BlobFiles } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { ListedRecordings, OwnRecordings } from "../../../storage/documents/recording-changes.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
@@ -17,7 +18,8 @@ import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
 import type { AttachedRecordingRows, AttachedRow, NewAttachedRow } from "./attached-recording-rows.ts";
 import type { FileCopies } from "./file-copies.ts";
-import { isRecordingFile } from "./file-kinds.ts";
+import { isRecordingFile, RECORDING_EXTENSION } from "./file-kinds.ts";
+import { withSensorNames } from "./recording-header.ts";
 import { FILES_PATH, isFileAddress, type RoomFiles } from "./room-files.ts";
 
 /** Maximum number of attached recordings in a room. */
@@ -29,7 +31,8 @@ const PEER: Identity = { kind: "token", name: "of another server" };
 /** Dependencies of {@link AttachedRecordings}. */
 export interface AttachedRecordingsContext {
 	readonly audit: Pick<AuditLog, "recordCopy">;
-	readonly blobs: Pick<BlobStore, "erase" | "removeReference">;
+	readonly blobs: Pick<BlobStore, "erase" | "removeReference" | "store">;
+	readonly clock: Pick<Clock, "now">;
 	readonly copies: Pick<FileCopies, "listed">;
 	readonly documents: Pick<RoomStatePhase, "ask">;
 	readonly files: Pick<RoomFiles, "ensureLocal">;
@@ -38,6 +41,8 @@ export interface AttachedRecordingsContext {
 	readonly roomRows: Pick<RoomRows, "read">;
 	readonly rows: AttachedRecordingRows;
 	readonly store: Pick<RoomStore, "find">;
+	/** The files on disk. */
+	readonly stored: Pick<BlobFiles, "pathOf">;
 }
 
 /** An attached recording as a caller sees it, with its file's URL path. Only one of this server has a row. */
@@ -147,6 +152,24 @@ export class AttachedRecordings implements Worker {
 		await this.#context.documents.ask(room.id, { kind: "remove files", sources: [source] });
 		await this.#erase(room.id, source, view.hash);
 		await this.#update(room.id);
+	}
+
+	/** Changes the names of the sensors in a person's recordings. A new file gets a new path, so that peers replace theirs. */
+	async renameSensors(roomId: string, authorId: string, rename: (name: string) => string): Promise<void> {
+		const { blobs, clock, files, rows, stored } = this.#context;
+		await this.#queues.run(roomId, async () => {
+			for (const row of await rows.read(roomId)) {
+				const file = row.author_id === authorId ? await files.ensureLocal(roomId, row.source) : undefined;
+				const content = file && (await withSensorNames(stored.pathOf(file.hash), rename));
+				if (content === undefined) continue;
+				const { hash } = await blobs.store(content);
+				const source = `${prefixOf(roomId)}${uuidV7(clock.now())}${RECORDING_EXTENSION}`;
+				await rows.replaceFile(row, source, hash);
+				// The new file is unused if the recording was removed meanwhile.
+				for (const unused of [row.hash, hash]) await blobs.erase(unused);
+			}
+		});
+		await this.#update(roomId);
 	}
 
 	/** Whether a room still has a recording's file, so that this server may store it or send it to a ticket holder. */

@@ -10,7 +10,7 @@ import { RoomServer, type RoomServerContext } from "./room-server.ts";
 
 /** Dependencies of {@link LiveRooms}. */
 export interface LiveRoomsContext extends RoomServerContext {
-	readonly store: Pick<RoomStore, "get" | "of" | "onChange">;
+	readonly store: Pick<RoomStore, "get" | "of" | "onChange" | "practiceRoomsOf">;
 	/** Runs one server per live room. */
 	readonly supervisor: Ref<Supervisor>;
 }
@@ -58,10 +58,14 @@ export class LiveRooms implements Worker {
 		return (await this.#call(room, { kind: "pacer" })) as SharedPacer;
 	}
 
-	/** Changes a person's name in the presence of the lobby and of their rooms. */
+	/** Changes a person's name in the lobby and in their rooms. */
 	rename(person: RoomPerson): void {
 		const { store } = this.#context;
-		for (const room of [store.get(LOBBY_ROOM_ID), ...store.of(person.id)])
+		for (const room of [
+			store.get(LOBBY_ROOM_ID),
+			...store.of(person.id),
+			...store.practiceRoomsOf(person.id),
+		])
 			this.#notify(room, { kind: "renamed", person });
 	}
 

@@ -25,6 +25,9 @@ interface Entry {
 const EMPTY_VIEW: ClientView = { panel: null, cursor: null };
 const NO_PEOPLE: ReadonlyMap<string, PresentPerson> = new Map();
 
+/** The name under which the lobby shows a guest of another room. It does not follow the guest's name. */
+export const ANONYMOUS_GUEST = "Guest";
+
 /** Maximum length of a panel or lens name. */
 const MAX_PANEL = 64;
 

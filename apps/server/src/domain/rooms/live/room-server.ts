@@ -2,6 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import { isGuestId } from "../../../policy/identity.ts";
 import { RoomDocument, type RoomDocumentContext } from "../documents/room-document.ts";
 import type { RoomFiles } from "../files/room-files.ts";
 import type { Room } from "../room.ts";
@@ -164,6 +165,9 @@ export class RoomServer implements Worker {
 				return this.#schedulePresence();
 			case "renamed":
 				this.#presence.rename(call.person);
+				// The lobby's control bars may show a guest anonymously.
+				if (!this.#room.isLobby || !isGuestId(call.person.id))
+					for (const { control } of this.#surfaces.values()) control.rename(call.person);
 				return this.#schedulePresence();
 			case "close":
 				this.#scope.done();

@@ -38,6 +38,11 @@ export class HistoryRecorder implements SensorHistory {
 			if (isStored !== (attribute.series !== null)) this.follow(record, attribute);
 	}
 
+	/** Passes on a running sensor's changed names, so that its next write does not store the earlier ones. */
+	renamed(record: SensorRecord): void {
+		if (record.sensor !== null) this.#handle(record);
+	}
+
 	follow(record: SensorRecord, attribute: Attribute): void {
 		if (!this.shouldStore(record)) {
 			attribute.series = null;
