@@ -1,7 +1,7 @@
 import { loadAutomerge } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { AUTH_REQUIRED } from "./harness/access-fixture.ts";
+import { DEFAULT_MODE } from "./harness/access-fixture.ts";
 import { checkAttaching } from "./harness/access-model/attached-recordings.ts";
 import { type ScriptedStep, SET_UP, STOPS } from "./harness/access-model/opening.ts";
 import { type Choice, type Operation, operations } from "./harness/access-model/operations.ts";
@@ -12,7 +12,7 @@ import {
 	checkProbesAreValid,
 	checkReadsAreLogged,
 } from "./harness/access-model/scenes.ts";
-import { NAMES, World } from "./harness/access-model/world.ts";
+import { NAMES, READERS, World } from "./harness/access-model/world.ts";
 import { type Deployment, oneServer, twoNodes } from "./harness/deployments.ts";
 
 /** Number of random steps after the opening. `npm run fuzz` takes more. Each run has another seed. */
@@ -30,7 +30,7 @@ let runner: Runner;
 
 beforeAll(async () => {
 	await loadAutomerge();
-	rig = await (process.env.ACCESS_CLUSTER ? twoNodes : oneServer)({ ...AUTH_REQUIRED, MQTT_PORT: "0" });
+	rig = await (process.env.ACCESS_CLUSTER ? twoNodes : oneServer)({ ...DEFAULT_MODE, MQTT_PORT: "0" });
 	world = await World.create(rig);
 	runner = new Runner(world);
 });
@@ -62,7 +62,10 @@ async function takeRandomSteps(rng: SeededRng): Promise<void> {
 		const operation = banned === undefined ? rng.pick(weighted) : "lift the ban";
 		if (!(await runner.step(operation, { ...choice, name: banned ?? choice.name }, rng.pick(FAULTS))))
 			continue;
-		await runner.check([rng.pick(NAMES.filter((name) => name !== choice.name)), choice.name], choice.sensor);
+		await runner.check(
+			[rng.pick(READERS.filter((name) => name !== choice.name)), choice.name],
+			choice.sensor,
+		);
 		taken++;
 	}
 }
@@ -80,6 +83,7 @@ it(
 			await checkPlaylistControl(world);
 			await checkReadsAreLogged(world);
 			await checkAttaching(world);
+			expect(await runner.checkTicketHolder(), "recordings for a ticket").toHaveLength(1);
 			await play(STOPS);
 			await takeRandomSteps(new SeededRng(seed));
 		} catch (error) {

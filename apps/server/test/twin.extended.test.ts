@@ -3,14 +3,56 @@ import { Caller } from "./harness/access-fixture.ts";
 import { BrowserSession } from "./harness/browser-session.ts";
 import { expectTwins, HIDDEN, WARM_S } from "./harness/twin/expect-twins.ts";
 
+// The local user also sees the rooms and sensors of earlier scenarios, so these two come first.
+it("keeps practice from the local user, whose room had an open grant, live and stored", async () => {
+	const text = await expectTwins(
+		async (run) => {
+			await run.share();
+			await run.watch();
+			await run.send(11);
+			const plan = [{ name: "Breathing", paced: true }];
+			const { session } = await run.request(run.zoe, "POST", "/api/practice", { name: "Practice", plan });
+			const practicePath = `/api/rooms/${session.room_id}`;
+			await run.request(run.zoe, "POST", `${practicePath}/sensors/${run.sensorId}`);
+			run.sessionIds.push(session.id);
+			await run.send(WARM_S, HIDDEN);
+			await run.request(run.zoe, "PATCH", `${practicePath}/sessions/${session.id}`, { ended: true });
+			await run.share();
+			await run.send(10);
+		},
+		"guest",
+		"local",
+	);
+	const people = text.slice(text.indexOf("GET /api/me/people")).split("\nGET ")[0];
+	expect(people).toContain('"name":"Zoe"');
+	expect(people).not.toContain("is_practice");
+});
+
+it("applies a withdrawal to the local user", async () => {
+	await expectTwins(
+		async (run) => {
+			await run.share();
+			await run.watch();
+			await run.send(WARM_S, HIDDEN);
+			await run.request(run.zoe, "DELETE", run.sharingPath);
+			await run.watch();
+			await run.send(5, HIDDEN);
+		},
+		"guest",
+		"local",
+	);
+});
+
 it("keeps nothing of a withdrawn sensor, even if it was public or its owner resumes all sensors", async () => {
 	await expectTwins(async (run) => {
 		await run.share();
 		await run.watch();
 		await run.send(WARM_S, HIDDEN);
+		await run.attach();
 		await run.setVisibility("public");
 		await run.request(run.zoe, "DELETE", run.sharingPath);
 		await run.watch();
+		await run.useCodeTicket();
 		await run.reconnect({ room_id: run.room.id });
 		await run.request(run.zoe, "PATCH", `/api/me/rooms/${run.room.id}/sensors`, { paused: false });
 		await run.send(3, HIDDEN);
@@ -29,26 +71,6 @@ it("keeps nothing that was computed from deleted samples", async () => {
 		await run.watch();
 		await run.send(10);
 	});
-});
-
-it("keeps practice from a room that had an open grant, live and stored", async () => {
-	const text = await expectTwins(async (run) => {
-		await run.share();
-		await run.watch();
-		await run.send(11);
-		const plan = [{ name: "Breathing", paced: true }];
-		const { session } = await run.request(run.zoe, "POST", "/api/practice", { name: "Practice", plan });
-		const practicePath = `/api/rooms/${session.room_id}`;
-		await run.request(run.zoe, "POST", `${practicePath}/sensors/${run.sensorId}`);
-		run.sessionIds.push(session.id);
-		await run.send(WARM_S, HIDDEN);
-		await run.request(run.zoe, "PATCH", `${practicePath}/sessions/${session.id}`, { ended: true });
-		await run.share();
-		await run.send(10);
-	}, "guest");
-	const people = text.slice(text.indexOf("GET /api/me/people")).split("\nGET ")[0];
-	expect(people).toContain('"name":"Zoe"');
-	expect(people).not.toContain("is_practice");
 });
 
 it("treats `public` as a grant", async () => {
@@ -135,16 +157,4 @@ it("applies a pause to a host who is an admin", async () => {
 		await run.send(11);
 	}, "guest");
 	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
-});
-
-it("applies a withdrawal to a host who is an admin", async () => {
-	await expectTwins(async (run) => {
-		await run.makeAnnAdmin();
-		await run.share();
-		await run.watch();
-		await run.send(WARM_S, HIDDEN);
-		await run.request(run.zoe, "DELETE", run.sharingPath);
-		await run.watch();
-		await run.send(5, HIDDEN);
-	}, "guest");
 });

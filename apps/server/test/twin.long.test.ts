@@ -17,6 +17,8 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		await run.send(WARM_S, HIDDEN);
 		await run.pause(false);
 		await run.send(WARM_S);
+		await run.attach();
+		await run.useCodeTicket();
 	});
 	// Equal runs prove nothing unless the computations have produced values.
 	expect(text).toMatch(/^alert,.*"spike"/m);
@@ -24,6 +26,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
 	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
 	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);
+	expect(text).toMatch(/^ticket: recording,[\s\S]*"attribute_id":"ecg_hrv","timestamp"/m);
 	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });

@@ -6,6 +6,12 @@ import { outcome, RawSocket } from "./raw-socket.ts";
 /** Settings of a server on which every caller must authenticate and has an IP address of their own. */
 export const AUTH_REQUIRED = { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" };
 
+/** Like {@link AUTH_REQUIRED}, but a caller on this machine without a token is the local user. */
+export const DEFAULT_MODE = { ...AUTH_REQUIRED, AUTH_MODE: "" };
+
+/** The header that makes a request foreign. */
+export const THROUGH_PROXY = { "x-forwarded-for": "198.51.100.9" };
+
 let serial = 0;
 
 /** An API client that authenticates with a bearer token. */
@@ -14,6 +20,8 @@ export class Caller {
 	readonly token: string;
 	id = "";
 	email = "";
+	/** Whether requests arrive as through a proxy. In the default mode, a local request without a valid token is the local user's. */
+	isRemote = false;
 
 	constructor(server: TestServer, token: string) {
 		this.server = server;
@@ -33,6 +41,17 @@ export class Caller {
 		return Object.assign(new Caller(server, token), { id: user.id });
 	}
 
+	/** Returns the local user of the default mode, who has no token. */
+	static async local(server: TestServer): Promise<Caller> {
+		const caller = new Caller(server, "");
+		return Object.assign(caller, { id: (await caller.ok("GET", "/api/me")).user.id });
+	}
+
+	/** Returns a caller on another machine, who has no credentials. */
+	static stranger(server: TestServer): Caller {
+		return Object.assign(new Caller(server, ""), { isRemote: true });
+	}
+
 	static async operator(server: TestServer): Promise<Caller> {
 		return new Caller(server, /sns_\S+/.exec(await server.cli("token", "create", "lab"))![0]);
 	}
@@ -44,6 +63,7 @@ export class Caller {
 			method,
 			headers: {
 				authorization: `Bearer ${this.token}`,
+				...(this.isRemote && THROUGH_PROXY),
 				...(body !== undefined && { "content-type": isText ? "text/csv" : "application/json" }),
 			},
 			...(body !== undefined && { body: isText ? body : JSON.stringify(body) }),

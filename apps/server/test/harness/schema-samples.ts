@@ -6,6 +6,7 @@ export interface JsonSchema {
 	readonly type?: string | readonly string[];
 	readonly enum?: readonly unknown[];
 	readonly const?: unknown;
+	readonly default?: unknown;
 	readonly anyOf?: readonly JsonSchema[];
 	readonly properties?: Readonly<Record<string, JsonSchema>>;
 	readonly required?: readonly string[];

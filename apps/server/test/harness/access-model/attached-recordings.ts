@@ -3,8 +3,11 @@
 import { gunzipSync } from "node:zlib";
 import type { AttachedRecording } from "@sensocto/protocol/schemas";
 import { expect } from "vitest";
+import type { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
-import { GUEST, type World } from "./world.ts";
+import type { Listener } from "./listener.ts";
+import { HOLDER } from "./model.ts";
+import { GUEST, WITHIN, type World } from "./world.ts";
 
 /** Lets a sensor's owner attach its whole past to the first room. Returns undefined if the owner cannot record. */
 export async function attachPast(world: World, sensor: string): Promise<Answer | undefined> {
@@ -25,9 +28,9 @@ export async function attachPast(world: World, sensor: string): Promise<Answer |
 	return answer;
 }
 
-/** Downloads the first room's recordings that a person gets, which must contain nothing that the model forbids. */
-export async function checkAttachedRecordings(world: World, name: string): Promise<string[]> {
-	const [caller, path] = [world.as(name), `${world.rooms[0]!.path}/recordings`];
+/** Downloads the first room's recordings that a caller gets. */
+async function download(world: World, caller: Caller): Promise<string[]> {
+	const path = `${world.rooms[0]!.path}/recordings`;
 	const { recordings = [] } = (await caller.send("GET", path)).body as { recordings?: AttachedRecording[] };
 	const texts: string[] = [];
 	for (const { id } of recordings) {
@@ -36,9 +39,37 @@ export async function checkAttachedRecordings(world: World, name: string): Promi
 		expect(response.status, "download of a listed recording").toBe(200);
 		texts.push(gunzipSync(await response.arrayBuffer()).toString());
 	}
+	return texts;
+}
+
+/** The recordings that a person gets must contain nothing that the model forbids. Returns their content. */
+export async function checkAttachedRecordings(
+	world: World,
+	name: string,
+	caller = world.as(name),
+): Promise<string[]> {
+	const texts = await download(world, caller);
 	const allowed = world.markers.allowedFor(name);
 	expect(texts.flatMap((text) => world.markers.leaks("an attached recording", text, allowed))).toEqual([]);
 	return texts;
+}
+
+/**
+ * A ticket reaches a room's document and every recording that the room has. Neither may contain more than its holder
+ * would learn by joining. This server runs no Iroh node, so other callers read them: the twin test uses the ticket itself.
+ *
+ * @param listener Has a copy of each document.
+ * @returns the content of the recordings
+ */
+export async function checkTicketHolder(world: World, listener: Listener): Promise<string[]> {
+	const { markers, model, operator, rooms } = world;
+	const allowed = markers.allowedFor(HOLDER);
+	for (const { id } of rooms.filter((_, index) => model.rooms[index]!.has(HOLDER))) {
+		const leaks = async () =>
+			markers.leaks("a ticket's document", JSON.stringify((await listener.document(id)).state), allowed);
+		await expect.poll(leaks, WITHIN).toEqual([]);
+	}
+	return model.rooms[0]!.has(HOLDER) ? checkAttachedRecordings(world, HOLDER, operator) : [];
 }
 
 /** Ann's recording starts before she shared her sensor. The other members get the shared part of it. */

@@ -71,7 +71,12 @@ export async function checkFullAccess(world: World, name: string): Promise<void>
 		await expect
 			.poll(reads, { ...WITHIN, message: `My data after the full export of ${sensor}` })
 			.toContainEqual(
-				expect.objectContaining({ reader: name, action: "export", sensor_id: id, as_admin: true }),
+				expect.objectContaining({
+					reader: world.nameOf(name),
+					action: "export",
+					sensor_id: id,
+					as_admin: true,
+				}),
 			);
 	}
 }
@@ -137,7 +142,7 @@ export async function checkSession(world: World, name: string): Promise<void> {
 export async function checkPractice(world: World, name: string): Promise<void> {
 	const [{ model }, caller, practice] = [world, world.as(name), world.practices.at(-1)];
 	if (practice === undefined) return;
-	const isOwn = name === practice.person || model.isAdmin(name);
+	const isOwn = name === practice.person;
 	expect(await caller.status(`/api/rooms/${practice.roomId}`), "practice room").toBe(isOwn ? 200 : 404);
 	const isRead = isOwn || model.readsPracticeOf(name, practice.person, practice.step);
 	expect(await caller.status(`/api/reports/${practice.id}`), "report of practice").toBe(isRead ? 200 : 404);
@@ -146,7 +151,9 @@ export async function checkPractice(world: World, name: string): Promise<void> {
 /** A host's people are the other members of their rooms. Each has the sessions whose samples the host may read. */
 export async function checkPeople(world: World, name: string): Promise<void> {
 	const { model } = world;
-	const hosted = model.rooms.filter((room) => model.seesRoom(name, room) && room.isHost(name));
+	const hosted = model.rooms.filter(
+		(room) => model.seesRoom(name, room) && room.isHost(name) && room.roles.has(name),
+	);
 	const others = NAMES.filter((other) => other !== name && hosted.some(({ roles }) => roles.has(other)));
 	const people: HostedPerson[] = (await world.as(name).ok("GET", "/api/me/people")).people;
 	expect(people.map(({ id }) => id).sort(), "people").toEqual(
@@ -162,7 +169,7 @@ export async function checkPeople(world: World, name: string): Promise<void> {
 			.map(({ id }) => id);
 		const practice = world.practices
 			.filter((each) => each.person === other)
-			.filter(({ step }) => model.isAdmin(name) || model.readsPracticeOf(name, other, step))
+			.filter(({ step }) => model.readsPracticeOf(name, other, step))
 			.map(({ id }) => id);
 		expect(listed, `group sessions of ${other}`).toEqual(expect.arrayContaining(inGroup));
 		expect([...inGroup, ...practice], `sessions of ${other}`).toEqual(expect.arrayContaining(listed));

@@ -67,7 +67,11 @@ export class Listener {
 	}
 
 	static async open(world: World, caller: Caller): Promise<Listener> {
-		const mqtt = await MqttSubscriber.open(`ws://127.0.0.1:${caller.server.port}/mqtt`, ["#"], caller.token);
+		const mqtt = await MqttSubscriber.open(
+			`ws://127.0.0.1:${caller.server.port}/mqtt`,
+			["#"],
+			caller.token || undefined,
+		);
 		return new Listener(world, caller, await lastingSocket(caller), mqtt);
 	}
 

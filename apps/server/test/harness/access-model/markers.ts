@@ -1,4 +1,4 @@
-import type { AccessModel, ModelNote } from "./model.ts";
+import type { AccessModel, ModelName, ModelNote } from "./model.ts";
 
 export interface SampleMarker {
 	readonly kind: "sample";
@@ -15,6 +15,7 @@ export interface SampleMarker {
 type Marker =
 	| SampleMarker
 	| { readonly kind: "ID" | "name"; readonly sensor: string }
+	| { readonly kind: "person"; readonly name: ModelName; readonly sensor?: undefined }
 	| ({ readonly kind: "note" } & ModelNote);
 
 /** Sample values have 11 digits, unlike any time in seconds or milliseconds. Rounding to 7 digits keeps them. */
@@ -43,7 +44,7 @@ export class Markers {
 		return value;
 	}
 
-	/** Returns a new sensor ID, sensor name or text of a note. */
+	/** Returns a new sensor ID, name of a sensor or a person, or text of a note. */
 	word(marker: Exclude<Marker, SampleMarker>): string {
 		const text = `${WORD_PREFIX}${marker.kind.toLowerCase()}${marker.sensor ?? ""}${this.#all.size}qz`;
 		this.#all.set(text, marker);
@@ -81,6 +82,7 @@ export class Markers {
 		const known = [...model.sensors.keys()].filter((sensor) => model.knows(name, sensor));
 		const allows = (marker: Marker): boolean => {
 			if (marker.kind === "note") return model.readsNote(name, marker);
+			if (marker.kind === "person") return marker.name.isCurrent || marker.name.rooms.size > 0;
 			if (marker.kind !== "sample") return known.includes(marker.sensor);
 			const { alarmed, isDeleted, isLatest, sensor, step } = marker;
 			if (isDeleted) return false;

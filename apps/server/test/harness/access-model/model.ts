@@ -4,6 +4,12 @@
  * Time is the number of the step. The model keeps no periods: it notes at each step who may read that step's samples.
  */
 
+/** The local user of the default mode: an admin without a sensor, who is a host of every room except the practice rooms. */
+export const LOCAL = "local";
+
+/** The holder of the valid tickets for room codes, who may learn what a guest would after joining with these codes. */
+export const HOLDER = "holder";
+
 const RANK = { none: 0, hosts: 1, members: 2, public: 3 } as const;
 type Circle = keyof typeof RANK;
 type Role = "owner" | "admin" | "member" | "viewer";
@@ -61,6 +67,14 @@ export interface ModelNote {
 	readonly step: number;
 }
 
+/** One of a person's names. */
+export interface ModelName {
+	/** The rooms that may have a copy of it. A room keeps a former name only if the person was not in it at the change. */
+	readonly rooms: Set<ModelRoom>;
+	readonly person: string;
+	isCurrent: boolean;
+}
+
 export class ModelRoom {
 	isPublic = false;
 	isDeleted = false;
@@ -78,6 +92,7 @@ export class ModelRoom {
 	readonly shares = new Map<string, Share>();
 	/** Sensors whose device is connected with this room's ID. */
 	readonly devices = new Set<string>();
+	/** The issuer of a ticket for the room's code is its {@link HOLDER}. */
 	tickets: { issuer: string; text: string; isValid: boolean }[] = [];
 
 	get terms(): Terms {
@@ -90,18 +105,24 @@ export class ModelRoom {
 		if (this.keepsOut(name)) return false;
 		const circle = this.isHost(name)
 			? "hosts"
-			: this.roles.has(name) && !this.uninvited.has(name)
+			: this.has(name) && !this.uninvited.has(name)
 				? "members"
 				: "public";
 		return RANK[circle] <= Math.min(RANK[this.terms[what]], RANK[agreed]);
 	}
 
 	keepsOut(name: string): boolean {
-		return this.hasWaitingRoom && !this.roles.has(name);
+		return this.hasWaitingRoom && !this.has(name);
+	}
+
+	/** Whether a person is a member, or counts as one. */
+	has(name: string): boolean {
+		if (name === HOLDER) return this.tickets.some(({ issuer, isValid }) => issuer === HOLDER && isValid);
+		return name === LOCAL || this.roles.has(name);
 	}
 
 	isHost(name: string): boolean {
-		return this.roles.get(name) === "owner" || this.roles.get(name) === "admin";
+		return name === LOCAL || this.roles.get(name) === "owner" || this.roles.get(name) === "admin";
 	}
 
 	mayJoin(name: string, hasCode: boolean): boolean {
@@ -172,9 +193,12 @@ export class AccessModel {
 	/** By sensor. */
 	readonly practice = new Map<string, Practice>();
 	readonly rooms = [new ModelRoom(), new ModelRoom()];
+	readonly #names: ModelName[] = [];
 
 	constructor(names: readonly string[]) {
-		this.people = new Map(names.map((name) => [name, { isBanned: false, isAdmin: false }]));
+		this.people = new Map(
+			[...names, LOCAL, HOLDER].map((name) => [name, { isBanned: false, isAdmin: name === LOCAL }]),
+		);
 		this.sensors = new Map(
 			names.map((owner) => [
 				owner,
@@ -200,7 +224,7 @@ export class AccessModel {
 
 	seesRoom(name: string, room: ModelRoom): boolean {
 		if (!this.isActive(name) || room.isDeleted) return false;
-		return this.isAdmin(name) || (room.isPublic && !room.hasWaitingRoom) || room.roles.has(name);
+		return this.isAdmin(name) || (room.isPublic && !room.hasWaitingRoom) || room.has(name);
 	}
 
 	takesPart(name: string, room: ModelRoom): boolean {
@@ -302,6 +326,18 @@ export class AccessModel {
 		return audience === "hosts" && room.isHost(name);
 	}
 
+	/** Gives a person a new name, which replaces the former ones in that person's rooms. */
+	rename(person: string): ModelName {
+		const own = this.rooms.filter(({ isDeleted, roles }) => !isDeleted && roles.has(person));
+		for (const former of this.#names.filter((each) => each.person === person)) {
+			former.isCurrent = false;
+			for (const room of own) former.rooms.delete(room);
+		}
+		const name = { person, rooms: new Set<ModelRoom>(), isCurrent: true };
+		this.#names.push(name);
+		return name;
+	}
+
 	isVisiting(sensor: string, room: ModelRoom): boolean {
 		return room.devices.has(sensor) && this.takesPart(this.sensors.get(sensor)!.owner, room);
 	}
@@ -345,8 +381,10 @@ export class AccessModel {
 			practice.isOpen &&= this.sharesOf(sensor).every(({ isPaused }) => isPaused);
 			if (practice.isOpen && !practice.isHidden) practice.steps.add(this.step);
 		}
-		for (const room of this.rooms)
+		for (const room of this.rooms.filter(({ isDeleted }) => !isDeleted))
 			for (const { isOpen, steps } of room.sharedPractice.values()) if (isOpen) steps.add(this.step);
+		for (const { person, rooms } of this.#names.filter(({ isCurrent }) => isCurrent))
+			for (const room of this.rooms) if (this.takesPart(person, room)) rooms.add(room);
 		// A ticket ends for good when its issuer cannot see the room.
 		for (const room of this.rooms)
 			for (const ticket of room.tickets) ticket.isValid &&= this.seesRoom(ticket.issuer, room);

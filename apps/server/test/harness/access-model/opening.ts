@@ -1,3 +1,4 @@
+import { LOCAL } from "./model.ts";
 import type { Operation } from "./operations.ts";
 import type { Fault } from "./runner.ts";
 
@@ -30,6 +31,8 @@ export const SET_UP: readonly ScriptedStep[] = [
 	["write a note about the sensor", { name: "host", sensor: "ann" }],
 	["write a note about the sensor", { name: "host", sensor: "host" }],
 	["record", { name: "bob", sensor: "ann" }],
+	["issue a ticket", { name: LOCAL }],
+	["get a ticket for the code", {}],
 	["join", { name: "ann", index: 1 }],
 	["visit", { sensor: "host", index: 1 }],
 	// The device reconnects at every step.
@@ -44,11 +47,14 @@ export const STOPS: readonly ScriptedStep[] = [
 	["end the visit", { sensor: "host", index: 1 }],
 	["visit", { sensor: "host", index: 1 }],
 	["delete samples", { sensor: "bob" }],
+	// The first check attaches a recording with the name of Ann's device, which the second must not find.
+	["change the name", { name: "gil" }],
 	["pause", { sensor: "ann", check: ["bob"] }],
+	["change the name", { name: "ann" }],
 	["resume", { sensor: "ann", check: ["bob", "ann"] }],
 
 	// An open grant does not cover practice. Only the hosts of a room with which it is shared read it.
-	["practise", { sensor: "ann", check: ["bob"] }],
+	["practise", { sensor: "ann", check: ["bob", LOCAL] }],
 	["share practice", { name: "ann", check: ["bob", "gil"] }],
 	["pause all own sensors", { name: "ann", check: ["bob"] }],
 	["resume", { sensor: "ann" }],
@@ -69,9 +75,13 @@ export const STOPS: readonly ScriptedStep[] = [
 	["show all to everyone", {}],
 	["agree", { sensor: "ann", check: ["gil"] }],
 
+	// A restored room gets neither the samples nor the practice of the time in between.
+	["share practice", { name: "host" }],
+	["practise", { sensor: "host" }],
 	["delete the room", { check: ["bob"] }],
 	["withdraw", { sensor: "gil" }],
-	["restore the room", { check: ["host"] }],
+	["restore the room", { check: ["bob"] }],
+	["get a ticket for the code", {}],
 
 	// Bob has started the session, and has a recording and a threshold of Ann's sensor.
 	["withdraw all own sensors", { name: "ann", check: ["bob"] }],
@@ -103,7 +113,7 @@ export const STOPS: readonly ScriptedStep[] = [
 	["hold a session", { name: "ann" }],
 	["pause", { sensor: "bob", check: ["ann"] }],
 	["resume", { sensor: "bob" }],
-	["withdraw", { sensor: "bob", check: ["ann"] }],
+	["withdraw", { sensor: "bob", check: [LOCAL, "ann"] }],
 	["promote or demote", { name: "ann" }],
 	["share", { sensor: "bob" }],
 ];

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import type { Caller } from "../access-fixture.ts";
+import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
-import type { ModelNote, ModelRoom, ModelSensor, Share } from "./model.ts";
+import { HOLDER, type ModelNote, type ModelRoom, type ModelSensor, type Share } from "./model.ts";
 import { checkDeviceLink, checkPairedPhone } from "./scenes.ts";
 import { GUEST, NAMES, SIGNAL, WITHIN, type World } from "./world.ts";
 
@@ -20,6 +20,8 @@ export interface Plan {
 	readonly allowed?: boolean;
 	/** Whether the request may succeed without an entry in the audit log. */
 	readonly isUnlogged?: boolean;
+	/** Whether the plan has changed the model already, so that no outage may keep its request from succeeding. */
+	readonly needsResponse?: boolean;
 	prepare?(): Promise<unknown>;
 	apply(body: Answer["body"]): unknown;
 }
@@ -112,8 +114,17 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			step: model.step,
 		});
 		const note = { at: Date.now(), audience, data: { text }, sensor_id: about && id };
-		return { request: [by, "POST", `${real.path}/annotations`, note], isUnlogged: true, apply: () => {} };
+		return {
+			request: [by, "POST", `${real.path}/annotations`, note],
+			isUnlogged: true,
+			needsResponse: true,
+			apply: () => {},
+		};
 	};
+	const keepTicket =
+		(issuer: string): Plan["apply"] =>
+		({ encoded }) =>
+			(room.tickets = [...room.tickets.slice(-2), { issuer, text: encoded, isValid: true }]);
 	/** Both routes to a session must apply the same rule. */
 	const renameSession = (path: string): Plan | undefined =>
 		session && {
@@ -152,8 +163,13 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		"issue a ticket": () => ({
 			request: [by, "GET", `${real.path}/ticket`],
 			allowed: model.seesRoom(name, room) && !room.hasWaitingRoom,
-			apply: ({ encoded }) =>
-				(room.tickets = [...room.tickets.slice(-2), { issuer: name, text: encoded, isValid: true }]),
+			apply: keepTicket(name),
+		}),
+		"get a ticket for the code": () => ({
+			request: [Caller.stranger(world.rig.server), "GET", `/api/rooms/by-code/${real.code}/ticket`],
+			allowed: !room.isDeleted && !room.hasWaitingRoom,
+			isUnlogged: true,
+			apply: keepTicket(HOLDER),
 		}),
 		leave: () => isOther && { request: [by, "POST", `${real.path}/leave`], apply: () => room.leave(name) },
 		remove: () =>
@@ -386,6 +402,14 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			},
 
 		// Accounts
+		"change the name": () => {
+			const body = { name: world.newName(name) };
+			return {
+				request: name === GUEST ? [by, "PUT", "/api/me/name", body] : [by, "PATCH", "/api/me", body],
+				needsResponse: true,
+				apply: () => {},
+			};
+		},
 		"link a new device": () => {
 			// The creator could use the link, so it must reveal nothing new.
 			const known = markers.allowedFor(name);

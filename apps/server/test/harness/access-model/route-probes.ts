@@ -1,6 +1,6 @@
 import { Agent, request } from "node:http";
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
-import type { Caller } from "../access-fixture.ts";
+import { type Caller, THROUGH_PROXY } from "../access-fixture.ts";
 import type { JsonSchema } from "../schema-samples.ts";
 import { WORD_PREFIX } from "./markers.ts";
 import type { Route } from "./routes.ts";
@@ -45,8 +45,15 @@ export interface Subjects {
 	readonly to: number;
 }
 
+/** Returns the sensors in an order that changes with the step, so that each of them is paired with every other in turn. */
+function sensorsAt(step: number): string[] {
+	const [first, ...others] = NAMES;
+	const order = [first!, ...others.map((_, index) => others[(index + step) % others.length]!)];
+	return step % 2 === 0 ? order : order.reverse();
+}
+
 const subjectsOf = (world: World): Subjects => ({
-	sensors: NAMES.map((sensor) => world.idOf(sensor)),
+	sensors: sensorsAt(world.model.step).map((sensor) => world.idOf(sensor)),
 	attributes: [SIGNAL, STALE_SIGNAL],
 	rooms: world.rooms,
 	people: NAMES.map((name) => world.as(name).id),
@@ -69,7 +76,10 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("sensors/:id sensor other sensor_id row", sensors),
 		...all("sensors", [
 			...sensors.map((id) => [id]),
-			...sensors.slice(1).map((id, index) => [sensors[index], id]),
+			// Reading samples takes most of the test's time, so each sensor is in only one pair.
+			...sensors.flatMap((id, index) =>
+				index % 2 === 0 ? [[id, sensors[(index + 1) % sensors.length]]] : [],
+			),
 		]),
 		...all("attribute attribute_id", subjects.attributes),
 		...all("rooms/:id media/:id room", rooms),
@@ -148,8 +158,13 @@ function fill(route: Route, known: Record<string, readonly unknown[]>, isPathOnl
 	/** Returns every combination of the required fields, and each of them with each value of an optional field. */
 	const combine = (fields: readonly { name: string; required?: boolean; schema: JsonSchema }[]): Values[] => {
 		const isFixed = ({ name, required }: (typeof fields)[number]) => required || name === "duration_s";
-		const extend = (rows: Values[], { name, schema }: (typeof fields)[number]) =>
-			rows.flatMap((row) => valuesOf(name, schema).map((value) => ({ ...row, [name]: value })));
+		const extend = (rows: Values[], field: (typeof fields)[number]) => {
+			// The request without an optional field has tried its default.
+			const values = valuesOf(field.name, field.schema).filter(
+				(value) => isFixed(field) || value !== field.schema.default,
+			);
+			return rows.flatMap((row) => values.map((value) => ({ ...row, [field.name]: value })));
+		};
 		const rows = fields.filter(isFixed).reduce(extend, [{}]);
 		const isVaried = (field: (typeof fields)[number]) =>
 			!isFixed(field) && (field.schema.enum !== undefined || (known[field.name]?.length ?? 0) > 1);
@@ -191,8 +206,8 @@ export async function sendProbe(caller: Caller, probe: Probe): Promise<ProbeResu
 	const { body, path, route } = probe;
 	const headers = {
 		authorization: `Bearer ${caller.token}`,
-		// Requests from the server's own machine may read the metrics and the development mailbox.
-		"x-forwarded-for": "198.51.100.9",
+		// Requests from the server's own machine may read the metrics and the development mailbox. The local user has no token.
+		...(caller.token !== "" && THROUGH_PROXY),
 		...(body && { "content-type": "application/json" }),
 	};
 	const options = { agent, headers, method: route.method, timeout: 60_000 };

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
-import { attachPast, checkAttachedRecordings } from "./attached-recordings.ts";
+import { attachPast, checkAttachedRecordings, checkTicketHolder } from "./attached-recordings.ts";
 import {
 	checkFullAccess,
 	checkMail,
@@ -15,10 +15,11 @@ import {
 	checkTickets,
 } from "./expected-access.ts";
 import { Listener } from "./listener.ts";
+import { LOCAL } from "./model.ts";
 import { type Choice, type Operation, operations, type Plan } from "./operations.ts";
 import { probeRoutes } from "./route-probes.ts";
 import { checkPhoneStates } from "./scenes.ts";
-import { GUEST, NAMES, WITHIN, type World } from "./world.ts";
+import { GUEST, READERS, WITHIN, type World } from "./world.ts";
 
 /** An event that accompanies an operation, and must not change who sees what. */
 export type Fault = "outage" | "restart" | "kill" | "revocation";
@@ -53,8 +54,7 @@ export class Runner {
 		}
 		world.stepTimes.push(time);
 		this.log.push(`${model.step}: ${operation} ${JSON.stringify(choice)} ${fault ?? ""}`);
-		// The model cannot know whether a note that got no response was stored.
-		await this.#perform(plan, fault === "outage" && !operation.startsWith("write"));
+		await this.#perform(plan, fault === "outage" && !plan.needsResponse);
 		if (fault === "restart" || fault === "kill") {
 			await this.close();
 			// A kill may lose the last second of samples that were sent without a durable acknowledgement.
@@ -93,7 +93,13 @@ export class Runner {
 		]);
 		if (replayer !== GUEST && world.model.isActive(replayer)) await checkReplay(world, replayer, sensor);
 		await checkTickets(world);
+		await this.checkTicketHolder();
 		await this.#forEachListener(expectNoLeaks);
+	}
+
+	/** Checks what the tickets for room codes reach, and returns it. */
+	checkTicketHolder(): Promise<string[]> {
+		return checkTicketHolder(this.#world, this.#listeners.get(LOCAL)!.listener);
 	}
 
 	async close(): Promise<void> {
@@ -114,7 +120,8 @@ export class Runner {
 		await checkPractice(world, name);
 		await checkAttachedRecordings(world, name);
 		await checkPeople(world, name);
-		await checkMessages(world, name);
+		// The local user's messages are those of the server.
+		if (name !== LOCAL) await checkMessages(world, name);
 		await checkRooms(world, name, listener);
 		await this.#receives(listener, name);
 		await listener.close();
@@ -154,7 +161,7 @@ export class Runner {
 		const world = this.#world;
 		if (name === GUEST || !world.model.isActive(name)) return;
 		const { id, token } = await world.as(name).ok("POST", "/api/me/tokens", { name: "device" });
-		const device = new Caller(world.rig.server, token);
+		const device = Object.assign(new Caller(world.rig.server, token), { isRemote: true });
 		const socket = await device.socket();
 		await world.as(name).ok("DELETE", `/api/me/tokens/${id}`);
 		expect(await device.status("/api/sensors")).toBe(401);
@@ -164,7 +171,7 @@ export class Runner {
 	/** Waits until the server closes the subscriptions of an invalid sign-in, and opens those that are missing. */
 	async #reopenListeners(): Promise<void> {
 		const world = this.#world;
-		for (const name of NAMES) {
+		for (const name of READERS) {
 			const [caller, open] = [world.as(name), this.#listeners.get(name)];
 			const isAdmin = world.model.isAdmin(name);
 			if (

@@ -4,13 +4,15 @@ import { Caller, push } from "../access-fixture.ts";
 import type { Deployment } from "../deployments.ts";
 import type { RawSocket } from "../raw-socket.ts";
 import { Markers } from "./markers.ts";
-import { AccessModel } from "./model.ts";
+import { AccessModel, LOCAL } from "./model.ts";
 import { type Route, routesOf } from "./routes.ts";
 
 /** The people, and the sensors that they own at the start. "host" owns both rooms. */
 export const NAMES = ["host", "ann", "bob", "gil"];
 export const GUEST = "gil";
 export const USERS = NAMES.filter((name) => name !== GUEST);
+/** Everyone who has subscriptions and is checked. */
+export const READERS = [...NAMES, LOCAL];
 
 /** Options of `expect.poll`. Only a failing test reaches the timeout. */
 export const WITHIN = { timeout: 20_000, interval: 25 };
@@ -53,6 +55,10 @@ export class World {
 	readonly stepTimes = [Date.now()];
 	readonly #callers = new Map<string, Caller>();
 	readonly #ids = new Map(NAMES.map((sensor) => [sensor, this.markers.word({ kind: "ID", sensor })]));
+	/** Each person's names, oldest first. */
+	readonly #names = new Map<string, string[]>();
+	/** The last step in which a person got a new name. */
+	#renamedAt = 0;
 	#devices: RawSocket[] = [];
 
 	private constructor(rig: Deployment, operator: Caller, admin: Caller, routes: readonly Route[]) {
@@ -67,7 +73,8 @@ export class World {
 		await operator.ok("PATCH", `/api/admin/resources/users/${admin.id}`, { role: "admin" });
 		const world = new World(rig, operator, admin, await routesOf(operator));
 		for (const name of NAMES)
-			world.signIn(name, await Caller[name === GUEST ? "guest" : "user"](rig.server, name));
+			world.signIn(name, await Caller[name === GUEST ? "guest" : "user"](rig.server, world.newName(name)));
+		world.signIn(LOCAL, await Caller.local(rig.server));
 		await world.as(GUEST).ok("POST", "/api/me/remember");
 		for (const caller of [world.operator, ...USERS.map((name) => world.as(name))])
 			await caller.ok("POST", "/api/message-mappings", {
@@ -83,7 +90,21 @@ export class World {
 	}
 
 	signIn(name: string, caller: Caller): void {
+		caller.isRemote = name !== LOCAL;
 		this.#callers.set(name, caller);
+	}
+
+	/** Gives a person a new name in the model, and returns it. */
+	newName(person: string): string {
+		const text = this.markers.word({ kind: "person", name: this.model.rename(person) });
+		this.#names.set(person, [...(this.#names.get(person) ?? []), text]);
+		this.#renamedAt = this.model.step;
+		return text;
+	}
+
+	/** Returns the name under which others see a person. */
+	nameOf(person: string): string {
+		return person === LOCAL ? "Host" : this.#names.get(person)!.at(-1)!;
 	}
 
 	as(name: string): Caller {
@@ -121,7 +142,7 @@ export class World {
 		for (const [index, { devices }] of this.model.rooms.entries())
 			for (const sensor of devices) {
 				const socket = await lastingSocket(this.ownerOf(sensor));
-				const params = { room_id: this.rooms[index]!.id, connector_id: this.#connectorOf(sensor) };
+				const params = { room_id: this.rooms[index]!.id, ...this.#deviceOf(sensor) };
 				// A cluster rejects a device for some seconds after it has changed its node twice.
 				const join = () => push(socket, `sensor:${this.idOf(sensor)}`, "phx_join", params);
 				await expect.poll(join, { ...WITHIN, interval: 500 }).toHaveProperty("ok");
@@ -152,11 +173,15 @@ export class World {
 		return this.#send((sensor) => ({ [STALE_SIGNAL]: this.markers.sample(sensor, STALE_SIGNAL) }));
 	}
 
-	/** Gives every sensor a new name, which a connection cannot know from an earlier step. */
+	/**
+	 * Gives every sensor a new name, which a connection cannot know from an earlier step. For two steps from a change
+	 * of a person's name, the sensors show their devices' names instead.
+	 */
 	async rename(): Promise<void> {
+		const showsDevice = this.model.step - this.#renamedAt < 2;
 		for (const sensor of this.fed)
 			await this.ownerOf(sensor).ok("PATCH", `/api/sensors/${this.idOf(sensor)}`, {
-				sensor_name: this.markers.word({ kind: "name", sensor }),
+				sensor_name: showsDevice ? null : this.markers.word({ kind: "name", sensor }),
 			});
 	}
 
@@ -198,14 +223,17 @@ export class World {
 				this.ownerOf(sensor).feed(
 					this.idOf(sensor),
 					values(sensor),
-					`?connector_id=${this.#connectorOf(sensor)}`,
+					`?${new URLSearchParams(this.#deviceOf(sensor))}`,
 				),
 			),
 		);
 	}
 
-	/** A connector's ID defaults to that of its sensor, which is a marker. */
-	#connectorOf(sensor: string): string {
-		return `device-${sensor}-of-${this.model.sensors.get(sensor)!.owner}`;
+	/** Returns what a sensor's device reports. It is named after its owner, and never learns of a new name. */
+	#deviceOf(sensor: string): Record<string, string> {
+		const { owner } = this.model.sensors.get(sensor)!;
+		const name = `${this.#names.get(owner)![0]}’s phone`;
+		// A connector's ID defaults to that of its sensor, which is a marker.
+		return { connector_id: `device-${sensor}-of-${owner}`, connector_name: name, sensor_name: name };
 	}
 }

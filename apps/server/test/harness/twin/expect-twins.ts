@@ -34,11 +34,12 @@ afterAll(() => Promise.all(servers.map((each) => each.stop())));
 export async function expectTwins(
 	scenario: (run: TwinRun) => Promise<void>,
 	owner: "guest" | "user" = "user",
+	host: "local" | "user" = "user",
 ): Promise<string> {
 	const seed = chosenSeed(undefined);
 	const runs = servers.map((server, twin) => new TwinRun(server, twin, seed, routes));
 	const play = async (run: TwinRun): Promise<void> => {
-		await run.start(owner);
+		await run.start(owner, host);
 		await scenario(run);
 		await run.probe();
 		await run.collectLive();

@@ -9,9 +9,11 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../../src/infrastructure/database/temporary-database.ts";
+import { IrohConnectionManager } from "../../../src/storage/iroh/iroh-connection-manager.ts";
+import { MemoryNetwork, type MemoryNode } from "../../../src/storage/iroh/testing/memory-network.ts";
 import { DeferredSocket } from "../../../src/web/socket/fast-path/deferred-reads.ts";
 import { serverSettings, TestServer } from "../../launch-server.ts";
-import { AUTH_REQUIRED } from "../access-fixture.ts";
+import { DEFAULT_MODE } from "../access-fixture.ts";
 
 /** The connection pools of this process. */
 const pools = new Set<pg.Pool>();
@@ -27,6 +29,14 @@ DeferredSocket.prototype.observe = () => {};
 // The outbox compares the fake clock with the database's, and would repeat events at random. One server needs it only after a crash.
 Outbox.prototype.poll = async () => {};
 
+/** The network on which the servers accept peers, instead of Iroh's. */
+export const NETWORK = new MemoryNetwork();
+const nodes = new WeakMap<IrohConnectionManager, MemoryNode>();
+IrohConnectionManager.prototype.accept = function (this: IrohConnectionManager, protocol, open) {
+	if (!nodes.has(this)) nodes.set(this, NETWORK.node(this.identity.id));
+	return nodes.get(this)!.accept(protocol, open);
+};
+
 /** The real server and its database, in this process and on a fake clock. Time passes only while the database is idle. */
 export class SteppedServer {
 	readonly clock: FakeClock;
@@ -38,12 +48,13 @@ export class SteppedServer {
 		this.clock = new FakeClock({ startMs });
 	}
 
-	async start(): Promise<void> {
+	async start(settings: Readonly<Record<string, string>> = {}): Promise<void> {
 		// The database starts on the real clock, so that startup takes no time on the fake one.
 		this.#database = await startTemporaryDatabase();
 		const { database, password, port, user } = this.#database.database.pool.options;
 		const env = serverSettings({
-			...AUTH_REQUIRED,
+			...DEFAULT_MODE,
+			...settings,
 			MQTT_PORT: "0",
 			DATA_DIR: `${this.#database.dataDir}/server`,
 			DATABASE_URL: `postgres://${user}:${encodeURIComponent(String(password))}@127.0.0.1:${port}/${database}`,

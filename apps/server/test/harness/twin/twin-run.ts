@@ -8,6 +8,7 @@ import { MqttSubscriber, SampleStream } from "../live-clients.ts";
 import type { RawSocket } from "../raw-socket.ts";
 import { ALARM_LIMIT, ATTRIBUTES, Body } from "./body.ts";
 import type { SteppedServer } from "./stepped-server.ts";
+import { useTicket } from "./ticket-holder.ts";
 
 /** The signal that each twin sends only among its hidden samples. */
 const SECRET_SIGNALS = ["fetal_movement", "tremor"];
@@ -15,7 +16,7 @@ const SECRET_SIGNALS = ["fetal_movement", "tremor"];
 /** Generated IDs and codes, the server's address, and times from the database's clock. */
 const GENERATED = [
 	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|paired-[\w~.-]+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|(127\.0\.0\.1|localhost):\d+/g,
-	/"(ip_address|expires_at|\w+ed_at)":"[^"]*"/g,
+	/"(ip_address|join_code|expires_at|\w+ed_at)":"[^"]*"/g,
 ];
 
 /** Routes whose responses are random or never end. */
@@ -89,9 +90,10 @@ export class TwinRun {
 		return this.#stepped.clock.now();
 	}
 
-	async start(kind: "guest" | "user"): Promise<void> {
+	async start(kind: "guest" | "user", hostKind: "local" | "user"): Promise<void> {
 		const { server } = this.#stepped;
-		this.ann = await Caller.user(server, "Ann");
+		this.ann = await Caller[hostKind](server, "Ann");
+		this.#isAnnAdmin = hostKind === "local";
 		this.bob = await Caller.guest(server, "Bob");
 		this.zoe = await Caller[kind](server, "Zoe");
 		this.room = await this.ann.room(this.bob, this.zoe);
@@ -164,10 +166,18 @@ export class TwinRun {
 		});
 		await push(socket, "viewer:twin", "scene", { every_ms: 1_000 });
 		await push(socket, `room:${this.room.id}`, "phx_join");
+		// The older viewer channel has an identity of its own.
+		const { body: viewerToken } = await this.#stepped.during(
+			reader.send("POST", "/api/viewer-tokens", { sensors: [this.sensorId] }),
+		);
+		if (viewerToken.topic !== undefined)
+			await this.#stepped.during(push(socket, viewerToken.topic, "phx_join"));
 		await this.#closeLive();
 		const { server, token } = reader;
 		const url = `ws://127.0.0.1:${server.port}/mqtt`;
-		this.#mqtt = await this.#stepped.during(MqttSubscriber.open(url, ["#"], token, { keepalive: 0 }));
+		this.#mqtt = await this.#stepped.during(
+			MqttSubscriber.open(url, ["#"], token || undefined, { keepalive: 0 }),
+		);
 	}
 
 	/** Lets both devices send for some seconds. Zoe's temperature has an outlier near the end. */
@@ -223,6 +233,25 @@ export class TwinRun {
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);
 			this.#add(`${probe.route.method} ${probe.path}`, `${status} ${text.slice(text.indexOf("\n"))}`);
 		}
+	}
+
+	/** Lets Zoe attach all her samples to the room. */
+	async attach(): Promise<void> {
+		const span = { from: new Date(this.#startMs).toISOString(), to: new Date(this.now).toISOString() };
+		const past = { name: "Past", sensors: [this.sensorId], ...span };
+		const { recording } = await this.request(this.zoe, "POST", "/api/recordings", past);
+		await this.request(this.zoe, "POST", `${this.room.path}/recordings`, { recording_id: recording.id });
+	}
+
+	/** Adds what a stranger gets with a ticket for the room's code. */
+	async useCodeTicket(): Promise<void> {
+		const stranger = Caller.stranger(this.#stepped.server);
+		const { encoded } = await this.request(stranger, "GET", `/api/rooms/by-code/${this.room.code}/ticket`);
+		const { document, recordings } = await useTicket(this.#stepped, encoded);
+		// The entries are in the order of their generated IDs.
+		for (const [part, content] of Object.entries(document))
+			this.#add(`ticket: ${part}`, JSON.stringify(content), true);
+		for (const text of recordings) this.#add("ticket: recording", text);
 	}
 
 	/** Adds what the reader has received by MQTT, as an HTTP stream and by email. */
@@ -298,10 +327,10 @@ export class TwinRun {
 			this.#add(event, JSON.stringify(payload));
 	}
 
-	#add(source: string, text: string): void {
+	#add(source: string, text: string, isUnordered = source.endsWith(UNORDERED)): void {
 		const mask = (raw: string): string =>
 			GENERATED.reduce((rest, pattern) => rest.replace(pattern, "*"), raw.replaceAll(this.room.code, "*"));
-		const parts = source.endsWith(UNORDERED) ? mask(text).split(/[{}]/).sort() : [mask(text)];
+		const parts = isUnordered ? mask(text).split(/[{}]/).sort() : [mask(text)];
 		this.received.push([mask(source), parts.join()]);
 	}
 }
