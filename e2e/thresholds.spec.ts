@@ -120,7 +120,7 @@ test("the Alarms page offers conditions by signal type, and edits, mutes and del
 	const card = (name: string) => page.getByRole("region", { name, exact: true });
 	const [battery, door] = [card("Battery of shed"), card("Door of shed")];
 	await expect(battery).toContainText("Condition: below 20 %");
-	await expect(door).toContainText("Condition: open or no data for 7 days");
+	await expect(door).toContainText("Condition: open or stopped arriving");
 	await expect(card("shed")).toContainText("Condition: offline");
 
 	await send({ door: "open" });
@@ -209,7 +209,7 @@ test("a channel that cannot work fails on saving, and a test shows the result of
 	}
 });
 
-test("the form replaces the offline condition with a no-data time, and a vanished signal is not OK", async ({
+test("the form proposes to notice a silence automatically, and a vanished signal is not OK", async ({
 	page,
 	platform,
 }) => {
@@ -223,16 +223,20 @@ test("the form replaces the offline condition with a no-data time, and a vanishe
 	await page.getByTestId("alarm-temperature").click();
 	await page.getByTestId("threshold-above").fill("-10");
 	const dialog = page.getByRole("dialog");
-	const noData = dialog.getByLabel("When no data arrives for");
-	await expect(dialog).toContainText("or after 7 days if it reports only changes");
+	const silence = dialog.getByLabel("When data stops arriving");
+	await expect(silence).toHaveValue("automatic");
 	await dialog.getByLabel("When the sensor goes offline").uncheck();
-	await expect(noData).toHaveValue("120");
-	await noData.clear();
+	await silence.selectOption("never");
 	await expect(dialog).toContainText("You are not notified if the device stops sending.");
-	await noData.fill("30");
-	await expect(dialog).toContainText("You are notified after 30 min without data.");
+	await silence.selectOption("fixed");
+	await dialog.getByLabel("Minutes without data").fill("30");
+	await expect(dialog).toContainText("You are notified after 30 min without a value");
+	await silence.selectOption("automatic");
 	await page.getByTestId("threshold-save").click();
 	await expect(dialog).toHaveCount(0);
+	expect(await platform.api("/api/me/thresholds")).toMatchObject({
+		thresholds: [{ offline: false, stopped_arriving: "automatic", no_data_s: null }],
+	});
 
 	await page.goto("/alarms");
 	await expect(page.getByTestId("threshold-status")).toContainText(
@@ -241,6 +245,48 @@ test("the form replaces the offline condition with a no-data time, and a vanishe
 	);
 	await send({ temperature: -18 });
 	await expect(page.getByTestId("threshold-status")).toContainText("OK");
+});
+
+test("Home lists an acknowledged alarm, and a suspended one stays so until its limits are converted", async ({
+	page,
+	platform,
+}) => {
+	const send = () => platform.api("/api/sensors/larder/data", "POST", { raw: 150 });
+	await send();
+	await platform.api("/api/me/thresholds", "POST", { sensor_id: "larder", attribute_id: "raw", above: 80 });
+	await page.goto("/?view=next");
+	await page.getByTestId("alarm-seen").click();
+	const attention = page.getByRole("region", { name: "Needs attention" });
+	await expect(attention).toContainText("Raw of larder is 150, above 80");
+
+	const field = {
+		topic: "/api/sensors/larder/data",
+		path: "$.raw",
+		sensor_id: "larder",
+		attribute_id: "raw",
+	};
+	await platform.api("/api/message-mappings", "POST", { ...field, scale: 0.1 });
+	await send();
+	await page.goto("/?view=live");
+	await attention.getByRole("link", { name: /Cannot check: Raw of larder/ }).click();
+	await page.getByTestId("threshold-edit").click();
+	await expect(page.getByRole("dialog")).toContainText("This alarm is not checked until");
+	await page.getByLabel("Email").check();
+	await page.getByLabel("Also when the alarm ends").check();
+	await page.getByTestId("threshold-save").click();
+	await expect(page.getByRole("dialog")).toHaveCount(0);
+	expect(await platform.api("/api/me/thresholds")).toMatchObject({
+		thresholds: [{ mail_on_end: true, status: { reason: "other_unit" } }],
+	});
+	await page.getByRole("button", { name: "Convert the limits" }).click();
+	await expect(page.getByTestId("threshold-status")).toContainText("Firing");
+	await expect(page.getByText("Condition: above 8 or")).toBeVisible();
+
+	await page.goto("/messages");
+	await page.getByRole("button", { name: /Delete larder/ }).click();
+	await expect(page.getByTestId("conversion")).toContainText(
+		/× 10.*Convert the stored samples.*Convert the limits/s,
+	);
 });
 
 test("a late alarm names the time of its sample, and can be edited while its sensor is offline", async ({

@@ -323,7 +323,7 @@ it("edits the whole history from the first hour that has not expired", async () 
 	);
 });
 
-describe("a recipe with a new factor", () => {
+describe("a new factor", () => {
 	async function fridge(id: string) {
 		await owner.feed(id, { raw: 45 });
 		await owner.ok("PATCH", `/api/sensors/${id}`, { visibility: "public" });
@@ -377,6 +377,90 @@ describe("a recipe with a new factor", () => {
 		expect(await save(scale)).toMatchObject([scale]);
 		await owner.feed(name, { raw: 80 });
 		await expect.poll(mine.status).toMatchObject({ state: "firing" });
+	});
+
+	it("does not confirm limits that a request only repeats beside another setting", async () => {
+		const { mine, save } = await fridge("cooler");
+		await save({ factor: 0.1 });
+		await mine.change({ above: 80, below: null, sound: true });
+		expect(await mine.read()).toMatchObject({ sound: true, status: unchecked });
+	});
+
+	it("reaches the sensors that inherit it, unless they have a factor of their own", async () => {
+		const sensor = { field: "device", own: "a" };
+		const save = (id: string, recipe: object) =>
+			owner.ok("PUT", `/api/sensors/${id}/recipe`, { recipe: { version: 1, ...recipe } });
+		await owner.feed("shop", { device: "a", raw: 45 });
+		await save("shop", { sensor });
+		for (const device of ["b", "c"]) await owner.feed("shop", { device, raw: 45 });
+		await save("shop%2Fc", { columns: { raw: { factor: 1 } } });
+		for (const sensor_id of ["shop/b", "shop/c"])
+			await owner.ok("POST", "/api/me/thresholds", { sensor_id, attribute_id: "raw", above: 80 });
+
+		expect(await save("shop", { sensor, columns: { raw: { factor: 0.1 } } })).toMatchObject({
+			conversions: [{ factor: 0.1 }],
+			inherited_conversions: [{ sensor_id: expect.stringMatching(/^shop\/b/), factor: 0.1 }],
+		});
+		const { thresholds } = await owner.ok("GET", "/api/me/thresholds");
+		expect(thresholds.slice(-2)).toMatchObject([
+			{ converted_limits: { above: 8 } },
+			{ converted_limits: null },
+		]);
+	});
+
+	it.each(["exact", "{$.to}"])(
+		"compares the scales of a mapping to %s and of its replacement",
+		async (sensor_id) => {
+			const id = sensor_id === "exact" ? sensor_id : "named";
+			const { mine } = await fridge(id);
+			const field = { topic: `/api/sensors/${id}/data`, path: "$.raw", sensor_id, attribute_id: "raw" };
+			const map = (who: Caller, scale: number) =>
+				who.ok("POST", "/api/message-mappings", { ...field, scale });
+			const unmap = ({ mapping }) => owner.ok("DELETE", `/api/message-mappings/${mapping.id}`);
+			// Another user's mapping feeds a sensor of their own.
+			expect((await map(other, 7)).conversions).toEqual([]);
+			const first = await map(owner, 3);
+			expect(first.conversions).toMatchObject([{ attribute_id: "raw", factor: 3 }]);
+			await mine.change((await mine.read()).converted_limits);
+			await owner.feed(id, { to: id, raw: 45 });
+
+			await unmap(first);
+			const same = await map(owner, 3);
+			expect([same.conversions, (await mine.read()).converted_limits]).toEqual([[], null]);
+			await unmap(same);
+			const doubled = await map(owner, 6);
+			expect(doubled.conversions).toMatchObject([{ factor: expect.closeTo(2, 9) }]);
+			expect((await mine.read()).converted_limits.above).toBeCloseTo(480, 9);
+			await unmap(doubled);
+		},
+	);
+
+	it("is the same change as a rescaled history, whichever comes first", async () => {
+		const { mine, save } = await fridge("cellar");
+		const { post } = sensor("cellar");
+		const rescale = () => post("samples/rescale", { attribute: "raw", factor: 0.1 });
+		const { edit } = await rescale();
+		await expect.poll(mine.status).toMatchObject(unchecked);
+		await post(`edits/${edit.id}/undo`);
+		await expect.poll(mine.status).toMatchObject({ state: "ok" });
+		await rescale();
+		await save({ factor: 0.1 });
+		expect((await mine.read()).converted_limits).toMatchObject({ above: 8 });
+
+		const later = await fridge("pantry");
+		await later.save({ factor: 0.1 });
+		await later.mine.change({ above: 8 });
+		await sensor("pantry").post("samples/rescale", { attribute: "raw", factor: 0.1 });
+		expect((await later.mine.read()).converted_limits).toBeNull();
+	});
+
+	it("suspends the limits after a new label of the unit, but not after the first", async () => {
+		const { mine } = await fridge("labelled");
+		const label = (unit: string) => owner.ok("PATCH", "/api/sensors/labelled/attributes/raw", { unit });
+		await label("°C");
+		expect((await mine.read()).converted_limits).toBeNull();
+		await label("°F");
+		await expect.poll(mine.status).toMatchObject(unchecked);
 	});
 
 	it("suspends the limits after the factor 0", async () => {

@@ -67,6 +67,8 @@ it("removes only the marked values from alarms", async () => {
 	await store("well", -999.9);
 	for (const limit of [{ below: 0 }, { above: 50 }])
 		await owner.ok("POST", "/api/me/thresholds", { sensor_id: "well", attribute_id: "level", ...limit });
+	const from = Date.now() + 1;
+	await expect.poll(Date.now).toBeGreaterThan(from);
 	for (const level of [70, -888.8]) await store("well", level);
 	await owner.ok("POST", "/api/sensors/well/samples/missing", { attribute: "level", max: -888.8 });
 	await expect
@@ -77,7 +79,7 @@ it("removes only the marked values from alarms", async () => {
 		(await owner.ok("GET", "/api/me/thresholds")).thresholds.map(({ status }: Threshold) => status.state);
 	await owner.ok("POST", "/api/sensors/well/restore");
 	expect(await states()).toEqual(["firing", "ok"]);
-	await owner.ok("POST", "/api/sensors/well/samples/rescale", { attribute: "level", factor: -1 });
+	await owner.ok("POST", "/api/sensors/well/samples/rescale", { attribute: "level", factor: -1, from });
 	expect(await states()).toEqual(["ok", "firing"]);
 });
 

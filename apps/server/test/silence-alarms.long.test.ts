@@ -51,6 +51,23 @@ it("raises an alarm when a sensor goes offline, unless that is switched off, and
 	await again.close();
 });
 
+it("has three settings for a signal that stops arriving, which follow the released fields by default", async () => {
+	await ann.feed("loft", { temperature: 20 });
+	const id = await set("loft", "temperature", { above: 30 });
+	const change = (body: object) => ann.send("PATCH", `/api/me/thresholds/${id}`, body);
+	for (const [body, stopped_arriving, no_data_s] of [
+		[{}, "automatic", null],
+		[{ offline: false }, "never", null],
+		[{ no_data_s: 600 }, "fixed", 600],
+		[{ stopped_arriving: "automatic" }, "automatic", null],
+		[{ offline: true, stopped_arriving: "never" }, "never", null],
+	] as const)
+		expect((await change(body)).body.threshold).toMatchObject({ stopped_arriving, no_data_s });
+	for (const body of [{ stopped_arriving: "fixed" }, { stopped_arriving: "never", no_data_s: 5 }])
+		expect((await change(body)).status).toBe(400);
+	await ann.ok("DELETE", `/api/me/thresholds/${id}`);
+});
+
 it("raises an alarm when a connected sensor sends no data", async () => {
 	const device = await connect("stuck");
 	await set("stuck", "heartrate", { no_data_s: 1 });

@@ -29,11 +29,26 @@ export interface AlarmConditions {
 	readonly forS: number | null;
 	readonly noDataS: number | null;
 	readonly onOffline: boolean;
+	/** Whether an overdue signal is notified, unless `noDataS` is set. By default, `onOffline` decides. */
+	readonly onOverdue?: boolean | null;
+}
+
+/** When a signal that has stopped arriving raises an alarm: once it is overdue, after a fixed time, or never. */
+export type StoppedArriving = "automatic" | "fixed" | "never";
+
+/** Returns the setting of the condition "stopped arriving". */
+export function stoppedArriving({
+	noDataS,
+	onOffline,
+	onOverdue,
+}: Pick<AlarmConditions, "noDataS" | "onOffline" | "onOverdue">): StoppedArriving {
+	if (noDataS !== null) return "fixed";
+	return (onOverdue ?? onOffline) ? "automatic" : "never";
 }
 
 /** How long a signal has not arrived. Times are server times in ms. */
 export interface AlarmSilence {
-	/** The last arrival of a sample, or the start of watching. */
+	/** The last arrival that counts, or the start of watching, plus the downtime since then. */
 	readonly since: number;
 	/** The signal's usual interval. Null if it reports only changes, or if its interval is not known yet. */
 	readonly usualMs: number | null;
@@ -115,16 +130,16 @@ export function alarmStatus(conditions: AlarmConditions, facts: AlarmFacts, now:
 	const { crossedForMs, firing, graceMs, knownAt, obstacle, offlineSince, value } = facts;
 	const blockedMs = now - (obstacle?.since ?? now);
 	// Another unit is no silence that the user has chosen to ignore: it lasts until the limits are set again.
-	const isDue = blockedMs >= graceMs && (onOffline || noDataS !== null || obstacle?.reason === "other_unit");
+	const isWanted = onOffline || stoppedArriving(conditions) !== "never" || obstacle?.reason === "other_unit";
+	const isDue = isWanted && blockedMs >= graceMs;
 	if (obstacle && isOutOfReach(obstacle.reason))
 		return { state: "cannot_check", reason: obstacle.reason, isDue };
 
-	// An offline sensor also sends no data. The condition that fired first remains the cause.
+	// Going offline is a new alarm, also during one for missing data.
 	const isOffline =
 		onOffline && offlineSince !== null && (firing === "offline" || now - offlineSince >= graceMs);
-	const hasNoData = noDataS !== null && now - knownAt >= noDataS * 1_000;
-	if (hasNoData && (firing === "no_data" || !isOffline)) return { state: "firing", cause: "no_data" };
 	if (isOffline) return { state: "firing", cause: "offline" };
+	if (noDataS !== null && now - knownAt >= noDataS * 1_000) return { state: "firing", cause: "no_data" };
 
 	const firingLimit = typeof firing === "object" ? firing : null;
 	const side = value === null ? null : crossedSide(conditions, value, firingLimit);
@@ -139,13 +154,12 @@ export function alarmStatus(conditions: AlarmConditions, facts: AlarmFacts, now:
 
 /** A value within the limits is OK only until the next one is overdue. */
 function statusWithinLimits(conditions: AlarmConditions, facts: AlarmFacts, now: number): AlarmStatus {
-	const { noDataS, onOffline } = conditions;
+	const { noDataS } = conditions;
 	const { graceMs, silence } = facts;
 	if (silence === undefined) return { state: "ok" };
 	const overdueAt = silence.since + overdueAfterMs(silence.usualMs, noDataS);
 	if (now < overdueAt) return { state: "ok" };
-	// With a no-data condition, the user has chosen the silence after which to be notified.
-	const isWanted = onOffline && noDataS === null;
+	const isWanted = stoppedArriving(conditions) === "automatic";
 	const isDue = isWanted && now >= Math.max(overdueAt, silence.excusedUntil) + graceMs;
 	return { state: "cannot_check", reason: "overdue", isDue };
 }

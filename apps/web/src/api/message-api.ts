@@ -1,12 +1,18 @@
 import type {
 	MessageMapping,
 	newMessageMappingSchema,
+	ScaleConversion,
 	UnrecognisedMessage,
 } from "@sensocto/protocol/schemas";
 import type { z } from "zod";
 import { rest } from "./rest-client.ts";
 
-export type { MessageMapping, UnrecognisedMessage };
+export type { MessageMapping, ScaleConversion, UnrecognisedMessage };
+
+/** During a rolling upgrade, a node of version 1.3 responds without the conversions. */
+type Changed = { conversions?: ScaleConversion[] };
+
+const conversionsOf = ({ conversions = [] }: Changed): ScaleConversion[] => conversions;
 
 /** REST calls for unrecognised device messages and their mappings. */
 export const messageApi = {
@@ -15,7 +21,9 @@ export const messageApi = {
 	mappings: async (): Promise<readonly MessageMapping[]> =>
 		(await rest.request<{ mappings: MessageMapping[] }>("/api/message-mappings")).mappings,
 	map: (body: z.input<typeof newMessageMappingSchema>) =>
-		rest.request("/api/message-mappings", { method: "POST", body }),
+		rest.request<Changed>("/api/message-mappings", { method: "POST", body }).then(conversionsOf),
 	unmap: (id: string) =>
-		rest.request(`/api/message-mappings/${encodeURIComponent(id)}`, { method: "DELETE" }),
+		rest
+			.request<Changed>(`/api/message-mappings/${encodeURIComponent(id)}`, { method: "DELETE" })
+			.then(conversionsOf),
 };

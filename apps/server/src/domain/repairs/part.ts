@@ -1,18 +1,33 @@
 import type { Base } from "../../part.ts";
 import type { DomainParts } from "../domain-parts.ts";
 import type { ThresholdWatch } from "../thresholds/threshold-watch.ts";
+import type { Thresholds } from "../thresholds/thresholds.ts";
 import { SampleRepairs } from "./sample-repairs.ts";
+import { ScaleChanges } from "./scale-changes.ts";
 
 interface Dependencies
-	extends Pick<DomainParts, "cluster" | "database" | "history" | "rooms" | "sensorIndex" | "sensors"> {
-	readonly thresholds: { readonly watch: Pick<ThresholdWatch, "followShift" | "followValues"> };
+	extends Pick<
+		DomainParts,
+		"cluster" | "database" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
+	> {
+	readonly thresholds: {
+		readonly watch: Pick<ThresholdWatch, "followShift" | "followValues">;
+		readonly thresholds: Thresholds;
+	};
 }
 
 /** Edits of stored samples, and their undo: shifting times, rescaling values, and marking values as missing. */
 export function repairsPart(
 	{ clock, parts }: Base,
-	{ cluster, database, history, rooms, sensorIndex, sensors, thresholds }: Dependencies,
+	{ cluster, database, history, mirrors, rooms, sensorIndex, sensors, thresholds }: Dependencies,
 ) {
+	const scaleChanges = new ScaleChanges({
+		clock,
+		database: database.ref,
+		refreshSensors: () => mirrors.refresh(),
+		registry: sensorIndex.registry,
+		thresholds: thresholds.thresholds,
+	});
 	const repairs = new SampleRepairs({
 		clock,
 		database: database.ref,
@@ -20,10 +35,11 @@ export function repairsPart(
 		ownership: sensorIndex.ownership,
 		peers: cluster.peers,
 		removals: history.removals,
+		scaleChanges,
 		sensors: sensors.removals,
 		sources: sensorIndex.sources,
 	});
 	repairs.shiftListeners.add((shift) => thresholds.watch.followShift(shift));
 	repairs.valueListeners.add((changed) => thresholds.watch.followValues(changed, clock.now()));
-	return parts.make({}, { repairs });
+	return parts.make({}, { repairs, scaleChanges });
 }

@@ -31,6 +31,7 @@ import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Sources } from "../sensor-index/sources.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";
 import type { ShiftedSamples } from "../thresholds/deleted-quotes.ts";
+import type { ScaleChanges } from "./scale-changes.ts";
 import { applyTimeRules } from "./time-rules.ts";
 import { type UndoProblem, undoProblem, undoRefusal } from "./undo-problem.ts";
 
@@ -45,6 +46,7 @@ export interface SampleRepairsContext {
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly peers: Pick<Peers, "callAll" | "on">;
 	readonly removals: Pick<Removals, "edit" | "removeValues">;
+	readonly scaleChanges: Pick<ScaleChanges, "rescaled" | "undone">;
 	readonly sensors: Pick<SensorRemovals, "find" | "recallLastValues" | "restore" | "samplesChanged">;
 	readonly sources: Pick<Sources, "deleted" | "restart">;
 }
@@ -142,12 +144,13 @@ export class SampleRepairs {
 
 	/** Rescales the samples of an attribute. @throws SensoctoError `attribute_not_found`, `conflict` */
 	rescale(sensorId: string, rescale: Rescale): Promise<ListedEdit> {
-		const { removals, sensors } = this.#context;
+		const { removals, scaleChanges, sensors } = this.#context;
 		return this.#queue.run(async () => {
 			await sensors.find(sensorId);
 			const edit = await removals.edit(sensorId, (transaction) =>
 				rescaleSamples(transaction, rescale, transaction.now + UNDO_MS),
 			);
+			await scaleChanges.rescaled(edit, rescale);
 			await this.#announce({ changed: { sensorId, attributeId: rescale.attributeId, ...rangeOfEdit(edit) } });
 			return { ...edit, undoProblem: null };
 		});
@@ -170,12 +173,14 @@ export class SampleRepairs {
 			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRestored: true });
 	}
 
-	#undoRescale({ attribute_id: attributeId, id, sensor_id: sensorId }: Edit): Promise<void> {
+	#undoRescale(edit: Edit): Promise<void> {
+		const { attribute_id: attributeId, id, sensor_id: sensorId } = edit;
 		return this.#queue.run(async () => {
 			const times = await this.#context.removals.edit(sensorId, async (transaction) =>
 				undoRescale(transaction, await undoable(transaction, id)),
 			);
 			await this.#announce({ changed: { sensorId, attributeId, ...times } });
+			await this.#context.scaleChanges.undone(edit);
 		});
 	}
 

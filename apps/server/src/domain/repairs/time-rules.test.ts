@@ -48,7 +48,7 @@ const SERVER_TIMES: Record<string, string> = {
 	server_runs: "alive_at started_at",
 	sessions: "expires_at",
 	simulator_scenarios: "started_at",
-	thresholds: "acknowledged_at ended_at muted_until raised_at rescaling",
+	thresholds: "acknowledged_at ended_at limits_set_at muted_until raised_at rescaling",
 	tokens: "expires_at revoked_at warned_at",
 	two_factors: "locked_until",
 	users: "ban_expires",
@@ -66,6 +66,7 @@ const RELATIVE: Record<string, string> = {
 /** Columns that record the times that samples had when they were imported, attached, edited or replaced. */
 const RECORDS: Record<string, string> = {
 	attached_recordings: "sensors",
+	awaited_conversions: "to_at",
 	imports: "sensors",
 	replaced_samples: "hour",
 	sample_edits: "from_at to_at",

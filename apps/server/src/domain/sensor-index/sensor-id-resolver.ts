@@ -68,8 +68,8 @@ export class SensorIdResolver {
 
 	/** Records a change of owner. Null means the platform. */
 	ownerChanged(sensorId: string, before: string | null, after: string | null): void {
-		const plain = /^(.+)~[0-9a-f]{10}$/s.exec(sensorId)?.[1];
-		if (plain === undefined) return;
+		const plain = plainId(sensorId);
+		if (plain === sensorId) return;
 		const idFor = (personId: string | null) => personId && perUserId(plain, personId);
 		const old = idFor(before);
 		const now = idFor(after);
@@ -83,6 +83,11 @@ export class SensorIdResolver {
 		if (this.#sensors.find(own) !== undefined) return own;
 		return this.#transferred.get(own) ?? own;
 	}
+}
+
+/** Returns the id under which a sensor's devices address it. */
+export function plainId(sensorId: string): string {
+	return /^(.+)~[0-9a-f]{10}$/s.exec(sensorId)?.[1] ?? sensorId;
 }
 
 /** Derives a per-user id. It is deterministic, so the device gets the same sensor on every connection. */

@@ -39,7 +39,7 @@ export interface Notification {
 /** One way to send a notification. */
 interface AlarmChannel {
 	/** Whether the end of an alarm is sent too. */
-	readonly reportsEnd: boolean;
+	reportsEnd(settings: ThresholdSettings): boolean;
 	/** The settings that it depends on. A change of one clears its last delivery and retries its queue. */
 	readonly settings: readonly (keyof ThresholdSettings)[];
 	/** Returns the reason why it cannot work. */
@@ -59,7 +59,7 @@ export type Channel = keyof ThresholdAnswer["deliveries"];
 /** The ways to send a notification. */
 export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 	mail: {
-		reportsEnd: false,
+		reportsEnd: ({ mailOnEnd }) => mailOnEnd,
 		settings: ["mail"],
 		obstacle({ person }, { sendMail }) {
 			if (person?.is_local) return "the account has no email address";
@@ -71,7 +71,7 @@ export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 		},
 	},
 	webhook: {
-		reportsEnd: true,
+		reportsEnd: () => true,
 		settings: ["webhook", "webhookFormat"],
 		obstacle: ({ reach, settings }) => forbiddenHost(settings.webhook!, reach),
 		send: ({ payload, text }, { reach, settings }, { post }, signal) =>

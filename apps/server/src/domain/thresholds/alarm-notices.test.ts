@@ -8,7 +8,7 @@ import { PermanentFailure } from "../../infrastructure/outbound/permanent-failur
 import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender } from "./alarm-sender.ts";
-import type { Alarm } from "./alarm-state.ts";
+import { type Alarm, ending, raising } from "./alarm-state.ts";
 import { Thresholds } from "./thresholds.ts";
 
 const ID = "threshold";
@@ -24,6 +24,7 @@ const ROW = {
 	webhook_format: "auto",
 	pause_s: 60,
 	quiet: null,
+	created_at: new Date(0),
 	muted_until: null,
 	raised_at: null,
 	pending: null,
@@ -56,9 +57,13 @@ const advance = (seconds: number) => cluster.clock.advance(seconds * 1_000);
 const failWith = (error: Error) => (respond = () => Promise.reject(error));
 
 /** Starts a node whose database has stopped accepting writes. */
-async function start(peers: Peers = cluster.create().peers) {
+async function start(peers: Peers = cluster.create().peers, settings = {}) {
 	const { clock } = cluster;
-	const query = { selectAll: () => query, orderBy: () => query, execute: async () => [ROW] };
+	const query = {
+		selectAll: () => query,
+		orderBy: () => query,
+		execute: async () => [{ ...ROW, ...settings }],
+	};
 	const deletion = { where: () => deletion, execute: async () => {} };
 	const database = {
 		kysely: { selectFrom: () => query, deleteFrom: () => deletion },
@@ -103,11 +108,12 @@ async function start(peers: Peers = cluster.create().peers) {
 		thresholds,
 		state: () => thresholds.find(ID)!,
 		async raise(value: number, cause: Alarm["cause"] = "value") {
-			thresholds.raise(ID, { at: clock.now(), cause, value });
+			thresholds.setState(ID, raising(thresholds.find(ID)!, { at: clock.now(), cause, value }), "raised");
 			await advance(1);
 		},
 		async end() {
-			thresholds.end(ID, clock.now());
+			const threshold = thresholds.find(ID)!;
+			thresholds.setState(ID, ending(threshold, threshold.alarm!, clock.now()), "ended");
 			await advance(1);
 		},
 		async restart() {
@@ -211,6 +217,16 @@ it("waits 30 s for a receiver, and shows why it retries", async () => {
 	respond = () => new Promise<void>((resolve) => cluster.clock.setTimeout(resolve, 29_000));
 	await advance(600);
 	expect([posts.length, node.state().deliveries.webhook?.status]).toEqual([2, "delivered"]);
+});
+
+it("reports the end of an alarm by email only if the user has chosen that", async () => {
+	for (const mail_on_end of [false, true]) {
+		const node = await start(undefined, { mail_on_end });
+		await node.raise(101);
+		await node.end();
+	}
+	const raised = "ann@example.org: Oven: temp above 100 °C";
+	expect(mails).toEqual([raised, raised, "ann@example.org: Resolved: Oven: temp above 100 °C"]);
 });
 
 it("backs off, and gives up after a day", async () => {

@@ -5,6 +5,7 @@ import type { ThresholdChange } from "./thresholds.ts";
 
 const SEEDS = Number(process.env.ALARM_SEEDS ?? 10);
 const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
 const CALM = 50;
 /** A limit above all samples. */
 const HIGH = 10_000;
@@ -80,6 +81,8 @@ class Scenario {
 			recipe: () => this.#recipeChange(),
 			repair: () => this.#repairs(),
 			retry: () => this.#retriedUpload(),
+			interruption: () => this.#interruptions(),
+			fixed: () => this.#fixedTime(),
 		};
 		const kinds = ["live", "live", "live", "absence", ...Object.keys(episodes)] as (keyof typeof episodes)[];
 		for (let step = 0; step < 12; step++) {
@@ -88,6 +91,14 @@ class Scenario {
 			await episodes[kind]();
 		}
 		Object.assign(cluster, { isDatabaseDown: false, receiver: "fast" });
+		await this.#deliverAll();
+		// This comes last, because the signal learns a pause of days.
+		if (this.#rng.chance(0.5)) await this.#onlyChanges();
+		await this.#deliverAll();
+	}
+
+	async #deliverAll(): Promise<void> {
+		const { cluster } = this;
 		do await this.#calm(2, 15_000);
 		while (cluster.nodes.some(({ disk }) => disk.size > 0) && this.#note("waiting") < 500);
 	}
@@ -249,6 +260,82 @@ class Scenario {
 		}
 		await this.#calm(3);
 		await this.#expectStatus("ok");
+	}
+
+	/** The server cannot receive, or its clock is set. That raises no alarm, and a later silence is noticed as soon as before. */
+	async #interruptions(): Promise<void> {
+		const { cluster } = this;
+		const rng = this.#rng;
+		await this.#edit({ noDataS: rng.pick([null, 300]) });
+		for (let k = 0; k < 2; k++) {
+			await this.#calm(5);
+			const kind = rng.pick(["sleep", "pause", "step", "downtime"] as const);
+			const ms = kind === "step" && rng.chance(0.5) ? -rng.int(20_000, 600_000) : rng.int(20_000, HOUR_MS);
+			this.#note(`${kind} of ${ms}`);
+			if (kind === "sleep") cluster.clock.stepWall(ms);
+			else if (kind === "pause") cluster.pause(ms);
+			else if (kind === "step") cluster.stepClock(ms);
+			else await this.#restart(ms);
+			// The model measures silence only while the server could receive.
+			for (const [index, at] of cluster.arrivals.entries()) cluster.arrivals[index] = at + ms;
+			await cluster.clock.advance(rng.pick([0, 3_000]));
+			if (rng.chance(0.5)) await this.#expectStatus("ok");
+		}
+		await this.#calm(3);
+		// Until the clock has caught up with the time of a rescaling, only new samples are evaluated, and no repaired ones.
+		await this.#edit({ noDataS: null, rescaling: null });
+		if (rng.chance(0.5)) await this.#silence();
+	}
+
+	async #restart(downMs: number): Promise<void> {
+		const { cluster } = this;
+		const stopped = [...cluster.nodes];
+		for (const node of stopped) await cluster.stop(node, "drain");
+		cluster.clock.stepWall(downMs);
+		for (const { disk } of stopped) await cluster.start(disk);
+		await cluster.connect(this.#rng.pick(cluster.nodes));
+	}
+
+	/** The user sets a fixed time that the silence has already exceeded. Going offline is then another alarm. */
+	async #fixedTime(): Promise<void> {
+		const { cluster } = this;
+		const { clock } = cluster;
+		await this.#settle();
+		await clock.advance(45_000);
+		const raisedBefore = cluster.raised.length;
+		const at = await this.#edit({ noDataS: 40 });
+		// A node that has just started gives the device the time to send.
+		const until = Math.max(at, ...cluster.nodes.map(({ downtime }) => downtime.resumedAt + 40_000));
+		this.expected.push({ cause: "no_data", at, until, isLate: false });
+		while (cluster.raised.length === raisedBefore && clock.now() < until) await clock.advance(1_000);
+		await this.#fault();
+		await this.#expectStatus("firing no_data");
+		this.expected.push({ cause: "offline", at: clock.now() + GRACE_MS, isLate: false });
+		cluster.disconnect();
+		await clock.advance(GRACE_MS + 1_000);
+		await cluster.connect(this.#rng.pick(cluster.nodes));
+		await this.#calm(1);
+		await this.#edit({ noDataS: null });
+	}
+
+	/** The signal reports a zero and no further change. It is alive for as long as its sensor sends anything. */
+	async #onlyChanges(): Promise<void> {
+		const { cluster } = this;
+		const { clock } = cluster;
+		this.#note("only changes");
+		await this.#send(0);
+		for (let days = 0; days < 9; days += 3) {
+			cluster.skip(3 * DAY_MS);
+			await cluster.sendOther();
+			await clock.advance(UNSHARED_MS + 1_000);
+			if (this.#rng.chance(0.3)) await this.#fault(["move", "drain", "kill", "restart"]);
+			expect(cluster.status(), this.steps.join(", ")).toBe("ok");
+		}
+		await cluster.sendOther();
+		await clock.advance(1_000);
+		cluster.skip(7 * DAY_MS + GRACE_MS - 3_000);
+		this.expected.push({ cause: "no_data", at: clock.now() + 2_000, isLate: false });
+		await clock.advance(5_000);
 	}
 
 	/** The device's clock is set, and the owner shifts the samples that it has sent so far. */

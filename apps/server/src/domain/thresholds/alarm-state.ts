@@ -1,4 +1,5 @@
 import {
+	type AlarmFacts,
 	type AlarmLevel,
 	type AlarmLimit,
 	crossedSide,
@@ -40,8 +41,14 @@ export interface Alarm extends Crossing {
 	readonly isSilent: boolean;
 }
 
-/** The result of a threshold's evaluation, which is stored and sent to the other nodes. */
-export interface AlarmState {
+/** The facts from a signal's samples. A node that takes over continues from them. */
+export interface SignalFacts extends Pick<AlarmFacts, "obstacle"> {
+	/** The last known value, with the server time at which it became known. */
+	readonly last: Crossing | null;
+}
+
+/** The result of a threshold's evaluation, with the facts at its last change. It is stored and sent to the other nodes. */
+export interface AlarmState extends SignalFacts {
 	readonly alarm: Alarm | null;
 	/** The alarm that was last notified; null if the last notification was an all-clear. */
 	readonly notified: Alarm | null;
@@ -58,16 +65,9 @@ export interface AlarmState {
 }
 
 /** Returns only the state of a threshold. */
-export function stateOf({
-	alarm,
-	isArmed,
-	lastValueAt,
-	notified,
-	pending,
-	reason,
-	version,
-}: AlarmState): AlarmState {
-	return { alarm, isArmed, lastValueAt, notified, pending, reason, version };
+export function stateOf(state: AlarmState): AlarmState {
+	const { alarm, isArmed, last, lastValueAt, notified, obstacle, pending, reason, version } = state;
+	return { alarm, isArmed, last, lastValueAt, notified, obstacle, pending, reason, version };
 }
 
 /** Returns the server time of a state's last change in ms, or null if it has never changed. */
@@ -88,6 +88,41 @@ export function readingOf(level: AlarmLevel, sampleTime: number | undefined): Re
 /** Returns the alarm that has not ended. */
 export function activeAlarm({ alarm }: Pick<AlarmState, "alarm">): Alarm | null {
 	return alarm?.endedAt === null ? alarm : null;
+}
+
+/** Returns the cause of the active alarm, if it is the offline or the no-data condition. */
+export function silenceOf(state: AlarmState): "offline" | "no_data" | null {
+	const { cause, reason } = activeAlarm(state) ?? {};
+	return reason === undefined && (cause === "offline" || cause === "no_data") ? cause : null;
+}
+
+/** Returns the change that raises an alarm. It replaces one with another cause. */
+export function raising(
+	state: AlarmState,
+	start: Omit<Alarm, "endedAt" | "isAcknowledged" | "isSilent">,
+): Partial<AlarmState> {
+	// The start time identifies an alarm.
+	const at = Math.round(start.at) + Number(Math.round(start.at) === state.alarm?.at);
+	const alarm = {
+		state: null,
+		isLate: false,
+		...start,
+		at,
+		endedAt: null,
+		isAcknowledged: false,
+		isSilent: true,
+	};
+	return { alarm, pending: null, reason: start.reason ?? null };
+}
+
+/** Returns the change that ends an alarm. It remains visible to its owner until it is acknowledged. */
+export function ending({ notified }: AlarmState, alarm: Alarm, at: number): Partial<AlarmState> {
+	const ended = { ...alarm, endedAt: at };
+	return {
+		alarm: alarm.isAcknowledged ? null : ended,
+		notified: notified?.at === alarm.at ? ended : notified,
+		reason: null,
+	};
 }
 
 /** Returns the limit that was crossed, or null for an alarm with another cause. */
@@ -111,6 +146,17 @@ export function fromOlderVersion(threshold: Threshold): Threshold {
 	const active = activeAlarm(threshold);
 	const isNotified = active && (active.at === threshold.notified?.at || !isSilenced(threshold, active.at));
 	return { ...threshold, reason: null, notified: isNotified ? active : null };
+}
+
+/** Completes a state that version 1.3 or an older one has stored without its facts. */
+export function withImpliedFacts(threshold: Threshold): Threshold {
+	const { pending, reason, version } = threshold;
+	if (reason !== null && reason !== "overdue")
+		return { ...threshold, last: null, obstacle: { reason, since: version } };
+	const quote = pending ?? activeAlarm(threshold);
+	if (quote === null) return { ...threshold, last: null, obstacle: null };
+	const { at, sampleTime, state = null, value } = quote;
+	return { ...threshold, last: { at, sampleTime, state, value }, obstacle: null };
 }
 
 /** Returns an alarm without the sample that it quotes. */

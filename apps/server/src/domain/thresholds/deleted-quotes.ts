@@ -5,6 +5,9 @@ import type { DeletedSamples } from "../sensor-index/sources.ts";
 import { type AlarmState, type Reading, withoutValue } from "./alarm-state.ts";
 import type { Threshold } from "./thresholds.ts";
 
+/** The parts of a state that quote a sample. */
+const QUOTES = ["alarm", "last", "notified", "pending"] as const;
+
 /** Samples that their owner has shifted. The range has their old times. */
 export interface ShiftedSamples extends Shift {
 	readonly sensorId: string;
@@ -36,9 +39,7 @@ function isWithin(value: number, { max, min }: ValueRange): boolean {
 
 /** Returns the change that removes deleted samples from a threshold's state, or null if it quotes none. */
 export function withoutDeleted(threshold: Threshold, deleted: DeletedSamples): Partial<AlarmState> | null {
-	const fields = (["alarm", "notified", "pending"] as const).filter((field) =>
-		isDeleted(threshold, threshold[field], deleted),
-	);
+	const fields = QUOTES.filter((field) => isDeleted(threshold, threshold[field], deleted));
 	if (fields.length === 0) return null;
 	return Object.fromEntries(fields.map((field) => [field, withoutValue(threshold[field]!)]));
 }
@@ -57,7 +58,7 @@ export function afterShift<Quote extends Reading>(
 
 /** Returns the change that moves the quotes of a threshold's state with their samples, or null if none has moved. */
 export function withShifted(threshold: Threshold, shift: ShiftedSamples): Partial<AlarmState> | null {
-	const moved = (["alarm", "notified", "pending"] as const).flatMap((field) => {
+	const moved = QUOTES.flatMap((field) => {
 		const quote = threshold[field];
 		const after = quote && afterShift(quote, quote.at, shift);
 		return after === quote ? [] : [[field, after]];

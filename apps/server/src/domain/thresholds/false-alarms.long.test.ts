@@ -1,18 +1,11 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { type SeededRng, withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import { AlarmCluster, GRACE_MS, ID } from "./testing/alarm-cluster.ts";
+import { AlarmCluster, GRACE_MS } from "./testing/alarm-cluster.ts";
 import { door, heartbeatSensor, jitteryBoard, type Report, thermometer } from "./testing/device-months.ts";
 
 /** Irregular reports can begin at a steady pace by chance, so a random month would fail now and then. */
 const SEED = 1;
-
-/** Lets time pass without running the timers in between. Silence only grows, so the end decides. */
-function skipTo(cluster: AlarmCluster, at: number): void {
-	const { clock } = cluster;
-	clock.stepWall(Math.max(0, at - clock.now()));
-	cluster.owner!.watch.evaluate(ID, clock.now());
-}
 
 it.each<[name: string, month: (rng: SeededRng) => Iterable<Report>, noticedMs: number]>([
 	["a door", door, 7 * DAY_MS],
@@ -27,7 +20,7 @@ it.each<[name: string, month: (rng: SeededRng) => Iterable<Report>, noticedMs: n
 		const start = clock.now();
 		const states = new Set<string>();
 		for (const { at, value } of month(rng)) {
-			skipTo(cluster, start + at);
+			cluster.skip(start + at - clock.now());
 			states.add(cluster.status());
 			await cluster.send([[clock.now(), value]]);
 		}
@@ -35,7 +28,7 @@ it.each<[name: string, month: (rng: SeededRng) => Iterable<Report>, noticedMs: n
 		expect(cluster.raised).toEqual([]);
 		expect([...states]).toEqual(["cannot_check no_value", "ok"]);
 
-		skipTo(cluster, clock.now() + noticedMs + GRACE_MS);
+		cluster.skip(noticedMs + GRACE_MS);
 		expect(cluster.raised).toMatchObject([{ cause: "no_data", reason: "overdue" }]);
 	}, SEED),
 );

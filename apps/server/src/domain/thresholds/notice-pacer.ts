@@ -94,7 +94,7 @@ export class NoticePacer {
 			const { message } = entry;
 			if (message.is === "ended") {
 				const alarm = message.threshold.alarm && withoutValue(message.threshold.alarm);
-				const bare = { ...threshold, alarm, notified: null, pending: null, lastValueAt: null };
+				const bare = { ...threshold, alarm, notified: null, pending: null, last: null, lastValueAt: null };
 				entry.message = { ...message, threshold: bare };
 				void this.#queue.adopt(entry);
 			}
@@ -118,7 +118,7 @@ export class NoticePacer {
 
 	#end(threshold: Threshold, isHeld: boolean): void {
 		if (!isHeld) this.#report({ is: "ended", threshold });
-		else if (channelsOf(threshold).some((by) => CHANNELS[by].reportsEnd))
+		else if (channelsOf(threshold).some((by) => CHANNELS[by].reportsEnd(threshold)))
 			this.#queue.add(heldLane(threshold.id), { by: "pause", is: "ended", threshold }, HELD_END_RETRY_MS);
 	}
 
@@ -132,7 +132,7 @@ export class NoticePacer {
 	#report(notice: Omit<Notice, "by">): void {
 		const { is, threshold } = notice;
 		for (const by of channelsOf(threshold)) {
-			if (is === "ended" && !CHANNELS[by].reportsEnd) continue;
+			if (is === "ended" && !CHANNELS[by].reportsEnd(threshold)) continue;
 			this.#queue.add(`${threshold.id} ${by}`, { ...notice, by });
 		}
 	}

@@ -83,12 +83,10 @@ it("notices a silent sensor whose threshold has no signal", async () => {
 it("lets the no-data time replace the long default of a door", async () => {
 	const settings = { above: 0.5, no_data_s: (20 * DAY_MS) / 1_000 };
 	const cluster = new AlarmCluster(new SeededRng(1), settings);
-	const node = await cluster.start();
-	await cluster.connect(node);
+	await cluster.connect(await cluster.start());
 	await cluster.send([[cluster.clock.now(), "closed"]]);
 	const statuses = [19, 2].map((days) => {
-		cluster.clock.stepWall(days * DAY_MS);
-		node.watch.evaluate(ID, cluster.clock.now());
+		cluster.skip(days * DAY_MS);
 		return cluster.status();
 	});
 	expect(statuses).toEqual(["ok", "firing no_data"]);
@@ -127,6 +125,78 @@ it("gives the device time to send after the server's clock was set", async () =>
 	expect([cluster.status(), cluster.raised]).toEqual(["ok", []]);
 	await clock.advance(20_000);
 	expect(cluster.status()).toBe(OVERDUE);
+});
+
+it.each(["sleep", "pause", "restart"])("neither counts nor learns the time of a %s", async (kind) => {
+	const { clock, cluster, lose, restart, send } = await watching({ no_data_s: 100 });
+	for (let night = 0; night < 2; night++) {
+		await lose(8_000);
+		if (kind === "sleep") clock.stepWall(8 * HOUR_MS);
+		else if (kind === "pause") cluster.pause(8 * HOUR_MS);
+		else await restart("drain", 8 * HOUR_MS).then(() => cluster.connect(cluster.nodes[0]!));
+		await lose(2_000);
+		expect(cluster.status()).toBe("ok");
+		await send();
+	}
+	await lose(16_000);
+	expect([cluster.status(), cluster.raised]).toEqual([OVERDUE, []]);
+});
+
+it.each([HOUR_MS, -HOUR_MS])("continues a silence across a step of the clock by %d ms", async (stepMs) => {
+	const { cluster, lose } = await watching({ no_data_s: 100 });
+	await lose(50_000);
+	cluster.stepClock(stepMs);
+	await lose(47_000);
+	expect(cluster.raised).toEqual([]);
+	await lose(4_000);
+	expect(cluster.status()).toBe("firing no_data");
+});
+
+it.each([
+	[{ on_offline: false, on_overdue: true }, ["raised no_data"]],
+	[{ on_offline: true, on_overdue: false }, []],
+])("notifies an overdue signal whatever the offline condition, with %o", async (settings, expected) => {
+	const { cluster, events, lose } = await watching(settings);
+	await lose(2 * GRACE_MS);
+	expect([cluster.status(), events()]).toEqual([OVERDUE, expected]);
+});
+
+it.each([false, 0, "closed", 21])(
+	"keeps the unchanged value %o alive while its sensor sends anything",
+	async (value) => {
+		const cluster = new AlarmCluster(new SeededRng(1));
+		await cluster.connect(await cluster.start());
+		await cluster.send([[cluster.clock.now(), value]]);
+		for (let day = 0; day < 10; day++) {
+			cluster.skip(DAY_MS);
+			await cluster.sendOther();
+		}
+		await cluster.clock.advance(15_000);
+		await cluster.stop(cluster.nodes[0]!, "kill");
+		await cluster.connect(await cluster.start());
+		cluster.skip(6 * DAY_MS);
+		expect([cluster.status(), cluster.raised]).toEqual(["ok", []]);
+		cluster.skip(DAY_MS + 2 * GRACE_MS);
+		expect(cluster.raised).toMatchObject([{ reason: "overdue" }]);
+	},
+);
+
+it("raises the offline alarm during one for missing data", async () => {
+	const { clock, cluster, events, lose } = await watching({ no_data_s: 8 });
+	await lose(10_000);
+	cluster.disconnect();
+	await clock.advance(GRACE_MS + 1_000);
+	expect(events()).toEqual(["raised no_data", "raised offline"]);
+});
+
+it("counts the silence before a new threshold, without the downtime", async () => {
+	const { clock, cluster, lose } = await watching({ no_data_s: 100, on_offline: false });
+	await lose(60_000);
+	await cluster.restartWithNewThreshold(HOUR_MS);
+	await clock.advance(36_000);
+	expect(cluster.raised).toEqual([]);
+	await clock.advance(5_000);
+	expect(cluster.status()).toBe("firing no_data");
 });
 
 it("keeps a slow HTTP device online across a restart, until its own timeout", async () => {

@@ -11,8 +11,9 @@ import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender } from "./alarm-sender.ts";
 import { DeletedSensors } from "./deleted-sensors.ts";
+import { Downtime, readRuns } from "./downtime.ts";
 import { arrivalsTable, SharedArrivals } from "./shared-arrivals.ts";
-import { storedUnit } from "./signal-level.ts";
+import { shownUnit } from "./signal-level.ts";
 import { policyAccess, visiblePart } from "./threshold-access.ts";
 import { feedAlarms } from "./threshold-feed.ts";
 import { thresholdView } from "./threshold-view.ts";
@@ -61,12 +62,7 @@ export function thresholdsPart(
 	const unitOf = ({ attributeId, sensorId }: Threshold): string => {
 		const record = registry.lookup(sensorId);
 		const attribute = record?.store?.get(attributeId);
-		return (
-			record?.given?.attributes.get(attributeId)?.unit ??
-			storedUnit(record, attributeId) ??
-			attribute?.type.unit ??
-			""
-		);
+		return shownUnit(record, attributeId) ?? attribute?.type.unit ?? "";
 	};
 	const attributeOf = (sensorId: string, attributeId: string): AttributeSummary | undefined => {
 		const record = registry.lookup(sensorId);
@@ -114,9 +110,11 @@ export function thresholdsPart(
 	const sensorChanges = new ListenerSet<[sensorId: string]>();
 	sensors.onChange(({ id }) => sensorChanges.emit(id));
 	sensorIndex.audience.onAnyChange((id) => sensorChanges.emit(id));
+	const downtime = new Downtime(clock);
 	const watch = new ThresholdWatch({
 		clock,
 		arrivals,
+		downtime,
 		thresholds,
 		registry,
 		access,
@@ -157,6 +155,7 @@ export function thresholdsPart(
 					start: async (scope: Scope) => {
 						await adoptWorkerFolders(config.dataDir, QUEUE_FOLDER, config.worker);
 						await thresholds.load();
+						downtime.start(await readRuns(database.ref));
 						thresholds.unsaved.start(scope);
 						await findDeleted();
 						scope.every(2_000, () => retries.run("find the deleted sensors of alarms", findDeleted));

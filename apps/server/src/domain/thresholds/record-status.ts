@@ -1,13 +1,26 @@
-import { type AlarmFacts, type AlarmStatus, isOutOfReach } from "@sensocto/protocol";
-import { type Alarm, activeAlarm, type Crossing, limitOf, type Reading } from "./alarm-state.ts";
+import { type AlarmStatus, crossedSide, isOutOfReach } from "@sensocto/protocol";
+import {
+	type Alarm,
+	type AlarmState,
+	activeAlarm,
+	type Crossing,
+	ending,
+	limitOf,
+	raising,
+	type SignalFacts,
+} from "./alarm-state.ts";
 import { LATE_MS, type Run } from "./limit-runs.ts";
-import type { Threshold, Thresholds } from "./thresholds.ts";
+import type { Threshold } from "./thresholds.ts";
+
+/** Stores a change of one threshold's state, and returns the threshold with it. */
+export type SaveState = (change: Partial<AlarmState>, is?: "raised" | "ended") => Threshold;
 
 /** What a signal's samples have shown, up to one evaluation. */
-export interface Findings extends Pick<AlarmFacts, "knownAt" | "obstacle"> {
+export interface Findings extends SignalFacts {
 	/** The first new crossing that has lasted long enough, even if it has ended. */
 	readonly crossing: Crossing | undefined;
-	readonly last: Reading | null;
+	/** Whether the new samples include a value that counts for the no-data condition. */
+	readonly hasValue: boolean;
 	readonly run: Readonly<Run>;
 	/** Server time at which the signal returned within the limits of its alarm. */
 	readonly returnedAt: number | null;
@@ -25,55 +38,75 @@ export function awaitsBacklog(threshold: Threshold, status: AlarmStatus, { isSet
 	return activeAlarm(threshold)?.isLate === true && status.state !== "cannot_check" && isSettling;
 }
 
+/** Whether the stored facts lead to the same state as the present ones. Storing every value would cost a write per sample. */
+export function hasFacts(threshold: Threshold, { last, obstacle, run }: Findings): boolean {
+	const sideOf = (quote: Crossing | null) =>
+		crossedSide(threshold, quote?.value ?? Number.NaN, run.start?.limit);
+	return obstacle?.reason === threshold.obstacle?.reason && sideOf(last) === sideOf(threshold.last);
+}
+
 /** Raises the alarm for a crossing that has lasted long enough. */
-export function raiseCrossing(thresholds: Thresholds, id: string, crossing: Crossing, now: number): void {
-	const threshold = thresholds.find(id)!;
+export function raiseCrossing(
+	save: SaveState,
+	threshold: Threshold,
+	crossing: Crossing,
+	now: number,
+): Threshold {
 	const { limit, sampleTime, state = null, value } = crossing;
 	const active = activeAlarm(threshold);
 	// The opposite limit replaces an alarm, because the signal has not recovered.
 	const side = active && limitOf(threshold, active)?.side;
-	if (active && (!side || side === limit?.side)) thresholds.end(id, now);
+	const hasRecovered = active !== null && (!side || side === limit?.side);
+	const before = hasRecovered ? save(ending(threshold, active, now), "ended") : threshold;
 	const firedAt = crossing.at + (threshold.forS ?? 0) * 1_000;
 	const isLate = now - firedAt > LATE_MS;
 	const cause = state === null ? "value" : "state";
-	thresholds.raise(id, { at: isLate ? firedAt : now, cause, isLate, limit, sampleTime, state, value });
+	const start = { at: isLate ? firedAt : now, cause, isLate, limit, sampleTime, state, value } as const;
+	return save(raising(before, start), "raised");
 }
 
 /** Makes a threshold's alarm and stored state agree with its computed status. */
 export function recordStatus(
-	thresholds: Thresholds,
-	id: string,
+	save: SaveState,
+	threshold: Threshold,
 	status: AlarmStatus,
 	findings: Findings & { readonly lastArrival: number | null },
 	now: number,
-): void {
-	const threshold = thresholds.find(id)!;
-	const { last, lastArrival, returnedAt, run } = findings;
-	const active = activeAlarm(threshold);
-	const pending = status.state === "pending" ? run.start : null;
+): Threshold {
+	const pending = status.state === "pending" ? findings.run.start : null;
 	const reason = status.state === "cannot_check" ? status.reason : null;
-	const isUnchanged = active !== null && continues(threshold, active, status, run.holds);
-
 	// This comes first, because the notification of an overdue signal quotes it.
-	const lastValueAt = reason === "overdue" ? lastArrival : null;
-	if (lastValueAt !== threshold.lastValueAt) thresholds.setState(id, { lastValueAt });
-	if (!isUnchanged && !awaitsBacklog(threshold, status, findings)) {
-		if (isSilence(status))
-			thresholds.raise(id, {
-				at: now,
-				cause: status.cause,
-				value: last?.value ?? null,
-				sampleTime: last?.sampleTime,
-			});
-		else if (status.state === "firing") raiseCrossing(thresholds, id, run.start!, now);
-		else if (status.state === "cannot_check" && status.isDue)
-			thresholds.raise(id, { at: now, cause: "no_data", reason: status.reason, value: null });
-		else if (active) thresholds.end(id, Math.max(returnedAt ?? now, active.at));
-	}
+	const lastValueAt = reason === "overdue" ? findings.lastArrival : null;
+	const dated = lastValueAt === threshold.lastValueAt ? threshold : save({ lastValueAt });
+	const recorded = recordAlarm(save, dated, status, findings, now);
+	const isCurrent = recorded.reason === reason && recorded.pending?.at === pending?.at;
+	return isCurrent ? recorded : save({ pending, reason });
+}
 
-	const recorded = thresholds.find(id)!;
-	if (recorded.reason !== reason || recorded.pending?.at !== pending?.at)
-		thresholds.setState(id, { pending, reason });
+/** Raises or ends the alarm, unless it agrees with the status. */
+function recordAlarm(
+	save: SaveState,
+	threshold: Threshold,
+	status: AlarmStatus,
+	findings: Findings,
+	now: number,
+): Threshold {
+	const { last, returnedAt, run } = findings;
+	const active = activeAlarm(threshold);
+	if (active !== null && continues(threshold, active, status, run.holds)) return threshold;
+	if (awaitsBacklog(threshold, status, findings)) return threshold;
+	if (isSilence(status)) {
+		const quote = { value: last?.value ?? null, sampleTime: last?.sampleTime };
+		return save(raising(threshold, { at: now, cause: status.cause, ...quote }), "raised");
+	}
+	if (status.state === "firing") return raiseCrossing(save, threshold, run.start!, now);
+	if (status.state === "cannot_check" && status.isDue)
+		return save(
+			raising(threshold, { at: now, cause: "no_data", reason: status.reason, value: null }),
+			"raised",
+		);
+	if (active === null) return threshold;
+	return save(ending(threshold, active, Math.max(returnedAt ?? now, active.at)), "ended");
 }
 
 /** Whether an alarm remains active. An unknown state is no all-clear, so it ends only the alarms that it disproves. */

@@ -1,43 +1,63 @@
 import { combineScales, isIdentityScale, type Scale, scaled } from "@sensocto/protocol";
 import type { Bounds } from "./bounds.ts";
 
-/** A change of a recipe after which a signal's numbers, or their unit, have another meaning. */
+/** A change after which a signal's numbers, or their unit, have another meaning. */
 export interface SignalConversion extends Scale {
+	readonly sensorId: string;
 	readonly attributeId: string;
 	readonly oldUnit: string | null;
 	readonly unit: string | null;
+	/** Set if an edit has rescaled the stored samples, instead of a setting the future ones. */
+	readonly editId?: string;
 }
 
-/** How recipes have changed a signal since a threshold's limits were set. */
+/** The scale and unit of a signal, relative to those for which a threshold's limits were entered. */
 export interface Rescaling extends Scale {
 	/** The signal's unit when the limits were set. */
 	readonly unit: string | null;
-	/** Server time of the last change, in ms. Samples that have arrived earlier are in another scale. */
+	/** Server time of the last change of a setting, in ms. Samples that have arrived earlier are in another scale. */
 	readonly at: number;
 	/** Whether the limits have yet to be converted or confirmed. */
 	readonly isPending: boolean;
+	/** The last edits of stored samples that it consists of. Absent once a setting has changed the scale. */
+	readonly editIds?: readonly string[];
 }
 
 /** The largest relative change of a factor that counts as a calibration. A change of the unit is usually much larger. */
 const MAX_CALIBRATION = 0.1;
 
-/** Returns whether a conversion only calibrates a signal. Its limits then still mean the same quantities. */
-export function isCalibration(conversion: SignalConversion): boolean {
-	const { factor, oldUnit, unit } = conversion;
-	// A factor of 0 has no inverse, so such a change arrives with factor 1 and offset 0. It is not a calibration.
-	return unit === oldUnit && !isIdentityScale(conversion) && Math.abs(factor - 1) < MAX_CALIBRATION;
-}
+/** Number of a signal's rescalings that can be undone. */
+const MAX_EDITS = 5;
 
-/** Returns a threshold's rescaling after a conversion. One that reverts the earlier ones needs no confirmation. */
+/** Returns a threshold's rescaling after a conversion, which is `before` if the limits need no decision. */
 export function rescalingAfter(
 	before: Rescaling | null,
 	conversion: SignalConversion,
 	nowMs: number,
-): Rescaling {
-	const earlier = before?.isPending ? before : { factor: 1, offset: 0, unit: conversion.oldUnit };
-	const scale = combineScales(earlier, conversion);
-	const isReverted = before?.isPending === true && isIdentityScale(scale) && earlier.unit === conversion.unit;
-	return { ...scale, unit: earlier.unit, at: nowMs, isPending: !isReverted };
+): Rescaling | null {
+	const { editId, oldUnit, unit } = conversion;
+	const isNewFactor = editId === undefined && !isIdentityScale(conversion);
+	if (before?.editIds !== undefined && isNewFactor && isSameScale(before, conversion)) {
+		// A setting follows the history that was rescaled first, so the scale changes only once.
+		const { editIds: _, ...followed } = before;
+		return { ...followed, at: nowMs };
+	}
+	const isAwaited = before?.isPending === true;
+	const entered = isAwaited ? before : { factor: 1, offset: 0, unit: oldUnit };
+	const scale = combineScales(entered, conversion);
+	const isCalibration = entered.unit === unit && Math.abs(scale.factor - 1) < MAX_CALIBRATION;
+	// A factor of 0 has no inverse, so such a change arrives with factor 1 and offset 0. It is not a calibration.
+	if (!isAwaited && isCalibration && !isIdentityScale(conversion)) return before;
+	const rescaling = { ...scale, unit: entered.unit, isPending: !(isAwaited && isCalibration) };
+	if (editId === undefined) return { ...rescaling, at: nowMs };
+	const editIds = [...(before?.editIds ?? []), editId].slice(-MAX_EDITS);
+	return { ...rescaling, at: before?.at ?? 0, editIds };
+}
+
+/** Whether two scales differ only by rounding. */
+export function isSameScale(a: Scale, b: Scale): boolean {
+	const isClose = (x: number, y: number, unit: number): boolean => Math.abs(x - y) <= 1e-9 * Math.abs(unit);
+	return isClose(a.factor, b.factor, a.factor) && isClose(a.offset, b.offset, a.offset || a.factor);
 }
 
 /** Returns the limits at which the same readings of the device raise an alarm, or null if no conversion is pending. */

@@ -15,10 +15,17 @@ const RELOAD_MS = 60_000;
 export interface Arrivals {
 	/** Grows with each change, on any node. */
 	readonly version: number;
+	/** Time of the last change that counts the downtime. Unlike `version`, it follows a clock that was set back. */
+	readonly changedAt?: number;
 	/** The last arrival if `hasArrived`, and otherwise the time from which one would have been noticed. */
 	readonly silentSince: number;
 	readonly hasArrived: boolean;
-	/** When the last usable value arrived, or watching began. */
+	/**
+	 * The silence counts from this time if it is later than `silentSince`: because of downtime, or because the signal
+	 * reports only changes and its sensor has sent something else. Version 1.3 does not update it.
+	 */
+	readonly countsFrom?: number;
+	/** When the last usable value arrived, or watching began, plus the downtime since. */
 	readonly knownAt: number;
 	readonly intervals: Intervals;
 	/** Null unless the device has sent by HTTP. */

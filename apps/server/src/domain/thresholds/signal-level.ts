@@ -32,7 +32,7 @@ export function earlierNewestTime(record: SensorRecord | undefined, attributeId:
 }
 
 /** Returns a signal's latest sample, also if its sensor is offline. */
-function latestOf(record: SensorRecord | undefined, attributeId: string): Latest | null {
+export function latestOf(record: SensorRecord | undefined, attributeId: string): Latest | null {
 	const attribute = record?.store?.get(attributeId);
 	const summary = lastSummaryOf(record, attributeId);
 	if (attribute !== undefined && hasNewestSample(attribute, summary, record!.clockOffsetMs)) {
@@ -48,7 +48,7 @@ function latestOf(record: SensorRecord | undefined, attributeId: string): Latest
 	};
 }
 
-/** Returns a signal's latest sample, unless it has arrived before a recipe rescaled the signal. */
+/** Returns a signal's latest sample, unless it has arrived before a setting rescaled the signal. */
 export function latestFor(
 	{ attributeId, rescaling }: Threshold,
 	record: SensorRecord | undefined,
@@ -60,6 +60,11 @@ export function latestFor(
 /** Returns the unit in which a signal's samples are stored. */
 export function storedUnit(record: SensorRecord | undefined, attributeId: string): string | null {
 	return (record?.store?.get(attributeId)?.meta ?? lastSummaryOf(record, attributeId))?.unit ?? null;
+}
+
+/** Returns the unit that readers get for a signal: the owner's, or else the stored one. */
+export function shownUnit(record: SensorRecord | undefined, attributeId: string): string | null {
+	return record?.given?.attributes.get(attributeId)?.unit ?? storedUnit(record, attributeId);
 }
 
 /**

@@ -6,6 +6,7 @@ import {
 	alarmLevel,
 	crossedSide,
 	isOutOfReach,
+	levelValue,
 	type UncheckedReason,
 	whyUnusable,
 } from "@sensocto/protocol";
@@ -15,8 +16,9 @@ import type { SensorWatcher } from "../samples/sample-listener.ts";
 import { isInFuture, ON_TIME_MS } from "../samples/times/sample-clock.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import { activeAlarm, type Crossing, changedAt, type Reading, readingOf } from "./alarm-state.ts";
+import { activeAlarm, type Crossing, changedAt, readingOf } from "./alarm-state.ts";
 import { afterShift, isDeleted, type ShiftedSamples } from "./deleted-quotes.ts";
+import type { Downtime } from "./downtime.ts";
 import { LATE_MS, LimitRuns } from "./limit-runs.ts";
 import { type Findings, isSilence } from "./record-status.ts";
 import { earlierNewestTime, type Latest, latestFor } from "./signal-level.ts";
@@ -29,13 +31,7 @@ const BACKLOG_GAP_MS = 5_000;
 /** A level is undefined if the device has repeated its last value. */
 type Samples = { readonly times: number[]; readonly levels: (AlarmLevel | undefined)[] };
 
-/** The outcome of the last observation. `version` is that of the state to which the facts belong. */
-type Mode =
-	| { readonly kind: "watching"; readonly version: number }
-	| { readonly kind: "blocked"; readonly version: number }
-	| { readonly kind: "owned elsewhere"; readonly isBlocked: boolean };
-
-/** The circumstances of one evaluation. Times are server times in ms. */
+/** The circumstances of one evaluation. Times are server times in ms, and the age of each leaves out downtime. */
 export interface Observation {
 	readonly threshold: Threshold;
 	readonly record: SensorRecord | undefined;
@@ -48,6 +44,8 @@ export interface Observation {
 	readonly isOffline: boolean;
 	/** When the sensor was last online, or watching began. */
 	readonly onlineAt: number;
+	/** When the sensor last sent anything, or 0 if that is not known. */
+	readonly sensorSeenAt: number;
 	readonly now: number;
 }
 
@@ -58,15 +56,17 @@ export interface Observation {
  * 2. Samples that are older than an earlier frame, also one from before a restart, can yield a crossing, but do not
  *    change the last known value.
  * 3. The device's clock only decides whether an alarm is marked late, and how long a limit was crossed.
- * 4. Only {@link observe} changes the kind of mode. The watch resumes from the stored state whenever another node has
- *    changed it, and restarts from the newest sample when a barrier is lifted.
+ * 4. The watch continues from the stored facts whenever another node or run has changed the state, and restarts from the
+ *    newest sample when a barrier is lifted.
  */
 export class SignalWatch implements SensorWatcher {
 	readonly #attributeId: string;
 	/** Schedules an evaluation. */
 	readonly #wake: () => void;
 	readonly #runs = new LimitRuns();
-	#mode: Mode = { kind: "owned elsewhere", isBlocked: false };
+	readonly #downtime: Downtime;
+	/** The version of the state to which the facts belong. Null while another node evaluates the threshold. */
+	#version: number | null = null;
 	/** The samples since the last evaluation. */
 	readonly #new: Samples = { times: [], levels: [] };
 	/** Whether a value was rejected after the newest sample. */
@@ -75,17 +75,15 @@ export class SignalWatch implements SensorWatcher {
 	#offsetMs = 0;
 	/** Device time of the newest sample that this node has evaluated since it became responsible. */
 	#newestTime = Number.NEGATIVE_INFINITY;
-	/** The last known value, and the server time at which it arrived or watching began. */
-	#last: Reading | null = null;
-	#knownAt: number;
+	#last: Crossing | null = null;
 	#obstacle: AlarmFacts["obstacle"] = null;
 	/** Server time until which a backlog may continue. */
 	#settlesAt = 0;
 	/** The newest sample that was skipped. */
 	#skipped: Omit<Latest, "arrivedAt"> | null = null;
 
-	constructor(attributeId: string, now: number, wake: () => void) {
-		this.#knownAt = now;
+	constructor(attributeId: string, downtime: Downtime, wake: () => void) {
+		this.#downtime = downtime;
 		this.#attributeId = attributeId;
 		this.#wake = wake;
 	}
@@ -110,38 +108,31 @@ export class SignalWatch implements SensorWatcher {
 		if (attributeId === this.#attributeId) this.#isRejected = true;
 	}
 
-	/**
-	 * Reads the new samples. Returns null if another node evaluates the threshold.
-	 *
-	 * @param knownAt When any node last received a usable value. It applies if this node takes over.
-	 */
-	observe(observation: Observation, knownAt: number): Findings | null {
+	/** Reads the new samples. Returns null if another node evaluates the threshold. */
+	observe(observation: Observation): Findings | null {
 		const { barrier, isOffline, isResponsible, isSeen, now, onlineAt, record, threshold } = observation;
-		const before = this.#mode;
 		const isBlocked = barrier !== null;
-		if (before.kind === "owned elsewhere") this.#knownAt = knownAt;
 		if (isBlocked) this.#skip(now);
 		const samples = this.#take(isSeen);
 		const hasData = samples.times.length > 0;
 		if (!hasData && !Number.isFinite(this.#newestTime))
 			this.#offsetMs = record?.clockOffsetMs ?? this.#offsetMs;
 		if (!hasData && !isResponsible) {
-			this.#mode = { kind: "owned elsewhere", isBlocked };
+			this.#version = null;
 			this.#newestTime = Number.NEGATIVE_INFINITY;
 			return null;
 		}
 
-		this.#mode = { kind: isBlocked ? "blocked" : "watching", version: threshold.version };
-		if (before.kind === "owned elsewhere" || before.version !== threshold.version) this.#resume(observation);
+		if (this.#version !== threshold.version) this.#load(observation);
 		if (!isOffline && activeAlarm(threshold)?.cause === "offline") this.#reconnected(threshold, now);
 		// A visiting device leaves its room some time after it disconnects. That must not postpone the notification.
 		if (isBlocked) this.#forget(barrier, threshold.onOffline ? onlineAt : now);
-		else if (hasBarrier(before)) this.#restart(observation);
-		const crossing = this.#read(observation, samples);
+		else if (isBarrier(this.#obstacle?.reason)) this.#restart(observation);
+		const { crossing, hasValue } = this.#read(observation, samples);
 		return {
 			crossing,
+			hasValue,
 			last: this.#last,
-			knownAt: this.#knownAt,
 			obstacle: this.#obstacle,
 			run: this.#runs.present,
 			returnedAt: this.#runs.returnedAt,
@@ -164,6 +155,12 @@ export class SignalWatch implements SensorWatcher {
 		this.#keepUpWith(threshold);
 	}
 
+	/** Leaves an interruption of this node out of the grace period. @param lostMs see `Downtime.check` */
+	excuse(lostMs: number): void {
+		this.#obstacle &&= { ...this.#obstacle, since: this.#obstacle.since + lostMs };
+		this.#settlesAt += lostMs;
+	}
+
 	/** Discards the values that are deleted. */
 	forgetSamples(threshold: Threshold, deleted: DeletedSamples, now: number): void {
 		if (isDeleted(threshold, this.#last, deleted)) this.#forget("no_value", now);
@@ -172,7 +169,7 @@ export class SignalWatch implements SensorWatcher {
 
 	/** Moves the time of the last known value with its sample. */
 	followShift(shift: ShiftedSamples): void {
-		this.#last &&= afterShift(this.#last, this.#knownAt, shift);
+		this.#last &&= afterShift(this.#last, this.#last.at, shift);
 	}
 
 	/** Reads the signal's newest sample again if it was rescaled or restored. That is no arrival. */
@@ -188,11 +185,11 @@ export class SignalWatch implements SensorWatcher {
 		if (whyUnusable(latest.level) !== null || isInFuture(latest.time, this.#offsetMs, now)) return;
 		if (this.#obstacle?.reason === "no_value") this.#obstacle = null;
 		else if (this.#last === null || latest.time < Math.floor(this.#last.sampleTime ?? 0)) return;
-		this.#last = readingOf(latest.level, latest.time);
+		this.#last = { ...readingOf(latest.level, latest.time), at: latest.arrivedAt };
 	}
 
 	#keepUpWith({ version }: Threshold): void {
-		if (this.#mode.kind !== "owned elsewhere") this.#mode = { kind: this.#mode.kind, version };
+		if (this.#version !== null) this.#version = version;
 	}
 
 	/** Returns the new samples that `isSeen` accepts. */
@@ -211,64 +208,49 @@ export class SignalWatch implements SensorWatcher {
 			if (level === undefined || times[k]! < this.#newestTime) continue;
 			this.#newestTime = times[k]!;
 			this.#skipped = { level, time: this.#newestTime };
-			this.#knownAt = now;
 		}
 	}
 
-	/** Starts checking again after samples were skipped. */
+	/** Starts checking from the newest sample, because the earlier ones were skipped or precede the threshold. */
 	#restart({ isSeen, now, record, threshold }: Observation): void {
 		const latest = latestFor(threshold, record);
 		// After a clock was set back, the sample with the latest time is not the newest one.
 		const newest = latest && (this.#skipped ?? latest);
 		const unusable = newest && isSeen(newest.time) ? whyUnusable(newest.level) : "no_value";
-		this.#last = unusable === null ? readingOf(newest!.level, newest!.time) : null;
+		this.#last = unusable === null ? { ...readingOf(newest!.level, newest!.time), at: now } : null;
 		this.#obstacle = unusable && { reason: unusable, since: now };
-		this.#knownAt = now;
 		this.#skipped = null;
 	}
 
-	/** Continues from a state that another node or an earlier run has computed. */
-	#resume({ isSeen, now, record, threshold }: Observation): void {
-		const { noDataS, pending, reason } = threshold;
-		const active = activeAlarm(threshold);
+	/** Continues from the facts that another node or an earlier run has stored. */
+	#load(observation: Observation): void {
+		const { now, threshold } = observation;
+		const { last, obstacle, version } = threshold;
 		if (!Number.isFinite(this.#newestTime)) this.#skipped = null;
+		this.#version = version;
 		this.#runs.align(threshold);
 		this.#runs.clearReturn();
-		if (active?.cause === "no_data" && !active.reason)
-			this.#knownAt = Math.min(this.#knownAt, active.at - (noDataS ?? 0) * 1_000);
-
-		// The latest value comes from the history or a mirror, and may be older than the state.
-		const found = latestFor(threshold, record);
-		const latest = found && isSeen(found.time) ? found : null;
-		const arrivedAt = latest?.arrivedAt ?? 0;
-		const unusable = latest ? whyUnusable(latest.level) : "no_value";
-		const reading = latest && unusable === null ? readingOf(latest.level, latest.time) : null;
-		const isNew = changedAt(threshold) === null && active === null;
-		let cause: UncheckedReason | null;
-		if (isNew || isOutOfReach(reason) || reason === "other_unit") {
-			this.#last = reading;
-			cause = unusable;
-		} else if (reason !== null && reason !== "overdue") {
-			this.#last = null;
-			cause = reason;
-		} else {
-			this.#last = this.#agreesWithRun(threshold, reading, arrivedAt) ? reading : (pending ?? active);
-			// An older sample is already part of the state.
-			cause = arrivedAt > (changedAt(threshold) ?? 0) ? unusable : null;
-		}
-		this.#obstacle = cause && { reason: cause, since: active?.reason ? Number.NEGATIVE_INFINITY : now };
+		this.#last = last;
+		const lostMs = this.#downtime.since(version);
+		this.#obstacle = obstacle && { ...obstacle, since: Math.min(now, obstacle.since + lostMs) };
+		if (changedAt(threshold) === null && activeAlarm(threshold) === null) this.#restart(observation);
+		else if (obstacle === null) this.#refresh(observation);
 	}
 
-	/** Whether a reading is on the side of the present run, and not older than it. */
-	#agreesWithRun(threshold: Threshold, reading: Reading | null, arrivedAt: number): boolean {
-		const { start } = this.#runs.present;
-		if (reading === null || (start !== null && arrivedAt < start.at)) return false;
-		return crossedSide(threshold, reading.value!, start?.limit) === (start?.limit.side ?? null);
+	/** A value that changes no state is not stored with it, so the signal's newest sample may be a later one. */
+	#refresh({ isSeen, record, threshold }: Observation): void {
+		const latest = latestFor(threshold, record);
+		if (latest === null || !isSeen(latest.time) || whyUnusable(latest.level) !== null) return;
+		// The history or a mirror may lag behind the state.
+		const last = this.#last;
+		if (last !== null && latest.arrivedAt < last.at && latest.time !== last.sampleTime) return;
+		const limit = this.#runs.present.start?.limit;
+		const isSameSide = crossedSide(threshold, levelValue(latest.level), limit) === (limit?.side ?? null);
+		if (isSameSide) this.#last = { ...readingOf(latest.level, latest.time), at: latest.arrivedAt };
 	}
 
 	/** Gives a device that has returned the time to send a value, so that its old one raises no alarm. */
 	#reconnected(threshold: Threshold, now: number): void {
-		this.#knownAt = now;
 		this.#obstacle &&= { ...this.#obstacle, since: now };
 		if (crossedSide(threshold, this.#last?.value ?? Number.NaN) !== null) this.#forget("no_value", now);
 	}
@@ -279,8 +261,11 @@ export class SignalWatch implements SensorWatcher {
 		this.#block(reason, since);
 	}
 
-	/** Updates the facts. Returns the first new crossing among the samples that has lasted long enough, even if it has ended. */
-	#read({ now, record, threshold }: Observation, { levels, times }: Samples): Crossing | undefined {
+	/** Updates the facts with new samples. */
+	#read(
+		{ now, record, threshold }: Observation,
+		{ levels, times }: Samples,
+	): Pick<Findings, "crossing" | "hasValue"> {
 		const runs = this.#runs;
 		const hasLimits = (threshold.above ?? threshold.below) !== null;
 		const isLate = activeAlarm(threshold)?.isLate === true;
@@ -294,14 +279,15 @@ export class SignalWatch implements SensorWatcher {
 		const hasBacklog = times.length > 0 && this.#followClock(times, now);
 		let first: Crossing | undefined;
 		let newest = -1;
+		let hasValue = false;
 		for (let k = 0; k < levels.length; k++) {
 			const level = levels[k];
 			const time = times[k]!;
 			const isNewest = time >= this.#newestTime;
 			const unusable = level === undefined ? (this.#obstacle?.reason ?? null) : whyUnusable(level);
 			if (isNewest) this.#newestTime = time;
-			if (unusable === null || unusable === "no_value" || (unusable === "not_a_number" && !hasLimits))
-				this.#knownAt = now;
+			hasValue ||=
+				unusable === null || unusable === "no_value" || (unusable === "not_a_number" && !hasLimits);
 			if (isNewest) this.#block(unusable, now);
 			if (level === undefined || unusable !== null) continue;
 			if (isNewest) newest = k;
@@ -314,7 +300,7 @@ export class SignalWatch implements SensorWatcher {
 			first ??= crossing;
 		}
 		const last = this.#last;
-		if (newest >= 0) this.#last = readingOf(levels[newest]!, times[newest]!);
+		if (newest >= 0) this.#last = { ...readingOf(levels[newest]!, times[newest]!), at: now };
 		else if (last?.value != null)
 			runs.recheck(threshold, { level: last.state ?? last.value, time: last.sampleTime, at: now }, now);
 		// Text is an ordinary value unless the threshold has limits.
@@ -322,7 +308,7 @@ export class SignalWatch implements SensorWatcher {
 			this.#obstacle = { ...this.#obstacle, since: now };
 		if (this.#isRejected) this.#block("rejected_value", now);
 		this.#isRejected = false;
-		return isLate && hasBacklog && !wasSettled ? undefined : first;
+		return { crossing: isLate && hasBacklog && !wasSettled ? undefined : first, hasValue };
 	}
 
 	#block(reason: UncheckedReason | null, now: number): void {
@@ -341,13 +327,6 @@ export class SignalWatch implements SensorWatcher {
 	}
 }
 
-function hasBarrier(mode: Mode): boolean {
-	switch (mode.kind) {
-		case "watching":
-			return false;
-		case "blocked":
-			return true;
-		case "owned elsewhere":
-			return mode.isBlocked;
-	}
+function isBarrier(reason: UncheckedReason | undefined): boolean {
+	return isOutOfReach(reason) || reason === "other_unit";
 }

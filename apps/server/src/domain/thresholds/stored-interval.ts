@@ -42,7 +42,8 @@ export async function storedInterval(
 	for (const sample of visible) {
 		const intervalMs = Math.round(sample.time - previous.time);
 		if (intervalMs < MIN_ARRIVAL_GAP_MS) continue;
-		intervals = withInterval(intervals, intervalMs, sample.value === previous.value ? "repeat" : "other");
+		const kind = sample.value === previous.value ? "repeat" : "other";
+		intervals = withInterval(intervals, intervalMs, kind, sample.value === 0);
 		previous = sample;
 	}
 	return usualInterval(intervals);

@@ -2,7 +2,7 @@ import type { SwitchState } from "@sensocto/protocol";
 import type { AlarmCause, QuietHours, Threshold, WebhookFormat } from "@sensocto/protocol/schemas";
 import type { ColumnType, Generated } from "kysely";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
-import type { Alarm, AlarmState, Crossing } from "./alarm-state.ts";
+import type { Alarm, AlarmState, Crossing, SignalFacts } from "./alarm-state.ts";
 import type { Rescaling } from "./rescaled-limits.ts";
 import type { ArrivalsRow } from "./shared-arrivals.ts";
 
@@ -25,6 +25,7 @@ export interface ThresholdsTable extends Stamped {
 	margin: number;
 	by_sound: Generated<boolean>;
 	by_mail: Generated<boolean>;
+	mail_on_end: Generated<boolean>;
 	webhook: string | null;
 	webhook_format: Generated<WebhookFormat>;
 	quiet: ColumnType<QuietHours | null, string | null, string | null>;
@@ -34,6 +35,7 @@ export interface ThresholdsTable extends Stamped {
 	ended_at: Date | null;
 	acknowledged_at: Date | null;
 	on_offline: Generated<boolean>;
+	on_overdue: boolean | null;
 	no_data_s: number | null;
 	for_s: number | null;
 	pause_s: Generated<number>;
@@ -44,6 +46,8 @@ export interface ThresholdsTable extends Stamped {
 	state_version: Generated<number>;
 	state_details: ColumnType<StateDetails | null, never, string | null>;
 	unit: string | null;
+	/** Null if only versions before 1.4 have set the limits. */
+	limits_set_at: Date | null;
 	rescaling: ColumnType<Rescaling | null, string | null | undefined, string | null>;
 	raised_late: Generated<boolean>;
 	raised_state: SwitchState | null;
@@ -51,8 +55,11 @@ export interface ThresholdsTable extends Stamped {
 	failure: ColumnType<Threshold["failure"], string | null | undefined, string | null>;
 }
 
-/** The state that version 1.1 does not update. It applies only while `version` and `alarm.at` match the other columns. */
-interface StateDetails extends Pick<AlarmState, "notified" | "reason" | "version"> {
+/**
+ * The state that version 1.1 does not update. It applies only while `version` and `alarm.at` match the other columns.
+ * Version 1.3 does not write the facts.
+ */
+interface StateDetails extends Pick<AlarmState, "notified" | "reason" | "version">, Partial<SignalFacts> {
 	readonly alarm: Pick<Alarm, "at" | "limit" | "reason" | "sampleTime"> | null;
 	/** Version 1.2 does not write it. */
 	readonly lastValueAt?: number | null;

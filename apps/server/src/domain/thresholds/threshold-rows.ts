@@ -1,6 +1,6 @@
 import type { Selectable } from "kysely";
 import { noDeliveries } from "./alarm-channels.ts";
-import { fromOlderVersion } from "./alarm-state.ts";
+import { fromOlderVersion, withImpliedFacts } from "./alarm-state.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import type { Threshold } from "./thresholds.ts";
 
@@ -15,13 +15,16 @@ export function choiceColumns(threshold: Threshold) {
 		margin,
 		webhook,
 		unit: threshold.unit,
+		limits_set_at: date(threshold.limitsSetAt),
 		rescaling: threshold.rescaling && JSON.stringify(threshold.rescaling),
 		webhook_format: threshold.webhookFormat,
 		by_sound: sound,
 		by_mail: mail,
+		mail_on_end: threshold.mailOnEnd,
 		quiet: quiet === null ? null : JSON.stringify(quiet),
 		muted_until: date(mutedUntil),
 		on_offline: threshold.onOffline,
+		on_overdue: threshold.onOverdue,
 		no_data_s: noDataS,
 		for_s: forS,
 		pause_s: pauseS,
@@ -34,7 +37,8 @@ export function deliveryColumns({ deliveries, failure }: Threshold) {
 }
 
 /** Returns the columns of a threshold's state. */
-export function stateColumns({ alarm, isArmed, lastValueAt, notified, pending, reason, version }: Threshold) {
+export function stateColumns(threshold: Threshold) {
+	const { alarm, isArmed, last, lastValueAt, notified, obstacle, pending, reason, version } = threshold;
 	const details = alarm && {
 		at: alarm.at,
 		limit: alarm.limit,
@@ -42,7 +46,7 @@ export function stateColumns({ alarm, isArmed, lastValueAt, notified, pending, r
 		sampleTime: alarm.sampleTime,
 	};
 	return {
-		state_details: JSON.stringify({ alarm: details, lastValueAt, notified, reason, version }),
+		state_details: JSON.stringify({ alarm: details, last, lastValueAt, notified, obstacle, reason, version }),
 		pending: pending && JSON.stringify(pending),
 		state_version: version,
 		is_armed: isArmed,
@@ -85,6 +89,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		attributeId: attribute_id,
 		sound: row.by_sound,
 		onOffline: row.on_offline,
+		onOverdue: row.on_overdue,
 		noDataS: row.no_data_s,
 		forS: row.for_s,
 		pauseS: row.pause_s,
@@ -95,12 +100,17 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		deliveries: { ...noDeliveries(), ...row.deliveries },
 		webhookFormat: row.webhook_format,
 		mail: row.by_mail,
+		mailOnEnd: row.mail_on_end,
 		mutedUntil: muted_until?.getTime() ?? null,
 		unit: row.unit,
+		limitsSetAt: (row.limits_set_at ?? row.created_at).getTime(),
 		rescaling: row.rescaling,
 		notified: details?.notified ?? null,
 		reason: details?.reason ?? null,
 		lastValueAt: details?.lastValueAt ?? null,
+		last: details?.last ?? null,
+		obstacle: details?.obstacle ?? null,
 	};
-	return details?.version === row.state_version ? threshold : fromOlderVersion(threshold);
+	if (details?.version !== row.state_version) return withImpliedFacts(fromOlderVersion(threshold));
+	return details.obstacle === undefined ? withImpliedFacts(threshold) : threshold;
 }

@@ -1,3 +1,4 @@
+import { stoppedArriving } from "@sensocto/protocol";
 import type { Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
 import { activeAlarm, limitOf } from "./alarm-state.ts";
 import { convertedLimits } from "./rescaled-limits.ts";
@@ -20,6 +21,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 		margin,
 		converted_limits: convertedLimits(threshold, threshold.rescaling),
 		offline: threshold.onOffline,
+		stopped_arriving: stoppedArriving(threshold),
 		no_data_s: threshold.noDataS,
 		for_s: threshold.forS,
 		pause_s: threshold.pauseS,
@@ -27,6 +29,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 		deliveries: threshold.deliveries,
 		sound,
 		mail,
+		mail_on_end: threshold.mailOnEnd,
 		webhook,
 		webhook_format: threshold.webhookFormat,
 		quiet,

@@ -194,6 +194,40 @@ it("continues an alarm that a node of version 1.1 has raised", async () => {
 	expect(events(cluster)).toEqual(["ended value"]);
 });
 
+it("continues from the stored facts after a crash, without the sensor's last value", async () => {
+	const { clock, cluster, send } = await watching({ on_offline: false }, 120);
+	await send(null);
+	await clock.advance(GRACE_MS / 2);
+	await cluster.stop(cluster.nodes[0]!, "kill");
+	const { thresholds } = await cluster.start();
+	expect(thresholds.find(ID)).toMatchObject({ last: { value: 120 }, obstacle: { reason: "unknown_value" } });
+	await clock.advance(GRACE_MS / 2 - 2_000);
+	expect(cluster.status()).toBe("firing above");
+	await clock.advance(3_000);
+	expect(cluster.status()).toBe("cannot_check unknown_value");
+});
+
+it("compares edited limits with the newest value after a restart, which has changed no state", async () => {
+	const { clock, cluster, send } = await watching({});
+	await clock.advance(1_000);
+	await send(90);
+	await cluster.stop(cluster.nodes[0]!, "drain");
+	await cluster.connectWithLastValue(await cluster.start());
+	await cluster.edit({ above: 80 });
+	expect(cluster.raised).toMatchObject([{ value: 90 }]);
+});
+
+it("continues an alarm that version 1.3 has stored without its facts", async () => {
+	const alarm = { at: 1_000, limit: { side: "above", value: 100 } };
+	const notified = { ...alarm, cause: "value", value: 120, endedAt: null };
+	const row = { raised_at: new Date(1_000), raised_cause: "value", raised_value: 120, acknowledged_at: null };
+	const state_details = { alarm, notified, lastValueAt: null, reason: null, version: 1_000 };
+	const cluster = new AlarmCluster(new SeededRng(1), { ...row, state_details, state_version: 1_000 });
+	await cluster.connect(await cluster.start());
+	await cluster.clock.advance(5_000);
+	expect([cluster.status(), events(cluster)]).toEqual(["firing above", []]);
+});
+
 it("removes a deleted sample from its alarm and from the queued notifications", async () => {
 	const { alarm, clock, cluster } = await watching({}, 123.25);
 	const { disk, notices, watch } = cluster.nodes[0]!;

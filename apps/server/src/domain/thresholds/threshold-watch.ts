@@ -9,11 +9,19 @@ import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import { type AlarmState, activeAlarm, isNotificationDue } from "./alarm-state.ts";
+import { type AlarmState, activeAlarm, isNotificationDue, silenceOf } from "./alarm-state.ts";
 import { ArrivalWatch } from "./arrival-watch.ts";
 import { affects, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
+import type { Downtime } from "./downtime.ts";
 import { PollSchedule, ROUND_MS } from "./poll-schedule.ts";
-import { awaitsBacklog, type Findings, raiseCrossing, recordStatus } from "./record-status.ts";
+import {
+	awaitsBacklog,
+	type Findings,
+	hasFacts,
+	raiseCrossing,
+	recordStatus,
+	type SaveState,
+} from "./record-status.ts";
 import type { SharedArrivals } from "./shared-arrivals.ts";
 import { hasOtherUnit, latestFor } from "./signal-level.ts";
 import { type Observation, SignalWatch } from "./signal-watch.ts";
@@ -26,6 +34,7 @@ export interface ThresholdWatchContext {
 	readonly clock: Clock;
 	readonly thresholds: Thresholds;
 	readonly arrivals: SharedArrivals;
+	readonly downtime: Downtime;
 	readonly registry: Registry<SensorRecord>;
 	readonly attention: AttentionTable;
 	readonly watchers: Map<string, readonly SensorWatcher[]>;
@@ -51,13 +60,13 @@ interface Watch {
 	hasReadHistory: boolean;
 	/** Server time at which the sensor was last online, or watching began. */
 	onlineAt: number;
+	/** The `lastSeenAt` of the sensor's record when it was last read, and that time plus the downtime since. */
+	lastSeenAt: number | null;
+	sensorSeenAt: number;
 }
 
 /** Interval in ms for the evaluations that no sample triggers. */
 const POLL_MS = 250;
-
-/** A longer time between two polls shows that the machine was suspended, or that its clock was set, in ms. */
-const INTERRUPTION_MS = 10_000;
 
 /** A threshold rests only if no deadline is nearer than this, in ms. The margin allows for late polls. */
 const LOOKAHEAD_MS = 3 * ROUND_MS;
@@ -91,13 +100,9 @@ export class ThresholdWatch implements Worker {
 		this.wake(thresholds.all());
 		// One node is responsible for all offline sensors, as it is for the empty id of a purged one.
 		let wasResponsible = isResponsible("");
-		let polledAt = scope.clock.now();
 		const poll = (elapsedMs: number): void => {
-			const now = scope.clock.now();
-			const isInterrupted = Math.abs(now - polledAt) > INTERRUPTION_MS;
-			if (isInterrupted) for (const { arrival } of this.#watches.values()) arrival.listen(now);
-			if (isInterrupted || wasResponsible !== isResponsible("")) this.wake(thresholds.all());
-			polledAt = now;
+			this.#excuseInterruption();
+			if (wasResponsible !== isResponsible("")) this.wake(thresholds.all());
 			wasResponsible = isResponsible("");
 			for (const id of this.#schedule.due(elapsedMs)) this.evaluate(id, scope.clock.now());
 		};
@@ -106,6 +111,7 @@ export class ThresholdWatch implements Worker {
 
 	/** Includes thresholds in the next polls, because their facts may have changed. */
 	wake(changed: Iterable<Threshold>): void {
+		this.#excuseInterruption();
 		const now = this.#context.clock.now();
 		for (const { id } of changed) {
 			if (this.#watch(id, now) === undefined) continue;
@@ -121,26 +127,43 @@ export class ThresholdWatch implements Worker {
 
 	/** Brings a threshold's state up to date, if this node is responsible for it. */
 	evaluate(id: string, now: number): void {
+		this.#excuseInterruption();
 		const watch = this.#watch(id, now);
-		if (!watch) return;
-		const isSettled = this.#update(id, watch, now);
+		const threshold = this.#context.thresholds.find(id);
+		if (watch === undefined || threshold === undefined) return;
+		const isSettled = this.#update(threshold, watch, now);
 		this.#schedule.evaluated(id, isSettled, now);
 		if (!isSettled) this.#pollFast?.();
 	}
 
+	/** Must precede every use of the clock, because samples can be read before the first timer after a sleep. */
+	#excuseInterruption(): void {
+		const { downtime, thresholds } = this.#context;
+		const lostMs = downtime.check();
+		if (lostMs === 0) return;
+		for (const watch of this.#watches.values()) {
+			watch.onlineAt += lostMs;
+			watch.sensorSeenAt += lostMs;
+			watch.arrival.excuse(lostMs);
+			watch.signal.excuse(lostMs);
+		}
+		this.wake(thresholds.all());
+	}
+
 	/** Returns whether only an event can change the state within {@link LOOKAHEAD_MS}. */
-	#update(id: string, watch: Watch, now: number): boolean {
+	#update(threshold: Threshold, watch: Watch, now: number): boolean {
 		const { arrivals, graceMs, thresholds } = this.#context;
+		const { id } = threshold;
 		const { arrival, signal } = watch;
 		const shared = arrivals.get(id, watch.sensorId);
 		arrival.adopt(shared);
-		const observation = this.#observation(thresholds.find(id)!, watch, now);
-		const { barrier, isOffline, onlineAt, threshold } = observation;
+		this.#noteActivity(watch, now);
+		const observation = this.#observation(threshold, watch, now);
+		const { barrier, isOffline, onlineAt } = observation;
 		watch.onlineAt = onlineAt;
 		this.#attend(watch, barrier === null);
 		arrival.observe(observation);
-		if (!isOffline && activeAlarm(threshold)?.cause === "offline") arrival.listen(now);
-		const findings = signal.observe(observation, arrival.knownAt(threshold.noDataS, graceMs));
+		const findings = signal.observe(observation);
 		if (findings === null) {
 			// The node that has taken over needs the last arrivals here.
 			if (arrival.hasChanged) this.#share(id, watch, now);
@@ -148,25 +171,30 @@ export class ThresholdWatch implements Worker {
 			return isOffline && !threshold.isArmed;
 		}
 		if (arrival.isUnknown && !watch.hasReadHistory) this.#estimateArrivals(watch, observation);
-		arrival.noteKnown(findings.knownAt);
+		if (findings.hasValue) arrival.noteValue();
 		if (arrival.isShareDue(threshold.noDataS, now)) this.#share(id, watch, now);
 
-		if (findings.crossing) raiseCrossing(thresholds, id, findings.crossing, now);
-		const silence = arrival.silence(observation);
-		const facts = { ...this.#facts(observation, findings), silence };
-		const status = alarmStatus(threshold, facts, now);
-		const isBacklogAwaited = awaitsBacklog(thresholds.find(id)!, status, findings);
-		recordStatus(thresholds, id, status, { ...findings, lastArrival: arrival.lastArrival }, now);
+		const { crossing, last, obstacle } = findings;
+		const save: SaveState = (change, is) => thresholds.setState(id, { last, obstacle, ...change }, is);
+		const raised = crossing ? raiseCrossing(save, threshold, crossing, now) : threshold;
+		const facts = this.#facts({ ...observation, threshold: raised }, findings, arrival);
+		const status = alarmStatus(raised, facts, now);
+		const recorded = recordStatus(
+			save,
+			raised,
+			status,
+			{ ...findings, lastArrival: arrival.lastArrival },
+			now,
+		);
 
-		const recorded = thresholds.find(id)!;
 		const isArmed = !isOffline || (recorded.isArmed && now - onlineAt < graceMs);
-		if (isArmed !== recorded.isArmed || isNotificationDue(recorded, now))
-			thresholds.setState(id, { isArmed });
-		signal.recorded(thresholds.find(id)!, status, isBacklogAwaited);
+		const isCurrent = isArmed === recorded.isArmed && hasFacts(recorded, findings);
+		const saved = isCurrent && !isNotificationDue(recorded, now) ? recorded : save({ isArmed });
+		signal.recorded(saved, status, awaitsBacklog(raised, status, findings));
 
 		const isShareWaiting = arrival.hasChanged && watch.sensorId !== "";
 		if (!isOffline || isArmed || findings.isSettling || isShareWaiting) return false;
-		return isLasting(thresholds.find(id)!, facts, status, now);
+		return isLasting(saved, facts, status, now);
 	}
 
 	/** Removes deleted samples from the last known values and from the alarms that quote them. */
@@ -209,10 +237,7 @@ export class ThresholdWatch implements Worker {
 	}
 
 	#changeQuotes(id: string, watch: Watch, change: Partial<AlarmState> | null): void {
-		const { thresholds } = this.#context;
-		if (change === null) return;
-		thresholds.setState(id, change);
-		watch.signal.requoted(thresholds.find(id)!);
+		if (change !== null) watch.signal.requoted(this.#context.thresholds.setState(id, change));
 	}
 
 	/** Reads a signal's interval from the history in the background, so that a signal that has died is not shown as OK. */
@@ -237,6 +262,15 @@ export class ThresholdWatch implements Worker {
 		arrivals.share({ threshold_id: id, sensor_id: sensorId, arrivals: arrival.share(now) });
 	}
 
+	/** Reads the record's time only when it changes, because it does not follow a step of the clock. */
+	#noteActivity(watch: Watch, now: number): void {
+		const { downtime, registry } = this.#context;
+		const lastSeenAt = registry.lookup(watch.sensorId)?.lastSeenAt ?? null;
+		if (lastSeenAt === null || lastSeenAt === watch.lastSeenAt) return;
+		watch.lastSeenAt = lastSeenAt;
+		watch.sensorSeenAt = Math.max(watch.sensorSeenAt, Math.min(now, lastSeenAt + downtime.since(lastSeenAt)));
+	}
+
 	#observation(threshold: Threshold, watch: Watch, now: number): Observation {
 		const { access, isResponsible, registry } = this.#context;
 		const record = registry.lookup(threshold.sensorId);
@@ -251,31 +285,32 @@ export class ThresholdWatch implements Worker {
 			isResponsible: isResponsible(threshold.sensorId),
 			isOffline: status === "offline" && now >= awaitedUntil,
 			// A sleeping device may connect and leave between two evaluations.
-			onlineAt: Math.max(connectedAt, record?.lastSeenAt ?? 0),
+			onlineAt: Math.max(connectedAt, watch.sensorSeenAt),
+			sensorSeenAt: watch.sensorSeenAt,
 			now,
 		};
 	}
 
-	#facts({ isOffline, now, onlineAt, threshold }: Observation, findings: Findings): AlarmFacts {
-		const { graceMs, thresholds } = this.#context;
+	#facts(observation: Observation, findings: Findings, arrival: ArrivalWatch): AlarmFacts {
+		const { graceMs } = this.#context;
+		const { isOffline, now, onlineAt, threshold } = observation;
 		const { holds, start } = findings.run;
-		const { cause, reason } = activeAlarm(thresholds.find(threshold.id)!) ?? {};
-		const silence = !reason && (cause === "offline" || cause === "no_data") ? cause : null;
 		return {
 			value: findings.last?.value ?? null,
-			knownAt: findings.knownAt,
+			knownAt: arrival.knownAt(threshold, graceMs),
 			// A value counts until the next one, because a door reports only its changes. In a backlog, the next one is imminent.
 			crossedForMs: start === null || findings.isSettling ? 0 : Math.max(0, now - start.at),
 			obstacle: findings.obstacle,
 			offlineSince: isOffline ? onlineAt : null,
 			graceMs,
-			firing: holds ? start!.limit : silence,
+			firing: holds ? start!.limit : silenceOf(threshold),
+			silence: arrival.silence(observation),
 		};
 	}
 
 	/** Returns a threshold's watch, or undefined if the threshold was deleted. */
 	#watch(id: string, now: number): Watch | undefined {
-		const { access, arrivals, clock, registry, thresholds, watchers } = this.#context;
+		const { access, arrivals, clock, downtime, registry, thresholds, watchers } = this.#context;
 		const threshold = thresholds.find(id);
 		const known = this.#watches.get(id);
 		if (known?.sensorId === threshold?.sensorId) return known;
@@ -283,8 +318,12 @@ export class ThresholdWatch implements Worker {
 		if (threshold === undefined) return undefined;
 		const { attributeId, sensorId } = threshold;
 		const wake = () => this.#scope?.after(0, () => this.evaluate(id, this.#scope!.clock.now()));
-		const signal = new SignalWatch(attributeId, now, wake);
-		const arrival = new ArrivalWatch(attributeId, () => clock.now());
+		const checkedNow = (): number => {
+			this.#excuseInterruption();
+			return clock.now();
+		};
+		const signal = new SignalWatch(attributeId, downtime, wake);
+		const arrival = new ArrivalWatch(attributeId, checkedNow, downtime);
 		const watch = {
 			arrival,
 			attributeId,
@@ -293,6 +332,8 @@ export class ThresholdWatch implements Worker {
 			hasReadHistory: false,
 			isAttending: false,
 			onlineAt: now,
+			lastSeenAt: null,
+			sensorSeenAt: 0,
 		};
 		this.#watches.set(id, watch);
 		watchers.set(sensorId, [...(watchers.get(sensorId) ?? []), signal, arrival]);

@@ -19,10 +19,11 @@ import {
 	isNotificationDue,
 	nextVersion,
 	stateOf,
+	withImpliedFacts,
 } from "./alarm-state.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
-import { isCalibration, type Rescaling, rescalingAfter, type SignalConversion } from "./rescaled-limits.ts";
+import { type Rescaling, rescalingAfter, type SignalConversion } from "./rescaled-limits.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import { choiceColumns, deliveryColumns, stateColumns, thresholdOf } from "./threshold-rows.ts";
 
@@ -35,14 +36,20 @@ type Delivery = NonNullable<Threshold["deliveries"][Channel]>;
 export interface ThresholdSettings extends Bounds {
 	/** The signal's unit when the limits were set; null if it had none. */
 	readonly unit: string | null;
-	/** Null if no recipe has rescaled the signal. */
+	/** Server time at which the limits were last set or confirmed, in ms. */
+	readonly limitsSetAt: number;
+	/** Null if the signal's scale has never changed. */
 	readonly rescaling: Rescaling | null;
 	readonly sound: boolean;
 	readonly mail: boolean;
+	/** Whether an email also reports the end of an alarm. */
+	readonly mailOnEnd: boolean;
 	readonly webhook: string | null;
 	readonly webhookFormat: ThresholdAnswer["webhook_format"];
 	readonly quiet: QuietHours | null;
 	readonly onOffline: boolean;
+	/** Whether an overdue signal is notified, unless `noDataS` is set. If null, `onOffline` decides. */
+	readonly onOverdue: boolean | null;
 	readonly noDataS: number | null;
 	/** Time for which a limit must be crossed before an alarm is raised. */
 	readonly forS: number | null;
@@ -112,7 +119,8 @@ export class Thresholds {
 			const known = this.#byId.get(other.id);
 			if (known === undefined) return;
 			const received = { ...known, ...other };
-			this.#merge(known, other.notified === undefined ? fromOlderVersion(received) : received);
+			const state = other.notified === undefined ? fromOlderVersion(received) : received;
+			this.#merge(known, other.obstacle === undefined ? withImpliedFacts(state) : state);
 			this.#saveLater(known.id); // The other node may stop before the database is back.
 		});
 	}
@@ -171,13 +179,16 @@ export class Thresholds {
 			above: null,
 			below: null,
 			unit: null,
+			limitsSetAt: this.#clock.now(),
 			rescaling: null,
 			sound: false,
 			mail: false,
+			mailOnEnd: false,
 			webhook: null,
 			webhookFormat: "auto" as const,
 			quiet: null,
 			onOffline: true,
+			onOverdue: null,
 			noDataS: null,
 			forS: null,
 			pauseS: 60,
@@ -192,6 +203,8 @@ export class Thresholds {
 			notified: null,
 			reason: null,
 			lastValueAt: null,
+			last: null,
+			obstacle: null,
 			version: 0,
 			failure: null,
 			deliveries: noDeliveries(),
@@ -252,13 +265,16 @@ export class Thresholds {
 	}
 
 	/** Suspends the limits that any user has set for a signal, until that user converts or confirms them. A calibration suspends none. */
-	async rescale(sensorId: string, conversion: SignalConversion): Promise<void> {
-		for (const threshold of this.ofSensor(sensorId)) {
-			const { above, attributeId, below, id, owner, rescaling } = threshold;
-			const isAffected = attributeId === conversion.attributeId;
-			const needsDecision = rescaling?.isPending === true || !isCalibration(conversion);
-			if (isAffected && needsDecision && (above ?? below) !== null)
-				await this.change(owner, id, { rescaling: rescalingAfter(rescaling, conversion, this.#clock.now()) });
+	async rescale(
+		conversion: SignalConversion,
+		isReached: (threshold: Threshold) => boolean = () => true,
+	): Promise<void> {
+		for (const threshold of this.ofSensor(conversion.sensorId)) {
+			const { above, attributeId, below, id, owner } = threshold;
+			if (attributeId !== conversion.attributeId || (above ?? below) === null || !isReached(threshold))
+				continue;
+			const rescaling = rescalingAfter(threshold.rescaling, conversion, this.#clock.now());
+			if (rescaling !== threshold.rescaling) await this.change(owner, id, { rescaling });
 		}
 	}
 
@@ -282,7 +298,7 @@ export class Thresholds {
 			};
 			const kept = { alarm: alarm?.reason ? alarm : null, notified: notified?.reason ? notified : null };
 			const detached = { ...threshold, ...settings, ...kept, sensorId: "", attributeId: "" };
-			this.#take({ ...detached, pending: null, lastValueAt: null, isArmed: false }, "reloaded");
+			this.#take({ ...detached, pending: null, last: null, lastValueAt: null, isArmed: false }, "reloaded");
 			this.#saveLater(id, (each) => ({
 				...choiceColumns(each),
 				...stateColumns(each),
@@ -298,9 +314,13 @@ export class Thresholds {
 	}
 
 	/** Updates a threshold's state, and marks it as notified unless a mute is in force. */
-	setState(id: string, state: Partial<AlarmState>, is: "raised" | "ended" | "changed" = "changed"): void {
+	setState(
+		id: string,
+		state: Partial<AlarmState>,
+		is: "raised" | "ended" | "changed" = "changed",
+	): Threshold {
 		const known = this.#byId.get(id);
-		if (known === undefined) return;
+		if (known === undefined) throw new SensoctoError("threshold_not_found", { id });
 		const now = this.#clock.now();
 		const threshold = { ...known, ...state, version: nextVersion(known, now) };
 		if (isNotificationDue(threshold, now)) {
@@ -311,6 +331,7 @@ export class Thresholds {
 		this.#peers.broadcast("thresholds.state", { id, ...stateOf(threshold) });
 		this.#take(threshold, is);
 		this.#saveLater(id);
+		return threshold;
 	}
 
 	/** Records the result of an attempt on a channel, or clears it. */
@@ -330,36 +351,6 @@ export class Thresholds {
 		this.#saveLater(id, deliveryColumns);
 	}
 
-	/** Raises an alarm. It replaces one with another cause. */
-	raise(id: string, start: Omit<Alarm, "endedAt" | "isAcknowledged" | "isSilent">): void {
-		const threshold = this.#byId.get(id);
-		if (threshold === undefined) return;
-		// The start time identifies an alarm.
-		const at = Math.round(start.at) + Number(Math.round(start.at) === threshold.alarm?.at);
-		const alarm = {
-			state: null,
-			isLate: false,
-			...start,
-			at,
-			endedAt: null,
-			isAcknowledged: false,
-			isSilent: true,
-		};
-		this.setState(id, { alarm, pending: null, reason: start.reason ?? null }, "raised");
-	}
-
-	/** Ends an alarm. It remains visible to its owner until it is acknowledged. */
-	end(id: string, at: number): void {
-		const { alarm, notified = null } = this.#byId.get(id) ?? {};
-		if (!alarm) return;
-		const ended = { ...alarm, endedAt: at };
-		const state = {
-			alarm: alarm.isAcknowledged ? null : ended,
-			notified: notified?.at === alarm.at ? ended : notified,
-		};
-		this.setState(id, { ...state, reason: null }, "ended");
-	}
-
 	#merge(known: Threshold | undefined, stored: Threshold): void {
 		const { alarm } = stored;
 		const isSameAlarm = known?.alarm?.at === alarm?.at;
@@ -374,9 +365,11 @@ export class Thresholds {
 		};
 		const unsaved = this.unsaved.get(stored.id);
 		if (known && known.version > stored.version) merged = { ...merged, ...stateOf(known) };
-		// A node of version 1.1 stores a state that it has received without these fields.
-		if (known?.version === stored.version)
-			merged = { ...merged, notified: known.notified, reason: known.reason };
+		// A node of an older version stores a state that it has received without these fields.
+		if (known?.version === stored.version) {
+			const { last, notified, obstacle, reason } = known;
+			merged = { ...merged, last, notified, obstacle, reason };
+		}
 		if (known && unsaved?.has(deliveryColumns))
 			merged = { ...merged, deliveries: known.deliveries, failure: known.failure };
 		if (!isDeepStrictEqual(known, merged)) this.#take(merged, "reloaded");
@@ -448,7 +441,7 @@ function checkPossible(choice: Threshold): void {
 	const needsSignal = (choice.above ?? choice.below ?? choice.noDataS) !== null;
 	if (needsSignal && choice.attributeId === "" && choice.sensorId !== "")
 		throw new SensoctoError("bad_request", { received: "a limit or `no_data_s` without an `attribute_id`" });
-	if (!needsSignal && !choice.onOffline)
+	if (!needsSignal && !choice.onOffline && !choice.onOverdue)
 		throw new SensoctoError("bad_request", { received: "a threshold without a condition" });
 	if (!isPossible(choice))
 		throw new SensoctoError("bad_request", {

@@ -1,6 +1,12 @@
 import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { expect, it } from "vitest";
-import { type ArrivalKind, NO_INTERVALS, usualInterval, withInterval } from "./usual-interval.ts";
+import {
+	type ArrivalKind,
+	NO_INTERVALS,
+	reportsOnlyChanges,
+	usualInterval,
+	withInterval,
+} from "./usual-interval.ts";
 
 function usualOf(intervals: readonly number[], kind: ArrivalKind = "other"): number | null {
 	return usualInterval(intervals.reduce((before, ms) => withInterval(before, ms, kind), NO_INTERVALS));
@@ -27,6 +33,25 @@ it("ignores a single outage, and rare ones", () => {
 
 it("learns the nights of a signal that arrives only by day", () => {
 	expect(usualOf(times(2, 12 * HOUR_MS, ...times(720, MINUTE_MS)))).toBeGreaterThan(10 * HOUR_MS);
+});
+
+it("waits for a signal that rests at zero, until it knows its pauses or has seen it repeat the zero", () => {
+	let intervals = NO_INTERVALS;
+	const add = (ms: number, isZero = false) => {
+		intervals = withInterval(intervals, ms, "other", isZero);
+	};
+	const atDusk = times(7, 600).map((minutes) => {
+		for (let k = 1; k <= minutes; k++) add(MINUTE_MS, k === minutes);
+		const usualMs = usualInterval(intervals);
+		expect(reportsOnlyChanges(intervals, usualMs)).toBe(true);
+		add(14 * HOUR_MS);
+		return usualMs && usualMs > 10 * HOUR_MS;
+	});
+	expect(atDusk).toEqual([null, null, null, null, null, null, true]);
+
+	intervals = NO_INTERVALS;
+	for (let k = 0; k < 6; k++) add(1_000, true);
+	expect([usualInterval(intervals), reportsOnlyChanges(intervals, 1_024)]).toEqual([1_024, false]);
 });
 
 it("follows a device that becomes slower after two intervals", () => {

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import { type AlarmLevel, type AttributeType, DAY_MS, HOUR_MS } from "@sensocto/protocol";
 
 /**
  * What an arrival shows about its device. A `repeat` of a number shows that it does not report only changes. An `event`
@@ -14,9 +14,22 @@ export interface Intervals {
 	readonly counts: Readonly<Record<number, number>>;
 	readonly repeats: number;
 	readonly events: number;
+	/** Whether the last value was zero, off or closed. */
+	readonly isAtZero: boolean;
+	/** The numbers of the intervals that began at zero, by whether they ended at zero or with another value. */
+	readonly zeroRepeats: number;
+	readonly zeroRests: number;
 }
 
-export const NO_INTERVALS: Intervals = { recent: [], counts: {}, repeats: 0, events: 0 };
+export const NO_INTERVALS: Intervals = {
+	recent: [],
+	counts: {},
+	repeats: 0,
+	events: 0,
+	isAtZero: false,
+	zeroRepeats: 0,
+	zeroRests: 0,
+};
 
 const RECENT = 16;
 const MEMORY_MS = 14 * DAY_MS;
@@ -30,9 +43,24 @@ const USUAL_PAUSE_SHARE = 0.1;
 /** An irregular signal has a heartbeat if it repeats values, and has had no long usual interval for some days. */
 const HEARTBEAT = { observedMs: 3 * DAY_MS, maxMs: 3 * HOUR_MS };
 
-/** Returns the intervals with one more. */
-export function withInterval(before: Intervals, ms: number, kind: ArrivalKind): Intervals {
-	const { counts, events, recent, repeats } =
+/** Number of intervals that show a pace: fewer if values repeat, because that rules out reports of changes. */
+const EVIDENCE = { repeating: 3, changing: 6 };
+
+/** Returns the kind of an arrival. Without a type, the device has repeated its last value. Hot path. */
+export function kindOf(
+	type: AttributeType | undefined,
+	level: AlarmLevel,
+	previous: AlarmLevel,
+): ArrivalKind {
+	if (type?.delivery === "event") return "event";
+	// A motion sensor repeats "on" with each event, so a switch's repetition is no evidence of a schedule.
+	if (typeof level === "string") return level === previous ? "other" : "event";
+	return level !== null && level === previous ? "repeat" : "other";
+}
+
+/** Returns the intervals with one more. @param isZero whether it has ended with a zero */
+export function withInterval(before: Intervals, ms: number, kind: ArrivalKind, isZero = false): Intervals {
+	const { counts, events, isAtZero, recent, repeats, zeroRepeats, zeroRests } =
 		totalMs(bucketsOf(before)) > MEMORY_MS ? halved(before) : before;
 	const bucket = bucketOf(ms);
 	return {
@@ -40,25 +68,53 @@ export function withInterval(before: Intervals, ms: number, kind: ArrivalKind): 
 		counts: { ...counts, [bucket]: (counts[bucket] ?? 0) + 1 },
 		repeats: repeats + Number(kind === "repeat"),
 		events: events + Number(kind === "event"),
+		isAtZero: isZero,
+		zeroRepeats: zeroRepeats + Number(isAtZero && isZero),
+		zeroRests: zeroRests + Number(isAtZero && !isZero),
 	};
 }
 
-/** Returns the longest interval that is normal for a signal, in ms. Null if it reports only changes, or may do so. */
+/** Returns the longest interval that is normal for a signal, in ms. Null if it has none, or none is known yet. */
 export function usualInterval(intervals: Intervals): number | null {
-	const { events, recent, repeats } = intervals;
+	const { events, recent, zeroRests } = intervals;
 	const buckets = bucketsOf(intervals);
 	const count = totalCount(buckets);
 	if (count === 0 || events >= count / 3) return null;
-	const usualMs = Math.max(longestRecent(recent), usualPause(buckets));
-	const isRepeating = repeats >= count / 4;
+	if (isResting(intervals) && zeroRests < EVIDENCE.changing) return null;
+	// The longest pause of a signal that rests is no outage, but probably its first night.
+	const pauses = zeroRests > 0 && !repeatsZero(intervals) ? buckets : withoutLongest(buckets);
+	const usualMs = Math.max(longestRecent(recent), usualPause(pauses));
+	const isRepeating = repeatsValues(intervals);
 	const hasHeartbeat = isRepeating && totalMs(buckets) >= HEARTBEAT.observedMs && usualMs <= HEARTBEAT.maxMs;
 	const isPeriodic = hasHeartbeat || isSteady(recent, isRepeating) || isJittery(buckets, isRepeating);
 	return isPeriodic ? usualMs : null;
 }
 
+/** Whether a signal's silence may only mean that its value has not changed. @param usualMs see {@link usualInterval} */
+export function reportsOnlyChanges(intervals: Intervals, usualMs: number | null): boolean {
+	if (isResting(intervals)) return true;
+	return usualMs === null && (intervals.isAtZero || !repeatsValues(intervals));
+}
+
+/**
+ * Whether a signal is at a zero that it does not repeat. Light, power and speed change with every reading while they are
+ * above zero, so a device that reports only changes looks periodic until they reach it.
+ */
+function isResting(intervals: Intervals): boolean {
+	return intervals.isAtZero && !repeatsZero(intervals);
+}
+
+function repeatsZero({ zeroRepeats }: Intervals): boolean {
+	return zeroRepeats >= EVIDENCE.repeating;
+}
+
+function repeatsValues(intervals: Intervals): boolean {
+	return intervals.repeats > 0 && intervals.repeats >= totalCount(bucketsOf(intervals)) / 4;
+}
+
 /** Whether three in four recent intervals are within 25 % of their median. */
 function isSteady(recent: readonly number[], isRepeating: boolean): boolean {
-	if (recent.length < (isRepeating ? 3 : 6)) return false;
+	if (recent.length < (isRepeating ? EVIDENCE.repeating : EVIDENCE.changing)) return false;
 	const median = recent.toSorted((a, b) => a - b)[recent.length >> 1]!;
 	const near = recent.filter((ms) => Math.abs(ms - median) <= median / 4);
 	return near.length >= 0.75 * recent.length;
@@ -78,11 +134,15 @@ function longestRecent(recent: readonly number[]): number {
 	return longest > OUTAGE_FACTOR * second ? second : longest;
 }
 
-/** Returns the length of the longest pauses that take {@link USUAL_PAUSE_SHARE} of the time. The very longest is an outage. */
+/** Leaves out the longest interval, as an outage. */
+function withoutLongest(buckets: readonly Bucket[]): Bucket[] {
+	return buckets.map((bucket, k) => (k === 0 ? { ...bucket, count: bucket.count - 1 } : bucket));
+}
+
+/** Returns the length of the longest pauses that take {@link USUAL_PAUSE_SHARE} of the time. */
 function usualPause(buckets: readonly Bucket[]): number {
-	const others = buckets.map((bucket, k) => (k === 0 ? { ...bucket, count: bucket.count - 1 } : bucket));
-	let remainingMs = USUAL_PAUSE_SHARE * totalMs(others);
-	for (const { count, ms } of others) {
+	let remainingMs = USUAL_PAUSE_SHARE * totalMs(buckets);
+	for (const { count, ms } of buckets) {
 		remainingMs -= count * ms;
 		if (remainingMs < 0) return Math.round(ms);
 	}
@@ -122,11 +182,13 @@ function halved(intervals: Intervals): Intervals {
 	const after = before.map((bucket) => ({ ...bucket, count: Math.floor(bucket.count / 2) }));
 	const share = totalCount(after) / totalCount(before);
 	return {
-		recent: intervals.recent,
+		...intervals,
 		counts: Object.fromEntries(
 			after.filter(({ count }) => count > 0).map(({ count, index }) => [index, count]),
 		),
 		repeats: intervals.repeats * share,
 		events: intervals.events * share,
+		zeroRepeats: intervals.zeroRepeats * share,
+		zeroRests: intervals.zeroRests * share,
 	};
 }

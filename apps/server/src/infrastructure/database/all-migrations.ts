@@ -96,6 +96,7 @@ import { sampleViewMigration } from "./migrations/0260-sample-view.ts";
 import { erasureIndexesMigration } from "./migrations/0261-erasure-indexes.ts";
 import { upgradeGateOf14Migration } from "./migrations/0300-upgrade-gate.ts";
 import { pointsMigration } from "./migrations/0310-points.ts";
+import { quietAlarmsMigration } from "./migrations/0320-quiet-alarms.ts";
 import { formerNamesMigration } from "./migrations/0330-former-names.ts";
 import { sessionResultsMigration } from "./migrations/0340-session-results.ts";
 
@@ -209,6 +210,7 @@ export const MIGRATIONS: Migrations = {
 	"0261-erasure-indexes": { ...erasureIndexesMigration, isCompatible: true },
 	"0300-upgrade-gate": { ...upgradeGateOf14Migration, isCompatible: true },
 	"0310-points": { ...pointsMigration, isCompatible: true },
+	"0320-quiet-alarms": { ...quietAlarmsMigration, isCompatible: true },
 	"0330-former-names": { ...formerNamesMigration, isCompatible: true },
 	"0340-session-results": { ...sessionResultsMigration, isCompatible: true },
 };

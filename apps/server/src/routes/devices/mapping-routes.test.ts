@@ -29,7 +29,12 @@ beforeAll(async () => {
 	app.addHook("onRequest", async (request) => {
 		request.identity = caller;
 	});
-	await mappingRoutes(app, { clock, mappings, unrecognised });
+	// No sensor exists here, so no signal changes its scale.
+	const scales = {
+		addMapping: async (fields) => ({ mapping: await mappings.add(fields), conversions: [] }),
+		removeMapping: ({ id }) => mappings.remove(id).then(() => []),
+	};
+	await mappingRoutes(app, { clock, mappings, scales, unrecognised });
 	await app.ready();
 });
 beforeEach(async () => {
@@ -100,7 +105,7 @@ describe("message mappings", () => {
 		const { id } = (await create(ANN)).mapping;
 		expect(await remove(BOB, id)).toMatchObject({ code: "mapping_not_found" });
 		expect(mappings.of("ann", "garden")).toHaveLength(1);
-		expect(await remove(ANN, id)).toEqual({ ok: true });
+		expect(await remove(ANN, id)).toEqual({ ok: true, conversions: [] });
 		expect(mappings.of("ann", "garden")).toEqual([]);
 		expect(await remove(ANN, id)).toMatchObject({ code: "mapping_not_found" });
 	});

@@ -11,6 +11,7 @@ import {
 	type MessageMapping,
 	messageMappingSchema,
 	newMessageMappingSchema,
+	scaleConversionsSchema,
 	type UnrecognisedMessage,
 	unrecognisedMessageSchema,
 } from "@sensocto/protocol/schemas";
@@ -21,11 +22,14 @@ import type { Identity } from "../../policy/identity.ts";
 import { type Action, may } from "../../policy/may.ts";
 import { ownerOf } from "../../web/payloads/inbox.ts";
 import { type Mapping, type Mappings, PLACEHOLDER } from "../../web/payloads/mappings.ts";
+import type { SignalScales } from "../../web/payloads/signal-scales.ts";
 import type { UnrecognisedMessages } from "../../web/payloads/unrecognised.ts";
+import { conversionView } from "./conversion-view.ts";
 
 interface MappingRoutesContext {
 	readonly clock: Clock;
 	readonly mappings: Mappings;
+	readonly scales: Pick<SignalScales, "addMapping" | "removeMapping">;
 	readonly unrecognised: UnrecognisedMessages;
 }
 
@@ -45,7 +49,7 @@ const view = ({ owner_id, ...mapping }: Mapping): MessageMapping => ({
 /** Registers the routes for unrecognised messages and their mappings. */
 export async function mappingRoutes(
 	app: TypedApp,
-	{ clock, mappings, unrecognised }: MappingRoutesContext,
+	{ clock, mappings, scales, unrecognised }: MappingRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/unrecognised-messages",
@@ -101,7 +105,7 @@ export async function mappingRoutes(
 				description: "The value is stored with the permissions of the device that sends it.",
 				tags,
 				body: newMessageMappingSchema,
-				response: { 200: z.object({ mapping: messageMappingSchema }) },
+				response: { 200: z.object({ mapping: messageMappingSchema, conversions: scaleConversionsSchema }) },
 			},
 		},
 		async ({
@@ -121,7 +125,7 @@ export async function mappingRoutes(
 				throw new SensoctoError("bad_request", {
 					received: "a sensor id that is too long or has control characters",
 				});
-			const mapping = await mappings.add({
+			const { conversions, mapping } = await scales.addMapping({
 				owner_id,
 				topic,
 				sensor_id,
@@ -131,7 +135,7 @@ export async function mappingRoutes(
 				scale,
 				offset,
 			});
-			return { mapping: view(mapping) };
+			return { mapping: view(mapping), conversions: conversions.map(conversionView) };
 		},
 	);
 
@@ -143,15 +147,14 @@ export async function mappingRoutes(
 				summary: "Delete a mapping (its samples are kept)",
 				tags,
 				params: z.object({ id: z.uuid().describe("The mapping's id.") }),
-				response: { 200: doneSchema },
+				response: { 200: doneSchema.extend({ conversions: scaleConversionsSchema }) },
 			},
 		},
 		async ({ identity, params: { id } }) => {
 			const mapping = mappings.get(id);
 			if (mapping === undefined || !may(identity, "change", { kind: "messages", owner: mapping.owner_id }))
 				throw new SensoctoError("mapping_not_found", { id });
-			await mappings.remove(id);
-			return { ok: true };
+			return { ok: true, conversions: (await scales.removeMapping(mapping)).map(conversionView) };
 		},
 	);
 }

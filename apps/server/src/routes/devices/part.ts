@@ -14,7 +14,7 @@ import { simulatorRoutes } from "./simulator-routes.ts";
 export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
 	const { accounts, audit, connectors, http, httpData, payloads, sensors, share, simulator } = server;
 	const { given, idResolver, ownership, registry } = server.sensorIndex;
-	const { mappings, reader, recent, recipes, unrecognised } = payloads;
+	const { mappings, reader, recent, recipes, scales, unrecognised } = payloads;
 	const { settings } = config;
 	const mqtt = {
 		port: settings.MQTT_PORT ?? null,
@@ -36,9 +36,8 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 		},
 		routes: async (app) => {
 			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors, ownership });
-			await mappingRoutes(app, { clock, mappings, unrecognised });
+			await mappingRoutes(app, { clock, mappings, scales, unrecognised });
 			await recipeRoutes(app, {
-				clock,
 				given,
 				idResolver,
 				ownership,
@@ -46,9 +45,9 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				recent,
 				recipes,
 				registry,
+				scales,
 				directory: sensors.directory,
 				gate: server.database.gate,
-				thresholds: server.thresholds.thresholds,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
-import { type AttributeSummary, SensoctoError } from "@sensocto/protocol";
+import { SensoctoError } from "@sensocto/protocol";
 import {
 	recipePreviewSchema,
 	recipeSchema,
@@ -8,13 +8,10 @@ import {
 	savedRecipeSchema,
 	sensorRecipeSchema,
 } from "@sensocto/protocol/schemas";
-import type { Clock, Ref } from "@sensocto/supervision";
+import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import { recipeConversions } from "../../domain/repairs/recipe-conversions.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import { storedUnit } from "../../domain/thresholds/signal-level.ts";
-import type { Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
@@ -26,19 +23,20 @@ import { changedLabels, type Labels, previewRecipe, textOf } from "../../web/pay
 import type { Recipes } from "../../web/payloads/recipes.ts";
 import { redact } from "../../web/payloads/redact.ts";
 import { RECIPE_OF_1_1 } from "../../web/payloads/sender-recipes.ts";
+import type { SignalScales } from "../../web/payloads/signal-scales.ts";
 import { adoptedRecipe, type TopicRecipe } from "../../web/payloads/similar-recipes.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
+import { conversionView } from "./conversion-view.ts";
 import { ownersFor } from "./mapping-routes.ts";
 
 interface RecipeRoutesContext
 	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
-	readonly clock: Clock;
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
-	readonly thresholds: Pick<Thresholds, "rescale">;
+	readonly scales: Pick<SignalScales, "changeSensor">;
 }
 
 const tags = ["sensors"];
@@ -53,7 +51,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, gate, given, ownership, reader, recent, recipes, registry } = context;
+	const { directory, gate, given, ownership, reader, recent, recipes, registry, scales } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -108,7 +106,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		const before = recipes.get(sensorId) ?? RECIPE_OF_1_1;
 		const recipe = { rules: before.rules, columns: {}, ...requested };
 		const { attributes } = directory.get().show(sensorId);
-		return { attributes, before, recipe, record, labels: changedLabels(before, recipe, attributes) };
+		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
 	}
 
 	app.get(
@@ -132,7 +130,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			schema: {
 				summary: "Replace a sensor's recipe",
 				description:
-					"It applies from the next message on. Stored samples are not changed. After a new factor or unit, the alarm limits of a signal in `conversions` are not checked until they are set again.",
+					"It applies from the next message on. Stored samples are not changed. After a new factor or unit, the alarm limits of a signal in `conversions` or `inherited_conversions` are not checked until they are set again.",
 				tags,
 				params: sensorParams,
 				body,
@@ -140,29 +138,21 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			},
 		},
 		async ({ body, identity, params }) => {
-			const { attributes, before, labels, recipe, record } = change(params.id, body.recipe);
+			const { labels, recipe, record } = change(params.id, body.recipe);
 			if (recipe.rules === "1.4") gate.require("A recipe with the rules of 1.4");
-			const unitAfter = ({ attribute_id: id, unit }: AttributeSummary): string | null => {
-				const label = labels.get(id)?.unit;
-				return label === undefined ? unit : (label ?? storedUnit(record, id));
-			};
-			const conversions = recipeConversions({ attributes, before, after: recipe, unitAfter });
-			// The limits are suspended first, so that no value in the new scale is compared with them.
-			for (const conversion of conversions) await context.thresholds.rescale(record.id, conversion);
-			for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
-			await recipes.replace(record.id, recipe);
-			given.apply(record);
-			directory.get().changed(record, "state");
-			recent.clearMisfits(record.id);
-			const shown = directory.get().show(record.id).attributes;
-			const offered = conversions.map(({ attributeId, factor, offset, unit }) => {
-				const last = shown.find(({ attribute_id }) => attribute_id === attributeId)?.last_value;
-				const to = new Date(
-					last?.timestamp ?? context.clock.now() - (record.clockOffsetMs ?? 0),
-				).toISOString();
-				return { attribute_id: attributeId, factor, offset, unit, to };
+			const offers = await scales.changeSensor({ sensorId: record.id, recipe, labels }, async () => {
+				for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
+				await recipes.replace(record.id, recipe);
+				given.apply(record);
+				directory.get().changed(record, "state");
 			});
-			return { ...view(identity, record.id), conversions: offered };
+			recent.clearMisfits(record.id);
+			const conversions = offers.map(conversionView);
+			return {
+				...view(identity, record.id),
+				conversions: conversions.filter(({ sensor_id }) => sensor_id === record.id),
+				inherited_conversions: conversions.filter(({ sensor_id }) => sensor_id !== record.id),
+			};
 		},
 	);
 

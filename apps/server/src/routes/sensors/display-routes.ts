@@ -20,6 +20,7 @@ import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { ALL_HISTORY, may, readableRanges } from "../../policy/may.ts";
+import type { SignalScales } from "../../web/payloads/signal-scales.ts";
 import { scalarType } from "./scalar-type.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
@@ -29,6 +30,7 @@ interface DisplayRoutesContext {
 	readonly hardware: SensorHardware;
 	readonly ownership: Ownership;
 	readonly registry: Registry<SensorRecord>;
+	readonly scales: Pick<SignalScales, "changeSensor">;
 }
 
 const attributeId = z.string().min(1).max(LIMITS.idBytes);
@@ -87,7 +89,7 @@ const ofAttribute = z
 
 /** Registers the routes for a sensor's display settings and visibility. */
 export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext): Promise<void> {
-	const { directory, givenNames, hardware, ownership, registry } = context;
+	const { directory, givenNames, hardware, ownership, registry, scales } = context;
 	const tags = ["sensors"];
 
 	const known = (sensorId: string, attributeId = ""): SensorRecord => {
@@ -189,12 +191,14 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 				throw new SensoctoError("validation_failed", {
 					received: "a type for a signal that is not a single number",
 				});
-			await give(record, params.attribute, {
+			const settings = {
 				...(Object.fromEntries(
 					Object.entries(change).filter(([, value]) => value !== undefined),
 				) as DisplaySettingsChange),
 				...(display_name !== undefined && { name: display_name }),
-			});
+			};
+			const draft = { sensorId: record.id, labels: new Map([[params.attribute, settings]]) };
+			await scales.changeSensor(draft, () => give(record, params.attribute, settings));
 			return { sensor: directory.get().show(record.id) };
 		},
 	);

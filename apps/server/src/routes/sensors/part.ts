@@ -31,7 +31,14 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
 	return parts.make({
 		routes: async (app) => {
-			await displayRoutes(app, { directory, hardware, ownership, registry, givenNames: given });
+			await displayRoutes(app, {
+				directory,
+				hardware,
+				ownership,
+				registry,
+				givenNames: given,
+				scales: server.payloads.scales,
+			});
 			await removalRoutes(app, { directory, ownership, repairs: repairs.repairs, sensorRemovals });
 			await sensorRoutes(app, {
 				audience,
@@ -52,6 +59,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				...thresholds,
 				idResolver,
 				tests,
+				gate: database.gate,
 				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
 				account: (who) => me.account(who),
 			});

@@ -1,4 +1,5 @@
-import { type AttributeSummary, readAttributeName, SensoctoError } from "@sensocto/protocol";
+import { isDeepStrictEqual } from "node:util";
+import { type AttributeSummary, readAttributeName, SensoctoError, stoppedArriving } from "@sensocto/protocol";
 import {
 	doneSchema,
 	newThresholdSchema,
@@ -14,12 +15,14 @@ import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import type { ThresholdWatch } from "../../domain/thresholds/threshold-watch.ts";
 import type { Threshold, ThresholdSettings, Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 
 interface ThresholdRoutesContext {
 	readonly clock: Clock;
+	readonly gate: Pick<UpgradeGate, "require">;
 	readonly thresholds: Thresholds;
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
@@ -34,6 +37,9 @@ interface ThresholdRoutesContext {
 	readonly account: (who: Identity) => Promise<string>;
 }
 
+type Choice = z.infer<typeof thresholdChangeSchema>;
+type Silence = Pick<ThresholdSettings, "noDataS" | "onOffline" | "onOverdue">;
+
 const tags = ["sensors"];
 const params = z.object({ id: z.uuid().describe("The threshold's id.") });
 const answer = { 200: z.object({ threshold: thresholdSchema }) };
@@ -45,6 +51,7 @@ export async function thresholdRoutes(
 		account,
 		attributeOf,
 		clock,
+		gate,
 		notices,
 		ownership,
 		idResolver,
@@ -60,6 +67,12 @@ export async function thresholdRoutes(
 		const threshold = thresholds.find(id);
 		if (threshold?.owner === owner) return threshold;
 		throw new SensoctoError("threshold_not_found", { id });
+	};
+
+	/** In version 1.3, the offline condition also decides whether an overdue signal is notified. */
+	const checkGate = (silence: Silence): void => {
+		if (stoppedArriving(silence) !== stoppedArriving({ ...silence, onOverdue: null }))
+			gate.require("An alarm whose `stopped_arriving` does not follow `offline`");
 	};
 
 	app.get(
@@ -94,7 +107,9 @@ export async function thresholdRoutes(
 			const attributeId = readAttributeName(attribute_id)?.id ?? attribute_id;
 			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
 			const unit = unitOf(sensorId, attributeId);
-			const threshold = await thresholds.add({ owner, sensorId, attributeId }, { ...choiceOf(choice), unit });
+			const settings = choiceOf(choice, null);
+			checkGate({ noDataS: null, onOffline: true, onOverdue: null, ...settings });
+			const threshold = await thresholds.add({ owner, sensorId, attributeId }, { ...settings, unit });
 			watch.evaluate(threshold.id, clock.now());
 			return { threshold: view(await notices.saved(threshold)) };
 		},
@@ -113,23 +128,26 @@ export async function thresholdRoutes(
 			},
 		},
 		async ({ body: { acknowledged, muted_for_min, ...choice }, identity, params: { id } }) => {
+			const threshold = await find(identity, id);
 			const change = {
-				...choiceOf(choice),
+				...choiceOf(choice, threshold.noDataS),
 				...(acknowledged && { isAcknowledged: acknowledged }),
 				...(muted_for_min !== undefined && {
 					mutedUntil: muted_for_min === 0 ? null : clock.now() + muted_for_min * 60_000,
 				}),
 			};
-			const threshold = await find(identity, id);
+			checkGate({ ...threshold, ...change });
 			const { attributeId, owner, sensorId } = threshold;
 			// The response must not depend on a signal that the caller may not see.
-			const setsLimits =
-				("above" in choice || "below" in choice) && may(identity, "see", ownership.resource(sensorId));
-			if (setsLimits) checkReachable({ ...threshold, ...choice }, attributeOf(sensorId, attributeId));
-			const unit = setsLimits ? unitOf(sensorId, attributeId) : threshold.unit;
-			const confirmed = setsLimits &&
-				threshold.rescaling && { rescaling: { ...threshold.rescaling, isPending: false } };
-			const changed = await thresholds.change(owner, id, { ...change, ...confirmed, unit });
+			const isVisible = may(identity, "see", ownership.resource(sensorId));
+			const isEntered = isVisible && entersLimits(choice, view(threshold));
+			if (isEntered) checkReachable({ ...threshold, ...choice }, attributeOf(sensorId, attributeId));
+			const entered = isEntered && {
+				unit: unitOf(sensorId, attributeId),
+				limitsSetAt: clock.now(),
+				rescaling: threshold.rescaling && { ...threshold.rescaling, isPending: false },
+			};
+			const changed = await thresholds.change(owner, id, { ...change, ...entered });
 			watch.evaluate(id, clock.now());
 			return { threshold: view(await notices.saved(changed, threshold)) };
 		},
@@ -168,14 +186,41 @@ export async function thresholdRoutes(
 	);
 }
 
-function choiceOf(body: z.infer<typeof thresholdChangeSchema>): Partial<ThresholdSettings> {
-	const { for_s, no_data_s, offline, pause_s, webhook_format, ...same } = body;
+/** Whether a request sets or confirms the limits. One that only repeats them beside a changed setting does neither. */
+function entersLimits(choice: Choice, stored: z.infer<typeof thresholdSchema>): boolean {
+	if (!("above" in choice || "below" in choice)) return false;
+	const old: Record<string, unknown> = stored;
+	const changed = Object.entries(choice).flatMap(([name, value]) =>
+		isDeepStrictEqual(value, old[name]) ? [] : name,
+	);
+	return changed.includes("above") || changed.includes("below") || changed.every((name) => name === "margin");
+}
+
+function choiceOf(body: Choice, storedNoDataS: number | null): Partial<ThresholdSettings> {
+	const { for_s, mail_on_end, no_data_s, offline, pause_s, stopped_arriving, webhook_format, ...same } = body;
 	return {
 		...same,
+		...silenceOf(body, storedNoDataS),
 		...(offline !== undefined && { onOffline: offline }),
-		...(no_data_s !== undefined && { noDataS: no_data_s }),
 		...(for_s !== undefined && { forS: for_s }),
+		...(mail_on_end !== undefined && { mailOnEnd: mail_on_end }),
 		...(pause_s !== undefined && { pauseS: pause_s }),
 		...(webhook_format !== undefined && { webhookFormat: webhook_format }),
 	};
+}
+
+/** @throws SensoctoError `bad_request` if the two fields contradict each other */
+function silenceOf({ no_data_s, stopped_arriving }: Choice, storedNoDataS: number | null): Partial<Silence> {
+	if (stopped_arriving === undefined) return no_data_s === undefined ? {} : { noDataS: no_data_s };
+	if (stopped_arriving === "fixed") {
+		const noDataS = no_data_s === undefined ? storedNoDataS : no_data_s;
+		if (noDataS === null)
+			throw new SensoctoError("bad_request", { received: "`stopped_arriving: fixed` without `no_data_s`" });
+		return { noDataS, onOverdue: null };
+	}
+	if (typeof no_data_s === "number")
+		throw new SensoctoError("bad_request", {
+			received: "`no_data_s` with a `stopped_arriving` other than `fixed`",
+		});
+	return { noDataS: null, onOverdue: stopped_arriving === "automatic" };
 }

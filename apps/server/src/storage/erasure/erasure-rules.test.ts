@@ -15,6 +15,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	beat_corrections: "attribute_id",
 	announcements: "id entities",
 	attached_recordings: "room_id source recording_id name author_id author_name",
+	awaited_conversions: "attribute_id",
 	blob_refs: "name",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",

@@ -44,12 +44,13 @@ export const ERASURE_RULES = {
 		"given_names.sensor_id": DELETE,
 		"beat_corrections.sensor_id": DELETE,
 		"sensor_recipes.sensor_id": DELETE,
+		"awaited_conversions.sensor_id": DELETE,
 		"sensor_offers.sensor_id": DELETE,
 		// The threshold remains, so that its owner learns that it is no longer checked. See `Thresholds.forget`.
 		"thresholds.sensor_id": `update thresholds set sensor_id = '', attribute_id = '', unit = null, is_armed = false,
 				rescaling = null, on_offline = on_offline or no_data_s is not null, no_data_s = null,
 				raised_at = case when state_details #>> '{notified,reason}' is not null then raised_at end,
-				state_details = case when state_details #>> '{notified,reason}' is not null then state_details end,
+				state_details = case when state_details #>> '{notified,reason}' is not null then state_details - 'last' end,
 				raised_value = null, raised_state = null, pending = null, state_version = state_version + 1
 			where sensor_id = any($1)`,
 		"threshold_arrivals.sensor_id": DELETE,

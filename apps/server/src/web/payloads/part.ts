@@ -1,4 +1,5 @@
 import type { Scope } from "@sensocto/supervision";
+import type { ScaleChanges } from "../../domain/repairs/scale-changes.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { type Base, worker } from "../../part.ts";
 import type { WebParts } from "../web-parts.ts";
@@ -10,9 +11,13 @@ import { MessageReader } from "./message-reader.ts";
 import { RecentMessages } from "./recent-messages.ts";
 import { Recipes } from "./recipes.ts";
 import { senderRecipes } from "./sender-recipes.ts";
+import { SignalScales } from "./signal-scales.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 
-type Dependencies = Pick<WebParts, "accounts" | "database" | "history" | "sensorIndex">;
+interface Dependencies
+	extends Pick<WebParts, "accounts" | "database" | "history" | "sensorIndex" | "sensors"> {
+	readonly repairs: { readonly scaleChanges: ScaleChanges };
+}
 
 const EXPIRE_MS = 600_000;
 
@@ -22,7 +27,7 @@ const DRAIN_MS = 2_000;
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
 export function payloadsPart(
 	{ clock, log, parts, retries }: Base,
-	{ accounts, database, history, sensorIndex }: Dependencies,
+	{ accounts, database, history, repairs, sensorIndex, sensors }: Dependencies,
 ) {
 	const { given, ownership, registry, idResolver } = sensorIndex;
 	const mappings = new Mappings(database.ref, clock);
@@ -40,6 +45,14 @@ export function payloadsPart(
 		unrecognised,
 		recipesOf: (who) => senderRecipes(shared, who),
 		attributesOf: (who) => knownAttributes(sensorIndex, who),
+	});
+	const scales = new SignalScales({
+		...shared,
+		mappings,
+		attributesOf: (id) =>
+			registry.lookup(id) === undefined ? [] : sensors.directory.get().show(id).attributes,
+		changes: repairs.scaleChanges,
+		identityOf: (id) => accounts.roles.identityOf(id),
 	});
 	accounts.onGone((personId) => {
 		mappings.release(personId);
@@ -88,11 +101,14 @@ export function payloadsPart(
 					about: "Fields of device messages that are stored as signals",
 					label: "topic",
 					canRemove: true,
-					remove: ({ id }) => mappings.remove(id),
+					remove: async ({ id }) => {
+						const mapping = mappings.get(id);
+						await (mapping === undefined ? mappings.remove(id) : scales.removeMapping(mapping));
+					},
 				},
 			},
 		},
-		{ mappings, reader, recent, recipes, unrecognised },
+		{ mappings, reader, recent, recipes, scales, unrecognised },
 	);
 }
 

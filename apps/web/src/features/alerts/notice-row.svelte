@@ -6,10 +6,10 @@ interface Props extends HTMLAnchorAttributes {
 	href: string;
 	icon: Component<{ size: number; "aria-hidden": "true" }>;
 	/**
-	 * Icon colour: `warn` if the notice needs attention now, `held` while it raises a sensor's attention level, `past`
-	 * once it has ended.
+	 * Icon colour: `crit` for an alarm, `warn` if the notice needs attention now, `held` while it raises a sensor's
+	 * attention level, `past` once it has ended.
 	 */
-	tone: "warn" | "held" | "past";
+	tone: "crit" | "warn" | "held" | "past";
 	children: Snippet;
 }
 
@@ -39,6 +39,10 @@ a:hover {
 a :global(svg) {
 	flex: none;
 	color: var(--text-2);
+}
+
+.crit :global(svg) {
+	color: var(--crit);
 }
 
 .warn :global(svg) {

@@ -34,7 +34,7 @@ const attributes = $derived(directory.get(sensorId ?? "")?.attributes ?? []);
 				<label class="field">
 					<span>Signal</span>
 					<select class="select" bind:value={attributeId}>
-						<option value="">None (only when the sensor goes offline)</option>
+						<option value="">None (only when the sensor goes offline or silent)</option>
 						{#each distinctLabels(attributes) as [id, label] (id)}
 							<option value={id}>{label}</option>
 						{/each}

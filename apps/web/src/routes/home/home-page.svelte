@@ -12,6 +12,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { word } from "../../text/word.ts";
 import Loading from "../../ui/loading.svelte";
 import NoAccess from "../lobby/no-access.svelte";
+import ConcernList from "./concern-list.svelte";
 import RunningSessions from "./running-sessions.svelte";
 import SensorConsole from "./sensor-console.svelte";
 import UpNext from "./up-next.svelte";
@@ -61,6 +62,7 @@ $effect(() => {
 		{#if view === "live"}
 			<SensorConsole />
 		{:else}
+			<ConcernList />
 			{#if demoRoom}
 				{#await import("./demo-room-card.svelte") then { default: DemoRoomCard }}
 					<DemoRoomCard room={demoRoom} />

@@ -25,6 +25,7 @@ const entries = $derived(
 {#if !directory.known}
 	<Loading>Loading sensors …</Loading>
 {:else if sensors.length === 0}
+	<ConcernList />
 	<NoSensors />
 	<div class="grid gap-5.5 w-full max-w-141 mx-auto my-0">
 		<ShareCard /><MyRooms /><FirstSteps {sensors} />
@@ -51,7 +52,7 @@ const entries = $derived(
 			</section>
 		</div>
 		<div class="side grid gap-5.5 min-w-0">
-			<div class="phone:-order-1"><ConcernList {sensors} /></div>
+			<div class="phone:-order-2"><ConcernList {sensors} /></div>
 			<UnusualList {sensors} />
 			<ShareCard />
 			<MyRooms />

@@ -2,7 +2,12 @@
 import ListChecks from "@lucide/svelte/icons/list-checks";
 import Trash2 from "@lucide/svelte/icons/trash-2";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { type MessageMapping, messageApi, type UnrecognisedMessage } from "../../api/message-api.ts";
+import {
+	type MessageMapping,
+	messageApi,
+	type ScaleConversion,
+	type UnrecognisedMessage,
+} from "../../api/message-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { directory } from "../../stores/directory.svelte.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
@@ -12,6 +17,7 @@ import DialogButton from "../../ui/dialog-button.svelte";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
+import ScaleConversions from "../sensor/edit/scale-conversions.svelte";
 import TopicRecipeForm from "./topic-recipe-form.svelte";
 
 const REFRESH_MS = 3_000;
@@ -19,6 +25,8 @@ const REFRESH_MS = 3_000;
 const attempt = new Attempt();
 let messages = $state.raw<readonly UnrecognisedMessage[]>();
 let mappings = $state.raw<readonly MessageMapping[]>([]);
+/** The signals whose scale the last change of a mapping has changed. */
+let conversions = $state.raw<readonly ScaleConversion[]>([]);
 
 const keyOf = ({ scope, topic }: Pick<MessageMapping, "scope" | "topic">): string => `${scope} ${topic}`;
 
@@ -37,7 +45,12 @@ $effect(() => {
 	return () => clearInterval(timer);
 });
 
-const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read));
+function changed(offered: readonly ScaleConversion[]): Promise<unknown> {
+	conversions = offered;
+	return read();
+}
+
+const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(changed));
 </script>
 
 <PageHeader title="Unrecognised messages" sub={messages?.length ? counted(messages.length, "topic") : ""} />
@@ -45,6 +58,11 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 <div class="page">
 	{#if attempt.problem || messages === undefined}
 		<Loading problem={attempt.problem} />
+	{/if}
+	{#if conversions.length > 0}
+		<div class="card-surface grid gap-4 p-4">
+			<ScaleConversions title="The scale has changed" {conversions} close={() => (conversions = [])} />
+		</div>
 	{/if}
 	{#if messages?.length === 0}
 		<EmptyState title="No unrecognised messages">
@@ -88,7 +106,7 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(read)
 								{message}
 								{close}
 								usedSensor={mappings.find((each) => keyOf(each) === keyOf(message))?.sensor_id}
-								saved={read}
+								saved={changed}
 							/>
 						{/snippet}
 					</DialogButton>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { messageApi, type UnrecognisedMessage } from "../../api/message-api.ts";
+import { messageApi, type ScaleConversion, type UnrecognisedMessage } from "../../api/message-api.ts";
 import OptionInput from "../../features/recipes/option-input.svelte";
 import RecipeEditor from "../../features/recipes/recipe-editor.svelte";
 import { withPart } from "../../features/recipes/recipe-edits.ts";
@@ -13,8 +13,8 @@ interface Props {
 	/** The sensor that other fields of this topic are mapped to. */
 	usedSensor: string | undefined;
 	close: () => void;
-	/** Called after the mappings were stored. */
-	saved: () => void;
+	/** Called after the mappings were stored, with the signals whose scale they have changed. */
+	saved: (conversions: ScaleConversion[]) => void;
 }
 
 const { close, message, saved, usedSensor }: Props = $props();
@@ -31,15 +31,18 @@ const preview = $derived(previewOf(message, recipe));
 
 /** After an error, only the remaining fields are sent again. */
 const stored = new Set<string>();
+const conversions: ScaleConversion[] = [];
 
 const save = () =>
 	attempt.run(async () => {
 		for (const field of mappedFields(message, recipe).filter(({ path }) => !stored.has(path))) {
-			await messageApi.map({ ...field, scope, topic, sensor_id: recipe.sensor?.id ?? "" });
+			conversions.push(
+				...(await messageApi.map({ ...field, scope, topic, sensor_id: recipe.sensor?.id ?? "" })),
+			);
 			stored.add(field.path);
 		}
 		close();
-		saved();
+		saved(conversions);
 	});
 </script>
 

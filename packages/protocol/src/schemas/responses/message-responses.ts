@@ -88,21 +88,31 @@ export const sensorRecipeSchema = z.object({
 /** See {@link sensorRecipeSchema}. */
 export type SensorRecipe = z.infer<typeof sensorRecipeSchema>;
 
+/** The signals whose scale or unit a change of a recipe or a mapping has changed. */
+export const scaleConversionsSchema = z
+	.array(
+		z.object({
+			sensor_id: z.string(),
+			attribute_id: z.string(),
+			factor: z.number(),
+			offset: z.number(),
+			unit: z.string().nullable().describe("The signal's unit from now on."),
+			to: z.iso.datetime().describe("The time of the last sample in the old scale."),
+		}),
+	)
+	.describe(
+		"The signals whose scale or unit has changed, with the rescaling that converts their old values.",
+	);
+
+/** An element of {@link scaleConversionsSchema}. */
+export type ScaleConversion = z.infer<typeof scaleConversionsSchema>[number];
+
 /** The result of replacing a sensor's recipe. */
 export const savedRecipeSchema = sensorRecipeSchema.extend({
-	conversions: z
-		.array(
-			z.object({
-				attribute_id: z.string(),
-				factor: z.number(),
-				offset: z.number(),
-				unit: z.string().nullable().describe("The signal's unit from now on."),
-				to: z.iso.datetime().describe("The time of the last sample in the old scale."),
-			}),
-		)
-		.describe(
-			"The signals whose scale or unit has changed, with the rescaling that converts their old values.",
-		),
+	conversions: scaleConversionsSchema,
+	inherited_conversions: scaleConversionsSchema
+		.optional()
+		.describe("The same for the other sensors that inherit the recipe's columns."),
 });
 
 /** See {@link savedRecipeSchema}. */

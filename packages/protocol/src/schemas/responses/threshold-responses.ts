@@ -30,6 +30,12 @@ const noData = z
 	.max(2_592_000)
 	.nullable()
 	.describe("Seconds without a usable value that raise an alarm; null for no such alarm.");
+const stoppedArriving = z
+	.enum(["automatic", "fixed", "never"])
+	.describe(
+		"When a signal that has stopped arriving raises an alarm: once it is overdue, after `no_data_s`, or never. Default: `fixed` with `no_data_s`, otherwise `automatic` with `offline`, otherwise `never`.",
+	);
+const mailOnEnd = z.boolean().describe("Whether an email also reports the end of an alarm. Default: false.");
 const duration = z
 	.int()
 	.min(0)
@@ -95,9 +101,10 @@ export const thresholdSchema = z.object({
 		.nullable()
 		.optional()
 		.describe(
-			"Set after a recipe has changed the signal's scale or unit: the same limits in the new scale. The threshold is not checked until `above` or `below` is set again.",
+			"Set after a recipe, a mapping or an edit has changed the signal's scale or unit: the same limits in the new scale. The threshold is not checked until `above` or `below` is set again.",
 		),
 	offline,
+	stopped_arriving: stoppedArriving.optional(),
 	no_data_s: noData,
 	for_s: duration,
 	pause_s: pause,
@@ -110,6 +117,7 @@ export const thresholdSchema = z.object({
 		.describe("The last delivery on each channel; null if the channel is off or has not been used."),
 	sound: z.boolean().describe("Whether an alarm plays a sound in the browser."),
 	mail: z.boolean().describe("Whether an alarm is sent to the owner by email."),
+	mail_on_end: mailOnEnd.optional(),
 	webhook: z.string().nullable().describe("Webhook URL to which alarms are posted."),
 	webhook_format: webhookFormat,
 	quiet: quietHours.nullable().describe("Daily period in which alarms are shown but send no notifications."),
@@ -156,11 +164,13 @@ const settable = z
 		below: bound,
 		margin: z.number().min(0).describe("Default: 2 % of the limit, and at most 10 % of the range."),
 		offline,
+		stopped_arriving: stoppedArriving,
 		no_data_s: noData,
 		for_s: duration,
 		pause_s: pause,
 		sound: z.boolean(),
 		mail: z.boolean(),
+		mail_on_end: mailOnEnd,
 		quiet: quietHours.nullable(),
 		webhook: z
 			.url({ protocol: /^https?$/ })
@@ -177,8 +187,8 @@ export const newThresholdSchema = settable
 		attribute_id: z.string().default("").describe("Omit it for a threshold that only has `offline: true`."),
 	})
 	.refine(
-		({ above, below, no_data_s, offline }) =>
-			offline === true || (above ?? below ?? no_data_s ?? null) !== null,
+		({ above, below, no_data_s, offline, stopped_arriving }) =>
+			offline === true || stopped_arriving === "automatic" || (above ?? below ?? no_data_s ?? null) !== null,
 		{
 			message: "expected `above`, `below`, `no_data_s` or `offline: true`",
 		},

@@ -14,6 +14,7 @@ import { at, liveSensors, TestDevice } from "../../sensors/testing/live-sensors.
 import { AlarmNotices } from "../alarm-notices.ts";
 import { AlarmSender } from "../alarm-sender.ts";
 import type { Alarm } from "../alarm-state.ts";
+import { Downtime, INTERRUPTION_MS } from "../downtime.ts";
 import { type ArrivalsRow, SharedArrivals } from "../shared-arrivals.ts";
 import type { ReadHistory } from "../stored-interval.ts";
 import type { Barrier, ThresholdAccess } from "../threshold-access.ts";
@@ -80,7 +81,11 @@ export class AlarmCluster {
 	#newest: { attribute: AttributeSummary; time: number } | undefined;
 	/** The history of the watched signal, with device times. */
 	readonly #stored: (readonly [time: number, value: unknown])[] = [];
-	#delayedAt = 0;
+	/** The runs of all nodes. `to` is null while a node runs. */
+	readonly #runs: { from: number; to: number | null }[] = [];
+	/** Time that has passed without timers, in ms. */
+	#skippedMs = 0;
+	#delayedAt = Number.NEGATIVE_INFINITY;
 	#writes = 0;
 	readonly #rng: SeededRng;
 	readonly #row: Record<string, unknown>;
@@ -99,13 +104,16 @@ export class AlarmCluster {
 			above: 100,
 			below: null,
 			margin: 2,
+			created_at: new Date(this.clock.now()),
 			by_mail: false,
+			mail_on_end: false,
 			webhook: "https://example.org/",
 			webhook_format: "auto",
 			pause_s: 60,
 			quiet: null,
 			rescaling: null,
 			on_offline: true,
+			on_overdue: null,
 			no_data_s: null,
 			for_s: null,
 			is_armed: false,
@@ -191,9 +199,17 @@ export class AlarmCluster {
 				}),
 		};
 		const arrivals = new SharedArrivals({ log, peers, table });
+		const downtime = new Downtime({
+			now: () => clock.now(),
+			monotonic: () => clock.monotonic() + this.#skippedMs,
+		});
+		downtime.start(this.#runs.map(({ from, to }) => ({ from, to: to ?? clock.now() })));
+		const run = { from: clock.now(), to: null as number | null };
+		this.#runs.push(run);
 		const watch = new ThresholdWatch({
 			clock,
 			arrivals,
+			downtime,
 			thresholds,
 			registry: { lookup } as Registry<SensorRecord>,
 			attention: live.attention,
@@ -212,7 +228,19 @@ export class AlarmCluster {
 			{ id: "watch", create: () => watch },
 		]);
 		await this.#cluster.finish(supervisor.start());
-		const node = { disk, life, live, member, notices, supervisor, thresholds, watch };
+		const node = {
+			arrivals,
+			disk,
+			downtime,
+			life,
+			live,
+			member,
+			notices,
+			run,
+			supervisor,
+			thresholds,
+			watch,
+		};
 		(this.nodes as (typeof node)[]).push(node);
 		// Like `RowChanges`, whose cursor is set before any cache loads.
 		if (this.#writes > writesBefore) void this.#reload(node);
@@ -223,11 +251,35 @@ export class AlarmCluster {
 	async stop(node: AlarmNode, how: "drain" | "kill"): Promise<void> {
 		this.nodes.splice(this.nodes.indexOf(node), 1);
 		if (this.#owner === node) this.#owner = undefined;
+		node.run.to = this.clock.now();
 		node.life.isDead = how === "kill";
 		if (how === "kill") node.member.isolate();
 		await this.#cluster.finish(node.supervisor.stop());
 		node.life.isDead = true;
 		await this.#cluster.finish(Promise.all([node.live.root.stop(), node.member.supervisor.stop()]));
+	}
+
+	/** Lets time pass quickly, without the timers in between, and then evaluates the threshold. Silence only grows, so the end decides. */
+	skip(ms: number): void {
+		for (let remainingMs = ms; remainingMs > 0; remainingMs -= INTERRUPTION_MS / 2) {
+			const stepMs = Math.min(remainingMs, INTERRUPTION_MS / 2);
+			this.clock.stepWall(stepMs);
+			this.#skippedMs += stepMs;
+			for (const { downtime } of this.nodes) downtime.check();
+		}
+		for (const { watch } of this.nodes) watch.evaluate(ID, this.clock.now());
+	}
+
+	/** Pauses the processes of all nodes. Unlike in a sleep, the monotonic clock runs on. */
+	pause(ms: number): void {
+		this.clock.stepWall(ms);
+		this.#skippedMs += ms;
+	}
+
+	/** Sets the clock of all nodes. The device's clock goes on as before. */
+	stepClock(ms: number): void {
+		this.clock.stepWall(ms);
+		this.skewMs -= ms;
 	}
 
 	/** Whether the server has seen the present offset of the device's clock. */
@@ -264,7 +316,7 @@ export class AlarmCluster {
 
 	/** Waits until the queries that an outage has delayed are complete. */
 	async recovered(): Promise<void> {
-		await this.clock.advance(Math.max(0, this.#delayedAt + 7_000 - this.clock.now()));
+		await this.clock.advance(Math.max(0, this.#delayedAt + 7_000 - this.clock.monotonic()));
 	}
 
 	disconnect(): void {
@@ -287,8 +339,15 @@ export class AlarmCluster {
 
 	/** Converts the signal's scale through any node, as a change of its recipe does. */
 	async rescale(factor: number): Promise<void> {
-		const conversion = { attributeId: "level", factor, offset: 0, oldUnit: null, unit: null };
-		await this.#cluster.finish(this.#rng.pick(this.nodes).thresholds.rescale("tank", conversion));
+		const conversion = {
+			sensorId: "tank",
+			attributeId: "level",
+			factor,
+			offset: 0,
+			oldUnit: null,
+			unit: null,
+		};
+		await this.#cluster.finish(this.#rng.pick(this.nodes).thresholds.rescale(conversion));
 	}
 
 	/**
@@ -316,12 +375,21 @@ export class AlarmCluster {
 	 * Restarts the only node, as if the threshold were created afterwards: no arrival is known, and the sensor has its
 	 * stored last value.
 	 */
-	async restartWithNewThreshold(): Promise<void> {
+	async restartWithNewThreshold(downMs = 0): Promise<void> {
 		await this.stop(this.nodes[0]!, "drain");
+		this.clock.stepWall(downMs);
 		this.#arrivalsRow = undefined;
-		await this.connect(await this.start());
-		this.recallNewest();
+		Object.assign(this.#row, { is_armed: false, state_details: null, state_version: 0 });
+		await this.connectWithLastValue(await this.start());
 		await this.clock.advance(600);
+	}
+
+	/** Connects the device to a node that has just started, and knows the stored last value at its first evaluation. */
+	async connectWithLastValue(node: AlarmNode): Promise<void> {
+		this.#owner = node;
+		await node.live.join("tank", this.#device);
+		this.recallNewest();
+		await this.connect(node);
 	}
 
 	/** Gives the sensor its stored last value, as a node does that has started or taken it over. */
@@ -374,7 +442,7 @@ export class AlarmCluster {
 	}
 
 	async #query<Result>(life: { isDead: boolean }, run: () => Result): Promise<Result> {
-		if (this.isDatabaseDown) this.#delayedAt = this.clock.now();
+		if (this.isDatabaseDown) this.#delayedAt = this.clock.monotonic();
 		await this.#sleep(this.isDatabaseDown ? this.#rng.pick([1, 5_000]) : this.#rng.int(1, 30));
 		if (this.isDatabaseDown || life.isDead) throw new Error("the database is down");
 		return run();

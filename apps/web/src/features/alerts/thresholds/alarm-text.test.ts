@@ -58,7 +58,7 @@ it("lists all conditions, with exact durations", () => {
 		"Condition: above 120 or below 40 bpm for at least 90 s or no data for 5 min or offline",
 	);
 	const offline = { ...threshold, attribute_id: "", above: null, below: null, offline: true };
-	expect(conditionsText(offline, sensor)).toBe("Condition: offline");
+	expect(conditionsText(offline, sensor)).toBe("Condition: offline or stopped arriving");
 });
 
 it("formats values and limits in the user's unit", () => {

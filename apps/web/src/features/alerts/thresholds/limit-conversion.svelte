@@ -11,17 +11,17 @@ interface Props {
 	reload: () => Promise<void>;
 }
 
-/** Lets the user convert or confirm a threshold's limits, after a recipe has changed the scale or unit of its signal. */
+/** Lets the user convert or confirm a threshold's limits, after the scale or unit of its signal has changed. */
 const { reload, sensor, threshold }: Props = $props();
-const { above, below, converted_limits: converted } = $derived(threshold);
+const { above, below, converted_limits: converted, status } = $derived(threshold);
 
 const attempt = new Attempt();
 const setLimits = (limits: ThresholdChange) =>
 	attempt.run(() => thresholdApi.change(threshold.id, limits).then(reload));
 </script>
 
-{#if converted}
-	{@const differs = converted.above !== above || converted.below !== below}
+{#if converted || status.reason === "other_unit"}
+	{@const differs = converted && (converted.above !== above || converted.below !== below)}
 	{#if differs}
 		<p><b class="block">With converted limits</b> {conditionsText({ ...threshold, ...converted }, sensor)}</p>
 	{/if}

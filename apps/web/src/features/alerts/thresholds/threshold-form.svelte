@@ -8,8 +8,8 @@ import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import AlarmPreview from "./alarm-preview.svelte";
-import { exactDuration, STATES, scaleOf } from "./alarm-text.ts";
-import { defaultNoDataS, reportsChanges } from "./no-data-default.ts";
+import { exactDuration, STATES, scaleOf, stoppedArrivingOf } from "./alarm-text.ts";
+import { proposedSilence } from "./proposed-silence.ts";
 import { whyNoNotifications } from "./show-notification.ts";
 
 interface Props {
@@ -23,8 +23,6 @@ interface Props {
 }
 
 const LOW_BATTERY_PERCENT = 20;
-/** A device that sends less often usually sleeps in between, and would count as offline, in ms. */
-const MAX_AWAKE_INTERVAL_MS = 120_000;
 
 const props: Props = $props();
 const hintId = $props.id();
@@ -35,7 +33,8 @@ const { scale, shown } = scaleOf(attribute);
 const states = scale === "on_off" || scale === "open_closed" ? STATES[scale] : undefined;
 const isNumber = scale === "number" && attribute_id !== "";
 const isBattery = attribute !== undefined && catalogued(attribute).type === "battery";
-const sleeps = scale === "open_closed" || (attribute?.interval_ms ?? 0) > MAX_AWAKE_INTERVAL_MS;
+const proposed = proposedSilence(attribute);
+const isSuspended = Boolean(old?.converted_limits) || old?.status.reason === "other_unit";
 /** The margin is a difference, so the offset does not apply: +9 °F is +5 °C. */
 const difference = { ...shown, offset: 0 };
 
@@ -49,12 +48,14 @@ let below = $state(isBattery && !old ? LOW_BATTERY_PERCENT : typed(old?.below));
 /** On and open count as 1, off and closed as 0. */
 let side = $state(old?.above !== null ? "above" : old.below !== null ? "below" : "");
 let for_s = $state(old?.for_s ?? null);
-let offline = $state(old?.offline ?? !sleeps);
-let noDataMin = $state(initialNoDataMin());
+let offline = $state(old?.offline ?? proposed.offline);
+let stopped_arriving = $state(old ? stoppedArrivingOf(old) : proposed.stopped_arriving);
+let noDataMin = $state(old?.no_data_s ? old.no_data_s / 60 : null);
 let pauseMin = $state((old?.pause_s ?? 60) / 60);
 let margin = $state(typed(old?.margin, difference));
 let sound = $state(old?.sound ?? true);
 let mail = $state(old?.mail ?? false);
+let mail_on_end = $state(old?.mail_on_end ?? false);
 let webhook = $state(old?.webhook ?? "");
 let webhook_format = $state(old?.webhook_format ?? "auto");
 let from = $state(old?.quiet?.from ?? "");
@@ -64,26 +65,24 @@ const bounds = $derived({
 	above: states ? (side === "above" ? 0.5 : null) : limit(above),
 	below: states ? (side === "below" ? 0.5 : null) : limit(below),
 });
+const savedBounds = untrack(() => bounds);
+/** Sending the limits confirms them, so they are sent only if the user has entered them. */
+const areLimitsEntered = $derived(
+	!old || bounds.above !== savedBounds.above || bounds.below !== savedBounds.below,
+);
 const hasLimit = $derived((bounds.above ?? bounds.below) !== null);
-const noDataS = $derived(noDataMin ? Math.round(noDataMin * 60) : null);
+const noDataS = $derived(stopped_arriving === "fixed" && noDataMin ? Math.round(noDataMin * 60) : null);
 const conditions = $derived({ ...bounds, noDataS, forS: for_s, margin: 0, onOffline: offline });
 
-function initialNoDataMin(): number | null {
-	if (old !== undefined) return old.no_data_s ? old.no_data_s / 60 : null;
-	return sleeps || reportsChanges(attribute) ? defaultNoDataS(attribute) / 60 : null;
-}
-
-/** Without the offline condition, only the no-data condition notices a dead device. */
-function setOffline(isOn: boolean): void {
-	offline = isOn;
-	if (!isOn && attribute_id !== "") noDataMin ||= defaultNoDataS(attribute) / 60;
-}
-
 function silenceHint(): string {
-	if (noDataS) return `You are notified after ${exactDuration(noDataS)} without data.`;
-	if (!offline) return "You are not notified if the device stops sending.";
+	if (noDataS) return `You are notified after ${exactDuration(noDataS)} without a value of this signal.`;
+	if (stopped_arriving === "fixed")
+		return "Choose a time that is longer than the signal's longest normal pause.";
+	if (stopped_arriving === "never" && offline)
+		return "You are not notified while the device stays connected.";
+	if (stopped_arriving === "never") return "You are not notified if the device stops sending.";
 	const longest = exactDuration(DEFAULT_OVERDUE_MS / 1_000);
-	return `You are notified if the signal misses several of its usual intervals, or after ${longest} if it reports only changes.`;
+	return `You are notified once the signal has been silent for much longer than usual. If it reports only changes, its whole sensor must be silent for ${longest}.`;
 }
 
 const attempt = new Attempt();
@@ -92,11 +91,13 @@ const save = (event: SubmitEvent) => {
 	if (globalThis.Notification?.permission === "default") void Notification.requestPermission();
 	const time_zone = old?.quiet?.time_zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 	const settings = {
-		...bounds,
+		...(areLimitsEntered && bounds),
 		for_s,
 		offline,
+		stopped_arriving,
 		sound,
 		mail,
+		mail_on_end,
 		webhook_format,
 		no_data_s: noDataS,
 		pause_s: Math.max(1, Math.round(pauseMin * 60)),
@@ -134,7 +135,12 @@ const save = (event: SubmitEvent) => {
 			</label>
 		</div>
 	{/if}
-	{#if props.sensor}
+	{#if isSuspended && !areLimitsEntered}
+		<div class="warning" role="status">
+			The signal's scale or unit has changed. This alarm is not checked until you change, convert or keep its
+			limits.
+		</div>
+	{:else if props.sensor}
 		<AlarmPreview {conditions} sensor={props.sensor} attribute={props.attribute} />
 	{/if}
 	{#if states || isNumber}
@@ -147,29 +153,33 @@ const save = (event: SubmitEvent) => {
 		><input
 			type="checkbox"
 			class="checkbox"
-			required={!hasLimit && !noDataMin}
-			bind:checked={() => offline, setOffline}
+			required={!hasLimit && stopped_arriving === "never"}
+			bind:checked={offline}
 		>
 		When the sensor goes offline</label
 	>
-	{#if attribute_id !== ""}
+	<label class="field">
+		<span>When data stops arriving</span>
+		<select class="select" aria-describedby={hintId} bind:value={stopped_arriving}>
+			<option value="automatic">Notify me automatically</option>
+			{#if attribute_id !== ""}
+				<option value="fixed">Notify me after a fixed time</option>
+			{/if}
+			<option value="never">Never notify me</option>
+		</select>
+	</label>
+	{#if stopped_arriving === "fixed"}
 		<label class="field">
-			When no data arrives for (minutes)
-			<input
-				class="input"
-				type="number"
-				step="any"
-				min="0.01"
-				max="43200"
-				placeholder="Optional"
-				aria-describedby={hintId}
-				bind:value={noDataMin}
-			>
+			<span>Minutes without data</span>
+			<input class="input" type="number" step="any" min="0.01" max="43200" required bind:value={noDataMin}>
 		</label>
-		<small id={hintId} class={offline || noDataS ? "text-muted" : "warning"} aria-live="polite"
-			>{silenceHint()}</small
-		>
 	{/if}
+	<small
+		id={hintId}
+		class={offline || stopped_arriving !== "never" ? "text-muted" : "warning"}
+		aria-live="polite"
+		>{silenceHint()}</small
+	>
 	<details open={old !== undefined}>
 		<summary>Notifications</summary>
 		<label class="check"
@@ -177,6 +187,12 @@ const save = (event: SubmitEvent) => {
 			Sound in open tabs</label
 		>
 		<label class="check"><input type="checkbox" class="checkbox" bind:checked={mail}> Email</label>
+		{#if mail}
+			<label class="check"
+				><input type="checkbox" class="checkbox" bind:checked={mail_on_end}>
+				Also when the alarm ends</label
+			>
+		{/if}
 		<label class="field">
 			Webhook URL
 			<input class="input" type="url" placeholder="https://…" bind:value={webhook}>

@@ -11,8 +11,9 @@ export class ThresholdList {
 	all = $state.raw<readonly Threshold[]>();
 	problem = $state("");
 
-	constructor() {
-		$effect(() => poll(this.reload, POLL_MS));
+	/** @param isWanted false while the user has no account, and thus no thresholds */
+	constructor(isWanted = (): boolean => true) {
+		$effect(() => (isWanted() ? poll(this.reload, POLL_MS) : undefined));
 	}
 
 	readonly reload = async (): Promise<void> => {

@@ -1,5 +1,5 @@
 import { phraseText } from "@sensocto/protocol";
-import type { Recipe, SavedRecipe, SensorRecipe } from "@sensocto/protocol/schemas";
+import type { Recipe, ScaleConversion, SensorRecipe } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../../api/api-error.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import type { Preview } from "../../../features/recipes/preview.ts";
@@ -70,11 +70,12 @@ export class LiveRecipe {
 	}
 
 	/** @returns the signals whose scale or unit has changed */
-	async save(): Promise<SavedRecipe["conversions"]> {
+	async save(): Promise<ScaleConversion[]> {
 		await this.#load();
 		if (isSameRecipe(this.recipe, this.#base)) return [];
-		// During a rolling upgrade, a node of version 1.2 responds without them.
-		return (await recipeApi.save(this.#id, this.recipe)).conversions ?? [];
+		const { conversions, inherited_conversions = [] } = await recipeApi.save(this.#id, this.recipe);
+		// During a rolling upgrade, a node of version 1.3 does not name the sensor.
+		return [...conversions.map((each) => ({ ...each, sensor_id: this.#id })), ...inherited_conversions];
 	}
 
 	/** Fetches the stored recipe, and adopts the columns that messages have added to it. */

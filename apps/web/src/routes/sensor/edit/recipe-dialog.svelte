@@ -1,21 +1,21 @@
 <script lang="ts">
-import type { SavedRecipe } from "@sensocto/protocol/schemas";
-import RecipeConversion from "./recipe-conversion.svelte";
+import type { ScaleConversion } from "@sensocto/protocol/schemas";
 import RecipeForm from "./recipe-form.svelte";
+import ScaleConversions from "./scale-conversions.svelte";
 
 /** The recipe's form, and after it the conversions that the saved recipe calls for. */
 const { close, id }: { id: string; close: () => void } = $props();
 
-let conversions = $state.raw<SavedRecipe["conversions"]>([]);
+let conversions = $state.raw<ScaleConversion[]>([]);
 
-function saved(offered: SavedRecipe["conversions"]): void {
+function saved(offered: ScaleConversion[]): void {
 	conversions = offered;
 	if (offered.length === 0) close();
 }
 </script>
 
 {#if conversions.length > 0}
-	<RecipeConversion {id} {conversions} {close} />
+	<ScaleConversions title="Recipe saved" {conversions} {close} />
 {:else}
 	<RecipeForm {id} {close} {saved} />
 {/if}

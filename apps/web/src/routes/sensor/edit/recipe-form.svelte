@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { SavedRecipe } from "@sensocto/protocol/schemas";
+import type { ScaleConversion } from "@sensocto/protocol/schemas";
 import { onMount } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import RecipeEditor from "../../../features/recipes/recipe-editor.svelte";
@@ -10,7 +10,7 @@ import { LiveRecipe } from "./live-recipe.svelte.ts";
 interface Props {
 	id: string;
 	close: () => void;
-	saved: (conversions: SavedRecipe["conversions"]) => void;
+	saved: (conversions: ScaleConversion[]) => void;
 }
 
 const { close, id, saved }: Props = $props();

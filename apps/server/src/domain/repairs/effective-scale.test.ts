@@ -1,18 +1,16 @@
-import type { Recipe } from "@sensocto/formats";
-import type { AttributeSummary } from "@sensocto/protocol";
+import type { RecipeColumn as Column } from "@sensocto/formats";
 import { expect, it } from "vitest";
-import { recipeConversions } from "./recipe-conversions.ts";
+import { conversionBetween, effectiveScale, type SignalScale } from "./effective-scale.ts";
 
-type Column = NonNullable<Recipe["columns"]>[string];
-
-function convert(before: Column, after: Column, [unit, unitAfter]: readonly (string | null)[]) {
-	const attribute = { attribute_id: "raw", attribute_type: "numeric", unit } as AttributeSummary;
-	const recipe = (raw: Column): Recipe => ({ version: 1, columns: { raw } });
-	const change = { before: recipe(before), after: recipe(after), attributes: [attribute] };
-	return recipeConversions({ ...change, unitAfter: () => unitAfter ?? null }).map(({ factor, offset }) => [
-		factor,
-		offset,
-	]);
+function convert(
+	before: Column,
+	after: Column,
+	[storedUnit = null, unitAfter = null]: readonly (string | null)[],
+) {
+	const scale = (column: Column, shownUnit: string | null) =>
+		effectiveScale({ column, mapping: undefined, shownUnit, storedUnit });
+	const conversion = conversionBetween(scale(before, storedUnit), scale(after, unitAfter));
+	return conversion === null ? [] : [[conversion.factor, conversion.offset]];
 }
 
 it.each<[string, Column, Column, (string | null)[], number[][]]>([
@@ -33,6 +31,7 @@ it.each<[string, Column, Column, (string | null)[], number[][]]>([
 	],
 	["the same values in another unit", { unit: "V" }, { factor: 1_000, unit: "mV" }, ["V", "V"], []],
 	["a new label for the same numbers", { unit: "°C" }, { unit: "°F" }, ["°C", "°F"], [[1, 0]]],
+	["a label that the owner has corrected", { unit: "°C" }, { unit: "°C" }, ["°C", "°F"], [[1, 0]]],
 	["a first unit", {}, { unit: "°C" }, [null, "°C"], []],
 	["a factor of 0", { factor: 0 }, { factor: 1 }, [null, null], [[1, 0]]],
 	[
@@ -44,6 +43,23 @@ it.each<[string, Column, Column, (string | null)[], number[][]]>([
 	],
 ])("finds the conversion for %s", (_, before, after, units, expected) => {
 	expect(convert(before, after, units)).toEqual(expected);
+});
+
+it.each<[string, SignalScale, Column, number]>([
+	["before the column's factor", { factor: 0.1, offset: 0, unit: null }, { factor: 2 }, 0.2],
+	["with its unit", { factor: 1, offset: 0, unit: "mm" }, { unit: "cm" }, 0.1],
+	[
+		"without its unit if the column has a factor",
+		{ factor: 1, offset: 0, unit: "mm" },
+		{ factor: 2, unit: "cm" },
+		2,
+	],
+])("applies a mapping %s", (_, mapping, column, factor) => {
+	expect(effectiveScale({ column, mapping, shownUnit: "cm", storedUnit: "cm" })).toEqual({
+		factor,
+		offset: 0,
+		unit: "cm",
+	});
 });
 
 it("converts between temperature scales", () => {

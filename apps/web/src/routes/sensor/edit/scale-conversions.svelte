@@ -1,6 +1,6 @@
 <script lang="ts">
 import { isIdentityScale } from "@sensocto/protocol";
-import type { SavedRecipe } from "@sensocto/protocol/schemas";
+import type { ScaleConversion } from "@sensocto/protocol/schemas";
 import { onMount } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
@@ -13,51 +13,58 @@ import Problem from "../../../ui/problem.svelte";
 import { scaleText } from "./edit-text.ts";
 import { samplesEdited } from "./sample-edits.svelte.ts";
 
-type Conversion = SavedRecipe["conversions"][number];
+interface Props {
+	title: string;
+	conversions: readonly ScaleConversion[];
+	close: () => void;
+}
 
-/** Offers to convert the stored samples and the alarm limits of the signals that a saved recipe has rescaled. */
-const { close, conversions, id }: { id: string; conversions: readonly Conversion[]; close: () => void } =
-	$props();
+/** Offers to convert the stored samples and the alarm limits of the signals that a recipe or a mapping has rescaled. */
+const { close, conversions, title }: Props = $props();
 
 const attempt = new Attempt();
 const thresholds = new ThresholdList();
-/** The number of converted samples, by attribute id. */
-let converted = $state.raw<ReadonlyMap<string, number>>(new Map());
+/** The number of converted samples, by conversion. */
+let converted = $state.raw<ReadonlyMap<ScaleConversion, number>>(new Map());
 let isBusy = $state(false);
 let heading: HTMLElement;
-
-const sensor = $derived(directory.get(id));
-const labels = $derived(distinctLabels(sensor?.attributes ?? []));
 
 // The button that had the focus is gone.
 onMount(() => heading.focus());
 
-const thresholdsOf = (attribute: string) =>
-	(thresholds.all ?? []).filter(
+function thresholdsOf(conversion: ScaleConversion) {
+	return (thresholds.all ?? []).filter(
 		({ above, attribute_id, below, sensor_id }) =>
-			sensor_id === id && attribute_id === attribute && (above ?? below) !== null,
+			sensor_id === conversion.sensor_id &&
+			attribute_id === conversion.attribute_id &&
+			(above ?? below) !== null,
 	);
+}
 
-async function convert({ attribute_id: attribute, factor, offset, to }: Conversion): Promise<void> {
+async function convert(conversion: ScaleConversion): Promise<void> {
+	const { attribute_id: attribute, factor, offset, sensor_id: id, to } = conversion;
 	isBusy = true;
 	await attempt.run(async () => {
 		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, to: Date.parse(to) });
-		converted = new Map(converted).set(attribute, samples);
+		converted = new Map(converted).set(conversion, samples);
 		samplesEdited(id);
 	});
 	isBusy = false;
 }
 </script>
 
-<h2 class="text-[17px]" tabindex="-1" bind:this={heading}>Recipe saved</h2>
-{#each conversions as conversion (conversion.attribute_id)}
-	{@const attribute = conversion.attribute_id}
+<h2 class="text-[17px]" tabindex="-1" bind:this={heading}>{title}</h2>
+{#each conversions as conversion (conversion)}
+	{@const sensor = directory.get(conversion.sensor_id)}
+	{@const label = distinctLabels(sensor?.attributes ?? []).get(conversion.attribute_id)}
 	<section class="grid gap-2" data-testid="conversion">
-		<h3 class="font-semibold">{labels.get(attribute) ?? attribute}</h3>
+		<h3 class="font-semibold wrap-anywhere">
+			{[sensor?.sensor_name ?? conversion.sensor_id, label ?? conversion.attribute_id].join(" · ")}
+		</h3>
 		{#if isIdentityScale(conversion)}
 			<p>The unit has changed. The stored numbers need no conversion.</p>
-		{:else if converted.has(attribute)}
-			<p role="status">Samples converted: {converted.get(attribute)}. You can undo this under Settings.</p>
+		{:else if converted.has(conversion)}
+			<p role="status">Samples converted: {converted.get(conversion)}. You can undo this under Settings.</p>
 		{:else}
 			<p>The stored samples are still in the old scale. The conversion is {scaleText(conversion)}.</p>
 			<button
@@ -69,7 +76,7 @@ async function convert({ attribute_id: attribute, factor, offset, to }: Conversi
 				Convert the stored samples
 			</button>
 		{/if}
-		{#each thresholdsOf(attribute) as threshold (threshold.id)}
+		{#each thresholdsOf(conversion) as threshold (threshold.id)}
 			<h4 class="font-semibold mt-2">Alarm</h4>
 			<p>{conditionsText(threshold, sensor)}</p>
 			{#if threshold.converted_limits}

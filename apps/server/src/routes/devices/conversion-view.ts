@@ -1,0 +1,9 @@
+import type { ScaleConversion } from "@sensocto/protocol/schemas";
+import type { HistoryConversion } from "../../domain/repairs/scale-changes.ts";
+
+/** Returns the API representation of the conversion that a signal's stored samples need. */
+export function conversionView(conversion: HistoryConversion): ScaleConversion {
+	const { attributeId, factor, offset, sensorId, toMs, unit } = conversion;
+	const to = new Date(toMs).toISOString();
+	return { sensor_id: sensorId, attribute_id: attributeId, factor, offset, unit, to };
+}
