@@ -56,6 +56,7 @@ class Scenario {
 	readonly #rng: SeededRng;
 	readonly #forMs: number;
 	#nextValue = 200;
+	#wasClockSetBack = false;
 
 	constructor(rng: SeededRng) {
 		this.#rng = rng;
@@ -266,7 +267,8 @@ class Scenario {
 	async #interruptions(): Promise<void> {
 		const { cluster } = this;
 		const rng = this.#rng;
-		await this.#edit({ noDataS: rng.pick([null, 300]) });
+		// An expired mute would apply again if the clock is set back.
+		await this.#edit({ noDataS: rng.pick([null, 300]), mutedUntil: null });
 		for (let k = 0; k < 2; k++) {
 			await this.#calm(5);
 			const kind = rng.pick(["sleep", "pause", "step", "downtime"] as const);
@@ -279,7 +281,9 @@ class Scenario {
 			// The model measures silence only while the server could receive.
 			for (const [index, at] of cluster.arrivals.entries()) cluster.arrivals[index] = at + ms;
 			await cluster.clock.advance(rng.pick([0, 3_000]));
-			if (rng.chance(0.5)) await this.#expectStatus("ok");
+			this.#wasClockSetBack ||= ms < 0;
+			// Runs that were recorded before the clock was set back hide a part of the downtime. That raises no alarm.
+			if (rng.chance(0.5)) await this.#expectStatus("ok", kind === "downtime" && this.#wasClockSetBack);
 		}
 		await this.#calm(3);
 		// Until the clock has caught up with the time of a rescaling, only new samples are evaluated, and no repaired ones.
@@ -435,13 +439,13 @@ class Scenario {
 		await this.#expectStatus(`firing ${side}`);
 	}
 
-	async #expectStatus(status: string): Promise<void> {
+	async #expectStatus(status: string, mayBeOverdue = false): Promise<void> {
 		const { cluster } = this;
 		await cluster.clock.advance(600);
 		const silentMs = cluster.clock.now() - cluster.arrivals.at(-1)!;
 		const { maxMs, minMs } = patience(cluster.arrivals);
 		const allowed = new Set([status]);
-		if (status === "ok" && silentMs >= minMs) allowed.add(OVERDUE);
+		if (status === "ok" && (mayBeOverdue || silentMs >= minMs)) allowed.add(OVERDUE);
 		// No alarm is OK while its signal is overdue. An irregular signal gets longer, but `#silence` has none.
 		if (silentMs > maxMs) allowed.delete("ok");
 		for (const node of cluster.nodes)
