@@ -322,7 +322,7 @@ export class Imports implements Worker {
 			const note = phrase`Nothing was stored, because these files have already been imported. Samples that were deleted or repaired since then stay as they are.`;
 			problems.push({ reason: "already_imported", message: phraseText(note), phrase: note });
 		}
-		return { ...first, problems };
+		return { ...first, problems, replaced: 0 };
 	}
 
 	async #recognise(

@@ -107,6 +107,9 @@ export function generateTraffic(rng: SeededRng): Traffic {
 	// No server can distinguish these from the uploads of a correct clock, and version 1.2 has shifted both.
 	const looksLikeUpload = 2 * size * stepMs > HOUR_MS || habitName === "with overlapping windows";
 	if (clockName === "a clock that is three days behind" && looksLikeUpload) return generateTraffic(rng);
+	// These are the points of a forecast, which keep their dates.
+	const isForecast = wayName === "line protocol" && size * stepMs > HOUR_MS;
+	if (clockName === "a clock that is three days ahead" && isForecast) return generateTraffic(rng);
 	const readings = Array.from({ length: 16 * size }, (_, k): Reading => {
 		const elapsedMs = k * stepMs;
 		return { time: NOW + elapsedMs, timestamp: stamp(elapsedMs, rng), value: isSwitch ? k % 2 : k };

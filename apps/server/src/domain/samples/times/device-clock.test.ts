@@ -184,6 +184,28 @@ describe("DeviceClock", () => {
 		expect(interpret(new DeviceClock(), counters, sleepMs)).toEqual(every(sleepMs, 8, 0));
 	});
 
+	it("does not take the jitter of a sleeping board's counter for seconds", () => {
+		const clock = new DeviceClock();
+		const spansMs = [312, 320, 399, 305, 340].map((counter, k) => {
+			clock.observeFrame(counter, NOW + k * 10_500, "a", counter - 200);
+			return clock.timeOf(counter) - clock.timeOf(counter - 200);
+		});
+		expect(spansMs).toEqual([200, 200, 200, 200, 200]);
+	});
+
+	it("recognises an uptime of weeks although its first frame was held up", () => {
+		const clock = new DeviceClock();
+		interpret(clock, [WEEKS_MS - 1_600], 0, NOW - 100);
+		expect(interpret(clock, every(1_000, 3, WEEKS_MS), 1_000).slice(1)).toEqual([1_000, 2_000]);
+	});
+
+	it("keeps the dates of a forecast in line protocol, and reports no offset", () => {
+		const clock = new DeviceClock();
+		clock.source = { checksum: 0, replacesNewest: true };
+		expect(clock.observeFrame(NOW + 2 * DAY_MS, NOW, "a", NOW + HOUR_MS)).toBe(true);
+		expect(clock.offsetMs).toBe(0);
+	});
+
 	it("keeps the spacing of a running counter's backlog that arrives one by one", () => {
 		const clock = new DeviceClock();
 		interpret(clock, every(1_000, 5, 3_000), 1_000);

@@ -21,6 +21,7 @@ let settings = 0;
  * 1. A timestamp that is no date, such as an uptime or a date before 2010, is aligned with its arrival.
  * 2. A clock that is proven to be more than a day ahead is shifted by its offset. So is the clock of a stream that is
  *    proven to be between a day and a year behind. See {@link ClockOffset} for the evidence.
+ *    Line protocol that spans more than an hour and ends in the future is a forecast, and no evidence.
  * 3. An integer that is a date in seconds counts seconds, unless it continues a known uptime. If that date is in the
  *    future or older than a month, it is also an uptime if it grows like one in ms.
  */
@@ -177,7 +178,8 @@ export class DeviceClock implements SampleClock {
 		const ageMs = arrived - dateOf(reported, arrived);
 		if (Number.isNaN(ageMs)) return false;
 		const isRecent = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
-		const lagMs = counterLag(reported, arrived - this.offsetMs - this.addedMs);
+		const uptimeMs = arrived - this.addedMs - this.offsetMs;
+		const lagMs = counterLag(reported, uptimeMs);
 		// A backlog has raised the offset, and the counter makes up for that afterwards.
 		const maxLeadMs = ON_TIME_MS + this.offsetMs + (this.isKnown ? MAX_DRIFT * (arrived - this.#arrived) : 0);
 		if (lagMs !== null && (isRecent ? Math.abs(lagMs) < MINUTE_MS : lagMs > -maxLeadMs)) return false;
@@ -186,8 +188,9 @@ export class DeviceClock implements SampleClock {
 	}
 
 	#observeDate(date: number, first: number, arrived: number, attributeId: string): Verdict {
-		const isUpload = date - first > LIVE_MS;
-		const verdict = this.#offset.observe(arrived - date, arrived, attributeId, !isUpload);
+		const isBrief = date - first <= LIVE_MS;
+		const isForecast = !isBrief && typeof this.source === "object" && date > arrived + ON_TIME_MS;
+		const verdict = isForecast ? "late" : this.#offset.observe(arrived - date, arrived, attributeId, isBrief);
 		const offsetMs = this.#offset.ms;
 		const isBehind = offsetMs > DAY_MS && offsetMs < YEAR_MS && this.source === "stream";
 		const isDaysOff = isBehind || offsetMs < -DAY_MS;

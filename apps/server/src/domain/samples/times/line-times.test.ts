@@ -96,6 +96,21 @@ describe("a coarse clock", () => {
 		expect(values()).toEqual([3, 4, 5, 1, 2]);
 	});
 
+	it("has a whole batch corrected", () => {
+		const { values, write } = signal();
+		const batch = (first: number): Points =>
+			Array.from({ length: 60 }, (_, k) => [Math.floor(k / 10) * 1_000 - HOUR_MS, first + k]);
+		write(batch(0), batch(100));
+		expect(values()).toEqual(batch(100).map(([, value]) => value));
+	});
+
+	it("loses no line if a request arrives after its successor", () => {
+		const { values, write } = signal();
+		const batch = (ms: number): Points => Array.from({ length: 20 }, (_, k) => [ms, 100 * ms + k]);
+		write(batch(2), batch(1));
+		expect(values()).toHaveLength(40);
+	});
+
 	it("does not keep a batch from being corrected", () => {
 		const { values, write } = signal();
 		const batch = (last: number): Points =>

@@ -18,6 +18,8 @@ interface OpenRequest {
 	readonly times: number[];
 	/** Whether a line has got another time than its timestamp in whole ms. */
 	hasSpaced: boolean;
+	/** Whether it starts at a sample in memory. Otherwise, its spaced lines replace no sample. */
+	isRewrite?: boolean;
 	/** The run of the previous line, and that line if it has repeated a sample before the newest one. */
 	run: SampleRun | null;
 	resent: Resent | null;
@@ -44,12 +46,11 @@ export class LineTimes {
 
 	/** Returns a line's time in ms. Hot path. */
 	place(sent: SentSample, frame: Frame, source: LineRequest): number | Duplicate {
-		const { ring } = this.#runs;
 		const request = this.#request?.source === source ? this.#request : this.#open(source, sent.time);
 		const time = request.original?.[request.times.length] ?? this.#timeOf(sent, frame, request);
 		if (request.times.length < RETAINED.lines) request.times.push(time);
-		const original = ring.positionOf(time);
-		return ring.holds(original, sent.sample) ? { original } : time;
+		const original = this.#runs.ring.positionOf(time);
+		return this.#runs.ring.holds(original, sent.sample) ? { original } : time;
 	}
 
 	#timeOf(sent: SentSample, frame: Frame, request: OpenRequest): number {
@@ -64,10 +65,12 @@ export class LineTimes {
 		}
 		const run = this.#runOf(rounded, frame, request);
 		const repeats = run !== request.run && rounded === run.rounded && isSameValue(run.sample, sent.sample);
-		const time = repeats ? run.time : this.#runs.add(run, rounded, sent, frame);
+		request.isRewrite ??= ring.positionOf(rounded) !== null;
 		request.run = run;
+		if (repeats) return run.time;
+		const time = this.#runs.add(run, rounded, sent, frame);
 		request.hasSpaced ||= time !== rounded || !Number.isInteger(time);
-		return time;
+		return time === rounded || request.isRewrite ? time : this.#runs.freeTime(time);
 	}
 
 	/** Returns the run that a line continues. In a new run, its time is its timestamp. */

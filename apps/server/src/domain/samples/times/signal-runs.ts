@@ -39,18 +39,19 @@ export class SignalRuns {
 		const { head } = this.ring;
 		if (rounded >= this.newest.rounded) this.newest = run;
 		else this.backlog = run;
+		const beatMs = this.#beatMs(sent.sample);
 		const time =
 			rounded > run.rounded
-				? run.next(rounded, head, this.#beatMs(sent.sample))
-				: run.same(sent.stepMs || this.#stepMs(run, sent.sample, frame), head - 1);
+				? run.next(rounded, head, beatMs)
+				: run.same(sent.stepMs || beatMs || this.#stepMs(run, frame), head - 1);
 		run.timestamp = sent.time;
 		run.sample = sent.sample;
 		run.frame = frame.clock.frame;
-		if (time === rounded) return time;
+		if (time === rounded || sent.stepMs || frame.clock === SERVER_CLOCK) return time;
 		// The spacing of heartbeats would reveal their values, which not every reader of the amount may see.
 		const shownMs = this.attribute.type.type === "rr" ? 0 : Math.abs(time - rounded);
-		if (!sent.stepMs && frame.clock !== SERVER_CLOCK) this.spacedMs = Math.max(this.spacedMs ?? 0, shownMs);
-		return run === this.newest ? time : this.freeTime(time);
+		this.spacedMs = Math.max(this.spacedMs ?? 0, shownMs);
+		return time;
 	}
 
 	/** Starts again after the newest sample in memory. */
@@ -78,11 +79,11 @@ export class SignalRuns {
 	}
 
 	/** Returns the spacing for a sample that has the same timestamp as the previous one. */
-	#stepMs(run: SampleRun, sample: Sample, { arrived, clock }: Frame): number {
+	#stepMs(run: SampleRun, { arrived, clock }: Frame): number {
 		const { arrivedAt, meta, type } = this.attribute;
-		const beatMs = this.#beatMs(sample);
-		if (beatMs > 0) return beatMs;
-		const measured = (run.packets?.measured.isKnown ? run : this.newest).packets?.measured;
+		// Lines must get the same times when they are written again.
+		const borrowsRate = typeof clock.source === "string" && run.packets?.measured.isKnown !== true;
+		const measured = (borrowsRate ? this.newest : run).packets?.measured;
 		const declaredMs = meta.samplingRateHz === null ? 0 : 1_000 / meta.samplingRateHz;
 		const isWrong = measured?.isKnown && Math.abs(measured.ms - declaredMs) > WRONG_RATE * measured.ms;
 		if (declaredMs > 0 && !isWrong) return declaredMs;

@@ -18,11 +18,12 @@ const MAX_LATER = 2;
  * timestamps of a backlog advance at another pace.
  */
 export class SteadyDelay {
+	/** The number of frames in the current run. */
+	frames = 0;
 	/** The first frame of the current run: its delay and arrival time in ms. */
 	#delayMs = Number.NaN;
 	#since = Number.NaN;
 	#lastArrival = Number.NaN;
-	#frames = 0;
 	#later = 0;
 
 	/** @param before The state to continue from. */
@@ -31,17 +32,12 @@ export class SteadyDelay {
 		this.#delayMs = before.#delayMs;
 		this.#since = before.#since;
 		this.#lastArrival = before.#lastArrival;
-		this.#frames = before.#frames;
-	}
-
-	/** The number of frames in the current run. */
-	get frames(): number {
-		return this.#frames;
+		this.frames = before.frames;
 	}
 
 	/** Ends the current run. */
 	reset(): void {
-		this.#frames = 0;
+		this.frames = 0;
 	}
 
 	/**
@@ -52,19 +48,20 @@ export class SteadyDelay {
 	 */
 	observe(delayMs: number, arrived: number): number {
 		const changeMs = delayMs - this.#delayMs;
-		const isOpen = this.#frames > 0 && arrived - this.#lastArrival <= LIVE_MS;
+		const isOpen = this.frames > 0 && arrived - this.#lastArrival <= LIVE_MS;
 		if (isOpen && changeMs >= ON_TIME_MS && this.#later++ < MAX_LATER) return 0;
-		if (!isOpen || Math.abs(changeMs) >= ON_TIME_MS) {
+		const toleranceMs = Math.max(WITHIN.ms, WITHIN.share * (arrived - this.#since));
+		// A smaller delay shows that the run's first frame was held up.
+		if (!isOpen || Math.abs(changeMs) >= ON_TIME_MS || changeMs < -toleranceMs) {
 			this.#delayMs = delayMs;
 			this.#since = arrived;
-			this.#frames = 1;
-		} else if (arrived > this.#lastArrival) this.#frames++;
+			this.frames = 1;
+		} else if (arrived > this.#lastArrival) this.frames++;
 		this.#lastArrival = arrived;
 		this.#later = 0;
 
 		const elapsedMs = arrived - this.#since;
-		const neededMs = this.#frames >= STEADY.frames ? STEADY.ms : STEADY.slowMs;
-		const isConstant = Math.abs(changeMs) <= Math.max(WITHIN.ms, WITHIN.share * elapsedMs);
-		return isConstant && elapsedMs >= neededMs ? elapsedMs : 0;
+		const neededMs = this.frames >= STEADY.frames ? STEADY.ms : STEADY.slowMs;
+		return changeMs <= toleranceMs && elapsedMs >= neededMs ? elapsedMs : 0;
 	}
 }

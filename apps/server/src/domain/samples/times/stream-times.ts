@@ -32,12 +32,14 @@ export class StreamTimes {
 	/** Returns a sample's time in ms. Hot path. */
 	place(sent: SentSample, frame: Frame): number | Duplicate {
 		const { clock } = frame;
-		const { newest, rounding } = this.#runs;
+		const { newest, ring, rounding } = this.#runs;
 		const resumes = this.connection === null && clock.source === "numbered";
 		const rounded = resumes ? this.#resume(sent, frame) : rounding.round(sent.time, sent.gapMs, frame.rounds);
 		const duplicate = rounded > newest.rounded ? undefined : this.#asDuplicate(rounded, sent.sample, clock);
 		this.connection = clock;
-		this.#phase = this.#phaseAfter(rounded, duplicate?.original ?? null);
+		const position = duplicate?.original ?? null;
+		if (position !== null && position < ring.head - 1) this.#phase = { resending: { rounded, position } };
+		else this.#phase = rounded < newest.rounded ? "backlog" : "live";
 		if (duplicate !== undefined) return duplicate;
 		if (rounded < newest.rounded) return this.#placeLate(rounded, sent, frame);
 		return this.#runs.add(newest, rounded, sent, frame);
@@ -73,19 +75,13 @@ export class StreamTimes {
 		return continuesBacklog && isSameValue(backlog.sample, sample) ? { original: null } : undefined;
 	}
 
-	#phaseAfter(rounded: number, original: number | null): Phase {
-		if (original !== null && original < this.#runs.ring.head - 1)
-			return { resending: { rounded, position: original } };
-		return rounded < this.#runs.newest.rounded ? "backlog" : "live";
-	}
-
 	#placeLate(rounded: number, sent: SentSample, frame: Frame): number {
 		const { backlog, newest, ring, rounding } = this.#runs;
 		const isAgain = rounded === backlog?.rounded && frame.clock.frame !== backlog.frame;
 		const continues = backlog !== null && rounded >= backlog.rounded && !(isAgain && this.#hasCorrected);
 		const time = this.#runs.add(continues ? backlog : new SampleRun(), rounded, sent, frame);
 		const wasSpaced = newest.packets !== null && newest.packets.positionOf(time) === undefined;
-		const mayReplace = rounding.fractions === "none" && !wasSpaced;
+		const mayReplace = time === rounded && rounding.fractions === "none" && !wasSpaced;
 		this.#hasCorrected = mayReplace && ring.positionOf(time) !== null;
 		return mayReplace ? time : this.#runs.freeTime(time);
 	}

@@ -44,7 +44,12 @@ export class UptimeClock {
 
 	/** Records the newest timestamp of a frame. Returns whether the counter was aligned again. */
 	observe(reported: number, arrived: number, attributeId: string): boolean {
-		const isAligned = this.#learnUnit(reported, arrived) || !this.#continues(reported, arrived);
+		// Until the counter has been seen running, it may belong to a board that sleeps, whose pace means nothing.
+		const isPause = arrived - this.#lastArrival >= ON_TIME_MS;
+		const mayHaveSlept = isPause && (this.#highest - this.#aligned) * this.#unitMs < ON_TIME_MS;
+		const unitMs = this.#unitByPace(reported, arrived) ?? (mayHaveSlept ? 1 : this.#unitMs);
+		const isAligned = unitMs !== this.#unitMs || !this.#continues(reported, arrived, mayHaveSlept);
+		this.#unitMs = unitMs;
 		if (isAligned) {
 			this.addedMs = Math.round(arrived - reported * this.#unitMs);
 			this.delay = new LeastDelay(0);
@@ -58,26 +63,22 @@ export class UptimeClock {
 		return isAligned;
 	}
 
-	/** Infers the unit from the counter's pace. Returns whether it has changed. */
-	#learnUnit(reported: number, arrived: number): boolean {
+	/** Returns the unit with which the counter has kept pace with its arrival. A board that sleeps matches none. */
+	#unitByPace(reported: number, arrived: number): number | undefined {
 		const elapsedMs = arrived - this.#alignedAt;
-		const unitMs = unitOf(elapsedMs / (reported - this.#aligned));
-		if (elapsedMs < UNIT_KNOWN_MS || unitMs === undefined || unitMs === this.#unitMs) return false;
-		this.#unitMs = unitMs;
-		return true;
+		const steps = reported - this.#aligned;
+		const unitMs = elapsedMs < UNIT_KNOWN_MS ? undefined : unitOf(elapsedMs / steps);
+		return unitMs && Math.abs(elapsedMs - steps * unitMs) < ON_TIME_MS ? unitMs : undefined;
 	}
 
 	/** Returns whether the counter has continued without a restart. Backlogs and resent samples continue it. */
-	#continues(reported: number, arrived: number): boolean {
+	#continues(reported: number, arrived: number, mayHaveSlept: boolean): boolean {
 		const delayMs = arrived - this.timeOf(reported);
 		if (!(delayMs > -EARLY_MS)) return false;
 		if (delayMs < ON_TIME_MS) return true;
-		const silenceMs = arrived - this.#lastArrival;
-		// A board that sleeps shows about the same counter at each wake.
-		const hasRun = (this.#highest - this.#aligned) * this.#unitMs >= ON_TIME_MS;
-		if (!hasRun && silenceMs >= ON_TIME_MS) return false;
+		if (mayHaveSlept) return false;
 		if (reported >= this.#highest) return true;
-		const fitsRestart = reported * this.#unitMs < silenceMs;
+		const fitsRestart = reported * this.#unitMs < arrived - this.#lastArrival;
 		const backMs = (this.#highest - reported) * this.#unitMs;
 		return !fitsRestart && backMs < REPEATED_MS && this.#repeating.observe(delayMs, arrived) === 0;
 	}
