@@ -1,4 +1,5 @@
 import { DAY_MS } from "@sensocto/protocol";
+import { expectSameWithoutStoredResults } from "../stored-results.ts";
 import type { Device } from "./device.ts";
 import type { Sample, Signal } from "./ledger.ts";
 
@@ -57,6 +58,12 @@ export async function checkView({ ledger, rig, sensorId }: Device): Promise<void
 		const isArchived = archived.get(signal)?.includes(time - (time % DAY_MS));
 		return [isArchived || ledger.replaced.includes(sample) ? 0 : 1, copies];
 	});
+}
+
+/** The results that were stored before the last step give the same report as an analysis. */
+export async function checkStoredResults({ rig }: Device, { id }: { id: string }): Promise<void> {
+	const read = () => rig.inTurn(() => rig.owner.ok("GET", `/api/reports/${id}?only=people`));
+	await expectSameWithoutStoredResults((text) => rig.pool.query(text), [id], read);
 }
 
 /** The report has the mean and the duration of the session's visible heart rates, wherever edits have moved them. */

@@ -3,7 +3,14 @@ import { MINUTE_MS } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
 import { Board, COUNTERS } from "./board.ts";
 import { CHANNEL_WAYS } from "./channel-ways.ts";
-import { checkClock, checkExport, checkLastValues, checkReport, checkView } from "./checks.ts";
+import {
+	checkClock,
+	checkExport,
+	checkLastValues,
+	checkReport,
+	checkStoredResults,
+	checkView,
+} from "./checks.ts";
 import { CLIENT_WAYS } from "./client-ways.ts";
 import type { Device, Sending } from "./device.ts";
 import { tryEdit } from "./edits.ts";
@@ -182,7 +189,9 @@ export class Scenario implements Device {
 			await checkLastValues(this);
 			await checkClock(this);
 			await this.#board?.check();
-			if (this.#session !== undefined) await checkReport(this, this.#session);
+			if (this.#session === undefined) return;
+			await checkStoredResults(this, this.#session);
+			await checkReport(this, this.#session);
 		});
 	}
 

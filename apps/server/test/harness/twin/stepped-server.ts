@@ -74,6 +74,10 @@ export class SteppedServer {
 		this.server = await TestServer.ready(launched as unknown as LaunchedProcess, env);
 	}
 
+	query(text: string): Promise<unknown> {
+		return this.#database.database.pool.query(text);
+	}
+
 	/** Gives a user the admin role. */
 	async makeAdmin(userId: string): Promise<void> {
 		await this.#database.database.pool.query("update users set role = 'admin' where id = $1", [userId]);

@@ -7,6 +7,7 @@ import type { Answer } from "../browser-session.ts";
 import { MqttSubscriber, SampleStream } from "../live-clients.ts";
 import type { RawSocket } from "../raw-socket.ts";
 import { ALARM_LIMIT, ATTRIBUTES, Body } from "./body.ts";
+import { FinishedSession } from "./finished-session.ts";
 import type { SteppedServer } from "./stepped-server.ts";
 import { useTicket } from "./ticket-holder.ts";
 
@@ -62,6 +63,7 @@ export class TwinRun {
 	#openStream: SampleStream | undefined;
 	#isAnnAdmin = false;
 	#second = 0;
+	#finished: FinishedSession | undefined;
 
 	constructor(stepped: SteppedServer, twin: number, seed: number, routes: readonly Route[]) {
 		this.#stepped = stepped;
@@ -191,6 +193,7 @@ export class TwinRun {
 		const bob = new Body(this.#seed, 0);
 		const secret = isHidden && hasSecretSignal && { [SECRET_SIGNALS[this.#twin]!]: { dt: [999], v: [1] } };
 		await this.#followStream();
+		await this.#checkStoredResults();
 		for (let left = seconds; left > 0; left--) {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
@@ -199,6 +202,7 @@ export class TwinRun {
 			await this.#collectPushes();
 			this.#second++;
 		}
+		await this.#checkStoredResults();
 	}
 
 	/** Sends the reader's requests to every route, for every signal that the sensor has. */
@@ -206,6 +210,7 @@ export class TwinRun {
 		// Lets the server store and deliver the last samples.
 		await this.#stepped.advance(2_000);
 		await this.#collectPushes();
+		await this.#checkStoredResults();
 		const { sensor } = await this.request(this.zoe, "GET", this.sensorPath);
 		const own: string[] = sensor.attributes.map(({ attribute_id }: Answer["body"]) => attribute_id);
 		const common = {
@@ -265,6 +270,11 @@ export class TwinRun {
 		this.#add("MQTT", published());
 		for (const { text } of this.#streams) this.#add("HTTP stream", text);
 		this.#add("email", (await mailsTo(this.#reader.server, this.#reader.email)).join("\n"));
+	}
+
+	async #checkStoredResults(): Promise<void> {
+		this.#finished ??= await FinishedSession.copy(this.#stepped, this.sessionIds[0]!, this.sensorId);
+		await this.#finished.check(this.zoe, this.#reader ?? this.ann);
 	}
 
 	/** Opens an HTTP stream of both sensors, unless one is open or the reader cannot see them. */
