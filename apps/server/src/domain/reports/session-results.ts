@@ -30,7 +30,7 @@ export interface Lookup {
 	get(): Promise<Analysed>;
 }
 
-/** What a reader's results are computed from. */
+/** The sources of a reader's results. */
 interface Sources extends Attendance {
 	readonly signals: readonly OpenedSignal[];
 	readonly hours: readonly HourRevision[];

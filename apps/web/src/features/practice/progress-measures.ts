@@ -32,7 +32,7 @@ export const measuredIn = (entries: readonly ProgressEntry[]): ProgressMeasure[]
 export const levelText = (level: CoherenceLevel): string =>
 	({ low: "Low", medium: "Medium", high: "High" })[level];
 
-/** Says how a breathing rate differs from the pacer's. */
+/** Describes how a breathing rate differs from the pacer's. */
 export function otherPaceTitle(rate: number, pacer: NonNullable<Pacing["pacer_rate"]>): string {
 	if (rate > pacer.max) return "Faster than the pacer";
 	return rate < pacer.min ? "Slower than the pacer" : "Not at the pacer's rate";

@@ -19,7 +19,7 @@ export class HeartOutput {
 	readonly #beats = new SampleTimeline(BEAT_LEAD_MS);
 	readonly #ecg = new SampleTimeline();
 	readonly #check = new BeatCheck();
-	/** What the vendor's service sends. */
+	/** The stream of the vendor's service. */
 	#stream: "none" | "ecg" | "pulses" = "none";
 	/** Why the vendor's service sends no data; "" if there is no known problem. */
 	#vendorProblem = "";

@@ -66,7 +66,7 @@ export const POLAR: VendorService = {
 	},
 };
 
-/** Returns the status with which a measurement's start was answered; undefined for any other message. */
+/** Returns the status of the response to a measurement's start; undefined for any other message. */
 function statusOf(type: number, value: DataView): number | undefined {
 	const isResponse =
 		value.byteLength >= 4 && [RESPONSE, START, type].every((byte, at) => value.getUint8(at) === byte);
