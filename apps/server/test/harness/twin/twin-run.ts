@@ -23,8 +23,8 @@ const GENERATED = [
 /** Routes whose responses are random or never end. */
 const UNCOMPARABLE = ["/api/rooms/:id/ticket", "/api/stream"];
 
-/** A route that returns its rows in no defined order. */
-const UNORDERED = "/api/me/export";
+/** Routes that return their rows in no defined order, or namesakes in the order of their generated IDs. */
+const UNORDERED = /\/api\/me\/(export|people)$/;
 
 /** A value of Bob's that marks the end of the MQTT subscription and the HTTP stream. */
 const LAST_VALUE = 987_654;
@@ -337,7 +337,7 @@ export class TwinRun {
 			this.#add(event, JSON.stringify(payload));
 	}
 
-	#add(source: string, text: string, isUnordered = source.endsWith(UNORDERED)): void {
+	#add(source: string, text: string, isUnordered = UNORDERED.test(source)): void {
 		const mask = (raw: string): string =>
 			GENERATED.reduce((rest, pattern) => rest.replace(pattern, "*"), raw.replaceAll(this.room.code, "*"));
 		const parts = isUnordered ? mask(text).split(/[{}]/).sort() : [mask(text)];
