@@ -56,7 +56,8 @@ const writeQuery = z.object({
 			z.enum(Object.keys(PRECISIONS) as (keyof typeof PRECISIONS)[]).optional(),
 		)
 		.optional()
-		.describe("Unit of the timestamps. Default: inferred from their magnitude."),
+		.meta({ enum: [...Object.keys(PRECISIONS), ""] })
+		.describe("Unit of the timestamps. If it is absent or empty, it is inferred from their magnitude."),
 });
 
 const DESCRIPTION =
