@@ -52,12 +52,12 @@ export async function importCases(rig: Rig): Promise<void> {
 export async function queryCases(rig: Rig): Promise<void> {
 	const group = "queries";
 	if (!rig.selects(group)) return;
-	const beats = (count: number, stepMs: number) =>
-		`time,rr\n${times(count, (n) => `${START + n * stepMs},${800 + Math.round(30 * Math.sin(1.3 * n))}`).join("\n")}`;
+	const beats = (count: number, stepMs: number, meanMs = stepMs) =>
+		`time,rr\n${times(count, (n) => `${START + n * stepMs},${meanMs + Math.round(30 * Math.sin(1.3 * n))}`).join("\n")}`;
 	const breaths = `time,respiration\n${times(36_000, (n) => `${START + 100 * n},${Math.sin(n / 7).toFixed(2)}`).join("\n")}`;
 	const members = times(20, (n) => `member-${n}`);
 	const files = [
-		["beats", "rr.csv", beats(600_000, 140)],
+		["beats", "rr.csv", beats(600_000, 140, 800)],
 		["day", "rr.csv", beats(299_000, 280)],
 		["ecg", "ecg.edf", edfOf(["ECG"], 7_200)],
 		...members.map((id) => [id, "breathing.csv", breaths] as const),
@@ -127,7 +127,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 	const repairs = [
 		["shift", "ecg", { by_ms: -1 }],
 		["rescale", "day", { attribute: "rr", offset: 1 }],
-		["missing", "day", { attribute: "rr", min: 800, max: 800 }],
+		["missing", "day", { attribute: "rr", min: 280, max: 280 }],
 	] as const;
 	for (const [repair, sensor, body] of repairs)
 		await rig.measure(group, `repair of samples: ${repair}`, async () =>
