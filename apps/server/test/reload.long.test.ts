@@ -89,6 +89,13 @@ describe.skipIf(process.platform !== "linux")("reloading a single server", { tim
 		expect(await response.json()).toMatchObject({ error: "upgrade_pending" });
 	});
 
+	it("refuses only those alarms that the previous release would misread while the gate is closed", async () => {
+		const alarm = { sensor_id: "gated", attribute_id: "level", above: 5, stopped_arriving: "automatic" };
+		const refused = await post("/api/me/thresholds", { ...alarm, offline: false });
+		expect(refused).toMatchObject({ error: "upgrade_pending" });
+		expect(await post("/api/me/thresholds", { ...alarm, offline: true })).toHaveProperty("threshold");
+	});
+
 	it("rolls back if the new code cannot start, without refusing a connection", async () => {
 		const databasePid = installation.databasePid;
 		installation.configure({
