@@ -14,11 +14,9 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 	await page.getByRole("link", { name: "Open a report" }).click();
 	const outcome = page.getByTestId("report-outcome");
 	await expect(outcome.getByRole("link", { name: /Simulated \d \d+.%/ })).toHaveCount(6);
-	// The simulated signals depend on the time. The fourth person may not have followed the pacer in any earlier session.
-	await expect(outcome.getByRole("link", { name: /Simulated [12356] \d+.% was \d+/ })).toHaveCount(5);
 	expect(await graveFindings(page)).toEqual([]);
 	await outcome.getByRole("link", { name: "Simulated 3" }).click();
-	await expect(outcome).toContainText(/Coherence: High.*Last time/s);
+	await expect(outcome).toContainText(/Coherence: High.*usual range/s);
 	await expect(page.getByText("simulated", { exact: true })).toBeVisible();
 
 	await page.goto("/");
@@ -44,7 +42,7 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await page.getByTestId("nav-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
 	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(
-		/Followed the pacer.*Coherence.*at first.*end of 5 weeks/s,
+		/Followed the pacer.*Coherence.*at first.*5 measured weeks/s,
 	);
 });
 

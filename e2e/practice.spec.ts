@@ -129,9 +129,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await phone.getByRole("link", { name: "All results" }).click();
 	await expect(phone.getByTestId("progress-coherence")).toContainText(/Alone\s*Usual range/);
 	await phone.getByTestId("progress-session").filter({ hasText: "Coherence" }).first().click();
-	await expect(phone.getByTestId("report-outcome")).toContainText(
-		/Coherence: High.*Last time: \d+ %.*usual range/s,
-	);
+	await expect(phone.getByTestId("report-outcome")).toContainText(/Coherence: High.*the usual range/s);
 	await expect(phone.getByTestId("report-summary")).toBeInViewport({ ratio: 1 });
 	await expect(phone.getByTestId("report-person")).toBeHidden();
 	expect(await graveFindings(phone)).toEqual([]);

@@ -59,7 +59,9 @@ test("a host reads a report, and prints and exports one client's part with earli
 		/You slowed from 12 to 6(\.5)? breaths per minute\./,
 	);
 	await page.getByRole("button", { name: "Compare sessions" }).click();
-	await expect(page.getByTestId("report-outcome")).toContainText(/Coherence: High.*Last time: \d+ %/s);
+	await expect(page.getByTestId("report-outcome")).toContainText(
+		/Coherence: High.*too few earlier sessions/s,
+	);
 	const comparison = page.getByTestId("report-comparison");
 	await expect(comparison.getByRole("rowheader")).toHaveCount(6);
 	await page.getByRole("button", { name: "By start" }).click();
@@ -138,7 +140,7 @@ test("a report says what was measured, and progress compares only like sessions"
 	]);
 	const chart = page.getByTestId("progress-coherence");
 	await expect(page.getByTestId("trend-coherence")).toHaveText(
-		/No clear change: \d+\s% at first and \d+\s% at the end of 6 weeks/,
+		/No clear change: \d+\s% at first and \d+\s% most recently \(6 measured weeks\)/,
 	);
 	await expect(chart).toContainText(/Usual range.*Not compared.*Pace changed/s);
 	expect(await graveFindings(page)).toEqual([]);

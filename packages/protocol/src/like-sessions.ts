@@ -3,6 +3,8 @@ import { DAY_MS } from "./time-units.ts";
 
 /** Number of weeks with a value that a trend needs. */
 export const MIN_TREND_WEEKS = 4;
+/** An older result does not describe a person now, in ms. */
+export const CURRENT_RESULT_MS = 14 * DAY_MS;
 /** Paces are alike if they differ by less than this, in breaths per minute. */
 const SAME_PACE = 0.25;
 /** Lengths are alike up to this factor. */
@@ -48,8 +50,8 @@ export function byWeek(entries: readonly ProgressEntry[]): ProgressEntry[][] {
 }
 
 /**
- * Returns the newest comparable session of each kind. The kinds with the most weeks come first, then those with the most
- * sessions, and then the newest. `entries` are oldest first.
+ * Returns the newest comparable session of each kind. The kinds that are still in use and have enough weeks for a trend
+ * come first. Then the number of weeks decides, the number of sessions, and the time. `entries` are oldest first.
  */
 export function kindsOf(entries: readonly ProgressEntry[]): ProgressEntry[] {
 	const newest: ProgressEntry[] = [];
@@ -57,7 +59,10 @@ export function kindsOf(entries: readonly ProgressEntry[]): ProgressEntry[] {
 		if (isComparable(entry.pacing) && likeSessions(newest, entry.pacing).length === 0) newest.push(entry);
 	const kinds = newest.map((entry) => {
 		const alike = likeSessions(entries, entry.pacing);
-		return { entry, weeks: byWeek(alike).length, sessions: alike.length };
+		const weeks = byWeek(alike).length;
+		const isInUse = Date.parse(newest[0]!.from) - Date.parse(entry.from) <= CURRENT_RESULT_MS;
+		return { entry, rank: Number(isInUse && weeks >= MIN_TREND_WEEKS), weeks, sessions: alike.length };
 	});
-	return kinds.sort((a, b) => b.weeks - a.weeks || b.sessions - a.sessions).map(({ entry }) => entry);
+	kinds.sort((a, b) => b.rank - a.rank || b.weeks - a.weeks || b.sessions - a.sessions);
+	return kinds.map(({ entry }) => entry);
 }

@@ -115,6 +115,16 @@ it("starts with the kind that covers the most weeks, and leaves out sessions at 
 	]);
 });
 
+it("starts with a new pace as soon as that has a trend", () => {
+	const slower = (weeks: number) =>
+		Array.from({ length: weeks }, (_, week) =>
+			entry(42 + 7 * week, 50 + 10 * week, { pacer_rate: { min: 5.5, max: 5.5 } }),
+		);
+	const verdictAfter = (weeks: number) =>
+		coherenceOf([...weekly([90, 80, 70, 60, 50, 40]), ...slower(weeks)]).verdict;
+	expect([3, 4].map(verdictAfter)).toEqual(["lower", "higher"]);
+});
+
 it("starts again after more than eight weeks without a result", () => {
 	const after = (breakDays: number) => [...weekly([20, 20]), ...weekly([70, 70, 70, 70], 7 + breakDays)];
 	expect([56, 57].map((days) => coherenceOf(after(days)).start)).toEqual([20, 70]);

@@ -33,7 +33,7 @@ export function isBeforeBreak(from: string, entries: readonly ProgressEntry[]): 
 	return first !== undefined && isBreak(from, first.from);
 }
 
-/** Returns the trends of each kind of session, starting with the kind that covers the most weeks. `entries` are newest first. */
+/** Returns the trends of each kind of session, in the order of `kindsOf`. `entries` are newest first. */
 export function trendsOf(entries: readonly ProgressEntry[]): Trends[] {
 	const course = sinceBreak(entries).reverse();
 	return kindsOf(course)

@@ -1,12 +1,12 @@
 <script lang="ts">
 import { differingConditions, isComparable, kindsOf, likeSessions } from "@sensocto/protocol";
-import type { Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
+import type { Pacing, ProgressEntry, Trend } from "@sensocto/protocol/schemas";
 import { valueTicks } from "../../charts/chart-scale.ts";
 import { dayText } from "../../text/date-text.ts";
 import { numberText, rangeText, roundedText } from "../../text/number-text.ts";
 import { changeLabels, conditionsText } from "./condition-texts.ts";
 import { type ProgressMeasure, valuesOf } from "./progress-measures.ts";
-import { MAX_FOR_RANGE, usualRange } from "./usual-range.ts";
+import { MAX_FOR_RANGE, shownRange } from "./usual-range.ts";
 
 interface Props {
 	/** Oldest first. */
@@ -14,12 +14,14 @@ interface Props {
 	measure: ProgressMeasure;
 	/** Only the sessions with these conditions give the main line and the usual range. */
 	reference: Pacing | undefined;
+	/** The trend of the main line. */
+	trend?: Trend | undefined;
 	/** Whether the last entry is compared with the others, and therefore is no part of their usual range. */
 	comparesLast?: boolean;
 }
 
 /** One measure over a person's sessions, which are evenly spaced. */
-const { entries, measure, reference, comparesLast = false }: Props = $props();
+const { entries, measure, reference, trend, comparesLast = false }: Props = $props();
 
 /** The other kinds of session that get a line of their own: their colours, and the sessions that each needs. */
 const OTHER_LINES = { tokens: ["--s2", "--s3"], minSessions: 3 };
@@ -48,7 +50,7 @@ const usual = $derived(
 		.filter(({ results }) => results[key].value !== null)
 		.slice(-MAX_FOR_RANGE),
 );
-const range = $derived(usualRange(valuesOf(usual, key), key));
+const range = $derived(shownRange(valuesOf(usual, key), key, trend));
 const ticks = $derived(
 	typeof scale === "number" ? valueTicks([...valuesOf(entries, key), ...(range ?? [])], scale) : scale,
 );

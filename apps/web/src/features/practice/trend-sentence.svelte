@@ -3,7 +3,7 @@ import type { Trends } from "@sensocto/protocol/schemas";
 import { session } from "../../stores/session.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
 import type { ProgressMeasure } from "./progress-measures.ts";
-import { isOld, trendText } from "./trend-text.ts";
+import { isChange, isOld, trendText } from "./trend-text.ts";
 
 /** The sentence that says whether a measure has changed. It is the same on every page. */
 const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props();
@@ -11,13 +11,12 @@ const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props
 const trend = $derived(trends.measures[measure.key]);
 const [verdict, values] = $derived(trendText(trend, measure));
 const isCurrent = $derived(!isOld(trends.to, session.serverNow()));
-const isChange = $derived(trend.verdict === "higher" || trend.verdict === "lower");
 </script>
 
 <span class="block text-sm text-soft" data-testid="trend-{measure.key}">
-	<b class="font-semibold" class:text-strong={isChange && isCurrent}>{verdict}:</b>
+	<b class="font-semibold" class:text-strong={isChange(trend) && isCurrent}>{verdict}:</b>
 	{values}
 	{#if !isCurrent}
-		<span class="text-warn">Last result: {dateText(trends.to)}.</span>
+		<span class="text-warn">Last comparable session: {dateText(trends.to)}.</span>
 	{/if}
 </span>

@@ -1,13 +1,13 @@
-import { DAY_MS, MIN_TREND_WEEKS } from "@sensocto/protocol";
+import { CURRENT_RESULT_MS, MIN_TREND_WEEKS } from "@sensocto/protocol";
 import type { Trend, Trends } from "@sensocto/protocol/schemas";
 import { numberText } from "../../text/number-text.ts";
 import { type ProgressMeasure, progressMeasures } from "./progress-measures.ts";
 
-/** An older result is not shown as current, in ms. */
-const CURRENT_MS = 14 * DAY_MS;
-
 /** Whether a session is too old to describe a person now. */
-export const isOld = (from: string, nowMs: number): boolean => nowMs - Date.parse(from) > CURRENT_MS;
+export const isOld = (from: string, nowMs: number): boolean => nowMs - Date.parse(from) > CURRENT_RESULT_MS;
+
+/** Whether a measure is higher or lower than at the start. */
+export const isChange = ({ verdict }: Trend): boolean => verdict === "higher" || verdict === "lower";
 
 /** Returns the first measure that has enough weeks for a trend, or else the first that has a value. */
 export function mainMeasure({ measures }: Trends): ProgressMeasure | undefined {
@@ -21,12 +21,12 @@ export function trendText(
 	{ digits, unit }: ProgressMeasure,
 ): [verdict: string, values: string] {
 	if (verdict === "too_few_weeks")
-		return ["Too few weeks to tell", `${weeks} of the ${MIN_TREND_WEEKS} weeks needed.`];
+		return ["Too few weeks to tell", `${weeks} measured, ${MIN_TREND_WEEKS} needed.`];
 	const [first, last] = [start!, recent!].map((value) => [numberText(value, digits), unit].join("\u00a0"));
 	const verdicts = {
 		higher: "Higher than at the start",
 		lower: "Lower than at the start",
 		no_clear_change: "No clear change",
 	};
-	return [verdicts[verdict], `${first} at first and ${last} at the end of ${weeks} weeks.`];
+	return [verdicts[verdict], `${first} at first and ${last} most recently (${weeks} measured weeks).`];
 }

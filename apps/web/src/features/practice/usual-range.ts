@@ -1,5 +1,6 @@
-import type { PacedResults } from "@sensocto/protocol/schemas";
+import type { PacedResults, Trend } from "@sensocto/protocol/schemas";
 import { SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
+import { isChange } from "./trend-text.ts";
 
 /** Number of like sessions with a value from which there is a usual range. */
 export const MIN_FOR_RANGE = 5;
@@ -25,6 +26,17 @@ export function usualRange(all: readonly number[], key: keyof PacedResults): Usu
 	const low = Math.min(scale.from(mean - reach), scale.from(mean) - error);
 	const high = Math.max(scale.from(mean + reach), scale.from(mean) + error);
 	return [Math.max(0, low), Math.min(max, high)];
+}
+
+/** Returns the usual range, unless it would present both ends of a change as usual. */
+export function shownRange(
+	values: readonly number[],
+	key: keyof PacedResults,
+	trend: Trend | undefined,
+): UsualRange | undefined {
+	const range = usualRange(values, key);
+	if (range === undefined || trend === undefined || !isChange(trend)) return range;
+	return placeIn(range, trend.start!, 1) === "within" ? undefined : range;
 }
 
 /** Returns where a value lies. All three numbers are compared as they are displayed, with `digits` decimals. */

@@ -93,7 +93,12 @@ const query = $derived(exampleId === undefined ? "" : `?person=${encodeURICompon
 						{[measure.title, ...(reference ? [conditionsText(reference)] : [])].join(" · ")}
 					</p>
 				{/if}
-				<ProgressChart {entries} {measure} {reference} />
+				<ProgressChart
+					{entries}
+					{measure}
+					{reference}
+					trend={isTrendDrawn ? trends?.measures[measure.key] : undefined}
+				/>
 			</div>
 		{/if}
 	{:else}

@@ -88,9 +88,9 @@ function roomsOf({ room_ids }: HostedPerson): string {
 			</ul>
 		</div>
 		<p class="text-caption">
-			Days and minutes cover the last 7 days, and the pacer the last paced session within 14 days. The trend
-			tests the weekly means of the kind of session that covers the most weeks. You see practice only if a
-			person shares it.
+			Days and minutes cover the last 7 days. The pacer column describes the last paced session within 14
+			days. The trend compares weekly averages of sessions with the same pace, source and length. You see
+			practice only if a person shares it.
 		</p>
 	{/if}
 </div>

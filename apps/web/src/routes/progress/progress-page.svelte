@@ -174,21 +174,26 @@ const hrefOf = (id: string): string =>
 					{#if kindTrends}
 						<TrendSentence trends={kindTrends} {measure} />
 					{/if}
-					<ProgressChart {entries} {measure} reference={kind?.pacing} />
+					<ProgressChart
+						{entries}
+						{measure}
+						reference={kind?.pacing}
+						trend={kindTrends?.measures[measure.key]}
+					/>
 				</section>
 			{/each}
 		</div>
 		{#if kindTrends}
 			<p class="text-sm text-soft">
-				The sentences test the weekly means since {dateText(kindTrends.from)}, and give those of the first and
-				the last two weeks.
+				Trends use weekly averages since {dateText(kindTrends.from)}. The two values are the averages of the
+				first two and the last two weeks. After a break of more than 8 weeks, a trend starts again.
 			</p>
 		{/if}
 		<p class="text-sm text-soft">
 			Each dot is the paced breathing of one session.
 			{compared.length < MIN_FOR_RANGE
 				? `The usual range appears after ${MIN_FOR_RANGE} sessions with the same pace, source and length.`
-				: `The usual range comes from up to ${MAX_FOR_RANGE} recent sessions with the same pace, source and length. If nothing changes, 19 of 20 lie within it.`}
+				: `The usual range comes from up to ${MAX_FOR_RANGE} recent sessions with the same pace, source and length. If nothing changes, 19 of 20 lie within it. It is hidden during a change.`}
 			Values change with sleep, posture, time of day and the sensor. They describe the signal, and are no
 			measure of health.
 		</p>

@@ -48,15 +48,14 @@ function comparisonText({ measure, value }: Headline, sessions: readonly Progres
 		return hasEarlier
 			? "This is the first result with this pace, source and length, so it is not compared."
 			: "This is the first result. Later sessions will be compared with it.";
-	const last = `Last time: ${numberText(before.at(-1)!, measure.digits)} ${measure.unit}.`;
 	const range = usualRange(before, measure.key);
-	if (range === undefined) return last;
+	if (range === undefined) return "There are too few earlier sessions for a usual range.";
 	const verdicts = {
 		above: "This is above the usual range.",
 		within: "This is within the usual range.",
 		below: "This is below the usual range.",
 	};
-	return [last, verdicts[placeIn(range, value, measure.digits)]].join(" ");
+	return verdicts[placeIn(range, value, measure.digits)];
 }
 
 function coherenceText(): string {

@@ -56,7 +56,7 @@ function ownRatesText(pacerRate: number): string {
 
 function resultText({ resonance }: ReportPerson): string {
 	if (resonance!.rate !== null) return `${roundedText(resonance!.rate, 1)} breaths per minute`;
-	if (resonance!.ignored_steps) return "The rates were not followed";
+	if (resonance!.ignored_steps) return "Breathing did not follow the pacer";
 	return resonance!.problem === null ? "No rate stood out" : "Too little clear signal";
 }
 </script>

@@ -243,7 +243,7 @@ export const progressSchema = z.object({
 		.array(trendsSchema)
 		.optional()
 		.describe(
-			"One entry per kind of session, over all pages. The first covers the most weeks. See [the manual](/help/sessions#progress).",
+			"One entry per kind of session, over all pages. The first is the main kind. See [the manual](/help/sessions#progress).",
 		),
 });
 
