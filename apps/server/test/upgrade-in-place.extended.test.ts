@@ -36,6 +36,8 @@ async function run(cwd: string, [command, ...args]: string[], env = {}): Promise
 /** Returns a commit with the current code, including changes to tracked files. */
 async function currentCommit(): Promise<string> {
 	const identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"];
+	// `git stash create` fails if only a file's modification time has changed. This refreshes the index.
+	await run(ROOT, ["git", "status", "--porcelain"]);
 	return (
 		(await run(ROOT, ["git", ...identity, "stash", "create"])) || run(ROOT, ["git", "rev-parse", "HEAD"])
 	);
