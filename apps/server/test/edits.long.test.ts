@@ -454,6 +454,19 @@ describe("a new factor", () => {
 		expect((await later.mine.read()).converted_limits).toBeNull();
 	});
 
+	it("offers no conversion for the samples that an earlier offer has left in doubt", async () => {
+		const { mine, save } = await fridge("mistaken");
+		const [first] = await save({ factor: 0.1 });
+		expect(first.from).toBeUndefined();
+		await mine.change({ below: null });
+		expect((await mine.read()).converted_limits).toMatchObject({ above: 8 });
+		await owner.feed("mistaken", { raw: 46 });
+		const [{ factor, from, to }] = await save({});
+		const range = { from: Date.parse(from), to: Date.parse(to) };
+		const edit = await sensor("mistaken").post("samples/rescale", { attribute: "raw", factor, ...range });
+		expect([factor, edit.samples]).toEqual([10, 1]);
+	});
+
 	it("suspends the limits after a new label of the unit, but not after the first", async () => {
 		const { mine } = await fridge("labelled");
 		const label = (unit: string) => owner.ok("PATCH", "/api/sensors/labelled/attributes/raw", { unit });

@@ -1,4 +1,4 @@
-import { combineScales, invertScale, type Scale } from "@sensocto/protocol";
+import { combineScales, invertScale } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
@@ -17,6 +17,7 @@ declare module "../../infrastructure/database/schema.ts" {
 			attribute_id: string;
 			factor: number;
 			value_offset: number;
+			from_at: Date | null;
 			to_at: Date;
 		};
 	}
@@ -24,6 +25,8 @@ declare module "../../infrastructure/database/schema.ts" {
 
 /** The conversion of a signal's stored samples to its new scale. */
 export interface HistoryConversion extends SignalConversion {
+	/** Device time in ms from which the samples are known to be in the old scale. Null if all are. */
+	readonly fromMs: number | null;
 	/** Device time of the last sample in the old scale, in ms. */
 	readonly toMs: number;
 }
@@ -118,26 +121,34 @@ export class ScaleChanges {
 			await this.#settle(conversion);
 			return [];
 		}
-		const columns = { factor, value_offset: offset, to_at: new Date(toMs) };
+		// An earlier offer that was not applied leaves the scale of its samples in doubt.
+		const afterAwaitedMs = awaited !== undefined && awaited.toMs < toMs ? awaited.toMs + 1 : null;
+		const fromMs = isCombined ? awaited.fromMs : afterAwaitedMs;
+		const from_at = fromMs === null ? null : new Date(fromMs);
+		const columns = { factor, value_offset: offset, from_at, to_at: new Date(toMs) };
 		await this.#kysely
 			.insertInto("awaited_conversions")
 			.values({ sensor_id: sensorId, attribute_id: attributeId, ...columns })
 			.onConflict((conflict) => conflict.columns(["sensor_id", "attribute_id"]).doUpdateSet(columns))
 			.execute();
-		return [{ ...conversion, factor, offset, toMs }];
+		return [{ ...conversion, factor, offset, fromMs, toMs }];
 	}
 
 	async #awaited({
 		attributeId,
 		sensorId,
-	}: SignalConversion): Promise<(Scale & { toMs: number }) | undefined> {
+	}: SignalConversion): Promise<
+		Pick<HistoryConversion, "factor" | "fromMs" | "offset" | "toMs"> | undefined
+	> {
 		const row = await this.#kysely
 			.selectFrom("awaited_conversions")
 			.selectAll()
 			.where("sensor_id", "=", sensorId)
 			.where("attribute_id", "=", attributeId)
 			.executeTakeFirst();
-		return row && { factor: row.factor, offset: row.value_offset, toMs: row.to_at.getTime() };
+		if (row === undefined) return undefined;
+		const fromMs = row.from_at?.getTime() ?? null;
+		return { factor: row.factor, offset: row.value_offset, fromMs, toMs: row.to_at.getTime() };
 	}
 
 	async #settle({ attributeId, sensorId }: SignalConversion): Promise<void> {

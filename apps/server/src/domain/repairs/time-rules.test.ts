@@ -66,7 +66,7 @@ const RELATIVE: Record<string, string> = {
 /** Columns that record the times that samples had when they were imported, attached, edited or replaced. */
 const RECORDS: Record<string, string> = {
 	attached_recordings: "sensors",
-	awaited_conversions: "to_at",
+	awaited_conversions: "from_at to_at",
 	imports: "sensors",
 	replaced_samples: "hour",
 	sample_edits: "from_at to_at",

@@ -188,12 +188,13 @@ export async function thresholdRoutes(
 
 /** Whether a request sets or confirms the limits. One that only repeats them beside a changed setting does neither. */
 function entersLimits(choice: Choice, stored: z.infer<typeof thresholdSchema>): boolean {
-	if (!("above" in choice || "below" in choice)) return false;
 	const old: Record<string, unknown> = stored;
 	const changed = Object.entries(choice).flatMap(([name, value]) =>
 		isDeepStrictEqual(value, old[name]) ? [] : name,
 	);
-	return changed.includes("above") || changed.includes("below") || changed.every((name) => name === "margin");
+	if (changed.includes("above") || changed.includes("below")) return true;
+	const repeatsLimit = typeof (choice.above ?? choice.below) === "number";
+	return repeatsLimit && changed.every((name) => name === "margin");
 }
 
 function choiceOf(body: Choice, storedNoDataS: number | null): Partial<ThresholdSettings> {

@@ -97,6 +97,12 @@ export const scaleConversionsSchema = z
 			factor: z.number(),
 			offset: z.number(),
 			unit: z.string().nullable().describe("The signal's unit from now on."),
+			from: z.iso
+				.datetime()
+				.optional()
+				.describe(
+					"Set if the scale of earlier samples is in doubt, because their conversion was not applied.",
+				),
 			to: z.iso.datetime().describe("The time of the last sample in the old scale."),
 		}),
 	)

@@ -14,6 +14,7 @@ export const quietAlarmsMigration: Migration = {
 				attribute_id text not null,
 				factor float8 not null,
 				value_offset float8 not null,
+				from_at timestamptz,
 				to_at timestamptz not null,
 				primary key (sensor_id, attribute_id)
 			)`.execute(db);

@@ -9,6 +9,7 @@ import { conditionsText } from "../../../features/alerts/thresholds/alarm-text.t
 import LimitConversion from "../../../features/alerts/thresholds/limit-conversion.svelte";
 import { ThresholdList } from "../../../features/alerts/thresholds/threshold-list.svelte.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
+import { dateTimeText } from "../../../text/date-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import { scaleText } from "./edit-text.ts";
 import { samplesEdited } from "./sample-edits.svelte.ts";
@@ -42,10 +43,11 @@ function thresholdsOf(conversion: ScaleConversion) {
 }
 
 async function convert(conversion: ScaleConversion): Promise<void> {
-	const { attribute_id: attribute, factor, offset, sensor_id: id, to } = conversion;
+	const { attribute_id: attribute, factor, from, offset, sensor_id: id, to } = conversion;
+	const range = { ...(from && { from: Date.parse(from) }), to: Date.parse(to) };
 	isBusy = true;
 	await attempt.run(async () => {
-		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, to: Date.parse(to) });
+		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, ...range });
 		converted = new Map(converted).set(conversion, samples);
 		samplesEdited(id);
 	});
@@ -67,6 +69,12 @@ async function convert(conversion: ScaleConversion): Promise<void> {
 			<p role="status">Samples converted: {converted.get(conversion)}. You can undo this under Settings.</p>
 		{:else}
 			<p>The stored samples are still in the old scale. The conversion is {scaleText(conversion)}.</p>
+			{#if conversion.from}
+				<p>
+					It leaves out the samples before {dateTimeText(conversion.from)}, because you did not convert them
+					after an earlier change.
+				</p>
+			{/if}
 			<button
 				type="button"
 				class="btn btn-sm btn-primary justify-self-start"
