@@ -72,7 +72,7 @@ const WORK: Record<string, () => Promise<unknown>> = {
 	},
 	"a new sensor's owner": async () => {
 		const rows = new OwnerRows(database, systemClock);
-		await rows.claim({ id: "belt", name: "Belt", type: "belt", provenance: "real" }, ann);
+		await rows.claim({ id: "belt", name: "Belt", type: "belt", provenance: "real" }, ann, "room");
 		expect(await rows.read(["belt"])).toMatchObject([{ owner_id: ann }]);
 	},
 	"the readers of a person's sensors": () =>

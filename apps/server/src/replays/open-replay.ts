@@ -128,7 +128,7 @@ async function claim(
 	original: Original,
 ): Promise<void> {
 	const introduced = { id, name: nameOf(original), type: original.type, provenance: "replayed" } as const;
-	await ownership.claim(introduced, who);
+	await ownership.claim(introduced, who, "private");
 }
 
 /** Returns the join parameters of a live sensor. */

@@ -74,8 +74,8 @@ export class OwnerRows {
 	}
 
 	/** Inserts the row of a person's new sensor. An existing row stays unchanged, so the first claim wins. */
-	async claim(sensor: Introduced, owner: string): Promise<void> {
-		await this.#insertion(sensor, owner, "room")
+	async claim(sensor: Introduced, owner: string, visibility: Visibility): Promise<void> {
+		await this.#insertion(sensor, owner, visibility)
 			.onConflict((conflict) => conflict.column("external_id").doNothing())
 			.execute();
 	}

@@ -141,9 +141,9 @@ export class Ownership {
 	/** Returns the owner and visibility to store with a sensor's first sample. */
 	accessOf(id: string): { ownerId: string | null; visibility: Visibility } {
 		const sensor = this.#owned.get(id);
-		// A crash can lose the link from a replay to its original, which restricts access to the replay. A replay is
-		// therefore never stored as public here.
-		const visibility = sensor === undefined || sensor.original !== undefined ? "room" : sensor.visibility;
+		// A crash can lose the link that restricts access to a replay, and another node can receive samples before the link.
+		const unlinked = this.#context.isShared ? "private" : "room";
+		const visibility = sensor?.original === undefined ? (sensor?.visibility ?? "room") : unlinked;
 		return { ownerId: sensor?.owner ?? null, visibility };
 	}
 
@@ -193,12 +193,21 @@ export class Ownership {
 		};
 	}
 
-	/** Assigns a new sensor to the caller that feeds it. Does nothing for a sensor that has been claimed. */
-	async claim(sensor: Introduced, who: Identity): Promise<void> {
+	/**
+	 * Assigns a new sensor to the caller that feeds it. Does nothing for a sensor that has been claimed.
+	 *
+	 * @param visibility The visibility under which the other nodes of a cluster first learn of a person's sensor.
+	 */
+	async claim(sensor: Introduced, who: Identity, visibility: Visibility = "room"): Promise<void> {
 		const person = personOf(who);
 		const isReserved = person === null && this.#owned.get(sensor.id)?.isUnclaimed === true;
 		if (this.resource(sensor.id).isNew !== true && !isReserved) return;
-		if (this.#context.isShared && person !== null && (await this.#claimInDatabase(sensor, person.id))) return;
+		if (
+			this.#context.isShared &&
+			person !== null &&
+			(await this.#claimInDatabase(sensor, person.id, visibility))
+		)
+			return;
 		this.#assign(sensor.id, person?.id ?? null, this.#initialVisibility(sensor, who)).introduced = sensor;
 		this.audience.sensorChanged(sensor.id);
 		// The row of an unowned sensor is inserted with its first sample, so a device that only joins leaves no trace.
@@ -363,12 +372,12 @@ export class Ownership {
 	 * Inserts the sensor's row unless another node has already done so, and then loads the stored row. Returns false
 	 * during a database outage.
 	 */
-	async #claimInDatabase(sensor: Introduced, owner: string): Promise<boolean> {
+	async #claimInDatabase(sensor: Introduced, owner: string, visibility: Visibility): Promise<boolean> {
 		const { id } = sensor;
 		const claim = { id, owner };
 		this.#claiming.add(claim);
 		try {
-			await this.#context.rows.claim(sensor, owner);
+			await this.#context.rows.claim(sensor, owner, visibility);
 			await this.reload([id]);
 			return true;
 		} catch {
