@@ -18,7 +18,10 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 	{
 		kind: "corrected result",
 		reason: "A line that is written again replaces the earlier one, as in InfluxDB.",
-		lines: ['new: line protocol, rewritten: samples of rewritten [total].samples *"0 now" → "2 now"'],
+		lines: [],
+		occasionalLines: [
+			'new: line protocol, rewritten: samples of rewritten [total].samples *"0 now" → "2 now"',
+		],
 	},
 	{
 		kind: "corrected result",
