@@ -57,7 +57,8 @@ test("alarm and export dialogs", async ({ page }) => {
 	await page.getByTestId("alarm-temperature").click();
 	await page.keyboard.type("30");
 	await page.getByText("Notifications", { exact: true }).click();
-	await page.setViewportSize({ width: 1360, height: 1100 });
+	await page.setViewportSize({ width: 1360, height: 1250 });
+	await expect(dialogOf(page)).not.toContainText("no value yet", { timeout: 60_000 });
 	await save("alarm", dialogOf(page));
 	await page.keyboard.press("Escape");
 
