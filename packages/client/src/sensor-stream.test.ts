@@ -286,6 +286,15 @@ describe("SensorStream", () => {
 		expect(reported).toEqual([100, 100, 5_000]);
 	});
 
+	it.each([0, 3])("leaves no timer when its socket is closed with %i unsent samples", async (unsent) => {
+		const { clock, configure, record, socket, stream } = await opened();
+		configure("none", "normal", { ttl_ms: 600_000 });
+		record("ecg", unsent);
+		await socket.close();
+		expect(clock.pending).toBe(0);
+		expect(stream.pendingSamples).toBe(unsent);
+	});
+
 	it("sends a backlog unfiltered and applies a new config only to later samples", async () => {
 		const { clock, network, record, stream } = await opened();
 		const config = backpressureConfig({

@@ -74,6 +74,12 @@ export class SensorStream {
 			if (typeof count === "number") this.#refused(error, count);
 		});
 		this.#channel.on("backpressure_config", (payload) => this.#configured(payload));
+		this.#channel.onState((state) => {
+			if (state !== "closed") return;
+			// A pending timer would keep a script running after it has closed its socket.
+			this.#drops.flush();
+			this.#pacing.stop();
+		});
 		this.#channel.onJoin((response) => {
 			this.#usesColumns = isRecord(response) && response.columns === true;
 			this.#sendTimeAt = Number.NEGATIVE_INFINITY;
