@@ -53,12 +53,20 @@ const hasPlainValue = (record: JsonRecord): boolean =>
 const isName = (value: unknown): boolean =>
 	isText(value) && !UUID.test(value) && !isTimeText(value) && !isZoneText(value);
 
+/** Each dropped field of a record needs the same answer, and a record can have thousands. */
+const plainValues = new WeakMap<JsonRecord, boolean>();
+
+function hasPlainValueCached(record: JsonRecord): boolean {
+	if (!plainValues.has(record)) plainValues.set(record, hasPlainValue(record));
+	return plainValues.get(record)!;
+}
+
 /** Returns whether a field may name the signal or the device of its record. */
 export function mayName(record: JsonRecord, key: string, isInList: boolean): boolean {
 	const role = roleOf(key, record[key]);
 	if (!isName(record[key]) || (role !== undefined && role !== "envelope")) return false;
-	if (role === "envelope") return isInList && hasPlainValue(record);
-	return isInList || hasPlainValue(record) || ALL_NAMES.has(plainName(key));
+	if (role === "envelope") return isInList && hasPlainValueCached(record);
+	return isInList || hasPlainValueCached(record) || ALL_NAMES.has(plainName(key));
 }
 
 /** Returns the field that names a record's signal, if the record has a single value. */

@@ -1,7 +1,8 @@
 import type { Recipe } from "@sensocto/formats";
+import { JsonReader } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
-import { NOW } from "./testing.ts";
+import { emptyMessage, NOW } from "./testing.ts";
 
 async function deviceAfter(
 	messages: readonly object[],
@@ -35,6 +36,24 @@ describe.each([1, 2, 16, 17, 200])("a list of %i records", (length) => {
 			expect((await deviceAfter([message], recipe)).misfits).toEqual([]);
 	});
 });
+
+it.each([{ n: 1 }, { value: 1 }])(
+	"reads a record with %j in time proportional to its dropped fields",
+	(reading) => {
+		const readsFor = (length) => {
+			let reads = 0;
+			const texts = Object.fromEntries(Array.from({ length }, (_, k) => [`f${k}`, "text"]));
+			const get = (record, key) => {
+				reads++;
+				return record[key];
+			};
+			const x = new Proxy({ ...reading, ...texts }, { get });
+			new JsonReader(emptyMessage(), { sensorId: "s" }).document({ x });
+			return reads;
+		};
+		expect(readsFor(400) / readsFor(40)).toBeLessThan(11);
+	},
+);
 
 it("warns of a time that cannot be read", async () => {
 	const { misfits } = await deviceAfter([{ time: "yesterday", level: 1 }]);
