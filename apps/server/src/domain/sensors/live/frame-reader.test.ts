@@ -33,6 +33,22 @@ describe("a frame's measurements", () => {
 		expect(values("soil")).toEqual([41.5, 41.7, Number.NaN, Number.NaN, 41.6]);
 	});
 
+	it.each([
+		[{ x: 1 }, true, 0],
+		[{ x: 1 }, false, 2],
+		[1, true, 2],
+	])(
+		"wait for other work only if they may be large (%j in a large frame: %s)",
+		async (payload, isLarge, count) => {
+			const { record, values } = await sensor();
+			const frame = [at("a", payload, 1), at("a", payload, 2)];
+			const decision = record.sensor!.ingest(frame, 2, { isLarge, mayWait: true });
+			expect(values("a")).toHaveLength(count);
+			expect(await decision).toBeNull();
+			expect(values("a")).toEqual([payload, payload]);
+		},
+	);
+
 	it("determine an attribute's type by their shape if it contradicts the name", async () => {
 		const { record, send, stored } = await sensor();
 		send("position", { x: 1, y: 2, z: 3 });

@@ -3,6 +3,7 @@ import {
 	type ErrorCode,
 	isFractionalSeconds,
 	isProblem,
+	isRecord,
 	LIMITS,
 	type Measurement,
 	type RefusedValue,
@@ -69,6 +70,14 @@ export class PendingFrame {
 	get refusal(): SampleRefusal | null {
 		const refused = [...this.#malformed, ...this.invalidValues].sort((a, b) => a.index - b.index);
 		return refusalOf(refused, this.#options.count ?? this.#values.length);
+	}
+
+	/** Whether a single step may use up a turn of the event loop. */
+	get hasLongSteps(): boolean {
+		if (!this.#options.isLarge) return false;
+		return this.#values.some(
+			(value) => isRecord(value) && typeof value.payload === "object" && value.payload !== null,
+		);
 	}
 
 	/**

@@ -120,7 +120,8 @@ export class Sensor implements Worker {
 	 */
 	ingest(measurements: readonly unknown[], arrived: number, options: IngestOptions = {}): Sliced<Decision> {
 		const { signals } = this;
-		const steps = this.#ingest(new PendingFrame(measurements, options), arrived, options);
+		const frame = new PendingFrame(measurements, options);
+		const steps = this.#ingest(frame, arrived, options);
 		let revision = signals.revision;
 		const step = (): IteratorResult<void, Decision> => {
 			if (revision !== signals.revision || this.#record.sensor !== this) return ABANDONED;
@@ -133,7 +134,8 @@ export class Sensor implements Worker {
 				revision = signals.revision;
 			}
 		};
-		return runInSlices(step, options.mayWait ? IMMEDIATE_STEPS : Number.POSITIVE_INFINITY);
+		const immediateSteps = frame.hasLongSteps ? 1 : IMMEDIATE_STEPS;
+		return runInSlices(step, options.mayWait ? immediateSteps : Number.POSITIVE_INFINITY);
 	}
 
 	/**
