@@ -1,3 +1,5 @@
+import { RELEASES } from "./peers/releases.ts";
+
 /** A key result of a benchmark. */
 export interface Headline {
 	/** Name of the benchmark. */
@@ -27,12 +29,12 @@ export const HEADLINES: readonly Headline[] = [
 		{
 			of: "room-100x20",
 			what: `100 sensors, 20 viewers: ${DELIVERIES}`,
-			peers: ["Mosquitto", "NATS", "batching ws"],
+			peers: ["Mosquitto", "NATS", "batching ws", ...Object.keys(RELEASES)],
 		},
 		{
 			of: "city-1000x50",
 			what: `1 000 sensors, 50 viewers: ${DELIVERIES}`,
-			peers: ["Mosquitto", "NATS", "batching ws", "Sensocto 1.3", "Sensocto 1.2"],
+			peers: ["Mosquitto", "NATS", "batching ws", ...Object.keys(RELEASES)],
 		},
 		{
 			of: "cluster-city",
@@ -56,7 +58,7 @@ export const HEADLINES: readonly Headline[] = [
 		overview: "time to read 40 minutes of an ECG as 1 000 points",
 		export: "time to export them as CSV",
 	}).flatMap(([key, what]) =>
-		["InfluxDB", "VictoriaMetrics"].map((peer) => ({
+		["InfluxDB", "VictoriaMetrics", ...Object.keys(RELEASES)].map((peer) => ({
 			of: "history-peers",
 			what,
 			peer,

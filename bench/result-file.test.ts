@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { outdatedResults, type ResultFile, writeResult } from "./result-file.ts";
+import { outdatedResults, type ResultFile, readResults, writeResult } from "./result-file.ts";
 
 it("finds the results of other versions, and those that name none", () => {
 	const root = mkdtempSync(join(tmpdir(), "sensocto-results-"));
@@ -17,4 +17,10 @@ it("finds the results of other versions, and those that name none", () => {
 	writeFileSync(join(root, "bench/results/unnamed.json"), JSON.stringify({ name: "unnamed" }));
 
 	expect(outdatedResults(root, "1.4.0").map(({ name }) => name)).toEqual(["older", "unnamed"]);
+});
+
+it("has a number for every published metric", () => {
+	for (const { name, metrics } of readResults(join(import.meta.dirname, "..")))
+		for (const [metric, { value }] of Object.entries(metrics))
+			expect(value, `${name}: ${metric}`).toBeTypeOf("number");
 });

@@ -39,7 +39,8 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 				readings.push(look.readingMs);
 				interactive.push(look.interactiveMs);
 			}
-			const page = await browser.newPage();
+			// The default locale would display the measured temperatures in °F.
+			const page = await browser.newPage({ locale: "en-GB" });
 			const latencies = (await numberLatencies(page, `http://127.0.0.1:${server.port}`)).sort(
 				(a, b) => a - b,
 			);
