@@ -9,7 +9,7 @@ import { Crowd, type CrowdSize } from "./crowd.ts";
 import { overrideLoad, switchOff } from "./switches.ts";
 import { whileThrottled } from "./throttle.ts";
 
-/** The load. At full rates, it needs about a quarter of a core, and about half of that for the samples alone. */
+/** The load. At full rates, it needs about a quarter of an AMD EPYC core, and about half of that for the samples alone. */
 export const CROWD: CrowdSize = { sensors: 240, viewers: 120, shown: 12, rateHz: 50 };
 
 /** Shares of a core, in percent. */
