@@ -53,7 +53,7 @@ const hasPlainValue = (record: JsonRecord): boolean =>
 const isName = (value: unknown): boolean =>
 	isText(value) && !UUID.test(value) && !isTimeText(value) && !isZoneText(value);
 
-/** Each dropped field of a record needs the same answer, and a record can have thousands. */
+/** Caches `hasPlainValue`, which would otherwise scan the whole record for each dropped field. */
 const plainValues = new WeakMap<JsonRecord, boolean>();
 
 function hasPlainValueCached(record: JsonRecord): boolean {
