@@ -4,6 +4,7 @@ import { gunzipSync } from "node:zlib";
 import type { importResponseSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { findExternalData } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { queryDatabase } from "./harness/query-database.ts";
 import { TestServer } from "./launch-server.ts";
 
 type Import = ResponseBody<typeof importResponseSchema>["import"];
@@ -340,6 +341,23 @@ describe("importing files", () => {
 		expect(answers[0]!.error.message).toMatch(/cut\.gpx has an unclosed <trkseg> element.*truncated/);
 		expect(await sensors()).toEqual(before);
 		expect(readdirSync(path.join(server.dataDir, "imports"))).toEqual([]);
+	});
+
+	it("reports a lost database connection as an outage, and accepts the file afterwards", async () => {
+		const before = await sensors();
+		const files = { "interrupted.csv": table(17, 1.6e9) };
+		await queryDatabase(
+			server.dataDir,
+			`create function disconnect() returns trigger language plpgsql
+			as 'begin perform pg_terminate_backend(pg_backend_pid()); return new; end';
+			create trigger disconnect before insert on imports for each row execute function disconnect()`,
+		);
+		const interrupted = await send(files);
+		await queryDatabase(server.dataDir, "drop function disconnect cascade");
+
+		expect([interrupted.status, interrupted.error.error]).toEqual([503, "storage_unavailable"]);
+		expect(await sensors()).toEqual(before);
+		expect((await send(files)).import).toMatchObject({ state: "done", samples: 18 });
 	});
 
 	it("leaves no data from a cancelled import", async () => {

@@ -3,6 +3,7 @@ import type { Readable } from "node:stream";
 import { phrase, phraseText, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { isConnectionLost } from "../../infrastructure/database/connection-lost.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
@@ -246,7 +247,8 @@ export class Imports implements Worker {
 		} catch (error) {
 			const isKnown = error instanceof SensoctoError;
 			if (!isKnown) this.#context.log.error({ err: error, import: active.id }, "import failed");
-			active.failure = isKnown ? error : new SensoctoError("internal", {}, { cause: error });
+			const code = isConnectionLost(error) ? "storage_unavailable" : "internal";
+			active.failure = isKnown ? error : new SensoctoError(code, {}, { cause: error });
 			active.state = active.failure.code === "import_cancelled" ? "cancelled" : "failed";
 		} finally {
 			await upload.remove();

@@ -5,6 +5,12 @@ import { installErrorAnswers } from "./errors.ts";
 
 it.each([
 	["needs a stopped worker", () => new Ref("the worker").get(), 503, "unavailable"],
+	[
+		"loses the database",
+		() => Promise.reject(new Error("Connection terminated")),
+		503,
+		"storage_unavailable",
+	],
 	["meets a bug", () => JSON.parse("{"), 500, "internal"],
 ])("responds to a request that %s", async (_, handler, status, error) => {
 	const app = Fastify();

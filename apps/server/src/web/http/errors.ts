@@ -3,6 +3,7 @@ import { ERRORS, type ErrorCode, SensoctoError } from "@sensocto/protocol";
 import { SupervisionError } from "@sensocto/supervision";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { hasZodFastifySchemaValidationErrors } from "fastify-type-provider-zod";
+import { isConnectionLost } from "../../infrastructure/database/connection-lost.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /** Maximum number of bytes that a rejected request may still send before its connection is closed. */
@@ -62,6 +63,9 @@ export function answer(error: FastifyError, request: FastifyRequest, reply: Fast
 	const code = codeOf(error.statusCode ?? 500);
 	const { status } = ERRORS[code];
 	if (code === "internal") request.log.error({ err: error }, "request failed");
+	// Long transactions bypass the guarded pool, which reports an outage by itself.
+	if (code === "internal" && isConnectionLost(error))
+		return answer(new SensoctoError("storage_unavailable"), request, reply);
 	return reply.code(status).send({
 		error: code,
 		message:
