@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
+import { NORMAL_LOAD } from "./comparison.ts";
 import type { AudienceReport, WatchPlan } from "./load/attention/audience.ts";
 import type { DeviceReport } from "./load/attention/device-crowd.ts";
 import { DeviceProcesses } from "./load/attention/device-processes.ts";
@@ -15,7 +16,7 @@ import { interleave, median, significant, spreadOf } from "./statistics.ts";
 
 export const name = "attention-saves";
 export const description =
-	"1 000 sensors (50 ECGs at 100 Hz, 950 numbers at 10 Hz) and 20 viewers that replay a recorded attention trace. The baseline (“everything”) is the same server with every viewer watching every sensor closely. Measures traffic, the CPU time of server and database, and the freshness of watched values. A second case has 200 devices that ignore `backpressure_config`, with and without a viewer";
+	"1 000 sensors (50 ECGs at 100 Hz, 950 numbers at 10 Hz) and 20 viewers that replay a recorded attention trace. The baseline (“everything”) is the same server with every viewer watching every sensor closely. The load level is fixed at normal. Measures traffic, the CPU time of server and database, and the freshness of watched values. A second case has 200 devices that ignore `backpressure_config`, with and without a viewer";
 export const target = "≥ 80 % of bytes and ≥ 70 % of CPU time saved, freshness reduced by at most 0.01";
 
 const SENSORS = 1_000;
@@ -33,9 +34,6 @@ const MAX_ATTEMPTS = 3;
 /** Each repeat replays a different part of the trace. Both viewer behaviours get the same part. */
 const FIRST_PART_MS = 30_000;
 const NEXT_PART_MS = 45_000;
-/** Maximum time to wait for the server's load to drop after viewers join or leave, in ms. */
-const LOW_LOAD_TIMEOUT_MS = 15_000;
-const POLL_MS = 500;
 
 /** Result of one measurement. */
 interface Sample {
@@ -62,7 +60,7 @@ interface Rig {
 }
 
 async function withRig<T>(root: string, use: (rig: Rig) => Promise<T>): Promise<T> {
-	const server = await SensoctoServer.start(root, { RATE_LIMIT: "0", HOST_SENSOR: "false" });
+	const server = await SensoctoServer.start(root, { ...NORMAL_LOAD, RATE_LIMIT: "0", HOST_SENSOR: "false" });
 	raisePriority(server.pid);
 	let devices: DeviceProcesses | undefined;
 	const file = join(root, "bench", "load", "attention", "audience-process.ts");
@@ -77,24 +75,8 @@ async function withRig<T>(root: string, use: (rig: Rig) => Promise<T>): Promise<
 	}
 }
 
-/** Waits for the load from joining or leaving viewers to pass, because high load makes devices drop samples. */
-async function waitForLowLoad({ devices, server }: Rig): Promise<void> {
-	const deadline = performance.now() + LOW_LOAD_TIMEOUT_MS;
-	while (performance.now() < deadline) {
-		const response = await fetch(`http://127.0.0.1:${server.port}/api/admin/overview`);
-		const { load } = (await response.json()) as { load: { label: string } | null };
-		const reports = await devices.reports();
-		const isPaused = reports.some(({ windows }) =>
-			Object.keys(windows).some((key) => key.endsWith("paused")),
-		);
-		if (!isPaused && load?.label !== "high" && load?.label !== "critical") return;
-		await sleep(POLL_MS);
-	}
-}
-
 async function watched(rig: Rig, behaviour: Behaviour, fromMs: number): Promise<Sample> {
 	const { audience } = rig;
-	await waitForLowLoad(rig);
 	const plan: WatchPlan = { behaviour, fromMs, settleMs: SETTLE_MS };
 	await audience.request("watch", plan);
 	try {
@@ -115,7 +97,6 @@ async function warm({ audience }: Rig, behaviour: Behaviour): Promise<void> {
 
 async function measured(rig: Rig): Promise<Sample> {
 	const { audience, devices, server } = rig;
-	await waitForLowLoad(rig);
 	const [before, reportsBefore, startedAt] = [
 		treeUsage(server.pid),
 		await devices.reports(),
@@ -149,7 +130,6 @@ async function measured(rig: Rig): Promise<Sample> {
  * baseline.
  */
 async function unwatched(rig: Rig): Promise<number> {
-	await waitForLowLoad(rig);
 	const [before, startedAt] = [treeUsage(rig.server.pid), performance.now()];
 	await sleep(MEASURE_MS);
 	return cpuUsedUs(before, treeUsage(rig.server.pid)) / (performance.now() - startedAt) / 1_000;
