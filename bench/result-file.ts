@@ -26,8 +26,8 @@ export interface ResultFile {
 
 /** The content of `bench/results/NAME.json`. */
 export interface StoredResult extends ResultFile {
-	/** The version of Sensocto that was measured. Results from before 1.4 do not name it. */
-	version?: string;
+	/** The version of Sensocto that was measured. */
+	version: string;
 }
 
 const folder = (root: string): string => join(root, "bench", "results");

@@ -11,6 +11,7 @@ import { type ResultFile, writeResult } from "../result-file.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { significant } from "../statistics.ts";
 import {
+	growthOf,
 	INTERVAL_MS,
 	MAX_GROWTH,
 	MAX_STALL_MS,
@@ -35,6 +36,9 @@ const MESSAGES_PER_SECOND = 10_000;
 const root = join(import.meta.dirname, "..", "..");
 
 interface Soaked extends Steadiness {
+	/** Growth of the JavaScript heap and of buffers, in MiB per hour. A leak of objects shows in these. */
+	heapGrowth: number;
+	bufferGrowth: number;
 	minutes: number;
 	undelivered: number;
 	deliveriesPerSecond: number;
@@ -75,6 +79,8 @@ async function soak(minutes: number): Promise<Soaked> {
 		const readings = readingsIn(file, span.from, span.to);
 		return {
 			...steadiness(readings),
+			heapGrowth: growthOf(readings, ({ heapUsed }) => heapUsed),
+			bufferGrowth: growthOf(readings, ({ external }) => external),
 			minutes,
 			undelivered: report.allSent * CROWD.viewers - report.allReceived,
 			deliveriesPerSecond: report.received / report.seconds,
@@ -98,6 +104,8 @@ function resultOf(soaked: Soaked, startedAt: number): ResultFile {
 		acceptable: met,
 		metrics: {
 			growth: { value: significant(soaked.growth, 3), unit: "MiB/h" },
+			"heap growth": { value: significant(soaked.heapGrowth, 3), unit: "MiB/h" },
+			"buffer growth": { value: significant(soaked.bufferGrowth, 3), unit: "MiB/h" },
 			"resident memory": { value: significant(soaked.rss, 3), unit: "MiB" },
 			heap: { value: significant(soaked.heap, 3), unit: "MiB" },
 			"CPU wait around the longest stall": {
