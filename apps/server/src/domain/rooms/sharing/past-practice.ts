@@ -1,5 +1,6 @@
 import {
 	clipRanges,
+	coveredBy,
 	type Grant,
 	mergeRanges,
 	rangeOf,
@@ -37,8 +38,10 @@ export function withPastPractice(
 ): Sharing {
 	if (before.leftAt !== null && before.leftAt > (practice.earliestFrom ?? practice.from)) return before;
 	let { grants } = interrupt(before, now.serverMs, now);
-	for (const period of periodsOf(practice, before.terms.history, edges, now.serverMs))
-		grants = withPeriod(separateOverlaps(grants, period), period, edges);
+	for (const period of periodsOf(practice, before.terms.history, edges, now.serverMs)) {
+		const separated = grants.flatMap((grant) => separateOverlaps(grant, period));
+		grants = joinGuesses(withPeriod(separated, period, edges), period);
+	}
 	const stops = { isPaused: true, isWithdrawn: false, isPermanent: true, leftAt: null };
 	return { ...before, ...stops, grants: separateMisplaced(grants).slice(-MAX_GRANTS) };
 }
@@ -66,30 +69,32 @@ function periodsOf(
 	return starts.map((start, index) => periodOf(start, starts[index + 1] ?? until));
 }
 
-/**
- * Turns the times that hold both a period's samples and shifted ones into guesses, because a sample there may have been
- * measured under either grant.
- */
-function separateOverlaps(grants: readonly Grant[], period: Period): Grant[] {
-	const separated = grants.flatMap((grant): Grant[] => {
-		const { from, shifted, signals = [], until } = grant;
-		if (shifted === undefined || from === null || until === null) return [grant];
-		const overlaps = clipRanges(shifted.covered, rangeOf(period, 0));
-		const guesses = overlaps.map(
-			(overlap): Grant => ({
-				audience: grant.audience === period.audience ? period.audience : "none",
-				signals: [...new Set([...signals, ...(period.signals ?? [])])],
-				from: Math.min(from, period.from),
-				until: Math.max(until, period.until),
-				deviceFrom: overlap.from,
-				deviceUntil: overlap.to + 1,
-				isGuess: true,
-			}),
-		);
-		const covered = subtractRanges(shifted.covered, overlaps);
-		return [{ ...grant, shifted: { ...shifted, covered } }, ...guesses];
-	});
-	return separated.sort((a, b) => (a.from ?? 0) - (b.from ?? 0));
+/** Turns the shifted times that a grant covers within a period into guesses, so that the rest keeps its readers. */
+function separateOverlaps(grant: Grant, period: Period): Grant[] {
+	const { shifted, ...plain } = grant;
+	if (shifted === undefined) return [grant];
+	const overlaps = clipRanges(shifted.covered, rangeOf(period, 0));
+	const guesses = overlaps.map(
+		({ from, to }): Grant => ({ ...plain, deviceFrom: from, deviceUntil: to + 1, isGuess: true }),
+	);
+	const covered = subtractRanges(shifted.covered, overlaps);
+	return [{ ...grant, shifted: { ...shifted, covered } }, ...guesses];
+}
+
+/** Widens the guesses that overlap a period, because a sample there may have been measured under any of these grants. */
+function joinGuesses(grants: readonly Grant[], period: Period): Grant[] {
+	const overlapping = grants.filter(
+		(grant) => grant.isGuess && clipRanges(coveredBy(grant, 0), rangeOf(period, 0)).length > 0,
+	);
+	const all = [period, ...overlapping];
+	const joint: Partial<Grant> = {
+		audience: all.every(({ audience }) => audience === period.audience) ? period.audience : "none",
+		signals: [...new Set(all.flatMap(({ signals = [] }) => signals))],
+		from: Math.min(...all.map(({ from }) => from ?? 0)),
+		until: Math.max(...all.map(({ until }) => until!)),
+	};
+	const joined = grants.map((grant) => (overlapping.includes(grant) ? { ...grant, ...joint } : grant));
+	return joined.sort((a, b) => (a.from ?? 0) - (b.from ?? 0));
 }
 
 /** Extends the grant before a period if no edge separates them, so that years of practice need few grants. */
@@ -110,12 +115,18 @@ function withPeriod(grants: readonly Grant[], period: Period, edges: readonly nu
  * and these samples may have been measured at another time.
  */
 function separateMisplaced(grants: readonly Grant[]): Grant[] {
-	const guessed = grants.filter(({ isGuess }) => isGuess).map((guess) => rangeOf(guess, 0));
-	const misplaced = mergeRanges([...guessed, ...grants.flatMap(({ shifted }) => shifted?.covered ?? [])]);
+	const misplaced = mergeRanges(
+		grants.flatMap((grant) => (grant.isGuess ? coveredBy(grant, 0) : (grant.shifted?.covered ?? []))),
+	);
 	return grants.flatMap((grant) => {
 		if (!isPeriod(grant)) return grant;
-		// A grant that has followed a shift is never extended, and already leaves out the shifted samples of the others.
-		const parts = subtractRanges([rangeOf(grant)], grant.shifted ? guessed : misplaced);
+		const { shifted } = grant;
+		// Such a grant must remain for its shifted samples, even if it loses all of its own times.
+		if (shifted !== undefined) {
+			const times = mergeRanges([...shifted.times, ...clipRanges(misplaced, rangeOf(grant))]);
+			return { ...grant, shifted: { ...shifted, times } };
+		}
+		const parts = subtractRanges([rangeOf(grant)], misplaced);
 		return parts.map(({ from, to }) => ({
 			...grant,
 			from,
