@@ -26,7 +26,7 @@ const LOADED_BY_NODE = process.env.NODE_COMPILE_CACHE
 /** Tests that call `vi.mock`, which affects only the modules that Vite loads. */
 const WITH_MOCKS = [
 	"apps/server/src/storage/history/spill/spill-files.test.ts",
-	"apps/server/test/platforms.test.ts",
+	"apps/server/test/operations/platforms.test.ts",
 ];
 
 const filesIn = (directories: string[], suffix = ""): string[] =>

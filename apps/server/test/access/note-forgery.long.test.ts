@@ -1,0 +1,154 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import type { Annotation } from "@sensocto/protocol";
+import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { splitParts } from "../../../../packages/room-doc/src/parts.ts";
+import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
+import { openDocument, relay } from "../harness/open-document.ts";
+import { queryDatabase } from "../harness/query-database.ts";
+import { TestServer } from "../launch-server.ts";
+
+let server: TestServer;
+let host: Caller;
+let ann: Caller;
+let guest: Caller;
+let room: { id: string; path: string };
+
+beforeAll(async () => {
+	await loadAutomerge();
+	server = await TestServer.launch(AUTH_REQUIRED);
+	[host, ann, guest] = [
+		await Caller.user(server, "Host"),
+		await Caller.user(server, "Ann"),
+		await Caller.guest(server, "Gil"),
+	];
+});
+beforeEach(async () => {
+	room = await host.room(ann, guest);
+});
+afterAll(() => server?.stop());
+
+const open = (caller: Caller, signs = false) => openDocument(caller, room.id, { signs });
+
+const note = (author: Caller, name: string, text: string): Annotation => ({
+	id: crypto.randomUUID(),
+	type: "note",
+	at: 1_000,
+	data: { text },
+	sensor_id: null,
+	author: { id: author.id, name },
+	created_at: "2026-01-01T00:00:00.000Z",
+});
+const texts = (notes: Annotation[]) => notes.map(({ author, data }) => `${author.name}: ${data.text}`).sort();
+const post = async (caller: Caller, text: string, audience = "room"): Promise<Annotation> =>
+	(await caller.ok("POST", `${room.path}/annotations`, { at: 1_000, data: { text }, audience })).annotation;
+
+/** Waits until the server has checked a document's changes, then compares it and the REST API. */
+async function expectNotes(doc: RoomDoc, expected: string[]): Promise<void> {
+	await expect.poll(() => doc.unsaved).toBe(0);
+	await expect.poll(() => texts(Object.values(doc.state.annotations))).toEqual(expected);
+	await expect
+		.poll(async () => texts((await guest.ok("GET", `${room.path}/annotations`)).annotations))
+		.toEqual(expected);
+}
+
+it("undoes a program's edits, deletions and forgeries of other people's notes, and keeps its own", async () => {
+	const [edited, deleted] = [await post(ann, "5 mg"), await post(ann, "fainted")];
+	const { doc } = await open(guest);
+	doc.putAnnotation({ ...edited, data: { text: "50 mg" } });
+	doc.removeAnnotation(deleted.id);
+	doc.putAnnotation(note(ann, "Ann", "forged"));
+	doc.putAnnotation(note(guest, "Ann", "false name"));
+	doc.putAnnotation(note(guest, "Gil", "mine"));
+	await expectNotes(doc, ["Ann: 5 mg", "Ann: fainted", "Gil: mine"]);
+	doc.set(["annotations"], {});
+	await expectNotes(doc, ["Ann: 5 mg", "Ann: fainted"]);
+});
+
+it("lets a host delete a note but not edit it", async () => {
+	const [edited, deleted] = [await post(ann, "5 mg"), await post(ann, "spam")];
+	const { doc, signer } = await open(host, true);
+	doc.putAnnotation({ ...edited, data: { text: "50 mg" } }, signer);
+	doc.removeAnnotation(deleted.id, signer);
+	await expectNotes(doc, ["Ann: 5 mg"]);
+	expect(doc.rawAnnotation(deleted.id)).toBeUndefined();
+});
+
+it("judges relayed changes by their authors, not by the host's browser that delivers them", async () => {
+	const stored = await post(ann, "stored");
+	const [a, g, h] = [await open(ann, true), await open(guest, true), await open(host, true)];
+	a.disconnect();
+	g.disconnect();
+	const offline = ["kept", "edited", "deleted"].map((text) => note(ann, "Ann", text));
+	for (const each of offline) a.doc.putAnnotation(each, a.signer);
+	relay(a.doc, g.doc);
+	g.doc.set(["annotations", offline[1]!.id, "data", "text"], "tampered");
+	g.doc.removeAnnotation(offline[2]!.id, g.signer);
+	g.doc.removeAnnotation(stored.id, { ...h.signer!, key: g.signer!.key });
+	g.doc.putAnnotation(note(host, "Host", "forged"), g.signer);
+	g.doc.putAnnotation(note(guest, "Gil", "mine"), g.signer);
+	relay(g.doc, h.doc);
+	await expectNotes(h.doc, ["Ann: deleted", "Ann: edited", "Ann: kept", "Ann: stored", "Gil: mine"]);
+});
+
+it("does not let a copy with a valid proof bring a deleted note back", async () => {
+	const [a, g] = [await open(ann, true), await open(guest, true)];
+	const regretted = note(ann, "Ann", "regretted");
+	a.doc.putAnnotation(regretted, a.signer);
+	await expectNotes(g.doc, ["Ann: regretted"]);
+	const copy = g.doc.state.annotations[regretted.id]!;
+	a.doc.removeAnnotation(regretted.id, a.signer);
+	await expectNotes(g.doc, []);
+	g.doc.putAnnotation(copy);
+	await expectNotes(g.doc, []);
+});
+
+it("keeps private notes out of the document, also when it is created from the table", async () => {
+	const secret = await post(host, "about a client", "hosts");
+	await post(ann, "shared");
+	const { doc } = await open(ann);
+	doc.putAnnotation({ ...note(ann, "Ann", "overwrite"), id: secret.id });
+	doc.removeAnnotation(secret.id);
+	await expectNotes(doc, ["Ann: shared"]);
+	expect((await ann.send("DELETE", `${room.path}/annotations/${secret.id}`)).status).toBe(404);
+	expect(texts((await host.ok("GET", `${room.path}/annotations`)).annotations)).toEqual([
+		"Ann: shared",
+		"Host: about a client",
+	]);
+});
+
+it("erases a deleted account's notes from the document's history, and its files from the disk and the playlist", async () => {
+	const leaving = await Caller.user(server, "Lea");
+	await leaving.ok("POST", "/api/rooms/join", { code: (await host.ok("GET", room.path)).room.join_code });
+	const { hash, url } = await leaving.ok("POST", `${room.path}/files?name=diary.mp3`, "a private recording");
+	const { doc } = await open(leaving);
+	doc.putItem("media", {
+		id: "diary",
+		kind: "audio",
+		source: url,
+		title: "My diary",
+		duration_ms: null,
+		start_ms: 0,
+	});
+	await post(leaving, "my diagnosis");
+	await expectNotes(doc, ["Lea: my diagnosis"]);
+	const file = path.join(server.dataDir, "blobs", hash.slice(0, 2), hash);
+	expect(existsSync(file)).toBe(true);
+
+	await leaving.ok("DELETE", "/api/me");
+	expect([existsSync(file), await host.status(url)]).toEqual([false, 404]);
+	const later = await open(host);
+	expect([later.doc.items("media"), later.doc.state.annotations]).toEqual([[], {}]);
+	// A snapshot has the current epoch, the one before and the first changes of earlier ones.
+	const [{ snapshot }] = (await queryDatabase(
+		server.dataDir,
+		`select snapshot from room_docs where room_id = '${room.id}'`,
+	)) as [{ snapshot: Buffer }];
+	expect(
+		splitParts(snapshot, 1)!
+			.slice(1)
+			.map(({ length }) => length > 0),
+	).toEqual([false, true]);
+	expect(new RoomDoc({ session: "0".repeat(32), now: Date.now, saved: { snapshot } }).growth.changes).toBe(0);
+});

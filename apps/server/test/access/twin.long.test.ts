@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { expectTwins, HIDDEN, WARM_S } from "../harness/twin/expect-twins.ts";
+
+it("computes nothing from the time before sharing or from a pause", async () => {
+	const text = await expectTwins(async (run) => {
+		await run.watch();
+		await run.send(10, { isHidden: true, hasSecretSignal: false });
+		// The latest values count as live when sharing starts, so the twins share only after a private period.
+		await run.setVisibility("private");
+		await run.share();
+		await run.setAlarm();
+		await run.send(11);
+		await run.pause(true);
+		await run.send(5, HIDDEN);
+		await run.probe();
+		// Probing leaves a gap in the samples, which would restart the computations by itself.
+		await run.send(WARM_S, HIDDEN);
+		await run.pause(false);
+		await run.send(WARM_S);
+		await run.attach();
+		await run.useCodeTicket();
+	});
+	// Equal runs prove nothing unless the computations have produced values.
+	expect(text).toMatch(/^alert,.*"spike"/m);
+	expect(text).toMatch(/^synchrony,.*"index":-?\d/m);
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
+	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
+	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);
+	expect(text).toMatch(/^ticket: recording,[\s\S]*"attribute_id":"ecg_hrv","timestamp"/m);
+	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
+		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
+});

@@ -1,0 +1,88 @@
+import type { DashboardOverview } from "@sensocto/protocol";
+import { findProgram, freePort, type LaunchedService, launchMosquitto, waitUntil } from "@sensocto/testkit";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { metric } from "../harness/cluster-rig.ts";
+import { MqttSubscriber } from "../harness/live-clients.ts";
+import { TestServer } from "../launch-server.ts";
+
+const WITHIN = { timeout: 60_000, interval: 25 };
+
+describe.skipIf(findProgram("mosquitto") === undefined)("a server with an existing broker", () => {
+	let port: number;
+	let broker: LaunchedService;
+	let server: TestServer;
+	let other: MqttSubscriber;
+
+	/** Starts the broker with a retained message, which shows when the server has subscribed. */
+	async function startBroker(marker: string): Promise<void> {
+		broker = (await launchMosquitto(port))!;
+		other = await MqttSubscriber.open(broker.url, ["#"]);
+		await other.client.publishAsync(`sensocto/${marker}/level`, "1", { qos: 1, retain: true });
+		await waitUntil(async () => (await server.sensor(marker)) !== undefined, { timeoutMs: WITHIN.timeout });
+	}
+
+	const post = (id: string, body: string) =>
+		server.request(`/api/sensors/${id}/data`, { method: "POST", body });
+	const discoveries = () => other.messages.filter(({ topic }) => topic.endsWith("/config"));
+	const valuesOf = async (id: string, attribute: string) => (await server.history(id, attribute))?.v;
+
+	beforeAll(async () => {
+		port = await freePort();
+		// The server must start while the broker is down.
+		server = await TestServer.launch({
+			MQTT_BROKER_URL: `mqtt://127.0.0.1:${port}`,
+			MQTT_BROKER_PUBLISH: "belt/heartrate,+/co2",
+		});
+		await startBroker("first");
+	});
+	afterAll(() => Promise.all([other?.close(), server?.stop(), broker?.stop()]));
+
+	it("stores the broker's messages in order, whatever is between them", async () => {
+		const sent = Array.from({ length: 15 }, (_, n) => n);
+		for (const n of sent) {
+			other.client.publish("tele/plug/SENSOR", JSON.stringify({ ENERGY: { Power: n } }), { qos: 1 });
+			other.client.publish(n % 2 === 0 ? "elsewhere" : "sensocto/plug", Buffer.from([0xff, n]));
+		}
+		await expect.poll(() => valuesOf("plug", "ENERGY_Power"), WITHIN).toEqual(sent);
+	});
+
+	it("publishes and announces the selected values, and does not read them back", async () => {
+		await other.client.publishAsync("sensocto/desk/co2", "600", { qos: 1 });
+		await expect.poll(() => valuesOf("desk", "co2"), WITHIN).toEqual([600]);
+		await post("belt", "heartrate=83.25&steps=5");
+		// The sample is repeated for subscribers that the announcement has attracted.
+		await expect.poll(() => other.values("sensocto-live/belt/heartrate"), WITHIN).toEqual([83.25, 83.25]);
+		expect(other.messages.filter(({ topic }) => topic.startsWith("sensocto-live/"))).toHaveLength(2);
+		expect(discoveries().map(({ text }) => JSON.parse(text))).toMatchObject([
+			{ state_topic: "sensocto-live/belt/heartrate", unit_of_measurement: "bpm", device: { name: "belt" } },
+		]);
+		expect((await server.sensor("belt"))?.attention_level).toBe("medium");
+
+		await other.client.publishAsync("homeassistant/status", "online", { qos: 1 });
+		await expect.poll(() => other.values("sensocto-live/belt/heartrate").length, WITHIN).toBe(3);
+		expect(other.messages.slice(-2).map(({ topic }) => topic.split("/").at(-1))).toEqual([
+			"config",
+			"heartrate",
+		]);
+		await other.client.publishAsync("sensocto/desk/co2", "601", { qos: 1 });
+		await expect.poll(() => valuesOf("desk", "co2"), WITHIN).toEqual([600, 601]);
+		await post("belt", "heartrate=84");
+		await expect.poll(() => valuesOf("belt", "heartrate"), WITHIN).toEqual([83.25, 84]);
+		const { sensors } = (await server.request("/api/sensors")).body as { sensors: { sensor_id: string }[] };
+		expect(sensors.map(({ sensor_id }) => sensor_id).sort()).toEqual(["belt", "desk", "first", "plug"]);
+	});
+
+	it("reports the broker's sensors as disconnected during an outage, and reconnects", async () => {
+		await Promise.all([other.close(), broker.stop()]);
+		await expect.poll(async () => (await server.sensor("plug"))?.status, WITHIN).not.toBe("online");
+		expect(await metric(server, "sensocto_mqtt_broker_connected")).toBe(0);
+		const { features } = (await server.request("/api/admin/overview")).body as DashboardOverview;
+		expect(features.find(({ title }) => title === "MQTT broker")?.figures).toEqual([
+			{ name: "Connections", value: 0, warning: expect.any(String) },
+		]);
+		await post("belt", "heartrate=85");
+		await startBroker("second");
+		await post("belt", "heartrate=86");
+		await expect.poll(() => other.values("sensocto-live/belt/heartrate")[0], WITHIN).toBe(86);
+	});
+});

@@ -1,0 +1,47 @@
+import { execFile } from "node:child_process";
+import path from "node:path";
+import { promisify } from "node:util";
+import { chosenSeed, SeededRng } from "@sensocto/testkit";
+import { expect, it } from "vitest";
+import { hasCommit, installRelease } from "../harness/previous-release.ts";
+import { generateTraffic, type Traffic } from "../harness/traffic/devices.ts";
+
+const RELEASES = { "1.2": "9881cf1c", "1.3": "f7b439a4" };
+const DEVICES = Number(process.env.TRAFFIC_DEVICES ?? 1_500);
+
+type History = readonly (readonly [time: number, value: number])[];
+
+async function play(directory: string, traffic: readonly Traffic[]): Promise<History[]> {
+	const program = path.join(import.meta.dirname, "../harness/traffic/play.ts");
+	const played = promisify(execFile)(process.execPath, [program, directory], { maxBuffer: 2 ** 30 });
+	played.child.stdin!.end(JSON.stringify(traffic));
+	return JSON.parse((await played).stdout);
+}
+
+/** Whether a history ends with exactly the expected samples, and has no more than the device has measured. */
+function isCorrect({ expected, measured, slackMs }: Traffic, history: History): boolean {
+	if (history.length < expected.length || history.length > measured) return false;
+	return history
+		.slice(-expected.length)
+		.every(([time, value], k) => value === expected[k]![1] && Math.abs(time - expected[k]![0]) <= slackMs);
+}
+
+it.skipIf(!Object.values(RELEASES).every(hasCommit))(
+	"stores every device correctly that an earlier release stores correctly",
+	{ timeout: 900_000 },
+	async () => {
+		const rng = new SeededRng(chosenSeed());
+		const traffic = Array.from({ length: DEVICES }, () => generateTraffic(rng));
+		const ours = await play(path.join(import.meta.dirname, "../../../.."), traffic);
+		const broken = new Set<string>();
+		for (const [version, commit] of Object.entries(RELEASES)) {
+			const theirs = await play((await installRelease(commit)).directory, traffic);
+			const correct = [...traffic.keys()].filter((k) => isCorrect(traffic[k]!, theirs[k]!));
+			// An oracle that stored nothing would agree with everything.
+			expect(correct.length).toBeGreaterThan(DEVICES / 3);
+			for (const k of correct)
+				if (!isCorrect(traffic[k]!, ours[k]!)) broken.add(`${version}: ${traffic[k]!.name}`);
+		}
+		expect([...broken].sort()).toEqual([]);
+	},
+);

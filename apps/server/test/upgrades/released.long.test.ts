@@ -1,0 +1,419 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { loadAutomerge } from "@sensocto/room-doc";
+import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
+import pg from "pg";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import {
+	startTemporaryDatabase,
+	type TemporaryDatabase,
+} from "../../src/infrastructure/database/temporary-database.ts";
+import { BackupFile } from "../../src/storage/backup/backup-file.ts";
+import { Caller } from "../harness/access-fixture.ts";
+import { BrowserSession, register } from "../harness/browser-session.ts";
+import { connect } from "../harness/cluster-clients.ts";
+import { DocumentPage } from "../harness/document-page.ts";
+import { packHistory } from "../harness/pack-history.ts";
+import { embeddedConnection } from "../harness/query-database.ts";
+import { recordedResponse } from "../harness/released-responses.ts";
+import { missingFrom, type Surface, surfaceOf } from "../harness/released-surface.ts";
+import { answersOf } from "../harness/stable-responses.ts";
+import { totpCode } from "../harness/totp-code.ts";
+import { TestServer, temporaryDirectory } from "../launch-server.ts";
+
+const FIXTURES = path.join(import.meta.dirname, "../released");
+/** Complete data directories, if available. */
+const DIRECTORIES = findExternalData("released");
+
+const read = (...file: string[]) => readFileSync(path.join(...file), "utf8");
+/** Returns the path of a release's archived data directory, if it is available. */
+const archiveOf = (release: string): string | undefined =>
+	DIRECTORIES &&
+	["data.tar.xz", "data-folder.tar.xz"].map((name) => path.join(DIRECTORIES, release, name)).find(existsSync);
+
+type Settings = Readonly<Record<string, string>>;
+
+let temporary: TemporaryDatabase;
+beforeAll(async () => {
+	temporary = await startTemporaryDatabase();
+});
+afterAll(() => temporary?.stop());
+
+function dumpUrlOf(release: string): string {
+	const { password, port, user } = temporary.database.pool.options;
+	return `postgres://${user}:${password}@127.0.0.1:${port}/released_${release}`;
+}
+
+/** Starts a server on the SQL dump of a release and on a copy of its `data` directory, if it has one. */
+async function launchOnDump(release: string, settings: Settings): Promise<TestServer> {
+	await temporary.database.pool.query(`create database released_${release}`);
+	const databaseUrl = dumpUrlOf(release);
+	const client = new pg.Client(databaseUrl);
+	await client.connect();
+	await client.query(read(FIXTURES, release, "database.sql"));
+	await client.end();
+	const dataDir = temporaryDirectory();
+	const files = path.join(FIXTURES, release, "data");
+	if (existsSync(files)) cpSync(files, dataDir, { recursive: true });
+	return TestServer.launch({
+		DATABASE_URL: databaseUrl,
+		DATA_DIR: dataDir,
+		SIMULATOR_ENABLED: "true",
+		...settings,
+	});
+}
+
+/** Starts a server on the complete data directory of a release. */
+function launchOnArchive(release: string, settings: Settings): Promise<TestServer> {
+	const dataDir = temporaryDirectory();
+	expect(spawnSync("tar", ["-xJf", archiveOf(release)!, "-C", dataDir, "--strip-components=1"]).status).toBe(
+		0,
+	);
+	return TestServer.launch({ DATA_DIR: dataDir, SIMULATOR_ENABLED: "true", ...settings });
+}
+
+/** Restores the backup file of a release into an empty directory, and starts a server on it. */
+async function launchOnBackup(
+	release: string,
+	settings: Settings,
+	name = "backup",
+	flags: readonly string[] = [],
+): Promise<TestServer> {
+	const env = { DATA_DIR: temporaryDirectory() };
+	const file = path.join(FIXTURES, release, name);
+	const restore = await launchProcess(process.execPath, [CLI_PROGRAM, "restore", file, ...flags], { env });
+	expect((await restore.exited).code, restore.output).toBe(0);
+	return TestServer.launch({ ...env, SIMULATOR_ENABLED: "true", ...settings });
+}
+
+function launchOnEncryptedBackup(release: string, settings: Settings): Promise<TestServer> {
+	const file = path.join(temporary.dataDir, "passphrase");
+	writeFileSync(file, JSON.parse(read(FIXTURES, release, "keys.json")).passphrase);
+	return launchOnBackup(release, settings, "backup.age", ["--passphrase-file", file]);
+}
+
+/** The stages at which the data is checked, in this order. */
+const STAGES = ["as upgraded", "after its history has been packed"] as const;
+
+/** Returns the connection settings of the database on which a release's data is being checked. */
+function connectionOf(server: TestServer, release: string): pg.ClientConfig {
+	const isEmbedded = existsSync(path.join(server.dataDir, "pg18"));
+	return isEmbedded ? embeddedConnection(server.dataDir) : { connectionString: dumpUrlOf(release) };
+}
+
+/** Brings the history of a release to a stage. */
+async function advance(server: TestServer, release: string, stage: (typeof STAGES)[number]): Promise<void> {
+	if (stage !== "as upgraded") await packHistory(connectionOf(server, release));
+}
+
+/** Moves the expiry of the stored access tokens from 2036 to 3036, so that the tests do not expire with them. */
+async function extendTokens(server: TestServer, release: string): Promise<void> {
+	const client = new pg.Client(connectionOf(server, release));
+	await client.connect();
+	await client.query(`update tokens set expires_at = expires_at + interval '1000 years'
+		where purpose = 'api' and extract(year from expires_at) = 2036`);
+	await client.end();
+}
+
+/** Returns the recorded answers of a release, with the expiry dates that {@link extendTokens} sets. */
+function recordedAnswers(release: string) {
+	return JSON.parse(
+		read(FIXTURES, release, "answers.json").replaceAll('"expires_at": "2036', '"expires_at": "3036'),
+	);
+}
+
+describe("release 9d9743a", () => {
+	let server: TestServer;
+
+	beforeAll(async () => {
+		server = await launchOnDump("9d9743a", {});
+	});
+	afterAll(() => server?.stop());
+
+	it.each(STAGES)("returns the stored data as that release did, %s", async (stage) => {
+		await advance(server, "9d9743a", stage);
+		const { answers, baseMs } = JSON.parse(read(FIXTURES, "9d9743a", "answers.json"));
+		expect(await answersOf(server, baseMs)).toEqual(answers);
+	});
+
+	it("still has its exports, routes, settings and commands, and those of every later release", async () => {
+		const surface = await surfaceOf(server);
+		for (const release of readdirSync(FIXTURES)) {
+			const released = JSON.parse(read(FIXTURES, release, "surface.json")) as Surface;
+			expect.soft(missingFrom(surface, released), release).toEqual([]);
+		}
+	});
+});
+
+const WITHIN = { timeout: 20_000 };
+/** The reasons for "Cannot check" that do not depend on the age of the stored values. */
+const STORED_REASONS = ["unknown_value", "no_value", "not_shared"];
+
+const WITH_ACCOUNTS = [
+	{ release: "3c44080", source: "an SQL dump", launch: launchOnDump },
+	{ release: "3c44080", source: "a data directory", launch: launchOnArchive },
+	{ release: "bf823ff5", source: "an SQL dump", launch: launchOnDump },
+	{ release: "bf823ff5", source: "a data directory", launch: launchOnArchive },
+	{ release: "bf823ff5", source: "a backup", launch: launchOnBackup },
+	{ release: "6d3b48de", source: "a data directory", launch: launchOnArchive },
+	{ release: "6d3b48de", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "9881cf1c", source: "a data directory", launch: launchOnArchive },
+	{ release: "9881cf1c", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "f7b439a4", source: "a data directory", launch: launchOnArchive },
+	{ release: "f7b439a4", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
+
+/** Tables that record when the server ran, which it did between a release's two backups. */
+const RUN_TIMES = ["housekeeping", "server_runs"];
+
+/** Returns a backup's entries, without what differs between two backups of the same data. */
+async function entriesOf(release: string, name: string): Promise<object[]> {
+	const { passphrase } = JSON.parse(read(FIXTURES, release, "keys.json"));
+	const backup = await BackupFile.verify(path.join(FIXTURES, release, name), undefined, passphrase);
+	const entries: object[] = [];
+	for await (const { content, header } of backup.entries()) {
+		if (header.kind === "manifest") entries.push({ ...header, createdAt: null, secret: null });
+		else if (header.kind === "table" && RUN_TIMES.includes(header.name)) entries.push(header);
+		else entries.push({ ...header, content: (await buffer(Readable.from(content))).toString("latin1") });
+	}
+	return entries;
+}
+
+// A restore treats both kinds alike once it has opened the file, so only the encrypted one is restored below.
+it.each(WITH_ACCOUNTS.filter(({ launch }) => launch === launchOnEncryptedBackup))(
+	"reads the same data from the plain and the encrypted backup of release $release",
+	async ({ release }) => {
+		expect(await entriesOf(release, "backup")).toEqual(await entriesOf(release, "backup.age"));
+	},
+);
+
+describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release }) => {
+	/** The password, the passphrase, the tokens and the TOTP key are valid for this sample data only. */
+	const keys = JSON.parse(read(FIXTURES, release, "keys.json"));
+	const answers = recordedAnswers(release);
+	const room = `/api/rooms/${keys.room}`;
+	const callers: Record<string, Record<string, string>> = {
+		anonymous: {},
+		token: { authorization: `Bearer ${keys.access_token}` },
+	};
+	const people = ["owner", "member", "maker", "learner"].filter((name) => name in answers);
+	const studioTokens: Record<string, string> = keys.studio_tokens ?? {};
+	let server: TestServer;
+
+	beforeAll(async () => {
+		server = await launch(release, { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
+		await extendTokens(server, release);
+		for (const name of people) {
+			const browser = new BrowserSession(server);
+			const credentials = { email: `${name}@example.org`, password: keys.password };
+			expect((await browser.post("/api/auth/sign-in/email", credentials)).status).toBe(200);
+			callers[name] = { cookie: browser.cookie };
+		}
+		callers.stranger = { cookie: (await register(server, "stranger@example.org")).cookie };
+	});
+	afterAll(() => server?.stop());
+
+	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
+		await advance(server, release, stage);
+		for (const name of [...people, ...Object.keys(studioTokens)]) {
+			const headers = callers[name] ?? { authorization: `Bearer ${studioTokens[name]}` };
+			for (const [route, expected] of Object.entries<object>(answers[name]))
+				expect(await recordedResponse(server, route, headers), `${name}: ${route}`).toMatchObject(expected);
+		}
+	});
+
+	it("accepts the stored access token", async () => {
+		expect(await recordedResponse(server, "/api/sensors/belt", callers.token!)).toMatchObject(answers.token);
+	});
+
+	it.runIf("totp" in keys)("requires and accepts the stored second factor", async () => {
+		const browser = new BrowserSession(server);
+		const tokens = () => recordedResponse(server, "/api/me/tokens", { cookie: browser.cookie });
+		await browser.post("/api/auth/sign-in/email", { email: "careful@example.org", password: keys.password });
+		const before = await tokens();
+		await browser.post("/api/auth/two-factor/verify-totp", { code: totpCode(keys.totp) });
+		expect({ "before the code": before, "after the code": await tokens() }).toEqual(answers["two-factor"]);
+	});
+
+	it.runIf("session" in keys)("still shows the member who has read her history", async () => {
+		const { reads } = await recordedResponse(server, "/api/me/data", callers.member!);
+		const read = {
+			at: "2026-12-27T08:51:04.159Z",
+			reader: "Owner",
+			action: "read history",
+			sensor_id: "strap",
+		};
+		expect(reads).toContainEqual(expect.objectContaining(read));
+	});
+
+	it("loads the stored room document", async () => {
+		await loadAutomerge();
+		const page = new DocumentPage(`${server.url}?token=${keys.access_token}`, keys.room);
+		try {
+			await page.join();
+			const { annotations } = answers.member[`${room}/annotations`];
+			const notes = annotations.map(({ data }: { data: { text: string } }) => data.text).sort();
+			await expect.poll(() => page.notes, { timeout: 20_000 }).toEqual(notes);
+			expect(JSON.stringify(page.doc.state)).toContain(keys.media);
+		} finally {
+			await page.close();
+		}
+	});
+
+	const sensorRoutes = (id: string, attribute: string): string[] => [
+		`/api/sensors/${id}`,
+		`/api/sensors/${id}/attributes/${attribute}/history?from=0&to=4102444800000`,
+		`/api/export?sensors=${id}&format=ndjson`,
+	];
+	const inRoom = ["member", "owner", "token"];
+	const sessionRoutes: [string, string[], string[]][] = [
+		["the member's sensor in a session", sensorRoutes("strap", "rr"), inRoom],
+		["the session's report", [`/api/reports/${keys.session}?only=people`], inRoom],
+	];
+
+	it.each<[string, string[], string[]]>([
+		["the owner's sensor in the room", sensorRoutes("belt", "heartrate"), inRoom],
+		["the member's sensor in the room", sensorRoutes("phone", "geolocation"), inRoom],
+		["the owner's imported sensor", sensorRoutes(keys.imported, "temperature"), ["owner", "token"]],
+		["the private room", [room, `${room}/members`, `${room}/annotations`, keys.media], inRoom],
+		...("session" in keys ? sessionRoutes : []),
+	])("grants read access to %s to exactly the same callers", async (_, routes, allowed) => {
+		for (const route of routes) {
+			const readers: string[] = [];
+			for (const [name, headers] of Object.entries(callers)) {
+				const { http_status: status } = await recordedResponse(server, route, headers);
+				if (status === undefined) readers.push(name);
+				else expect([401, 403, 404], `${name}: ${route}`).toContain(status);
+			}
+			expect.soft(readers.sort(), route).toEqual(allowed);
+		}
+	});
+
+	async function expectRecipe(owner: Caller, sensor: string): Promise<void> {
+		const { recipe } = await owner.ok("GET", `/api/sensors/${sensor}/recipe`);
+		expect(recipe, sensor).toMatchObject(answers.recipes[sensor]);
+	}
+
+	describe.runIf("workshop" in keys)("the workshop", () => {
+		const maker = () => new Caller(server, keys.workshop_token);
+
+		it("returns the stored recipes", async () => {
+			for (const sensor of ["tank", "boiler", "porch"]) await expectRecipe(maker(), sensor);
+		});
+
+		it("returns the stored alarm states", async () => {
+			const { thresholds } = await maker().ok("GET", "/api/me/thresholds");
+			const states: Record<string, object> = {};
+			for (const { attribute_id, id, status } of thresholds) {
+				// The stored values are old by now, so an alarm that was OK may be reported as one that cannot be checked.
+				const isStale = status.state === "cannot_check" && !STORED_REASONS.includes(status.reason);
+				states[`${id} ${attribute_id}`] = isStale ? { cause: null, reason: null, state: "ok" } : status;
+			}
+			expect(states).toMatchObject(answers["alarm states"]);
+		});
+
+		it("opens with the stored playback and camera", async () => {
+			const socket = connect(`${server.url}?token=${keys.workshop_token}`);
+			onTestFinished(() => socket.close());
+			const channel = socket.channel(`room:${keys.workshop}`, { live: true });
+			const players: Record<string, unknown> = {};
+			for (const event of Object.keys(answers.players))
+				channel.on(event, (state) => {
+					players[event] ??= state;
+				});
+			await channel.join();
+			await expect.poll(() => players, WITHIN).toMatchObject(answers.players);
+		});
+
+		it("reads a new message with the stored recipe", async () => {
+			const start = Math.floor(Date.now() / 1_000) * 1_000;
+			const started = new Date(start - 1_000).toISOString();
+			await maker().feed("tank", { started, samples: [{ offset: 1, raw: 1234 }] });
+			const newest = async () =>
+				(await maker().ok("GET", "/api/sensors/tank")).sensor.attributes[0].last_value;
+			await expect
+				.poll(newest, WITHIN)
+				.toMatchObject({ payload: answers["a new message"].value, timestamp: start });
+		});
+
+		it("undoes a shift with the object that the release returned", async () => {
+			const { samples } = await maker().ok("POST", "/api/sensors/drifted/samples/shift", keys.undo);
+			const exported = await recordedResponse(
+				server,
+				"/api/export?sensors=drifted&format=ndjson",
+				callers.maker!,
+			);
+			expect({ samples, export: exported }).toEqual(answers.undo);
+		});
+	});
+
+	describe.runIf("studio" in keys)("the studio", () => {
+		const as = (name: string) => new Caller(server, studioTokens[name]!);
+
+		it("returns the stored grants, with their pauses and audiences", async () => {
+			for (const [name, expected] of Object.entries<object>(answers.grants)) {
+				const { sensors } = await as(name).ok("GET", "/api/me/data");
+				const grants: Record<string, object> = {};
+				for (const { rooms, sensor_id } of sensors) grants[sensor_id] = rooms;
+				expect(grants, name).toMatchObject(expected);
+			}
+		});
+
+		it("returns the stored recipes", async () => {
+			for (const sensor of ["kiln", "cistern"]) await expectRecipe(as("teacher"), sensor);
+		});
+
+		it("still cannot check the overdue signal, nor the limits that await conversion", async () => {
+			const { thresholds } = await as("teacher").ok("GET", "/api/me/thresholds");
+			const states: Record<string, object> = {};
+			for (const { sensor_id, status } of thresholds) states[sensor_id] = status;
+			expect(states).toMatchObject(answers["unchecked alarms"]);
+		});
+
+		it("lists the stored edits", async () => {
+			const { edits } = await as("teacher").ok("GET", "/api/sensors/scale/edits");
+			// Whether an edit can still be undone depends on its age.
+			expect(edits.map((edit: object) => ({ ...edit, undo_problem: null }))).toMatchObject(answers.edits);
+		});
+
+		it("shows the projection of another server's room for as long as its ticket lasts", async () => {
+			const { leader } = await as("teacher").ok("GET", `/api/rooms/${keys.remote_room}/leader`);
+			const hasExpired = Date.now() > keys.remote_until * 1_000;
+			expect(leader).toMatchObject({ room: hasExpired ? null : answers.projection });
+		});
+
+		it("gives a new sensor the attributes of its stored type", async () => {
+			const keeper = as("keeper");
+			await keeper.feed("new-gauge", { depth: 80 }, "?sensor_type=gauge");
+			const attributes = async () => (await keeper.ok("GET", "/api/sensors/new-gauge")).sensor.attributes;
+			await expect.poll(attributes, WITHIN).toMatchObject(answers["a new gauge"]);
+		});
+
+		it("undoes a stored shift, and leaves the samples that arrived after it", async () => {
+			await as("teacher").ok("POST", `/api/sensors/slow/edits/${keys.shift_edit}/undo`, {});
+			const headers = { authorization: `Bearer ${studioTokens.teacher}` };
+			const exported = await recordedResponse(server, "/api/export?sensors=slow&format=ndjson", headers);
+			expect(exported).toEqual(answers["undo of an edit"]);
+		});
+	});
+});
+
+describe.skipIf(archiveOf("9d9743a") === undefined)("release 9d9743a from a data directory", () => {
+	it("opens with all of its data, also after its history has been packed", async () => {
+		const server = await launchOnArchive("9d9743a", {});
+		const baseMs = Number(read(DIRECTORIES!, "9d9743a", "base-time"));
+		const expected = JSON.parse(read(DIRECTORIES!, "9d9743a", "expected.json"));
+		try {
+			for (const stage of STAGES) {
+				await advance(server, "9d9743a", stage);
+				// The server loads names from the database after it has started to accept requests.
+				expect(await waitUntil(() => answersOf(server, baseMs)), stage).toEqual(expected);
+			}
+		} finally {
+			await server.stop();
+		}
+	});
+});
