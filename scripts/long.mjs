@@ -7,7 +7,7 @@ import { install, ROOT } from "./prepare.mjs";
 const VARIANTS = {
 	fuzz: {
 		files: [
-			"access-model.long.test.ts",
+			"apps/server/test/access/access-model.long.test.ts",
 			"apps/server/test/protocol/frame-fuzz.long.test.ts",
 			"apps/server/test/protocol/delivery-properties.long.test.ts",
 			"apps/server/test/protocol/rest-description.long.test.ts",

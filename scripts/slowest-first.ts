@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** The files that take minutes. A new checkout has no durations from which Vitest could know them. */
 const SLOWEST = [
 	"upgrade-in-place.extended",
-	"cluster-access-model.extended",
+	"cluster-access-model.long",
 	"access-model.long",
 	"release-comparison.extended",
 	"sdk-swift.extended",

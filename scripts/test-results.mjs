@@ -10,7 +10,8 @@ const SLOWEST_FILES = 20;
  * @property {number} [passed] tests that passed at the first attempt
  * @property {number} [skipped]
  * @property {string[]} [failures] one description for each failure
- * @property {string[]} [failedFiles] the files to run again
+ * @property {string[]} [failedFiles] the files with a failure, even if a retry passed
+ * @property {boolean} [hasErrorWithoutFile]
  * @property {string[]} [retried] descriptions of tests that failed and then passed on a retry
  * @property {{ file: string, ms: number }[]} [durations] the entries of one file add up
  * @property {string[]} [notes] notices for the end of the output
@@ -36,12 +37,17 @@ export function vitestOutcome(report, root) {
 	for (const { file, message } of unhandledErrors)
 		failures.push(`${file ? path.relative(root, file) : "vitest"}: unhandled error: ${message}`);
 	const files = [...failedResults.map(({ name }) => name), ...unhandledErrors.map(({ file }) => file)];
-	// No rerun can clear an error whose file is unknown.
-	const failedFiles = files.includes(undefined)
-		? []
-		: [...new Set(files)].map((file) => path.relative(root, file));
+	const failedFiles = [...new Set(files)].filter(Boolean).map((file) => path.relative(root, file));
+	const hasErrorWithoutFile = files.includes(undefined);
 	const durations = report.durations?.map(({ file, ms }) => ({ file: path.relative(root, file), ms }));
-	return { passed: numPassedTests, skipped: numPendingTests, failures, failedFiles, durations };
+	return {
+		passed: numPassedTests,
+		skipped: numPendingTests,
+		failures,
+		failedFiles,
+		hasErrorWithoutFile,
+		durations,
+	};
 }
 
 /**
@@ -76,8 +82,12 @@ export function playwrightOutcome({ stats, suites }) {
 			.flatMap(({ results = [] }) => results)
 			.map(({ duration }) => ({ file: `e2e/${file}`, ms: duration })),
 	);
+	const failedSpecs = specsOf({ suites }).filter(({ tests }) =>
+		tests.some(({ status }) => status === "unexpected" || status === "flaky"),
+	);
 	return {
 		durations,
+		failedFiles: [...new Set(failedSpecs.map(({ file }) => `e2e/${file}`))],
 		passed: stats.expected,
 		skipped: stats.skipped,
 		failures: named("unexpected"),

@@ -10,10 +10,10 @@ import { afterRerun, benchmarkOutcome, playwrightOutcome, vitestOutcome } from "
 
 /**
  * One program of a test run. A foreground runner has `run`. A background runner has `start`, which returns a function
- * that waits for the outcome.
+ * that waits for the outcome. Without `files`, a runner runs all of its files.
  *
  * @typedef {import("./test-results.mjs").Outcome} Outcome
- * @typedef {{ name: string, run?: () => Outcome, start?: () => Promise<() => Promise<Outcome>> }} Runner
+ * @typedef {{ name: string, run?: (files?: string[]) => Outcome, start?: () => Promise<() => Promise<Outcome>> }} Runner
  */
 
 /** CI runs failed test files once more if there are at most this many. */
@@ -44,10 +44,12 @@ export function vitest(...selection) {
 	};
 	return {
 		name,
-		run() {
-			const outcome = attempt();
-			const { failedFiles = [] } = outcome;
-			if (!process.env.CI || failedFiles.length === 0 || failedFiles.length > MAX_RERUN_FILES) return outcome;
+		run(files = []) {
+			const outcome = attempt(...files);
+			const { failedFiles = [], hasErrorWithoutFile } = outcome;
+			// No rerun can clear an error whose file is unknown.
+			if (!process.env.CI || hasErrorWithoutFile) return outcome;
+			if (failedFiles.length === 0 || failedFiles.length > MAX_RERUN_FILES) return outcome;
 			return afterRerun(outcome, attempt(...failedFiles));
 		},
 	};
@@ -63,7 +65,7 @@ export function playwright(projects, workers, isInLab = false) {
 	const name = `browser tests (${projects.join(", ")})`;
 	return {
 		name,
-		run() {
+		run(files = []) {
 			if (findChromium() === undefined) {
 				const notes = [withoutChromium()];
 				return process.env.CI ? { notes, failures: [`${name}: Chromium not found`] } : { notes, skipped: 1 };
@@ -75,6 +77,7 @@ export function playwright(projects, workers, isInLab = false) {
 				"e2e/playwright.config.ts",
 				...projects.map((project) => `--project=${project}`),
 				`--workers=${workers}`,
+				...files,
 			];
 			const [cli, env] = ["node_modules/@playwright/test/cli.js", { PLAYWRIGHT_JSON_OUTPUT_NAME: file }];
 			const status = isInLab
@@ -84,6 +87,11 @@ export function playwright(projects, workers, isInLab = false) {
 		},
 	};
 }
+
+/** The long tests that need the machine to themselves. */
+export const aloneUnitTests = vitest("--project=alone", "--maxWorkers=1");
+export const aloneBrowserTests = playwright(["alone"], 2);
+export const callTests = playwright(["calls"], 1, true);
 
 /**
  * Runs benchmarks once and checks their targets.

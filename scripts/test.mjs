@@ -1,13 +1,33 @@
 import { randomInt } from "node:crypto";
 import { rmSync } from "node:fs";
-import { buildWeb, install } from "./prepare.mjs";
+import { buildWeb, install, ROOT } from "./prepare.mjs";
 import { createTestDirectory } from "./test-directory.mjs";
+import { testFiles } from "./test-files.mjs";
+import { byPriority, readHistory } from "./test-priority.mjs";
+import { readDurations, readFailures, recordDurations, recordFailures } from "./test-records.mjs";
 import { durationLine, summarize } from "./test-results.mjs";
-import { backgroundGates, gates, playwright, staticChecks, vitest } from "./test-runners.mjs";
+import {
+	aloneBrowserTests,
+	aloneUnitTests,
+	backgroundGates,
+	callTests,
+	gates,
+	playwright,
+	staticChecks,
+	vitest,
+} from "./test-runners.mjs";
+import { timedCheck } from "./timed-check.mjs";
 
-const args = process.argv.slice(2);
+/** `--minutes=N` selects the timed check, and allows no other argument. */
+const minutes = /^--minutes=(-?\d+)$/.exec(process.argv.slice(2).join(" "))?.[1];
+const args = minutes === undefined ? process.argv.slice(2) : [];
 const SUITES = ["quick", "long", "extended"];
-const SUITES_OF_FLAG = { "--all": ["quick", "long"], "--long": ["long"], "--extended": ["extended"] };
+const SUITES_OF_FLAG = {
+	"--all": ["quick", "long"],
+	"--full": ["quick", "long"],
+	"--long": ["long"],
+	"--extended": ["extended"],
+};
 const flagged = args.flatMap((arg) => SUITES_OF_FLAG[arg] ?? []);
 // A suite's name overrides the flags, so that parallel CI jobs can each run one suite through `.ci/run`.
 const named = args.filter((arg) => SUITES.includes(arg));
@@ -23,7 +43,7 @@ const browserWorkers = suites.includes("long") && !suites.includes("extended") ?
 
 /**
  * The step and the runner of each part of `npm test` (quick), `npm run test:long` and `npm run test:extended`, in running
- * order. `--all` selects the first two.
+ * order. `--all` selects the first two. `--full` does the same, and records the durations of the files.
  *
  * Tests that need the machine to themselves come first, because the background runners use the CPU time that they leave
  * idle. The later tests keep all cores busy.
@@ -35,9 +55,9 @@ const parts = [
 		["bench", backgroundGates("novelty")],
 		["bench", backgroundGates("signals", "controller", "predictor")],
 		["bench", gates("wire-ecg")],
-		["unit", vitest("--project=alone", "--maxWorkers=1")],
-		["browser", playwright(["alone"], 2)],
-		["browser", playwright(["calls"], 1, true)],
+		["unit", aloneUnitTests],
+		["browser", aloneBrowserTests],
+		["browser", callTests],
 	),
 	...extended(["browser", playwright(["extended-calls"], 1, true)]),
 	[
@@ -52,8 +72,8 @@ const parts = [
 ];
 
 const chosen = args.filter((arg) => !(arg in SUITES_OF_FLAG) && !SUITES.includes(arg));
-const usage =
-	"Usage: npm test [-- [--long | --all] [--extended] [quick | long | extended] [check | unit | browser | bench]]";
+const usage = `Usage: npm test [-- [--long | --all | --full] [--extended] [quick | long | extended] [check | unit | browser | bench]]
+       npm test -- --minutes=N`;
 if (chosen.includes("--help")) {
 	console.log(usage);
 	process.exit();
@@ -85,12 +105,36 @@ const inBackground = [];
 for (const runner of runners.filter(({ start }) => start))
 	inBackground.push({ name: `waiting for ${runner.name}`, run: await runner.start() });
 
+function schedule() {
+	if (minutes === undefined) return [...runners.filter(({ run }) => run), ...inBackground];
+	const { core, others } = testFiles(ROOT);
+	return timedCheck({
+		core,
+		others: byPriority(others, {
+			failed: readFailures(),
+			history: readHistory(ROOT),
+			seed: process.env.TEST_SEED,
+		}),
+		background: inBackground,
+		durations: readDurations(),
+		secondsLeft: () => 60 * Number(minutes) - process.uptime(),
+	});
+}
+
 const outcomes = [];
 const durations = [];
-for (const runner of [...runners.filter(({ run }) => run), ...inBackground]) {
+for (const runner of schedule()) {
 	const started = performance.now();
-	outcomes.push(await runner.run());
-	durations.push(durationLine(runner.name, performance.now() - started));
+	const outcome = await runner.run();
+	const ms = performance.now() - started;
+	outcomes.push({ ...outcome, ms });
+	durations.push(durationLine(runner.name, ms));
+	recordFailures(outcome);
+}
+
+if (args.includes("--full")) {
+	const { core, others } = testFiles(ROOT);
+	recordDurations(outcomes, [...core, ...others]);
 }
 
 const { ok, text } = summarize(outcomes);

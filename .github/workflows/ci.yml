@@ -34,7 +34,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run ${{ matrix.suite == 'extended' && '--extended' || '' }} ${{ matrix.suite }}
+      - run: .ci/run ${{ matrix.suite == 'extended' && '--extended' || '--full' }} ${{ matrix.suite }}
 
   demo:
     name: demo on ${{ matrix.os }}

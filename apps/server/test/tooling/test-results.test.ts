@@ -60,10 +60,12 @@ describe("the summary of a test run", () => {
 		expect(withError("/p/b.test.ts")).toMatchObject({
 			failures: ["a.test.ts: x", "b.test.ts: unhandled error: socket closed"],
 			failedFiles: ["a.test.ts", "b.test.ts"],
+			hasErrorWithoutFile: false,
 		});
 		expect(withError()).toMatchObject({
 			failures: ["a.test.ts: x", "vitest: unhandled error: socket closed"],
-			failedFiles: [],
+			failedFiles: ["a.test.ts"],
+			hasErrorWithoutFile: true,
 		});
 	});
 
