@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { type EventEmitter, once } from "node:events";
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitUntil } from "./wait-until.ts";
 
@@ -37,6 +38,7 @@ export class LaunchedProcess {
 	readonly #command: string;
 	#output = "";
 	#exit: ProcessExit | undefined;
+	#coreWaitMs = 0;
 
 	constructor(command: string, child: EventEmitter & Pick<ChildProcess, "pid" | "stdout" | "stderr">) {
 		if (child.pid === undefined) throw new Error(`${command} did not start`);
@@ -65,14 +67,29 @@ export class LaunchedProcess {
 	/**
 	 * Waits for output that matches `pattern`.
 	 *
+	 * The timeout excludes the time that the process waits for a core, which depends on what else the machine runs.
+	 *
 	 * @throws Error with the tail of the output if the process exits first or the timeout expires
 	 */
 	async waitForOutput(pattern: RegExp, timeoutMs = 30_000): Promise<RegExpMatchArray> {
-		const poll = () => this.#output.match(pattern) ?? (this.running ? undefined : "ended");
-		const found = await waitUntil(poll, { timeoutMs }).catch(() => "missing" as const);
-		if (typeof found !== "string") return found;
+		const deadline = this.#ownTimeMs() + timeoutMs;
+		const isSettled = () => this.#output.match(pattern) ?? (!this.running || this.#ownTimeMs() >= deadline);
+		const found = await waitUntil(isSettled, { timeoutMs: Number.POSITIVE_INFINITY });
+		if (found !== true) return found;
+		const reason = this.running ? "missing" : "ended";
 		const end = this.#output.slice(-QUOTED_CHARACTERS);
-		throw new Error(`${this.#command}: no output matched ${pattern} (${found}). Last output:\n${end}`);
+		throw new Error(`${this.#command}: no output matched ${pattern} (${reason}). Last output:\n${end}`);
+	}
+
+	/** Returns a monotonic time that does not advance while the process's main thread waits for a core. */
+	#ownTimeMs(): number {
+		try {
+			const [, waitNs] = readFileSync(`/proc/${this.pid}/schedstat`, "latin1").split(" ");
+			this.#coreWaitMs = Number(waitNs) / 1e6;
+		} catch {
+			// The process has exited, or the system is not Linux.
+		}
+		return performance.now() - this.#coreWaitMs;
 	}
 
 	/** Sends a signal to this process only. Returns false if it has already exited. */

@@ -55,6 +55,13 @@ describe("launchProcess", () => {
 		expect(child.kill()).toBe(false);
 	});
 
+	it("times out if a running process does not print the expected text", async () => {
+		const child = await node(IGNORES_SIGTERM);
+		await child.waitForOutput(/ready/);
+		await expect(child.waitForOutput(/never/, 50)).rejects.toThrow(/missing.*\n.*ready/s);
+		await child.stop(0);
+	});
+
 	it("captures output and passes the environment", async () => {
 		const child = await node("console.log('hello ' + process.env.WHO)", { env: { WHO: "sensor" } });
 		expect((await child.waitForOutput(/hello (\w+)/))[1]).toBe("sensor");
