@@ -14,6 +14,8 @@ export interface FlowFaults {
 	readonly duplicateChance?: number;
 	/** Half-open: after this many bytes, nothing more is delivered, not even FIN. Both sides stay connected. */
 	readonly silentAfterBytes?: number;
+	/** Half-open from the first chunk that contains this text. Unlike a test that polls, this cannot come too late. */
+	readonly silentAtText?: string;
 	/** After this many bytes, both sides are reset, even in the middle of a frame. */
 	readonly resetAfterBytes?: number;
 	/** After this many bytes, this direction is closed gracefully. */

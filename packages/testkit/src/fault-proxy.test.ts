@@ -84,6 +84,15 @@ describe("FaultProxy", () => {
 		expect([String(answer), endings, received[0]!.length]).toEqual(["still there", [], 10]);
 	});
 
+	it("goes half-open at a text, and delivers what came before it", async () => {
+		const socket = await client({ toServer: { silentAtText: "stop" } });
+		socket.write("first");
+		await arrived(5);
+		socket.end("then stop");
+		await waitUntil(() => proxy.connections[0]!.toServer.bytesRead === 14);
+		expect([proxy.connections[0]!.toServer.bytesForwarded, endings]).toEqual([5, []]);
+	});
+
 	it("delivers all data unchanged when it only delays and throttles", async () => {
 		const slow = { delayMs: 1, jitterMs: 3, pieceBytes: 300, bytesPerSecond: 500_000 };
 		const socket = await client({ toServer: slow, toClient: slow });

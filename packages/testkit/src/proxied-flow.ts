@@ -89,7 +89,8 @@ export class ProxiedFlow {
 
 	#receive(chunk: Buffer): void {
 		this.#taken += chunk.length;
-		const { delayMs = 0, dropChance = 0, duplicateChance = 0, jitterMs = 0 } = this.#faults;
+		const { delayMs = 0, dropChance = 0, duplicateChance = 0, jitterMs = 0, silentAtText } = this.#faults;
+		if (silentAtText !== undefined && chunk.includes(silentAtText)) this.#reachedLimit();
 		if (this.#isSilent || (dropChance > 0 && this.#rng.chance(dropChance))) return;
 		const jitter = jitterMs > 0 ? this.#rng.next() * jitterMs : 0;
 		const earliest = this.#queue.at(-1)?.dueAt ?? 0;

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { CrashRig } from "../harness/crash-rig.ts";
 import { SampleStream } from "../harness/live-clients.ts";
+import { LOST_REPLIES } from "../harness/lost-replies.ts";
 import { ParticipantScenario } from "../harness/participant-scenario.ts";
 import { installPythonPackage, PYTHON, PYTHON_PACKAGE } from "../harness/python-package.ts";
 import { temporaryDirectory } from "../launch-server.ts";
@@ -49,7 +50,7 @@ async function openProxy(options = {}) {
 	const cut = () => {
 		for (const connection of proxy.connections) connection.reset();
 	};
-	return { proxy, cut, url: `http://127.0.0.1:${proxy.port}` };
+	return { cut, url: `http://127.0.0.1:${proxy.port}` };
 }
 
 async function expectSine(sensorId: string, count: number): Promise<void> {
@@ -74,19 +75,19 @@ for (const [language, program, script] of CLIENTS) {
 	describe.skipIf(!program)(`the client in ${language}`, { timeout: 120_000 }, () => {
 		it("stores every sample once across lost replies, lost connections and a crash of the server", async () => {
 			const id = `${language}-exact`;
-			const { cut, proxy, url } = await openProxy();
+			let plan = LOST_REPLIES;
+			const { cut, url } = await openProxy({ plan: () => plan });
 			await feed(id, 60);
 			const viewer = await SampleStream.open(rig.server, `sensors=${id}`, "");
 			const device = await run(program!, [script, "stream", url, id, "400"]);
 			await expect.poll(() => stored(id), WITHIN).toBeGreaterThan(0);
-			for (const connection of proxy.connections) connection.toClient.hold();
-			const before = await stored(id);
-			await expect.poll(() => stored(id), WITHIN).toBeGreaterThan(before);
-			cut();
-			await expect.poll(() => proxy.connections.length, WITHIN).toBe(1);
 			await rig.killServer();
+			cut();
 			await viewer.ended;
 			await rig.start();
+			await expect.poll(() => stored(id), WITHIN).toBe(400);
+			plan = {};
+			cut();
 			expect(await device.exited, device.output).toEqual(SUCCESS);
 			expect(device.output).toContain("400 samples stored, 0 lost");
 			await expectSine(id, 400);

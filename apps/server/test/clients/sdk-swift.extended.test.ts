@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { readHeartRate } from "../../../web/src/features/sensing/belt/heart-rate-measurement.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { CrashRig } from "../harness/crash-rig.ts";
+import { LOST_REPLIES } from "../harness/lost-replies.ts";
 import { ParticipantScenario } from "../harness/participant-scenario.ts";
 import {
 	copySwiftSources,
@@ -94,8 +95,8 @@ async function waitForNextBatch(sensor: string): Promise<void> {
 	await expect.poll(() => storedBatches(sensor), WITHIN).toBeGreaterThan(before);
 }
 
-async function openProxy(): Promise<{ proxy: FaultProxy; url: string }> {
-	const proxy = await FaultProxy.listen({ port: rig.port });
+async function openProxy(options = {}): Promise<{ proxy: FaultProxy; url: string }> {
+	const proxy = await FaultProxy.listen({ port: rig.port, ...options });
 	onTestFinished(() => proxy.close());
 	return { proxy, url: `http://127.0.0.1:${proxy.port}` };
 }
@@ -295,9 +296,11 @@ describe.skipIf(problem !== undefined)(title, { timeout: 180_000 }, () => {
 	it("replaces a connection that has fallen silent", () =>
 		withEachTransport(async (transport) => {
 			const sensor = `silent-${transport}`;
-			const { proxy, url } = await openProxy();
+			let plan = LOST_REPLIES;
+			const { proxy, url } = await openProxy({ plan: () => plan });
 			const device = await start("count", { transport, url, sensor, count: 500 });
-			await waitForNextBatch(sensor);
+			await expect.poll(() => storedBatches(sensor), WITHIN).toBeGreaterThan(0);
+			plan = {};
 			// These connections never recover, so only new ones can deliver the rest.
 			for (const connection of proxy.connections) connection.hold();
 			expect(await resultOf(device)).toEqual({ ...NO_SAMPLES, stored: 500 });
