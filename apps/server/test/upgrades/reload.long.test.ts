@@ -76,26 +76,6 @@ function serverProcesses(): number[] {
 describe.skipIf(process.platform !== "linux")("reloading a single server", { timeout: TIMEOUT_MS }, () => {
 	runServer({ UPGRADE_GATE: "hold" });
 
-	it("gives a new sensor rules that the previous release can read while the gate is closed", async () => {
-		await post("/api/sensors/gated/data", { level: 1 });
-		const url = `${server.url}/api/sensors/gated/recipe`;
-		expect(await (await fetch(url)).json()).toMatchObject({ recipe: { rules: "1.3" } });
-		const body = JSON.stringify({ recipe: { version: 1, rules: "1.4" } });
-		const response = await fetch(url, {
-			method: "PUT",
-			headers: { "content-type": "application/json" },
-			body,
-		});
-		expect(await response.json()).toMatchObject({ error: "upgrade_pending" });
-	});
-
-	it("refuses only those alarms that the previous release would misread while the gate is closed", async () => {
-		const alarm = { sensor_id: "gated", attribute_id: "level", above: 5, stopped_arriving: "automatic" };
-		const refused = await post("/api/me/thresholds", { ...alarm, offline: false });
-		expect(refused).toMatchObject({ error: "upgrade_pending" });
-		expect(await post("/api/me/thresholds", { ...alarm, offline: true })).toHaveProperty("threshold");
-	});
-
 	it("rolls back if the new code cannot start, without refusing a connection", async () => {
 		const databasePid = installation.databasePid;
 		installation.configure({

@@ -103,6 +103,7 @@ import { receivedPracticeMigration } from "./migrations/0350-received-practice.t
 import { practicePlansMigration } from "./migrations/0360-practice-plans.ts";
 import { demoCourseMigration } from "./migrations/0370-demo-course.ts";
 import { rulesOf11Migration } from "./migrations/0400-rules-of-1-1.ts";
+import { upgradeGateOf15Migration } from "./migrations/0500-upgrade-gate.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -212,7 +213,7 @@ export const MIGRATIONS: Migrations = {
 	"0246-type-attributes": { ...typeAttributesMigration, isCompatible: true },
 	"0260-sample-view": { ...sampleViewMigration, isCompatible: true },
 	"0261-erasure-indexes": { ...erasureIndexesMigration, isCompatible: true },
-	"0300-upgrade-gate": { ...upgradeGateOf14Migration, isCompatible: true },
+	"0300-upgrade-gate": upgradeGateOf14Migration,
 	"0310-points": { ...pointsMigration, isCompatible: true },
 	"0320-quiet-alarms": { ...quietAlarmsMigration, isCompatible: true },
 	"0330-former-names": { ...formerNamesMigration, isCompatible: true },
@@ -221,4 +222,5 @@ export const MIGRATIONS: Migrations = {
 	"0360-practice-plans": { ...practicePlansMigration, isCompatible: true },
 	"0370-demo-course": { ...demoCourseMigration, isCompatible: true },
 	"0400-rules-of-1-1": { ...rulesOf11Migration, isCompatible: true },
+	"0500-upgrade-gate": { ...upgradeGateOf15Migration, isCompatible: true },
 };

@@ -47,7 +47,6 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				registry,
 				scales,
 				directory: sensors.directory,
-				gate: server.database.gate,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
+import { NEW_SENSOR } from "@sensocto/formats/messages";
 import { SensoctoError } from "@sensocto/protocol";
 import {
 	recipePreviewSchema,
@@ -12,7 +13,6 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -22,7 +22,6 @@ import type { RecentInput, RecentMessages } from "../../web/payloads/recent-mess
 import { changedLabels, type Labels, previewRecipe, textOf } from "../../web/payloads/recipe-preview.ts";
 import type { Recipes } from "../../web/payloads/recipes.ts";
 import { redact } from "../../web/payloads/redact.ts";
-import { firstSetup } from "../../web/payloads/sender-recipes.ts";
 import type { SignalScales } from "../../web/payloads/signal-scales.ts";
 import { adoptedRecipe, type TopicRecipe } from "../../web/payloads/similar-recipes.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
@@ -32,7 +31,6 @@ import { ownersFor } from "./mapping-routes.ts";
 interface RecipeRoutesContext
 	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
 	readonly directory: Ref<SensorsStateAgent>;
-	readonly gate: UpgradeGate;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -51,7 +49,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, gate, given, ownership, reader, recent, recipes, registry, scales } = context;
+	const { directory, given, ownership, reader, recent, recipes, registry, scales } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -103,7 +101,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 	/** Completes a requested recipe, and compares it with the stored one. */
 	function change(sensorId: string, requested: Recipe) {
 		const record = recordOf(sensorId);
-		const before = recipes.get(sensorId) ?? firstSetup(gate).recipe;
+		const before = recipes.get(sensorId) ?? NEW_SENSOR.recipe;
 		const recipe = { rules: before.rules, columns: {}, ...requested };
 		const { attributes } = directory.get().show(sensorId);
 		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
@@ -139,7 +137,6 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		},
 		async ({ body, identity, params }) => {
 			const { labels, recipe, record } = change(params.id, body.recipe);
-			if (recipe.rules === "1.4") gate.require("A recipe with the rules of 1.4");
 			const offers = await scales.changeSensor({ sensorId: record.id, recipe, labels }, async () => {
 				for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
 				await recipes.replace(record.id, recipe);

@@ -59,7 +59,6 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				...thresholds,
 				idResolver,
 				tests,
-				gate: database.gate,
 				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
 				account: (who) => me.account(who),
 			});

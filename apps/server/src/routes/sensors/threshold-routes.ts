@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type AttributeSummary, readAttributeName, SensoctoError, stoppedArriving } from "@sensocto/protocol";
+import { type AttributeSummary, readAttributeName, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	newThresholdSchema,
@@ -15,14 +15,12 @@ import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import type { ThresholdWatch } from "../../domain/thresholds/threshold-watch.ts";
 import type { Threshold, ThresholdSettings, Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 
 interface ThresholdRoutesContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly thresholds: Thresholds;
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
@@ -51,7 +49,6 @@ export async function thresholdRoutes(
 		account,
 		attributeOf,
 		clock,
-		gate,
 		notices,
 		ownership,
 		idResolver,
@@ -67,12 +64,6 @@ export async function thresholdRoutes(
 		const threshold = thresholds.find(id);
 		if (threshold?.owner === owner) return threshold;
 		throw new SensoctoError("threshold_not_found", { id });
-	};
-
-	/** In version 1.3, the offline condition also decides whether an overdue signal is notified. */
-	const checkGate = (silence: Silence): void => {
-		if (stoppedArriving(silence) !== stoppedArriving({ ...silence, onOverdue: null }))
-			gate.require("An alarm whose `stopped_arriving` does not follow `offline`");
 	};
 
 	app.get(
@@ -108,7 +99,6 @@ export async function thresholdRoutes(
 			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
 			const unit = unitOf(sensorId, attributeId);
 			const settings = choiceOf(choice, null);
-			checkGate({ noDataS: null, onOffline: true, onOverdue: null, ...settings });
 			const threshold = await thresholds.add({ owner, sensorId, attributeId }, { ...settings, unit });
 			watch.evaluate(threshold.id, clock.now());
 			return { threshold: view(await notices.saved(threshold)) };
@@ -136,7 +126,6 @@ export async function thresholdRoutes(
 					mutedUntil: muted_for_min === 0 ? null : clock.now() + muted_for_min * 60_000,
 				}),
 			};
-			checkGate({ ...threshold, ...change });
 			const { attributeId, owner, sensorId } = threshold;
 			// The response must not depend on a signal that the caller may not see.
 			const isVisible = may(identity, "see", ownership.resource(sensorId));

@@ -36,8 +36,7 @@ export function payloadsPart(
 	const announcementStore = new AnnouncementStore(announcements, database.ref, log);
 	const recipes = new Recipes(database.ref, log, (id) => !ownership.resource(id).isNew);
 	const recent = new RecentMessages();
-	const { gate } = database;
-	const shared = { gate, given, ownership, recent, recipes, registry, idResolver };
+	const shared = { given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
 		announcements,
 		clock,

@@ -2,7 +2,6 @@ import type { Recipe } from "@sensocto/formats";
 import type { Misfit } from "@sensocto/formats/messages";
 import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { RawMessage, RecentMessages } from "./recent-messages.ts";
@@ -19,32 +18,24 @@ export interface SenderRecipes {
 
 /** Dependencies of {@link senderRecipes}. */
 export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" | "registry" | "idResolver"> {
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
 }
 
-/** Version 1.3 cannot read a recipe with later rules. */
-const NEW_SENSOR_OF_1_3: SensorSetup = { ...NEW_SENSOR, recipe: { version: 1, rules: "1.3" } };
-
-/** Returns the settings of a sensor without a recipe. It may exist, because a channel or another node has created it. */
-export function firstSetup(gate: Pick<UpgradeGate, "isOpen">): SensorSetup {
-	return gate.isOpen ? NEW_SENSOR : NEW_SENSOR_OF_1_3;
-}
-
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ gate, ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
+	{ ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
 	const resolve = (sensorId: string) => ownership.resource(idResolver.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
-			if (sensor.isNew || !may(sender, "feed", sensor)) return firstSetup(gate);
+			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
 			const recipe = recipes.get(sensor.id);
 			const given = registry.lookup(sensor.id)?.given?.attributes;
-			return recipe === undefined ? { ...firstSetup(gate), given } : { recipe, given };
+			// A sensor has no recipe yet if a channel or another node has created it.
+			return recipe === undefined ? { ...NEW_SENSOR, given } : { recipe, given };
 		},
 		extend: (sensorId, addition) => recipes.extend(resolve(sensorId).id, addition),
 		record(sensorId, message, misfits) {

@@ -1,4 +1,3 @@
-import type { UpgradeGate } from "../../../infrastructure/database/upgrade-gate.ts";
 import type { SensorDescriptor } from "../../../storage/history/write/descriptors.ts";
 import { HeldRows } from "../../../storage/history/write/held-rows.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
@@ -15,17 +14,11 @@ const SAME_RATE = 0.2;
 export class HistoryRecorder implements SensorHistory {
 	readonly #pool: RepoReplicatorPool;
 	readonly #ownership: Pick<Ownership, "accessOf" | "evicted">;
-	readonly #gate: Pick<UpgradeGate, "isOpen">;
 
 	/** Decides whether a sensor's samples are stored. Live delivery does not depend on it. Call {@link refresh} when the result changes. */
 	shouldStore: (record: SensorRecord) => boolean = () => true;
 
-	constructor(
-		pool: RepoReplicatorPool,
-		ownership: Pick<Ownership, "accessOf" | "evicted">,
-		gate: Pick<UpgradeGate, "isOpen">,
-	) {
-		this.#gate = gate;
+	constructor(pool: RepoReplicatorPool, ownership: Pick<Ownership, "accessOf" | "evicted">) {
 		this.#ownership = ownership;
 		this.#pool = pool;
 	}
@@ -68,8 +61,7 @@ export class HistoryRecorder implements SensorHistory {
 	}
 
 	append(attribute: Attribute, time: number, sample: Sample, arrived: number, isPoint: boolean): void {
-		// Version 1.3 cannot read a chunk of points from a spill file.
-		attribute.series?.append(time, sample, arrived, isPoint && this.#gate.isOpen);
+		attribute.series?.append(time, sample, arrived, isPoint);
 	}
 
 	stage(record: SensorRecord): HeldRows {

@@ -82,7 +82,7 @@ function live(
 	pool: RepoReplicatorPool,
 	life: readonly { what: string; seconds: number }[],
 ): void {
-	const recorder = new HistoryRecorder(pool, { accessOf: () => ({}), evicted: () => {} }, { isOpen: true });
+	const recorder = new HistoryRecorder(pool, { accessOf: () => ({}), evicted: () => {} });
 	const { pauses } = record.store!;
 	const type = typeOfAttribute({ attribute_id: "heartrate", attribute_type: "heartrate" });
 	const heart = record.store!.define("heartrate", type, META);
