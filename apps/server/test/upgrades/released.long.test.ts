@@ -13,7 +13,7 @@ import {
 } from "../../src/infrastructure/database/temporary-database.ts";
 import { BackupFile } from "../../src/storage/backup/backup-file.ts";
 import { Caller } from "../harness/access-fixture.ts";
-import { BrowserSession, register } from "../harness/browser-session.ts";
+import { type Answer, BrowserSession, register } from "../harness/browser-session.ts";
 import { connect } from "../harness/cluster-clients.ts";
 import { DocumentPage } from "../harness/document-page.ts";
 import { packHistory } from "../harness/pack-history.ts";
@@ -164,6 +164,9 @@ const WITH_ACCOUNTS = [
 	{ release: "9881cf1c", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 	{ release: "f7b439a4", source: "a data directory", launch: launchOnArchive },
 	{ release: "f7b439a4", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	// Only the directory has stored results, so the same reports are read from them and computed again.
+	{ release: "bd038824", source: "a data directory", launch: launchOnArchive },
+	{ release: "bd038824", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 /** Tables that record when the server ran, which it did between a release's two backups. */
@@ -200,8 +203,11 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		token: { authorization: `Bearer ${keys.access_token}` },
 	};
 	const people = ["owner", "member", "maker", "learner"].filter((name) => name in answers);
-	const studioTokens: Record<string, string> = keys.studio_tokens ?? {};
+	const personalTokens: Record<string, string> = { ...keys.studio_tokens, ...keys.course_tokens };
 	let server: TestServer;
+
+	const as = (name: string) => new Caller(server, personalTokens[name]!);
+	const headersOf = (name: string) => callers[name] ?? { authorization: `Bearer ${personalTokens[name]}` };
 
 	beforeAll(async () => {
 		server = await launch(release, { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
@@ -218,8 +224,8 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
 		await advance(server, release, stage);
-		for (const name of [...people, ...Object.keys(studioTokens)]) {
-			const headers = callers[name] ?? { authorization: `Bearer ${studioTokens[name]}` };
+		for (const name of [...people, ...Object.keys(personalTokens)]) {
+			const headers = headersOf(name);
 			for (const [route, expected] of Object.entries<object>(answers[name]))
 				expect(await recordedResponse(server, route, headers), `${name}: ${route}`).toMatchObject(expected);
 		}
@@ -263,6 +269,17 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		}
 	});
 
+	/** Returns the responses to those callers who may read a route, by name. All others must be refused. */
+	async function responsesTo(route: string, names: readonly string[]) {
+		const responses: Record<string, Record<string, unknown>> = {};
+		for (const name of names) {
+			const response = await recordedResponse(server, route, headersOf(name));
+			if (response.http_status === undefined) responses[name] = response;
+			else expect([401, 403, 404], `${name}: ${route}`).toContain(response.http_status);
+		}
+		return responses;
+	}
+
 	const sensorRoutes = (id: string, attribute: string): string[] => [
 		`/api/sensors/${id}`,
 		`/api/sensors/${id}/attributes/${attribute}/history?from=0&to=4102444800000`,
@@ -282,12 +299,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		...("session" in keys ? sessionRoutes : []),
 	])("grants read access to %s to exactly the same callers", async (_, routes, allowed) => {
 		for (const route of routes) {
-			const readers: string[] = [];
-			for (const [name, headers] of Object.entries(callers)) {
-				const { http_status: status } = await recordedResponse(server, route, headers);
-				if (status === undefined) readers.push(name);
-				else expect([401, 403, 404], `${name}: ${route}`).toContain(status);
-			}
+			const readers = Object.keys(await responsesTo(route, Object.keys(callers)));
 			expect.soft(readers.sort(), route).toEqual(allowed);
 		}
 	});
@@ -351,8 +363,6 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 	});
 
 	describe.runIf("studio" in keys)("the studio", () => {
-		const as = (name: string) => new Caller(server, studioTokens[name]!);
-
 		it("returns the stored grants, with their pauses and audiences", async () => {
 			for (const [name, expected] of Object.entries<object>(answers.grants)) {
 				const { sensors } = await as(name).ok("GET", "/api/me/data");
@@ -394,9 +404,129 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 		it("undoes a stored shift, and leaves the samples that arrived after it", async () => {
 			await as("teacher").ok("POST", `/api/sensors/slow/edits/${keys.shift_edit}/undo`, {});
-			const headers = { authorization: `Bearer ${studioTokens.teacher}` };
+			const headers = headersOf("teacher");
 			const exported = await recordedResponse(server, "/api/export?sensors=slow&format=ndjson", headers);
 			expect(exported).toEqual(answers["undo of an edit"]);
+		});
+	});
+
+	// The client shares their practice with the coach, and has paused that once. The friend shares none. The keeper is an admin.
+	describe.runIf("course" in keys)("the course", () => {
+		const sessions: Record<string, string> = {
+			...keys.sent_practice,
+			meeting: keys.course_session,
+			deleted: keys.deleted_practice,
+		};
+
+		/** Returns a part of the response to each caller who may read a route. */
+		async function readByAll(route: string, part: (response: Answer["body"]) => unknown) {
+			const responses = await responsesTo(route, Object.keys({ ...callers, ...personalTokens }));
+			return Object.fromEntries(Object.entries(responses).map(([name, response]) => [name, part(response)]));
+		}
+
+		it.each<[string, string[], object?]>([
+			["first", ["client", "coach"], { before: 2, after: 3 }],
+			["with a pause", ["client", "coach"], { before: 1, after: 5 }],
+			["resting", ["client", "coach"]],
+			["resonance", ["client", "coach"]],
+			["guessed", ["client", "coach"]],
+			// These two may lie in the pause of sharing.
+			["guessed before a pause", ["client"]],
+			["guessed across a pause", ["client"]],
+			["not shared", ["friend"], { after: 4 }],
+			["meeting", ["client", "coach", "friend", "keeper"]],
+			["deleted", []],
+		])("shows the session '%s' and its feelings to exactly %j", async (name, readers, feeling) => {
+			const toEach = (value: unknown) => Object.fromEntries(readers.map((reader) => [reader, value]));
+			const id = sessions[name];
+			expect(await readByAll(`/api/sessions/${id}`, ({ session }) => session.id)).toStrictEqual(toEach(id));
+			const feelings = await readByAll(
+				`/api/reports/${id}?only=people`,
+				({ report }) => report.people[0].feeling,
+			);
+			expect(feelings).toStrictEqual(toEach(feeling));
+		});
+
+		it("lists the same sessions in a person's progress for each reader", async () => {
+			const nameOf = ({ from, id }: { from: string; id: string }) =>
+				Object.keys(sessions).find((name) => sessions[name] === id) ?? from.slice(0, 10);
+			async function progressOf(person: string) {
+				const route = `/api/progress?person=${keys.course_people[person]}`;
+				const lists = await readByAll(route, (progress) => progress.sessions.map(nameOf).join(", "));
+				return Object.fromEntries(Object.entries(lists).filter(([, list]) => list !== ""));
+			}
+			const earlier = "2026-12-25, 2026-12-18, 2026-12-11, 2026-12-04, first";
+			expect(await progressOf("client")).toEqual({
+				client: `guessed, guessed across a pause, meeting, with a pause, resonance, guessed before a pause, ${earlier}`,
+				coach: `guessed, meeting, with a pause, resonance, ${earlier}`,
+				keeper: "meeting",
+			});
+			expect(await progressOf("friend")).toEqual({
+				coach: "meeting",
+				friend: "meeting, not shared",
+				keeper: "meeting",
+			});
+		});
+
+		it("exports the same number of practice samples to each reader", async () => {
+			const counts = (query: string) =>
+				readByAll(`/api/export?sensors=${query}&format=ndjson`, ({ samples }) => samples);
+			const [ofClient, ofFriend] = [keys.practice_sensor, "phone-practice~1a5eb24ff0"];
+			expect(await counts(`${ofClient}&shared_only=true`)).toEqual({ client: 2_244, coach: 2_030 });
+			expect(await counts(ofClient)).toEqual({ client: 2_244, coach: 2_030, keeper: 2_244 });
+			expect(await counts(`${ofFriend}&shared_only=true`)).toEqual({ friend: 100 });
+			expect(await counts(ofFriend)).toEqual({ friend: 100, keeper: 100 });
+		});
+
+		it("shows a personal plan only to its person and the coach", async () => {
+			const counts = await readByAll(`/api/rooms/${keys.course}/practice-plans`, ({ plans }) => plans.length);
+			expect(counts).toEqual({ client: 2, coach: 2, friend: 1, keeper: 0 });
+		});
+
+		it("keeps a practice deleted when its phone sends it again", async () => {
+			const sent = await as("client").ok("PUT", `/api/practice/${sessions.deleted}`, {
+				person_id: keys.course_people.client,
+				name: "Practice",
+				device: { id: "phone", name: "Phone" },
+				from: new Date(Date.now() - 60_000).toISOString(),
+				duration_ms: 1_000,
+				plan: [{ name: "Rest", duration_s: 1 }],
+				signals: [],
+			});
+			const stored = await recordedResponse(server, `/api/sessions/${sessions.deleted}`, headersOf("client"));
+			expect([sent, stored]).toMatchObject(answers["a deleted practice"]);
+		});
+
+		it("replaces its owner's former name in the name of a new device", async () => {
+			await as("client").feed("clip", { steps: 1 }, `?sensor_name=${encodeURIComponent("Marra’s clip")}`);
+			const { sensor } = await as("client").ok("GET", "/api/sensors/clip");
+			expect(sensor.sensor_name).toBe(answers["a former name"]);
+		});
+
+		it("returns the stored recipes", async () => {
+			for (const sensor of ["meter%2Fa", "tray", "vat"]) await expectRecipe(as("grower"), sensor);
+		});
+
+		it("returns the number of replaced points", async () => {
+			const { replaced } = await as("grower").ok("GET", "/api/sensors/meter%2Fa/edits");
+			expect(replaced).toBe(answers["replaced points"]);
+		});
+
+		it("returns the alarms of silent signals, with their acknowledgements", async () => {
+			const { thresholds } = await as("grower").ok("GET", "/api/me/thresholds");
+			const alarms: Record<string, object> = {};
+			for (const threshold of thresholds) alarms[threshold.sensor_id] = threshold;
+			// This signal reports only changes, so its state depends on how long the server has run.
+			alarms.leak = { ...alarms.leak, alarm: null, status: null };
+			expect(alarms).toMatchObject(answers["silent signals"]);
+		});
+
+		it("offers the awaited conversion only for the factor that the stored samples lack", async () => {
+			const { vat } = answers.recipes;
+			const offers: object[] = [];
+			for (const recipe of [{ ...vat, columns: { raw: { factor: 1 } } }, vat])
+				offers.push((await as("grower").ok("PUT", "/api/sensors/vat/recipe", { recipe })).conversions);
+			expect(offers).toMatchObject(answers["an awaited conversion"]);
 		});
 	});
 });
