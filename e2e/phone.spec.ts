@@ -94,7 +94,7 @@ test("a phone shows the current view's chip in full, and the other chips under M
 	await expect(page.getByTestId("lens-battery")).toBeInViewport({ ratio: 1 });
 	const others = page.getByTestId("lens-environment");
 	await expect(others).not.toBeInViewport();
-	await page.getByRole("button", { name: "More", expanded: false }).first().click();
+	await page.getByRole("button", { name: "More", expanded: false }).click();
 	await expect(others).toBeInViewport({ ratio: 1 });
 	await others.click();
 	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Environment");

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Ellipsis from "@lucide/svelte/icons/ellipsis";
+import Menu from "@lucide/svelte/icons/menu";
 import { MediaQuery } from "svelte/reactivity";
 import { person } from "../stores/account/me.svelte.ts";
 import { usage } from "../stores/account/usage.svelte.ts";
@@ -20,7 +20,7 @@ const { page }: { page: PageName | undefined } = $props();
 /** Shorter scroll distances are treated as a resting finger, in CSS pixels. */
 const SCROLL_PX = 12;
 
-/** Number of entries that fit in the bar beside More. */
+/** Number of entries that fit in the bar beside the menu's button. */
 const MAX_IN_BAR = 5;
 /** The sensor tools that get a place in the bar if there is one. */
 const MOST_USED = SENSOR_TOOLS.filter(({ page }) => page === "lobby" || page === "sensors");
@@ -58,7 +58,7 @@ function onscroll(): void {
 		class:current={inMenu.some((entry) => isCurrent(entry, page))}
 		data-testid="bar-more"
 	>
-		<Ellipsis size={21} strokeWidth={1.7} aria-hidden="true" />More
+		<Menu size={21} strokeWidth={1.7} aria-hidden="true" />Menu
 	</button>
 	<div id="more-pages" popover bind:this={more}>
 		{@render group(tools, "Sensor tools")}
