@@ -16,11 +16,9 @@ import { interleave, median, significant } from "./statistics.ts";
 export const name = "adaptive-cost";
 export const description =
 	"1 000 sensors that each send ten numbers per second, and 5 viewers that replay a recorded attention trace. Measures the CPU time of the adaptive modules in a server profile, and of the load monitor in isolation. Also compares the server's CPU time with all modules on and off";
-export const target = "all modules < 2 % of a core, load monitor < 0.5 %";
 
 const SENSORS = 1_000;
 const VIEWERS = 5;
-const TARGETS = { modules: 0.02, monitor: 0.005 };
 
 const SETTLE_MS = 5_000;
 const MEASURE_MS = 15_000;
@@ -127,7 +125,6 @@ function judge({ off, on }: Record<Mode, readonly Sample[]>, monitor: number): R
 	const differences = on.map(({ core }, turn) => core - off[turn]!.core);
 	const parts = (part: Part): number[] => on.flatMap(({ shares }) => (shares === null ? [] : [shares[part]]));
 	const modules = median(parts("modules"));
-	const costliest = Math.max(monitor, median(parts("monitor")));
 	const core = (value: number): Metric => ({ value: percent(value), unit: "% of a core" });
 	return {
 		metrics: {
@@ -140,8 +137,6 @@ function judge({ off, on }: Record<Mode, readonly Sample[]>, monitor: number): R
 			"server, modules off": core(median(off.map((sample) => sample.core))),
 			"difference, on minus off": core(median(differences)),
 		},
-		met: modules < TARGETS.modules && costliest < TARGETS.monitor,
-		acceptable: modules < TARGETS.modules / 0.6 && costliest < TARGETS.monitor / 0.6,
 		notes: [
 			`The target applies to the profile (${spread(parts("modules"))} %): the modules' functions and their callees, excluding garbage collection.`,
 			`The difference between on and off was ${spread(differences)} % of a core, which is similar in size to the machine's background load.`,

@@ -9,10 +9,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "alarms";
 export const description =
 	"The alarm form's proposal and the real alarm code, on a fake clock: 30 days of one flat (Open Smart Home Data Set, Schneider et al. 2018), and simulated devices. Each signal is a sensor of its own, and dies at the end";
-export const target =
-	"≤ 5 false alarms in the flat's 25 measured signals; a dead sensor is noticed after a median of ≤ 8 h";
-
-const TARGET = { falseAlarms: 5, noticedH: 8 };
 
 /** The rooms whose logs were used to choose the rules. */
 const TUNING_ROOMS = ["Bathroom", "Kitchen", "Room1"];
@@ -64,5 +60,5 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		"false alarms of the simulated devices": count(simulatedAlarms),
 		...details,
 	};
-	return { metrics, met: total(measured) <= TARGET.falseAlarms && noticed.value <= TARGET.noticedH };
+	return { metrics };
 }

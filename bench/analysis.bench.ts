@@ -15,10 +15,8 @@ import { median, ratioOf, significant } from "./statistics.ts";
 export const name = "analysis";
 export const description =
 	"Imports 24 hours of simulated ECG at 250 Hz, then requests its heart rate variability: the server reads the stored samples, detects and corrects the beats, and computes all measures. NeuroKit2 does the same with the samples in memory";
-export const target = "≤ 15 s, ≤ 300 MB, no block over 100 ms, and ≥ 5 × the speed of NeuroKit2";
 
 const HOURS = 24;
-const LIMITS = { seconds: 15, megabytes: 300, blockMs: 100, ratio: 5 };
 const POLL_MS = 50;
 
 interface Analysed {
@@ -60,11 +58,6 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 		const ratio = isCompared ? ratioOf(peerRuns, runs, ({ seconds }) => seconds) : undefined;
 		// The median would hide the growth in the first run.
 		const megabytes = Math.max(...runs.map((each) => each.megabytes));
-		const reaches = (share: number): boolean =>
-			share * of("seconds") <= LIMITS.seconds &&
-			share * megabytes <= LIMITS.megabytes &&
-			share * of("blockMs") <= LIMITS.blockMs &&
-			(ratio === undefined || ratio.value >= share * LIMITS.ratio);
 		const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
 			metrics: {
@@ -79,8 +72,6 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 					"ratio to NeuroKit2": ratio,
 				}),
 			},
-			met: isCompared && reaches(1),
-			acceptable: reaches(0.6),
 			missingPeers: isCompared ? [] : [missing],
 			notes: [
 				"Memory is the peak growth of the server process, excluding PostgreSQL. CPU time includes PostgreSQL.",

@@ -17,13 +17,10 @@ import { interleave, median, significant, spreadOf } from "./statistics.ts";
 export const name = "attention-saves";
 export const description =
 	"1 000 sensors (50 ECGs at 100 Hz, 950 numbers at 10 Hz) and 20 viewers that replay a recorded attention trace. The baseline (“everything”) is the same server with every viewer watching every sensor closely. The load level is fixed at normal. Measures traffic, the CPU time of server and database, and the freshness of watched values. A second case has 200 devices that ignore `backpressure_config`, with and without a viewer";
-export const target = "≥ 80 % of bytes and ≥ 70 % of CPU time saved, freshness reduced by at most 0.01";
 
 const SENSORS = 1_000;
 const VIEWERS = 20;
 const DEVICE_PROCESSES = 2;
-const TARGETS = { bytes: 0.8, cpu: 0.7, freshness: 0.01 };
-const ACCEPTABLE = 0.6;
 
 /** Time for subscriptions to take effect and for the JIT compiler to adapt to the new workload, in ms. */
 const SETTLE_MS = 12_000;
@@ -176,11 +173,9 @@ function judge({ attention, everything }: Record<Behaviour, readonly Sample[]>, 
 		);
 	const lost = median(attention.map(({ freshness }, turn) => everything[turn]!.freshness - freshness));
 	const [bytesSaved, cpuSaved] = [saved("bytesPerSecond"), saved("core")];
-	const [bytes, cpu] = [bytesSaved.value / 100, cpuSaved.value / 100];
 	const all = [...attention, ...everything];
 	const busiest = Math.max(...all.map(({ generator }) => generator));
 	const dropped = all.filter((sample) => sample.dropped > 0).length;
-	const isFresh = lost <= TARGETS.freshness;
 	return {
 		metrics: {
 			"bytes saved": bytesSaved,
@@ -190,8 +185,6 @@ function judge({ attention, everything }: Record<Behaviour, readonly Sample[]>, 
 			...metrics("attention", attention),
 			...metrics("everything", everything),
 		},
-		met: isFresh && bytes >= TARGETS.bytes && cpu >= TARGETS.cpu,
-		acceptable: isFresh && bytes >= ACCEPTABLE * TARGETS.bytes && cpu >= ACCEPTABLE * TARGETS.cpu,
 		notes: [
 			"Traffic includes frame headers. Viewers receive binary frames in both runs. The directory is the list of all sensors.",
 			"Freshness is measured at every fourth viewer, starting 1 s after the viewer begins to watch a value.",

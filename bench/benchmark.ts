@@ -4,19 +4,15 @@ export interface Metric {
 	unit: string;
 	/** The lowest and highest value of the turns whose median is `value`. */
 	range?: { min: number; max: number };
+	/** The value of the previous release in the same run. */
+	previous?: { release: string; value: number };
 }
 
-/** Result of a benchmark run. */
+/** Result of a benchmark run. The targets of its metrics are in `targets.ts`. */
 export interface Result {
+	/** Rename a metric if its workload changes, because it is compared with that of the previous release by name. */
 	metrics: Record<string, Metric>;
-	/** Whether the target is met. */
-	met: boolean;
-	/**
-	 * Whether the result passes in CI, which requires 60 % of the target. Defaults to `met`. Peers that could not be
-	 * started are ignored.
-	 */
-	acceptable?: boolean;
-	/** Peers that could not be started, each with the reason. A comparison with a missing peer never meets its target. */
+	/** Peers that could not be started, each with the reason. */
 	missingPeers?: readonly string[];
 	/** Context that a reader needs to interpret the results. */
 	notes?: readonly string[];
@@ -37,8 +33,6 @@ export interface BenchContext {
 export interface Benchmark {
 	name: string;
 	description: string;
-	/** Human-readable description of the target. */
-	target: string;
 	/** Runs the benchmark. Throws `Unavailable` if the system under test cannot be started. */
 	run(context: BenchContext): Promise<Result>;
 }

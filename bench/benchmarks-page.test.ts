@@ -2,18 +2,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { benchmarksPage, fillTemplate, readmePage } from "./benchmarks-page.ts";
-import { HEADLINES, README_HEADLINES } from "./headlines.ts";
-import { type ResultFile, readResults } from "./result-file.ts";
-import { detailSections, headlineTable, metricOf, summaryTable } from "./table.ts";
+import { HEADLINES, isKey, README_HEADLINES } from "./headlines.ts";
+import { RELEASE_BENCHMARKS } from "./release.ts";
+import { readResults, type StoredResult } from "./result-file.ts";
+import { detailSections, headlineTable, metricOf, summaryTable, withMisses } from "./table.ts";
 
 const root = join(import.meta.dirname, "..");
 
-const result: ResultFile = {
+const result: StoredResult = {
 	name: "fan",
+	version: "1.3.0",
 	description: "Fans out",
 	target: "≥ 2 ×",
 	outcome: "missed",
-	met: false,
 	acceptable: true,
 	metrics: {
 		ratio: { value: 1.5, unit: "" },
@@ -27,14 +28,34 @@ const result: ResultFile = {
 	machine: { cpu: "x", cores: 1, memoryGib: 1, system: "x", node: "v24", loadBefore: 0 },
 };
 
+const joinRoom: StoredResult = {
+	...result,
+	name: "join-room",
+	metrics: {
+		"first live value": { value: 900, unit: "ms", previous: { release: "Sensocto 1.2", value: 1_000 } },
+		loaded: { value: 310, unit: "kB" },
+	},
+};
+const firstValue = { of: "join-room", what: "first value", metric: "first live value" };
+const rowsOf = (table: string): string[] => table.split("\n").slice(2);
+
 describe("docs/benchmarks.md", () => {
 	it("matches the output of `npm run bench -- --table`", () => {
 		expect(readFileSync(join(root, "docs", "benchmarks.md"), "utf8")).toBe(benchmarksPage(root));
 	});
 
-	it("starts with a headline result for every benchmark, with one row per metric", () => {
+	it("has a headline for every benchmark", () => {
 		const listed = new Set(HEADLINES.map(({ of }) => of));
 		expect(readResults(root).map(({ name }) => name)).toEqual([...listed].sort());
+	});
+
+	it("starts with a short table of results that each release measures", () => {
+		const key = HEADLINES.filter(isKey);
+		expect(key.length).toBeLessThanOrEqual(12);
+		expect(RELEASE_BENCHMARKS).toEqual(expect.arrayContaining([...new Set(key.map(({ of }) => of))]));
+	});
+
+	it("shows the version, and leaves out what repeats the row above", () => {
 		const table = headlineTable(
 			[result],
 			[
@@ -43,17 +64,37 @@ describe("docs/benchmarks.md", () => {
 				{ of: "fan", what: "cost", metric: "cost" },
 			],
 		);
-		expect(table.split("\n").slice(2)).toEqual([
-			"| fans | **1.5 ×** NATS; **3 B** against ws | [`fan`](../bench/results/fan.json) |",
-			"| cost | **12 000 µs** | [`fan`](../bench/results/fan.json) |",
+		expect(rowsOf(table)).toEqual([
+			"| fans | **1.5 ×** NATS | none | [`fan`](../bench/results/fan.json) 1.3.0 |",
+			"|  | **3 B** against ws | none |  |",
+			"| cost | **12 000 µs** | none |  |",
 		]);
+	});
+
+	it("shows each target with its verdict, and adds a missed one that has no headline", () => {
+		const [first, second] = rowsOf(headlineTable([joinRoom], withMisses([joinRoom], [firstValue])));
+		expect(first).toContain("| first value | **900 ms**; 0.9 × Sensocto 1.2 | ≤ 1.2 × previous: met |");
+		expect(second).toBe("| loaded | **310 kB** | ≤ 300 kB: missed |  |");
+	});
+
+	it("ignores a stored verdict, which may belong to an earlier target", () => {
+		const metrics = { "first live value": { value: 900, unit: "ms" } };
+		const table = headlineTable([{ ...joinRoom, outcome: "met", metrics }], [firstValue]);
+		expect(table).toContain("| **900 ms** | ≤ 1.2 × previous: not measured |");
+	});
+
+	it("gives no verdict on a result that began on a busy machine", () => {
+		const machine = { ...joinRoom.machine, loadBefore: 10 };
+		expect(headlineTable([{ ...joinRoom, machine }], [firstValue])).toContain(
+			"; unreliable, because the machine was busy | ≤ 1.2 × previous |",
+		);
 	});
 
 	it("has the same results as the README, which states whether higher is better", () => {
 		expect(readFileSync(join(root, "README.md"), "utf8")).toBe(readmePage(root));
 		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS", better: "higher" } as const;
 		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual([
-			"| fans | **1.5 ×** NATS | higher |",
+			"| fans | **1.5 ×** NATS | none | higher |",
 		]);
 	});
 
@@ -79,8 +120,10 @@ describe("docs/benchmarks.md", () => {
 });
 
 it("prints all metrics of a run", () => {
-	expect(detailSections([result])).toBe(
-		"### Results of `fan`\n\nFans out.\n\nTarget: ≥ 2 ×. Outcome: missed, 2026-01-01.\n\n" +
-			"| Metric | Value |\n| --- | --- |\n| ratio | 1.5 |\n| cost | 12 000 µs |\n| a: b | 3 B |",
+	expect(detailSections([joinRoom])).toBe(
+		"### Results of `join-room`\n\nFans out.\n\nOutcome: missed, 2026-01-01.\n\n" +
+			"| Metric | Value | Target |\n| --- | --- | --- |\n" +
+			"| first live value | 900 ms; 0.9 × Sensocto 1.2 | ≤ 1.2 × previous: met |\n" +
+			"| loaded | 310 kB | ≤ 300 kB: missed |",
 	);
 });

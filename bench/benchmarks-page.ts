@@ -1,22 +1,27 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { HEADLINES, README_HEADLINES } from "./headlines.ts";
-import { type ResultFile, readResults } from "./result-file.ts";
-import { headlineTable, machinesOf, metricOf, metricText, summaryTable } from "./table.ts";
+import { HEADLINES, isKey, README_HEADLINES } from "./headlines.ts";
+import { readResults, type StoredResult } from "./result-file.ts";
+import { headlineTable, machinesOf, metricOf, metricText, summaryTable, withMisses } from "./table.ts";
 
-/** Matches `{{headlines}}`, `{{machines}}` and `{{benchmark: metric}}` (one value with its unit). */
+/** Matches the name of one of the {@link PARTS} in double braces, and `{{benchmark: metric}}` (one value with its unit). */
 const PLACEHOLDER = /\{\{([^{}]+)\}\}/g;
 
 /** Matches the performance table of the README. */
 const README_TABLE = /^\| Metric \|.*(\n\|.*)*/m;
 
-function valueText(results: readonly ResultFile[], reference: string): string {
+function valueText(results: readonly StoredResult[], reference: string): string {
 	const colon = reference.indexOf(":");
 	return metricText(metricOf(results, reference.slice(0, colon).trim(), reference.slice(colon + 1).trim()));
 }
 
-const PARTS: Readonly<Record<string, (results: readonly ResultFile[]) => string>> = {
-	headlines: (results) => headlineTable(results, HEADLINES),
+const PARTS: Readonly<Record<string, (results: readonly StoredResult[]) => string>> = {
+	"key results": (results) => headlineTable(results, HEADLINES.filter(isKey)),
+	"other results": (results) =>
+		headlineTable(
+			results,
+			withMisses(results, HEADLINES).filter((headline) => !isKey(headline)),
+		),
 	machines: machinesOf,
 };
 
@@ -25,7 +30,7 @@ const PARTS: Readonly<Record<string, (results: readonly ResultFile[]) => string>
  *
  * @throws Error if the template refers to a result that does not exist
  */
-export function fillTemplate(template: string, results: readonly ResultFile[]): string {
+export function fillTemplate(template: string, results: readonly StoredResult[]): string {
 	return template.replaceAll(
 		PLACEHOLDER,
 		(_, reference: string) => PARTS[reference]?.(results) ?? valueText(results, reference),

@@ -11,9 +11,9 @@ import { importCases, queryCases } from "./blocks/stored-cases.ts";
 export const name = "blocks";
 export const description =
 	"Sends each input route its largest and slowest inputs, and measures the longest time for which the event loop is blocked, as CPU time of the main thread. It fails if a route with a body or a query has no case. BLOCKS_ONLY selects groups of cases by a regular expression, and BLOCKS_CASES selects cases by name";
-export const target = "no block over 100 ms";
 
-const LIMIT_MS = 100;
+/** Cases that block for longer are listed in the notes, in ms. */
+const LISTED_MS = 100;
 
 /** Runs per case. One run of all cases takes about ten minutes. */
 const RUNS = Number(process.env.BLOCKS_RUNS ?? 1);
@@ -44,7 +44,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 	}
 	const cases = rig.cases.toSorted((a, b) => b.blockMs - a.blockMs);
 	const ms = (value: number): Metric => ({ value: Math.round(value), unit: "ms" });
-	const over = cases.filter(({ blockMs }) => blockMs > LIMIT_MS);
+	const over = cases.filter(({ blockMs }) => blockMs > LISTED_MS);
 	const groups = [...Map.groupBy(cases, ({ group }) => group)].map(([group, [worst]]) => [
 		group,
 		ms(worst!.blockMs),
@@ -54,14 +54,12 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 			"longest block": ms(cases[0]!.blockMs),
 			...Object.fromEntries(groups),
 			cases: { value: cases.length, unit: "" },
-			"cases over the target": { value: over.length, unit: "" },
+			[`cases over ${LISTED_MS} ms`]: { value: over.length, unit: "" },
 		},
-		met: over.length === 0,
-		acceptable: 0.6 * cases[0]!.blockMs <= LIMIT_MS,
 		notes: [
 			`Each metric is the slowest case of its group. Runs per case: ${RUNS} (BLOCKS_RUNS), of which the median counts. Garbage collection on the main thread is included.`,
 			...over.map(
-				({ blockMs, group, name }) => `Over the target: ${group}, ${name}: ${Math.round(blockMs)} ms.`,
+				({ blockMs, group, name }) => `Over ${LISTED_MS} ms: ${group}, ${name}: ${Math.round(blockMs)} ms.`,
 			),
 		],
 	};

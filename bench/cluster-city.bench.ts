@@ -5,8 +5,6 @@ import { startNats, startSocketIoWithRedis } from "./peers/peer.ts";
 export const name = "cluster-city";
 export const description =
 	"The load of `city-1000x50`, with the connections of devices and viewers alternating between two nodes (`WEB_CONCURRENCY=2`). Measures the CPU time per delivery of both nodes, NATS and the database together, compared with NATS alone and with two Socket.IO processes and Redis";
-export const target =
-	"≥ 3 × the deliveries per CPU second of NATS and ≥ 15 × those of Socket.IO with Redis, all delivered";
 
 export function run(context: BenchContext): Promise<Result> {
 	return compare(context, {
@@ -14,8 +12,8 @@ export function run(context: BenchContext): Promise<Result> {
 		// The work that follows the joins takes up to two seconds.
 		pace: { mode: "rate", amount: 10_000, warmMs: 2_500, measureMs: 3_000 },
 		peers: [
-			{ name: "NATS", start: startNats, target: 3 },
-			{ name: "Socket.IO with Redis", start: startSocketIoWithRedis, target: 15 },
+			{ name: "NATS", start: startNats },
+			{ name: "Socket.IO with Redis", start: startSocketIoWithRedis },
 		],
 		settings: { ...NORMAL_LOAD, WEB_CONCURRENCY: "2", PATH: `${process.env.PATH}:/usr/sbin` },
 		allDelivered: true,

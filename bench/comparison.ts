@@ -8,15 +8,13 @@ import { cpuUsedUs, isDatabase, type ProcessUsage, treeUsage } from "./process-t
 import { SensoctoServer } from "./sensocto-server.ts";
 import { interleave, median, ratioOf, significant } from "./statistics.ts";
 
-/** A workload, and for each peer the factor by which Sensocto must beat its CPU time per delivery. */
+/** A workload, and the peers whose CPU time per delivery is compared with Sensocto's. */
 export interface Comparison {
 	crowd: Crowd;
 	pace: Pace;
-	peers: readonly { start: PeerStarter; name: string; target: number }[];
+	peers: readonly { start: PeerStarter; name: string }[];
 	/** Whether every message must reach every viewer. */
 	allDelivered?: boolean;
-	/** Maximum fraction of a core that Sensocto may use, including its database. */
-	maxCore?: number;
 	/**
 	 * The highest median delay of a valid turn, in ms. On a busy machine, Sensocto widens its windows, and so does less
 	 * work per delivery than the workload describes.
@@ -25,9 +23,6 @@ export interface Comparison {
 	/** Further settings of Sensocto. */
 	settings?: Readonly<Record<string, string>>;
 }
-
-/** Fraction of a target that is enough to pass in CI. */
-const ACCEPTABLE = 0.6;
 
 /** Time that each server runs under load before measuring, so that it is as warm as a long-running server. */
 const WARM_UP_MS = 3_000;
@@ -56,11 +51,10 @@ async function startSensocto(
 /** The joins at the start of a turn overload the server, which would then widen its windows for about 20 s. */
 export const NORMAL_LOAD = { LOAD_OVERRIDE: "normal" } as const;
 
-/** The previous releases as peers, with {@link NORMAL_LOAD}. This version must be at least as fast. */
+/** The previous releases as peers, with {@link NORMAL_LOAD}. */
 export const RELEASE_PEERS: Comparison["peers"] = Object.entries(RELEASES).map(([name, commit]) => ({
 	name,
 	start: async () => startSensocto(name, await releaseDirectory(commit), NORMAL_LOAD),
-	target: 1,
 }));
 
 async function measure(
@@ -108,7 +102,9 @@ export async function compare(
 ): Promise<Result> {
 	const peers = fullComparison.peers.filter(({ name }) => chosen?.includes(name) ?? true);
 	const comparison = { ...fullComparison, peers };
-	const missingPeers: string[] = [];
+	const missingPeers = fullComparison.peers
+		.filter((peer) => !peers.includes(peer))
+		.map(({ name }) => `${name} (not selected)`);
 	const subjects: Subject[] = [];
 	const generator = LoadGenerator.build(root);
 	try {
@@ -135,7 +131,7 @@ export async function compare(
 			repeats,
 			isValid,
 		);
-		const result = judge(comparison, subjects, samples);
+		const result = summarise(comparison, subjects, samples);
 		const notes = [
 			...(generator.fallbackReason === null ? [] : [generator.fallbackReason]),
 			...(result.notes ?? []),
@@ -153,15 +149,14 @@ function line(name: string, { core, cpu, p50, p99, received, seconds, usPerDeliv
 	return `${name}: ${significant(usPerDelivery, 3)} µs per delivery, ${significant(core, 2)} of a core, ${rate}/s, p50 ${p50} ms, p99 ${p99} ms, ${own}`;
 }
 
-function judge(
-	{ allDelivered, crowd, maxCore, peers }: Comparison,
+function summarise(
+	{ allDelivered, crowd }: Comparison,
 	subjects: readonly Subject[],
 	samples: Readonly<Record<string, readonly Sample[]>>,
-): Pick<Result, "metrics" | "met" | "acceptable" | "notes"> {
+): Result {
 	const of = (name: string, key: keyof Sample): number => median(samples[name]!.map((sample) => sample[key]));
 	const metrics: Record<string, Metric> = {};
 	const notes: string[] = [];
-	const shares: number[] = [];
 	for (const { name, version } of subjects) {
 		metrics[name] = { value: significant(of(name, "usPerDelivery"), 3), unit: "µs/delivery" };
 		metrics[`${name} deliveries`] = {
@@ -174,25 +169,14 @@ function judge(
 		if (busiest > GENERATOR_BUSY_SHARE)
 			notes.push(`${name}: the load generator used ${significant(busiest, 2)} of a core.`);
 		if (version !== "") notes.push(`${name} ${version}.`);
-		const target = peers.find((peer) => peer.name === name)?.target;
-		if (target === undefined) continue;
-		const ratio = ratioOf(samples[name]!, samples[OURS]!, (sample) => sample.usPerDelivery);
-		metrics[`ratio to ${name}`] = ratio;
-		shares.push(ratio.value / target);
+		if (name !== OURS)
+			metrics[`ratio to ${name}`] = ratioOf(samples[name]!, samples[OURS]!, (sample) => sample.usPerDelivery);
 	}
 	metrics[`${OURS} core`] = { value: significant(of(OURS, "core"), 3), unit: "of a core" };
 	metrics[`${OURS} database`] = { value: significant(of(OURS, "databaseCore"), 3), unit: "of a core" };
-	if (maxCore !== undefined) shares.push(maxCore / of(OURS, "core"));
 	const lost = Math.max(
 		...samples[OURS]!.map(({ allReceived, allSent }) => allSent * crowd.viewers - allReceived),
 	);
 	if (allDelivered) metrics[`${OURS} undelivered`] = { value: lost, unit: "" };
-	const complete = peers.length === subjects.length - 1;
-	const delivered = !(allDelivered && lost !== 0);
-	return {
-		metrics,
-		notes,
-		met: complete && delivered && shares.every((share) => share >= 1),
-		acceptable: delivered && shares.every((share) => share >= ACCEPTABLE),
-	};
+	return { metrics, notes };
 }

@@ -23,8 +23,6 @@ import { significant } from "./statistics.ts";
 export const name = "controller";
 export const description =
 	"Closed-loop simulation of the budget controller, allocator and load level on a virtual clock (400 sensors, 25 min, two load steps, 2 s measurement delay, 5 seeds). The baseline applies step multipliers to a weighted mean of the load";
-export const target =
-	"overloaded ≤ 1 % of the time; ≤ 12 000 pushes to devices; weighted mean age ≤ 370 ms; ≤ 10 load level changes per hour at a threshold; 100 ms for a focused sensor on an idle server; weighted age ≤ 345 ms at 300 messages/s";
 
 const SEEDS = [1, 2, 3, 4, 5];
 /** Budget for the open-loop comparison of allocations, in messages per second. */
@@ -36,8 +34,6 @@ const SENSORS_ON_IDLE_SERVER = 10;
 /** A trace of visitors recorded on a real server, and the number of copies of each of its sensors. */
 const TRACE = "bench/replay/traces/visitors.jsonl";
 const TRACE_COPIES = 3;
-/** Fraction of a target that is enough to pass in CI. */
-const ACCEPTABLE = 0.6;
 
 const OURS = "budget";
 const OTHER = "multipliers";
@@ -185,17 +181,8 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		...shares(focusedMs, ageMs),
 	};
 	for (const [what, { unit, value }] of Object.entries(metrics)) log(`${what}: ${value} ${unit}`);
-	const reaches = (share: number): boolean =>
-		defaultLoad.overloaded <= 0.01 / share &&
-		defaultLoad.pushes <= 12_000 / share &&
-		defaultLoad.ageMs <= 370 / share &&
-		maxChanges <= 10 / share &&
-		focusedMs <= 100 / share &&
-		ageMs <= 345 / share;
 	return {
 		metrics,
-		met: reaches(1),
-		acceptable: reaches(ACCEPTABLE),
 		notes: [
 			"At critical load, the controller targets a pressure of 0.72 instead of 0.75, because the critical level ends only below 0.77. Unwatched sensors are paused until then.",
 			"While no stream is throttled, the budget stays at its upper limit, or at the current demand when pressure rises. It never falls below the traffic that the base batch windows produce anyway.",

@@ -7,10 +7,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "documents-1000";
 export const description =
 	"One process loads the documents of 1 000 rooms from the database, each after 1 000 changes (a fifth of them annotations) and the end of an epoch. Measures the growth of resident memory, and how long ending an epoch blocks the event loop for a document with 5 000 annotations";
-export const target = "≤ 400 MB; ≤ 50 ms";
-
-const TARGET_BYTES = 400_000_000;
-const TARGET_MS = 50;
 
 const execute = promisify(execFile);
 
@@ -34,7 +30,5 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			"1 000 documents": { value: significant(memory / 1_000_000, 3), unit: "MB" },
 			"longest block": { value: significant(block, 2), unit: "ms" },
 		},
-		met: memory <= TARGET_BYTES && block <= TARGET_MS,
-		acceptable: memory <= TARGET_BYTES / 0.6 && block <= TARGET_MS / 0.6,
 	};
 }

@@ -10,7 +10,6 @@ function result(changed: Partial<ResultFile>): ResultFile {
 		description: "",
 		target: "",
 		outcome: "missed",
-		met: false,
 		acceptable: true,
 		metrics: {},
 		missingPeers: [],

@@ -18,7 +18,6 @@ import { interleave, median, significant } from "./statistics.ts";
 export const name = "growth";
 export const description =
 	"Seeds one server with a year of use by 500 people and another with ten times as much, and compares the CPU time of every route and every kind of join, of an idle minute and of the server's start. The times include the database. It fails if a route or a channel is in no story of bench/growth. GROWTH_ONLY selects stories by a regular expression, and GROWTH_SEEDS names a folder that keeps the seeded data between runs";
-export const target = `≤ ${LIMIT} × the CPU time on the larger server, for each operation whose result has the same size`;
 
 /** People on the smaller server. Fewer make a quick check of new stories. */
 const PEOPLE = Number(process.env.GROWTH_PEOPLE ?? 500);
@@ -202,8 +201,6 @@ function resultOf({ byAge, bySize }: Findings): Result {
 			),
 			"noise, 95th percentile": ratioOf(noises.sort((a, b) => a - b)[Math.floor(0.95 * noises.length)]),
 		},
-		met: over.length === 0,
-		acceptable: sized.every(({ ratio }) => 0.6 * ratio <= LIMIT),
 		notes: [
 			"Each ratio divides two medians of alternating runs. The noise is the same ratio between the odd and the even runs on the smaller server. It overstates the noise of a ratio, which has twice as many runs. The idle minute is measured once, and contains no hourly job. The server starts from its TypeScript source, which is most of that time.",
 			"The people who send the requests, the public room and the number of connected clients are the same on both servers. The other people's sessions have 16 beats each, and no summaries.",

@@ -15,8 +15,8 @@ export interface Headline {
 const DELIVERIES = "deliveries per CPU second";
 
 /**
- * Rows of the table in `docs/benchmarks.md`: comparisons with other servers, then comparisons with other
- * approaches, then absolute values. Headlines of one benchmark with the same description share a row.
+ * Rows of the tables in `docs/benchmarks.md`: comparisons with other servers, then comparisons with other
+ * approaches, then absolute values.
  */
 export const HEADLINES: readonly Headline[] = [
 	...[
@@ -58,7 +58,7 @@ export const HEADLINES: readonly Headline[] = [
 		overview: "time to read 40 minutes of an ECG as 1 000 points",
 		export: "time to export them as CSV",
 	}).flatMap(([key, what]) =>
-		["InfluxDB", "VictoriaMetrics", ...Object.keys(RELEASES)].map((peer) => ({
+		["InfluxDB", "VictoriaMetrics", ...(key === "writing" ? Object.keys(RELEASES) : [])].map((peer) => ({
 			of: "history-peers",
 			what,
 			peer,
@@ -140,7 +140,7 @@ export const HEADLINES: readonly Headline[] = [
 	{ of: "controller", what: "time overloaded, simulated", metric: "overloaded, budget" },
 	{ of: "adaptive-cost", what: "CPU usage of the adaptive layer", metric: "modules, by profile" },
 	{ of: "alarms", what: "false alarms in a month of 25 real home signals", metric: "false alarms" },
-	{ of: "alarms", what: "time until a dead one of them is noticed, median", metric: "noticed after" },
+	{ of: "alarms", what: "time until a dead home sensor is noticed, median", metric: "noticed after" },
 	{ of: "novelty", what: "false alerts on a calm ECG", metric: "robust: calm ECG" },
 	{ of: "signals", what: "R-peak detection at 6 dB SNR (F1)", metric: "F1 at 6 dB" },
 	{ of: "synchrony", what: "breathing phase error", metric: "phase error" },
@@ -199,6 +199,23 @@ export const HEADLINES: readonly Headline[] = [
 	{ of: "ui-load", what: "lobby time to interactive", metric: "interactive" },
 	{ of: "ui-frame", what: "browser CPU time per frame with 24 ECGs", metric: "main thread" },
 ];
+
+/** Rows of the page's first table, in the form `benchmark: metric`. */
+const KEY_RESULTS: ReadonlySet<string> = new Set([
+	"city-1000x50: ratio to Mosquitto",
+	"city-1000x50: ratio to batching ws",
+	"history-peers: writing to InfluxDB",
+	"history-size: database",
+	"report: time with the synchrony",
+	"people: screen",
+	"attention-saves: bytes saved",
+	"alarms: false alarms",
+	"signals: F1 at 6 dB",
+	"join-room: first live value",
+	"stage: main thread per frame, phone",
+]);
+
+export const isKey = ({ metric, of }: Headline): boolean => KEY_RESULTS.has(`${of}: ${metric}`);
 
 /** A headline of the README, which states the direction in which its result improves. */
 export interface ReadmeHeadline extends Headline {

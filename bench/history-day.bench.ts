@@ -16,7 +16,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "history-day";
 export const description =
 	"Reads 24 hours of a 250 Hz waveform and of a 25 Hz three-component vector, reduced to 1 000 points, after completed hours have been merged and summarised, and again after the day has been moved to files. Also measures the cost of both steps";
-export const target = "≤ 200 ms for each";
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -83,8 +82,6 @@ export async function run({ log }: BenchContext): Promise<Result> {
 				"maintenance per sample, elapsed time": metric((compactionMs * 1_000) / samples, "µs"),
 				"maintenance per sample, CPU time of this process": metric((used.user + used.system) / samples, "µs"),
 			},
-			met: waveform <= 200 && vector <= 200,
-			acceptable: waveform <= 333 && vector <= 333,
 			notes: ["All database pages are cached. A vector sample has three numbers. Sizes exclude summaries."],
 		};
 	} finally {

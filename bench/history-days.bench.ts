@@ -15,7 +15,6 @@ import { interleave, median, ratioOf, significant } from "./statistics.ts";
 export const name = "history-days";
 export const description =
 	"Reads the last 10 minutes of one 25 Hz series with 0, 365 and 1 095 days stored, in one partition per day";
-export const target = "≤ 1.2 × the time with 0 days stored, with the same number of locks";
 
 const DAY_MS = 86_400_000;
 const SPAN_MS = 600_000;
@@ -43,7 +42,6 @@ export async function run({ log, repeats }: BenchContext): Promise<Result> {
 		const locks = await Promise.all(subjects.map((subject) => subject.locks()));
 		const slowest = DAYS[ms.lastIndexOf(Math.max(...ms.slice(1)))]!;
 		const ratio = ratioOf(times[`${slowest} days`]!, times["0 days"]!, (time) => time);
-		const isSame = locks.every((count) => count === locks[0]);
 		return {
 			metrics: {
 				ratio,
@@ -54,8 +52,6 @@ export async function run({ log, repeats }: BenchContext): Promise<Result> {
 					]),
 				),
 			},
-			met: ratio.value <= 1.2 && isSame,
-			acceptable: ratio.value <= 2 && isSame,
 		};
 	} finally {
 		for (const { temporary } of subjects) await temporary.stop();

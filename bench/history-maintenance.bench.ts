@@ -15,14 +15,12 @@ import { significant } from "./statistics.ts";
 export const name = "history-maintenance";
 export const description =
 	"Merges and summarises one hour of 1 000 sensors with four attributes at 1 Hz, sent every ten seconds. The results are extrapolated to 10 000 sensors";
-export const target = "one hour of 10 000 sensors is processed in less than an hour, with ≤ 25 % of a core";
 
 const SENSORS = 1_000;
 const ATTRIBUTES = 4;
 const HOURS = SENSORS * ATTRIBUTES;
 const TIMES = 10;
 const HOUR_MS = 3_600_000;
-const SHARE = 0.25;
 
 export async function run({ log }: BenchContext): Promise<Result> {
 	const temporary = await startTemporaryDatabase();
@@ -52,8 +50,6 @@ export async function run({ log }: BenchContext): Promise<Result> {
 					unit: "ms",
 				},
 			},
-			met: core <= SHARE && minutes <= 60,
-			acceptable: core <= SHARE / 0.6 && minutes <= 100,
 			notes: ["CPU time includes this process and all PostgreSQL processes."],
 		};
 	} finally {

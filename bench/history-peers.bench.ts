@@ -16,8 +16,6 @@ import { median, ratioOf, significant } from "./statistics.ts";
 export const name = "history-peers";
 export const description =
 	"Sends MIT-BIH leads, played at 250 Hz, as line protocol in requests of 5 000 lines to Sensocto, its two previous releases, InfluxDB and VictoriaMetrics. Compares the CPU time of writing, the size on disk, and the time to read 40 minutes as 1 000 points and as all samples";
-export const target =
-	"for writing, ≤ 0.5 × InfluxDB's CPU time, ≤ 1.3 × VictoriaMetrics' and no more than the previous releases'; ≤ 2 bytes per sample";
 
 const LINES_PER_REQUEST = 5_000;
 const LEADS_PER_TURN = 2;
@@ -34,10 +32,6 @@ const PEERS: Record<string, (root: string) => Promise<Store>> = {
 };
 for (const [release, commit] of Object.entries(RELEASES))
 	PEERS[release] = async () => startSensoctoStore(await releaseDirectory(commit), release);
-
-/** The highest CPU time for writing that meets the target, as a ratio to each peer. */
-const WRITING_TARGETS: Record<string, number> = { InfluxDB: 0.5, VictoriaMetrics: 1.3 };
-for (const release in RELEASES) WRITING_TARGETS[release] = 1;
 
 /** The results of one store. The lists have one value per turn. */
 interface Measured {
@@ -165,12 +159,8 @@ function summarise(all: readonly Measured[], samples: number): Result {
 			if (each !== ours) metrics[`${key} to ${peer}`] = ratioOf(ours[key], each[key], (value) => value);
 		}
 	}
-	const isFastEnough = Object.entries(WRITING_TARGETS).every(
-		([peer, most]) => (metrics[`writing to ${peer}`]?.value ?? Number.NaN) <= most,
-	);
 	return {
 		metrics,
-		met: isFastEnough && sizeOf(ours) <= 2,
 		notes: [
 			"Writing and size are per sample. Sizes include indexes and summaries, but no write-ahead logs. VictoriaMetrics acknowledges samples before they are on disk.",
 			...all

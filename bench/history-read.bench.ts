@@ -13,7 +13,6 @@ import { interleave, median, ratioOf, significant } from "./statistics.ts";
 export const name = "history-read";
 export const description =
 	"Reads one hour of a 250 Hz waveform (900 000 samples), reduced to 1 000 points. Compares the history reader on chunk rows with an indexed table of one row per sample, grouped in SQL";
-export const target = "≥ 5 × faster than rows";
 
 const HOUR_MS = 3_600_000;
 const INTERVAL_MS = 4;
@@ -56,8 +55,6 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 				rows: { value: significant(rows, 3), unit: "ms" },
 				"chunks once the hour is summarised": { value: significant(summarised, 3), unit: "ms" },
 			},
-			met: ratio.value >= 5,
-			acceptable: ratio.value >= 3,
 			notes: [
 				"All database pages are cached. Rows are aggregated by the database, and chunks by the reader.",
 			],

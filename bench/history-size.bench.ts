@@ -12,8 +12,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "history-size";
 export const description =
 	"Stores eight MIT-BIH leads as live 250 Hz ECGs, and a week of heart rates at 1 Hz, once as arrays (the form of release 1.1) and once packed. Measures the size of the ECGs in the database and in day files, and the documented Grafana query";
-export const target =
-	"≤ 2 bytes per ECG sample in the database, ≤ 0.7 in files; the query takes ≤ 2 × as long";
 
 const LEADS = 8;
 const SAMPLES_PER_FLUSH = 250;
@@ -50,7 +48,6 @@ export async function run({ repeats, root }: BenchContext): Promise<Result> {
 			query: metric(packed.queryMs, "ms"),
 			"query, arrays": metric(arrays.queryMs, "ms"),
 		},
-		met: packed.databaseBytes <= 2 && packed.fileBytes <= 0.7 && queryRatio <= 2,
 		notes: [
 			"Sizes are per sample, after merging. The database includes summaries and indexes, but no free space.",
 		],

@@ -15,7 +15,6 @@ import { interleave, median, ratioOf, significant } from "./statistics.ts";
 export const name = "history-write";
 export const description =
 	"Writes 500 waveforms at 250 Hz durably to PostgreSQL (fsync on), with one flush per 250 ms of signal. Compares chunk rows written by COPY with one row per sample, inserted 1 000 rows at a time on 8 connections";
-export const target = "≥ 10 × the samples/s of one row per sample; ≤ 0.1 × its bytes per sample";
 
 const SERIES = 500;
 const INTERVAL_MS = 4;
@@ -185,8 +184,6 @@ function summarise(chunks: Sample[], rows: Sample[]): Result {
 			"chunks, CPU per sample": metric(of(chunks, "cpuUs"), "µs"),
 			"rows, CPU per sample": metric(of(rows, "cpuUs"), "µs"),
 		},
-		met: rate.value >= 10 && size <= 0.1,
-		acceptable: rate.value >= 6 && size <= 0.1 / 0.6,
 		notes: ["CPU time includes the writing process and all PostgreSQL processes."],
 	};
 }

@@ -9,10 +9,8 @@ import { freePort, respondsOk, SubjectProcess } from "./subject-process.ts";
 export const name = "hold-5000";
 export const description =
 	"5 000 idle sensors, each on its own WebSocket. Measures the growth of the server's resident memory per connection, compared with a Socket.IO server with the same number of idle clients in a room";
-export const target = "≤ 0.6 × the memory per connection of Socket.IO";
 
 const CONNECTIONS = 5_000;
-const TARGET = 0.6;
 /** Wait after startup and after the last join, so that garbage collection and startup work can finish, in ms. */
 const SETTLE_MS = 8_000;
 const JOIN_MS = 180_000;
@@ -139,8 +137,6 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 			"database growth": { value: significant(of(ours, "databaseBytes") / 2 ** 20, 3), unit: "MiB" },
 			joins: { value: significant(of(ours, "joinsPerSecond"), 3), unit: "/s" },
 		},
-		met: ratio !== undefined && ratio.value <= TARGET,
-		acceptable: ratio === undefined || ratio.value <= TARGET / 0.6,
 		missingPeers,
 		notes:
 			busiest > BUSY ? [`The load generator used ${significant(busiest, 2)} of a core while joining.`] : [],

@@ -7,10 +7,6 @@ import { significant, spreadOf } from "./statistics.ts";
 export const name = "idle";
 export const description =
 	"A server without clients, simulator and host sensor. Measures how often its threads wake up, and its CPU time. A second server has the host sensor, which is on by default";
-export const target = "≤ 10 wake-ups per second and ≤ 0.5 % of a core";
-
-const TARGETS = { wakeUps: 10, percent: 0.5 };
-const ACCEPTABLE = 0.6;
 
 /** Time for startup work, compilation and the first garbage collections to finish, in ms. */
 const SETTLE_MS = 45_000;
@@ -62,7 +58,6 @@ async function measureServer(
 export async function run(context: BenchContext): Promise<Result> {
 	const [of, ofHost] = await Promise.all([measureServer(context, false), measureServer(context, true)]);
 	const [wakeUps, cpu] = [of("wakeUps", "/s"), of("percent", "% of a core")];
-	const share = Math.min(TARGETS.wakeUps / wakeUps.value, TARGETS.percent / cpu.value);
 	return {
 		metrics: {
 			"wake-ups": wakeUps,
@@ -71,7 +66,5 @@ export async function run(context: BenchContext): Promise<Result> {
 			"wake-ups with the host sensor": ofHost("wakeUps", "/s"),
 			"CPU time with the host sensor": ofHost("percent", "% of a core"),
 		},
-		met: share >= 1,
-		acceptable: share >= ACCEPTABLE,
 	};
 }

@@ -11,7 +11,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "import";
 export const description =
 	"Uploads files to a running server, which parses and durably stores them: 20 million samples in 8 channels as EDF, 5 million as CSV, and 5 million as German CSV with local dates and decimal commas. Memory is measured with a 1 GB EDF file, of which one of 64 channels is stored";
-export const target = "≥ 1 M samples per second, durably stored; ≤ 300 MB of memory for a 1 GB file";
 
 const RATE = 500;
 const GIGABYTE = 1_000_000_000;
@@ -146,7 +145,6 @@ function writeCsv(folder: string, samples: number, turn: number, rowOf: typeof p
 
 function summarise(formats: Readonly<Record<string, readonly Imported[]>>, large: Imported): Result {
 	const of = (all: readonly Imported[], metric: keyof Imported) => median(all.map((each) => each[metric]));
-	const slowest = Math.min(...Object.values(formats).map((all) => of(all, "samplesPerSecond")));
 	const memory = large.grownBytes / MB;
 	const rate = (value: number) => ({ value: significant(value, 3), unit: "1/s" });
 	return {
@@ -159,8 +157,6 @@ function summarise(formats: Readonly<Record<string, readonly Imported[]>>, large
 			),
 			"memory for 1 GB": { value: significant(memory, 3), unit: "MB" },
 		},
-		met: slowest >= 1e6 && memory <= 300,
-		acceptable: slowest >= 0.6e6 && memory <= 300 / 0.6,
 		notes: [
 			"Rates are measured from the first byte sent until all samples are durable, and depend on background load.",
 			"Memory is the growth of the server process, excluding PostgreSQL.",

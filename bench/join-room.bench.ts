@@ -8,10 +8,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "join-room";
 export const description =
 	"Joins a room by its code in headless Chromium with an empty cache. Measures the time from opening the link, through the join form, until a sensor shows a live value. Also measures the bytes transferred, with gzip where the server uses it";
-export const target = "≤ 1.5 s, ≤ 300 kB";
 
-const TARGET_MS = 1_500;
-const TARGET_BYTES = 300_000;
 const MIN_REPEATS = 5;
 const TIMEOUT_MS = 60_000;
 /** Interval between the sensor's values, in ms. */
@@ -102,7 +99,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 				if (i > 0) visits.push(visit);
 			}
 			const of = (key: keyof Visit): number => median(visits.map((visit) => visit[key]));
-			const shares = [of("ms") / TARGET_MS, of("bytes") / TARGET_BYTES];
 			return {
 				metrics: {
 					"join form shown": { value: significant(of("promptMs"), 3), unit: "ms" },
@@ -110,8 +106,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 					loaded: { value: significant(of("bytes") / 1_000, 3), unit: "kB gzip" },
 					scripts: { value: of("scripts"), unit: "files" },
 				},
-				met: shares.every((share) => share <= 1),
-				acceptable: shares.every((share) => share <= 1 / 0.6),
 			};
 		} finally {
 			await room.stop();

@@ -8,9 +8,6 @@ import { ratioOf, spreadOf } from "./statistics.ts";
 export const name = "modules";
 export const description =
 	"One simulated scenario for each adaptive module that needs hours or weeks to act, with the module on and off. PredictiveLoadBalancer: users open 40 sensors by their weekly habits. HomeostaticTuner: an hour of 400 sensors on a server whose other work comes in bursts. CircadianScheduler: the history's maintenance falls due in a daily busy hour of 400 sensors";
-export const target = "each module lowers the age of the values that users see by at least 10 %";
-
-const TARGET_RATIO = 0.9;
 
 /** The results of one scenario, for each seed. */
 type Runs<T> = readonly { readonly on: T; readonly off: T }[];
@@ -51,14 +48,8 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 		...metricsOf("HomeostaticTuner", bursts, LOAD),
 		...metricsOf("CircadianScheduler", seeds.map(busyHour), LOAD),
 	};
-	const ratios = [
-		metrics["PredictiveLoadBalancer: age of the first value, on / off"],
-		metrics["HomeostaticTuner: weighted age, on / off"],
-		metrics["CircadianScheduler: weighted age, on / off"],
-	];
 	return {
 		metrics,
-		met: ratios.every((ratio) => ratio !== undefined && ratio.value <= TARGET_RATIO),
 		notes: [
 			"The traffic and the server are simulated, with one seed per turn. The modules' models and the controller are the real ones.",
 			"The first value is shown only until the device has received its faster configuration. A user who has the sensor list open gains nothing, because the list gives every sensor the same window as a forecast does.",

@@ -13,8 +13,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "novelty";
 export const description =
 	"The NoveltyDetector (“robust”) on 1 Hz streams: six hours without events, spikes of 8 standard deviations (sd) and lasting shifts of 3 sd. The baseline is Welford's method";
-export const target =
-	"≤ 0.5 false alerts/h (Student's t3: ≤ 3), also on the calm recorded ECG and on each stream of every fault-free scenario; ≥ 95 % of 8 sd spikes detected immediately; a 3 sd shift detected in ≤ 10 s and reported exactly once; < 2 % of a core for 1 000 sensors with 10 attributes";
 
 const SEEDS = 10;
 const EVENT_SEEDS = 40;
@@ -35,9 +33,6 @@ const TUNING_SCENARIOS = [
 const HELD_OUT = ["breathing-study", "demo", "gps-walk", "small-group"];
 const SCENARIO_HOURS = 2;
 
-/** Maximum false alarms per hour. */
-const FALSE_ALARMS = { most: 0.5, heavyTails: 3 };
-
 const METHODS: Record<string, MakeMethod> = {
 	robust: () => new RobustNovelty(),
 	Welford: () => new WelfordNovelty(),
@@ -54,12 +49,10 @@ function microsecondsPerStep(make: MakeMethod): number {
 	return ((performance.now() - started) * 1_000) / STEPS;
 }
 
-function quality(label: string, make: MakeMethod, metrics: Record<string, Metric>): boolean {
-	let met = true;
+function quality(label: string, make: MakeMethod, metrics: Record<string, Metric>): void {
 	for (const stream of STREAM_NAMES) {
 		const rate = falseAlarms(make, stream, SEEDS);
 		metrics[`${label}: false alerts, ${stream}`] = metric(rate, "/h");
-		met &&= rate <= (stream === "t3" ? FALSE_ALARMS.heavyTails : FALSE_ALARMS.most);
 	}
 	const recall = spikeRecall(make, "gaussian", EVENT_SEEDS);
 	const lasting = shift(make, "gaussian", EVENT_SEEDS);
@@ -68,8 +61,6 @@ function quality(label: string, make: MakeMethod, metrics: Record<string, Metric
 	metrics[`${label}: shift, median`] = metric(lasting.medianDelayS, "s");
 	metrics[`${label}: shift, slowest`] = metric(lasting.slowestS, "s");
 	metrics[`${label}: alerts in the hour after a shift`] = metric(lasting.alarms);
-	const prompt = lasting.found === 1 && lasting.slowestS <= 10 && lasting.exactlyOnce;
-	return met && recall >= 0.95 && prompt;
 }
 
 /** Measures the detector's known weaknesses. */
@@ -79,13 +70,8 @@ function weakSpots(make: MakeMethod, metrics: Record<string, Metric>): void {
 	metrics["limitation: 1 sd shift found, gaussian"] = metric(shift(make, "gaussian", EVENT_SEEDS, 1).found);
 }
 
-/** Measures alarms on recorded ECGs. Returns whether the calm ECG stays within the false alarm limit. */
-function recorded(
-	label: string,
-	make: MakeMethod,
-	metrics: Record<string, Metric>,
-	notes: string[],
-): boolean {
+/** Measures alarms on recorded ECGs. */
+function recorded(label: string, make: MakeMethod, metrics: Record<string, Metric>, notes: string[]): void {
 	const calm = alarmsPerHour(make, recordedEcg.calm());
 	metrics[`${label}: calm ECG`] = metric(calm, "alerts/h");
 	metrics[`${label}: ectopic ECG`] = metric(alarmsPerHour(make, recordedEcg.ectopic()), "alerts/h");
@@ -95,45 +81,36 @@ function recorded(
 		if (seconds === undefined) notes.push(`${label}: electrode noise at ${decibels} dB is not detected.`);
 		else metrics[`${label}: noise at ${decibels} dB detected after`] = metric(seconds, "s");
 	}
-	return calm <= FALSE_ALARMS.most;
 }
 
-/**
- * Runs built-in scenarios without and then with anomalies. Returns whether the former stay within the false alarm
- * limit.
- */
-async function scenarios({ log }: BenchContext, metrics: Record<string, Metric>): Promise<boolean> {
-	let quiet = true;
+/** Runs built-in scenarios without and then with anomalies. */
+async function scenarios({ log }: BenchContext, metrics: Record<string, Metric>): Promise<void> {
 	for (const scenario of [...TUNING_SCENARIOS, ...HELD_OUT]) {
 		log(scenario);
 		const rate = await alarmsPerStreamHour(scenario, SCENARIO_HOURS);
 		const label = HELD_OUT.includes(scenario) ? "held-out scenario" : "scenario";
 		metrics[`${label} ${scenario}`] = metric(rate, "alerts/stream/h");
-		quiet &&= rate <= FALSE_ALARMS.most;
 	}
 	log("events");
 	const { found, medianS, slowestS } = await eventsFound();
 	metrics["events in scenarios detected within a minute"] = metric(found);
 	metrics["event detection delay, median"] = metric(medianS, "s");
 	metrics["event detection delay, slowest"] = metric(slowestS, "s");
-	return quiet;
 }
 
 export async function run(context: BenchContext): Promise<Result> {
 	const metrics: Record<string, Metric> = {};
 	const notes: string[] = [];
-	let met = false;
 	for (const [label, make] of Object.entries(METHODS)) {
 		context.log(label);
-		const good = quality(label, make, metrics);
-		const calm = recorded(label, make, metrics, notes);
-		if (label === "robust") met = good && calm;
+		quality(label, make, metrics);
+		recorded(label, make, metrics, notes);
 		microsecondsPerStep(make);
 		const cost = median(Array.from({ length: context.repeats }, () => microsecondsPerStep(make)));
 		metrics[`${label}: cost`] = metric(cost, "µs/step");
 	}
 	weakSpots(METHODS.robust!, metrics);
-	met = (await scenarios(context, metrics)) && met;
+	await scenarios(context, metrics);
 	context.log(`${SENSORS} sensors`);
 	const loads: NodeLoad[] = [];
 	for (let i = 0; i < context.repeats; i++) loads.push(await nodeLoad(SENSORS));
@@ -141,6 +118,5 @@ export async function run(context: BenchContext): Promise<Result> {
 	metrics["streams monitored"] = metric(loads[0]!.streams);
 	metrics["share of a core"] = metric(100 * core, "%");
 	metrics["longest time slice"] = metric(median(loads.map((load) => load.longestMs)), "ms");
-	// CPU usage depends on the machine and on what `npm test` runs concurrently, so it is not gated.
-	return { metrics, notes, met: met && core < 0.02, acceptable: met };
+	return { metrics, notes };
 }

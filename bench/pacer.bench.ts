@@ -9,9 +9,9 @@ import { median, significant } from "./statistics.ts";
 export const name = "pacer";
 export const description =
 	"Five headless Chromium processes join a running pacer one after another. Their clocks are wrong by up to 7 s, and their WebSocket messages are delayed by 0 to 80 ms plus up to 30 ms of jitter in each direction. For each change between inhaling and exhaling, measures the time from the first to the last browser, in the page and in the rendered audio";
-export const target = "five browsers within 50 ms of each other, at the median change";
 
-const TARGET_MS = 50;
+/** Changes that are at most this far apart count as simultaneous, in ms. */
+const TOGETHER_MS = 50;
 const JITTER_MS = 30;
 const DEVICES = [
 	{ clockErrorMs: 0, delayMs: 0 },
@@ -95,7 +95,7 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	const changes = await Promise.all(pages.map((page) => page.evaluate(() => window.pacerChanges)));
 
 	const metrics: Result["metrics"] = {};
-	const medians = (["shown", "heard"] as const).map((output) => {
+	for (const output of ["shown", "heard"] as const) {
 		const all = spreads(
 			changes.map((each) => each[output]),
 			from,
@@ -104,15 +104,12 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 		log(`${output}: ${all.map(Math.round).join(", ")} ms`);
 		if (all.length === 0) throw new Error(`no change of stage was ${output}`);
 		const label = output === "shown" ? "animation" : "sound";
-		const share = all.filter((ms) => ms <= TARGET_MS).length / all.length;
+		const share = all.filter((ms) => ms <= TOGETHER_MS).length / all.length;
 		metrics[label] = { value: significant(median(all), 3), unit: "ms" };
 		metrics[`${label}, changes within 50 ms`] = { value: Math.round(100 * share), unit: "%" };
-		return median(all);
-	});
+	}
 	return {
 		metrics,
-		met: medians.every((ms) => ms <= TARGET_MS),
-		acceptable: medians.every((ms) => ms <= TARGET_MS / 0.6),
 		notes: ["The browsers have no display or speaker, so the latency of real hardware is not included."],
 	};
 }

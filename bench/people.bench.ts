@@ -7,12 +7,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "people";
 export const description =
 	"Loads the People page of a host with 100 people in 10 rooms. Each person has a year of weekly group sessions and of shared daily practice. As in the web UI, the list comes first, and then the results and trends of the 10 rows on the screen";
-export const target =
-	"≤ 1 s for the list and the results of the rows on the screen, with 2 000 rooms of other hosts on the server; all 100 rows in ≤ 8 times the time of the list, once their results are stored";
 
-const TARGET_S = 1;
-/** Maximum time of all rows, as a multiple of that of the list. */
-const TARGET_RATIO = 8;
 const OTHER_ROOMS = 2_000;
 /** Number of rows on a laptop's screen. */
 const VISIBLE_ROWS = 10;
@@ -109,8 +104,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 				"year of progress": metric(storedYear),
 				"year of progress, not stored": metric(newYear),
 			},
-			met: screen <= TARGET_S && all <= TARGET_RATIO * crowded,
-			acceptable: 0.6 * screen <= TARGET_S && 0.6 * all <= TARGET_RATIO * crowded,
 			notes: [
 				`Each person has ${DAYS} days of sessions. One has samples for all of them. The others have samples for the last 7 days, and their rows look up 80 sessions each.`,
 				"Results are stored unless a metric says otherwise. The times exclude drawing the page. Each other room has 10 sessions.",

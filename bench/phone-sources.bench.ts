@@ -15,9 +15,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "phone-sources";
 export const description =
 	"The pulse, breathing, movement and tilt sources together in headless Chromium, with a fake camera and virtual motion sensors. Measures the CPU time of the page's main thread, without the UI. The page reads the camera itself, as in Safari 16.4";
-export const target = "≤ 5 % of a core at 30 frames and 60 motion events per second";
 
-const TARGET_PERCENT = 5;
 const RATES_HZ = { frames: 30, events: 60 };
 const SETTLE_S = 20;
 const TURN_S = 8;
@@ -104,8 +102,6 @@ function resultOf(turns: readonly Turn[]): Result {
 	const cpu = metric("percent", "%");
 	return {
 		metrics: { "main thread": cpu, frames: metric("frames", "/s"), "motion events": metric("events", "/s") },
-		met: cpu.value <= TARGET_PERCENT,
-		acceptable: cpu.value <= TARGET_PERCENT / 0.6,
 		notes: ["If a busy machine drops frames or events, the CPU time is scaled up to the full rates."],
 	};
 }

@@ -19,9 +19,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "predictor";
 export const description =
 	"Simulates 28 days of attention for 40 sensors (clinic weekdays, evenings, Saturday event, no pattern), and forecasts it 10 min ahead on days 15 to 28. The models are saved and restored on day 20";
-export const target = "mean squared error (MSE) ≤ 0.060";
 
-const TARGET_MSE = 0.06;
 const SENSORS = 40;
 const DAYS = 28;
 const HORIZON_MINUTES = 10;
@@ -141,8 +139,6 @@ export async function run(context: BenchContext): Promise<Result> {
 			"CPU at 1 000 sensors": { value: significant(((cost * 1_000) / 6e7) * 100, 2), unit: "%" },
 			stored: { value: weeks[0]!.snapshotBytes, unit: "bytes per sensor" },
 		},
-		met: mse("ours") <= TARGET_MSE,
-		acceptable: mse("ours") <= Math.min(TARGET_MSE / 0.6, mse("persistence")),
 		notes: [
 			"The traffic is synthetic, with one seed per repetition. The results are medians over the seeds.",
 		],

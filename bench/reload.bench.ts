@@ -7,11 +7,9 @@ import { interleave, ratioOf, significant, spreadOf } from "./statistics.ts";
 export const name = "reload";
 export const description =
 	"100 devices send 10 values a second through the client library, and one viewer watches them all. Measures the longest time without a new value of any one sensor during `sensocto reload`, and during a stop and start for comparison";
-export const target = "≤ 3 s";
 
 const SENSORS = Array.from({ length: 100 }, (_, index) => `device-${index}`);
 const INTERVAL_MS = 100;
-const TARGET_S = 3;
 /** Time before each measurement, after which the clients count their connections as stable, in ms. */
 const SETTLE_MS = 12_000;
 const RECOVERY_LIMIT_MS = 60_000;
@@ -107,7 +105,5 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			"pause in a restart": spreadOf(restart, "s"),
 			"ratio to a restart": ratioOf(reload, restart, (seconds) => seconds),
 		},
-		met: pause.value <= TARGET_S,
-		acceptable: TARGET_S / pause.value >= 0.6,
 	};
 }

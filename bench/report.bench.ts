@@ -14,12 +14,10 @@ import { median, significant } from "./statistics.ts";
 export const name = "report";
 export const description =
 	"Requests the report of a 60-minute recording of 8 people, each with an imported 250 Hz ECG and 10 Hz breathing. As in the web UI, the results of the people come first, and then the synchrony of breathing and of heart rhythms";
-export const target = "≤ 2 s including the synchrony, and no block over 100 ms";
 
 const PEOPLE = 8;
 const SECONDS = 3_600;
 const START_MS = Date.UTC(2020, 0, 1);
-const LIMITS = { seconds: 2, blockMs: 100 };
 
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {
 	const folder = mkdtempSync(path.join(tmpdir(), "sensocto-bench-files-"));
@@ -83,8 +81,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 				throw new Error("the report is incomplete");
 		}
 		const of = (metric: keyof (typeof runs)[number]) => median(runs.map((each) => each[metric]));
-		const reaches = (share: number): boolean =>
-			share * of("groupSeconds") <= LIMITS.seconds && share * of("blockMs") <= LIMITS.blockMs;
 		const metric = (value: number, unit: string) => ({ value: significant(value, 3), unit });
 		return {
 			metrics: {
@@ -94,8 +90,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 				"CPU time": metric(of("cpuSeconds"), "s"),
 				"longest block": metric(of("blockMs"), "ms"),
 			},
-			met: reaches(1),
-			acceptable: reaches(0.6),
 			notes: [
 				"Stored results are deleted before each run. The time excludes drawing the page. CPU time includes PostgreSQL.",
 				"The longest block is the slowest response to a health check, which waits for the same event loop as live viewers.",

@@ -1,22 +1,27 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { outdatedResults, type ResultFile, readResults, writeResult } from "./result-file.ts";
+import { describeMachine } from "./machine.ts";
+import { type ResultFile, readResults, resultFileOf, writeResult } from "./result-file.ts";
 
-it("finds the results of other versions, and those that name none", () => {
+it("stores a result with its version, unless the machine was busy at the start", () => {
 	const root = mkdtempSync(join(tmpdir(), "sensocto-results-"));
 	onTestFinished(() => rmSync(root, { recursive: true }));
-	for (const [name, version] of [
-		["older", "1.3.0"],
-		["current", "1.4.0"],
-	]) {
-		writeFileSync(join(root, "package.json"), JSON.stringify({ version }));
-		writeResult(root, { name } as ResultFile);
-	}
-	writeFileSync(join(root, "bench/results/unnamed.json"), JSON.stringify({ name: "unnamed" }));
+	writeFileSync(join(root, "package.json"), JSON.stringify({ version: "1.4.0" }));
+	const resultAt = (busyPercent: number): ResultFile =>
+		resultFileOf(
+			{ name: "start", description: "" },
+			{ metrics: {} },
+			{ ...describeMachine(), busyPercent },
+			0,
+		);
 
-	expect(outdatedResults(root, "1.4.0").map(({ name }) => name)).toEqual(["older", "unnamed"]);
+	expect(() => writeResult(root, resultAt(60))).toThrow("other processes used 60 % of the CPU at the start");
+	expect(existsSync(join(root, "bench/results/start.json"))).toBe(false);
+
+	writeResult(root, resultAt(2));
+	expect(readResults(root)).toMatchObject([{ name: "start", version: "1.4.0" }]);
 });
 
 it("has a number for every published metric", () => {

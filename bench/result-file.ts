@@ -1,18 +1,22 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Metric } from "./benchmark.ts";
-import type { Machine } from "./machine.ts";
+import type { Benchmark, Metric, Result } from "./benchmark.ts";
+import { judge } from "./judge.ts";
+import { busyReason, type Machine } from "./machine.ts";
 
-/** Outcome of a run: `unavailable` if the system under test could not be started, `failed` if the run threw. */
-export type Outcome = "met" | "missed" | "unavailable" | "failed";
+/**
+ * Outcome of a run: `incomplete` if no target is missed but one was not measured, `unavailable` if the system under
+ * test could not be started, `failed` if the run threw.
+ */
+export type Outcome = "met" | "missed" | "incomplete" | "unavailable" | "failed";
 
 /** The result of a benchmark, with the conditions of its run. */
 export interface ResultFile {
 	name: string;
 	description: string;
+	/** The targets at the time of the run. The benchmark page uses the current ones. */
 	target: string;
 	outcome: Outcome;
-	met: boolean;
 	/** Whether the result passes in CI. */
 	acceptable: boolean;
 	metrics: Record<string, Metric>;
@@ -28,6 +32,34 @@ export interface ResultFile {
 export interface StoredResult extends ResultFile {
 	/** The version of Sensocto that was measured. */
 	version: string;
+}
+
+/** Judges the result of a run that began at `startedAt`, on the clock of `performance.now`. */
+export function resultFileOf(
+	{ description, name }: Pick<Benchmark, "name" | "description">,
+	{ metrics, missingPeers = [], notes = [] }: Result,
+	machine: Machine,
+	startedAt: number,
+): ResultFile {
+	const checks = [...judge(name, metrics)];
+	const verdicts = new Set(checks.map(([, { verdict }]) => verdict));
+	const otherwise = verdicts.has("not measured") ? "incomplete" : "met";
+	return {
+		name,
+		description,
+		target: checks.map(([metric, { target }]) => `${metric} ${target}`).join("; "),
+		outcome: verdicts.has("missed") ? "missed" : otherwise,
+		acceptable: checks.every(
+			([, { isAcceptable, verdict }]) =>
+				isAcceptable || (verdict === "not measured" && missingPeers.length > 0),
+		),
+		metrics,
+		missingPeers,
+		notes,
+		date: new Date().toISOString(),
+		durationS: Math.round((performance.now() - startedAt) / 100) / 10,
+		machine,
+	};
 }
 
 const folder = (root: string): string => join(root, "bench", "results");
@@ -48,8 +80,16 @@ function formatted(result: StoredResult): string {
 	return `${oneLine}\n`;
 }
 
-/** Stores a result under the checkout's version. */
+/** Returns the message with which a result is refused, if the machine was busy at the start of its run. */
+export function refusal(machine: Machine): string | undefined {
+	const reason = busyReason(machine);
+	return reason && `The result cannot be published, because ${reason}.`;
+}
+
+/** Stores a result under the checkout's version. @throws Error if the machine was busy at the start of its run */
 export function writeResult(root: string, result: ResultFile): void {
+	const refused = refusal(result.machine);
+	if (refused !== undefined) throw new Error(refused);
 	const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
 	mkdirSync(folder(root), { recursive: true });
 	writeFileSync(join(folder(root), `${result.name}.json`), formatted({ ...result, version }));
@@ -61,9 +101,4 @@ export function readResults(root: string): StoredResult[] {
 		.filter((file) => file.endsWith(".json"))
 		.sort()
 		.map((file) => JSON.parse(readFileSync(join(folder(root), file), "utf8")) as StoredResult);
-}
-
-/** Returns the stored results that do not describe a version. */
-export function outdatedResults(root: string, version: string): StoredResult[] {
-	return readResults(root).filter((result) => result.version !== version);
 }

@@ -12,10 +12,8 @@ import { interleave, median, significant } from "./statistics.ts";
 export const name = "room-takeover";
 export const description =
 	"One node owns 1 000 rooms, and each has a client on a second node that rejoins as soon as its channel ends. Measures the time from the signal to the first node until every client has the room's state again";
-export const target = "≤ 7 s after `kill -9`, ≤ 1 s after SIGTERM";
 
 const ROOMS = 1_000;
-const TARGET_S = { SIGKILL: 7, SIGTERM: 1 } as const;
 const RETRY_MS = 100;
 /** Joins in progress during the setup. */
 const BATCH = 100;
@@ -65,7 +63,7 @@ async function enterAll(port: number): Promise<Client[]> {
 async function measure(
 	root: string,
 	settings: Record<string, string>,
-	signal: keyof typeof TARGET_S,
+	signal: NodeJS.Signals,
 ): Promise<number> {
 	// The survivor starts first, so that it is the parent of the shared database.
 	const survivor = await SensoctoServer.start(root, settings);
@@ -103,21 +101,18 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			SECRET_KEY_BASE: crypto.randomUUID(),
 			DRAIN_WAIT_S: "0",
 		};
-		const timed = (signal: keyof typeof TARGET_S) => async (): Promise<number> => {
+		const timed = (signal: NodeJS.Signals) => async (): Promise<number> => {
 			const seconds = await measure(root, settings, signal);
 			log(`${signal}: ${significant(seconds, 3)} s`);
 			return seconds;
 		};
 		const samples = await interleave({ kill: timed("SIGKILL"), drain: timed("SIGTERM") }, repeats);
 		const [kill, drain] = [median(samples.kill), median(samples.drain)];
-		const share = Math.min(TARGET_S.SIGKILL / kill, TARGET_S.SIGTERM / drain);
 		return {
 			metrics: {
 				"after a kill": { value: significant(kill, 3), unit: "s" },
 				"after a drain": { value: significant(drain, 3), unit: "s" },
 			},
-			met: share >= 1,
-			acceptable: share >= 0.6,
 		};
 	} finally {
 		await nats.stop();

@@ -4,19 +4,25 @@ import { parseArgs } from "node:util";
 import { type BenchContext, type Benchmark, type Result, Unavailable } from "./benchmark.ts";
 import { writePage } from "./benchmarks-page.ts";
 import { verdicts } from "./gate.ts";
-import { describeMachine } from "./machine.ts";
-import { type Outcome, type ResultFile, writeResult } from "./result-file.ts";
+import { needsPrevious, withPrevious } from "./judge.ts";
+import { describeMachine, type Machine, observeMachine } from "./machine.ts";
+import { PREVIOUS, previousCheckout, runOnPrevious } from "./peers/releases.ts";
+import { RELEASE_BENCHMARKS } from "./release.ts";
+import { type ResultFile, refusal, resultFileOf, writeResult } from "./result-file.ts";
 import { detailSections } from "./table.ts";
 
 /** Minimum number of repetitions of a published result. */
 const PUBLISHED_REPEATS = 5;
 
-const USAGE = `node bench/run.ts [--repeats N] [--gate] [NAME...]
+const USAGE = `node bench/run.ts [--repeats N] [--gate] [--release] [NAME...]
 
 Runs the named benchmarks (default: all) in sequence and writes bench/results/NAME.json.
+A benchmark that would be written does not run if the machine is busy at its start.
+--release      run the benchmarks that a release requires, in at most an hour
 --repeats N    repetitions of each measurement (default ${PUBLISHED_REPEATS}); with fewer, bench/results is not updated
---peers A,B    compare with these peers only
---gate         exit with an error if a result is below 60 % of its target, even after one retry
+--peers A,B    compare with these peers only; the previous release is "${PREVIOUS}"
+--gate         exit with an error if a result is below 60 % of its target, even after one retry;
+               ignores the targets that need a second run on the previous release
 --no-write     do not update bench/results
 --report FILE  write the verdicts of the gate as JSON
 --table        regenerate docs/benchmarks.md and the README's table from bench/results without measuring
@@ -24,6 +30,7 @@ Runs the named benchmarks (default: all) in sequence and writes bench/results/NA
 `;
 
 const OPTIONS = {
+	release: { type: "boolean", default: false },
 	repeats: { type: "string", default: String(PUBLISHED_REPEATS) },
 	peers: { type: "string" },
 	gate: { type: "boolean", default: false },
@@ -40,45 +47,46 @@ async function load(name: string): Promise<Benchmark> {
 	return (await import(`./${name}.bench.ts`)) as Benchmark;
 }
 
-type Choice = Pick<BenchContext, "peers" | "repeats">;
+interface Choice extends Pick<BenchContext, "peers" | "repeats"> {
+	readonly isGate: boolean;
+}
 
-async function measure(benchmark: Benchmark, choice: Choice): Promise<ResultFile> {
-	const machine = describeMachine();
-	const started = performance.now();
-	let outcome: Outcome;
-	let result: Result = { metrics: {}, met: false };
+function isComparedWithPrevious(name: string, { isGate, peers }: Choice): boolean {
+	return needsPrevious(name) && (peers?.includes(PREVIOUS) ?? !isGate);
+}
+
+async function addPrevious(result: Result, name: string, repeats: number): Promise<Result> {
+	console.error(`  ${PREVIOUS}`);
 	try {
-		result = await benchmark.run({ ...choice, root, log: (line) => console.error(`  ${line}`) });
-		outcome = result.met ? "met" : "missed";
+		return { ...result, metrics: withPrevious(result.metrics, PREVIOUS, await runOnPrevious(name, repeats)) };
 	} catch (error) {
-		outcome = error instanceof Unavailable ? "unavailable" : "failed";
-		result.notes = [error instanceof Error ? error.message : String(error)];
-		if (outcome === "failed") console.error(error);
+		if (!(error instanceof Unavailable)) throw error;
+		return { ...result, missingPeers: [...(result.missingPeers ?? []), `${PREVIOUS} (${error.message})`] };
 	}
-	return {
-		name: benchmark.name,
-		description: benchmark.description,
-		target: benchmark.target,
-		outcome,
-		met: result.met,
-		acceptable: result.acceptable ?? result.met,
-		metrics: result.metrics,
-		missingPeers: result.missingPeers ?? [],
-		notes: result.notes ?? [],
-		date: new Date().toISOString(),
-		durationS: Math.round((performance.now() - started) / 100) / 10,
-		machine,
-	};
+}
+
+async function measure(benchmark: Benchmark, choice: Choice, machine: Machine): Promise<ResultFile> {
+	const startedAt = performance.now();
+	try {
+		let result = await benchmark.run({ ...choice, root, log: (line) => console.error(`  ${line}`) });
+		if (isComparedWithPrevious(benchmark.name, choice))
+			result = await addPrevious(result, benchmark.name, choice.repeats);
+		return resultFileOf(benchmark, result, machine, startedAt);
+	} catch (error) {
+		const outcome = error instanceof Unavailable ? "unavailable" : "failed";
+		if (outcome === "failed") console.error(error);
+		const notes = [error instanceof Error ? error.message : String(error)];
+		return { ...resultFileOf(benchmark, { metrics: {}, notes }, machine, startedAt), outcome };
+	}
 }
 
 /** Runs one benchmark. In gate mode, retries once if it is below the threshold, which a load spike can cause. */
-async function outcomeOf(name: string, choice: Choice, isGate: boolean): Promise<ResultFile> {
-	console.error(name);
+async function outcomeOf(name: string, choice: Choice, machine: Machine): Promise<ResultFile> {
 	const benchmark = await load(name);
-	let result = await measure(benchmark, choice);
-	if (isGate && result.outcome === "missed" && !result.acceptable) {
+	let result = await measure(benchmark, choice, machine);
+	if (choice.isGate && result.outcome === "missed" && !result.acceptable) {
 		console.error("  below 60 % of the target; retrying");
-		result = await measure(benchmark, choice);
+		result = await measure(benchmark, choice, machine);
 	}
 	for (const note of result.notes) console.error(`  ${note}`);
 	return result;
@@ -104,21 +112,33 @@ async function main(): Promise<number> {
 		);
 		return 2;
 	}
+	const chosen = new Set([...(values.release ? RELEASE_BENCHMARKS : []), ...positionals]);
+	const names = chosen.size > 0 ? [...chosen] : known;
 	if (values.list) {
-		console.log(known.join("\n"));
+		console.log(names.join("\n"));
 		return 0;
 	}
 	if (values.table) {
 		writePage(root);
 		return 0;
 	}
-	const choice: Choice = { repeats, ...(values.peers !== undefined && { peers: values.peers.split(",") }) };
+	const peers = values.peers?.split(",");
+	const choice: Choice = { repeats, isGate: values.gate, ...(peers && { peers }) };
 	const isWritten = !values["no-write"] && repeats >= PUBLISHED_REPEATS;
+	// The installation must not count towards a duration. If it fails, each comparison reports the cause.
+	if (names.some((name) => isComparedWithPrevious(name, choice))) await previousCheckout().catch(() => {});
 	const results: ResultFile[] = [];
-	for (const name of positionals.length > 0 ? positionals : known) {
-		const result = await outcomeOf(name, choice, values.gate);
+	for (const name of names) {
+		console.error(name);
+		const machine = isWritten ? await observeMachine() : describeMachine();
+		const refused = isWritten ? refusal(machine) : undefined;
+		if (refused !== undefined) {
+			console.error(`  ${refused} Stop them, or pass --no-write.`);
+			continue;
+		}
+		const result = await outcomeOf(name, choice, machine);
 		// A failed or unavailable run must not overwrite stored results.
-		const measured = result.outcome === "met" || result.outcome === "missed";
+		const measured = result.outcome !== "failed" && result.outcome !== "unavailable";
 		if (measured && isWritten) writeResult(root, result);
 		results.push(result);
 	}
@@ -129,7 +149,7 @@ async function main(): Promise<number> {
 	const failed = values.gate
 		? judged.some(({ verdict }) => verdict === "failed")
 		: results.some(({ outcome }) => outcome === "failed");
-	return failed ? 1 : 0;
+	return failed || results.length < names.length ? 1 : 0;
 }
 
 process.exitCode = await main();

@@ -11,9 +11,7 @@ import { significant } from "./statistics.ts";
 export const name = "search";
 export const description =
 	"Searches 9 000 sensors with four signals each, 500 rooms and 500 people, as a user who can see half of the sensors. The 610 queries imitate typing letter by letter, with typos";
-export const target = "p95 < 30 ms";
 
-const TARGET_MS = 30;
 const SENSORS = 9_000;
 const ROOMS = 500;
 const PERSONS = 500;
@@ -112,7 +110,5 @@ export async function run({ repeats }: BenchContext): Promise<Result> {
 			worst: { value: significant(times.at(-1)!, 2), unit: "ms" },
 			"building the index": { value: significant(builtMs, 2), unit: "ms" },
 		},
-		met: at(0.95) < TARGET_MS,
-		acceptable: at(0.95) < TARGET_MS / 0.6,
 	};
 }

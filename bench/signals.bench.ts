@@ -12,8 +12,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "signals";
 export const description =
 	"Cost and accuracy of R-peak detection on annotated ECGs from the MIT-BIH Noise Stress Test Database (matched one to one within ±75 ms)";
-export const target =
-	"≤ 1 µs per sample; F1 ≥ 0.99 without noise, ≥ 0.98 at 12 dB and ≥ 0.92 at 6 dB; at 0 dB, ≥ 95 % of reported heart rates are within 10 %; a heart rate is available ≥ 95 % of the noise-free time";
 
 /** Number of passes over a recording per measurement. */
 const PASSES = 20;
@@ -75,7 +73,6 @@ export async function run(context: BenchContext): Promise<Result> {
 	const noisy = f1(twelve);
 	const noisier = f1(six);
 	const [at12, at0] = [heartRate(twelve), heartRate(zero)];
-	const right = Math.min(at12.right, at0.right);
 	const knownClean = Math.min(at12.knownClean, at0.knownClean);
 	return {
 		metrics: {
@@ -90,9 +87,5 @@ export async function run(context: BenchContext): Promise<Result> {
 			"heart rate available at 12 dB": share(at12.knownNoisy),
 			"heart rate available at 0 dB": share(at0.knownNoisy),
 		},
-		met:
-			cost <= 1 && clean >= 0.99 && noisy >= 0.98 && noisier >= 0.92 && right >= 0.95 && knownClean >= 0.95,
-		// The cost per sample depends on the machine, so only accuracy is gated.
-		acceptable: clean >= 0.99 && noisy >= 0.98 && noisier >= 0.92 && right >= 0.95 && knownClean >= 0.95,
 	};
 }

@@ -13,10 +13,8 @@ import { median, significant } from "./statistics.ts";
 export const name = "slow-phone";
 export const description =
 	"A guest measures their pulse on the stage of 24 people, in headless Chromium with a fake camera and a main thread that is throttled four times. Counts the camera frames that reach the pulse detector: through the worker, and through the video element that Safari 16.4 needs";
-export const target = "≥ 27 of 30 frames per second through the worker";
 
 const RATE_HZ = 30;
-const TARGET_HZ = 27;
 const THROTTLING = 4;
 /** Time in which the stage adapts its drawing to the throttling, and the time of one turn, in s. */
 const ADAPT_S = 10;
@@ -97,8 +95,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			"frames through the worker": { value: worker, unit: "/s" },
 			"frames through a video element": { value: fallback, unit: "/s" },
 		},
-		met: worker >= TARGET_HZ,
-		acceptable: worker >= 0.6 * TARGET_HZ,
 		notes: ["Chromium throttles only the main thread. On a slow phone, the worker is slower too."],
 	};
 }

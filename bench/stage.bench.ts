@@ -10,9 +10,7 @@ import { median, significant } from "./statistics.ts";
 export const name = "stage";
 export const description =
 	"24 guests send their breathing, heartbeats and signal quality in a paced session, each over their own connection. One headless Chromium at a time shows the stage: as the host on a laptop, and as a guest on a phone. Measures the main thread's CPU time per frame, the WebSocket bytes that the phone receives, and the time from a step in another guest's breathing curve until that guest's ring has covered half of it";
-export const target = "≤ 5 ms per frame, ≤ 20 kB/s per phone, breath within 250 ms";
 
-const TARGETS = { frameMs: 5, kBPerSecond: 20, latencyMs: 250 };
 /** Measuring time per repetition, in s. */
 const SECONDS = 5;
 /** Time between two steps of the probe's breathing curve, in ms. It is no multiple of a batch window. */
@@ -83,11 +81,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 	const hostMs = median(host.perFrameMs);
 	const phoneMs = median(participant.perFrameMs);
 	const latencyMs = median(latencies);
-	const shares = [
-		Math.max(hostMs, phoneMs) / TARGETS.frameMs,
-		kBPerSecond / TARGETS.kBPerSecond,
-		latencyMs / TARGETS.latencyMs,
-	];
 	return {
 		metrics: {
 			"main thread per frame, host": { value: significant(hostMs, 3), unit: "ms" },
@@ -96,8 +89,6 @@ export async function run({ log, repeats, root }: BenchContext): Promise<Result>
 			"breath latency": { value: significant(latencyMs, 3), unit: "ms" },
 			"breath latency, slowest": { value: significant(Math.max(...latencies), 3), unit: "ms" },
 		},
-		met: shares.every((share) => share <= 1),
-		acceptable: shares.every((share) => share <= 1 / 0.6),
 		notes: [
 			"The phone is a small window of the same machine. Its bytes are counted before compression, without TCP and TLS.",
 		],

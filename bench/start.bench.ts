@@ -7,9 +7,7 @@ import { freePort, SubjectProcess } from "./subject-process.ts";
 
 export const name = "start";
 export const description = "Time from `npm start` to a sensor's first live reading, with warm caches";
-export const target = "≤ 5 s";
 
-const TARGET_S = 5;
 /** Startup timeout, in ms. The first start also creates the database. */
 const TIMEOUT_MS = 120_000;
 
@@ -71,8 +69,6 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 				start: { value: significant(median(warm), 3), unit: "s" },
 				"first start": { value: significant(first, 3), unit: "s" },
 			},
-			met: median(warm) <= TARGET_S,
-			acceptable: median(warm) <= TARGET_S / 0.6,
 		};
 	} finally {
 		rmSync(data, { recursive: true, force: true });

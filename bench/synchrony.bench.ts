@@ -22,8 +22,6 @@ import { median, significant } from "./statistics.ts";
 export const name = "synchrony";
 export const description =
 	"Phase, group index and verdict on simulated breathing with a signal-to-noise ratio of 10. Independent people (“strangers”) take 15 ± 2.4 breaths per minute, with 8 % rate drift. Coupled people have leads of 9° and 14° of jitter. Also measures the server's cost for ten people";
-export const target =
-	"phase error ≤ 8° rms; for 2 to 10 strangers, mean index ≤ 0.02 and reported in sync ≤ 5 % of the time; ≥ 95 % of coupled pairs detected within 60 s; a pair's index ≤ 0.15 at different rates and ≥ 0.9 after 60 s in phase; ≤ 1 % of a core for 10 people";
 
 /** Number of people simulated for each size of a group of strangers, and the duration in seconds. */
 const PEOPLE = 400;
@@ -255,19 +253,11 @@ export async function run(context: BenchContext): Promise<Result> {
 	const share = (perMember * MEMBERS) / 10_000;
 	const worst = (of: (group: ReturnType<typeof measureStrangers>) => number): number =>
 		Math.max(...[...groups.values()].map(of));
-	const [index, called] = [worst((group) => Math.abs(group.index)), worst((group) => group.called)];
+	const index = worst((group) => Math.abs(group.index));
 	const sizes = [...groups].map(([members, group]) => [
 		`${members} strangers in sync`,
 		metric(100 * group.called, "%"),
 	]);
-	const met =
-		error <= 8 &&
-		index <= 0.02 &&
-		called <= 0.05 &&
-		detected >= 0.95 &&
-		alone <= 0.15 &&
-		together >= 0.9 &&
-		share <= 1;
 	return {
 		metrics: {
 			"phase error": metric(error, "° rms"),
@@ -294,14 +284,5 @@ export async function run(context: BenchContext): Promise<Result> {
 			cost: metric(perMember, "µs/member-second"),
 			"ten people": metric(share, "% of a core"),
 		},
-		met,
-		acceptable:
-			error <= 8 &&
-			index <= 0.04 &&
-			called <= 0.07 &&
-			detected >= 0.9 &&
-			alone <= 0.15 &&
-			together >= 0.9 &&
-			share <= 1.7,
 	};
 }

@@ -10,14 +10,11 @@ import { median, significant } from "./statistics.ts";
 export const name = "ui-frame";
 export const description =
 	"24 visible 250 Hz ECG traces on a millimetre grid in the lobby's ECG view, for 60 s in headless Chromium with software rendering. Measures main thread CPU time per frame and for the longest task";
-export const target = "≤ 8 ms per frame, no task above 50 ms";
 
 const TRACES = 24;
 const SECONDS = 60;
 /** Delay that excludes page loading and the initial history from the measurement, in ms. */
 const SETTLE_MS = 6000;
-const TARGET_MS = 8;
-const MAX_TASK_MS = 50;
 const TIMEOUT_MS = 60_000;
 /** Three columns of eight strips fit without scrolling. */
 const VIEWPORT = { width: 2260, height: 2860 };
@@ -57,8 +54,6 @@ export async function run({ root, log }: BenchContext): Promise<Result> {
 					"longest task": { value: significant(use.longestMs, 3), unit: "ms" },
 					"longest task, elapsed time": { value: significant(use.longestWallMs, 3), unit: "ms" },
 				},
-				met: perFrame <= TARGET_MS && use.longestMs <= MAX_TASK_MS,
-				acceptable: perFrame <= TARGET_MS / 0.6 && use.longestMs <= MAX_TASK_MS / 0.6,
 				notes: ["Elapsed time includes waiting for a core on a busy machine, so it has no target."],
 			};
 		} finally {

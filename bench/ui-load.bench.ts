@@ -9,12 +9,8 @@ import { median, significant } from "./statistics.ts";
 export const name = "ui-load";
 export const description =
 	"Loads the lobby with 100 simulated sensors in headless Chromium with an empty cache. Measures the time until a tile shows a live value, the time until the page responds to a click, and the gzipped script size. Also measures the latency from a device's sample to its display while the sensor is focused";
-export const target = "first reading ≤ 2 s, interactive ≤ 2.5 s, scripts ≤ 250 kB";
 
 const SENSORS = 100;
-const READING_MS = 2000;
-const INTERACTIVE_MS = 2500;
-const SCRIPT_BYTES = 250_000;
 const MIN_REPEATS = 5;
 const TIMEOUT_MS = 60_000;
 
@@ -46,11 +42,6 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 			);
 			const late = latencies[Math.floor(latencies.length * 0.95)] ?? Number.NaN;
 			log(`number: ${median(latencies).toFixed(0)} ms, ${late.toFixed(0)} ms at the 95th percentile`);
-			const shares = [
-				median(readings) / READING_MS,
-				median(interactive) / INTERACTIVE_MS,
-				scriptBytes / SCRIPT_BYTES,
-			];
 			return {
 				metrics: {
 					"first reading": { value: significant(median(readings), 3), unit: "ms" },
@@ -59,8 +50,6 @@ export async function run({ root, repeats, log }: BenchContext): Promise<Result>
 					"sample to display p50": { value: significant(median(latencies), 3), unit: "ms" },
 					"sample to display p95": { value: significant(late, 3), unit: "ms" },
 				},
-				met: shares.every((share) => share <= 1),
-				acceptable: shares.every((share) => share <= 1 / 0.6),
 			};
 		} finally {
 			await server.stop();

@@ -1,7 +1,8 @@
 import { execSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { outdatedResults } from "../bench/result-file.ts";
+import { pendingBenchmarks } from "../bench/release.ts";
+import { readResults } from "../bench/result-file.ts";
 import { judgeVersion } from "./judge-version.ts";
 
 // The result depends on today's date and on the registry, so this check is not part of any test suite.
@@ -19,9 +20,8 @@ for (const [name, version] of Object.entries(pinned)) {
 if (process.exitCode === 1)
 	console.error('\nSome dependencies are outdated. See "Updating before a release" in DEPENDENCIES.md.');
 
-const outdated = outdatedResults(join(import.meta.dirname, ".."), manifest.version);
-if (outdated.length > 0) {
-	const names = outdated.map(({ name }) => name).join(", ");
-	console.error(`\nThese benchmarks have not run on ${manifest.version}: ${names}. See docs/benchmarks.md.`);
+const pending = pendingBenchmarks(readResults(join(import.meta.dirname, "..")), manifest.version);
+if (pending.length > 0) {
+	console.error(`\n${pending.join("\n")}\nRun these benchmarks with \`npm run bench -- --release\`.`);
 	process.exitCode = 1;
 }

@@ -1,4 +1,4 @@
-import type { Metric } from "../benchmark.ts";
+import type { Result } from "../benchmark.ts";
 import { LiveProbe } from "../load/live-probe.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { median, significant } from "../statistics.ts";
@@ -9,17 +9,8 @@ const INTERVAL_MS = 40;
 /** Number of samples per message. */
 const BATCH = 5_000;
 
-/** Result of a scenario with many concurrent clients. */
-export interface CrowdResult {
-	/** Longest response time of `/health/live`, in ms. */
-	worstLiveMs: number;
-	/** Whether every request succeeded. */
-	isServed: boolean;
-	metrics: Record<string, Metric>;
-}
-
 /** Sends 200 concurrent requests for the last hour of one 25 Hz signal, each with a slightly different range. */
-export async function historyReaders(root: string, repeats: number): Promise<CrowdResult> {
+export async function historyReaders(root: string, repeats: number): Promise<Result> {
 	const server = await SensoctoServer.start(root, { RATE_LIMIT: "0", HOST_SENSOR: "false" });
 	try {
 		const to = Date.now() - 1_000;
@@ -28,7 +19,6 @@ export async function historyReaders(root: string, repeats: number): Promise<Cro
 			`http://127.0.0.1:${server.port}/api/sensors/crowd/attributes/x/history?from=${to - HOUR_MS + n}&to=${to + n}`;
 		const durations: number[] = [];
 		const statuses: number[] = [];
-		let isReady = true;
 		const probe = await LiveProbe.start(server.port);
 		for (let turn = 0; turn < repeats; turn += 1) {
 			const startedAt = performance.now();
@@ -37,15 +27,14 @@ export async function historyReaders(root: string, repeats: number): Promise<Cro
 				await response.arrayBuffer();
 				statuses.push(response.status);
 			});
-			isReady &&= (await fetch(`http://127.0.0.1:${server.port}/health/ready`)).ok;
+			const ready = await fetch(`http://127.0.0.1:${server.port}/health/ready`);
+			statuses.push(ready.status);
 			await Promise.all(readers);
 			durations.push(performance.now() - startedAt);
 		}
 		const worstLiveMs = await probe.stop();
 		const refused = statuses.filter((status) => status !== 200).length;
 		return {
-			worstLiveMs,
-			isServed: refused === 0 && isReady,
 			metrics: {
 				"history readers: worst /health/live": { value: significant(worstLiveMs, 3), unit: "ms" },
 				"history readers: all served after": { value: significant(median(durations), 3), unit: "ms" },

@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import type { Result } from "../benchmark.ts";
 import { LiveProbe } from "../load/live-probe.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { median, significant } from "../statistics.ts";
 import { SubjectProcess } from "../subject-process.ts";
-import type { CrowdResult } from "./history-readers.ts";
 
 const PAGES = 200;
 const SENSORS = 3_000;
@@ -22,7 +22,7 @@ interface Opened {
  * Connects 200 browser clients concurrently to a server with 3 000 sensors, then sends 200 concurrent API requests for
  * the sensor list.
  */
-export async function manyPages(root: string, repeats: number): Promise<CrowdResult> {
+export async function manyPages(root: string, repeats: number): Promise<Result> {
 	const server = await SensoctoServer.start(root, { RATE_LIMIT: "0", HOST_SENSOR: "false" });
 	const sizes = ["--sensors", String(SENSORS), "--pages", String(PAGES)];
 	const program = join(root, "bench", "load", "pages", "page-crowd.ts");
@@ -53,8 +53,6 @@ export async function manyPages(root: string, repeats: number): Promise<CrowdRes
 			unit: "ms",
 		});
 		return {
-			worstLiveMs,
-			isServed: true,
 			metrics: {
 				"many clients: worst /health/live": { value: significant(worstLiveMs, 3), unit: "ms" },
 				"many clients: all connected after": time(pages),

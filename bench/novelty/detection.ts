@@ -75,6 +75,5 @@ export function shift(make: MakeMethod, name: QuietStream, seeds: number, size =
 		medianDelayS: median(delays),
 		slowestS: Math.max(...delays),
 		alarms: counts.reduce((sum, count) => sum + count, 0) / seeds,
-		exactlyOnce: counts.every((count) => count === 1),
 	};
 }

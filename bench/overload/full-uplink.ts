@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { BIO_MODULES, type BioModule } from "../../apps/server/src/bio/decision-log.ts";
 import type { BenchContext, Metric, Result } from "../benchmark.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
-import { median, significant, spreadOf } from "../statistics.ts";
+import { significant, spreadOf } from "../statistics.ts";
 import { NarrowLink } from "./narrow-link.ts";
 import { switchOff } from "./switches.ts";
 import { type Reception, startSensors, WardViewers } from "./ward.ts";
@@ -12,8 +12,6 @@ const VIEWERS = 8;
 const UPLINK_MBIT = 1;
 const LINK_MBIT = 1.25;
 const BYTES_PER_MBIT = 125_000;
-const TARGETS = { ageRatio: 0.25, mbit: 1.05 };
-const ACCEPTABLE = 0.6;
 
 /** Time for new viewers to fill the link and for the server to react, in ms. */
 const SETTLE_MS = 11_000;
@@ -101,12 +99,8 @@ function judge(samples: ReadonlyMap<string, readonly Sample[]>): Result {
 		metrics[`${label}: background samples`] = of(({ completeness }) => 100 * completeness.medium, "%");
 		metrics[`${label}: traffic`] = of(({ mbit }) => mbit, "Mbit/s");
 	}
-	const isLimited = median(on.map(({ mbit }) => mbit)) <= TARGETS.mbit;
-	const ageRatio = ratio("high").value;
 	return {
 		metrics,
-		met: isLimited && ageRatio <= TARGETS.ageRatio,
-		acceptable: isLimited && ageRatio <= TARGETS.ageRatio / ACCEPTABLE,
 		notes: [
 			"An age is the mean time since the newest received sample was taken. Background values are on screen, but not focused.",
 			"On the full uplink without the ResourceArbiter, the backlog grows until the sockets' buffers are full, so those ages depend on the duration and the system.",

@@ -38,9 +38,6 @@ const MAX_RECOVERY_CHECKS = 50;
 
 const REQUEST_INTERVAL_MS = 500;
 
-/** The highest ratio of focused ages, with the modules to with the monitor alone. */
-const RATIO = { target: 0.5, acceptable: 1 } as const;
-
 interface Sample extends AgeReport {
 	/** Mean time to connect and get an HTTP response, in ms. */
 	readonly responseMs: number;
@@ -122,12 +119,10 @@ function describe({ high, medium, responseMs }: Sample): string {
 
 function judge(samples: Readonly<Record<string, readonly Sample[]>>): Result {
 	const metrics: Record<string, Metric> = {};
-	const ratios: number[] = [];
 	for (const share of SHARES) {
 		const turnsOf = (arm: Arm): readonly Sample[] => samples[labelOf(share, arm)] ?? [];
 		const ratio = ratioOf(turnsOf("all on"), turnsOf("monitor alone"), ({ high }) => high.meanMs);
 		metrics[`${share} % of a core: focused age, all on / monitor alone`] = ratio;
-		ratios.push(ratio.value);
 		for (const arm of ARMS) {
 			const label = labelOf(share, arm);
 			const of = (read: (sample: Sample) => number): Metric => spreadOf(turnsOf(arm).map(read), "ms");
@@ -139,8 +134,6 @@ function judge(samples: Readonly<Record<string, readonly Sample[]>>): Result {
 	}
 	return {
 		metrics,
-		met: Math.max(...ratios) <= RATIO.target,
-		acceptable: Math.max(...ratios) <= RATIO.acceptable,
 		notes: [
 			"The CPU limit applies to the server's main thread, and not to the database. The load level and the controller's state carry over from turn to turn.",
 			"With neither the modules nor the monitor, a turn lasts 8 s instead of 28 s. Where the server cannot keep up, its ages grow with the duration.",

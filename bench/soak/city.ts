@@ -3,29 +3,24 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import type { Result } from "../benchmark.ts";
 import { writePage } from "../benchmarks-page.ts";
+import { withPrevious } from "../judge.ts";
 import { LoadGenerator, type LoadReport } from "../load/load-generator.ts";
 import { sensocto } from "../load/subjects.ts";
-import { describeMachine } from "../machine.ts";
-import { type ResultFile, writeResult } from "../result-file.ts";
+import { observeMachine } from "../machine.ts";
+import { PREVIOUS, RELEASES, releaseDirectory } from "../peers/releases.ts";
+import { refusal, resultFileOf, writeResult } from "../result-file.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { significant } from "../statistics.ts";
-import {
-	growthOf,
-	INTERVAL_MS,
-	MAX_GROWTH,
-	MAX_STALL_MS,
-	type Reading,
-	readLines,
-	type Steadiness,
-	steadiness,
-} from "./steadiness.ts";
+import { growthOf, INTERVAL_MS, type Reading, readLines, type Steadiness, steadiness } from "./steadiness.ts";
 
 const USAGE = `npm run soak -- city [--minutes N]
 
 Runs the city-1000x50 workload for N minutes (default 30) and samples the server's memory and event loop stalls every
-10 s. Fails if memory grows after the first 5 minutes, if the event loop stalls, or if a delivery is missing. Measuring
-growth takes about 15 minutes; shorter runs do not write bench/results/city-soak.json.
+10 s. Then runs it on the previous release. Fails if memory grows after the first 5 minutes, if the event loop stalls for
+longer than in that release, or if a delivery is missing. Measuring growth takes about 15 minutes; shorter runs only check
+the deliveries, and do not write bench/results/city-soak.json.
 `;
 
 /** Time for the load to reach a steady state, in ms. */
@@ -39,7 +34,6 @@ interface Soaked extends Steadiness {
 	/** Growth of the JavaScript heap and of buffers, in MiB per hour. A leak of objects shows in these. */
 	heapGrowth: number;
 	bufferGrowth: number;
-	minutes: number;
 	undelivered: number;
 	deliveriesPerSecond: number;
 	readings: number;
@@ -49,12 +43,12 @@ function readingsIn(file: string, from: number, to: number): Reading[] {
 	return readLines<Reading>(file).filter(({ at }) => at - INTERVAL_MS >= from && at <= to);
 }
 
-async function soak(minutes: number): Promise<Soaked> {
+async function soak(checkout: string, minutes: number): Promise<Soaked> {
 	const folder = mkdtempSync(join(tmpdir(), "sensocto-soak-"));
 	const file = join(folder, "readings");
 	const probe = pathToFileURL(join(import.meta.dirname, "probe.ts")).href;
 	const generator = LoadGenerator.build(root);
-	const server = await SensoctoServer.start(root, {
+	const server = await SensoctoServer.start(checkout, {
 		RATE_LIMIT: "0",
 		HOST_SENSOR: "false",
 		NODE_OPTIONS: `--import=${probe}`,
@@ -81,7 +75,6 @@ async function soak(minutes: number): Promise<Soaked> {
 			...steadiness(readings),
 			heapGrowth: growthOf(readings, ({ heapUsed }) => heapUsed),
 			bufferGrowth: growthOf(readings, ({ external }) => external),
-			minutes,
 			undelivered: report.allSent * CROWD.viewers - report.allReceived,
 			deliveriesPerSecond: report.received / report.seconds,
 			readings: readings.length,
@@ -93,38 +86,24 @@ async function soak(minutes: number): Promise<Soaked> {
 	}
 }
 
-function resultOf(soaked: Soaked, startedAt: number): ResultFile {
-	const met = soaked.isSteady && soaked.undelivered === 0;
+function metricsOf(soaked: Soaked): Result["metrics"] {
 	return {
-		name: "city-soak",
-		description: `Runs the load of city-1000x50 for ${soaked.minutes} minutes. Measures the growth of the server's resident memory (median slope over all pairs of readings after the first 5 minutes) and the longest event loop stall`,
-		target: `≤ ${MAX_GROWTH} MiB per hour, no stall above ${MAX_STALL_MS} ms, all delivered`,
-		outcome: met ? "met" : "missed",
-		met,
-		acceptable: met,
-		metrics: {
-			growth: { value: significant(soaked.growth, 3), unit: "MiB/h" },
-			"heap growth": { value: significant(soaked.heapGrowth, 3), unit: "MiB/h" },
-			"buffer growth": { value: significant(soaked.bufferGrowth, 3), unit: "MiB/h" },
-			"resident memory": { value: significant(soaked.rss, 3), unit: "MiB" },
-			heap: { value: significant(soaked.heap, 3), unit: "MiB" },
-			"CPU wait around the longest stall": {
-				value: significant(soaked.worst?.waitedMs ?? 0, 3),
-				unit: "ms in 10 s",
-			},
-			"longest garbage collection around the longest stall": {
-				value: significant(soaked.worst?.collectionMs ?? 0, 3),
-				unit: "ms",
-			},
-			"longest stall": { value: significant(soaked.longestStallMs, 3), unit: "ms" },
-			deliveries: { value: significant(soaked.deliveriesPerSecond, 3), unit: "/s" },
-			undelivered: { value: soaked.undelivered, unit: "" },
+		growth: { value: significant(soaked.growth, 3), unit: "MiB/h" },
+		"heap growth": { value: significant(soaked.heapGrowth, 3), unit: "MiB/h" },
+		"buffer growth": { value: significant(soaked.bufferGrowth, 3), unit: "MiB/h" },
+		"resident memory": { value: significant(soaked.rss, 3), unit: "MiB" },
+		heap: { value: significant(soaked.heap, 3), unit: "MiB" },
+		"CPU wait around the longest stall": {
+			value: significant(soaked.worst?.waitedMs ?? 0, 3),
+			unit: "ms in 10 s",
 		},
-		missingPeers: [],
-		notes: [],
-		date: new Date().toISOString(),
-		durationS: Math.round((performance.now() - startedAt) / 100) / 10,
-		machine: describeMachine(),
+		"longest garbage collection around the longest stall": {
+			value: significant(soaked.worst?.collectionMs ?? 0, 3),
+			unit: "ms",
+		},
+		"longest stall": { value: significant(soaked.longestStallMs, 3), unit: "ms" },
+		deliveries: { value: significant(soaked.deliveriesPerSecond, 3), unit: "/s" },
+		undelivered: { value: soaked.undelivered, unit: "" },
 	};
 }
 
@@ -137,17 +116,23 @@ async function main(): Promise<number> {
 		(values.help ? console.log : console.error)(USAGE);
 		return values.help ? 0 : 64;
 	}
+	const machine = await observeMachine();
+	const refused = refusal(machine);
+	if (refused !== undefined) console.error(refused);
 	const startedAt = performance.now();
-	const soaked = await soak(minutes);
+	const soaked = await soak(root, minutes);
 	console.log(JSON.stringify(soaked));
 	if (Number.isNaN(soaked.growth)) {
 		console.log("The run was too short to measure memory growth; no result was written.");
-		return soaked.longestStallMs <= MAX_STALL_MS && soaked.undelivered === 0 ? 0 : 1;
+		return soaked.undelivered === 0 ? 0 : 1;
 	}
-	const result = resultOf(soaked, startedAt);
+	const previous = await soak(await releaseDirectory(RELEASES[PREVIOUS]!), minutes);
+	const metrics = withPrevious(metricsOf(soaked), PREVIOUS, metricsOf(previous));
+	const description = `Runs the load of city-1000x50 for ${minutes} minutes. Measures the growth of the server's resident memory (median slope over all pairs of readings after the first 5 minutes) and the longest event loop stall`;
+	const result = resultFileOf({ name: "city-soak", description }, { metrics }, machine, startedAt);
 	writeResult(root, result);
 	writePage(root);
-	return result.met ? 0 : 1;
+	return result.outcome === "met" ? 0 : 1;
 }
 
 process.exitCode = await main();

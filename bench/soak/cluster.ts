@@ -5,11 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { rowDifferences } from "../../apps/server/test/harness/stored-samples.ts";
 import { writePage } from "../benchmarks-page.ts";
-import { describeMachine } from "../machine.ts";
+import { observeMachine } from "../machine.ts";
 import { total, treeUsage } from "../process-tree.ts";
-import { writeResult } from "../result-file.ts";
+import { refusal, writeResult } from "../result-file.ts";
 import { IMPORTED } from "./activities.ts";
-import { type ClusterRun, isClean, resultOf } from "./cluster-result.ts";
+import { type ClusterRun, resultOf } from "./cluster-result.ts";
 import { FAULTS } from "./faults.ts";
 import { MixedLoad } from "./mixed-load.ts";
 import { isReleased, ProbedCluster, RESOURCES, type Resources, together } from "./probed-cluster.ts";
@@ -134,19 +134,21 @@ async function main(): Promise<number> {
 	console.log(`Readings, events and the nodes' logs are written to ${folder}`);
 	const log: Log = (event) =>
 		appendFileSync(join(folder, "events"), `${JSON.stringify({ at: Date.now(), ...event })}\n`);
-	const machine = describeMachine();
+	const machine = await observeMachine();
+	const refused = refusal(machine);
+	if (refused !== undefined) console.error(refused);
 	const cluster = await ProbedCluster.create(root, folder);
 	try {
 		const run = await soak(cluster, plan, log);
 		console.log(JSON.stringify(run));
+		const result = resultOf(run, machine);
 		if (Number.isNaN(run.growth)) {
 			console.log("The run was too short to measure memory growth; no result was written.");
-			return isClean(run) ? 0 : 1;
+			return result.outcome === "missed" ? 1 : 0;
 		}
-		const result = resultOf(run, machine, performance.now());
 		writeResult(root, result);
 		writePage(root);
-		return result.met ? 0 : 1;
+		return result.outcome === "met" ? 0 : 1;
 	} finally {
 		cluster.saveLogs();
 		await cluster.rig.dispose();

@@ -19,34 +19,32 @@ function readings(minutes: number, rssMib: (minute: number) => number, stallMs =
 }
 
 describe("steadiness", () => {
-	it("fails when memory keeps growing", () => {
+	it("measures memory that keeps growing", () => {
 		const grown = steadiness(readings(30, (minute) => 200 + minute / 3));
 		expect(grown.growth).toBeCloseTo(20, 0);
-		expect(grown.isSteady).toBe(false);
 	});
 
-	it("passes when memory grows at first and then levels off", () => {
+	it("ignores memory that grows at first and then levels off", () => {
 		const filled = steadiness(readings(30, (minute) => 200 + 10 * Math.min(minute, 6)));
 		expect(Math.abs(filled.growth)).toBeLessThan(1);
-		expect(filled).toMatchObject({ heap: 50, longestStallMs: 5, isSteady: true });
+		expect(filled).toMatchObject({ heap: 50, longestStallMs: 5 });
 		expect(filled.rss).toBeGreaterThan(259);
 	});
 
-	it("passes when memory shrinks, despite a few outliers", () => {
+	it("measures shrinking memory, despite a few outliers", () => {
 		const wild = readings(30, (minute) => 300 - minute / 10);
 		for (const k of [60, 100, 179]) wild[k]!.rss *= 3;
-		expect(steadiness(wild).isSteady).toBe(true);
+		expect(steadiness(wild).growth).toBeLessThan(0);
 	});
 
-	it("fails on a single stall, even during the settling time", () => {
+	it("reports a single stall, even during the settling time", () => {
 		const stalled = readings(30, () => 200);
 		stalled[1]!.stallMs = 101;
-		expect(steadiness(stalled)).toMatchObject({ longestStallMs: 101, isSteady: false });
+		expect(steadiness(stalled)).toMatchObject({ longestStallMs: 101 });
 	});
 
-	it("reports unknown growth and fails when the run is too short", () => {
+	it("reports unknown growth when the run is too short", () => {
 		const short = steadiness(readings(14, () => 200));
 		expect(short.growth).toBeNaN();
-		expect(short.isSteady).toBe(false);
 	});
 });

@@ -27,8 +27,6 @@ export interface Steadiness {
 	longestStallMs: number;
 	/** The reading with the longest stall, which helps to identify its cause. */
 	worst: Reading | undefined;
-	/** Whether growth and stalls are both within their limits. False if the growth is unknown. */
-	isSteady: boolean;
 }
 
 /** Time between two readings, in ms. */
@@ -37,13 +35,6 @@ export const INTERVAL_MS = 10_000;
 export const SETTLING_MS = 5 * 60_000;
 /** Minimum time in ms that readings must span after settling, to distinguish growth from the garbage collection sawtooth. */
 const MIN_SPAN_MS = 59 * INTERVAL_MS;
-/**
- * Maximum allowed growth, in MiB per hour. With readings that scatter by 5 MiB, taken every 10 s for 25 min, the slope
- * has a standard deviation of 3.5 MiB per hour. Leaking one sample per second and sensor would add 40 MiB per hour.
- */
-export const MAX_GROWTH = 12;
-/** Maximum allowed stall, in ms. */
-export const MAX_STALL_MS = 100;
 
 export const MIB = 2 ** 20;
 const HOUR_MS = 3_600_000;
@@ -64,7 +55,6 @@ export function steadiness(readings: readonly Reading[]): Steadiness {
 		heap: median(last.map(({ heapUsed }) => heapUsed)) / MIB,
 		longestStallMs,
 		worst,
-		isSteady: growth <= MAX_GROWTH && longestStallMs <= MAX_STALL_MS,
 	};
 }
 

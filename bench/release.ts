@@ -1,0 +1,40 @@
+import { judge } from "./judge.ts";
+import { busyReason } from "./machine.ts";
+import type { StoredResult } from "./result-file.ts";
+
+/** The benchmarks that each release runs. They must fit into an hour, and the others run on demand. */
+export const RELEASE_BENCHMARKS: readonly string[] = [
+	"alarms",
+	"attention-saves",
+	"city-1000x50",
+	"history-peers",
+	"history-size",
+	"join-room",
+	"people",
+	"report",
+	"room-100x20",
+	"signals",
+	"stage",
+	"start",
+	"wire-ecg",
+];
+
+/** Returns the release benchmarks that must run for a version, each with the reason. A missed target is no such reason. */
+export function pendingBenchmarks(results: readonly StoredResult[], version: string): string[] {
+	return RELEASE_BENCHMARKS.flatMap((name) => {
+		const reason = whyPending(
+			results.find((result) => result.name === name),
+			version,
+		);
+		return reason === undefined ? [] : [`${name}: ${reason}`];
+	});
+}
+
+function whyPending(result: StoredResult | undefined, version: string): string | undefined {
+	if (result?.version !== version) return `has not run on ${version}`;
+	const unmeasured = [...judge(result.name, result.metrics)]
+		.filter(([, { verdict }]) => verdict === "not measured")
+		.map(([metric]) => `"${metric}"`);
+	if (unmeasured.length > 0) return `not measured against the target of ${unmeasured.join(", ")}`;
+	return busyReason(result.machine);
+}
