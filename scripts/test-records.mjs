@@ -13,7 +13,7 @@ import { isBrowserTest, isLong } from "./test-files.mjs";
 const DURATIONS_FILE = path.join(ROOT, "scripts", "test-seconds.json");
 
 /** The long files whose last run on this machine failed. It is outside the checkout, because each check may get a new clone. */
-const FAILURES_FILE = path.join(homedir(), ".cache", "sensocto", "failed-tests.json");
+const FAILURES_FILE = path.join(homedir(), ".cache", "sensocto", "failed-tests.txt");
 
 /** The assumed duration of a file that is newer than the record, in s. */
 const NEW_FILE_SECONDS = 20;
@@ -37,7 +37,7 @@ export function recordedSeconds(files, durations) {
 
 /** @returns {Durations} */
 export function readDurations(file = DURATIONS_FILE) {
-	return read(file, {});
+	return JSON.parse(read(file) || "{}");
 }
 
 /**
@@ -58,12 +58,13 @@ export function recordDurations(outcomes, testFiles, file = DURATIONS_FILE) {
 	}
 	const merged = { ...readDurations(file), ...measured };
 	const keys = [...new Set(testFiles.map(keyOf))].filter((key) => key in merged).sort();
-	write(file, Object.fromEntries(keys.map((key) => [key, Math.max(1, Math.round(merged[key]))])));
+	const record = Object.fromEntries(keys.map((key) => [key, Math.max(1, Math.round(merged[key]))]));
+	writeFileSync(file, `${JSON.stringify(record, null, "\t")}\n`);
 }
 
 /** @returns {string[]} */
 export function readFailures(file = FAILURES_FILE) {
-	return read(file, []);
+	return read(file).split("\n").filter(Boolean);
 }
 
 /**
@@ -75,16 +76,17 @@ export function recordFailures({ durations = [], failedFiles = [] }, file = FAIL
 	const ran = durations.map((each) => each.file);
 	if (![...ran, ...failedFiles].some(isLong)) return;
 	const notRun = readFailures(file).filter((each) => !ran.includes(each));
-	write(file, [...new Set([...notRun, ...failedFiles.filter(isLong)])]);
+	const failed = new Set([...failedFiles.filter(isLong), ...notRun]);
+	try {
+		mkdirSync(path.dirname(file), { recursive: true });
+		writeFileSync(file, [...failed].join("\n"));
+	} catch (error) {
+		// The run must still report its results.
+		console.error(`The list of failed files was not saved: ${error.message}`);
+	}
 }
 
-/** @type {<T>(file: string, fallback: T) => T} */
-function read(file, fallback) {
-	return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : fallback;
-}
-
-/** @type {(file: string, record: unknown) => void} */
-function write(file, record) {
-	mkdirSync(path.dirname(file), { recursive: true });
-	writeFileSync(file, `${JSON.stringify(record, null, "\t")}\n`);
+/** @type {(file: string) => string} */
+function read(file) {
+	return existsSync(file) ? readFileSync(file, "utf8") : "";
 }

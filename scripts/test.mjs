@@ -108,13 +108,11 @@ for (const runner of runners.filter(({ start }) => start))
 function schedule() {
 	if (minutes === undefined) return [...runners.filter(({ run }) => run), ...inBackground];
 	const { core, others } = testFiles(ROOT);
+	const failed = readFailures();
 	return timedCheck({
 		core,
-		others: byPriority(others, {
-			failed: readFailures(),
-			history: readHistory(ROOT),
-			seed: process.env.TEST_SEED,
-		}),
+		failed,
+		others: byPriority(others, { failed, history: readHistory(ROOT), seed: process.env.TEST_SEED }),
 		background: inBackground,
 		durations: readDurations(),
 		secondsLeft: () => 60 * Number(minutes) - process.uptime(),

@@ -4,6 +4,9 @@ import { aloneBrowserTests, aloneUnitTests, callTests, playwright, vitest } from
 
 /** @typedef {import("./test-runners.mjs").Runner} Runner */
 
+/** The number of failed files that run even after the deadline. A broken build can fail more files than fit. */
+const MAX_FORCED_FILES = 10;
+
 const CORE_UNIT_TESTS = vitest("--project=units", "--project=servers", "--project=mocks", "--project=long");
 const CORE_BROWSER_TESTS = playwright(["smoke"], 2);
 
@@ -33,12 +36,13 @@ const runnerOf = (file) => RUNNERS.find(([pattern]) => pattern.test(file))[1];
  * @param {object} check
  * @param {string[]} check.core the files that run even after the deadline
  * @param {string[]} check.others the other files, in order of priority
+ * @param {string[]} check.failed the files whose last run has failed
  * @param {Runner[]} check.background the runners that wait for background work
  * @param {import("./test-records.mjs").Durations} check.durations
  * @param {() => number} check.secondsLeft
  * @returns {Generator<Runner & { files?: string[] }>}
  */
-export function* timedCheck({ core, others, background, durations, secondsLeft }) {
+export function* timedCheck({ core, others, failed, background, durations, secondsLeft }) {
 	let spentSeconds = 0;
 	let expectedSeconds = 0;
 	function* measure({ name, run }, files) {
@@ -55,11 +59,12 @@ export function* timedCheck({ core, others, background, durations, secondsLeft }
 	yield* measure(CORE_BROWSER_TESTS, core.filter(isBrowserTest));
 	yield* background;
 
+	const forced = others.filter((file) => failed.includes(file)).slice(0, MAX_FORCED_FILES);
 	let waiting = others;
 	let leftOut = others.length;
 	for (const [, runner] of RUNNERS) {
 		const slowness = spentSeconds / expectedSeconds;
-		const fitting = fill(secondsLeft() / slowness, waiting, durations);
+		const fitting = fill(secondsLeft() / slowness, waiting, forced, durations);
 		const files = fitting.filter((file) => runnerOf(file) === runner);
 		yield* measure(runner, files);
 		waiting = waiting.filter((file) => runnerOf(file) !== runner);
@@ -70,19 +75,20 @@ export function* timedCheck({ core, others, background, durations, secondsLeft }
 }
 
 /**
- * Returns the first files that fit into a time of the recorded run.
+ * Returns the forced files, and the first others that fit into a time of the recorded run.
  *
  * @param {number} seconds
  * @param {string[]} files
+ * @param {string[]} forced
  * @param {import("./test-records.mjs").Durations} durations
  * @returns {string[]}
  */
-function fill(seconds, files, durations) {
+function fill(seconds, files, forced, durations) {
 	const chosen = [];
 	let free = seconds;
 	for (const file of files) {
 		const needed = recordedSeconds([file], durations);
-		if (needed > free) continue;
+		if (needed > free && !forced.includes(file)) continue;
 		chosen.push(file);
 		free -= needed;
 	}

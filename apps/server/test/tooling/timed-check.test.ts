@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { testFiles } from "../../../../scripts/test-files.mjs";
 import { byPriority, readHistory } from "../../../../scripts/test-priority.mjs";
 import {
@@ -41,6 +41,7 @@ describe("a timed check of the project's files", () => {
 		for (const { files, run } of timedCheck({
 			core,
 			others: queue,
+			failed,
 			background: [],
 			durations,
 			secondsLeft,
@@ -78,10 +79,15 @@ describe("a timed check of the project's files", () => {
 		expect(notes).toEqual([expect.stringContaining(`Left out ${leftOut.length} of the ${others.length} `)]);
 	});
 
-	it("runs the files that have failed", () => {
+	it("runs the files that have failed, even if the core has used up the time", () => {
 		const { ran } = simulate(() => 1.5);
 		const failed = others.filter((file) => !ran.includes(file)).slice(-5);
-		expect(simulate(() => 1.5, failed).ran).toEqual(expect.arrayContaining(failed));
+		for (const slowness of [1.5, 100])
+			expect(simulate(() => slowness, failed).ran).toEqual(expect.arrayContaining(failed));
+	});
+
+	it("keeps its deadline if every file has failed", () => {
+		expect(simulate(() => 1, others).seconds / deadline).toBeLessThan(1.001);
 	});
 });
 
@@ -147,7 +153,7 @@ describe("the records of test runs", () => {
 	};
 
 	it("list a failed file until it has passed", () => {
-		const file = path.join(newDirectory(), "cache", "failures.json");
+		const file = path.join(newDirectory(), "cache", "failures.txt");
 		recordFailures(
 			browserRun({ "a.spec.ts": "unexpected", "b.spec.ts": "flaky", "c.spec.ts": "expected" }),
 			file,
@@ -155,6 +161,15 @@ describe("the records of test runs", () => {
 		expect(readFailures(file)).toEqual(["e2e/a.spec.ts", "e2e/b.spec.ts"]);
 		recordFailures(browserRun({ "b.spec.ts": "expected" }), file);
 		expect(readFailures(file)).toEqual(["e2e/a.spec.ts"]);
+	});
+
+	it("do not end a run if the list cannot be written", () => {
+		const directory = path.join(newDirectory(), "cache");
+		writeFileSync(directory, "");
+		const error = vi.spyOn(console, "error").mockImplementation(() => {});
+		onTestFinished(() => error.mockRestore());
+		recordFailures(browserRun({ "a.spec.ts": "unexpected" }), path.join(directory, "failures.txt"));
+		expect(error).toHaveBeenCalledWith(expect.stringContaining(directory));
 	});
 
 	it("divide a runner's time among its files, and combine the parts of a full run", () => {
