@@ -57,7 +57,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"video of a hidden tile": atMost(0),
 		"call scripts in the first load": atMost(0),
 		"frames in 3 s without the server": atLeast(1),
-		"Janus killed": NO_SLOWER,
+		"Janus killed": atMost(5_000),
 	},
 	"city-1000x50": {
 		"ratio to NATS": atLeast(5),
@@ -101,12 +101,14 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	growth: { "median ratio": atMost(LIMIT), "highest ratio": atMost(LIMIT) },
 	"history-day": { "24 h of the waveform": NO_SLOWER, "24 h of the vector": NO_SLOWER },
 	"history-days": { ratio: atMost(1.2), ...exact({ "* days, locks": atMost("0 days, locks") }) },
-	"history-maintenance": { "10 000 sensors, *": NO_SLOWER },
+	"history-maintenance": { "10 000 sensors, CPU": NO_SLOWER, "10 000 sensors, with pauses": atMost(60) },
 	"history-peers": exact({
 		"writing to InfluxDB": atMost(0.5),
 		"writing to VictoriaMetrics": atMost(1.3),
 		...forEach(Object.keys(RELEASES), (release) => [`writing to ${release}`, atMost(1)]),
 		"Sensocto size": atMost(2),
+		...forEach(["size", "overview", "export"], (work) => [`${work} to InfluxDB`, atMost(1)]),
+		...forEach(["size", "overview", "export"], (work) => [`${work} to VictoriaMetrics`, atMost(1)]),
 	}),
 	"history-read": { ratio: atLeast(5) },
 	"history-size": exact({ database: atMost(2), files: atMost(0.7), "query ratio": atMost(2) }),
@@ -149,7 +151,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"ratio to batching ws": atLeast(1.5),
 		...AS_FAST_AS_RELEASES,
 	},
-	"room-takeover": { "after a kill": NO_SLOWER, "after a drain": NO_SLOWER },
+	"room-takeover": { "after a kill": atMost(7), "after a drain": NO_SLOWER },
 	search: { p95: NO_SLOWER },
 	signals: exact({
 		cost: NO_SLOWER,
@@ -159,11 +161,11 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"heart rate correct at *": atLeast(0.95),
 		"heart rate available, noise-free": atLeast(0.95),
 	}),
-	"slow-phone": { "frames through the worker": NO_FEWER },
+	"slow-phone": { "frames through the worker": atLeast(27) },
 	stage: {
 		"main thread per frame, *": NO_SLOWER,
 		"received by a phone": atMost(20),
-		"breath latency": NO_SLOWER,
+		"breath latency": atMost(250),
 	},
 	start: { start: NO_SLOWER },
 	synchrony: exact({

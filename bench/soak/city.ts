@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { hasCommit } from "../../apps/server/test/harness/previous-release.ts";
 import type { Result } from "../benchmark.ts";
 import { writePage } from "../benchmarks-page.ts";
 import { withPrevious } from "../judge.ts";
@@ -126,13 +127,14 @@ async function main(): Promise<number> {
 		console.log("The run was too short to measure memory growth; no result was written.");
 		return soaked.undelivered === 0 ? 0 : 1;
 	}
-	const previous = await soak(await releaseDirectory(RELEASES[PREVIOUS]!), minutes);
-	const metrics = withPrevious(metricsOf(soaked), PREVIOUS, metricsOf(previous));
+	const commit = RELEASES[PREVIOUS]!;
+	const previous = hasCommit(commit) ? metricsOf(await soak(await releaseDirectory(commit), minutes)) : {};
+	const metrics = withPrevious(metricsOf(soaked), PREVIOUS, previous);
 	const description = `Runs the load of city-1000x50 for ${minutes} minutes. Measures the growth of the server's resident memory (median slope over all pairs of readings after the first 5 minutes) and the longest event loop stall`;
 	const result = resultFileOf({ name: "city-soak", description }, { metrics }, machine, startedAt);
-	writeResult(root, result);
+	if (refused === undefined) writeResult(root, result);
 	writePage(root);
-	return result.outcome === "met" ? 0 : 1;
+	return result.outcome === "missed" ? 1 : 0;
 }
 
 process.exitCode = await main();

@@ -146,7 +146,7 @@ async function main(): Promise<number> {
 			console.log("The run was too short to measure memory growth; no result was written.");
 			return result.outcome === "missed" ? 1 : 0;
 		}
-		writeResult(root, result);
+		if (refused === undefined) writeResult(root, result);
 		writePage(root);
 		return result.outcome === "met" ? 0 : 1;
 	} finally {
