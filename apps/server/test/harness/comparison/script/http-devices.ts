@@ -281,7 +281,8 @@ async function lineProtocol(server: ComparedServer): Promise<void> {
 	const cases: Record<string, string[]> = {
 		untimed: ["untimed load=0.5", "untimed load=0.5"],
 		retried: times(2, () => `retried level=${run} ${past}000000`),
-		rewritten: times(3, (index) => `rewritten total=${index} ${now}000000`),
+		// Lines with a timestamp of the last 2 s are separate samples, so `now` would make the result depend on speed.
+		rewritten: times(3, (index) => `rewritten total=${index} ${now - MINUTE_MS}000000`),
 		fast: [times(12, (index) => `fast level=${index} ${past * 1_000 + 250 * index}000`).join("\n")],
 	};
 	for (const [name, requests] of Object.entries(cases)) {
