@@ -3,7 +3,7 @@ import type { RoomView } from "@sensocto/protocol";
 import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { feel, waitUntilCached } from "./fixtures/offline-practice.ts";
+import { feel, signInAsGuest, waitUntilCached } from "./fixtures/offline-practice.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -21,12 +21,6 @@ async function inspect(page: Page, name: string): Promise<void> {
 		await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
 		expect(await graveFindings(page, colorScheme === "dark" ? "colors" : "all"), name).toEqual([]);
 	}
-}
-
-async function signInAsGuest(page: Page, name: string): Promise<void> {
-	const { token } = await (await page.request.post("/api/auth/guest", { data: { name } })).json();
-	await page.goto(`/auth/guest/${token.split(":").slice(1).join("/")}`);
-	await page.goto("/");
 }
 
 async function newPhone(browser: Browser, platform: Platform): Promise<Page> {
@@ -259,6 +253,49 @@ test("a second tab offers to continue a running practice, and its empty report c
 	await button(phone, "Remove").click();
 	await button(phone, "Remove from my progress").click();
 	await expect.poll(() => sessionsOf(phone)).toEqual([]);
+});
+
+test("neither a new nor a continued practice can be shared with the tab's meeting", async ({
+	browser,
+	platform,
+}) => {
+	const { room } = await platform.api<{ room: RoomView }>("/api/rooms", "POST", {
+		name: "Group",
+		calls_enabled: false,
+	});
+	const phone = await newPhone(browser, platform);
+	const isStreaming = async () => {
+		const { sensors } = (await platform.api<{ room: RoomView }>(`/api/rooms/${room.id}`)).room;
+		if (sensors.length === 0) return false;
+		return (
+			(await (await phone.request.get(`/api/sensors/${sensors[0]!.sensor_id}`)).json()).sensor.status ===
+			"online"
+		);
+	};
+	const join = async (path: string) => {
+		await phone.goto(path);
+		await phone.getByTestId("measure-pulse").check();
+		await phone.getByTestId("send").click();
+		await expect.poll(isStreaming).toBe(true);
+	};
+	await signInAsGuest(phone, "Noa");
+	await join(`/R/${room.join_code}`);
+	await phone.goto("/?view=next");
+	await expect(button(phone, "Rejoin")).toBeVisible();
+	await phone.getByTestId("start-practice").click();
+	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
+	await expect(phone.getByRole("button", { name: /Resume sharing|Rejoin/ })).toHaveCount(0);
+	await expect.poll(isStreaming).toBe(false);
+
+	// Loading another page leaves the practice unfinished.
+	await join(`/rooms/${room.id}`);
+	await phone.evaluate(() =>
+		Object.assign(document.body.appendChild(document.createElement("a")), { href: "/practice" }).click(),
+	);
+	await button(phone, "Resume").click();
+	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
+	await expect(phone.getByRole("button", { name: /Resume sharing|Rejoin/ })).toHaveCount(0);
+	await expect.poll(isStreaming).toBe(false);
 });
 
 test("a practice records a paired phone, and the practice room follows its pause", async ({

@@ -79,7 +79,10 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 						<!-- The server is offline, which the connection banner reports. -->
 					{/await}
 				{/if}
-				<PrivacyNotices />
+				<!-- These notices offer to share, and nothing may share a running practice. -->
+				{#if page !== "practice"}
+					<PrivacyNotices />
+				{/if}
 				<RoomSharing {match} />
 				{#if page !== "sense" && !callNow.hasStage}
 					<SharingNote />

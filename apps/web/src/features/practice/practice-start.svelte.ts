@@ -2,6 +2,7 @@ import type { PlannedPhase } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
+import { sharingNow } from "../../stores/sharing-now.svelte.ts";
 import { meeting } from "../meeting/meeting.svelte.ts";
 
 /** A practice that is about to start. */
@@ -18,6 +19,14 @@ export function takeStartedPractice(): PreparedPractice | undefined {
 	const practice = started;
 	started = undefined;
 	return practice;
+}
+
+/** Stops whatever this device shares, and withdraws the offers to resume after a reload, because practice is private. */
+export function stopAllSharing(): void {
+	if (callNow.room !== undefined) meeting.leave();
+	sharingNow.stop?.();
+	callNow.setRoom(undefined);
+	sharingNow.setRoom(undefined);
 }
 
 /** The steps from the tap on Start to the stage. Create it during component initialization. */
@@ -52,9 +61,7 @@ export class PracticeStart {
 
 	/** Starts the chosen sources, and then the practice. Call it while handling the tap. */
 	prepare(name: string, plan: PreparedPractice["plan"]): void {
-		// Whatever this device shares with a room must stop before practice begins.
-		if (callNow.room !== undefined) meeting.leave();
-		if (meeting.sensor?.isSharing) meeting.sensor.stop();
+		stopAllSharing();
 		meeting.begin();
 		this.#waiting = { name, plan: $state.snapshot(plan) };
 		if (!meeting.sources.some((id) => meeting.sensor?.view(id).missing === "")) this.start();

@@ -6,7 +6,11 @@ import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
 import type { PracticeRecorder } from "../../features/practice/outbox/practice-recorder.ts";
 import { PracticeSession } from "../../features/practice/practice-session.svelte.ts";
-import { type PreparedPractice, takeStartedPractice } from "../../features/practice/practice-start.svelte.ts";
+import {
+	type PreparedPractice,
+	stopAllSharing,
+	takeStartedPractice,
+} from "../../features/practice/practice-start.svelte.ts";
 import { streamPractice } from "../../features/practice/stream-practice.ts";
 import { ownSensorId } from "../../features/sensing/remembered.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -43,9 +47,10 @@ function start({ feelingBefore, name, plan }: PreparedPractice): PracticeRecorde
 
 async function resume(): Promise<void> {
 	const recorder = await outbox.core.resume(me.id);
-	if (!isMounted) await finish(recorder);
-	else if (recorder === undefined) router.navigate("/", { replace: true });
-	else run(recorder);
+	if (!isMounted) return finish(recorder);
+	if (recorder === undefined) return router.navigate("/", { replace: true });
+	stopAllSharing();
+	run(recorder);
 }
 
 function run(recorder: PracticeRecorder): void {
