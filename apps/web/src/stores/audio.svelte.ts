@@ -9,6 +9,9 @@ const MAX_CHIME_DELAY_MS = 1_000;
 /** Time that the context may take to start before it counts as blocked, in ms. */
 const START_MS = 1_500;
 
+/** Interval at which a running context's clock is checked, in ms. */
+const CLOCK_CHECK_MS = 1_000;
+
 /** Delay of a sound, in s. The audio thread is ahead of `currentTime`, and would skip the attack, which clicks. */
 const LEAD_S = 0.05;
 
@@ -18,6 +21,7 @@ const LEAD_S = 0.05;
  * 1. Safari starts an `AudioContext` only during a tap or key press, so the first one prepares the context.
  * 2. A blocked sound starts on the next tap or key press.
  * 3. The context is suspended while it is not in use, because a running one drains the battery.
+ * 4. After a phone call, Safari can report a running context whose clock has stopped. Suspending and resuming restarts it.
  */
 class PageAudio {
 	readonly media = new MediaElements();
@@ -27,6 +31,7 @@ class PageAudio {
 	#isUnlocked = $state(false);
 	/** Number of sounds that are playing or waiting to play. */
 	#users = 0;
+	#clockCheck: ReturnType<typeof setInterval> | undefined;
 	readonly #waiting = new Set<(context: AudioContext) => void>();
 
 	constructor() {
@@ -102,6 +107,7 @@ class PageAudio {
 		let isReleased = false;
 		const releaseSession = holdAudioSession("sound");
 		this.#users++;
+		this.#clockCheck ??= this.#watchClock();
 		this.#waiting.add(start);
 		this.resume();
 		return () => {
@@ -133,8 +139,27 @@ class PageAudio {
 		);
 	}
 
+	#watchClock(): ReturnType<typeof setInterval> {
+		let before: number | undefined;
+		return setInterval(() => {
+			const context = this.#context;
+			const time = context?.state === "running" ? context.currentTime : undefined;
+			const hasStopped = time !== undefined && time === before;
+			before = hasStopped ? undefined : time;
+			if (!hasStopped) return;
+			context?.suspend().then(
+				() => this.resume(),
+				// The audio device is unavailable. A later check tries again.
+				() => {},
+			);
+		}, CLOCK_CHECK_MS);
+	}
+
 	#suspendIfIdle(): void {
-		if (this.#users === 0) this.#context?.suspend().catch(() => {});
+		if (this.#users > 0) return;
+		clearInterval(this.#clockCheck);
+		this.#clockCheck = undefined;
+		this.#context?.suspend().catch(() => {});
 	}
 }
 

@@ -1,5 +1,5 @@
 import { word } from "../text/word.ts";
-import { isIos } from "./is-ios.ts";
+import { isIos } from "../ui/is-ios.ts";
 
 const DENIED = {
 	camera: "Camera access was denied.",

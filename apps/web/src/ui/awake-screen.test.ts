@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { AwakeScreen } from "./awake-screen.ts";
 
+type Device = { maxTouchPoints: number; userAgent: string; standalone?: boolean };
+
 const settled = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-function setUp() {
+function setUp(device: Device = { maxTouchPoints: 0, userAgent: "" }) {
 	const held = new Set<{ release(): Promise<void>; onrelease?: (event: Event) => unknown }>();
 	const browser = { grants: true };
 	const document = Object.assign(new EventTarget(), { visibilityState: "visible" });
@@ -29,7 +31,14 @@ function setUp() {
 		if (visibilityState === "hidden") revoke();
 		document.dispatchEvent(new Event("visibilitychange"));
 	};
-	return { browser, held, revoke, screen: new AwakeScreen({ document, navigator: { wakeLock } }), show, tap };
+	return {
+		browser,
+		held,
+		revoke,
+		screen: new AwakeScreen({ document, navigator: { wakeLock, ...device } }),
+		show,
+		tap,
+	};
 }
 
 describe("AwakeScreen", () => {
@@ -63,6 +72,22 @@ describe("AwakeScreen", () => {
 		await Promise.all([tap(), tap()]);
 		expect([held.size, screen.problem]).toEqual([1, ""]);
 	});
+
+	it.each([
+		["(iPhone; CPU iPhone OS 17_6 like Mac OS X) Mobile/15E148", true, 5, true],
+		["(iPhone; CPU iPhone OS 18_3_2 like Mac OS X) Version/18.3.1", true, 5, true],
+		["(Macintosh; Intel Mac OS X 10_15_7) Version/17.6", true, 5, true],
+		["(iPhone; CPU iPhone OS 17_6 like Mac OS X) Version/17.6", false, 5, false],
+		["(iPhone; CPU iPhone OS 18_4 like Mac OS X) Version/18.4", true, 5, false],
+		["(Macintosh; Intel Mac OS X 10_15_7) Version/26.0", true, 5, false],
+		["(Macintosh; Intel Mac OS X 10_15_7) Version/17.6", true, 0, false],
+	])(
+		"warns only in a Home Screen app before iOS 18.4: %s, app %s, %i touch points",
+		(userAgent, standalone, maxTouchPoints, warns) => {
+			const { screen } = setUp({ userAgent, standalone, maxTouchPoints });
+			expect(screen.problem.includes("Auto-Lock")).toBe(warns);
+		},
+	);
 
 	it("holds the lock until the last feature has finished", async () => {
 		const { held, screen } = setUp();

@@ -1,4 +1,5 @@
 import { createSubscriber } from "svelte/reactivity";
+import { isIos } from "./is-ios.ts";
 
 interface Lock {
 	release(): Promise<void>;
@@ -7,7 +8,11 @@ interface Lock {
 
 /** The browser APIs needed to keep the screen on. */
 interface ScreenDependencies {
-	readonly navigator: { readonly wakeLock?: { request(type: "screen"): Promise<Lock> } };
+	readonly navigator: Pick<Navigator, "maxTouchPoints" | "userAgent"> & {
+		readonly wakeLock?: { request(type: "screen"): Promise<Lock> };
+		/** Whether WebKit runs the page as an app. */
+		readonly standalone?: boolean;
+	};
 	readonly document: EventTarget & { readonly visibilityState: string };
 }
 
@@ -32,9 +37,18 @@ export class AwakeScreen {
 		this.#browser = browser;
 	}
 
+	/** Whether the browser grants locks that have no effect, as a Home Screen app does before iOS 18.4 (WebKit bug 254545). */
+	get isIneffective(): boolean {
+		const { navigator } = this.#browser;
+		if (navigator.standalone !== true || !isIos(navigator)) return false;
+		const [, major, minor] = /(?: OS |Version\/)(\d+)[._](\d+)/.exec(navigator.userAgent) ?? [];
+		return Number(major) < 18 || (Number(major) === 18 && Number(minor) < 4);
+	}
+
 	/** Why the screen may lock although it should stay on; "" if there is no known reason. Reactive. */
 	get problem(): string {
 		this.#subscribe();
+		if (this.isIneffective) return "The screen may lock. Update iOS, or set Auto-Lock to Never in Settings.";
 		if (this.#browser.navigator.wakeLock === undefined)
 			return "The screen may lock, because this browser cannot keep it on. Tap it occasionally.";
 		return this.#isDenied ? "The screen may lock. Tap the page, or turn off power saving." : "";

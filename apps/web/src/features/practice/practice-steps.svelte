@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
+import { awakeScreen } from "../../ui/awake-screen.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import FeelingScale from "./feeling-scale.svelte";
@@ -22,6 +23,9 @@ const space = new Loaded(outbox.hasSpace());
 	<p class="text-sm text-warn" role="status" data-testid="no-storage">
 		This browser's storage is full or blocked. A practice is lost if you close the page before it is sent.
 	</p>
+{/if}
+{#if awakeScreen.isIneffective}
+	<p class="text-sm text-warn" role="status">{awakeScreen.problem}</p>
 {/if}
 {#if starter.isWaitingForSignal}
 	<SignalWait start={starter.start} cancel={starter.cancel} />

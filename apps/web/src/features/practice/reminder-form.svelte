@@ -5,6 +5,7 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { randomUuid } from "../../stores/random-uuid.ts";
 import { calendarFile } from "../../text/calendar-file.ts";
 import { reader } from "../../text/reader.ts";
+import { isIos } from "../../ui/is-ios.ts";
 import { saveText } from "../../ui/save-text.ts";
 import { remember, remembered } from "../sensing/remembered.ts";
 
@@ -21,6 +22,8 @@ const { plan, description, close }: Props = $props();
 const WEEK = [1, 2, 3, 4, 5, 6, 0];
 /** The order in which a growing goal takes the days, so that they are spread over the week. */
 const PREFERRED_DAYS = [1, 3, 5, 2, 4, 6, 0];
+
+const PRACTICE_URL = new URL("/?view=next#practise", location.origin).href;
 
 let time = $state("19:00");
 let weekdays = $state.raw(untrack(() => PREFERRED_DAYS.slice(0, plan.days_per_week ?? WEEK.length)));
@@ -49,14 +52,15 @@ function save(submitted: SubmitEvent): void {
 		id: eventId(),
 		title: "Breathing practice",
 		description,
-		url: new URL("/?view=next#practise", location.origin).href,
+		url: PRACTICE_URL,
 		weekdays: WEEK.filter((day) => weekdays.includes(day)),
 		minuteOfDay: 60 * hour + minute,
 		minutes: plan.minutes,
 		timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
 	};
 	saveText(calendarFile(event, Date.now()), "practice.ics", "text/calendar");
-	close();
+	// The page cannot detect whether the file has opened, so the advice stays visible.
+	if (!isIos(navigator)) close();
 }
 </script>
 
@@ -74,10 +78,19 @@ function save(submitted: SubmitEvent): void {
 		<input class="input text-strong" type="time" required bind:value={time}>
 	</label>
 	<p>Open the downloaded file to add the event. To change or stop the reminder, edit it in your calendar.</p>
+	{#if isIos(navigator)}
+		<label class="field text-sm text-soft">
+			<span
+				>Only Safari passes the file to Calendar. If nothing opens, create a weekly event with this
+				link:</span
+			>
+			<input class="input w-full text-strong" readonly value={PRACTICE_URL}>
+		</label>
+	{/if}
 	<div class="cluster gap-2">
 		<button type="submit" class="btn btn-primary flex-1" disabled={weekdays.length === 0}>
 			Add to calendar
 		</button>
-		<button type="button" class="btn" onclick={close}>Cancel</button>
+		<button type="button" class="btn" onclick={close}>Close</button>
 	</div>
 </form>

@@ -1,5 +1,5 @@
-import { isIos } from "../../stores/is-ios.ts";
 import { word } from "../../text/word.ts";
+import { isIos } from "../../ui/is-ios.ts";
 
 /** The `navigator` properties that identify the device type. */
 export interface NamedNavigator {

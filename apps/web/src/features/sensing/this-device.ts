@@ -1,7 +1,7 @@
 import type { ClientClock } from "@sensocto/client";
 import { capture } from "../../stores/capture.ts";
 import type { DeviceNavigator } from "../../stores/device-condition.ts";
-import { isIos } from "../../stores/is-ios.ts";
+import { isIos } from "../../ui/is-ios.ts";
 import { BeltSource } from "./belt/belt-source.ts";
 import type { Bluetooth } from "./belt/bluetooth.ts";
 import { canReadCamera } from "./pulse/finger-camera.ts";

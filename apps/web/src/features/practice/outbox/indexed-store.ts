@@ -11,6 +11,8 @@ const OPEN_TIMEOUT_MS = 5_000;
 /** Bytes that {@link IndexedStore.hasSpace} writes: about as much as ten minutes of a fingertip need. */
 const PROBE_BYTES = 8 * 65_536;
 
+type Work<T> = (practices: IDBObjectStore, samples: IDBObjectStore) => T;
+
 /** The practice in the browser's IndexedDB. */
 export class IndexedStore implements PracticeStore {
 	#database: Promise<IDBDatabase> | undefined;
@@ -65,25 +67,33 @@ export class IndexedStore implements PracticeStore {
 	}
 
 	/** Returns the result of `work` once its transaction has been committed. */
-	async #transact<T>(
-		mode: IDBTransactionMode,
-		work: (practices: IDBObjectStore, samples: IDBObjectStore) => T,
-	): Promise<T> {
-		try {
-			this.#database ??= open();
-			const transaction = (await this.#database).transaction([PRACTICES, SAMPLES], mode);
-			const result = work(transaction.objectStore(PRACTICES), transaction.objectStore(SAMPLES));
-			await new Promise((resolve, reject) => {
-				transaction.oncomplete = resolve;
-				transaction.onabort = () => reject(transaction.error);
-			});
-			return result;
-		} catch (error) {
-			// Safari closes the connection of a page that was in the background.
+	async #transact<T>(mode: IDBTransactionMode, work: Work<T>): Promise<T> {
+		const database = await this.#connect();
+		// Safari closes the connection of a page that was in the background. A transaction that failed has changed nothing.
+		return commit(database, mode, work).catch(async () => {
+			database.close();
+			this.#database = undefined;
+			return commit(await this.#connect(), mode, work);
+		});
+	}
+
+	#connect(): Promise<IDBDatabase> {
+		this.#database ??= open().catch((error: unknown) => {
 			this.#database = undefined;
 			throw error;
-		}
+		});
+		return this.#database;
 	}
+}
+
+async function commit<T>(database: IDBDatabase, mode: IDBTransactionMode, work: Work<T>): Promise<T> {
+	const transaction = database.transaction([PRACTICES, SAMPLES], mode);
+	const result = work(transaction.objectStore(PRACTICES), transaction.objectStore(SAMPLES));
+	await new Promise((resolve, reject) => {
+		transaction.oncomplete = resolve;
+		transaction.onabort = () => reject(transaction.error);
+	});
+	return result;
 }
 
 const samplesOf = (id: string): IDBKeyRange => IDBKeyRange.bound([id, 0], [id, Number.POSITIVE_INFINITY]);

@@ -43,6 +43,7 @@ class Outbox {
 	/** The refused practice that this page has sent again. */
 	readonly #retried = new Set<string>();
 	#failures = 0;
+	#hasAskedToPersist = false;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor() {
@@ -116,8 +117,9 @@ class Outbox {
 		// A running practice may be abandoned, and is then sent too.
 		const isPending = isDone ? this.unsent.some(({ state }) => state.kind === "running") : this.#all?.length;
 		const delayMs = isDone ? RETRY.maxMs : backoffMs(RETRY, this.#failures - 1);
-		if (this.#isRequested) await this.send();
-		else if (isPending) this.#timer = setTimeout(() => void this.send(), delayMs);
+		if (this.#isRequested) return this.send();
+		if (isPending) this.#timer = setTimeout(() => void this.send(), delayMs);
+		if (this.unsent.some(({ state }) => state.kind !== "running")) this.#askToPersist();
 	}
 
 	/** Sends a refused practice again. */
@@ -140,6 +142,14 @@ class Outbox {
 	/** Removes all practice of a person. */
 	async clear(personId: string): Promise<void> {
 		for (const { id } of await this.core.list(personId)) await this.discard(id);
+	}
+
+	/** Asks the browser not to evict the waiting practice. Firefox shows a prompt, so a page asks only once. */
+	#askToPersist(): void {
+		if (this.#hasAskedToPersist) return;
+		this.#hasAskedToPersist = true;
+		// Pages without HTTPS lack this API. A refusal changes nothing.
+		navigator.storage?.persist?.().catch(() => {});
 	}
 
 	async #read(): Promise<void> {
