@@ -74,6 +74,8 @@ export class Annotations {
 	readonly #permissions: AnnotationPermissions;
 	/** Upper bound of the number of annotations, for as long as a room exists. Avoids a count query for each new one. */
 	readonly #counts = new WeakMap<Room, number>();
+	/** Number of annotations that have been added to any room. */
+	#added = 0;
 	/** Number of annotations that are being added, by room id. They count towards the limit. */
 	readonly #adding = new Map<string, number>();
 	/** Passes this node's events on to the other nodes. */
@@ -233,16 +235,19 @@ export class Annotations {
 	async #isFull(roomId: string, max: number): Promise<boolean> {
 		const room = this.#rooms.find(roomId);
 		if (((room && this.#counts.get(room)) ?? max) < max) return false;
+		const addedBefore = this.#added;
 		const { count } = await this.#kysely
 			.selectFrom("room_annotations")
 			.select(({ fn }) => fn.countAll<string>().as("count"))
 			.where("room_id", "=", roomId)
 			.executeTakeFirstOrThrow();
-		if (room !== undefined) this.#counts.set(room, Number(count));
+		// The result can lack the annotations that were added while the query ran.
+		if (room !== undefined) this.#counts.set(room, Number(count) + this.#added - addedBefore);
 		return Number(count) >= max;
 	}
 
 	#countOneMore(roomId: string): void {
+		this.#added++;
 		const room = this.#rooms.find(roomId);
 		if (room === undefined) return;
 		const count = this.#counts.get(room);
