@@ -18,7 +18,7 @@ import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
-import { readFeeling } from "../recordings/practice/feeling-signals.ts";
+import { readFeeling } from "../practice/inbox/feeling-signals.ts";
 import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import { courseOf } from "./course.ts";
 import { estimatedBreathing } from "./estimated-breathing.ts";

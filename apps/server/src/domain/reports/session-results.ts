@@ -8,7 +8,7 @@ import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { version } from "../../infrastructure/version.ts";
 import { type HourRevision, readRevisions } from "../../storage/history/read/revisions.ts";
 import type { Exports, OpenedSignal } from "../exports/exports.ts";
-import { isFeelingSignal } from "../recordings/practice/feeling-signals.ts";
+import { isFeelingSignal } from "../practice/inbox/feeling-signals.ts";
 import type { RecordingRows } from "../recordings/recording-rows.ts";
 import { LEAD_IN_MS, memberSignals, type Reader } from "./member-signals.ts";
 import { type Analysed, analysePerson, type ResultOptions, withoutSamples } from "./person-results.ts";

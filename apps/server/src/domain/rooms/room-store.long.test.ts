@@ -11,6 +11,7 @@ import {
 import { PUBLIC } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
+import { PracticeSharing } from "../practice/practice-sharing.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
 import { Memberships } from "./memberships.ts";
@@ -19,7 +20,6 @@ import type { RoomDetails } from "./room-resources.ts";
 import { RoomRows } from "./room-rows.ts";
 import { RoomStore } from "./room-store.ts";
 import { GrantStore } from "./sharing/grant-store.ts";
-import { PracticeSharing } from "./sharing/practice-sharing.ts";
 import { RoomSharing } from "./sharing/room-sharing.ts";
 import { VisitingSensors } from "./visiting-sensors.ts";
 

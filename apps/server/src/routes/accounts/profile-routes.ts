@@ -10,7 +10,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import { person } from "../../accounts/users/person.ts";
 import type { UserStore } from "../../accounts/users/user-store.ts";
-import type { PracticePlans } from "../../domain/rooms/practice-plans.ts";
+import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";

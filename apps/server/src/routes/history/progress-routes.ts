@@ -6,9 +6,9 @@ import {
 	resonanceSchema,
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { HostedPeople } from "../../domain/reports/hosted-people.ts";
-import type { PersonProgress } from "../../domain/reports/person-progress.ts";
-import type { ProgressSummaries } from "../../domain/reports/progress-summaries.ts";
+import type { HostedPeople } from "../../domain/practice/progress/hosted-people.ts";
+import type { PersonProgress } from "../../domain/practice/progress/person-progress.ts";
+import type { ProgressSummaries } from "../../domain/practice/progress/progress-summaries.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 

@@ -8,7 +8,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
-import type { PracticePlans } from "../../domain/rooms/practice-plans.ts";
+import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";

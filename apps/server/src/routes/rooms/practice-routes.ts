@@ -8,9 +8,9 @@ import {
 import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
-import type { PracticeInbox } from "../../domain/recordings/practice/practice-inbox.ts";
+import type { PracticeInbox } from "../../domain/practice/inbox/practice-inbox.ts";
+import type { PracticeSharing } from "../../domain/practice/practice-sharing.ts";
 import type { Participants } from "../../domain/recordings/sessions/participants.ts";
-import type { PracticeSharing } from "../../domain/rooms/sharing/practice-sharing.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";
 

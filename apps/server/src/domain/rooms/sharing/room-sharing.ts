@@ -4,6 +4,8 @@ import { actorOf, type Identity, pairingOf, personOf } from "../../../policy/ide
 import { may, mayConsent } from "../../../policy/may.ts";
 import { NO_CONSENT, needsConsent, termsOf, withinShown } from "../../../policy/sharing.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
+import { type PastPractice, withPastPractice } from "../../practice/past-practice.ts";
+import type { PracticeSharing } from "../../practice/practice-sharing.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
@@ -14,8 +16,6 @@ import type { RoomStore } from "../room-store.ts";
 import { comeBack, newSharing, withAllHistory, withoutAllHistory, withTerms } from "./grant-changes.ts";
 import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantStore } from "./grant-store.ts";
-import { type PastPractice, withPastPractice } from "./past-practice.ts";
-import type { PracticeSharing } from "./practice-sharing.ts";
 
 /** How much of a sensor's history a room can read. */
 export type SharedHistory = "all" | "since_added";

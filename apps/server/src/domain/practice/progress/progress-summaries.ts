@@ -1,10 +1,10 @@
 import { CURRENT_RESULT_MS, MIN_MEASURED_PERCENT } from "@sensocto/protocol";
 import type { ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { Identity } from "../../policy/identity.ts";
-import type { Exports } from "../exports/exports.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import type { Exports } from "../../exports/exports.ts";
+import { type Reader, readerOf } from "../../reports/member-signals.ts";
 import { RECENT_MS } from "./hosted-people.ts";
-import { type Reader, readerOf } from "./member-signals.ts";
 import type { PersonProgress } from "./person-progress.ts";
 
 /** Number of people whose sessions are read concurrently. */

@@ -8,13 +8,13 @@ import { timeOfUuid, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts"
 import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
-import type { PracticeRooms } from "../../rooms/practice-rooms.ts";
+import type { Recordings } from "../../recordings/recordings.ts";
+import type { Sessions } from "../../recordings/sessions/sessions.ts";
+import type { StoredPhase } from "../../recordings/tables.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { RoomSharing } from "../../rooms/sharing/room-sharing.ts";
-import type { Recordings } from "../recordings.ts";
-import type { Sessions } from "../sessions/sessions.ts";
-import type { StoredPhase } from "../tables.ts";
+import type { PracticeRooms } from "../practice-rooms.ts";
 import { checkPractice, invalidPractice } from "./check-practice.ts";
 import { feelingSignals } from "./feeling-signals.ts";
 import type { PracticeReceipts, PracticeRow } from "./practice-receipts.ts";

@@ -2,17 +2,17 @@ import { BODY_TYPES } from "@sensocto/formats/results";
 import { DAY_MS, type SensorSummary } from "@sensocto/protocol";
 import type { HostedPerson, StoredPlan } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import { getOrInsert } from "../../infrastructure/get-or-insert.ts";
-import type { Identity } from "../../policy/identity.ts";
-import { hostsRoom, readsAllResults } from "../../policy/may.ts";
-import type { PracticeGrant } from "../../policy/rooms.ts";
-import type { Participants } from "../recordings/sessions/participants.ts";
-import { type PracticePlans, plansFor } from "../rooms/practice-plans.ts";
-import type { Room } from "../rooms/room.ts";
-import type { RoomStore } from "../rooms/room-store.ts";
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import { hostsRoom, readsAllResults } from "../../../policy/may.ts";
+import type { PracticeGrant } from "../../../policy/rooms.ts";
+import type { Participants } from "../../recordings/sessions/participants.ts";
+import type { ReportAccess } from "../../reports/report-access.ts";
+import { SENSOR_PREFIX } from "../../reports/subjects.ts";
+import type { Room } from "../../rooms/room.ts";
+import type { RoomStore } from "../../rooms/room-store.ts";
+import { type PracticePlans, plansFor } from "../practice-plans.ts";
 import { type Client, followUpsOf, type Group } from "./follow-up.ts";
-import type { ReportAccess } from "./report-access.ts";
-import { SENSOR_PREFIX } from "./subjects.ts";
 
 /** Sessions that started within this time are recent, in ms. */
 export const RECENT_MS = 7 * DAY_MS;

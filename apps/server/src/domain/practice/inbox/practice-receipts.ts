@@ -1,8 +1,8 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
-import { MAX_RECORDINGS } from "../recording-rows.ts";
-import type { StoredPhase } from "../tables.ts";
+import { MAX_RECORDINGS } from "../../recordings/recording-rows.ts";
+import type { StoredPhase } from "../../recordings/tables.ts";
 
 /** A practice that has ended. Times are in ms since 1970. */
 export interface PracticeRow {

@@ -6,9 +6,9 @@ import {
 	rangeOf,
 	type Sharing,
 	subtractRanges,
-} from "../../../policy/grants.ts";
-import { interrupt, MAX_GRANTS } from "./grant-changes.ts";
-import type { Moment } from "./moment.ts";
+} from "../../policy/grants.ts";
+import { interrupt, MAX_GRANTS } from "../rooms/sharing/grant-changes.ts";
+import type { Moment } from "../rooms/sharing/moment.ts";
 
 /** A practice that reaches the server after its end. Times are server times in ms. */
 export interface PastPractice {

@@ -6,8 +6,8 @@ import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { isHostRole } from "../../policy/rooms.ts";
 import { SENSOR_PREFIX } from "../reports/subjects.ts";
-import type { Room } from "./room.ts";
-import type { RoomStore } from "./room-store.ts";
+import type { Room } from "../rooms/room.ts";
+import type { RoomStore } from "../rooms/room-store.ts";
 
 /** Dependencies of {@link PracticePlans}. */
 export interface PracticePlansContext {

@@ -1,8 +1,8 @@
 import { withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import { coveredBy } from "../../../policy/grants.ts";
-import { followShift } from "../../../policy/shifted-grants.ts";
-import { newSharing } from "./grant-changes.ts";
+import { coveredBy } from "../../policy/grants.ts";
+import { followShift } from "../../policy/shifted-grants.ts";
+import { newSharing } from "../rooms/sharing/grant-changes.ts";
 import { withPastPractice } from "./past-practice.ts";
 
 const NOW = { serverMs: 1_000, offsetMs: 0, provenOffsetMs: null, nextDeviceMs: null, newest: new Map() };

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { coveredBy, type Sharing } from "../../../policy/grants.ts";
-import { followShift } from "../../../policy/shifted-grants.ts";
-import { divideAt, newSharing } from "./grant-changes.ts";
+import { coveredBy, type Sharing } from "../../policy/grants.ts";
+import { followShift } from "../../policy/shifted-grants.ts";
+import { divideAt, newSharing } from "../rooms/sharing/grant-changes.ts";
 import { withPastPractice } from "./past-practice.ts";
 
 const NOW = { serverMs: 1_000, offsetMs: 0, provenOffsetMs: null, nextDeviceMs: null, newest: new Map() };

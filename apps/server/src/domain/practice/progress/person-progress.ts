@@ -1,14 +1,14 @@
 import { MIN_TESTED_RATES } from "@sensocto/protocol";
 import type { Progress, ProgressEntry, Resonance } from "@sensocto/protocol/schemas";
-import type { Identity } from "../../policy/identity.ts";
-import type { Exports } from "../exports/exports.ts";
-import type { SessionFilter } from "../recordings/sessions/sessions.ts";
-import { type Reader, readerOf } from "./member-signals.ts";
-import { SUMMARY } from "./person-results.ts";
-import type { ReportAccess } from "./report-access.ts";
-import { isResonanceTest } from "./resonance.ts";
-import { getAll, type Lookup, type SessionResults } from "./session-results.ts";
-import { type Attendance, isPacedSession, isRestingReading } from "./subjects.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import type { Exports } from "../../exports/exports.ts";
+import type { SessionFilter } from "../../recordings/sessions/sessions.ts";
+import { type Reader, readerOf } from "../../reports/member-signals.ts";
+import { SUMMARY } from "../../reports/person-results.ts";
+import type { ReportAccess } from "../../reports/report-access.ts";
+import { isResonanceTest } from "../../reports/resonance.ts";
+import { getAll, type Lookup, type SessionResults } from "../../reports/session-results.ts";
+import { type Attendance, isPacedSession, isRestingReading } from "../../reports/subjects.ts";
 import { isBeforeBreak, trendsOf } from "./trends.ts";
 
 /** Maximum number of resonance tests that are analysed to find one that names a rate. */

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { isGuestId } from "../../policy/identity.ts";
-import type { Room, RoomEvent } from "./room.ts";
-import { DEFAULT_DETAILS, type RoomDetails } from "./room-resources.ts";
-import type { RoomRows } from "./room-rows.ts";
-import type { RoomStore } from "./room-store.ts";
-import type { PracticeSharing } from "./sharing/practice-sharing.ts";
+import type { Room, RoomEvent } from "../rooms/room.ts";
+import { DEFAULT_DETAILS, type RoomDetails } from "../rooms/room-resources.ts";
+import type { RoomRows } from "../rooms/room-rows.ts";
+import type { RoomStore } from "../rooms/room-store.ts";
+import type { PracticeSharing } from "./practice-sharing.ts";
 
 /** The waiting room, from which no host can admit anyone, also rules out tickets. */
 const DETAILS: RoomDetails = {

@@ -1,6 +1,6 @@
 import { CURRENT_RESULT_MS, WEEK_MS } from "@sensocto/protocol";
 import type { HostedPerson } from "@sensocto/protocol/schemas";
-import type { PracticeGrant } from "../../policy/rooms.ts";
+import type { PracticeGrant } from "../../../policy/rooms.ts";
 
 /** A course goes on for this long after its last meeting or change of plan, in ms. */
 const COURSE_MS = 3 * WEEK_MS;
