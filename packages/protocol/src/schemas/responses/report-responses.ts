@@ -251,7 +251,12 @@ export const progressSchema = z.object({
 	sessions: z.array(
 		outlineSchema
 			.pick({ id: true, name: true, from: true, is_practice: true })
-			.extend({ person_name: z.string(), results: pacedSchema, pacing: pacingSchema }),
+			.extend({
+				person_name: z.string(),
+				results: pacedSchema,
+				pacing: pacingSchema,
+				feeling: personSchema.shape.feeling,
+			}),
 	),
 	has_more: z.boolean().describe("If true, pass the last session's `from` as `before` to continue."),
 	trends: z

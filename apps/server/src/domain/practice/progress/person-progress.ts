@@ -185,6 +185,7 @@ async function entriesOf(
 			is_practice,
 			person_name: results.name,
 			...(results.resting ?? { results: results.paced!, pacing: results.pacing! }),
+			...(results.feeling && { feeling: results.feeling }),
 		};
 	});
 }
