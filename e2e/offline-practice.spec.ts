@@ -15,6 +15,18 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const sessionsOf = async (page: Page): Promise<GuidedSession[]> =>
 	(await (await page.request.get("/api/sessions")).json()).sessions;
 
+const countStored = (phone: Page): Promise<number> =>
+	phone.evaluate(
+		() =>
+			new Promise<number>((resolve) => {
+				const opening = indexedDB.open("sensocto-practice");
+				opening.onsuccess = () => {
+					const counting = opening.result.transaction("practices").objectStore("practices").count();
+					counting.onsuccess = () => resolve(counting.result);
+				};
+			}),
+	);
+
 async function inspect(page: Page, name: string): Promise<void> {
 	for (const colorScheme of ["dark", "light"] as const) {
 		await page.emulateMedia({ colorScheme });
@@ -207,17 +219,7 @@ test("a refused practice stays until it is discarded, is hidden from the next pe
 	await inspect(phone, "sign-out");
 	await button(phone, "Sign out without deleting").click();
 	await phone.waitForURL((url) => url.pathname !== "/settings");
-	const stored = await phone.evaluate(
-		() =>
-			new Promise((resolve) => {
-				const opening = indexedDB.open("sensocto-practice");
-				opening.onsuccess = () => {
-					const counting = opening.result.transaction("practices").objectStore("practices").count();
-					counting.onsuccess = () => resolve(counting.result);
-				};
-			}),
-	);
-	expect(stored).toBe(0);
+	expect(await countStored(phone)).toBe(0);
 });
 
 test("a browser with full storage warns before the start, and still sends the practice", async ({
@@ -287,7 +289,8 @@ test("neither a new nor a continued practice can be shared with the tab's meetin
 	await expect(phone.getByRole("button", { name: /Resume sharing|Rejoin/ })).toHaveCount(0);
 	await expect.poll(isStreaming).toBe(false);
 
-	// Loading another page leaves the practice unfinished.
+	// Loading another page leaves the practice unfinished. The stage appears before the first write has been committed.
+	await expect.poll(() => countStored(phone)).toBe(1);
 	await join(`/rooms/${room.id}`);
 	await phone.evaluate(() =>
 		Object.assign(document.body.appendChild(document.createElement("a")), { href: "/practice" }).click(),
