@@ -20,11 +20,11 @@ const entries = (...changes: Partial<Pacing>[]) =>
 	);
 
 it.each<[Partial<Pacing>, string[]]>([
-	[{ duration_s: 520 }, []],
+	[{ duration_s: 1_200 }, []],
 	[{ pacer_rate: { min: 5.5, max: 5.5 } }, ["pace"]],
 	[{ pacer_rate: { min: 4.5, max: 6 } }, ["pace"]],
 	[{ pacer_rate: null }, ["pace"]],
-	[{ source: "heart", duration_s: 300 }, ["source", "length"]],
+	[{ source: "heart", duration_s: 120 }, ["source", "length"]],
 ])("finds the differences of %j", (change, expected) => {
 	expect(differingConditions(USUAL, { ...USUAL, ...change })).toEqual(expected);
 });

@@ -9,8 +9,8 @@ export const CURRENT_RESULT_MS = 14 * DAY_MS;
 export const MAX_SUMMARIES = 50;
 /** Paces are alike if they differ by less than this, in breaths per minute. */
 const SAME_PACE = 0.25;
-/** Lengths are alike up to this factor. */
-const SAME_LENGTH = 1.25;
+/** Lengths are alike up to this factor. In a real course, 5 and 20 minutes differ by 2 points of coherence. */
+const SAME_LENGTH = 4;
 /** A result that rests on less of the paced time is neither rated nor compared, in percent. */
 export const MIN_MEASURED_PERCENT = 50;
 

@@ -30,3 +30,17 @@ export function trendText(
 	};
 	return [verdicts[verdict], `${first} at first and ${last} most recently (${weeks} measured weeks).`];
 }
+
+/** Returns a short sentence that names the measure, and its values. */
+export function trendHeadline(trend: Trend, measure: ProgressMeasure): [verdict: string, values: string] {
+	const { recent, start, verdict } = trend;
+	const { digits, title, unit } = measure;
+	if (verdict === "too_few_weeks") return trendText(trend, measure);
+	const [first, last] = [start!, recent!].map((value) => [numberText(value, digits), unit].join("\u00a0"));
+	const verdicts = {
+		higher: `${title} is higher`,
+		lower: `${title} is lower`,
+		no_clear_change: `${title}: no clear change`,
+	};
+	return [verdicts[verdict], `${first} at first, ${last} now`];
+}

@@ -4,8 +4,20 @@ import { SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
 
 /** After a longer time without a result, a person starts again, in ms. */
 const BREAK_MS = 8 * WEEK_MS;
-/** Number of weeks whose mean is the value at the start, and the recent value. */
-const END_WEEKS = 2;
+/** Maximum numbers of sessions in the two means. The start is short, because people learn most in their first days. */
+const SESSIONS = { start: 5, recent: 15 };
+/** A reliable change in standard errors. It grows after some sessions, because each weekly look is another chance of a false one. */
+const RELIABLE = { errors: 2.5, growth: 3, afterSessions: 20 };
+/** A slope must exceed its limit for 5 % by this factor, for the same reason. */
+const SLOPE_MARGIN = 1.5;
+/** The smallest change that matters, given the lower mean. Each is well above the effect of a session's length. */
+const SMALLEST_CHANGE: Record<keyof PacedResults, (lower: number) => number> = {
+	coherence: () => 10,
+	heart_swing: (lower) => Math.max(SESSION_MEASURES.heart_swing.error, lower / 4),
+	rmssd: (lower) => Math.max(SESSION_MEASURES.rmssd.error, lower / 4),
+	heart_rate: () => SESSION_MEASURES.heart_rate.error,
+	breathing_rate: () => SESSION_MEASURES.breathing_rate.error,
+};
 /** Maximum number of kinds of session that get trends. */
 const MAX_KINDS = 12;
 
@@ -58,30 +70,48 @@ export function trendsOf(entries: readonly ProgressEntry[]): Trends[] {
 		});
 }
 
-/** Tests the slope of the weekly means, because good and bad days come in runs, which single sessions would pass off as a change. */
+/** Compares the first sessions with the latest ones, which also finds a gain that came early and stayed. */
 function trendOf(weeks: readonly (readonly ProgressEntry[])[], key: keyof PacedResults): Trend {
-	const { error, scale } = SESSION_MEASURES[key];
-	const means = weeks.flatMap((week): WeeklyMean[] => {
-		const measured = week.filter(({ results }) => results[key].value !== null);
-		if (measured.length === 0) return [];
-		const at = mean(measured.map(({ from }) => Date.parse(from)));
-		return [{ at, value: mean(measured.map(({ results }) => scale.to(results[key].value!))) }];
-	});
-	const levelOf = (some: readonly WeeklyMean[]): number =>
-		roundTo(scale.from(mean(some.map(({ value }) => value))), 1);
-	const weekly_means = means.map((week) => levelOf([week]));
+	const { scale } = SESSION_MEASURES[key];
+	const scaled = ({ results }: ProgressEntry): number => scale.to(results[key].value!);
+	const unscaled = (value: number): number => roundTo(scale.from(value), 1);
+	const measured = weeks
+		.map((week) => week.filter(({ results }) => results[key].value !== null))
+		.filter((week) => week.length > 0);
+	const means = measured.map((week) => ({
+		at: mean(week.map(({ from }) => Date.parse(from))),
+		value: mean(week.map(scaled)),
+	}));
+	const weekly_means = means.map(({ value }) => unscaled(value));
 	if (means.length < MIN_TREND_WEEKS)
 		return { verdict: "too_few_weeks", weeks: means.length, start: null, recent: null, weekly_means };
-	const start = levelOf(means.slice(0, END_WEEKS));
-	const recent = levelOf(means.slice(-END_WEEKS));
-	const direction = directionOf(means);
-	// The two values must agree with the test, and differ by more than the measurement's error.
-	const isClear = direction * (recent - start) >= error;
-	const change = direction > 0 ? "higher" : "lower";
+	const values = measured.flat().map(scaled);
+	const half = Math.floor(values.length / 2);
+	const first = values.slice(0, Math.min(SESSIONS.start, half));
+	const last = values.slice(-Math.min(SESSIONS.recent, half));
+	const start = unscaled(mean(first));
+	const recent = unscaled(mean(last));
+	const isLarge = Math.abs(recent - start) >= SMALLEST_CHANGE[key](Math.min(start, recent));
+	const isSteady = directionOf(means) === Math.sign(recent - start);
+	const isClear = isLarge && (isSteady || isReliableChange(first, last, values));
+	const change = recent > start ? "higher" : "lower";
 	return { verdict: isClear ? change : "no_clear_change", weeks: means.length, start, recent, weekly_means };
 }
 
-/** Returns the sign of the least-squares slope, or 0 unless its two-sided t-test is significant at 5 %. */
+/** Whether two means differ by more than the scatter explains. That comes from successive sessions, so a real change hardly adds to it. */
+function isReliableChange(
+	first: readonly number[],
+	last: readonly number[],
+	all: readonly number[],
+): boolean {
+	const variance = mean(all.slice(1).map((value, index) => (value - all[index]!) ** 2)) / 2;
+	const standardError = Math.sqrt(variance / first.length + variance / last.length);
+	const limit =
+		RELIABLE.errors + RELIABLE.growth * Math.log(Math.max(1, all.length / RELIABLE.afterSessions));
+	return Math.abs(mean(last) - mean(first)) > limit * standardError;
+}
+
+/** Returns the sign of the least-squares slope, or 0 unless it passes a t-test. It uses weeks, because good and bad days come in runs. */
 function directionOf(means: readonly WeeklyMean[]): number {
 	const meanAt = mean(means.map(({ at }) => at));
 	const meanValue = mean(means.map(({ value }) => value));
@@ -91,7 +121,7 @@ function directionOf(means: readonly WeeklyMean[]): number {
 	const residual = mean(centred.map(({ x, y }) => (y - slope * x) ** 2));
 	const degrees = means.length - 2;
 	const standardError = Math.sqrt(residual / spread / degrees);
-	return Math.abs(slope) > studentQuantile(degrees) * standardError ? Math.sign(slope) : 0;
+	return Math.abs(slope) > SLOPE_MARGIN * studentQuantile(degrees) * standardError ? Math.sign(slope) : 0;
 }
 
 const mean = (values: readonly number[]): number =>
