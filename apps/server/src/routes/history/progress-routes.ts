@@ -93,10 +93,17 @@ export function progressRoutes(
 				description: "Uses only the sessions in whose reports you get each person's results.",
 				tags,
 				querystring: summariesQuery,
-				response: { 200: z.object({ summaries: z.array(progressSummarySchema) }) },
+				response: {
+					200: z.object({
+						summaries: z.array(progressSummarySchema),
+						pending: z
+							.array(z.string())
+							.describe("The people whose `trends` were left out, and who may have further `concerns`."),
+					}),
+				},
 			},
 		},
-		async ({ identity, query }) => ({ summaries: await summaries.list(identity, query) }),
+		({ identity, query }) => summaries.list(identity, query),
 	);
 
 	app.get(

@@ -227,8 +227,18 @@ const trendSchema = z.object({
 		.enum(["higher", "lower", "no_clear_change", "too_few_weeks"])
 		.describe("Compared with the start."),
 	weeks: z.number().describe("Number of weeks with a value."),
-	start: z.number().nullable().describe("Mean of the first two of them. Null if there are too few weeks."),
-	recent: z.number().nullable().describe("Mean of the last two of them. Null if there are too few weeks."),
+	start: z
+		.number()
+		.nullable()
+		.describe(
+			"Mean of the first 5 sessions, or of the first half if that is fewer. Null if there are too few weeks.",
+		),
+	recent: z
+		.number()
+		.nullable()
+		.describe(
+			"Mean of the last 15 sessions, or of the last half if that is fewer. Null if there are too few weeks.",
+		),
 	weekly_means: z.array(z.number()).describe("Oldest first."),
 });
 
@@ -249,14 +259,12 @@ export type Trends = z.infer<typeof trendsSchema>;
 /** One person's results in their finished paced sessions, newest first. */
 export const progressSchema = z.object({
 	sessions: z.array(
-		outlineSchema
-			.pick({ id: true, name: true, from: true, is_practice: true })
-			.extend({
-				person_name: z.string(),
-				results: pacedSchema,
-				pacing: pacingSchema,
-				feeling: personSchema.shape.feeling,
-			}),
+		outlineSchema.pick({ id: true, name: true, from: true, is_practice: true }).extend({
+			person_name: z.string(),
+			results: pacedSchema,
+			pacing: pacingSchema,
+			feeling: personSchema.shape.feeling,
+		}),
 	),
 	has_more: z.boolean().describe("If true, pass the last session's `from` as `before` to continue."),
 	trends: z
@@ -279,8 +287,11 @@ export const progressSummarySchema = z.object({
 		"Those of the last 7 days, and at least the last three. Newest first.",
 	),
 	trends: z.array(trendsSchema).optional().describe("Only the main kind of session."),
+	bad_feelings: z
+		.int()
+		.describe("How many of the latest practices with a `feeling` ended with a bad one, in a row."),
 	concerns: z
-		.array(z.enum(["not_following", "lower_coherence"]))
+		.array(z.enum(["not_following", "lower_coherence", "feeling_bad"]))
 		.describe("See [the manual](/help/sessions#who-needs-attention)."),
 });
 

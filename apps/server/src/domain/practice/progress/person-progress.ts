@@ -42,6 +42,12 @@ export interface RecentQuery {
 	readonly trends: "wait" | "if_ready";
 }
 
+/** The result of a {@link RecentQuery}. */
+export interface Recent extends Omit<Progress, "has_more"> {
+	/** The selected sessions, and the earlier ones that were read for the trends. */
+	readonly known: readonly ProgressEntry[];
+}
+
 /** Whether a response lists the session with this start and position. The listed sessions are the newest ones. */
 type IsListed = (from: string, index: number) => boolean;
 
@@ -82,23 +88,20 @@ export class PersonProgress {
 	}
 
 	/** Returns the results of recent sessions, and the trends of the main kind. @throws SensoctoError `too_many_analyses` */
-	async recent(
-		reader: Reader,
-		personId: string,
-		{ atLeast, from, trends }: RecentQuery,
-	): Promise<Omit<Progress, "has_more">> {
+	async recent(reader: Reader, personId: string, { atLeast, from, trends }: RecentQuery): Promise<Recent> {
 		const isRecent: IsListed = (start, index) => index < atLeast || (start >= from && index < BATCH);
 		const course = await this.#sinceBreak(reader, personId, {}, trends, isRecent);
 		if (course !== undefined) {
 			const sessions = course.entries.filter((entry, index) => isRecent(entry.from, index));
-			return { sessions, trends: trendsOf(course.entries).slice(0, 1) };
+			return { sessions, known: course.entries, trends: trendsOf(course.entries).slice(0, 1) };
 		}
 		const found: Attendance[] = [];
 		for await (const attendance of this.#attended(reader, personId, {})) {
 			if (!isRecent(attendance.subject.outline.from, found.length)) break;
 			found.push(attendance);
 		}
-		return { sessions: await entriesOf(found, await this.#context.results.lookUp(reader, found, SUMMARY)) };
+		const sessions = await entriesOf(found, await this.#context.results.lookUp(reader, found, SUMMARY));
+		return { sessions, known: sessions };
 	}
 
 	/** Returns the resonance rate that a person's reports have named last, with the ratio at which it was tested. */

@@ -33,3 +33,14 @@ it("reports a lower coherence only while it is current", () => {
 	expect(concernsOf([], trends(15, "lower"), NOW)).toEqual([]);
 	expect(concernsOf([], trends(3, "no_clear_change"), NOW)).toEqual([]);
 });
+
+it.each([
+	["three bad answers", 1, [{ after: 1 }, { before: 4, after: 2 }, { before: 2 }, { after: 5 }], true],
+	["three around a meeting", 1, [{ after: 1 }, undefined, { after: 2 }, { after: 2 }], true],
+	["two", 1, [{ after: 1 }, { after: 1 }, { after: 3 }, { after: 1 }], false],
+	["a practice that helped", 1, [{ before: 1, after: 3 }, { after: 1 }, { after: 1 }, { after: 1 }], false],
+	["old answers", 15, [{ after: 1 }, { after: 1 }, { after: 1 }], false],
+])("bad feelings: %s", (_name, days, feelings, isConcern) => {
+	const sessions = feelings.map((feeling, index) => ({ ...session(days + index, "followed"), feeling }));
+	expect(concernsOf(sessions, undefined, NOW)).toEqual(isConcern ? ["feeling_bad"] : []);
+});

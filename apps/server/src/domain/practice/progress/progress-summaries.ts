@@ -11,6 +11,8 @@ import type { PersonProgress } from "./person-progress.ts";
 const CONCURRENT_PEOPLE = 3;
 /** A summary has at least this many sessions, even if they are not recent. */
 const MIN_SESSIONS = 3;
+/** The highest answer to "How do you feel?" that is bad, and the number of those in a row that is a concern. */
+const BAD_FEELING = { max: 2, inARow: 3 };
 
 /** Dependencies of {@link ProgressSummaries}. */
 export interface ProgressSummariesContext {
@@ -24,6 +26,13 @@ export interface SummariesQuery {
 	readonly people: readonly string[];
 	readonly trends: "wait" | "if_ready";
 	readonly only?: "concerns" | undefined;
+}
+
+/** The response to a {@link SummariesQuery}. */
+export interface Summaries {
+	readonly summaries: ProgressSummary[];
+	/** The people whose trends still need analyses, so that a concern may be missing. */
+	readonly pending: string[];
 }
 
 /**
@@ -40,13 +49,14 @@ export class ProgressSummaries {
 	}
 
 	/** Returns the summaries in the order of the query. @throws SensoctoError `too_many_analyses` */
-	async list(who: Identity, { only, people, trends }: SummariesQuery): Promise<ProgressSummary[]> {
+	async list(who: Identity, { only, people, trends }: SummariesQuery): Promise<Summaries> {
 		const reader = readerOf(this.#context.exports, who);
-		if (only === undefined) return this.#read(reader, people, trends);
-		const all = await this.#read({ ...reader, isAudited: false }, people, trends);
+		const all = await this.#read({ ...reader, isAudited: only === undefined }, people, trends);
+		const pending = all.filter((summary) => summary.trends === undefined).map(({ id }) => id);
+		if (only === undefined) return { summaries: all, pending };
 		const concerned = all.filter(({ concerns }) => concerns.length > 0).map(({ id }) => id);
 		// The second read is the one that the audit log records.
-		return this.#read(reader, concerned, trends);
+		return { summaries: await this.#read(reader, concerned, trends), pending };
 	}
 
 	async #read(
@@ -61,9 +71,9 @@ export class ProgressSummaries {
 		const waiting = [...new Set(ids)].entries();
 		const work = async (): Promise<void> => {
 			for (const [index, id] of waiting) {
-				const found = await progress.recent(reader, id, recent);
-				const concerns = concernsOf(found.sessions, found.trends?.[0], nowMs);
-				summaries[index] = { id, ...found, concerns };
+				const { known, ...found } = await progress.recent(reader, id, recent);
+				const concerns = concernsOf(known, found.trends?.[0], nowMs);
+				summaries[index] = { id, ...found, bad_feelings: badFeelingsOf(known).length, concerns };
 			}
 		};
 		await Promise.all(Array.from({ length: CONCURRENT_PEOPLE }, work));
@@ -86,7 +96,21 @@ export function concernsOf(
 	// A lower heart rate or breathing rate is no reason for concern.
 	if (trends?.measures.coherence.verdict === "lower" && isCurrent(trends.to))
 		concerns.push("lower_coherence");
+	const bad = badFeelingsOf(sessions);
+	if (bad.length >= BAD_FEELING.inARow && isCurrent(bad[0]!.from)) concerns.push("feeling_bad");
 	return concerns;
+}
+
+/** Returns the newest practices whose last answer was bad, up to the first better one. Those without an answer are skipped. */
+function badFeelingsOf(sessions: readonly ProgressEntry[]): ProgressEntry[] {
+	const bad: ProgressEntry[] = [];
+	for (const session of sessions) {
+		const answer = session.feeling?.after ?? session.feeling?.before;
+		if (answer === undefined) continue;
+		if (answer > BAD_FEELING.max) break;
+		bad.push(session);
+	}
+	return bad;
 }
 
 const hasVerdict = ({ pacing: { following, measured_percent } }: ProgressEntry): boolean =>
