@@ -36,6 +36,7 @@ export async function accountCases(rig: Rig): Promise<void> {
 	await measure("resonance rate", () => rig.ok("GET", "/api/me/resonance"));
 	await measure("shared practice", async () => {
 		for (const method of ["PUT", "GET", "DELETE"]) await rig.ok(method, `/api/rooms/${room.id}/practice`);
+		await rig.ok("PATCH", `/api/rooms/${room.id}/practice`, { paused: false });
 	});
 	await measure("practice plans", async () => {
 		const plan = { rhythm: null, minutes: 10, days_per_week: 5 };

@@ -60,6 +60,7 @@ const sharing = inNewRoom(async ({ maker: { caller, thermometer } }, at, { id })
 	await caller.post(`/api/sensors/${thermometer}/pause`);
 	await caller.patch(`/api/me/rooms/${id}/sensors`, { paused: false });
 	await caller.put(`${at}/practice`);
+	await caller.patch(`${at}/practice`, { paused: false });
 	await caller.delete(`${at}/practice`);
 	await caller.delete(`/api/sensors/${thermometer}/rooms/${id}`);
 	await caller.delete(`/api/me/rooms/${id}/sensors`);

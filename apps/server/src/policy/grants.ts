@@ -1,7 +1,7 @@
 import type { Audience } from "@sensocto/protocol/schemas";
 import type { Person } from "./identity.ts";
 import type { SensorResource } from "./resources.ts";
-import { type RoomResource, readsPractice } from "./rooms.ts";
+import { coversPeriod, type PracticeGrant, practiceGrantsFor, type RoomResource } from "./rooms.ts";
 import { effectiveTerms, isInAudience, type Terms } from "./sharing.ts";
 
 /**
@@ -29,6 +29,17 @@ export interface Grant {
 	readonly signals?: readonly string[];
 	/** Set for a practice whose start is a guess. The server times then span all times at which it may have taken place. */
 	readonly isGuess?: true;
+	/** Set for the grant of one uploaded practice. Version 1.4 has joined such grants, and marked only the guesses. */
+	readonly isUpload?: true;
+}
+
+/** A period in which a person has not shared a phone's practice. A withdrawal is a pause that also covers all earlier times. */
+export interface Stop {
+	readonly cause: "pause" | "private";
+	/** Server time in ms; null for all earlier times. */
+	readonly from: number | null;
+	/** Server time in ms, exclusive; null until the person ends the stop. */
+	readonly until: number | null;
 }
 
 /** How one sensor is shared with one room, or with the public. */
@@ -39,6 +50,8 @@ export interface Sharing {
 	readonly terms: Terms;
 	/** In time order. Only the last one can be open. */
 	readonly grants: readonly Grant[];
+	/** For a phone in a practice room, whose samples can arrive long after a stop has ended. */
+	readonly stops?: readonly Stop[];
 	/** Set by a pause or a withdrawal. The room keeps the closed grants. */
 	readonly isPaused: boolean;
 	/** Whether the pause is a withdrawal, which only a request for this very sensor ends. */
@@ -76,6 +89,15 @@ export const isActive = ({ isHidden, isPaused, leftAt }: Sharing): boolean =>
 export const openGrant = ({ grants }: Sharing): Grant | undefined =>
 	grants.at(-1)?.until === null ? grants.at(-1) : undefined;
 
+/** Whether a host gets the practice of a grant whole or not at all. */
+export const isIndivisible = ({ isGuess, isUpload }: Grant): boolean => isUpload ?? isGuess ?? false;
+
+/** Whether a stop covers any part of a period. */
+export const isStoppedDuring = ({ stops = [] }: Sharing, period: PracticeGrant): boolean =>
+	stops.some(
+		({ from, until }) => (from ?? 0) < (period.until ?? Infinity) && (period.from ?? 0) < (until ?? Infinity),
+	);
+
 /** Returns the rooms that can use their grants of a sensor. */
 function usableSharing({ owner, rooms, visibility }: SensorResource): (readonly [RoomResource, Sharing])[] {
 	if (visibility === "private") return [];
@@ -105,13 +127,14 @@ export function isSharedWithAllReaders(sensor: SensorResource, room: RoomResourc
 
 /** Returns the grants that let a person read a sensor's history. */
 export function grantsFor(person: Person, sensor: SensorResource): Grant[] {
-	const ofRooms = usableSharing(sensor).flatMap(([room, { grants, terms }]) =>
-		grants.filter((grant) =>
-			room.practiceOf === undefined
-				? isInAudience(person, effectiveTerms(room, { ...terms, history: grant.audience }).history, room)
-				: grant.audience !== "none" && readsPractice(person, room, grant),
-		),
-	);
+	const ofRooms = usableSharing(sensor).flatMap(([room, { grants, terms }]) => {
+		if (room.practiceOf === undefined)
+			return grants.filter((grant) =>
+				isInAudience(person, effectiveTerms(room, { ...terms, history: grant.audience }).history, room),
+			);
+		const shared = practiceGrantsFor(person, room);
+		return grants.filter((grant) => grant.audience !== "none" && coversPeriod(shared, grant));
+	});
 	if (sensor.visibility !== "public") return ofRooms;
 	return [...ofRooms, ...(sensor.publicSharing?.grants ?? [UNLIMITED])];
 }

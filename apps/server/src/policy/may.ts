@@ -2,7 +2,9 @@ import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
 import {
 	coveredBy,
 	grantsFor,
+	isIndivisible,
 	isSharedLive,
+	isStoppedDuring,
 	isWithheld,
 	mergeRanges,
 	type ReadableRange,
@@ -21,12 +23,13 @@ import {
 } from "./resources.ts";
 import { restrictionAllows } from "./restricted.ts";
 import {
+	coversPeriod,
 	isHostRole,
 	mayInRoom,
 	mayKick,
+	practiceGrantsFor,
 	type RoomAction,
 	type RoomResource,
-	readsPractice,
 	roleIn,
 } from "./rooms.ts";
 
@@ -240,13 +243,24 @@ function tookPart(person: Person, { room, sensors }: SessionResource): boolean {
 	return room.practiceOf === undefined && sensors.some(({ owner }) => owner === person.id);
 }
 
-/** A session whose start is a guess needs the same grant of practice as its samples. */
+/** A practice's start must be shared, and lie in no stop of its phone. An upload also needs the grant of its samples. */
 function readsPracticeSession(person: Person, { room, sensors, startedAt }: SessionResource): boolean {
-	if (room.practiceOf === undefined) return false;
-	if (startedAt === undefined) return readsPractice(person, room);
-	const grants = sensors.flatMap(({ rooms }) => [...rooms].flatMap(([, sharing]) => sharing.grants));
-	const guess = grants.find(({ deviceFrom, isGuess }) => isGuess && deviceFrom === startedAt);
-	return readsPractice(person, room, guess ?? { from: startedAt, until: startedAt + 1 });
+	const shared = practiceGrantsFor(person, room);
+	if (startedAt === undefined) return shared.length > 0;
+	const start = { from: startedAt, until: startedAt + 1 };
+	if (!coversPeriod(shared, start)) return false;
+	return sensors
+		.flatMap(({ rooms }) => [...rooms])
+		.every(([, sharing]) => {
+			if (isStoppedDuring(sharing, start)) return false;
+			const upload = sharing.grants.findLast(
+				(grant) => isIndivisible(grant) && grant.deviceFrom! <= startedAt && startedAt < grant.deviceUntil!,
+			);
+			return (
+				upload === undefined ||
+				(!sharing.isHidden && upload.audience !== "none" && coversPeriod(shared, upload))
+			);
+		});
 }
 
 /** Admins act for the platform, whose sensors have no owner. */

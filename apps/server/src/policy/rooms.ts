@@ -90,16 +90,15 @@ export function mayInRoom(person: Person, action: RoomAction, room: RoomResource
 	return ALLOWED[role].includes(action) || (action === "guide" && room.practiceOf === person.id);
 }
 
-/**
- * Whether a person may read the history and the sessions of someone else's practice room. It gives no live access.
- *
- * @param period The time that one grant must cover entirely. Default: any time.
- */
-export function readsPractice(person: Person, room: RoomResource, period?: PracticeGrant): boolean {
-	const covers = (grant: PracticeGrant): boolean => period === undefined || contains(grant, period);
+/** Returns the periods in which a person may read the history and the sessions of someone else's practice room. They give no live access. */
+export function practiceGrantsFor(person: Person, room: RoomResource): PracticeGrant[] {
 	const shared = room.sharedWith?.() ?? [];
-	return shared.some(({ grants, room: group }) => mayInRoom(person, "change", group) && grants.some(covers));
+	return shared.flatMap(({ grants, room: group }) => (mayInRoom(person, "change", group) ? grants : []));
 }
+
+/** Whether one of these grants covers a period entirely. */
+export const coversPeriod = (grants: readonly PracticeGrant[], period: PracticeGrant): boolean =>
+	grants.some((grant) => contains(grant, period));
 
 function contains(outer: PracticeGrant, inner: PracticeGrant): boolean {
 	const startsWithin = (outer.from ?? -Infinity) <= (inner.from ?? -Infinity);

@@ -1,10 +1,11 @@
 import { loadAutomerge } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng } from "@sensocto/testkit";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { DEFAULT_MODE } from "../harness/access-fixture.ts";
 import { checkAttaching } from "../harness/access-model/attached-recordings.ts";
-import { type ScriptedStep, SET_UP, STOPS } from "../harness/access-model/opening.ts";
+import { PHONE_STOPS, type ScriptedStep, SET_UP, STOPS } from "../harness/access-model/opening.ts";
 import { type Choice, type Operation, operations } from "../harness/access-model/operations.ts";
+import { phoneOperations } from "../harness/access-model/phone-practice.ts";
 import { type Fault, Runner } from "../harness/access-model/runner.ts";
 import {
 	checkLibraryRoutes,
@@ -12,7 +13,7 @@ import {
 	checkProbesAreValid,
 	checkReadsAreLogged,
 } from "../harness/access-model/scenes.ts";
-import { NAMES, READERS, World } from "../harness/access-model/world.ts";
+import { GUEST, NAMES, READERS, World } from "../harness/access-model/world.ts";
 import { type Deployment, oneServer, twoNodes } from "../harness/deployments.ts";
 
 /** Number of random steps after the opening. `npm run fuzz` takes more. Each run has another seed. */
@@ -24,17 +25,37 @@ const FAULTS: readonly (Fault | undefined)[] = ["outage", "restart", "kill", "re
 /** Operations that restore access. Without more of them, a long run would end with nothing shared. */
 const FREQUENT: readonly Operation[] = ["join", "share", "resume", "restore the room"];
 
+/** Number of random steps that check only the practice of phones. */
+const BRIEF_STEPS = 150;
+
+/** The operations of live sharing that are mixed with those of phones. */
+const AROUND_PRACTICE: readonly Operation[] = [
+	...FREQUENT,
+	...FREQUENT,
+	...Array(4).fill("share practice"),
+	"show the phone again",
+	"stop sharing practice",
+	"pause",
+	"pause all own sensors",
+	"withdraw",
+	"practise",
+	"leave",
+	"make a host",
+	"delete the room",
+	"change the name",
+];
+
 let rig: Deployment;
 let world: World;
 let runner: Runner;
 
-beforeAll(async () => {
+beforeEach(async () => {
 	await loadAutomerge();
 	rig = await (process.env.ACCESS_CLUSTER ? twoNodes : oneServer)({ ...DEFAULT_MODE, MQTT_PORT: "0" });
 	world = await World.create(rig);
 	runner = new Runner(world);
 });
-afterAll(() => rig?.dispose());
+afterEach(() => rig?.dispose());
 
 async function play(script: readonly ScriptedStep[]): Promise<void> {
 	for (const [operation, { check, fault, ...options }] of script) {
@@ -70,26 +91,51 @@ async function takeRandomSteps(rng: SeededRng): Promise<void> {
 	}
 }
 
+/** Returns a test whose failure lists its seed and its steps. */
+const logged = (test: (rng: SeededRng) => Promise<void>) => async () => {
+	const seed = chosenSeed(undefined);
+	try {
+		await test(new SeededRng(seed));
+	} catch (error) {
+		(error as Error).message += `\nseed ${seed}, after:\n${runner.log.join("\n")}`;
+		throw error;
+	}
+};
+
+it(
+	"gives hosts exactly the practice that the reference model allows, in any order of uploads, stops and live sharing",
+	logged(async (rng) => {
+		world.isBrief = true;
+		const gil = { name: GUEST, sensor: GUEST, index: 0 };
+		for (const operation of PHONE_STOPS)
+			expect(await runner.briefStep(operation, gil, GUEST), `${operation} applies`).toBe(true);
+		const all = [...(Object.keys(phoneOperations(world, gil)) as Operation[]), ...AROUND_PRACTICE];
+		while (runner.log.length < PHONE_STOPS.length + BRIEF_STEPS) {
+			const name = rng.pick([GUEST, GUEST, "ann"]);
+			await runner.briefStep(
+				rng.pick(all),
+				{ name, sensor: name, index: rng.pick([0, 0, 1]) },
+				rng.pick([name, ...READERS]),
+			);
+		}
+	}),
+	600_000,
+);
+
 it(
 	"shows each person exactly what the reference model allows, on every route and channel, after each operation",
-	async () => {
-		const seed = chosenSeed(undefined);
-		try {
-			await play(SET_UP);
-			// These checks fill the 30 s until the server ends the visit.
-			await world.disconnectDevices();
-			await checkProbesAreValid(world);
-			await checkLibraryRoutes(world);
-			await checkPlaylistControl(world);
-			await checkReadsAreLogged(world);
-			await checkAttaching(world);
-			expect(await runner.checkTicketHolder(), "recordings for a ticket").toHaveLength(1);
-			await play(STOPS);
-			await takeRandomSteps(new SeededRng(seed));
-		} catch (error) {
-			(error as Error).message += `\nseed ${seed}, after:\n${runner.log.join("\n")}`;
-			throw error;
-		}
-	},
+	logged(async (rng) => {
+		await play(SET_UP);
+		// These checks fill the 30 s until the server ends the visit.
+		await world.disconnectDevices();
+		await checkProbesAreValid(world);
+		await checkLibraryRoutes(world);
+		await checkPlaylistControl(world);
+		await checkReadsAreLogged(world);
+		await checkAttaching(world);
+		expect(await runner.checkTicketHolder(), "recordings for a ticket").toHaveLength(1);
+		await play(STOPS);
+		await takeRandomSteps(rng);
+	}),
 	1_800_000 + STEPS * 60_000,
 );

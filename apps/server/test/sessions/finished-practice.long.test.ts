@@ -6,6 +6,7 @@ import type { StoredPractice } from "../../../web/src/features/practice/outbox/s
 import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { denseSignal, finishedPractice, pacedBeats } from "../harness/finished-practice.ts";
+import { queryDatabase } from "../harness/query-database.ts";
 import { TestServer } from "../launch-server.ts";
 
 const LENGTH_MS = 5 * MINUTE_MS;
@@ -107,8 +108,8 @@ it("gives an announced session its true times, and keeps the sensors that it has
 });
 
 it.each([
-	["replaces", [BEATS], /^phone-practice/],
-	["without samples keeps", [], /^phone-[0-9a-f]{12}/],
+	["replaces", [BEATS], [/^phone-practice/]],
+	["without samples keeps", [], [/^phone-practice/, /^phone-[0-9a-f]{12}/]],
 ])("%s the sensor as which the device has streamed", async (_, signals, listed) => {
 	const person = await Caller.user(server);
 	const id = uuidV7(Date.now());
@@ -120,7 +121,94 @@ it.each([
 	await expect.poll(async () => (await sessionOf(person, id)).participants).toHaveLength(1);
 
 	await send(person, body, id);
-	expect((await sessionOf(person, id)).participants[0].sensors).toEqual([expect.stringMatching(listed)]);
+	expect((await sessionOf(person, id)).participants[0].sensors).toEqual(
+		listed.map((each) => expect.stringMatching(each)),
+	);
+});
+
+/** Streams and then uploads a practice, with one heart rate on each side of `meanwhile`. */
+async function connectedPractice(person: Caller, meanwhile?: () => Promise<unknown>) {
+	const from = Date.now();
+	const id = uuidV7(from);
+	const { session } = await person.ok("POST", "/api/practice", {
+		id,
+		name: "Practice",
+		plan: [{ name: "Rest" }],
+	});
+	const streamedId = roomSensorId("phone", session.room_id);
+	await person.feed(streamedId, { battery: 90 });
+	await person.ok("POST", `/api/rooms/${session.room_id}/sensors/${streamedId}`);
+	await person.feed(streamedId, { heartrate: 61 });
+	await meanwhile?.();
+	await person.feed(streamedId, { heartrate: 62 });
+	const signal = {
+		attribute_id: "heartrate",
+		attribute_type: "heartrate",
+		sampling_rate: 1,
+		steps_ms: [1, 1],
+		values: [61, 62],
+	};
+	await send(person, finishedPractice(person.id, from, Date.now() - from + 1, [signal]), id);
+	const sensors: string[] = [(await sessionOf(person, id)).participants[0].sensors[0], streamedId];
+	const countIn = async (reader: Caller, sensorId: string) =>
+		String((await reader.send("GET", `/api/export?sensors=${sensorId}&from=0`)).body).match(/,6[12]$/gm)
+			?.length ?? 0;
+	const countsFor = (reader: Caller) => Promise.all(sensors.map((each) => countIn(reader, each)));
+	return { countsFor, from, sensors, path: `/api/rooms/${session.room_id}/sessions/${id}` };
+}
+
+it("deletes and restores a practice in both of its phone's sensors", async () => {
+	const { guest } = await sharingGuest();
+	const { countsFor, from, sensors } = await connectedPractice(guest);
+	const [uploaded, streamed] = sensors.map((id) => `/api/sensors/${id}`);
+	const { removal } = await guest.ok("DELETE", `${uploaded}/samples?from=${from}&to=${Date.now()}`);
+	expect(await countsFor(guest)).toEqual([0, 0]);
+	await guest.ok("POST", `${uploaded}/removals/${removal.id}/undo`);
+	expect(await countsFor(host)).toEqual([2, 2]);
+	await guest.ok("DELETE", streamed!);
+	expect(await countsFor(guest)).toEqual([0, 0]);
+	await guest.ok("DELETE", uploaded!);
+	await guest.ok("POST", `${uploaded}/restore`);
+	expect(await countsFor(host)).toEqual([2, 2]);
+});
+
+it("takes a removed practice from the hosts, and leaves its samples to the person", async () => {
+	const { guest } = await sharingGuest();
+	const { countsFor, path } = await connectedPractice(guest);
+	await guest.ok("DELETE", path);
+	expect(await countsFor(host)).toEqual([0, 0]);
+	expect(await countsFor(guest)).toEqual([2, 2]);
+});
+
+it("gives a host no part of a practice during which sharing was paused", async () => {
+	const { guest, room } = await sharingGuest();
+	const pause = () => guest.ok("PATCH", `/api/me/rooms/${room.id}/sensors`, { paused: true });
+	expect(await (await connectedPractice(guest, pause)).countsFor(host)).toEqual([0, 0]);
+});
+
+it("keeps a withdrawal of version 1.4 in force until the person resumes", async () => {
+	const { guest, room } = await sharingGuest();
+	const { participants, room_id } = await sessionOf(guest, await send(guest, practiceOf(guest, 3)));
+	await guest.ok("DELETE", `/api/sensors/${participants[0].sensors[0]}/rooms/${room_id}`);
+	await queryDatabase(server.dataDir, `update sensor_grants set stops = null where room_id = '${room_id}'`);
+	server = await server.restart();
+	for (const caller of [host, guest]) caller.server = server;
+	const { countsFor } = await connectedPractice(guest);
+	await guest.ok("PATCH", `${room.path}/practice`, { paused: false });
+	expect(await countsFor(host)).toEqual([0, 0]);
+	expect(await host.status(`/api/sessions/${await send(guest)}`)).toBe(404);
+	expect(await (await connectedPractice(guest)).countsFor(host)).toEqual([2, 2]);
+});
+
+it("counts a practice without a sensor that the server has run", async () => {
+	const { guest } = await sharingGuest();
+	const { session } = await guest.ok("POST", "/api/practice", {
+		name: "Practice",
+		plan: practiceOf(guest).plan,
+	});
+	await guest.ok("PATCH", `/api/rooms/${session.room_id}/sessions/${session.id}`, { ended: true });
+	expect((await guest.ok("GET", "/api/progress")).sessions).toMatchObject([{ id: session.id }]);
+	expect((await resultsOf(guest, session.id)).paced.coherence.value).toBeNull();
 });
 
 it("does not bring back a deleted session, and continues a deleted sensor without its samples", async () => {

@@ -58,7 +58,6 @@ export class PracticeRooms {
 	async transfer(guestId: string, userId: string): Promise<void> {
 		const { rows, sharing, store } = this.#context;
 		const moved = store.practiceRoomsOf(guestId);
-		if (moved.length === 0) return;
 		await sharing.transfer(guestId, userId);
 		for (const { id } of moved) {
 			const event: RoomEvent = { kind: "changed" };

@@ -3,7 +3,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { onlyUuids, UUID } from "../../infrastructure/database/uuid-v7.ts";
+import { UUID } from "../../infrastructure/database/uuid-v7.ts";
 import { isActive, type Sharing, UNLIMITED } from "../../policy/grants.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import type { PracticeGrant } from "../../policy/rooms.ts";
@@ -15,6 +15,8 @@ import { divideAt, interrupt, newSharing, settle } from "../rooms/sharing/grant-
 import { afterEvent, type GrantEvent } from "../rooms/sharing/grant-events.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
 import type { Moment } from "../rooms/sharing/moment.ts";
+import type { Phones } from "./phones/phones.ts";
+import { gapsOf, subtractPeriods } from "./practice-pauses.ts";
 
 type Grants = readonly PracticeGrant[];
 
@@ -29,6 +31,7 @@ export interface PracticeSharingContext {
 	readonly clock: Pick<Clock, "now">;
 	readonly database: DatabaseRef;
 	readonly grants: Pick<GrantStore, "change">;
+	readonly phones: Pick<Phones, "resumeAll">;
 	readonly rows: Pick<RoomRows, "with">;
 	readonly store: Pick<RoomStore, "follow" | "of" | "practiceRoomsOf">;
 }
@@ -41,7 +44,7 @@ const isOpen = (grants: Grants): boolean => grants.at(-1)?.until === null;
  * The grants with which people share their practice with the hosts of a room. They are stored with the membership, and
  * end with it. They follow the same events as the grants of a sensor, also in a deleted room.
  *
- * A host reads those grants of the practice room's sensors that lie within a grant of practice. The sensors' grants are
+ * A host reads those grants of the practice room's sensors that lie within a grant of practice. Live sensors' grants are
  * split wherever a grant of practice starts or ends, because only their ends have device times.
  */
 export class PracticeSharing {
@@ -55,6 +58,15 @@ export class PracticeSharing {
 	async set(roomId: string, personId: string, isShared: boolean): Promise<void> {
 		const isMember = await this.#change(roomId, personId, () => (isShared ? ALL_TIMES : []));
 		if (!isMember) throw new SensoctoError("not_in_room", { id: personId });
+		if (isShared) await this.#context.phones.resumeAll(personId);
+	}
+
+	/** Ends the pauses that keep new practice from a room. Their periods stay private. @throws SensoctoError `not_in_room` */
+	async resume(roomId: string, personId: string): Promise<void> {
+		if ((await this.#read(roomId, personId)) === undefined)
+			throw new SensoctoError("not_in_room", { id: personId });
+		await this.apply({ kind: "resume" }, roomId, personId);
+		await this.#context.phones.resumeAll(personId);
 	}
 
 	/** Applies an event to a person's grants. Practice that was never shared, or was withdrawn, stays private. */
@@ -82,26 +94,21 @@ export class PracticeSharing {
 		return rows.map(({ id }) => id);
 	}
 
-	/** Returns the server times at which a person's grants start or end, in order. It includes those to deleted rooms. */
-	async edgesOf(personId: string): Promise<number[]> {
-		const { rows } = await sql<{ practice_grants: Grants }>`
-			select practice_grants from room_memberships where user_id = any(${onlyUuids([personId])}::uuid[])
-			union all select practice_grants from room_guests where guest_id = ${personId}`.execute(
-			this.#context.database.get().kysely,
-		);
-		const grants = rows.flatMap(({ practice_grants }) => practice_grants);
-		const edges = grants.flatMap(({ from, until }) => [from, until]).filter((edge) => edge !== null);
-		return [...new Set(edges)].sort((a, b) => a - b);
-	}
-
-	/** Gives an account a guest's grants. If both have practised, a room keeps only the times that both share with it. */
+	/** Gives an account a guest's grants. A room gets no earlier practice that either of them has kept from it. */
 	async transfer(guestId: string, userId: string): Promise<void> {
-		const { store } = this.#context;
-		const hasPractised = store.practiceRoomsOf(userId).length > 0;
+		const { clock, store } = this.#context;
+		const earlier: Grants = [{ from: null, until: clock.now() }];
+		const withheld = (personId: string, grants: Grants): Grants => {
+			if (grants.length > 0) return gapsOf(grants);
+			return store.practiceRoomsOf(personId).length > 0 ? earlier : [];
+		};
 		for (const room of store.of(userId)) {
 			const ofGuest = room.practiceGrants.get(guestId) ?? [];
-			await this.#change(room.id, userId, (own) => (hasPractised ? overlaps(own, ofGuest) : ofGuest));
+			await this.#change(room.id, userId, (own) =>
+				subtractPeriods([...own, ...ofGuest], [...withheld(userId, own), ...withheld(guestId, ofGuest)]),
+			);
 		}
+		for (const personId of [guestId, userId]) await this.#splitSensorGrants(personId, null);
 	}
 
 	/** Splits the grants of a person's practice rooms now, and at an earlier server time in ms if there is one. */
@@ -176,15 +183,3 @@ const isMembership = (roomId: string, personId: string) =>
 	isGuestId(personId)
 		? sql<boolean>`room_id = ${roomId} and guest_id = ${personId} and role is not null`
 		: sql<boolean>`room_id = ${roomId} and user_id::text = ${personId}`;
-
-/** Returns the periods that are in both lists. */
-function overlaps(ours: Grants, theirs: Grants): Grants {
-	const finiteOrNull = (ms: number): number | null => (Number.isFinite(ms) ? ms : null);
-	return ours.flatMap((one) =>
-		theirs.flatMap((other) => {
-			const from = Math.max(one.from ?? -Infinity, other.from ?? -Infinity);
-			const until = Math.min(one.until ?? Infinity, other.until ?? Infinity);
-			return from < until ? { from: finiteOrNull(from), until: finiteOrNull(until) } : [];
-		}),
-	);
-}

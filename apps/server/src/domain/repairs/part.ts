@@ -34,6 +34,7 @@ export function repairsPart(
 		grants: rooms.grants,
 		ownership: sensorIndex.ownership,
 		peers: cluster.peers,
+		phones: rooms.phones,
 		removals: history.removals,
 		scaleChanges,
 		sensors: sensors.removals,

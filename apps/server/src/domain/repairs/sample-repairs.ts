@@ -26,6 +26,7 @@ import {
 	shiftSamples,
 	undoShift,
 } from "../../storage/history/removal/shift-samples.ts";
+import type { Phones } from "../practice/phones/phones.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Sources } from "../sensor-index/sources.ts";
@@ -45,9 +46,13 @@ export interface SampleRepairsContext {
 	readonly grants: Pick<GrantStore, "rewrite">;
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly peers: Pick<Peers, "callAll" | "on">;
+	readonly phones: Pick<Phones, "copiesOf">;
 	readonly removals: Pick<Removals, "edit" | "removeValues">;
 	readonly scaleChanges: Pick<ScaleChanges, "rescaled" | "undone">;
-	readonly sensors: Pick<SensorRemovals, "find" | "recallLastValues" | "restore" | "samplesChanged">;
+	readonly sensors: Pick<
+		SensorRemovals,
+		"find" | "recallLastValues" | "restorable" | "restore" | "samplesChanged"
+	>;
 	readonly sources: Pick<Sources, "deleted" | "restart">;
 }
 
@@ -169,8 +174,15 @@ export class SampleRepairs {
 
 	/** Undoes one deletion or marking, or all from the last ten minutes. @throws SensoctoError `removal_over` */
 	async restore(sensorId: string, removalId?: string): Promise<void> {
-		for (const { attributeId, fromMs, toMs } of await this.#context.sensors.restore(sensorId, removalId))
-			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRestored: true });
+		const { phones, sensors } = this.#context;
+		const restored = await sensors.restore(sensorId, removalId);
+		const selections = new Set(restored.map(selectionOf));
+		for (const copyId of phones.copiesOf(sensorId))
+			for (const removal of await sensors.restorable(copyId))
+				if (selections.has(selectionOf(removal)))
+					restored.push(...(await sensors.restore(copyId, removal.id)));
+		for (const { attributeId, fromMs, sensorId: id, toMs } of restored)
+			await this.#announce({ changed: { sensorId: id, attributeId, fromMs, toMs }, isRestored: true });
 	}
 
 	#undoRescale(edit: Edit): Promise<void> {
@@ -244,6 +256,10 @@ async function undoable({ client, now, sensorId }: EditTransaction, id: string):
 	if (problem !== null) throw undoRefusal(problem);
 	return edit;
 }
+
+/** Identifies the removals that one request has made in the sensors of a phone. */
+const selectionOf = ({ attributeId, fromMs, toMs }: SelectedSamples): string =>
+	`${fromMs} ${toMs} ${attributeId}`;
 
 function asUndone(edit: Edit, nowMs: number): ListedEdit {
 	return { ...edit, undone_at: new Date(nowMs), undoProblem: "undone" };

@@ -86,7 +86,7 @@ const OTHER_JSON: Record<string, string> = {
 	room_states: "state",
 	rooms: "configuration",
 	sensor_attribute_chunks: "j",
-	sensor_grants: "terms",
+	sensor_grants: "terms stops",
 	sensor_recipes: "recipe",
 	sensor_types: "attributes",
 	sensors: "configuration replay",

@@ -9,6 +9,7 @@ import type { Blob } from "../../storage/blobs/blob-files.ts";
 import { firstTimeOfSensor } from "../../storage/history/read/stored-signals.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { DomainParts } from "../domain-parts.ts";
+import { Phones } from "../practice/phones/phones.ts";
 import { PracticePlans } from "../practice/practice-plans.ts";
 import { PracticeRooms } from "../practice/practice-rooms.ts";
 import { PracticeSharing } from "../practice/practice-sharing.ts";
@@ -106,7 +107,8 @@ export function roomsPart(
 	});
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
 	const memberships = new Memberships({ clock, retries, rows, store });
-	const practiceSharing = new PracticeSharing({ clock, database: database.ref, grants, rows, store });
+	const phones = new Phones({ ...sensorIndex, grants, store });
+	const practiceSharing = new PracticeSharing({ clock, database: database.ref, grants, phones, rows, store });
 	const practice = new PracticeRooms({ rows, sharing: practiceSharing, store });
 	const plans = new PracticePlans({
 		database: database.ref,
@@ -117,6 +119,7 @@ export function roomsPart(
 		...sensorIndex,
 		grants,
 		memberships,
+		phones,
 		practice: practiceSharing,
 		rows,
 		store,
@@ -287,6 +290,7 @@ export function roomsPart(
 			memberships,
 			phase,
 			plans,
+			phones,
 			practice,
 			practiceSharing,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {

@@ -11,6 +11,7 @@ import {
 import { PUBLIC } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
+import { Phones } from "../practice/phones/phones.ts";
 import { PracticeSharing } from "../practice/practice-sharing.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
@@ -105,8 +106,9 @@ async function open(clock = new FakeClock(), isAlone = true) {
 		stored: { find: async () => [] },
 	});
 	const memberships = new Memberships({ clock, retries, rows, store });
-	const practice = new PracticeSharing({ clock, database, grants, rows, store });
-	const sharing = new RoomSharing({ ...sensors, grants, memberships, practice, rows, store });
+	const phones = new Phones({ ...sensors, grants, store });
+	const practice = new PracticeSharing({ clock, database, grants, phones, rows, store });
+	const sharing = new RoomSharing({ ...sensors, grants, memberships, phones, practice, rows, store });
 	return { clock, codes, follow, grants, memberships, rows, shared, sharing, steps, store };
 }
 

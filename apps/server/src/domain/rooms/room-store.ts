@@ -325,7 +325,9 @@ export class RoomStore implements Worker {
 
 	#share(room: Room, sensorId: string, sharing: Sharing | undefined): void {
 		this.#rooms.setSharing(room, sensorId, sharing);
-		this.#context.ownership.share(sensorId, room, sharing?.leftAt === null ? sharing : undefined);
+		// The stops of a withdrawn phone still hide its sessions.
+		const isRelevant = sharing?.leftAt === null || sharing?.stops !== undefined;
+		this.#context.ownership.share(sensorId, room, isRelevant ? sharing : undefined);
 	}
 
 	/** Re-evaluates who can see a room's sensors, and the practice that is or was shared with its hosts. */

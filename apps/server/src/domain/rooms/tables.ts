@@ -1,7 +1,7 @@
 import type { PracticePlan, RoomTypeSettings } from "@sensocto/protocol/schemas";
 import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
-import type { Grant } from "../../policy/grants.ts";
+import type { Grant, Stop } from "../../policy/grants.ts";
 import type { PracticeGrant } from "../../policy/rooms.ts";
 import type { Terms } from "../../policy/sharing.ts";
 
@@ -128,6 +128,7 @@ export interface SensorGrantsTable {
 	owner_id: string | null;
 	terms: ColumnType<Terms, string, string>;
 	grants: ColumnType<Grant[], string, string>;
+	stops: ColumnType<Stop[] | null, string | null | undefined, string | null>;
 	is_paused: boolean;
 	is_withdrawn: ColumnType<boolean, boolean | undefined>;
 	is_hidden: boolean;

@@ -104,6 +104,7 @@ import { practicePlansMigration } from "./migrations/0360-practice-plans.ts";
 import { demoCourseMigration } from "./migrations/0370-demo-course.ts";
 import { rulesOf11Migration } from "./migrations/0400-rules-of-1-1.ts";
 import { upgradeGateOf15Migration } from "./migrations/0500-upgrade-gate.ts";
+import { practiceStopsMigration } from "./migrations/0510-practice-stops.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -223,4 +224,5 @@ export const MIGRATIONS: Migrations = {
 	"0370-demo-course": { ...demoCourseMigration, isCompatible: true },
 	"0400-rules-of-1-1": { ...rulesOf11Migration, isCompatible: true },
 	"0500-upgrade-gate": { ...upgradeGateOf15Migration, isCompatible: true },
+	"0510-practice-stops": { ...practiceStopsMigration, isCompatible: true },
 };

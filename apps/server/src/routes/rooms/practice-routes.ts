@@ -19,7 +19,7 @@ interface PracticeRoutesContext extends Pick<SessionRoutesContext, "sessions" | 
 	readonly clock: Pick<Clock, "now">;
 	readonly inbox: Pick<PracticeInbox, "receive" | "start">;
 	readonly participants: Pick<Participants, "names">;
-	readonly practiceSharing: Pick<PracticeSharing, "set">;
+	readonly practiceSharing: Pick<PracticeSharing, "resume" | "set">;
 }
 
 const tags = ["sessions"];
@@ -103,6 +103,25 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			const names = await participants.names([...store.get(id).practiceGrants.keys()]);
 			const sharers = Array.from(names, ([personId, name]) => ({ id: personId, name }));
 			return { people: sharers.sort((a, b) => a.name.localeCompare(b.name)) };
+		},
+	);
+
+	app.patch(
+		"/api/rooms/:id/practice",
+		{
+			config: { permission: "room:see", audit: "change sharing" },
+			schema: {
+				summary: "Resume sharing my practice with a room's hosts",
+				description: "The practice of the pause stays private.",
+				tags,
+				params,
+				body: z.object({ paused: z.literal(false) }),
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ identity, params: { id } }) => {
+			await practiceSharing.resume(store.get(id).id, await me.personId(identity));
+			return { ok: true as const };
 		},
 	);
 

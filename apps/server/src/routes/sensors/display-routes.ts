@@ -7,6 +7,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
+import type { Phones } from "../../domain/practice/phones/phones.ts";
 import type {
 	DisplaySettingsChange,
 	DisplaySettingsStore,
@@ -29,6 +30,7 @@ interface DisplayRoutesContext {
 	readonly givenNames: DisplaySettingsStore;
 	readonly hardware: SensorHardware;
 	readonly ownership: Ownership;
+	readonly phones: Pick<Phones, "setVisibility">;
 	readonly registry: Registry<SensorRecord>;
 	readonly scales: Pick<SignalScales, "changeSensor">;
 }
@@ -89,7 +91,7 @@ const ofAttribute = z
 
 /** Registers the routes for a sensor's display settings and visibility. */
 export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext): Promise<void> {
-	const { directory, givenNames, hardware, ownership, registry, scales } = context;
+	const { directory, givenNames, hardware, ownership, phones, registry, scales } = context;
 	const tags = ["sensors"];
 
 	const known = (sensorId: string, attributeId = ""): SensorRecord => {
@@ -120,7 +122,7 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 		},
 		async ({ body: { color, hidden, mac_address, public_history, sensor_name, visibility }, params }) => {
 			const record = known(params.id);
-			if (visibility !== undefined) await ownership.change(record.id, { visibility });
+			if (visibility !== undefined) await phones.setVisibility(record.id, visibility);
 			if (public_history !== undefined) await ownership.change(record.id, { publicGrants: "all history" });
 			if (mac_address !== undefined) await hardware.setMacAddress(record.id, mac_address);
 			await give(record, "", {

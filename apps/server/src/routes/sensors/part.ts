@@ -26,6 +26,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const { me, publicUrl, whileValid } = accounts;
 	const { audience, given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
 	const { directory, removals: sensorRemovals } = server.sensors;
+	const { phones } = server.rooms;
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
@@ -34,12 +35,13 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await displayRoutes(app, {
 				directory,
 				hardware,
+				phones,
 				ownership,
 				registry,
 				givenNames: given,
 				scales: server.payloads.scales,
 			});
-			await removalRoutes(app, { directory, ownership, repairs: repairs.repairs, sensorRemovals });
+			await removalRoutes(app, { directory, ownership, phones, repairs: repairs.repairs, sensorRemovals });
 			await sensorRoutes(app, {
 				audience,
 				directory,

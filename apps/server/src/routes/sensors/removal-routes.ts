@@ -3,9 +3,11 @@ import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/proto
 import type { Ref } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
+import type { Phones } from "../../domain/practice/phones/phones.ts";
 import type { SampleRepairs } from "../../domain/repairs/sample-repairs.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
+import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -18,6 +20,7 @@ import { sensorParams } from "./sensor-routes.ts";
 interface RemovalRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly ownership: Ownership;
+	readonly phones: Pick<Phones, "copiesOf">;
 	readonly repairs: Pick<SampleRepairs, "restore">;
 	readonly sensorRemovals: SensorRemovals;
 }
@@ -38,20 +41,36 @@ const undoUntil = removalSchema.pick({ undo_until: true });
 
 /** Registers the routes for deleting and restoring samples and sensors. */
 export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
-	const { directory, ownership, repairs, sensorRemovals } = context;
+	const { directory, ownership, phones, repairs, sensorRemovals } = context;
+	/** Also deletes from a phone's other sensors. They come first, so that a request that has failed can be repeated. */
+	const removeEverywhere = async (
+		id: string,
+		remove: (record: SensorRecord) => Promise<Removal>,
+	): Promise<Removal> => {
+		const record = await sensorRemovals.find(id);
+		for (const copyId of phones.copiesOf(id)) {
+			const copy = await sensorRemovals.lookUp(copyId);
+			await copy?.remote?.takeOver();
+			if (copy !== undefined) await remove(copy);
+		}
+		return remove(record);
+	};
 	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
 		const { id } = params as z.infer<typeof sensorParams>;
 		const { attribute, from, to } = query as z.infer<typeof range>;
-		const record = await sensorRemovals.find(id);
+		await sensorRemovals.find(id);
 		const attributes = directory.get().get(id)?.attributes ?? [];
 		if (attribute !== undefined && !attributes.some(({ attribute_id }) => attribute_id === attribute))
 			throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
 		if (from !== undefined && to !== undefined) checkRange(from, to);
-		return sensorRemovals.removeSamples(record, accountOf(identity), {
+		const limits = {
 			...(attribute !== undefined && { attributeId: attribute }),
 			...(from !== undefined && { fromMs: from }),
 			...(to !== undefined && { toMs: to }),
-		});
+		};
+		return removeEverywhere(id, (record) =>
+			sensorRemovals.removeSamples(record, accountOf(identity), limits),
+		);
 	};
 
 	app.delete(
@@ -98,8 +117,16 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 				response: { 200: undoUntil },
 			},
 		},
-		async ({ identity, params }) =>
-			untilOf(await sensorRemovals.removeSensor(await sensorRemovals.find(params.id), accountOf(identity))),
+		async ({ identity, params: { id } }) => {
+			// A program may delete a phone's sensors one by one.
+			const isGoneWithCopy =
+				phones.copiesOf(id).length > 0 && (await sensorRemovals.lookUp(id)) === undefined;
+			const [earlier] = isGoneWithCopy ? await sensorRemovals.restorable(id) : [];
+			if (earlier !== undefined) return untilOf(earlier);
+			return untilOf(
+				await removeEverywhere(id, (record) => sensorRemovals.removeSensor(record, accountOf(identity))),
+			);
+		},
 	);
 
 	app.post(

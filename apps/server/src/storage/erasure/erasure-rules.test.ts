@@ -68,7 +68,7 @@ const IMPERSONAL: Record<string, string> = {
 	sensors: "former_owner_ids",
 	erasures: "subject_ids sensor_row_ids",
 	room_tickets: "signature issuer_id parent",
-	sensor_grants: "owner_id terms grants",
+	sensor_grants: "owner_id terms grants stops",
 	// The keys of changed rows, for the caches of other nodes. They are deleted after a day.
 	row_changes: "source key",
 	bio_states: "module",

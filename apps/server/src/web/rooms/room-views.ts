@@ -1,6 +1,8 @@
 import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
+import { hasOpenStop } from "../../domain/practice/phones/stops.ts";
+import { phoneStops } from "../../domain/practice/practice-pauses.ts";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
 import { ANONYMOUS_GUEST, type RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
@@ -26,7 +28,7 @@ export interface RoomViewsContext {
 	readonly audience: Pick<SensorAudience, "candidatesFor">;
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly notePermissions: Pick<AnnotationPermissions, "allows">;
-	readonly store: Pick<RoomStore, "of">;
+	readonly store: Pick<RoomStore, "of" | "practiceRoomsOf">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup" | "values">;
 }
@@ -43,6 +45,8 @@ export class RoomViews {
 	room(room: Room, who: Identity, personId: string): RoomView {
 		const role = room.isLobby ? roleInLobby(room, who) : (room.members.get(personId) ?? null);
 		const practiceEnd = room.practiceGrants.get(personId)?.at(-1)?.until;
+		const stops = practiceEnd === undefined ? [] : phoneStops(this.#context.store.practiceRoomsOf(personId));
+		const isPaused = typeof practiceEnd === "number" || stops.some(({ until }) => until === null);
 		return {
 			id: room.id,
 			...room.details,
@@ -52,7 +56,8 @@ export class RoomViews {
 				}),
 			...(room.practiceOf !== undefined && { is_practice: true }),
 			...(practiceEnd !== undefined && { shares_practice: true }),
-			...(typeof practiceEnd === "number" && { practice_paused: true }),
+			...(isPaused && { practice_paused: true }),
+			...(hasOpenStop(stops, "private") && { practice_private: true }),
 			owner_id: room.ownerId,
 			join_code: role === null || !this.#seesCode(who, room, personId) ? null : room.joinCode,
 			my_role: role,

@@ -152,15 +152,8 @@ export async function checkPractice(world: World, name: string): Promise<void> {
 	if (practice === undefined) return;
 	const isOwn = name === practice.person;
 	expect(await caller.status(`/api/rooms/${practice.roomId}`), "practice room").toBe(isOwn ? 200 : 404);
-	const isRead =
-		isOwn || model.readsPracticeOf(name, practice.person, ...(practice.possibleSteps ?? [practice.step]));
-	const { body, status } = await caller.send("GET", `/api/reports/${practice.id}`);
-	expect(status, "report of practice").toBe(isRead ? 200 : 404);
-	if (isRead) expect(body.report.people[0]?.feeling, "signals of practice").toEqual(practice.feeling);
-	if (practice.history !== undefined) {
-		const { body } = await caller.send("GET", `${practice.history}&shared_only=${model.isAdmin(name)}`);
-		expect(body.samples ?? 0, "samples of practice").toBe(isRead ? 1 : 0);
-	}
+	const isRead = isOwn || model.readsPracticeOf(name, practice.person, practice.step);
+	expect(await caller.status(`/api/reports/${practice.id}`), "report of practice").toBe(isRead ? 200 : 404);
 	const { id } = world.as(practice.person);
 	const [summary] = (await caller.ok("GET", `/api/progress/summaries?people=${id}`)).summaries;
 	const { sessions } = await caller.ok("GET", `/api/progress?person=${id}&limit=30`);
@@ -214,10 +207,17 @@ export async function checkPeople(world: World, name: string): Promise<void> {
 			.map(({ id }) => id);
 		const practice = world.practices
 			.filter((each) => each.person === other)
-			.filter(({ possibleSteps, step }) => model.readsPracticeOf(name, other, ...(possibleSteps ?? [step])))
+			.filter(({ step }) => model.readsPracticeOf(name, other, step))
 			.map(({ id }) => id);
-		expect(listed, `group sessions of ${other}`).toEqual(expect.arrayContaining(inGroup));
-		expect([...inGroup, ...practice], `sessions of ${other}`).toEqual(expect.arrayContaining(listed));
+		const { streams, uploads } = model.phones.get(other)!;
+		const uploaded = uploads.filter((each) => model.readsPhone(name, other, each)).map(({ id }) => id);
+		const streamed = streams
+			.filter(({ steps }) => model.readsPracticeOf(name, other, ...steps))
+			.map(({ id }) => id);
+		expect(listed, `sessions of ${other}`).toEqual(expect.arrayContaining([...inGroup, ...uploaded]));
+		expect([...inGroup, ...practice, ...uploaded, ...streamed], `allowed sessions of ${other}`).toEqual(
+			expect.arrayContaining(listed),
+		);
 		expect(person.last_session?.id, `last session of ${other}`).toBe(listed[0]);
 		expect(person.plan?.minutes ?? 0, `plan of ${other}`).toBe(Math.max(0, ...plansOf(hosted, other)));
 		expect(person.shares_practice, `practice of ${other}`).toBe(

@@ -41,6 +41,37 @@ export interface Practice {
 	isHidden: boolean;
 }
 
+/** A practice that a phone has streamed or uploaded. */
+interface Measured {
+	readonly id: string;
+	readonly sensorId: string;
+	/** The steps in which it may have been measured. */
+	readonly steps: readonly number[];
+	/** Whether the phone had no stop in these steps, and the person has not taken the practice back. */
+	isGranted: boolean;
+}
+
+export interface Upload extends Measured {
+	readonly roomId: string;
+	readonly body: { readonly from: string; readonly duration_ms: number };
+	/** The answers that are stored. */
+	feeling: { before?: number; after?: number };
+	isRemoved?: boolean;
+}
+
+/** The phone with which a person practises. The model does not distinguish its sensors. */
+export class ModelPhone {
+	isPaused = false;
+	isPrivate = false;
+	readonly stoppedSteps = new Set<number>();
+	readonly uploads: Upload[] = [];
+	/** An upload or its removal can take back what was streamed around its time. */
+	readonly streams: (Measured & { isDeleted?: boolean; isInDoubt?: boolean })[] = [];
+	/** The IDs of the sensors that exist, and of the practice room. */
+	readonly sensors = new Set<string>();
+	roomId = "";
+}
+
 /** The relation between one sensor and one room. */
 export interface Share {
 	consent: Terms;
@@ -195,6 +226,8 @@ export class AccessModel {
 	readonly sensors: Map<string, ModelSensor>;
 	/** By sensor. */
 	readonly practice = new Map<string, Practice>();
+	/** By person. */
+	readonly phones: Map<string, ModelPhone>;
 	/** The minutes of each person's own plan. */
 	readonly ownPlans = new Map<string, number>();
 	/** The number of plans that have been set. It gives each plan its minutes, so a newer plan is longer. */
@@ -206,6 +239,7 @@ export class AccessModel {
 		this.people = new Map(
 			[...names, LOCAL, HOLDER].map((name) => [name, { isBanned: false, isAdmin: name === LOCAL }]),
 		);
+		this.phones = new Map([...this.people.keys()].map((name) => [name, new ModelPhone()]));
 		this.sensors = new Map(
 			names.map((owner) => [
 				owner,
@@ -286,6 +320,12 @@ export class AccessModel {
 				this.seesRoom(name, room) &&
 				room.isHost(name),
 		);
+	}
+
+	/** Whether a person gets a practice of another person's phone, which they get whole or not at all. */
+	readsPhone(name: string, other: string, { isGranted, steps }: Measured): boolean {
+		if (name === other) return true;
+		return isGranted && !this.phones.get(other)!.isPrivate && this.readsPracticeOf(name, other, ...steps);
 	}
 
 	/** Returns the steps that a person may read because the sensor's owner shares their practice. */
@@ -392,6 +432,8 @@ export class AccessModel {
 		}
 		for (const room of this.rooms.filter(({ isDeleted }) => !isDeleted))
 			for (const { isOpen, steps } of room.sharedPractice.values()) if (isOpen) steps.add(this.step);
+		for (const { isPaused, isPrivate, stoppedSteps } of this.phones.values())
+			if (isPaused || isPrivate) stoppedSteps.add(this.step);
 		for (const { person, rooms } of this.#names.filter(({ isCurrent }) => isCurrent))
 			for (const room of this.rooms) if (this.takesPart(person, room)) rooms.add(room);
 		// A ticket ends for good when its issuer cannot see the room.

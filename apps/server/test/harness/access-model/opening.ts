@@ -62,14 +62,13 @@ export const STOPS: readonly ScriptedStep[] = [
 	["practise", { sensor: "ann", check: ["bob", LOCAL] }],
 	["share practice", { name: "ann", check: ["bob", "gil"] }],
 	["pause all own sensors", { name: "ann", check: ["bob"] }],
-	["send an earlier practice", { name: "ann", check: ["host"] }],
+	["send an earlier practice", { name: "ann" }],
 	["resume", { sensor: "ann" }],
+	["send an earlier practice", { name: "ann" }],
+	// A phone's stop is a period, so it also applies to a practice that arrives after its end.
+	["set the phone to Only me", { name: "ann" }],
+	["show the phone again", { name: "ann" }],
 	["send an earlier practice", { name: "ann", check: ["host"] }],
-	// The first guess may lie in the pause, and the second cannot.
-	["send an earlier practice", { name: "ann" }],
-	["send an earlier practice", { name: "ann" }],
-	["send a practice with a guessed start", { name: "ann", check: ["host"] }],
-	["send a practice with a guessed start", { name: "ann", check: ["host"] }],
 	["stop sharing practice", { name: "ann", check: ["host"] }],
 
 	// Sharing with the second room must not reveal the sensor, or its private period, to the first.
@@ -128,4 +127,32 @@ export const STOPS: readonly ScriptedStep[] = [
 	["withdraw", { sensor: "bob", check: [LOCAL, "ann"] }],
 	["promote or demote", { name: "ann" }],
 	["share", { sensor: "bob" }],
+];
+
+/** The stops of a phone in the orders that have leaked practice. Gil takes each of these brief steps. */
+export const PHONE_STOPS: readonly Operation[] = [
+	"join",
+	"share practice",
+	"share",
+	"send an earlier practice",
+	"set the phone to Only me",
+	"stream a practice",
+	"show the phone again",
+	"send an earlier practice",
+	"stream a practice",
+	"pause",
+	"send a practice that spans an operation",
+	"resume practice",
+	"send a practice without a sensor",
+	"send a practice with a guessed start",
+	"withdraw the phone",
+	"stream a practice",
+	"send an earlier practice",
+	"resume the phone",
+	"repeat a practice with a feeling",
+	"stream a practice",
+	"delete the phone",
+	"repeat a practice with a feeling",
+	"send an earlier practice",
+	"remove a practice",
 ];

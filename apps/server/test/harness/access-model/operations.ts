@@ -1,9 +1,8 @@
 import { expect } from "vitest";
-import { uuidV7 } from "../../../src/infrastructure/database/uuid-v7.ts";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
-import { finishedPractice } from "../finished-practice.ts";
 import { HOLDER, type ModelNote, type ModelRoom, type ModelSensor, type Share } from "./model.ts";
+import { phoneOperations } from "./phone-practice.ts";
 import { checkDeviceLink, checkPairedPhone } from "./scenes.ts";
 import { GUEST, NAMES, SIGNAL, WITHIN, type World } from "./world.ts";
 
@@ -140,27 +139,6 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		const plan = setPlan(path, (minutes) => room.plans.set(target, minutes));
 		const isMember = target === null || room.roles.has(target);
 		return plan && { ...plan, allowed: model.seesRoom(name, room) && room.isHost(name) && isMember };
-	};
-	/** Sends a practice that starts `leadMs` before the end of a step. With `earliestStep`, that time is a guess. */
-	const sendPractice = (step: number, leadMs: number, earliestStep?: number): Plan | false => {
-		if (name === GUEST || (earliestStep ?? step) < 1) return false;
-		const startIn = (each: number): number => world.stepTimes[each + 1]! - leadMs;
-		const [practiceId, from, feeling] = [uuidV7(Date.now()), startIn(step), { before: 2 }];
-		const earliest_from = earliestStep && new Date(startIn(earliestStep)).toISOString();
-		const body = { ...finishedPractice(by.id, from, 2), earliest_from, feeling };
-		return {
-			request: [by, "PUT", `/api/practice/${practiceId}`, body],
-			isUnlogged: true,
-			apply: async () => {
-				const { participants, room_id: roomId } = (await by.ok("GET", `/api/sessions/${practiceId}`)).session;
-				const signal = `/api/sensors/${participants[0].sensors[0]}/attributes/feeling_before`;
-				const history = `${signal}/history?from=${from}&to=${from + 1}`;
-				const possibleSteps = earliestStep
-					? [...Array(model.step + 1).keys()].slice(earliestStep)
-					: undefined;
-				world.practices.push({ id: practiceId, person: name, roomId, step, possibleSteps, feeling, history });
-			},
-		};
 	};
 	const keepTicket =
 		(issuer: string): Plan["apply"] =>
@@ -365,14 +343,14 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 					world.practices.push({ id: sessionId, person: state.owner, roomId: room_id, step: model.step });
 				},
 			},
-		// It was measured two steps earlier, so the grants of that step decide who reads it.
-		"send an earlier practice": () => sendPractice(model.step - 2, 3),
-		// Its guessed time can lie between two other practices.
-		"send a practice with a guessed start": () => sendPractice(model.step - 3, 6, model.step - 5),
+		...phoneOperations(world, { index, name, sensor }),
 		"share practice": () => ({
 			request: [by, "PUT", `${real.path}/practice`],
 			allowed: model.seesRoom(name, room) && room.roles.has(name),
-			apply: () => room.sharedPractice.set(name, { steps: new Set(Array(model.step).keys()), isOpen: true }),
+			apply: () => {
+				room.sharedPractice.set(name, { steps: new Set(Array(model.step).keys()), isOpen: true });
+				model.phones.get(name)!.isPaused = false;
+			},
 		}),
 		"stop sharing practice": () => ({
 			request: [by, "DELETE", `${real.path}/practice`],
@@ -462,7 +440,9 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		"change the name": () => {
 			const body = { name: world.newName(name) };
 			return {
-				request: name === GUEST ? [by, "PUT", "/api/me/name", body] : [by, "PATCH", "/api/me", body],
+				request: by.token.startsWith("guest:")
+					? [by, "PUT", "/api/me/name", body]
+					: [by, "PATCH", "/api/me", body],
 				needsResponse: true,
 				apply: () => {},
 			};

@@ -57,7 +57,11 @@ const subjectsOf = (world: World): Subjects => ({
 	attributes: [SIGNAL, STALE_SIGNAL],
 	rooms: world.rooms,
 	people: NAMES.map((name) => world.as(name).id),
-	sessions: [...world.sessions.slice(-2), ...world.practices.slice(-1)].map(({ id }) => id),
+	sessions: [
+		...world.sessions.slice(-2),
+		...world.practices.slice(-1),
+		...world.model.phones.get("ann")!.uploads.slice(-1),
+	].map(({ id }) => id),
 	searches: [WORD_PREFIX],
 	from: world.stepTimes[0]!,
 	to: Date.now(),

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
@@ -18,9 +19,10 @@ import {
 import { Listener } from "./listener.ts";
 import { LOCAL } from "./model.ts";
 import { type Choice, type Operation, operations, type Plan } from "./operations.ts";
+import { checkPhonePractice, checkPracticePauses, QUIET_MS } from "./phone-practice.ts";
 import { probeRoutes } from "./route-probes.ts";
 import { checkPhoneStates } from "./scenes.ts";
-import { GUEST, READERS, WITHIN, type World } from "./world.ts";
+import { GUEST, NAMES, READERS, WITHIN, type World } from "./world.ts";
 
 /** An event that accompanies an operation, and must not change who sees what. */
 export type Fault = "outage" | "restart" | "kill" | "revocation";
@@ -46,16 +48,7 @@ export class Runner {
 		const { model } = world;
 		await world.feedStaleSignal();
 		this.#allow();
-		const time = Date.now();
-		model.step++;
-		const plan: Plan | false | undefined = operations(world, choice)[operation]();
-		if (!plan) {
-			model.step--;
-			return false;
-		}
-		world.stepTimes.push(time);
-		this.log.push(`${model.step}: ${operation} ${JSON.stringify(choice)} ${fault ?? ""}`);
-		await this.#perform(plan, fault === "outage" && !plan.needsResponse);
+		if (!(await this.#operate(operation, choice, fault))) return false;
 		if (fault === "restart" || fault === "kill") {
 			await this.close();
 			// A kill may lose the last second of samples that were sent without a durable acknowledgement.
@@ -75,6 +68,34 @@ export class Runner {
 		await world.rename();
 		this.#allow();
 		await this.#forEachListener(expectNoLeaks);
+		return true;
+	}
+
+	/** Like {@link step}, but checks only the practice of the person's phone, so that many more orders can be tried. */
+	async briefStep(operation: Operation, choice: Choice, reader: string): Promise<boolean> {
+		const world = this.#world;
+		if (!(await this.#operate(operation, choice))) return false;
+		world.pickNodes();
+		world.model.settle();
+		for (const name of ["host", reader])
+			await labelled(name, () => checkPhonePractice(world, name, choice.name));
+		await checkPracticePauses(world, choice.name);
+		return true;
+	}
+
+	async #operate(operation: Operation, choice: Choice, fault?: Fault): Promise<boolean> {
+		const { model, stepTimes } = this.#world;
+		model.step++;
+		stepTimes.push(Date.now());
+		const plan: Plan | false | undefined = operations(this.#world, choice)[operation]();
+		if (!plan) {
+			model.step--;
+			stepTimes.pop();
+			return false;
+		}
+		this.log.push(`${model.step}: ${operation} ${JSON.stringify(choice)} ${fault ?? ""}`);
+		await this.#perform(plan, fault === "outage" && !plan.needsResponse);
+		await sleep(QUIET_MS);
 		return true;
 	}
 
@@ -119,6 +140,7 @@ export class Runner {
 		await checkSensors(world, name);
 		await checkSession(world, name);
 		await checkPractice(world, name);
+		for (const person of NAMES) await checkPhonePractice(world, name, person);
 		await checkPlans(world, name);
 		await checkAttachedRecordings(world, name);
 		await checkPeople(world, name);

@@ -46,17 +46,10 @@ export class World {
 	readonly rooms: { id: string; code: string; path: string }[] = [];
 	/** Sessions of the first room, with the sensors that took part. */
 	readonly sessions: { id: GuidedSession["id"]; step: number; starter: string; sensors: string[] }[] = [];
-	readonly practices: {
-		id: GuidedSession["id"];
-		person: string;
-		roomId: string;
-		step: number;
-		/** The steps in which it may have taken place, if its start is a guess. */
-		possibleSteps?: number[];
-		feeling?: object;
-		/** The path to the history of a received practice's sample. */
-		history?: string;
-	}[] = [];
+	/** The practice that the server has run. */
+	readonly practices: { id: GuidedSession["id"]; person: string; roomId: string; step: number }[] = [];
+	/** Whether the run takes only brief steps. It then links no new device for the guest, and ends before a deleted sensor is purged. */
+	isBrief = false;
 	/** The paired phones, each with the sign-in that has paired it. */
 	phones: { key: string; person: string; index: number; caller: Caller; isValid: boolean }[] = [];
 	/** Pairs of a user and a sensor on which that user has set a threshold. */
@@ -115,6 +108,11 @@ export class World {
 	/** Returns the name under which others see a person. */
 	nameOf(person: string): string {
 		return person === LOCAL ? "Host" : this.#names.get(person)!.at(-1)!;
+	}
+
+	/** Returns the name that a person's devices report. They never learn of a new name. */
+	deviceNameOf(person: string): string {
+		return `${this.#names.get(person)?.[0]}’s phone`;
 	}
 
 	as(name: string): Caller {
@@ -239,10 +237,10 @@ export class World {
 		);
 	}
 
-	/** Returns what a sensor's device reports. It is named after its owner, and never learns of a new name. */
+	/** Returns what a sensor's device reports. */
 	#deviceOf(sensor: string): Record<string, string> {
 		const { owner } = this.model.sensors.get(sensor)!;
-		const name = `${this.#names.get(owner)![0]}’s phone`;
+		const name = this.deviceNameOf(owner);
 		// A connector's ID defaults to that of its sensor, which is a marker.
 		return { connector_id: `device-${sensor}-of-${owner}`, connector_name: name, sensor_name: name };
 	}

@@ -24,7 +24,7 @@ export function ownSensorId(): string {
 }
 
 /** Returns the part of a sensor's id that comes from {@link ownSensorId}. A room or the server may have appended a suffix. */
-export const browserIdOf = (sensorId: string): string | undefined => /^phone-\w+/.exec(sensorId)?.[0];
+const browserIdOf = (sensorId: string): string | undefined => /^phone-\w+/.exec(sensorId)?.[0];
 
 /** Makes this device continue the phone among a person's sensors, so that the history and the colour stay the same. */
 export function continuePhone(personId: string, sensorIds: readonly string[]): void {

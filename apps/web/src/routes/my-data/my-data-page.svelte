@@ -8,7 +8,8 @@ import { reader } from "../../text/reader.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
-import OwnSensor from "./own-sensor.svelte";
+import OwnDevice from "./own-device.svelte";
+import { byDevice } from "./own-devices.ts";
 
 const attempt = new Attempt();
 let data = $state.raw<MyData>();
@@ -22,8 +23,6 @@ $effect(() => {
 });
 const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(read));
 
-// A phone's sensors have the same name, so they must not change places while the user edits one.
-const sensors = $derived(data?.sensors.toSorted((a, b) => a.sensor_id.localeCompare(b.sensor_id)) ?? []);
 const names = $derived(new Map(data?.sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name])));
 const timeText = (at: string | Date): string =>
 	new Date(at).toLocaleString(reader().locale, { dateStyle: "medium", timeStyle: "short" });
@@ -49,8 +48,8 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 <div class="page grid content-start gap-3.5 w-full max-w-180">
 	<Problem message={attempt.problem} />
 	{#if data}
-		{#each sensors as sensor (sensor.sensor_id)}
-			<OwnSensor {sensor} all={data.sensors} {change} {timeText} />
+		{#each byDevice(data.sensors) as [id, sensors] (id)}
+			<OwnDevice {sensors} {change} {timeText} />
 		{:else}
 			<SettingsCard title="Sensors"><p>You have no sensors on this server.</p></SettingsCard>
 		{/each}

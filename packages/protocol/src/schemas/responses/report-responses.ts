@@ -306,6 +306,11 @@ export const hostedPersonSchema = z.object({
 	is_simulated: z.literal(true).optional().describe("Set for a sensor of the simulator."),
 	room_ids: z.array(z.string()).describe("Your rooms that the person is in."),
 	shares_practice: z.boolean(),
+	practice_pauses: z
+		.array(z.object({ from: z.iso.datetime().nullable(), until: z.iso.datetime().nullable() }))
+		.describe(
+			"The periods in which a person who shares their practice may have practised unseen. Null is an open end.",
+		),
 	plan: storedPlanSchema
 		.nullable()
 		.describe("The newest plan that your rooms give the person. It does not show their own changes."),

@@ -63,6 +63,10 @@ export const sensorSharingSchema = z.object({
 			"The shared times, in order. `from` is null for all earlier history, and `until` while sharing continues.",
 		),
 	paused: z.boolean().describe("Whether the sensor's owner has paused sharing."),
+	practice_paused: z
+		.literal(true)
+		.optional()
+		.describe("Set if you have paused or withdrawn the practice of this phone."),
 	is_deleted: z
 		.boolean()
 		.describe("Whether the room is deleted. If it is restored, sharing resumes unless paused."),
@@ -97,7 +101,8 @@ export const roomSchema = z.object({
 	practice_paused: z
 		.literal(true)
 		.optional()
-		.describe("Set if that sharing is paused. The hosts keep your earlier practice."),
+		.describe("Set if the hosts get no new practice, because that sharing or your phone is paused."),
+	practice_private: z.literal(true).optional().describe("Set if that is because your phone is private."),
 	led_elsewhere: z
 		.enum(["read", "write"])
 		.nullable()

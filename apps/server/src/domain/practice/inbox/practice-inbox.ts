@@ -1,5 +1,5 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
-import type { FinishedPractice, NewPractice, PracticeSignal } from "@sensocto/protocol/schemas";
+import type { FinishedPractice, NewPractice } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
@@ -14,10 +14,11 @@ import type { StoredPhase } from "../../recordings/tables.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { RoomSharing } from "../../rooms/sharing/room-sharing.ts";
+import type { Phones } from "../phones/phones.ts";
 import type { PracticeRooms } from "../practice-rooms.ts";
 import { checkPractice, invalidPractice } from "./check-practice.ts";
-import { feelingSignals } from "./feeling-signals.ts";
-import type { PracticeReceipts, PracticeRow } from "./practice-receipts.ts";
+import { FEELING_ATTRIBUTES, feelingSignals } from "./feeling-signals.ts";
+import type { PracticeReceipts } from "./practice-receipts.ts";
 import type { PracticeSensors } from "./practice-sensors.ts";
 
 /** Age from which the announcement of a practice starts no session, in ms. */
@@ -27,6 +28,7 @@ const LATE_MS = 30_000;
 export interface PracticeInboxContext {
 	readonly clock: Pick<Clock, "now">;
 	readonly database: DatabaseRef;
+	readonly phones: Pick<Phones, "holdsUploads" | "takeBack">;
 	readonly practice: Pick<PracticeRooms, "open">;
 	readonly receipts: PracticeReceipts;
 	readonly recordings: Pick<Recordings, "load" | "rows" | "running">;
@@ -34,11 +36,6 @@ export interface PracticeInboxContext {
 	readonly sensors: PracticeSensors;
 	readonly sharing: Pick<RoomSharing, "addPractice">;
 	readonly store: Pick<RoomStore, "find">;
-}
-
-/** Where and when a practice took place. Times are in ms since 1970. */
-interface Place extends Pick<PracticeRow, "from" | "id" | "to"> {
-	readonly room: Room;
 }
 
 /**
@@ -49,7 +46,7 @@ interface Place extends Pick<PracticeRow, "from" | "id" | "to"> {
  * 3. A device announces its practice if it can, so that the room's other sensors are recorded. The device's own account
  *    of the practice then replaces that session's times, and the sensor as which the device has streamed, which can have
  *    gaps. An announcement that is repeated or late changes nothing.
- * 4. The sensor's grants are stored before its samples, so that no other grant ever covers them.
+ * 4. A practice has one grant, even without samples. It is stored before the samples, and no repeated request changes it.
  */
 export class PracticeInbox {
 	readonly #context: PracticeInboxContext;
@@ -111,40 +108,52 @@ export class PracticeInbox {
 		const add = (client: pg.ClientBase): Promise<void> =>
 			receipts.add(client, { id, roomId: room.id, name: practice.name, from, to, phases, replacedSensors });
 		const signals = [...measured, ...feelingSignals(practice.feeling, practice.duration_ms)];
-		if (signals.length === 0) await inTransaction(database.get().pool, add);
-		else await this.#storeSignals(who, { id, room, from, to }, practice, signals, add);
+		// A practice without samples needs no sensor, so no quota refuses it. Only the person then sees it.
+		if (signals.length === 0 && !sensors.hasRoomFor(who, practice.device))
+			await inTransaction(database.get().pool, add);
+		else {
+			const sensor = await sensors.claim(who, practice.device, signals);
+			await this.#context.sharing.addPractice(room, sensor.id, {
+				from,
+				until: to,
+				earliestFrom: practice.earliest_from === undefined ? undefined : Date.parse(practice.earliest_from),
+				signals: [...new Set([...signals.map(({ attribute_id }) => attribute_id), FEELING_ATTRIBUTES.after])],
+			});
+			await sensors.store({ sensor, signals, from, to }, async (client) => {
+				await add(client);
+				await receipts.addSensor(client, id, sensor.id);
+			});
+		}
 		if (recordings.running.some((row) => row.id === id)) await recordings.load();
 	}
 
+	/** Adds the feeling to the sensor that has the practice. It brings back neither a deleted session nor a deleted sensor. */
 	async #repeat(who: Identity, personId: string, id: string, practice: FinishedPractice): Promise<void> {
+		const { phones, receipts, recordings, sensors, sharing } = this.#context;
 		const room = await this.#roomOf(who, personId, id);
-		const session = await this.#context.recordings.rows.find(id);
+		const session = await recordings.rows.find(id);
 		const { after } = practice.feeling;
-		if (room === undefined || session?.room_id !== room.id || !session.to_at || after === undefined) return;
+		if (
+			room === undefined ||
+			session?.kind !== "practice" ||
+			session.room_id !== room.id ||
+			!session.to_at ||
+			after === undefined
+		)
+			return;
 		const [from, to] = [session.from_at.getTime(), session.to_at.getTime()];
-		await this.#storeSignals(who, { id, room, from, to }, practice, feelingSignals({ after }, to - from));
-	}
-
-	/** @param first runs in the transaction that stores the signals */
-	async #storeSignals(
-		who: Identity,
-		{ from, id, room, to }: Place,
-		{ device, earliest_from }: FinishedPractice,
-		signals: readonly PracticeSignal[],
-		first?: (client: pg.ClientBase) => Promise<void>,
-	): Promise<void> {
-		const { receipts, sensors, sharing } = this.#context;
-		const sensor = await sensors.claim(who, device, signals);
-		await sharing.addPractice(room, sensor.id, {
-			from,
-			until: to,
-			earliestFrom: earliest_from === undefined ? undefined : Date.parse(earliest_from),
-			signals: signals.map(({ attribute_id }) => attribute_id),
-		});
-		await sensors.store({ sensor, signals, from, to }, async (client) => {
-			await first?.(client);
-			await receipts.addSensor(client, id, sensor.id);
-		});
+		const signals = feelingSignals({ after }, to - from);
+		const storedId = session.sensors.find((each) => phones.holdsUploads(each));
+		const sensor = await (storedId === undefined
+			? sensors.claim(who, practice.device, signals)
+			: sensors.find(who, storedId, signals));
+		if (sensor === undefined) return;
+		if (storedId === undefined) {
+			// The practice has no grant, and a feeling gives it none.
+			await sharing.addPractice(room, sensor.id, { from, until: to, earliestFrom: undefined, signals: [] });
+			await phones.takeBack({ ...session, sensors: [sensor.id] });
+		}
+		await sensors.store({ sensor, signals, from, to }, (client) => receipts.addSensor(client, id, sensor.id));
 	}
 }
 

@@ -12,22 +12,28 @@ import { storageKind } from "../../samples/attribute.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../../sensor-index/sensor-id-resolver.ts";
 import type { SensorRemovals } from "../../sensors/removal/sensor-removals.ts";
+import { UPLOADS } from "../phones/phones.ts";
 
 /** Number of samples that are appended without a pause. */
 const STEP_SAMPLES = 1_024;
 
 const SENSOR_TYPE = "phone";
-const CONNECTOR = { connectorId: "practice", connectorName: "Practice", connectorType: "browser" } as const;
+const CONNECTOR = {
+	connectorId: UPLOADS.connectorId,
+	connectorName: "Practice",
+	connectorType: "browser",
+} as const;
 
 /** Dependencies of {@link PracticeSensors}. */
 export interface PracticeSensorsContext {
 	readonly idResolver: Pick<SensorIdResolver, "resolveForFeeding">;
-	readonly listed: Pick<SensorRemovals, "reload">;
+	readonly listed: Pick<SensorRemovals, "reload" | "stored">;
 	readonly log: Logger;
 	readonly newId: () => string;
 	readonly ownership: Pick<Ownership, "claim" | "resource" | "store">;
 	readonly quotas: Pick<Quotas, "bytesOf" | "grown" | "limitsOf" | "refuseImport">;
 	readonly removals: Pick<Removals, "restoreSensor">;
+	readonly renamed: { deviceName(ownerId: string | undefined, reported: string): string };
 	readonly stage: (id: string) => StagedSamples;
 }
 
@@ -57,16 +63,32 @@ export class PracticeSensors {
 		device: FinishedPractice["device"],
 		signals: readonly PracticeSignal[],
 	): Promise<PracticeSamples["sensor"]> {
-		const { idResolver, ownership, removals } = this.#context;
-		const id = idResolver.resolveForFeeding(who, `${device.id}-practice`);
-		if (!may(who, "feed", ownership.resource(id))) throw new SensoctoError("forbidden");
-		await this.#checkQuotas(who, id, signals);
-		const sensor = { id, name: device.name };
+		const { ownership, removals, renamed } = this.#context;
+		const id = this.#idOf(who, device);
+		await this.#checkFeeding(who, id, signals);
+		const sensor = { id, name: renamed.deviceName(personOf(who)?.id, device.name) };
 		await ownership.claim({ ...sensor, type: SENSOR_TYPE, provenance: "real" }, who);
 		await ownership.store(id);
 		// As with any device that sends again, a deleted sensor returns without its earlier samples.
 		await removals.restoreSensor(id);
 		return sensor;
+	}
+
+	/** Returns a sensor that is to get more samples, unless it was deleted. @throws SensoctoError `forbidden`, `quota_exceeded` */
+	async find(
+		who: Identity,
+		id: string,
+		signals: readonly PracticeSignal[],
+	): Promise<PracticeSamples["sensor"] | undefined> {
+		const [stored] = await this.#context.listed.stored([id]);
+		if (stored === undefined) return undefined;
+		await this.#checkFeeding(who, id, signals);
+		return { id, name: stored.name };
+	}
+
+	/** Whether a device has its sensor, or the quota allows one. */
+	hasRoomFor(who: Identity, device: FinishedPractice["device"]): boolean {
+		return this.#context.quotas.refuseImport(who, new Map([[this.#idOf(who, device), []]])) === null;
 	}
 
 	/** Returns the ID of the sensor as which a device streams during an announced practice. */
@@ -95,13 +117,18 @@ export class PracticeSensors {
 		await listed.reload([sensor.id]);
 	}
 
-	async #checkQuotas(who: Identity, sensorId: string, signals: readonly PracticeSignal[]): Promise<void> {
-		const { quotas } = this.#context;
+	#idOf(who: Identity, device: FinishedPractice["device"]): string {
+		return this.#context.idResolver.resolveForFeeding(who, device.id + UPLOADS.suffix);
+	}
+
+	async #checkFeeding(who: Identity, sensorId: string, signals: readonly PracticeSignal[]): Promise<void> {
+		const { ownership, quotas } = this.#context;
+		if (!may(who, "feed", ownership.resource(sensorId))) throw new SensoctoError("forbidden");
 		const attributeIds = signals.map(({ attribute_id }) => attribute_id);
 		const refusal = quotas.refuseImport(who, new Map([[sensorId, attributeIds]]));
 		if (refusal !== null) throw refusal;
 		const [limits, person] = [quotas.limitsOf(who), personOf(who)];
-		if (limits === null || person === null) return;
+		if (limits === null || person === null || signals.length === 0) return;
 		if ((await quotas.bytesOf(person.id)) >= limits.bytes) throw storageExceeded(limits);
 	}
 }

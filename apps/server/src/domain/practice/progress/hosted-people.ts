@@ -11,6 +11,7 @@ import type { ReportAccess } from "../../reports/report-access.ts";
 import { SENSOR_PREFIX } from "../../reports/subjects.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
+import { gapsOf, phoneStops, subtractPeriods } from "../practice-pauses.ts";
 import { type PracticePlans, plansFor } from "../practice-plans.ts";
 import { type Client, followUpsOf, type Group } from "./follow-up.ts";
 
@@ -73,20 +74,28 @@ export class HostedPeople {
 		const byPerson = Map.groupBy(attendances, ({ personId }) => personId);
 		const names = await participants.names([...roomsByPerson.keys()].filter((id) => !isSensor(id)));
 		const planOf = (id: string) => plansFor(id, roomsByPerson.get(id) ?? [], plans)[0];
-		const groups = hosted.map(([room, ids]) => groupOf(room, ids, byPerson, planOf));
+		const visibleIn = (id: string, room: Room): PracticeGrant[] =>
+			subtractPeriods(
+				practiceGrantsOf(id, room, byPerson.get(id) ?? []),
+				phoneStops(store.practiceRoomsOf(id)),
+			);
+		const groups = hosted.map(([room, ids]) => groupOf(room, ids, byPerson, planOf, visibleIn));
 		const followUps = followUpsOf(groups, clock.now());
 		const people = [...roomsByPerson].flatMap(([id, rooms]): HostedPerson[] => {
 			const attended = byPerson.get(id) ?? [];
 			const name = names.get(id) ?? attended[0]?.personName;
 			if (name === undefined) return [];
 			const sessions = attended.map(({ session }) => session);
+			const isShared = rooms.some((room) => practiceGrantsOf(id, room, attended).length > 0);
+			const pauses = isShared ? gapsOf(rooms.flatMap((room) => visibleIn(id, room))) : [];
 			return [
 				{
 					id,
 					name,
 					...(isSensor(id) && { is_simulated: true }),
 					room_ids: rooms.map((room) => room.id),
-					shares_practice: rooms.some((room) => practiceGrantsOf(id, room, attended).length > 0),
+					shares_practice: isShared,
+					practice_pauses: pauses.map(({ from, until }) => ({ from: toIso(from), until: toIso(until) })),
 					plan: planOf(id) ?? null,
 					follow_up: followUps.get(id) ?? null,
 					last_session: sessions[0] ?? null,
@@ -157,6 +166,8 @@ export class HostedPeople {
 	}
 }
 
+const toIso = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
+
 const isSensor = (personId: string): boolean => personId.startsWith(SENSOR_PREFIX);
 
 /** A simulated person cannot give a grant. The demo's people have practice that their host reads without one. */
@@ -175,6 +186,7 @@ function groupOf(
 	personIds: readonly string[],
 	byPerson: ReadonlyMap<string, readonly Attendance[]>,
 	planOf: (personId: string) => StoredPlan | undefined,
+	visibleIn: (personId: string, room: Room) => PracticeGrant[],
 ): Group {
 	const ids = personIds.filter((id) => isSensor(id) || room.members.get(id) === "member");
 	const stopped = [...room.sharing.values()].filter(({ isHidden, isPaused }) => isPaused || isHidden);
@@ -182,8 +194,8 @@ function groupOf(
 	const clients = ids.map((id): Client => {
 		const attended = byPerson.get(id) ?? [];
 		const plan = planOf(id);
-		const practiceGrants = practiceGrantsOf(id, room, attended);
-		const isPracticePaused = practiceGrants.length > 0 && practiceGrants.at(-1)?.until !== null;
+		const practiceGrants = visibleIn(id, room);
+		const isPracticePaused = room.practiceGrants.has(id) && practiceGrants.at(-1)?.until !== null;
 		return {
 			id,
 			// Simulated people, and guests who joined under version 1.2, have no such time.

@@ -5,7 +5,7 @@ import { historyStart, NO_HISTORY } from "../../../policy/may.ts";
 import type { DomainParts } from "../../domain-parts.ts";
 import { PracticeInbox } from "../../practice/inbox/practice-inbox.ts";
 import { PracticeReceipts } from "../../practice/inbox/practice-receipts.ts";
-import { PracticeSensors } from "../../practice/inbox/practice-sensors.ts";
+import { PracticeSensors, type PracticeSensorsContext } from "../../practice/inbox/practice-sensors.ts";
 import type { Room } from "../../rooms/room.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
@@ -18,6 +18,7 @@ interface Dependencies
 		"cluster" | "database" | "history" | "quotas" | "recordings" | "rooms" | "sensorIndex" | "sensors"
 	> {
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
+		readonly renamed: PracticeSensorsContext["renamed"];
 		readonly roles: { identityOf(id: string): Identity };
 	};
 }
@@ -39,12 +40,13 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 		);
 	const participants = new Participants({ guests, ownership, registry, store, users });
 	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
-	const sessions = new Sessions({ ...shared, ownership });
+	const sessions = new Sessions({ ...shared, ownership, phones: rooms.phones });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
 	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
 	const inbox = new PracticeInbox({
 		clock,
 		database: database.ref,
+		phones: rooms.phones,
 		practice: rooms.practice,
 		receipts: new PracticeReceipts(database.ref),
 		recordings,
@@ -57,6 +59,7 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 			ownership,
 			quotas: quotas.quotas,
 			removals: history.removals,
+			renamed: accounts.renamed,
 			stage: (id) => history.stage(cluster.peers.stamp(id)),
 		}),
 		sharing: rooms.sharing,

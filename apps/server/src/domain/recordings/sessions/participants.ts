@@ -1,7 +1,9 @@
 import { MAX_WORN_SENSORS } from "@sensocto/protocol";
 import type { GuidedSession } from "@sensocto/protocol/schemas";
+import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
+import type { ReadableRange } from "../../../policy/grants.ts";
 import { type Identity, isGuestId } from "../../../policy/identity.ts";
-import { mayKnowName, readsBetween } from "../../../policy/may.ts";
+import { may, mayKnowName, readableRanges } from "../../../policy/may.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
@@ -44,19 +46,22 @@ export class Participants {
 	/** Returns the participants of each session, limited to the sensors whose history of that time the caller may read. */
 	async of(who: Identity, rows: readonly SessionRow[]): Promise<GuidedSession["participants"][]> {
 		const { ownership, registry, store } = this.#context;
-		const owners = new Set(
-			rows.flatMap(({ room_id, sensors }) => sensors.flatMap((id) => this.#wearerOf(id, room_id) ?? [])),
-		);
+		const groups = rows.map((row) => this.#byWearer(who, row));
+		const owners = new Set(groups.flatMap((group) => [...group.keys()].filter((id) => id !== null)));
 		const names = await this.names(
 			[...owners].filter((id) => mayKnowName(who, { kind: "profile", id, isPublic: false }, store.of(id))),
 		);
-		return rows.map(({ from_at, room_id, sensors, to_at }) =>
-			[...Map.groupBy(sensors, (id) => this.#wearerOf(id, room_id))].flatMap(([user_id, all]) => {
-				const readable = all.filter((id) =>
-					readsBetween(who, ownership.resource(id), from_at.getTime(), (to_at?.getTime() ?? Infinity) - 1),
-				);
+		// A phone has a grant for each practice, so its ranges are computed only once.
+		const ranges = new Map<string, readonly ReadableRange[]>();
+		const rangesOf = (id: string): readonly ReadableRange[] =>
+			getOrInsert(ranges, id, () => readableRanges(who, ownership.resource(id)));
+		return rows.map(({ from_at, to_at }, index) =>
+			[...groups[index]!].flatMap(([user_id, all]) => {
+				const [start, end] = [from_at.getTime(), to_at?.getTime() ?? Infinity];
+				const readable = all.filter((id) => rangesOf(id).some(({ from, to }) => from < end && to >= start));
 				const name = user_id === null || all.length > MAX_WORN_SENSORS ? undefined : names.get(user_id);
-				if (name !== undefined) return readable.length === 0 ? [] : [{ user_id, name, sensors: readable }];
+				if (name !== undefined)
+					return readable.length === 0 && all.length > 0 ? [] : [{ user_id, name, sensors: readable }];
 				return readable.map((id) => ({
 					user_id: null,
 					name: registry.lookup(id)?.name ?? id,
@@ -64,6 +69,13 @@ export class Participants {
 				}));
 			}),
 		);
+	}
+
+	/** Groups a session's sensors. A finished practice without any counts for its person, but has no grant for a host. */
+	#byWearer(who: Identity, { room_id, sensors, to_at }: SessionRow): Map<string | null, string[]> {
+		const room = sensors.length === 0 && to_at !== null ? this.#context.store.find(room_id) : undefined;
+		if (room?.practiceOf !== undefined && may(who, "guide", room)) return new Map([[room.practiceOf, []]]);
+		return Map.groupBy(sensors, (id) => this.#wearerOf(id, room_id));
 	}
 
 	/** Simulated and replayed sensors do not measure their owner. In practice, a sensor without an owner measures the person. */

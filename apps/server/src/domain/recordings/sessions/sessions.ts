@@ -12,6 +12,7 @@ import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../../policy/identity.ts";
+import type { Phones } from "../../practice/phones/phones.ts";
 import type { RoomPerson } from "../../rooms/live/presence.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
@@ -31,6 +32,7 @@ export interface SessionsContext {
 	readonly clock: Clock;
 	readonly ownership: Pick<Ownership, "ownedBy">;
 	readonly participants: Participants;
+	readonly phones: Pick<Phones, "takeBack">;
 	readonly recordings: Pick<Recordings, "allows">;
 	readonly rows: RecordingRows;
 	readonly store: Pick<RoomStore, "practiceRoomsOf">;
@@ -160,10 +162,12 @@ export class Sessions {
 		await this.#context.rows.change(id, change);
 	}
 
-	/** Deletes a session but not its samples. @throws SensoctoError `session_not_found` */
+	/** Deletes a session but not its samples. Hosts lose those of a practice. @throws SensoctoError `session_not_found` */
 	async remove(roomId: string, id: string): Promise<void> {
-		await this.#requireInRoom(roomId, id);
-		await this.#context.rows.remove(id);
+		const { phones, rows } = this.#context;
+		const row = sessionInRoom(await rows.find(id), roomId, id);
+		if (row.kind === "practice") await phones.takeBack(row);
+		await rows.remove(id);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import { isGuestId } from "../../../policy/identity.ts";
 import type { Visibility } from "../../../policy/resources.ts";
 import type { RoomResource } from "../../../policy/rooms.ts";
 import { effectiveTerms, needsConsent, type Terms } from "../../../policy/sharing.ts";
+import { hasOpenStop, stopsOf } from "../../practice/phones/stops.ts";
 
 /** A room in which a sensor is shared. */
 interface DescribedRoom {
@@ -28,7 +29,8 @@ export function describeSharing(
 	sharing: Sharing,
 	visibility: Visibility,
 ): SensorSharing {
-	const { grants, isHidden, isPaused, owner } = sharing;
+	const { isHidden, isPaused, owner } = sharing;
+	const grants = sharing.grants.filter(({ audience, isUpload }) => !isUpload || audience !== "none");
 	const agreed = { ...sharing.terms, history: grants.at(-1)?.audience ?? "none" };
 	const terms = settings === undefined ? agreed : termsInForce(settings, agreed);
 	const shown = (audience: Audience): Audience => (isHidden || settings === undefined ? "none" : audience);
@@ -40,6 +42,8 @@ export function describeSharing(
 		room_id: id,
 		room_name: name,
 		...(settings?.practiceOf !== undefined && { is_practice: true }),
+		...(hasOpenStop(stopsOf(sharing), "pause") &&
+			settings?.practiceOf !== undefined && { practice_paused: true }),
 		live,
 		history: shown(terms.history),
 		history_from: toIso(grants[0]?.from ?? null),

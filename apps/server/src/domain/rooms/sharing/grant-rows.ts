@@ -53,6 +53,7 @@ export const toSharing = (row: GrantRow): Sharing => ({
 	owner: row.owner_id,
 	terms: row.terms,
 	grants: row.grants,
+	...(row.stops && { stops: row.stops }),
 	isPaused: row.is_paused,
 	// Version 1.1 resumes without clearing the column.
 	isWithdrawn: row.is_withdrawn && row.is_paused,
@@ -169,6 +170,7 @@ async function write(
 		owner_id: sharing.owner,
 		terms: JSON.stringify(sharing.terms),
 		grants: JSON.stringify(sharing.grants),
+		stops: sharing.stops === undefined ? null : JSON.stringify(sharing.stops),
 		is_paused: sharing.isPaused,
 		is_withdrawn: sharing.isWithdrawn,
 		is_hidden: sharing.isHidden,

@@ -4,7 +4,7 @@ import { actorOf, type Identity, pairingOf, personOf } from "../../../policy/ide
 import { may, mayConsent } from "../../../policy/may.ts";
 import { NO_CONSENT, needsConsent, termsOf, withinShown } from "../../../policy/sharing.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
-import { type PastPractice, withPastPractice } from "../../practice/past-practice.ts";
+import type { Phones, Upload } from "../../practice/phones/phones.ts";
 import type { PracticeSharing } from "../../practice/practice-sharing.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
@@ -39,7 +39,8 @@ export interface RoomSharingContext {
 	readonly grants: Pick<GrantStore, "change">;
 	readonly memberships: Pick<Memberships, "leave">;
 	readonly ownership: Pick<Ownership, "change" | "reload" | "resource">;
-	readonly practice: Pick<PracticeSharing, "apply" | "edgesOf" | "sharersOf">;
+	readonly practice: Pick<PracticeSharing, "apply" | "sharersOf">;
+	readonly phones: Phones;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly rows: Pick<RoomRows, "deleted" | "grants">;
 	readonly store: Pick<RoomStore, "find" | "get" | "restore">;
@@ -74,6 +75,7 @@ export class RoomSharing {
 				if (sensor.visibility !== "public" || before?.isPaused) throw new SensoctoError("forbidden");
 				return before?.leftAt === null ? before : newSharing(sensor.owner, NO_CONSENT, true);
 			});
+		if (await this.#keepStop(room, sensorId)) return;
 		const isPrivate = sensor.visibility === "private";
 		// A host may be the one who uses a restricted sign-in, so it cannot widen an audience or reveal earlier samples.
 		const isRestricted = !may(who, "change", sensor);
@@ -103,14 +105,9 @@ export class RoomSharing {
 	}
 
 	/** Shares the time of a past practice with the practice room. The grants of that time decide which hosts read it. */
-	async addPractice(room: Room, sensorId: string, past: PastPractice): Promise<void> {
-		const { grants, ownership, practice } = this.#context;
+	async addPractice(room: Room, sensorId: string, upload: Upload): Promise<void> {
 		await this.#separatePractice(room, sensorId);
-		const edges = await practice.edgesOf(room.practiceOf!);
-		const first = newSharing(ownership.resource(sensorId).owner, termsOf(room), true);
-		await grants.change(room.id, sensorId, (before, now) =>
-			withPastPractice(before ?? first, past, edges, now),
-		);
+		await this.#context.phones.addUpload(room, sensorId, upload);
 	}
 
 	/** Adds a sensor of the platform permanently, such as a simulated one. @throws SensoctoError `room_full`, `lobby_is_open` */
@@ -133,6 +130,13 @@ export class RoomSharing {
 		const widens = agree === true || paused === false || history === "all";
 		if (widens && !mayConsent(who, ownership.resource(sensorId), history === "all"))
 			throw new SensoctoError("forbidden");
+		const isResuming = paused === undefined ? agree : !paused;
+		if (this.#isPhone(roomId, sensorId)) {
+			if (agree) await this.#context.phones.setVisibility(sensorId, "room");
+			if (paused) await this.#stopPhone("pause", sensorId);
+			if (isResuming) await this.#context.phones.resume(sensorId);
+			if (history === undefined) return;
+		}
 		const room = store.find(roomId);
 		// Resuming also reopens a room that lost the sensor when it was private. A sensor that is still private stays hidden.
 		const unhides = agree || (paused === false && may(who, "change", ownership.resource(sensorId)));
@@ -146,7 +150,6 @@ export class RoomSharing {
 			const agreed = agree && room ? withTerms(after, termsOf(room)) : after;
 			return withHistory(limitedTo(agreed, audience), history, resumes);
 		};
-		const isResuming = paused === undefined ? agree : !paused;
 		if (agree) {
 			// A request that is rejected must leave a private sensor private.
 			change(room?.sharing.get(sensorId));
@@ -178,6 +181,7 @@ export class RoomSharing {
 	/** Pauses a sensor in all rooms, including deleted ones, and ends its public visibility. */
 	async pauseEverywhere(sensorId: string): Promise<void> {
 		const { ownership, practice } = this.#context;
+		await this.#stopPhone("pause", sensorId);
 		const roomIds = await this.#pauseGrants(sensorId);
 		const { owner } = ownership.resource(sensorId);
 		if (owner !== null) for (const roomId of roomIds) await practice.apply(PAUSE, roomId, owner);
@@ -198,6 +202,7 @@ export class RoomSharing {
 	/** Deletes a room's grants at the owner's request. A device that reconnects with the room's id does not share again. */
 	async withdraw(roomId: string, sensorId: string): Promise<void> {
 		const { ownership, practice } = this.#context;
+		if (this.#isPhone(roomId, sensorId)) await this.#stopPhone("withdraw", sensorId);
 		const { owner } = ownership.resource(sensorId);
 		if (owner !== null) await practice.apply(WITHDRAW, roomId, owner);
 		await this.#endPublic(sensorId, "withdraw", roomId);
@@ -209,6 +214,7 @@ export class RoomSharing {
 	/** Removes a sensor from a room, and deletes its grants. The owner's stop, and a visiting sensor's terms, remain. */
 	async remove(room: Room, sensorId: string): Promise<void> {
 		this.#checkChangeable(room);
+		if (this.#isPhone(room.id, sensorId)) return this.withdraw(room.id, sensorId);
 		await this.#context.grants.change(room.id, sensorId, (before, now) =>
 			before === undefined || (before.isPermanent && isActive(before))
 				? undefined
@@ -219,6 +225,7 @@ export class RoomSharing {
 	/** Starts the visit of a device that connects with a room's id. Reconnecting neither resumes sharing nor is consent. */
 	async beginVisit(room: Room, sensorId: string, shown?: RoomAudience): Promise<void> {
 		const { grants, ownership } = this.#context;
+		if (await this.#keepStop(room, sensorId)) return;
 		const first = newSharing(ownership.resource(sensorId).owner, withinShown(termsOf(room), shown), false);
 		if (!room.sharing.get(sensorId)?.isPaused) await this.#separatePractice(room, sensorId);
 		await grants.change(room.id, sensorId, (before, now) => (before ? comeBack(before, now) : first), true);
@@ -314,6 +321,25 @@ export class RoomSharing {
 		}
 		for (const [other, sharing] of [...this.#context.ownership.resource(sensorId).rooms])
 			if (other.practiceOf !== undefined && isActive(sharing)) await this.#apply(PAUSE, other.id, sensorId);
+	}
+
+	/** Whether a request is about the practice of a phone, and therefore about all of that phone's sensors. */
+	#isPhone(roomId: string, sensorId: string): boolean {
+		const { phones, store } = this.#context;
+		return store.find(roomId)?.practiceOf !== undefined && phones.sensorsOf(sensorId).length > 0;
+	}
+
+	async #stopPhone(event: "pause" | "withdraw", sensorId: string): Promise<void> {
+		const { phones } = this.#context;
+		await phones.apply(event, sensorId);
+		for (const id of phones.sensorsOf(sensorId)) await this.#endPublic(id, event);
+	}
+
+	/** A phone joins its practice room at the start of each practice, which is no consent. */
+	async #keepStop(room: Room, sensorId: string): Promise<boolean> {
+		const isStopped = await this.#context.phones.keepStop(room, sensorId);
+		if (isStopped) await this.#separatePractice(room, sensorId);
+		return isStopped;
 	}
 
 	#checkChangeable({ id }: Room): void {

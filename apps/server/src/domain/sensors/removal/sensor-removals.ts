@@ -56,10 +56,15 @@ export class SensorRemovals {
 		return ids.length === 0 ? [] : this.#context.stored.find(ids);
 	}
 
-	/** Returns a sensor's record, loading it from storage if it was evicted. @throws SensoctoError `sensor_not_found` */
-	async find(sensorId: string): Promise<SensorRecord> {
+	/** Returns a sensor's record, loading it from storage if it was evicted. */
+	async lookUp(sensorId: string): Promise<SensorRecord | undefined> {
 		await this.#revive(sensorId);
-		const record = this.#context.registry.lookup(sensorId);
+		return this.#context.registry.lookup(sensorId);
+	}
+
+	/** Like {@link lookUp}, for a sensor that must exist. @throws SensoctoError `sensor_not_found` */
+	async find(sensorId: string): Promise<SensorRecord> {
+		const record = await this.lookUp(sensorId);
 		if (record === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
 		return record;
 	}
