@@ -69,8 +69,11 @@ export class Phones {
 
 	/** Whether a sensor holds uploads. Another device may use the same suffix. */
 	holdsUploads(sensorId: string): boolean {
-		const connectorId = this.#context.registry.lookup(sensorId)?.identity.connectorId ?? UPLOADS.connectorId;
-		return plainId(sensorId).endsWith(UPLOADS.suffix) && connectorId === UPLOADS.connectorId;
+		if (!plainId(sensorId).endsWith(UPLOADS.suffix)) return false;
+		const record = this.#context.registry.lookup(sensorId);
+		if (record === undefined || record.identity.connectorId === UPLOADS.connectorId) return true;
+		// The sensor gets its connector only with its first upload.
+		return record.status === "offline" && !record.lastSummary?.attributes.length;
 	}
 
 	/** Applies the person's action to the phone that has this sensor. */
