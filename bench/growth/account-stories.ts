@@ -97,6 +97,9 @@ const guests: Story = async (scene) => {
 	await guest.variant("a guest").post("/api/rooms/join", { code: room.join_code });
 	await guest.put("/api/me/name", { name: "Gil" });
 	await guest.post("/api/me/remember");
+	const { short_code } = await guest.variant("a guest").post("/api/auth/code", {});
+	await visitor.post("/api/auth/continue", { code: short_code });
+	await guest.delete(`/api/me/devices/${(await guest.get("/api/me/devices")).devices[1].id}`);
 	await visitor.get(`/auth/${guest.token.replaceAll(":", "/")}`);
 	const pairing = await guest.post(`${at}/phone`);
 	const { key, sensor_id } = await visitor.post("/api/auth/phone", { code: secretOf(pairing.path) });

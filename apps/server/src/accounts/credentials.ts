@@ -6,7 +6,10 @@ import { signInOf } from "./guests/guests.ts";
 
 const ADMIN = "+admin";
 
-/** Matches a credential name: `KIND:ID`, then `@EPOCH` unless it is 0, then `+admin` if it needs that role. */
+/**
+ * Matches a credential name: `KIND:ID`, then `@NUMBER` unless it is 0, then `+admin` if it needs that role. The number is
+ * a user's epoch, or a guest's device. Version 1.4 ignores the latter, and so still accepts the name.
+ */
 const NAME = /^(\w+):([^@+]*)(?:@(\d+))?(\+admin)?$/;
 
 /** Returns those of the given credential names that are valid. @throws SensoctoError `storage_unavailable` */
@@ -23,7 +26,7 @@ export type CredentialCheck = (names: readonly string[]) => Promise<ReadonlySet<
  */
 export function credentialOf(caller: Identity, isAllowed?: (who: Identity) => boolean): string | null {
 	const who = isAllowed?.(withoutAdminRole(caller)) ? withoutAdminRole(caller) : caller;
-	if (who.kind === "guest") return `guest:${signInOf(who)}`;
+	if (who.kind === "guest") return `guest:${signInOf(who)}${who.deviceId ? `@${who.deviceId}` : ""}`;
 	if (who.kind !== "user" && who.kind !== "token") return personCredentialOf(who);
 	const suffix = (who.epoch ? `@${who.epoch}` : "") + (personOf(who)?.role === "admin" ? ADMIN : "");
 	if (who.kind === "user") return `session:${who.sessionId}${suffix}`;
@@ -46,8 +49,8 @@ export function personCredentialOf(who: Identity): string | null {
 export interface CredentialsContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
-	/** Whether a guest's {@link signInOf sign-in} is valid. */
-	readonly isSignedIn: (signIn: string) => boolean;
+	/** Whether a guest's {@link signInOf sign-in} is valid, on the given device or else on any. */
+	readonly isSignedIn: (signIn: string, deviceId: number | undefined) => boolean;
 	/** Whether admin rights require two-factor authentication. */
 	readonly isTotpRequired: boolean;
 }
@@ -61,11 +64,13 @@ export function credentialCheck({
 }: CredentialsContext): CredentialCheck {
 	return async (names) => {
 		const parsed = names.map((name) => {
-			const [, kind = "", id = "", epoch = 0, admin] = NAME.exec(name) ?? [];
-			return { name, kind, id, epoch: Number(epoch), needsAdmin: admin !== undefined };
+			const [, kind = "", id = "", digits = 0, admin] = NAME.exec(name) ?? [];
+			return { name, kind, id, number: Number(digits), needsAdmin: admin !== undefined };
 		});
 		const valid = new Set(
-			parsed.flatMap(({ id, kind, name }) => (kind === "guest" && isSignedIn(id) ? name : [])),
+			parsed.flatMap(({ id, kind, name, number }) =>
+				kind === "guest" && isSignedIn(id, number || undefined) ? name : [],
+			),
 		);
 		if (parsed.every(({ kind }) => kind === "guest")) return valid;
 		const idsOf = (kind: string): string[] => parsed.flatMap((each) => (each.kind === kind ? each.id : []));
@@ -88,7 +93,7 @@ export function credentialCheck({
 			) as credentials left join users on users.id = user_id
 			where banned is not true`.execute(database.get().kysely);
 		const byKey = new Map(rows.map((row) => [row.key, row]));
-		for (const { epoch, id, kind, name, needsAdmin } of parsed) {
+		for (const { id, kind, name, needsAdmin, number: epoch } of parsed) {
 			const from = byKey.get(`${kind}:${id}`)?.[needsAdmin ? "admin_from" : "user_from"];
 			if (epoch >= (from ?? Number.POSITIVE_INFINITY)) valid.add(name);
 		}

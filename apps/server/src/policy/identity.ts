@@ -63,6 +63,8 @@ export interface Guest {
 	readonly isRemembered?: true;
 	/** Number of times that a link for a new device has signed out the guest's other devices. Default: 0. */
 	readonly generation?: number;
+	/** The device that has authenticated. Its connections close when it is signed out. */
+	readonly deviceId?: number;
 	/** Id of the only room that the guest may use after signing in with a host's link; see `restricted.ts`. */
 	readonly restrictedTo?: string;
 }

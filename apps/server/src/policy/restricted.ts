@@ -1,6 +1,7 @@
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { Action } from "./may.ts";
 import { type Resource, roomOf } from "./resources.ts";
+import type { RoomResource } from "./rooms.ts";
 
 /**
  * The most that a restricted sign-in may do, by kind of resource. Such a sign-in comes from a host's link, so the host
@@ -13,6 +14,7 @@ const ACTIONS: Readonly<Partial<Record<Resource["kind"], readonly Action[]>>> = 
 	note: ["see", "change"],
 	connector: ["see", "feed"],
 	session: ["see"],
+	plan: ["see"],
 	profile: ["see"],
 	self: ["see"],
 	view: ["see"],
@@ -28,6 +30,10 @@ export interface RouteRequest {
 /** Whether a body only pauses or resumes sharing. Other fields would consent to a wider audience, or to more history. */
 const onlyPauses = (body: unknown): boolean => Object.keys(body ?? {}).every((key) => key === "paused");
 
+/** Whether a body only pauses, resumes or ends a session. */
+const onlyControls = (body: unknown): boolean =>
+	Object.keys(body ?? {}).every((key) => key === "paused" || key === "ended");
+
 /** The only authenticated routes that a restricted sign-in may call, some of them under a condition. */
 export const RESTRICTED_ROUTES: Readonly<
 	Record<string, true | ((request: RouteRequest, roomId: string) => boolean)>
@@ -38,9 +44,16 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/export": true,
 	"GET /api/media/:id/:file": true,
 	"GET /api/me/data": true,
+	"GET /api/me/devices": true,
+	"DELETE /api/me/devices/:id": true,
+	"GET /api/me/practice-plan": true,
+	"GET /api/me/recent-sessions": true,
+	"GET /api/me/resonance": true,
 	"PATCH /api/me/rooms/:id/sensors": ({ body, params }, roomId) => params.id === roomId && onlyPauses(body),
 	"GET /api/me/running-sessions": true,
 	"GET /api/people": true,
+	"POST /api/practice": true,
+	"PUT /api/practice/:id": true,
 	"GET /api/progress": true,
 	"GET /api/replays": true,
 	"GET /api/reports/:id": true,
@@ -63,6 +76,8 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/rooms/:id/sensor-types": true,
 	"POST /api/rooms/:id/sensors/:sensor": true,
 	"GET /api/rooms/:id/sessions": true,
+	"PATCH /api/rooms/:id/sessions/:session": ({ body }) => onlyControls(body),
+	"POST /api/rooms/:id/sessions/:session/next": true,
 	"PUT /api/rooms/:id/sessions/:session/pause": true,
 	"DELETE /api/rooms/:id/sessions/:session/pause": true,
 	"GET /api/search": true,
@@ -80,15 +95,45 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/sessions/:id": true,
 	"GET /api/share": true,
 	"GET /api/stream": true,
+	"GET /api/time": true,
 };
 
 /** Whether a person's restriction, if any, leaves an action open. The person's other permissions still apply. */
-export function restrictionAllows({ restrictedTo }: Person, action: Action, resource: Resource): boolean {
+export function restrictionAllows({ id, restrictedTo }: Person, action: Action, resource: Resource): boolean {
 	if (restrictedTo === undefined) return true;
 	const room = roomOf(resource);
+	if (room?.practiceOf === id) {
+		// The sign-in cannot see the practice room, so it sees only the sessions that `practiceGrantsFor` covers.
+		if (resource.kind === "session") return action === "see";
+		const isPractising = resource.kind === "room" && (action === "guide" || action === "share");
+		return isPractising && sharedSince(room, restrictedTo) !== undefined;
+	}
 	return (
 		(room === undefined || room.id === restrictedTo) && ACTIONS[resource.kind]?.includes(action) === true
 	);
+}
+
+/** Whether a caller has signed in with a host's link, and must therefore read nothing that is hidden from hosts. */
+export const isRestricted = (who: Identity): boolean => personOf(who)?.restrictedTo !== undefined;
+
+/**
+ * Whether a caller's sign-in may add a practice to its person's practice room. A restricted one may only add what the
+ * hosts of its room will read.
+ *
+ * @param fromMs The earliest server time at which the practice may have started.
+ */
+export function mayAddPractice(who: Identity, room: RoomResource, fromMs: number): boolean {
+	const groupId = personOf(who)?.restrictedTo;
+	if (groupId === undefined) return true;
+	const since = sharedSince(room, groupId);
+	return since !== undefined && since <= fromMs;
+}
+
+/** Returns the server time in ms since which a practice room is shared with a group, or undefined if it is not now. */
+function sharedSince(room: RoomResource, groupId: string): number | undefined {
+	const shared = room.sharedWith?.().find((each) => each.room.id === groupId);
+	const last = shared?.grants.at(-1);
+	return last?.until === null ? (last.from ?? Number.NEGATIVE_INFINITY) : undefined;
 }
 
 /** Whether a caller's sign-in may use a room. All but restricted sign-ins may. */

@@ -93,7 +93,10 @@ export function mayInRoom(person: Person, action: RoomAction, room: RoomResource
 /** Returns the periods in which a person may read the history and the sessions of someone else's practice room. They give no live access. */
 export function practiceGrantsFor(person: Person, room: RoomResource): PracticeGrant[] {
 	const shared = room.sharedWith?.() ?? [];
-	return shared.flatMap(({ grants, room: group }) => (mayInRoom(person, "change", group) ? grants : []));
+	// After a host's link, the person reads their own practice as that room's hosts do.
+	const readsFor = (group: RoomResource): boolean =>
+		mayInRoom(person, "change", group) || (person.restrictedTo === group.id && room.practiceOf === person.id);
+	return shared.flatMap(({ grants, room: group }) => (readsFor(group) ? grants : []));
 }
 
 /** Whether one of these grants covers a period entirely. */

@@ -80,6 +80,10 @@ async function returningStory(ask: Ask): Promise<void> {
 	await ask("POST", "/api/rooms/join", { token, body: { code: room.join_code } });
 	await ask("PUT", "/api/me/name", { token, body: { name: "Gil" } });
 	await ask("POST", "/api/me/remember", { token });
+	const { short_code } = await ask("POST", "/api/auth/code", { token, body: {} });
+	await ask("POST", "/api/auth/continue", { body: { code: short_code } });
+	const { devices } = await ask("GET", "/api/me/devices", { token });
+	await ask("DELETE", `/api/me/devices/${devices[1].id}`, { token });
 	const phone = await ask("POST", `/api/rooms/${room.id}/phone`, { token });
 	const { key, sensor_id } = await ask("POST", "/api/auth/phone", {
 		body: { code: phone.path.split("/").at(-1) },

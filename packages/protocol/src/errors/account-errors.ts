@@ -33,6 +33,11 @@ export const ACCOUNT_ERRORS = defineErrors({
 		expected: "This link was already used, has expired or is no longer allowed.",
 		advice: "Ask your host for a new link.",
 	},
+	invalid_sign_in_code: {
+		status: 410,
+		expected: "This code is wrong, was already used or has expired.",
+		advice: "Check it, or show a new code on your other device.",
+	},
 	invalid_phone_code: {
 		status: 410,
 		expected: "This QR code was already used or has expired, or the phone was disconnected.",
@@ -47,6 +52,11 @@ export const ACCOUNT_ERRORS = defineErrors({
 	restricted_sign_in: {
 		status: 403,
 		expected: "This device was signed in with a host's link, and can only be used in that room.",
+		advice: "Ask a server admin for a link with full access.",
+	},
+	practice_not_shared: {
+		status: 403,
+		expected: "After a host's link, you can practise only while you share your practice with that room.",
 		advice: "Ask a server admin for a link with full access.",
 	},
 	already_signed_in: {

@@ -6,10 +6,13 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
-import { type GuestEntry, type Guests, hashOf, newSecret } from "./guests.ts";
+import { type GuestEntry, type Guests, hashOf } from "./guests.ts";
 
 /** Interval for storing activity and removing expired guests, in ms. After a crash, a guest expires up to this much early. */
 const ACTIVITY_MS = 60_000;
+
+/** Maximum number of secrets per guest: one for each browser or phone. */
+const MAX_KEYS = 5;
 
 /** Maximum number of replaced secrets that are stored per guest. */
 const MAX_REPLACED_KEYS = 20;
@@ -95,17 +98,62 @@ export class GuestUserStore implements Worker {
 	}
 
 	/**
+	 * Returns the token for another device, or null if the sign-in has ended. At the limit, the oldest device is signed out.
+	 *
+	 * @param signIn A result of `signInOf`.
+	 * @throws SensoctoError `storage_unavailable`
+	 */
+	async addDevice(signIn: string, userAgent: string | undefined): Promise<string | null> {
+		const [id = "", generation = "0"] = signIn.split("/");
+		const { devices, key, secret } = this.#context.guests.newDevice(userAgent);
+		const kept = sql`key_hashes[cardinality(key_hashes) - ${MAX_KEYS}::int + 2:]`;
+		const isAdded = await this.#updateIf(
+			id,
+			sql`generation = ${generation}`,
+			sql`key_hashes = ${kept} || ${key}::bytea, devices = ${JSON.stringify(devices)}::jsonb || (
+				select coalesce(jsonb_object_agg(key, value), '{}') from jsonb_each(devices) where decode(key, 'hex') = any(${kept}))`,
+		);
+		return isAdded ? `guest:${id}:${secret}` : null;
+	}
+
+	/** Makes a token's device the last one that new devices evict. @throws SensoctoError `storage_unavailable` */
+	async protect(token: string): Promise<void> {
+		const [, id = "", secret = ""] = token.split(":");
+		const key = sql`${hashOf(secret)}::bytea`;
+		await this.#updateIf(
+			id,
+			sql`${key} = any(key_hashes)`,
+			sql`key_hashes = array_remove(key_hashes, ${key}) || ${key}`,
+		);
+	}
+
+	/** Signs one device out. Returns false if it is the guest's only one. @throws SensoctoError `storage_unavailable` */
+	removeDevice(id: string, key: Buffer): Promise<boolean> {
+		const others = sql`array_remove(key_hashes, ${key}::bytea)`;
+		return this.#updateIf(
+			id,
+			sql`cardinality(${others}) > 0`,
+			sql`key_hashes = ${others}, devices = devices - ${key.toString("hex")}::text`,
+		);
+	}
+
+	/**
 	 * Signs a guest out on all devices, and returns the token for a new one.
 	 *
 	 * @param restrictedTo The room to which this token, and every token derived from it, is restricted.
 	 * @throws SensoctoError `storage_unavailable`
 	 */
-	async replaceDevices(id: string, restrictedTo: string | null): Promise<string> {
-		const secret = newSecret();
+	async replaceDevices(
+		id: string,
+		restrictedTo: string | null,
+		userAgent: string | undefined,
+	): Promise<string> {
+		const { devices, key, secret } = this.#context.guests.newDevice(userAgent);
 		// Restricted secrets go last, so that a host cannot push the guest's own out of the list with further links.
 		await this.#update(
 			id,
-			sql`generation = generation + 1, key_hashes = array[${hashOf(secret)}::bytea], restricted_to = ${restrictedTo},
+			sql`generation = generation + 1, key_hashes = array[${key}::bytea], restricted_to = ${restrictedTo},
+				devices = ${JSON.stringify(devices)}::jsonb,
 				replaced_key_hashes = (case when restricted_to is null then key_hashes || replaced_key_hashes
 					else replaced_key_hashes || key_hashes end)[1:${MAX_REPLACED_KEYS}]`,
 		);
@@ -120,7 +168,7 @@ export class GuestUserStore implements Worker {
 		const { guests } = this.#context;
 		const guest = guests.byToken(token);
 		if (guest?.restrictedTo !== undefined)
-			return this.#update(guest.id, sql`generation = generation + 1, key_hashes = '{}'`);
+			return this.#update(guest.id, sql`generation = generation + 1, key_hashes = '{}', devices = '{}'`);
 		guests.dismiss(token);
 		await this.save();
 	}
@@ -138,13 +186,22 @@ export class GuestUserStore implements Worker {
 		return row?.id;
 	}
 
-	/** Changes a guest in the database first, so that the change is durable when it takes effect. */
 	async #update(id: string, assignments: RawBuilder<unknown>): Promise<void> {
+		if (!(await this.#updateIf(id, sql`true`, assignments))) throw new SensoctoError("invalid_session");
+	}
+
+	/** Changes a guest in the database first, so that the change is durable when it takes effect. */
+	async #updateIf(
+		id: string,
+		condition: RawBuilder<unknown>,
+		assignments: RawBuilder<unknown>,
+	): Promise<boolean> {
 		await this.save();
-		const { kysely } = this.#context.database.get();
-		const { numAffectedRows } = await sql`update guests set ${assignments} where id = ${id}`.execute(kysely);
-		if (numAffectedRows === 0n) throw new SensoctoError("invalid_session");
+		const update = sql`update guests set ${assignments} where id = ${id} and ${condition}`;
+		const { numAffectedRows } = await update.execute(this.#context.database.get().kysely);
+		if (numAffectedRows === 0n) return false;
 		await this.reload([id]);
+		return true;
 	}
 
 	#restore(row: Selectable<Schema["guests"]>): void {
@@ -166,39 +223,35 @@ export class GuestUserStore implements Worker {
 			await sql`with memberships as (delete from room_guests where guest_id = any(${removed}))
 				delete from guests where id = any(${removed})`.execute(kysely);
 		const changed = ids.flatMap((id) => entries.get(id) ?? []);
-		const unstored = changed.map((entry) => entry.unstored);
-		const rows = changed.map(({ guest: { generation = 0, id, name }, keys, network, seen, unstored }) => ({
+		const rows = changed.map(({ devices, guest: { id, name }, isNew, keys, network, seen }) => ({
 			id,
-			generation,
-			name: name.toWellFormed(),
-			network,
-			unstored,
-			keys: keys.map((key) => `\\x${key.toString("hex")}`),
 			seen: new Date(seen),
+			is_new: isNew,
+			...(isNew && {
+				name: name.toWellFormed(),
+				network,
+				devices,
+				keys: keys.map((key) => `\\x${key.toString("hex")}`),
+			}),
 		}));
-		for (const entry of changed) entry.unstored = undefined;
-		try {
-			// Only new guests are inserted, so that a write cannot revive a guest who has signed out on another node.
-			// Likewise, it cannot bring back secrets that another node has replaced.
-			await sql`
-				with given as (
-					select * from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb)
-						as given (id text, name text, network text, unstored text, keys bytea[], seen timestamptz, generation int)
-				), added as (
-					insert into guests (id, name, key_hashes, network_hash, seen_at)
-					select id, name, keys, network, seen from given where unstored = 'row' on conflict do nothing
-				)
-				update guests set seen_at = greatest(seen_at, seen),
-					key_hashes = case when unstored is null or given.generation <> guests.generation then key_hashes else keys end
-				from given where given.id = guests.id`.execute(kysely);
-		} catch (error) {
-			for (const [index, entry] of changed.entries()) entry.unstored = unstored[index] ?? entry.unstored;
-			throw error;
-		}
+		// Only new guests are inserted, so that a write cannot revive a guest who has signed out on another node.
+		await sql`
+			with given as (
+				select * from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb)
+					as given (id text, name text, network text, is_new boolean, keys bytea[], devices jsonb, seen timestamptz)
+			), added as (
+				insert into guests (id, name, key_hashes, devices, network_hash, seen_at)
+				select id, name, keys, devices, network, seen from given where is_new on conflict do nothing
+			)
+			update guests set seen_at = greatest(seen_at, seen) from given where given.id = guests.id`.execute(
+			kysely,
+		);
+		for (const entry of changed) entry.isNew = false;
 	}
 }
 
 const entryOf = ({
+	devices,
 	generation,
 	id,
 	is_remembered,
@@ -217,6 +270,8 @@ const entryOf = ({
 		...(restricted_to !== null && { restrictedTo: restricted_to }),
 	},
 	keys: key_hashes,
+	devices,
+	isNew: false,
 	network: network_hash,
 	seen: seen_at.getTime(),
 });

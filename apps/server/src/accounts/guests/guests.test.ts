@@ -12,9 +12,9 @@ describe("Guests", () => {
 		expect(guest).toMatchObject({ kind: "guest", name: "Bo" });
 		expect(guests.find(guest.id, "another")).toBeNull();
 		await clock.advance(GUEST_IDLE_MS);
-		expect(guests.find(guest.id, secret)).toBe(guest);
+		expect(guests.find(guest.id, secret)).toMatchObject(guest);
 		await clock.advance(GUEST_IDLE_MS);
-		expect(guests.byToken(`guest:${guest.id}:${secret}`)).toBe(guest);
+		expect(guests.byToken(`guest:${guest.id}:${secret}`)).toMatchObject(guest);
 		await clock.advance(GUEST_IDLE_MS + 1);
 		expect(guests.find(guest.id, secret)).toBeNull();
 		expect(guests.byToken(`guest:${guest.id}:${secret}`)).toBeNull();

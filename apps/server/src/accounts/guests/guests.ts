@@ -3,6 +3,7 @@ import { DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Guest } from "../../policy/identity.ts";
 import { newGuestId } from "./guest-id.ts";
+import type { DeviceDetails } from "./tables.ts";
 
 /** Cookie that contains a guest's id and secret. */
 export const GUEST_COOKIE = "sensocto_guest";
@@ -20,19 +21,21 @@ export const REMEMBER_DAYS = 90;
 export const signInOf = ({ generation = 0, id }: Guest): string =>
 	generation === 0 ? id : `${id}/${generation}`;
 
-/** Maximum number of secrets per guest: one for each browser or phone. */
-const MAX_KEYS = 5;
+/** Maximum number of characters that are stored of a user agent. */
+const MAX_USER_AGENT = 300;
 
 /** A guest with the data that is stored. */
 export interface GuestEntry {
 	guest: Guest;
 	/** Hashes of the guest's secrets, in the order of their eviction. */
-	readonly keys: Buffer[];
+	keys: readonly Buffer[];
+	/** By key hash in hexadecimal. */
+	devices: Readonly<Record<string, DeviceDetails>>;
 	/** Identifies the IP network from which the guest was created. */
 	readonly network: string;
 	seen: number;
-	/** What is not in the database yet, besides `seen`: the whole guest (`row`), or only changed `keys`. */
-	unstored?: "row" | "keys" | undefined;
+	/** Whether the guest is not in the database yet. */
+	isNew: boolean;
 }
 
 /** Maximum number of concurrent guests, and how long they are remembered. */
@@ -50,7 +53,7 @@ export interface GuestLimits {
  * At a limit, new guests are rejected. Existing guests are never evicted.
  */
 export class Guests {
-	/** Called with the id of a guest that was created, got a new secret or was removed. */
+	/** Called with the id of a guest that was created or removed. */
 	onChanged: ((id: string) => void) | undefined;
 	readonly #clock: Clock;
 	readonly #expiryClock: Pick<Clock, "now">;
@@ -88,10 +91,9 @@ export class Guests {
 		const entry = this.#entries.get(id);
 		if (entry === undefined) return void this.#entries.set(id, stored);
 		entry.seen = Math.max(entry.seen, stored.seen);
-		if (entry.unstored === "keys" && signInOf(entry.guest) !== signInOf(stored.guest))
-			entry.unstored = undefined;
 		entry.guest = stored.guest;
-		if (entry.unstored === undefined) entry.keys.splice(0, MAX_KEYS, ...stored.keys);
+		entry.keys = stored.keys;
+		entry.devices = stored.devices;
 	}
 
 	/**
@@ -104,6 +106,7 @@ export class Guests {
 		name: string | undefined,
 		network = "",
 		companionIds: readonly string[] = [],
+		userAgent?: string,
 	): { guest: Guest; secret: string } {
 		const { perNetwork, total } = this.#limits;
 		this.removeExpired();
@@ -113,8 +116,21 @@ export class Guests {
 		if (this.#entries.size >= total) throw new SensoctoError("too_many_guests", { limit: total });
 		const id = newGuestId(companionIds);
 		const guest: Guest = { kind: "guest", id, name: name ?? `Guest ${id.slice(6, 10)}` };
-		this.#entries.set(id, { guest, keys: [], network, seen: this.#clock.now(), unstored: "row" });
-		return { guest, secret: this.#newSecret(id)! };
+		const { devices, key, secret } = this.newDevice(userAgent);
+		this.#entries.set(id, { guest, keys: [key], devices, network, seen: this.#clock.now(), isNew: true });
+		this.onChanged?.(id);
+		return { guest, secret };
+	}
+
+	/** Generates a device's secret, and the values that are stored for it. */
+	newDevice(userAgent: string | undefined): { secret: string; key: Buffer; devices: GuestEntry["devices"] } {
+		const secret = randomBytes(32).toString("base64url");
+		const key = hashOf(secret);
+		const details: DeviceDetails = {
+			user_agent: userAgent?.slice(0, MAX_USER_AGENT) ?? null,
+			created_at: new Date(this.#clock.now()).toISOString(),
+		};
+		return { secret, key, devices: { [key.toString("hex")]: details } };
 	}
 
 	/**
@@ -130,23 +146,15 @@ export class Guests {
 			throw new SensoctoError("too_many_remembered");
 	}
 
-	/** Creates a token for another device. Returns null if the {@link signInOf sign-in} has ended. */
-	anotherToken(signIn: string): string | null {
-		const id = this.#signedIn(signIn)?.guest.id;
-		return id === undefined ? null : `guest:${id}:${this.#newSecret(id)}`;
-	}
-
-	/** Moves a token's secret to the end of its guest's list, so that it is the last to be evicted by new devices. */
-	protect(token: string): void {
-		const [, id = "", ...secret] = token.split(":");
-		const entry = this.#active(id);
-		if (entry === undefined) return;
-		const hash = hashOf(secret.join(":"));
-		const index = entry.keys.findIndex((key) => timingSafeEqual(key, hash));
-		if (index === -1 || index === entry.keys.length - 1) return;
-		entry.keys.push(...entry.keys.splice(index, 1));
-		entry.unstored ??= "keys";
-		this.onChanged?.(id);
+	/** Returns the devices on which a guest is signed in. */
+	devicesOf(id: string): { id: number; key: Buffer; details: DeviceDetails | undefined }[] {
+		const entry = this.#entries.get(id);
+		if (entry === undefined) return [];
+		return entry.keys.map((key) => ({
+			id: deviceIdOf(key),
+			key,
+			details: entry.devices[key.toString("hex")],
+		}));
 	}
 
 	/** Authenticates a guest, which counts as activity. */
@@ -155,7 +163,7 @@ export class Guests {
 		const hash = hashOf(secret);
 		if (entry === undefined || !entry.keys.some((key) => timingSafeEqual(key, hash))) return null;
 		entry.seen = this.#clock.now();
-		return entry.guest;
+		return { ...entry.guest, deviceId: deviceIdOf(hash) };
 	}
 
 	/** Authenticates a token of the form `guest:<id>:<secret>`. */
@@ -165,15 +173,15 @@ export class Guests {
 	}
 
 	/** Records activity of a guest. Returns false if the {@link signInOf sign-in} has ended. */
-	touch(signIn: string): boolean {
-		const entry = this.#signedIn(signIn);
+	touch(signIn: string, deviceId?: number): boolean {
+		const entry = this.#signedIn(signIn, deviceId);
 		if (entry !== undefined) entry.seen = this.#clock.now();
 		return entry !== undefined;
 	}
 
 	/** Whether a {@link signInOf sign-in} is valid. The check does not count as activity. */
-	isSignedIn(signIn: string): boolean {
-		return this.#signedIn(signIn) !== undefined;
+	isSignedIn(signIn: string, deviceId?: number): boolean {
+		return this.#signedIn(signIn, deviceId) !== undefined;
 	}
 
 	nameOf(id: string): string | undefined {
@@ -206,25 +214,17 @@ export class Guests {
 		return now - entry.seen <= idleMs ? entry : undefined;
 	}
 
-	#signedIn(signIn: string): GuestEntry | undefined {
+	#signedIn(signIn: string, deviceId: number | undefined): GuestEntry | undefined {
 		const entry = this.#active(signIn.split("/")[0]!);
-		return entry !== undefined && signInOf(entry.guest) === signIn ? entry : undefined;
-	}
-
-	#newSecret(id: string): string | undefined {
-		const entry = this.#active(id);
-		if (entry === undefined) return undefined;
-		const secret = newSecret();
-		entry.keys.push(hashOf(secret));
-		entry.unstored ??= "keys";
-		if (entry.keys.length > MAX_KEYS) entry.keys.shift();
-		this.onChanged?.(id);
-		return secret;
+		if (entry === undefined || signInOf(entry.guest) !== signIn) return undefined;
+		return deviceId === undefined || entry.keys.some((key) => deviceIdOf(key) === deviceId)
+			? entry
+			: undefined;
 	}
 }
 
-/** Generates the secret of one device. */
-export const newSecret = (): string => randomBytes(32).toString("base64url");
+/** A device's id is the start of its key hash, so the devices of earlier versions have one too. */
+const deviceIdOf = (key: Buffer): number => key.readUIntBE(0, 6);
 
 /** Hashes a secret. It has 256 random bits, so a fast hash is sufficient. */
 export const hashOf = (secret: string): Buffer => createHash("sha256").update(secret).digest();

@@ -88,7 +88,7 @@ export class DeviceLinks {
 	}
 
 	/** Uses a link, and returns the new device's token. @throws SensoctoError `invalid_device_link` */
-	async use(secret: string): Promise<{ token: string; roomId: string }> {
+	async use(secret: string, userAgent: string | undefined): Promise<{ token: string; roomId: string }> {
 		const { endRevoked, guestStore, identityOf, tokens } = this.#context;
 		const link = await tokens.verify(secret, PURPOSE);
 		if (link === undefined) throw new SensoctoError("invalid_device_link");
@@ -99,7 +99,11 @@ export class DeviceLinks {
 		if ((await tokens.redeem(secret, PURPOSE)) === undefined || !isAllowed)
 			throw new SensoctoError("invalid_device_link");
 		await this.#record(identityOf(link.subject), USED, link.subject, claims);
-		const token = await guestStore.replaceDevices(link.subject, claims.hasFullAccess ? null : claims.roomId);
+		const token = await guestStore.replaceDevices(
+			link.subject,
+			claims.hasFullAccess ? null : claims.roomId,
+			userAgent,
+		);
 		await endRevoked();
 		return { token, roomId: claims.roomId };
 	}
@@ -112,6 +116,7 @@ export class DeviceLinks {
 			.select(["action", "actor", "at"])
 			.where("entity", "=", "guests")
 			.where("entity_id", "=", guestId)
+			.where("action", "in", [CREATED, USED])
 			.$if(until !== undefined, (query) => query.where("at", "<=", until!))
 			.orderBy("at", "desc")
 			.limit(MAX_EVENTS)

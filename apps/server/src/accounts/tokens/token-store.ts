@@ -14,6 +14,9 @@ const SECRET_BYTES = 32;
 /** Prefix of every token. It makes tokens recognisable and keeps them from looking like command-line options. */
 export const TOKEN_PREFIX = "sns_";
 
+/** Returns the secret of a token with these bytes. */
+export const secretOf = (bytes: Buffer): string => `${TOKEN_PREFIX}${bytes.toString("base64url")}`;
+
 /** Expiry time of a token that never expires, in ms. */
 export const NEVER_MS = Date.UTC(9999, 11, 31);
 
@@ -65,8 +68,10 @@ export class TokenStore {
 		parent?: string | null;
 		/** Infinity for a token that never expires. */
 		ttlMs: number;
+		/** The bytes of the secret. Default: random ones. */
+		bytes?: Buffer;
 	}): Promise<{ id: string; secret: string; expiresAtMs: number }> {
-		const secret = `${TOKEN_PREFIX}${randomBytes(SECRET_BYTES).toString("base64url")}`;
+		const secret = secretOf(token.bytes ?? randomBytes(SECRET_BYTES));
 		const id = uuidV7(this.#clock.now());
 		const expiresAtMs = Math.min(this.#clock.now() + token.ttlMs, NEVER_MS);
 		const { kysely } = this.#database.get();

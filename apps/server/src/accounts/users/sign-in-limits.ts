@@ -13,11 +13,15 @@ export class SignInLimits {
 	readonly #failuresHere: AttemptCounter;
 	readonly #failures: AttemptCounter;
 	readonly #mails: AttemptCounter;
+	readonly #newCodes: AttemptCounter;
+	readonly #wrongCodes: AttemptCounter;
 
 	constructor(counter: CreateAttemptCounter) {
 		this.#failuresHere = counter("passwords by address", 3, 10_000);
 		this.#failures = counter("passwords", 30, 600_000);
 		this.#mails = counter("mails", 10, 600_000);
+		this.#newCodes = counter("new sign-in codes", 30, 60_000);
+		this.#wrongCodes = counter("wrong sign-in codes", 10, 60_000);
 	}
 
 	/**
@@ -39,6 +43,18 @@ export class SignInLimits {
 	mail(email: string): void {
 		reject(this.#mails.retryAfter(email));
 		this.#mails.count(email);
+	}
+
+	/** Counts the creation of a sign-in code. @throws SensoctoError `too_many_attempts` */
+	newCode(personId: string): void {
+		reject(this.#newCodes.retryAfter(personId));
+		this.#newCodes.count(personId);
+	}
+
+	/** Like {@link password}, for a typed sign-in code. It names no account, so it counts for the IP address. */
+	typedCode(ip: string): () => void {
+		reject(this.#wrongCodes.retryAfter(networkOf(ip)));
+		return this.#wrongCodes.count(networkOf(ip));
 	}
 }
 

@@ -4,6 +4,7 @@ import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { isRestricted } from "../../policy/restricted.ts";
 import { isHostRole } from "../../policy/rooms.ts";
 import { SENSOR_PREFIX } from "../reports/subjects.ts";
 import type { Room } from "../rooms/room.ts";
@@ -46,7 +47,9 @@ export class PracticePlans {
 		const rooms = this.#context.store.of(personId);
 		const stored = await this.exportOf(personId);
 		const host_plans = plansFor(personId, rooms, this.#visible(who, rooms, stored));
-		const plan = stored.find((each) => each.room_id === null || host_plans.includes(each));
+		const plan = stored.find((each) =>
+			each.room_id === null ? !isRestricted(who) : host_plans.includes(each),
+		);
 		return { plan: plan ?? null, host_plans };
 	}
 

@@ -19,7 +19,7 @@ const SERVER_TIMES: Record<string, string> = {
 	connectors: "connected_at last_seen_at",
 	demo_course: "practised_until started_at",
 	erasures: "repeat_at",
-	guests: "seen_at",
+	guests: "devices generation_at seen_at",
 	history_hours: "expired_at",
 	history_packing: "packed_until",
 	housekeeping: "confirmed_at jumped_at seen_at upgraded_at",

@@ -105,6 +105,7 @@ import { demoCourseMigration } from "./migrations/0370-demo-course.ts";
 import { rulesOf11Migration } from "./migrations/0400-rules-of-1-1.ts";
 import { upgradeGateOf15Migration } from "./migrations/0500-upgrade-gate.ts";
 import { practiceStopsMigration } from "./migrations/0510-practice-stops.ts";
+import { guestDevicesMigration } from "./migrations/0520-guest-devices.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -225,4 +226,5 @@ export const MIGRATIONS: Migrations = {
 	"0400-rules-of-1-1": { ...rulesOf11Migration, isCompatible: true },
 	"0500-upgrade-gate": { ...upgradeGateOf15Migration, isCompatible: true },
 	"0510-practice-stops": { ...practiceStopsMigration, isCompatible: true },
+	"0520-guest-devices": { ...guestDevicesMigration, isCompatible: true },
 };

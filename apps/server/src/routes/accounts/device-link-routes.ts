@@ -81,7 +81,7 @@ export function openDeviceLinkRoutes(app: TypedApp, context: DeviceLinkRoutesCon
 			const guest = guests.byToken(guestTokenOf(request.headers) ?? "");
 			if (current?.kind === "user" || (guest?.isRemembered && guest.restrictedTo === undefined))
 				throw new SensoctoError("already_signed_in");
-			const { roomId, token } = await links.use(request.body.token);
+			const { roomId, token } = await links.use(request.body.token, request.headers["user-agent"]);
 			setTokenCookie(request, reply, token, true);
 			return { room_id: roomId };
 		},

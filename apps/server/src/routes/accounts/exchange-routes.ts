@@ -1,20 +1,17 @@
 import { MINUTE_MS, SensoctoError } from "@sensocto/protocol";
-import { meSchema } from "@sensocto/protocol/schemas";
+import { doneSchema, meSchema } from "@sensocto/protocol/schemas";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { API_COOKIE, type Authenticator, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
 import { setCookie } from "../../accounts/cookies.ts";
-import { credentialOf } from "../../accounts/credentials.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
-import { type Guests, signInOf } from "../../accounts/guests/guests.ts";
+import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
-import type { TokenStore } from "../../accounts/tokens/token-store.ts";
-import type { Auth } from "../../accounts/users/auth.ts";
-import { setTokenCookie } from "../../accounts/users/session.ts";
+import { CODE_CREATED, type SignInCodes } from "../../accounts/pairing/sign-in-codes.ts";
+import { SESSION_COOKIE, setTokenCookie } from "../../accounts/users/session.ts";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import { bodyTextError } from "../../infrastructure/database/storable-json.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
-import { isGuestId } from "../../policy/identity.ts";
 import { isCrossSiteRequest } from "../../policy/origin.ts";
 
 const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
@@ -26,12 +23,11 @@ const tags = ["accounts"];
 const PAGE_PATH = /^(\/[\w-]+)+$/;
 
 interface ExchangeRoutesContext {
-	readonly auth: Auth;
 	readonly authenticator: Authenticator;
 	readonly guests: Guests;
-	readonly guestStore: Pick<GuestUserStore, "save">;
+	readonly guestStore: Pick<GuestUserStore, "protect">;
 	readonly me: Me;
-	readonly store: TokenStore;
+	readonly codes: SignInCodes;
 	/** Public URL of the server, if the operator has set one. */
 	readonly publicUrl: string | undefined;
 	/** Enables `/api/auth/debug`. */
@@ -49,6 +45,8 @@ const tokenBody = z.object({ token: z.string().max(2_048).optional() }).nullish(
 
 const codeResponse = z.object({
 	code: z.string(),
+	short_code: z.string().describe("The same code for a person to type, for `POST /api/auth/continue`."),
+	path: z.string().describe("Path of the page that signs a browser in with the code, after a confirmation."),
 	expires_at: z.iso.datetime(),
 	deep_link: z.string().describe("Deep link for mobile apps: `sensocto://auth?token=…`."),
 });
@@ -58,25 +56,22 @@ const exchanged = session.extend({
 	socket_token: z.string().describe("Token for socket connections. Same value as `token`."),
 });
 
-/** Registers the routes with which native apps get one-time codes and exchange them for session tokens. */
+/** Registers the routes with which apps and browsers get one-time codes and exchange them for session tokens. */
 export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesContext): Promise<void> {
-	const { auth, authenticator, guests, me, store } = context;
+	const { authenticator, codes, guests, me } = context;
 	/** Returns a new session token for a one-time code. A valid token is returned unchanged. */
 	const exchange = async (presented: string, request: FastifyRequest): Promise<string | null> => {
-		const subject = await store.redeem(presented, "session");
-		if (subject === undefined) return (await authenticator.identify(presented)) === null ? null : presented;
-		if (!isGuestId(subject)) return auth.createSession(subject, request);
-		const token = guests.anotherToken(subject);
-		await context.guestStore.save();
-		return token;
+		const token = await codes.useLong(presented, request);
+		if (token !== null) return token;
+		return (await authenticator.identify(presented)) === null ? null : presented;
 	};
 
 	app.post(
 		"/api/auth/code",
 		{
-			config: SIGN_IN,
+			config: { ...SIGN_IN, audit: { inHandler: CODE_CREATED } },
 			schema: {
-				summary: "Create a code to sign in on a phone",
+				summary: "Create a code to sign in on another device",
 				tags,
 				body: codeBody,
 				response: { 200: codeResponse },
@@ -85,24 +80,47 @@ export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesConte
 		async (request) => {
 			const identity = await authenticator.request(request.headers, proximityOf(request));
 			if (identity === null) throw new SensoctoError("unauthorized");
-			// An access token must not create a session, which would outlive the token's revocation.
-			if (identity.kind === "token") throw new SensoctoError("forbidden");
-			const subject = identity.kind === "guest" ? signInOf(identity) : await me.account(identity);
-			if (identity.kind === "guest") {
-				// Each used code adds a secret, which must not sign out the device that creates the codes.
-				guests.protect(tokenOf(request.headers) ?? "");
-				await context.guestStore.save();
-			}
-			const ttlMs = (request.body?.minutes ?? 5) * MINUTE_MS;
-			const parent = credentialOf(identity, () => true);
-			const { expiresAtMs, secret } = await store.issue({ purpose: "session", subject, parent, ttlMs });
+			const { expiresAtMs, long, short } = await codes.create(
+				identity,
+				(request.body?.minutes ?? 5) * MINUTE_MS,
+			);
+			// Each used code adds a secret, which must not sign out the device that creates the codes.
+			if (identity.kind === "guest") await context.guestStore.protect(tokenOf(request.headers) ?? "");
 			const { display_name: user, id: user_id } = await me.view(identity);
 			const server = context.publicUrl ?? `${request.protocol}://${request.host}`;
 			return {
-				code: secret,
+				code: long,
+				short_code: short,
+				// A browser does not send the fragment, so the code appears in no log.
+				path: `/continue#${short}`,
 				expires_at: new Date(expiresAtMs).toISOString(),
-				deep_link: deepLink({ token: secret, user, user_id, server }),
+				deep_link: deepLink({ token: long, user, user_id, server }),
 			};
+		},
+	);
+
+	app.post(
+		"/api/auth/continue",
+		{
+			config: SIGN_IN,
+			schema: {
+				summary: "Sign this browser in with a short code from another device",
+				tags,
+				body: z.object({ code: z.string().max(100).describe("Case, spaces and dashes are ignored.") }),
+				response: { 200: doneSchema },
+			},
+		},
+		async (request, reply) => {
+			// The new cookie would replace a user's session, or the only key of a remembered guest.
+			const current = await authenticator.identify(tokenOf(request.headers) ?? "");
+			const known = guests.byToken(guestTokenOf(request.headers) ?? "");
+			if (current?.kind === "user" || known?.isRemembered) throw new SensoctoError("already_signed_in");
+			const token = await codes.useShort(request.body.code, request);
+			const guest = guests.byToken(token);
+			// The cookie of an expired session would hide the guest's.
+			if (guest !== null) setCookie(request, reply, { name: SESSION_COOKIE, value: null, maxAgeS: 0 });
+			setTokenCookie(request, reply, token, guest?.isRemembered);
+			return { ok: true };
 		},
 	);
 

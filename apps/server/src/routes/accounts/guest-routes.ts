@@ -78,7 +78,7 @@ export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): P
 			if (mode === "room-code" && code === undefined) throw new SensoctoError("room_code_needed");
 			const companionIds = await peopleFor(code, request.ip);
 			const network = createHmac("sha256", context.secret).update(networkOf(request.ip)).digest("base64url");
-			const { guest, secret } = guests.create(name, network, companionIds);
+			const { guest, secret } = guests.create(name, network, companionIds, request.headers["user-agent"]);
 			await guestStore.save();
 			const token = `guest:${guest.id}:${secret}`;
 			setTokenCookie(request, reply, token);

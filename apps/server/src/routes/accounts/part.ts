@@ -1,5 +1,6 @@
 import { DeviceLinks } from "../../accounts/pairing/device-links.ts";
 import { PairedPhones } from "../../accounts/pairing/paired-phones.ts";
+import { SignInCodes } from "../../accounts/pairing/sign-in-codes.ts";
 import { SignInLimits } from "../../accounts/users/sign-in-limits.ts";
 import type { Base, Part } from "../../part.ts";
 import type { ServerParts } from "../server-parts.ts";
@@ -7,6 +8,7 @@ import { authRoutes } from "./auth-routes.ts";
 import { createDeviceLinkRoute, openDeviceLinkRoutes } from "./device-link-routes.ts";
 import { exchangeRoutes } from "./exchange-routes.ts";
 import { firstAdminRoutes } from "./first-admin-routes.ts";
+import { guestDeviceRoutes } from "./guest-device-routes.ts";
 import { guestMergeRoute } from "./guest-merge-routes.ts";
 import { guestRoutes } from "./guest-routes.ts";
 import { acceptInvitationRoute, invitationRoutes } from "./invitation-routes.ts";
@@ -31,6 +33,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 	const audit = server.audit.log;
 	const tokens = accounts.tokenStore;
 	const limits = new SignInLimits(cluster.attemptCounter);
+	const codes = new SignInCodes({ ...accounts, audit, limits, tokens });
 	const inviting = { audit, auth, publicUrl, invitations: accounts.invitations };
 	const moving = { database: database.ref, endRevoked, guests, guestStore, ownership, store: rooms.store };
 	const links = new DeviceLinks({
@@ -66,7 +69,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 			});
 			await exchangeRoutes(app, {
 				...accounts,
-				store: tokens,
+				codes,
 				publicUrl: settings.PUBLIC_URL,
 				isDevelopment: config.environment !== "production",
 			});
@@ -86,6 +89,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				guestStore,
 				announceName: accounts.announceName,
 			});
+			guestDeviceRoutes(app, { endRevoked, guests, guestStore, gate: database.gate });
 			await tokenRoutes(app, { me, store: tokens });
 			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });
 			invitationRoutes(app, inviting);

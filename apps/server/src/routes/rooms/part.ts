@@ -1,3 +1,4 @@
+import { RestrictedPractice } from "../../domain/practice/restricted-practice.ts";
 import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import type { Base, Part } from "../../part.ts";
 import { SIMULATOR_CLAIM } from "../../simulator/part.ts";
@@ -73,7 +74,12 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
 			await sessionRoutes(app, { me, sessions, store });
-			practiceRoutes(app, { clock, inbox, me, participants, practiceSharing, sessions, store });
+			const restricted = new RestrictedPractice({
+				clock,
+				database: database.ref,
+				practice: server.rooms.practice,
+			});
+			practiceRoutes(app, { clock, inbox, me, participants, practiceSharing, restricted, sessions, store });
 			planRoutes(app, { audit, me, plans: server.rooms.plans, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {

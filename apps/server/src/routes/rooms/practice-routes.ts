@@ -10,6 +10,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { PracticeInbox } from "../../domain/practice/inbox/practice-inbox.ts";
 import type { PracticeSharing } from "../../domain/practice/practice-sharing.ts";
+import type { RestrictedPractice } from "../../domain/practice/restricted-practice.ts";
 import type { Participants } from "../../domain/recordings/sessions/participants.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";
@@ -20,6 +21,7 @@ interface PracticeRoutesContext extends Pick<SessionRoutesContext, "sessions" | 
 	readonly inbox: Pick<PracticeInbox, "receive" | "start">;
 	readonly participants: Pick<Participants, "names">;
 	readonly practiceSharing: Pick<PracticeSharing, "resume" | "set">;
+	readonly restricted: RestrictedPractice;
 }
 
 const tags = ["sessions"];
@@ -28,7 +30,7 @@ const people = z.object({ people: z.array(z.object({ id: z.string(), name: z.str
 
 /** Registers the routes that start, receive and share practice. A running practice is controlled like any session. */
 export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): void {
-	const { clock, inbox, me, participants, practiceSharing, sessions, store } = context;
+	const { clock, inbox, me, participants, practiceSharing, restricted, sessions, store } = context;
 
 	app.post(
 		"/api/practice",
@@ -44,7 +46,9 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			},
 		},
 		async ({ body, identity }) => {
-			const id = await inbox.start(identity, await me.personId(identity), {
+			const personId = await me.personId(identity);
+			await restricted.checkStart(identity, personId);
+			const id = await inbox.start(identity, personId, {
 				...body,
 				id: body.id?.toLowerCase(),
 			});
@@ -67,7 +71,9 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			},
 		},
 		async ({ body, identity, params: { id } }) => {
-			await inbox.receive(identity, await me.personId(identity), id.toLowerCase(), body);
+			const personId = await me.personId(identity);
+			await restricted.checkUpload(identity, personId, id, body);
+			await inbox.receive(identity, personId, id.toLowerCase(), body);
 			return { ok: true as const };
 		},
 	);

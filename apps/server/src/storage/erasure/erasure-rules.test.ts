@@ -21,7 +21,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	connectors: "external_id connector_type",
 	sensor_recipes: "recipe",
 	given_names: "attribute_id color unit attribute_type",
-	guests: "id name former_names key_hashes network_hash replaced_key_hashes restricted_to",
+	guests: "id name devices former_names key_hashes network_hash replaced_key_hashes restricted_to",
 	imported_recordings: "fingerprint",
 	imports: "files problems recipe recipe_key",
 	ingest_sessions: "session",

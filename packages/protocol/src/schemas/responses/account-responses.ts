@@ -55,6 +55,14 @@ export const sessionSchema = z.object({
 	user_agent: z.string().nullable(),
 });
 
+/** A browser or app in which a guest is signed in. */
+export const guestDeviceSchema = z.object({
+	id: z.string(),
+	created_at: z.iso.datetime().nullable().describe("Null for a sign-in from before version 1.5."),
+	user_agent: z.string().nullable(),
+	current: z.boolean().describe("Whether this device made the request."),
+});
+
 /** One of the caller's access tokens. Its secret is returned only once, on creation. */
 export const accessTokenSchema = z.object({
 	id: z.uuid(),
