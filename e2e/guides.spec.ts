@@ -1,17 +1,12 @@
-import { readFileSync } from "node:fs";
-import { parseEnv } from "node:util";
 import type { Cookie, Page } from "@playwright/test";
 import { totpCode } from "../apps/server/test/harness/totp-code.ts";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
 import { ringOf } from "./fixtures/room.ts";
+import { suppliedSettings } from "./fixtures/supplied-settings.ts";
 import { expect, test } from "./fixtures/test.ts";
 
-const file = readFileSync(new URL("../deploy/sensocto.env", import.meta.url), "utf8");
-// These describe the machine and its proxy, which the test replaces.
-const { CALL_HOST: _, DATA_DIR: __, PUBLIC_URL: ___, ...supplied } = parseEnv(file);
-
-test.use({ settings: { ...supplied, AUTH_MODE: "required", SECRET_KEY_BASE: "x".repeat(32) } });
+test.use({ settings: suppliedSettings() });
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const link = (page: Page, name: string | RegExp) => page.getByRole("link", { name, exact: true });

@@ -54,7 +54,9 @@ describe("a sign-in code", () => {
 		const operator = await Caller.operator(rig.server);
 		const actions = async (): Promise<string[]> => {
 			const { rows } = await operator.ok("GET", "/api/admin/resources/audit_log?limit=200");
-			return rows.flatMap((row: Record<string, string>) => (row.entity_id === old.id ? row.action : []));
+			return rows.flatMap(({ values }: { values: Record<string, string> }) =>
+				values.entity_id === old.id ? values.action : [],
+			);
 		};
 		await expect.poll(actions).toEqual(expect.arrayContaining(["create a sign-in code", "sign in"]));
 	});

@@ -3,6 +3,7 @@ import type {
 	accessTokenSchema,
 	accountInvitationSchema,
 	browserGuestSchema,
+	guestDeviceSchema,
 	meSchema,
 	myDataSchema,
 	preferencesSchema,
@@ -18,6 +19,17 @@ export type Me = ResponseBody<typeof meSchema>;
 
 /** One of the user's sessions. */
 export type SessionEntry = ResponseBody<typeof sessionSchema> & { current: boolean };
+
+/** One of a guest's devices. */
+export type GuestDevice = ResponseBody<typeof guestDeviceSchema>;
+
+/** A one-time code that signs another device in. */
+export interface SignInCode {
+	readonly short_code: string;
+	readonly path: string;
+	readonly deep_link: string;
+	readonly expires_at: string;
+}
 
 /** A personal access token. Its secret is shown only when it is created. */
 export type TokenEntry = ResponseBody<typeof accessTokenSchema>;
@@ -118,8 +130,10 @@ export const accountApi = {
 	offers: async () => (await rest.request<{ offers: OfferEntry[] }>("/api/me/offers")).offers,
 	answerOffer: (id: string, take: boolean) => post(`/api/me/offers/${encodeURIComponent(id)}`, { take }),
 	/** Creates a sign-in code for a phone that is valid for `minutes`. */
-	phoneCode: (minutes = 5) =>
-		post<{ code: string; deep_link: string; expires_at: string }>("/api/auth/code", { minutes }),
+	phoneCode: (minutes = 5) => post<SignInCode>("/api/auth/code", { minutes }),
+	useCode: (code: string) => post("/api/auth/continue", { code }),
+	guestDevices: async () => (await rest.request<{ devices: GuestDevice[] }>("/api/me/devices")).devices,
+	endGuestDevice: (id: string) => rest.request(`/api/me/devices/${id}`, { method: "DELETE" }),
 	exportData: () => rest.request<unknown>("/api/me/export"),
 	remove: () => rest.request("/api/me", { method: "DELETE" }),
 };

@@ -32,7 +32,13 @@ $effect(() => {
 });
 $effect(() => {
 	if (isOpen) return;
-	router.navigate(signInHref(location.pathname + location.search), { replace: true });
+	const { hash, pathname, search } = location;
+	// A calendar may open a reminder in another browser, where a guest has no use for the sign-in form.
+	const href =
+		hash === "#practise"
+			? `/continue?return=${encodeURIComponent(pathname + search + hash)}`
+			: signInHref(pathname + search);
+	router.navigate(href, { replace: true });
 });
 </script>
 

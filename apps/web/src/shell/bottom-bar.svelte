@@ -11,6 +11,7 @@ import {
 	isCurrent,
 	mainEntries,
 	type NavEntry,
+	OTHER_DEVICE,
 	SENSOR_TOOLS,
 	SETTINGS,
 } from "./navigation.ts";
@@ -28,7 +29,8 @@ const MOST_USED = SENSOR_TOOLS.filter(({ page }) => page === "lobby" || page ===
 const inBar = $derived([...mainEntries(), ...(usage.usesSensorTools ? MOST_USED : [])].slice(0, MAX_IN_BAR));
 const tools = $derived(SENSOR_TOOLS.filter((entry) => !inBar.includes(entry)));
 const adminPages = $derived(person.isOperator ? ADMIN_PAGES : []);
-const inMenu = $derived([...tools, ...adminPages, SETTINGS, HELP]);
+const general = $derived(person.hasSignedIn ? [SETTINGS, OTHER_DEVICE, HELP] : [SETTINGS, HELP]);
+const inMenu = $derived([...tools, ...adminPages, ...general]);
 
 let more = $state<HTMLElement>();
 
@@ -65,7 +67,7 @@ function onscroll(): void {
 		{#if adminPages.length > 0}
 			{@render group(adminPages, "Administration")}
 		{/if}
-		{@render group([SETTINGS, HELP], "")}
+		{@render group(general, "")}
 	</div>
 </nav>
 
@@ -140,7 +142,9 @@ function onscroll(): void {
 	}
 
 	[popover] a {
+		align-content: start;
 		padding-block: 4px;
+		text-align: center;
 	}
 
 	a[aria-current],

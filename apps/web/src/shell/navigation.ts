@@ -8,6 +8,7 @@ import CircleUser from "@lucide/svelte/icons/circle-user";
 import DoorOpen from "@lucide/svelte/icons/door-open";
 import Gauge from "@lucide/svelte/icons/gauge";
 import House from "@lucide/svelte/icons/house";
+import MonitorSmartphone from "@lucide/svelte/icons/monitor-smartphone";
 import Rows3 from "@lucide/svelte/icons/rows-3";
 import Smartphone from "@lucide/svelte/icons/smartphone";
 import TrendingUp from "@lucide/svelte/icons/trending-up";
@@ -53,6 +54,12 @@ export const ADMIN_PAGES = [
 
 export const HELP = { href: "/help", label: "Help", page: "help", icon: CircleQuestionMark } as const;
 export const SETTINGS = { href: "/settings", label: "Settings", page: "settings", icon: CircleUser } as const;
+export const OTHER_DEVICE = {
+	href: "/settings/devices",
+	label: "Continue on another device",
+	page: "other-device",
+	icon: MonitorSmartphone,
+} as const;
 
 /** The entries that every user can open, even if the navigation does not show them. */
 export const OPEN_TO_ALL = [...FOR_EVERYONE, ...FOR_HOSTS, ...SENSOR_TOOLS, HELP] as const;

@@ -1,6 +1,7 @@
 import type { MyPlans, PracticePlan, Resonance, Rhythm, StoredPlan } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
 import { remembered } from "../sensing/remembered.ts";
 import { planApi } from "./plan-api.ts";
@@ -93,6 +94,7 @@ export class MyPlan {
 		this.#requests = this.#requests.then(async () => {
 			const { unsent } = this.#saved;
 			try {
+				if (person.me?.restricted_to) return await this.#loadHostPlans();
 				const plans = await (unsent === undefined ? planApi.mine() : planApi.setOwn(unsent.plan));
 				this.#save(this.#saved.unsent === unsent ? { ...plans, unsent: undefined } : plans);
 				this.#problem = "";
@@ -102,6 +104,13 @@ export class MyPlan {
 				this.#problem = unsent !== undefined && status >= 400 && status < 500 ? message : "";
 			}
 		});
+	}
+
+	/** A host's link cannot replace the person's stored plan. A change stays in this browser until a host sets a new plan. */
+	async #loadHostPlans(): Promise<void> {
+		const plans = await planApi.mine();
+		const isNew = plans.plan?.set_at !== this.hostPlans[0]?.set_at;
+		this.#save(isNew ? { ...plans, unsent: undefined } : plans);
 	}
 
 	#save(change: Partial<Saved>): void {

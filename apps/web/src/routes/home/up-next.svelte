@@ -1,5 +1,7 @@
 <script lang="ts">
 import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
+import { userMayPractise } from "../../features/account/may-practise.ts";
+import RestrictedNotice from "../../features/account/restricted-notice.svelte";
 import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
 import PracticeCard from "../../features/practice/practice-card.svelte";
 import ShareCard from "../../features/share/share-card.svelte";
@@ -10,10 +12,7 @@ import { pageCode } from "../page-code.svelte.ts";
 import LastResult from "./last-result.svelte";
 import MyRooms from "./my-rooms.svelte";
 
-/** A sign-in with a host's link is valid only in that host's room, and an operator token is not a person. */
-const mayPractise = $derived(
-	person.me !== undefined && person.me.role !== "token" && !person.me.restricted_to,
-);
+const mayPractise = $derived(userMayPractise());
 /** Whether Home has opened without a connection. It then starts with the practice, in place of errors. */
 let isUnreachable = $state(session.announced);
 $effect(() => {
@@ -27,7 +26,7 @@ $effect(() => {
 <div class="grid grid-cols-2 items-start gap-3.5 max-[1000px]:grid-cols-1" data-testid="up-next">
 	{#if !isUnreachable}
 		<div class="vstack gap-3.5">
-			<MyRooms offersSharing={mayPractise} />
+			<MyRooms offersSharing={mayPractise && !person.me?.restricted_to} />
 			{#key outbox.arrivals}
 				<LastResult />
 			{/key}
@@ -38,6 +37,7 @@ $effect(() => {
 		{#if mayPractise}
 			<PracticeCard />
 		{/if}
+		<RestrictedNotice class="card-surface p-4" />
 		<KeepOrDelete class="card-surface p-4" />
 		{#if person.me?.is_guest === false}
 			<ShareCard />

@@ -27,8 +27,8 @@ async function send(): Promise<void> {
 <AccountForm title="Sign in on this device" action="Continue" {send}>
 	<p>Your host created this link for you. It signs you in here, and signs you out on your other devices.</p>
 	<p>
-		You can take part in this room. For other rooms, or to move or delete your data, you need a link with full
-		access from a server admin.
+		You can take part in this room, and practise if you already share your practice with it. For anything
+		else, you need a link with full access from a server admin.
 	</p>
 	<RememberTerms />
 	{#if person.me?.is_guest && !person.me.is_remembered}

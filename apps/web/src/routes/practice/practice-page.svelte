@@ -1,6 +1,5 @@
 <script lang="ts">
 import { person } from "../../stores/account/me.svelte.ts";
-import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import type { PageProps } from "../pages.ts";
 import PracticeStage from "./practice-stage.svelte";
@@ -9,9 +8,7 @@ import UnsentResult from "./unsent-result.svelte";
 const { params }: PageProps = $props();
 </script>
 
-{#if person.me?.restricted_to}
-	<EmptyState title="This sign-in cannot practise" />
-{:else if person.me === undefined}
+{#if person.me === undefined}
 	<Loading class="page" />
 {:else if params.id === undefined}
 	<PracticeStage me={person.me} />

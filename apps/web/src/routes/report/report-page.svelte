@@ -101,7 +101,9 @@ const practiceRoom = $derived(
 	report?.is_practice && roomId !== null && first === undefined ? new Loaded(roomApi.get(roomId)) : undefined,
 );
 const mayRemove = $derived(
-	report?.is_practice === true && (isParticipant || practiceRoom?.value !== undefined),
+	report?.is_practice === true &&
+		!reader.me?.restricted_to &&
+		(isParticipant || practiceRoom?.value !== undefined),
 );
 let isDeleting = $state(false);
 

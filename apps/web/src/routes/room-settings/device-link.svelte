@@ -53,7 +53,10 @@ async function copy(button: HTMLElement): Promise<void> {
 			minutes. Give it only to {name}, who will see that you created it.
 		</p>
 		{#if !hasFullAccess}
-			<p>The device can only be used in this room. It cannot move or delete data.</p>
+			<p>
+				The device can only be used in this room, and for practice that is shared with it. If the old phone
+				still works, use Continue on another device in its menu instead.
+			</p>
 		{/if}
 		{#if person.me?.role === "admin"}
 			<label class="choice">

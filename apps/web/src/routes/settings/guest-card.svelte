@@ -1,9 +1,10 @@
 <script lang="ts">
-import { accountApi, type Me } from "../../api/account-api.ts";
+import { accountApi, type GuestDevice, type Me } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import ChangeName from "../../features/account/change-name.svelte";
 import RememberMe from "../../features/account/remember-me.svelte";
 import RememberTerms from "../../features/account/remember-terms.svelte";
+import RestrictedNotice from "../../features/account/restricted-notice.svelte";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
 import { signOutWith } from "../../features/account/sign-out-with.ts";
 import UnsentWarning from "../../features/practice/unsent-warning.svelte";
@@ -16,6 +17,14 @@ const { me }: { me: Me } = $props();
 const attempt = new Attempt();
 const browser = new Loaded(accountApi.browserGuest());
 let isLeaving = $state(false);
+let devices = $state.raw<readonly GuestDevice[]>([]);
+
+const toggleLeaving = () =>
+	attempt.run(async () => {
+		if (!isLeaving) devices = await accountApi.guestDevices();
+		isLeaving = !isLeaving;
+	});
+const endThisDevice = () => accountApi.endGuestDevice(devices.find(({ current }) => current)!.id);
 
 const leave = (request: () => Promise<unknown>) => attempt.run(() => signOutWith(request));
 </script>
@@ -30,11 +39,8 @@ const leave = (request: () => Promise<unknown>) => attempt.run(() => signOutWith
 		<RememberMe />
 	{/if}
 	{#if me.restricted_to}
-		<p data-testid="restricted">
-			This device was signed in with a host's link, and can only be used in that room. For other rooms, or to
-			move or delete your data, ask a server admin for a link with full access.
-		</p>
-	{:else}
+		<RestrictedNotice />
+	{:else if signInOptions.canRegister}
 		<p>With an account, you can sign in on any device and take your rooms and history with you.</p>
 	{/if}
 	<div class="flex flex-wrap gap-2">
@@ -43,14 +49,24 @@ const leave = (request: () => Promise<unknown>) => attempt.run(() => signOutWith
 		{/if}
 		<a class="btn" href="/sign-in?return=/settings">Sign in</a>
 		<a class="btn" href="/my-data">My data</a>
-		<button type="button" class="btn" aria-expanded={isLeaving} onclick={() => (isLeaving = !isLeaving)}>
-			Sign out
-		</button>
+		<button type="button" class="btn" aria-expanded={isLeaving} onclick={toggleLeaving}>Sign out</button>
 	</div>
 	{#if isLeaving}
 		<UnsentWarning />
 	{/if}
-	{#if isLeaving && me.restricted_to}
+	{#if isLeaving && devices.length > 1}
+		<p role="alert">
+			You stay signed in on your other devices. To return here, you need a code from one of them.
+		</p>
+		<div class="flex flex-wrap gap-2">
+			<button type="button" class="btn" onclick={() => leave(endThisDevice)}>Sign out on this device</button>
+			{#if !me.restricted_to}
+				<button type="button" class="btn btn-error h-auto" onclick={() => leave(accountApi.forgetGuest)}>
+					Delete my data and sign out everywhere
+				</button>
+			{/if}
+		</div>
+	{:else if isLeaving && me.restricted_to}
 		<p role="alert">To sign in again, you need a new link from your host.</p>
 		<div class="flex flex-wrap gap-2">
 			<button type="button" class="btn" onclick={() => leave(accountApi.signOut)}>

@@ -10,11 +10,10 @@ import GuestCard from "./guest-card.svelte";
 import InvitationsCard from "./invitations-card.svelte";
 import MergeCard from "./merge-card.svelte";
 import OffersCard from "./offers-card.svelte";
-import PhoneCard from "./phone-card.svelte";
 import ProfileCard from "./profile-card.svelte";
 import ProviderCard from "./provider-card.svelte";
 import SecurityCard from "./security-card.svelte";
-import SessionsCard from "./sessions-card.svelte";
+import SignInCards from "./sign-in-cards.svelte";
 import TokensCard from "./tokens-card.svelte";
 import UnitsCard from "./units-card.svelte";
 
@@ -41,8 +40,7 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 			{#if signInOptions.providerName !== undefined}
 				<ProviderCard provider={signInOptions.providerName} />
 			{/if}
-			<SessionsCard />
-			<PhoneCard />
+			<SignInCards isGuest={false} />
 		{/if}
 		<DevicesCard tokenEnded={() => ended++} />
 		{#key ended}
@@ -56,6 +54,7 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 {:else if me.is_guest}
 	<div class="page card-grid-420 items-start gap-3.5">
 		<GuestCard {me} />
+		<SignInCards isGuest />
 		<UnitsCard />
 	</div>
 {:else}

@@ -163,6 +163,9 @@ const useToken = (event: SubmitEvent) => {
 						<button type="submit" class="btn" data-testid="open-room">Join</button>
 					</form>
 				{/if}
+				<a class="content-center touch-target text-link underline" href="/continue{location.search}"
+					>Use a code from another device</a
+				>
 				{#if signInOptions.current.guests === "open"}
 					<details>
 						<summary class="content-center touch-target">Join as a guest</summary>

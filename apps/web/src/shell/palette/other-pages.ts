@@ -19,6 +19,7 @@ export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavig
 	{
 		"new-room": { href: "/rooms/new", title: "New room", detail: "action" },
 		settings: { href: "/settings", title: "Settings", detail: "profile, sessions, access tokens" },
+		"other-device": { href: "/settings/devices", title: "Continue on another device", detail: "page" },
 		"my-data": { href: "/my-data", title: "My data", detail: "privacy, export, delete" },
 		"mobile-link": { href: "/mobile/link", title: "Connect a phone", detail: "page" },
 		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },

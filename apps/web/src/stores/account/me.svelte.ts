@@ -33,6 +33,11 @@ class Person {
 		return role !== "user" && role !== "guest";
 	}
 
+	/** Whether the user is a guest or has an email address, unlike the local user and an operator token. */
+	get hasSignedIn(): boolean {
+		return this.#me !== undefined && (this.#me.is_guest || this.#me.email !== null);
+	}
+
 	/** Whether the server requires sign-in first. */
 	get isUnknown(): boolean {
 		return this.#isUnknown;

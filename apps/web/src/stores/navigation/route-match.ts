@@ -4,7 +4,7 @@ export type PageName =
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
 	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
-	| "practice"
+	| ("other-device" | "practice")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -16,6 +16,7 @@ export type PublicPage =
 	| "confirm"
 	| "first-admin"
 	| "invitation"
+	| "continue"
 	| "new-device"
 	| "paired-phone"
 	| "join"
@@ -69,6 +70,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/help", page: "help" },
 	{ pattern: "/help/:page", page: "help" },
 	{ pattern: "/settings", page: "settings" },
+	{ pattern: "/settings/devices", page: "other-device" },
 	{ pattern: "/my-data", page: "my-data" },
 	{ pattern: "/mobile/link", page: "mobile-link" },
 	{ pattern: "/dev/mailbox", page: "mailbox" },
@@ -80,6 +82,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/confirm/:token", page: "confirm" },
 	{ pattern: "/first-admin/:token", page: "first-admin" },
 	{ pattern: "/invitation/:token", page: "invitation" },
+	{ pattern: "/continue", page: "continue" },
 	{ pattern: "/new-device/:token", page: "new-device" },
 	{ pattern: "/phone/:code", page: "paired-phone" },
 ];
@@ -93,6 +96,7 @@ const ENTRANCE: ReadonlySet<string> = new Set<PublicPage>([
 		"confirm",
 		"first-admin",
 		"invitation",
+		"continue",
 		"new-device",
 		"paired-phone",
 		"join",

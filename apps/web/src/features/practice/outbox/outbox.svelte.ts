@@ -33,8 +33,7 @@ class Outbox {
 	});
 	/** Notifies the other tabs that the store has changed. */
 	readonly #tabs = new BroadcastChannel("sensocto:practice");
-	/** Undefined also for a sign-in that cannot practise. */
-	readonly #personId = $derived(person.me?.restricted_to ? undefined : person.me?.id);
+	readonly #personId = $derived(person.me?.id);
 	#all = $state.raw<readonly StoredPractice[]>();
 	#arrivals = $state(0);
 	#isSending = $state(false);
