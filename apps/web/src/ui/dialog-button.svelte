@@ -9,7 +9,7 @@ interface Props {
 	text?: string;
 	testid: string;
 	/** Replaces the small button, whose text is hidden on a phone. */
-	buttonClass?: string;
+	buttonClass?: string | undefined;
 	/** Lets the parent open the dialog too. */
 	isOpen?: boolean;
 	/** Dialog content, which receives a close function. Recreated each time the dialog opens. */

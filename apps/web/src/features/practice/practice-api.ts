@@ -47,13 +47,11 @@ export const practiceApi = {
 		return person && isDemoPerson(person) ? { ...page, sessions: page.sessions.map(withDemoName) } : page;
 	},
 	/** Returns the summaries of up to `MAX_SUMMARIES` people, in their order. */
-	summaries: async (
-		people: readonly string[],
-		options: { trends: "wait" | "if_ready" } | { only: "concerns" },
-	) => {
+	summaries: (people: readonly string[], options: { trends: "wait" | "if_ready"; only?: "concerns" }) => {
 		const query = new URLSearchParams({ people: people.join(), ...options });
-		return (await rest.request<{ summaries: ProgressSummary[] }>(`/api/progress/summaries?${query}`))
-			.summaries;
+		return rest.request<{ summaries: ProgressSummary[]; pending?: string[] }>(
+			`/api/progress/summaries?${query}`,
+		);
 	},
 	share: (roomId: string, isShared: boolean) =>
 		rest.request(sharingPath(roomId), { method: isShared ? "PUT" : "DELETE" }),

@@ -44,3 +44,12 @@ export function trendHeadline(trend: Trend, measure: ProgressMeasure): [verdict:
 	};
 	return [verdicts[verdict], `${first} at first, ${last} now`];
 }
+
+/** Returns the two values of a trend that has them: "from 84 to 62 %". */
+export function changeText(
+	{ recent, start }: Trend,
+	{ digits, unit }: Pick<ProgressMeasure, "digits" | "unit">,
+): string {
+	const last = [numberText(recent!, digits), unit].join("\u00a0");
+	return `from ${numberText(start!, digits)} to ${last}`;
+}

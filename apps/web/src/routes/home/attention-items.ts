@@ -8,8 +8,9 @@ import {
 } from "../../features/alerts/thresholds/alarm-text.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import type { Concern } from "../../tiles/attention-list.ts";
+import type { SharedDay } from "../people/shared-week.ts";
 
-const PERSON_KINDS = ["absent", "behind", "off_pace", "lower"] as const;
+const PERSON_KINDS = ["unwell", "absent", "behind", "off_pace", "lower"] as const;
 /** The kinds of lines, by decreasing urgency. */
 const KINDS = ["alarm", "unchecked", "undelivered", ...PERSON_KINDS, "stale", "offline", "battery"] as const;
 
@@ -20,6 +21,8 @@ export interface AttentionItem {
 	readonly kind: (typeof KINDS)[number];
 	readonly text: string;
 	readonly detail?: string;
+	/** A person's last seven days, if they share their practice. */
+	readonly days?: readonly SharedDay[];
 	/** The page on which the user can act. */
 	readonly href: string;
 	/** False for a line that stays for as long as its cause does. */

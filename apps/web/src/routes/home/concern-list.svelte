@@ -5,6 +5,7 @@ import BellRing from "@lucide/svelte/icons/bell-ring";
 import CalendarX from "@lucide/svelte/icons/calendar-x";
 import CircleCheck from "@lucide/svelte/icons/circle-check";
 import CircleSlash from "@lucide/svelte/icons/circle-slash";
+import Frown from "@lucide/svelte/icons/face-slightly-frowning";
 import TrendingDown from "@lucide/svelte/icons/trending-down";
 import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
 import Unplug from "@lucide/svelte/icons/unplug";
@@ -21,20 +22,27 @@ import { usage } from "../../stores/account/usage.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { counted } from "../../text/counted.ts";
 import { concerns } from "../../tiles/attention-list.ts";
 import { dismissed } from "../../tiles/dismissed.svelte.ts";
+import SharedDays from "../people/shared-days.svelte";
+import { isPausedNow } from "../people/shared-week.ts";
 import { type AttentionItem, attentionItems, isAboutPerson } from "./attention-items.ts";
 import FoldList from "./fold-list.svelte";
 import { peopleConcerns } from "./people-concerns.svelte.ts";
 import { snoozed } from "./snoozed.svelte.ts";
 
-/** Home's list of what needs attention. Without sensors to report on, it appears only if it has a line. */
+/** Home's list of what needs attention. Without sensors or people to report on, it appears only if it has a line. */
 const { sensors = [] }: { sensors?: readonly SensorSummary[] } = $props();
+
+/** More paused people are only counted. */
+const MAX_NAMES = 3;
 
 const icons = {
 	alarm: BellRing,
 	unchecked: TriangleAlert,
 	undelivered: BellOff,
+	unwell: Frown,
 	absent: UserX,
 	behind: CalendarX,
 	off_pace: Wind,
@@ -53,6 +61,8 @@ const hostId = $derived(
 );
 const people = $derived(usage.isHost ? peopleConcerns.items : []);
 const hasFailed = $derived(hostId !== undefined && peopleConcerns.hasFailed);
+const followed = $derived(usage.isHost ? peopleConcerns.people : []);
+const paused = $derived(followed.filter(isPausedNow).map(({ name }) => name));
 const lines = $derived.by(() => {
 	slow;
 	const nowMs = session.serverNow();
@@ -82,7 +92,7 @@ function dismiss(items: readonly AttentionItem[]): void {
 }
 </script>
 
-{#if sensors.length > 0 || lines.length > 0 || hasFailed}
+{#if sensors.length > 0 || lines.length > 0 || followed.length > 0 || hasFailed}
 	<section class="card-surface p-3.5" aria-labelledby="needs-attention">
 		<header class="hstack justify-between min-h-7">
 			<h2 id="needs-attention">Needs attention</h2>
@@ -103,14 +113,17 @@ function dismiss(items: readonly AttentionItem[]): void {
 					index,
 				)}
 					{@const item = lines[index]!}
-					{@const { detail, href, isDismissible, kind, text } = item}
+					{@const { days, detail, href, isDismissible, kind, text } = item}
 					<div class="line">
 						<NoticeRow icon={icons[kind]} tone={kind === "alarm" ? "crit" : "warn"} {href}>
 							<span class={{ "font-semibold text-strong": isAboutPerson(item) }}>{text}</span>
 							{#if detail}
-								<small class="block text-caption">{detail}</small>
+								<small class="block text-sm text-soft">{detail}</small>
 							{/if}
 						</NoticeRow>
+						{#if days && sensors.length === 0}
+							<div class="px-3 phone:hidden"><SharedDays {days} /></div>
+						{/if}
 						{#if isDismissible}
 							<button
 								type="button"
@@ -124,7 +137,7 @@ function dismiss(items: readonly AttentionItem[]): void {
 					</div>
 				{/snippet}
 			</FoldList>
-		{:else if !hasFailed}
+		{:else if sensors.length > 0 && !hasFailed}
 			<p class="well hstack gap-2.5 mt-2.5 text-soft" class:invisible={!areAlarmsKnown}>
 				<CircleCheck size={18} aria-hidden="true" />
 				No issues. All connected sensors are reporting on time.
@@ -133,13 +146,32 @@ function dismiss(items: readonly AttentionItem[]): void {
 		{#if hasFailed}
 			<p class="mt-1.5 text-sm text-warn">Could not check your people. Reload the page to try again.</p>
 		{/if}
+		{#if followed.length > 0}
+			<footer class="hstack mt-1.5 -mb-2 gap-3 border-t border-line pt-1">
+				<div class="min-w-0 flex-1 text-sm text-soft wrap-anywhere" role="status">
+					{#if peopleConcerns.isComputing}
+						<p>Results are still being computed …</p>
+					{:else if people.length === 0 && !hasFailed}
+						<p>No one needs your attention.</p>
+					{/if}
+					{#if paused.length > 0}
+						<p>
+							Paused sharing:
+							{paused.length > MAX_NAMES ? counted(paused.length, "person", "people") : paused.join(", ")}
+						</p>
+					{/if}
+				</div>
+				<a class="hstack touch-target px-2 text-link" href="/people">All people</a>
+			</footer>
+		{/if}
 	</section>
 {/if}
 
 <style>
 .line {
 	display: grid;
-	grid-template-columns: minmax(0, 1fr) auto;
+	grid-template-columns: minmax(0, 1fr);
+	grid-auto-flow: column;
 	align-items: center;
 }
 

@@ -14,6 +14,7 @@ import Loading from "../../ui/loading.svelte";
 import NoAccess from "../lobby/no-access.svelte";
 import ConcernList from "./concern-list.svelte";
 import FirstStart from "./first-start.svelte";
+import GroupCard from "./group-card.svelte";
 import RunningSessions from "./running-sessions.svelte";
 import SensorConsole from "./sensor-console.svelte";
 import UpNext from "./up-next.svelte";
@@ -22,6 +23,8 @@ const VIEWS = [
 	{ id: "next", label: "Up next" },
 	{ id: "live", label: "Live signals" },
 ] as const;
+/** More cards would push the people who need attention off the screen. */
+const MAX_GROUPS = 3;
 
 /** Home stays on the screen when a connection returns, because the user may be starting a practice. */
 let wasShown = $state(false);
@@ -36,6 +39,7 @@ const chosen = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?
 const view = $derived(chosen ?? (usage.isMaker ? "live" : "next"));
 const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker || usage.usesSensorTools);
 const demoRoom = $derived(myRooms.all?.find(({ id, my_role }) => id === DEMO_ROOM_ID && my_role === "owner"));
+const groups = $derived(myRooms.groups.slice(0, MAX_GROUPS));
 const isFirstStart = $derived(chosen === undefined && usage.isNew);
 const hostsOnlyDemo = $derived(myRooms.hosted.length === 1 && demoRoom !== undefined);
 const hasDemoSensor = $derived(directory.ids.includes(DEMO_SENSOR_ID));
@@ -71,7 +75,7 @@ $effect(() => {
 		<FirstStart />
 	</div>
 {:else}
-	<div class="page vstack gap-3.5" class:max-w-270={view === "next"}>
+	<div class="page vstack gap-3.5" class:max-w-200={view === "next"}>
 		{#if hasBothViews}
 			<nav class="hstack gap-2" aria-label="Views">
 				{#each VIEWS as { id, label } (id)}
@@ -87,11 +91,14 @@ $effect(() => {
 			{#if hostsOnlyDemo}
 				{@render demoCard()}
 			{/if}
+			{#each groups as room (room.id)}
+				<GroupCard {room} />
+			{/each}
 			<ConcernList />
 			{#if !hostsOnlyDemo}
 				{@render demoCard()}
 			{/if}
-			<UpNext />
+			<UpNext {groups} />
 		{/if}
 	</div>
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { RoomView } from "@sensocto/protocol";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import { roomHref } from "../../features/rooms/room-api.ts";
@@ -11,10 +12,16 @@ import Loading from "../../ui/loading.svelte";
 /** Maximum number of listed rooms. The Rooms page lists all of them. */
 const SHOWN = 4;
 
-/** Whether to offer the switch that shares practice with each room's hosts. */
-const { offersSharing = false }: { offersSharing?: boolean } = $props();
+interface Props {
+	/** Whether to offer the switch that shares practice with each room's hosts. */
+	offersSharing?: boolean;
+	/** The rooms that the page shows elsewhere. */
+	except?: readonly RoomView[];
+}
 
-const rooms = $derived(myRooms.all);
+const { offersSharing = false, except = [] }: Props = $props();
+
+const rooms = $derived(myRooms.all?.filter((room) => !except.includes(room)));
 </script>
 
 <section class="card-surface px-4 py-1.5" aria-labelledby="my-rooms">
@@ -39,7 +46,9 @@ const rooms = $derived(myRooms.all);
 							data-testid="my-room"
 						>
 							<b class="text-md font-semibold">{room.name}</b>
-							<small class="text-muted">{counted(room.member_count, "person", "people")}</small>
+							{#if isHostOf(room)}
+								<small class="text-muted">{counted(room.member_count, "person", "people")}</small>
+							{/if}
 						</a>
 						{#if isHostOf(room)}
 							<PlanButton rooms={[room]} />

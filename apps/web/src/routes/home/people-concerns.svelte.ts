@@ -17,11 +17,21 @@ interface Findings {
 class PeopleConcerns {
 	#findings = $state.raw<Findings>();
 	#hasFailed = $state(false);
+	#isComputing = $state(false);
+
+	/** The people in the user's running courses. */
+	get people(): readonly HostedPerson[] {
+		const findings = this.#findings;
+		return findings !== undefined && findings.hostId === person.me?.id ? findings.people : [];
+	}
 
 	get items(): AttentionItem[] {
-		const findings = this.#findings;
-		if (findings === undefined || findings.hostId !== person.me?.id) return [];
-		return personItems(findings.people, findings.summaries, session.serverNow());
+		return personItems(this.people, this.#findings?.summaries ?? [], session.serverNow());
+	}
+
+	/** Whether results are still to come, so that people may be missing. */
+	get isComputing(): boolean {
+		return this.#isComputing;
 	}
 
 	/** Whether the last refresh failed, so that people may be missing. */
@@ -32,6 +42,7 @@ class PeopleConcerns {
 	/** Reads the list, and then the results of the people who have a current one. */
 	async refresh(hostId: string, signal: AbortSignal): Promise<void> {
 		this.#hasFailed = false;
+		this.#isComputing = true;
 		try {
 			const people = followedPeople(await practiceApi.people());
 			if (signal.aborted) return;
@@ -40,18 +51,26 @@ class PeopleConcerns {
 			const ids = people
 				.filter(({ last_session }) => last_session !== null && !isOld(last_session.from, session.serverNow()))
 				.map(({ id }) => id);
-			const summaries: ProgressSummary[] = [];
-			for (let from = 0; from < ids.length; from += MAX_SUMMARIES) {
-				summaries.push(
-					...(await practiceApi.summaries(ids.slice(from, from + MAX_SUMMARIES), { only: "concerns" })),
-				);
-				if (signal.aborted) return;
+			const found = new Map<string, ProgressSummary>();
+			const read = async (some: readonly string[], trends: "wait" | "if_ready"): Promise<string[]> => {
+				const { pending = [], summaries } = await practiceApi.summaries(some, { only: "concerns", trends });
+				signal.throwIfAborted();
+				for (const summary of summaries) found.set(summary.id, summary);
+				return pending;
+			};
+			const pending: string[] = [];
+			for (let from = 0; from < ids.length; from += MAX_SUMMARIES)
+				pending.push(...(await read(ids.slice(from, from + MAX_SUMMARIES), "if_ready")));
+			this.#findings = { hostId, people, summaries: [...found.values()] };
+			for (const id of pending) {
+				await read([id], "wait");
+				this.#findings = { hostId, people, summaries: [...found.values()] };
 			}
-			this.#findings = { hostId, people, summaries };
 		} catch {
-			// The list shows the failure.
-			if (!signal.aborted) this.#hasFailed = true;
+			if (signal.aborted) return;
+			this.#hasFailed = true;
 		}
+		this.#isComputing = false;
 	}
 }
 

@@ -17,6 +17,8 @@ function person(id: string, days_due: number | null, practised: number, more: ob
 		name: id,
 		recent_sessions,
 		last_session,
+		shares_practice: true,
+		practice_pauses: [] as object[],
 		follow_up: { is_absent: false, days_due },
 		...more,
 	} as HostedPerson;
@@ -37,14 +39,15 @@ it("gives each person one line, in which an absence replaces the plan", () => {
 	const pacing = { pacer_rate: { min: 6, max: 6 }, following: { verdict: "not_followed", rate: 12 } };
 	const summary = {
 		id: "Bo",
-		concerns: ["not_following", "lower_coherence"],
+		concerns: ["not_following", "lower_coherence", "feeling_bad"],
+		bad_feelings: 4,
 		sessions: [{ pacing }],
 		trends: [{ measures: { coherence: { start: 71.2, recent: 55 } } }],
 	} as ProgressSummary;
 	const absent = person("Al", 5, 0, { follow_up: { is_absent: true, days_due: 5 } });
 	expect(lines([absent, person("Bo", 5, 1), person("Cy", 5, 4)], [summary])).toEqual([
-		expect.stringMatching(/^Al, Absent: last measured on (11 Mar|Mar 11)$/),
-		"Bo, Behind the plan: 1 of 5 days · Faster than the pacer · Lower coherence: 71\u00a0% at first, 55\u00a0% most recently",
+		expect.stringMatching(/^Al, Absent since (11 Mar|Mar 11)$/),
+		"Bo, Felt bad 4 times in a row · Behind the plan: 1 of 5 days · Faster than the pacer · Coherence fell from 71 to 55\u00a0%",
 	]);
 });
 

@@ -1,8 +1,9 @@
 import type { HostedPerson, ProgressSummary } from "@sensocto/protocol/schemas";
 import { progressHref } from "../../features/practice/practice-api.ts";
+import { changeText } from "../../features/practice/trend-text.ts";
 import { dayText } from "../../text/date-text.ts";
-import { roundedText } from "../../text/number-text.ts";
 import { daysPractised, isBehind } from "../people/person-summary.ts";
+import { sharedWeek } from "../people/shared-week.ts";
 import { followingFact } from "../report/headline.ts";
 import type { AttentionItem } from "./attention-items.ts";
 
@@ -25,7 +26,11 @@ export function personItems(
 ): AttentionItem[] {
 	return people.flatMap((person): AttentionItem[] => {
 		const summary = summaries.find(({ id }) => id === person.id);
-		const reasons = [...attendanceReasons(person, nowMs), ...(summary ? resultReasons(summary) : [])];
+		const reasons = [
+			...feelingReasons(summary),
+			...attendanceReasons(person, nowMs),
+			...(summary ? resultReasons(summary) : []),
+		];
 		const [first] = reasons;
 		if (first === undefined) return [];
 		return [
@@ -34,6 +39,7 @@ export function personItems(
 				kind: first.kind,
 				text: person.name,
 				detail: reasons.map(({ text }) => text).join(" · "),
+				...(person.shares_practice && { days: sharedWeek(person, nowMs) }),
 				href: progressHref(person.id),
 				isDismissible: true,
 			},
@@ -41,10 +47,15 @@ export function personItems(
 	});
 }
 
+function feelingReasons(summary: ProgressSummary | undefined): Reason[] {
+	if (!summary?.concerns.includes("feeling_bad")) return [];
+	return [{ kind: "unwell", text: `Felt bad ${summary.bad_feelings} times in a row` }];
+}
+
 function attendanceReasons(person: HostedPerson, nowMs: number): Reason[] {
 	const { follow_up, last_session } = person;
 	if (follow_up?.is_absent && last_session !== null)
-		return [{ kind: "absent", text: `Absent: last measured on ${dayText(last_session.from)}` }];
+		return [{ kind: "absent", text: `Absent since ${dayText(last_session.from)}` }];
 	if (!isBehind(person, nowMs)) return [];
 	const days = daysPractised(person, nowMs);
 	return [{ kind: "behind", text: `Behind the plan: ${days} of ${follow_up?.days_due} days` }];
@@ -57,10 +68,8 @@ function resultReasons({ concerns, sessions, trends }: ProgressSummary): Reason[
 	if (concerns.includes("not_following") && fact) reasons.push({ kind: "off_pace", text: fact.short });
 	const coherence = trends?.[0]?.measures.coherence;
 	if (concerns.includes("lower_coherence") && coherence) {
-		const [start, recent] = [coherence.start, coherence.recent].map((value) =>
-			[roundedText(value ?? 0), "%"].join("\u00a0"),
-		);
-		reasons.push({ kind: "lower", text: `Lower coherence: ${start} at first, ${recent} most recently` });
+		const change = changeText(coherence, { digits: 0, unit: "%" });
+		reasons.push({ kind: "lower", text: `Coherence fell ${change}` });
 	}
 	return reasons;
 }

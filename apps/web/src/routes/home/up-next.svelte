@@ -1,16 +1,23 @@
 <script lang="ts">
+import type { RoomView } from "@sensocto/protocol";
 import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
 import { userMayPractise } from "../../features/account/may-practise.ts";
 import RestrictedNotice from "../../features/account/restricted-notice.svelte";
 import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
+import { practiceApi } from "../../features/practice/practice-api.ts";
 import PracticeCard from "../../features/practice/practice-card.svelte";
 import ShareCard from "../../features/share/share-card.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { usage } from "../../stores/account/usage.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
 import { pageCode } from "../page-code.svelte.ts";
-import LastResult from "./last-result.svelte";
 import MyRooms from "./my-rooms.svelte";
+
+/** `groups` are the hosted rooms that Home shows above. */
+const { groups }: { groups: readonly RoomView[] } = $props();
 
 const mayPractise = $derived(userMayPractise());
 /** Whether Home has opened without a connection. It then starts with the practice, in place of errors. */
@@ -21,30 +28,42 @@ $effect(() => {
 	// A browser without a service worker can then also start after the connection is lost.
 	if (mayPractise) pageCode.of("practice");
 });
+
+const hostsGroup = $derived(groups.length > 0);
+const week = $derived(hostsGroup && mayPractise ? new Loaded(practiceApi.recentSessions()) : undefined);
+const practises = $derived(
+	usage.purpose.value === "practise" ||
+		outbox.unsent.length > 0 ||
+		outbox.arrivals > 0 ||
+		week?.value?.recent_sessions.some(({ is_practice }) => is_practice),
+);
+const isRequested = $derived.by(() => {
+	router.arrivals;
+	return location.hash === "#practise";
+});
+const showsPractice = $derived(!hostsGroup || practises || isRequested || isUnreachable);
+const showsRooms = $derived(!hostsGroup || myRooms.all?.length !== groups.length);
 </script>
 
-<div class="grid grid-cols-2 items-start gap-3.5 max-[1000px]:grid-cols-1" data-testid="up-next">
-	{#if !isUnreachable}
-		<div class="vstack gap-3.5">
-			<MyRooms offersSharing={mayPractise && !person.me?.restricted_to} />
-			{#key outbox.arrivals}
-				<LastResult />
-			{/key}
-		</div>
+<div class="vstack gap-3.5" data-testid="up-next">
+	{#if mayPractise && showsPractice}
+		<PracticeCard />
 	{/if}
-	<!-- On a participant's phone, Start must be on the first screen. -->
-	<div class={["vstack", "gap-3.5", !usage.isHost && "max-[1000px]:-order-1"]}>
-		{#if mayPractise}
-			<PracticeCard />
+	{#if showsRooms && !isUnreachable}
+		<MyRooms offersSharing={mayPractise && !person.me?.restricted_to} except={groups} />
+	{/if}
+	<RestrictedNotice class="card-surface p-4" />
+	<KeepOrDelete class="card-surface p-4" />
+	{#if person.me?.is_guest === false && !hostsGroup}
+		<ShareCard />
+	{/if}
+	<p class="cluster gap-x-6 px-1 *:grid *:touch-target *:items-center">
+		{#if mayPractise && !showsPractice}
+			<a class="text-link" href="/?view=next#practise">Practise myself</a>
 		{/if}
-		<RestrictedNotice class="card-surface p-4" />
-		<KeepOrDelete class="card-surface p-4" />
-		{#if person.me?.is_guest === false}
-			<ShareCard />
+		{#if !usage.isHost}
+			<a class="text-link" href="/sessions">Sessions</a>
 		{/if}
-	</div>
-	<p class="cluster col-span-full gap-x-5 px-1 *:grid *:touch-target *:items-center">
-		<a class="text-link" href="/sessions">All sessions</a>
 		<a class="text-link" href="/my-data">My data</a>
 	</p>
 </div>

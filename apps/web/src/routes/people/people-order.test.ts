@@ -14,12 +14,12 @@ function row(name: string, daysAgo: number, measuredMinutes: number, pacer: stri
 		lastPaced: { from, pacing: { following: { verdict: pacer } } },
 		trends: [{ to: from, measures: { coherence: { verdict: trend, weeks: 6 } } }],
 	};
-	return { name, last_session: { from }, recent_sessions, shares_practice: true, summary };
+	return { name, last_session: { from }, recent_sessions, shares_practice: true, practice_pauses: [], summary };
 }
 
 it("puts first who needs the host, and last who has no current value", () => {
 	const people = [
-		{ name: "new", last_session: null, recent_sessions: [], shares_practice: false },
+		{ name: "new", last_session: null, recent_sessions: [], shares_practice: false, practice_pauses: [] },
 		row("old", 30, 0, "not_followed", "lower"),
 		row("steady", 1, 50, "followed", "higher"),
 		row("struggling", 2, 10, "not_followed", "lower"),

@@ -1,6 +1,7 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { isOld, mainMeasure } from "../../features/practice/trend-text.ts";
 import { daysPractised, type PersonSummary } from "./person-summary.ts";
+import { isPausedNow, isWeekKnown } from "./shared-week.ts";
 
 /** The orders of the list. Each starts with the people who are most likely to need their host. */
 export const ORDERS = [
@@ -43,9 +44,9 @@ function rankOf(
 		case "session":
 			return person.last_session === null ? undefined : Date.parse(person.last_session.from);
 		case "days":
-			return person.shares_practice ? daysPractised(person, nowMs) : undefined;
+			return isWeekKnown(person, nowMs) ? daysPractised(person, nowMs) : undefined;
 		case "minutes":
-			return summary?.measuredMinutes;
+			return isPausedNow(person) ? undefined : summary?.measuredMinutes;
 		case "pacer": {
 			const last = summary?.lastPaced;
 			if (last === undefined || isOld(last.from, nowMs)) return undefined;

@@ -58,6 +58,7 @@ function loadedSummaryOf(person: HostedPerson): PersonSummary | undefined {
 }
 
 function roomsOf({ room_ids }: HostedPerson): string {
+	if (planRooms.length === 1) return "";
 	const rooms = hosted.filter(({ id }) => room_ids.includes(id));
 	return rooms.map(({ name }) => name).join(", ");
 }
@@ -110,10 +111,8 @@ function roomsOf({ room_ids }: HostedPerson): string {
 		<div class="list card-surface @container px-2 py-1">
 			<div class="head person-columns border-b border-line px-2 py-2 text-caption" aria-hidden="true">
 				<span>Name</span>
-				<span>Last session</span>
-				<span>Days practised</span>
-				<span>Minutes measured</span>
-				<span>Pacer</span>
+				<span>Last 7 days</span>
+				<span>Last feeling</span>
 				<span>Trend</span>
 			</div>
 			<ul class="divide-y divide-line">
@@ -124,11 +123,6 @@ function roomsOf({ room_ids }: HostedPerson): string {
 				{/each}
 			</ul>
 		</div>
-		<p class="text-caption">
-			Days and minutes cover the last 7 days. The pacer column describes the last paced session within 14
-			days. The trend compares weekly averages of sessions with the same pace, source and length. You see
-			practice only if a person shares it.
-		</p>
 	{/if}
 </div>
 
@@ -136,14 +130,14 @@ function roomsOf({ room_ids }: HostedPerson): string {
 .list :global(.person-columns) {
 	position: relative;
 	display: grid;
-	grid-template-columns: minmax(0, 1.6fr) repeat(3, minmax(0, 1fr)) minmax(0, 1.2fr) minmax(0, 3fr);
+	grid-template-columns: minmax(0, 1.3fr) repeat(2, minmax(0, 1fr)) minmax(0, 1.4fr);
 	align-items: center;
 	gap: 8px 12px;
 }
 
 @container (max-width: 800px) {
 	.list :global(.person-columns) {
-		grid-template-columns: repeat(2, minmax(0, 1fr)) minmax(0, 0.75fr);
+		grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
 		column-gap: 8px;
 		align-items: start;
 	}

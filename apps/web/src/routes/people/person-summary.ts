@@ -1,5 +1,6 @@
-import type { HostedPerson, Progress, ProgressEntry, Trends } from "@sensocto/protocol/schemas";
+import type { HostedPerson, ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import { measuredMinutes, practiceDays } from "../../features/practice/practice-week.ts";
+import { isWeekKnown } from "./shared-week.ts";
 
 /** The columns of a person's row that are computed from their signals. */
 export interface PersonSummary {
@@ -9,14 +10,26 @@ export interface PersonSummary {
 	readonly lastPaced: ProgressEntry | undefined;
 	/** The trends of the main kind of session, if any. Undefined while the server is analysing earlier sessions. */
 	readonly trends: readonly Trends[] | undefined;
+	/** The last answer to "How do you feel?" in the last 7 days. */
+	readonly feeling: number | undefined;
+	/** The number of bad feelings in a row, if they are a concern. */
+	readonly badFeelings: number | undefined;
 }
 
 /** Summarises a person's recent results. */
 export function summarise(
 	person: HostedPerson,
-	{ sessions, trends }: Omit<Progress, "has_more">,
+	{ bad_feelings, concerns, sessions, trends }: Pick<ProgressSummary, "sessions"> & Partial<ProgressSummary>,
 ): PersonSummary {
-	return { measuredMinutes: measuredMinutes(person, sessions), lastPaced: sessions[0], trends };
+	const recent = sessions.filter(({ id }) => person.recent_sessions.some((each) => each.id === id));
+	const [feeling] = recent.flatMap((each) => each.feeling?.after ?? each.feeling?.before ?? []);
+	return {
+		measuredMinutes: measuredMinutes(person, sessions),
+		lastPaced: sessions[0],
+		trends,
+		feeling,
+		badFeelings: concerns?.includes("feeling_bad") ? bad_feelings : undefined,
+	};
 }
 
 /** Returns the number of days with practice among the last seven. */
@@ -27,5 +40,5 @@ export const daysPractised = (person: HostedPerson, nowMs: number): number =>
 export function isBehind(person: HostedPerson, nowMs: number): boolean {
 	const due = person.follow_up?.days_due ?? null;
 	const done = daysPractised(person, nowMs);
-	return due !== null && done < due / 2 && due - done >= 2;
+	return due !== null && isWeekKnown(person, nowMs) && done < due / 2 && due - done >= 2;
 }

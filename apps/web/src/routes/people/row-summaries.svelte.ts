@@ -51,7 +51,7 @@ export class RowSummaries {
 			this.#withoutTrends.delete(id);
 		}
 		try {
-			const summaries = await practiceApi.summaries(ids, { trends });
+			const { summaries } = await practiceApi.summaries(ids, { trends });
 			for (const [index, person] of people.entries()) {
 				const summary = summaries[index]!;
 				this.#results.set(person.id, summarise(person, summary));

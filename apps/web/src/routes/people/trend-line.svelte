@@ -1,39 +1,39 @@
 <script lang="ts">
+import ArrowDownRight from "@lucide/svelte/icons/arrow-down-right";
+import ArrowRight from "@lucide/svelte/icons/arrow-right";
+import ArrowUpRight from "@lucide/svelte/icons/arrow-up-right";
+import Hourglass from "@lucide/svelte/icons/hourglass";
 import type { Trends } from "@sensocto/protocol/schemas";
-import { valueTicks } from "../../charts/chart-scale.ts";
 import type { ProgressMeasure } from "../../features/practice/progress-measures.ts";
-import TrendSentence from "../../features/practice/trend-sentence.svelte";
+import { changeText, isChange, isOld, trendHeadline } from "../../features/practice/trend-text.ts";
+import { session } from "../../stores/session.svelte.ts";
+import { dayText } from "../../text/date-text.ts";
 
-/** The sentence about a person's main result, with a small chart of its weekly means. */
-const { trends, measure, token }: { trends: Trends; measure: ProgressMeasure; token: string } = $props();
+/** The trend of a person's main result. */
+const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props();
 
-const SIZE = { width: 64, height: 36 };
+const LOOKS = {
+	higher: { Icon: ArrowUpRight, tone: "text-ok" },
+	lower: { Icon: ArrowDownRight, tone: "text-warn" },
+	no_clear_change: { Icon: ArrowRight, tone: "text-muted" },
+	too_few_weeks: { Icon: Hourglass, tone: "text-muted" },
+};
 
-const { verdict, weekly_means: values } = $derived(trends.measures[measure.key]);
-const ticks = $derived(typeof measure.scale === "number" ? valueTicks(values, measure.scale) : measure.scale);
-const points = $derived(
-	values.map((value, index) => [
-		(SIZE.width * index) / (values.length - 1),
-		(SIZE.height * (ticks.at(-1)! - value)) / (ticks.at(-1)! - ticks[0]!),
-	]),
-);
+const trend = $derived(trends.measures[measure.key]);
+const { Icon, tone } = $derived(LOOKS[trend.verdict]);
+/** A higher heart rate or breathing rate is neither good nor bad. */
+const color = $derived(isChange(trend) && measure.key !== "coherence" ? "text-strong" : tone);
 </script>
 
-<span class="hstack justify-between gap-3">
+<span class="hstack gap-2.5" data-testid="trend-{measure.key}">
+	<Icon size={20} class="flex-none {color}" aria-hidden="true" />
 	<span class="min-w-0">
-		<small class="block text-caption">{measure.title}</small>
-		<TrendSentence {trends} {measure} />
+		<span class={[color, isChange(trend) && "font-semibold"]}>{trendHeadline(trend, measure)[0]}</span>
+		{#if isChange(trend)}
+			<small class="block text-caption">{changeText(trend, measure)}</small>
+		{/if}
+		{#if isOld(trends.to, session.serverNow())}
+			<small class="block text-caption">As of {dayText(trends.to)}</small>
+		{/if}
 	</span>
-	{#if verdict !== "too_few_weeks"}
-		<svg class="flex-none overflow-visible" width={SIZE.width} height={SIZE.height} aria-hidden="true">
-			<line class="stroke-line" x2={SIZE.width} y1={SIZE.height} y2={SIZE.height} />
-			<polyline
-				class="fill-none stroke-2"
-				stroke="var({token})"
-				stroke-linejoin="round"
-				points={points.join(" ")}
-			/>
-			<circle cx={points.at(-1)![0]} cy={points.at(-1)![1]} r="3" fill="var({token})" />
-		</svg>
-	{/if}
 </span>

@@ -10,7 +10,7 @@ import DialogButton from "../../ui/dialog-button.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import QrCode from "../../ui/qr-code.svelte";
 
-const { room }: { room: RoomView } = $props();
+const { room, buttonClass }: { room: RoomView; buttonClass?: string } = $props();
 
 const { join_code: code, name } = $derived(room);
 /** URL of the room settings, where hosts invite other servers. */
@@ -36,7 +36,7 @@ async function copy(button: HTMLElement): Promise<void> {
 </script>
 
 {#if code !== null}
-	<DialogButton label="Invite people" icon={UserPlus} text="Invite" testid="invite">
+	<DialogButton label="Invite people" icon={UserPlus} text="Invite" testid="invite" {buttonClass}>
 		{#snippet children(
 			close,
 		)}

@@ -6,7 +6,11 @@ import { screenHref } from "../../features/sessions/session-api.ts";
 import { session } from "../../stores/session.svelte.ts";
 
 /** Opens the join form, and shows how many people are in the call. A user who has already joined follows the call. */
-const { room, hasCall }: { room: RoomView; hasCall: boolean } = $props();
+const {
+	room,
+	hasCall,
+	class: size = "btn-sm",
+}: { room: RoomView; hasCall: boolean; class?: string } = $props();
 
 const roomId = $derived(room.id);
 const isWatching = $derived(hasCall);
@@ -28,7 +32,7 @@ $effect(() => {
 });
 </script>
 
-<a class="btn btn-sm btn-primary" href={screenHref(roomId)} title={names.join(", ")} data-testid="join">
+<a class="btn btn-primary {size}" href={screenHref(roomId)} title={names.join(", ")} data-testid="join">
 	<Phone size={15} aria-hidden="true" />
 	<span>Join</span>
 	{#if names.length > 0}

@@ -30,6 +30,7 @@ import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
 import AddSensors from "./add-sensors.svelte";
+import { GroupCourse } from "./group-course.svelte.ts";
 import HomeServerNotice from "./home-server-notice.svelte";
 import Invite from "./invite.svelte";
 import JoinButton from "./join-button.svelte";
@@ -91,6 +92,22 @@ $effect(() => {
 	if (!isOnStage) return;
 	declinedId = roomId;
 	if (isAtJoinUrl) router.navigate(roomHref(roomId), { replace: true });
+});
+
+const userId = $derived(person.me?.id);
+const isBeforeJoining = $derived(
+	Boolean(room?.my_role) && !room?.led_elsewhere && !isOnStage && meeting.roomId !== roomId,
+);
+const course = $derived(isBeforeJoining ? new GroupCourse(roomId, userId) : undefined);
+const asksForSignals = $derived(
+	params.lens !== undefined || ["view", "panel", LAYOUT_PARAMETER].some((name) => router.query.has(name)),
+);
+// Without the parameter, closing a lens or a panel would lead to the overview.
+$effect(() => {
+	if (course?.value && asksForSignals) router.setQuery({ view: "signals" });
+});
+$effect(() => {
+	if (live.isIdle) untrack(() => void course?.refresh());
 });
 
 async function enter(): Promise<void> {
@@ -159,12 +176,20 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 			</JoinForm>
 		{/await}
 	</div>
+{:else if course?.isLoading && !asksForSignals}
+	<Loading class="page">Joining …</Loading>
+{:else if course?.value && !asksForSignals}
+	{#await import("./group-overview.svelte") then { default: GroupOverview }}
+		<GroupOverview {live} {room} course={course.value} onchange={() => course.refresh()} />
+	{/await}
 {:else}
 	<PageHeader
 		title={room.name}
 		sub={session.announced ? "not connected" : peopleHere(live)}
 		time={sensors.length > 0}
-		back={{ href: "/rooms", label: word("Rooms") }}
+		back={course?.value
+			? { href: roomHref(roomId), label: room.name }
+			: { href: "/rooms", label: word("Rooms") }}
 	>
 		{#snippet beside()}
 			{#if room.my_role}
@@ -176,6 +201,9 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 				</button>
 			{/if}
 		{/snippet}
+		{#if course?.value}
+			<a class="btn btn-sm phone:hidden" href={roomHref(roomId)}>Overview</a>
+		{/if}
 		{#if room.my_role}
 			{#if mayWrite}
 				<AnnotateButton {live} />
@@ -223,11 +251,10 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 		<LensChips
 			{byLens}
 			current={lens?.id ?? ""}
-			hrefOf={(id) =>
-				router.keeping(isOnStage ? [LAYOUT_PARAMETER, "panel"] : [LAYOUT_PARAMETER], roomHref(roomId, id))}
+			hrefOf={(id) => router.keeping([LAYOUT_PARAMETER, isOnStage ? "panel" : "view"], roomHref(roomId, id))}
 		/>
 		<div class="page" data-testid="room-signals">
-			<LensView {byLens} {lens} allHref={roomHref(roomId)} {layout} />
+			<LensView {byLens} {lens} allHref={router.keeping(["view"], roomHref(roomId))} {layout} />
 		</div>
 	{/if}
 {/snippet}

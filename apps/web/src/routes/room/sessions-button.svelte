@@ -5,7 +5,12 @@ import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 
 /** `text` replaces the button's label. */
-const { live, room, text }: { live: RoomSession; room: RoomView; text?: string } = $props();
+const {
+	live,
+	room,
+	text,
+	buttonClass,
+}: { live: RoomSession; room: RoomView; text?: string; buttonClass?: string } = $props();
 </script>
 
 <DialogButton
@@ -13,6 +18,7 @@ const { live, room, text }: { live: RoomSession; room: RoomView; text?: string }
 	icon={CalendarClock}
 	text={text ?? "Sessions"}
 	testid="sessions"
+	{buttonClass}
 >
 	{#snippet children(
 		close,

@@ -29,6 +29,11 @@ class MyRooms {
 		return this.all?.filter(isHostOf) ?? [];
 	}
 
+	/** The hosted rooms that other people have joined. */
+	get groups(): readonly RoomView[] {
+		return this.hosted.filter(({ member_count }) => member_count > 1);
+	}
+
 	/** The error message of the last request; empty if it succeeded. */
 	get problem(): string {
 		return this.#problem;

@@ -2,6 +2,7 @@
 import { avatarText } from "../../../charts/series-color.ts";
 import { findLens } from "../../../lenses/registry.ts";
 import { person as self } from "../../../stores/account/me.svelte.ts";
+import { router } from "../../../stores/navigation/router.svelte.ts";
 import { word } from "../../../text/word.ts";
 import ChangeName from "../../account/change-name.svelte";
 import RememberMe from "../../account/remember-me.svelte";
@@ -11,7 +12,8 @@ import { findSurface } from "../surfaces/registry.ts";
 import LeaveRoom from "./leave-room.svelte";
 import OwnSharing from "./own-sharing.svelte";
 
-const { live }: { live: RoomSession } = $props();
+/** `showsViews` adds a link to what each person is viewing. */
+const { live, showsViews = true }: { live: RoomSession; showsViews?: boolean } = $props();
 
 const people = $derived([...live.people.values()]);
 const ROLES: Readonly<Record<string, string>> = { owner: "Owner", admin: "Admin", viewer: "Viewer" };
@@ -27,7 +29,9 @@ function lookOf(panel: string | null, server?: string): string {
 /** Returns the URL that shows the given panel. */
 function hrefOf(panel: string | null): string {
 	const id = live.room?.id ?? "";
-	return findSurface(panel) ? `${roomHref(id)}?panel=${panel}` : roomHref(id, panel ?? "");
+	return findSurface(panel)
+		? `${roomHref(id)}?panel=${panel}`
+		: router.keeping(["view"], roomHref(id, panel ?? ""));
 }
 </script>
 
@@ -71,7 +75,7 @@ function hrefOf(panel: string | null): string {
 							.join(" · ")}
 					</small>
 				</span>
-				{#if id !== self.me?.id && look !== ""}
+				{#if showsViews && id !== self.me?.id && look !== ""}
 					<a class="hstack touch-target text-right text-link" href={hrefOf(panel)} title="Go to their view">
 						{look}
 					</a>

@@ -1,0 +1,54 @@
+<script lang="ts">
+import type { RoomView } from "@sensocto/protocol";
+import PlanButton from "../../features/practice/plan-button.svelte";
+import { daysText } from "../../features/practice/plan-text.ts";
+import { readCourse } from "../../features/practice/room-course.ts";
+import { roomHref } from "../../features/rooms/room-api.ts";
+import { reportHref, screenHref } from "../../features/sessions/session-api.ts";
+import { counted } from "../../text/counted.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
+import Invite from "../room/invite.svelte";
+
+/** One of a host's groups. */
+const { room }: { room: RoomView } = $props();
+
+const roomId = $derived(room.id);
+const load = () => new Loaded(readCourse(roomId, undefined));
+let course = $derived(load());
+const plan = $derived(course.value?.plan);
+const lastMeeting = $derived(course.value?.lastMeeting);
+const facts = $derived([
+	counted(room.member_count, "person", "people"),
+	...(plan ? [counted(plan.minutes, "minute"), daysText(plan)] : []),
+]);
+</script>
+
+<section
+	class="card-surface cluster gap-x-6 gap-y-3 px-4 pt-2 pb-4"
+	aria-label={room.name}
+	data-testid="my-group"
+>
+	<div class="min-w-0 flex-[1_1_280px]">
+		<div class="hstack gap-4 phone:justify-between">
+			<h2 class="min-w-0 text-xl wrap-anywhere">
+				<a class="hstack touch-target hover:underline" href={roomHref(roomId)} data-testid="my-room"
+					>{room.name}</a
+				>
+			</h2>
+			{#if lastMeeting}
+				<a class="hstack touch-target flex-none text-link" href={reportHref(lastMeeting.id)}>Last report</a>
+			{/if}
+		</div>
+		<p class="text-soft">{facts.join(" · ")}</p>
+	</div>
+	<div class="cluster gap-2 pt-2 phone:w-full phone:pt-0">
+		<PlanButton rooms={[room]} onchange={() => (course = load())} />
+		<Invite {room} buttonClass="btn" />
+		<a
+			class="btn btn-primary w-30 phone:w-auto phone:flex-1"
+			href={screenHref(roomId)}
+			aria-label="Join {room.name}"
+			>Join</a
+		>
+	</div>
+</section>
