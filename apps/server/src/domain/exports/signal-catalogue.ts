@@ -15,6 +15,9 @@ export interface SignalCatalogueContext {
 	readonly settled: () => Promise<void>;
 }
 
+const keyOf = (sensorId: string, attributeIds?: readonly string[]): string =>
+	JSON.stringify([sensorId, attributeIds]);
+
 /** Describes stored sensors for one request, with one lookup per sensor. It checks no permissions. */
 export class SignalCatalogue {
 	readonly #context: SignalCatalogueContext;
@@ -44,8 +47,18 @@ export class SignalCatalogue {
 
 	/** Returns a sensor's stored signals. @param attributeIds Limits the signals. Default: all. */
 	signals(sensorId: string, attributeIds?: readonly string[]): Promise<readonly StoredSignal[]> {
-		const key = JSON.stringify([sensorId, attributeIds]);
+		const key = keyOf(sensorId, attributeIds);
 		return getOrInsert(this.#signals, key, () => findSignals(this.#context.reader, sensorId, attributeIds));
+	}
+
+	/** Looks up the signals of many sensors with one query, for later calls of {@link signals}. */
+	async preload(sensorIds: readonly string[]): Promise<void> {
+		const missing = [...new Set(sensorIds)].filter((id) => !this.#signals.has(keyOf(id)));
+		if (missing.length === 0) return;
+		await this.settle();
+		const found = await findSignals(this.#context.reader, missing, undefined);
+		const bySensor = Map.groupBy(found, ({ sensor_id }) => sensor_id);
+		for (const id of missing) this.#signals.set(keyOf(id), Promise.resolve(bySensor.get(id) ?? []));
 	}
 
 	/** Returns a sensor with its newest samples, which takes several queries. A derived sensor has none. */

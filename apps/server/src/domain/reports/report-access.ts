@@ -4,7 +4,7 @@ import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readsAllResults, readsBetween } from "../../policy/may.ts";
 import type { Recordings } from "../recordings/recordings.ts";
-import type { SessionFilter, Sessions } from "../recordings/sessions/sessions.ts";
+import type { Attendee, SessionFilter, Sessions } from "../recordings/sessions/sessions.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
@@ -21,7 +21,7 @@ export interface ReportAccessContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly recordings: Pick<Recordings, "findPlain" | "rows">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
-	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn">;
+	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn" | "newestOf">;
 	readonly store: Pick<RoomStore, "resource">;
 }
 
@@ -96,14 +96,31 @@ export class ReportAccess {
 	/** Yields the sessions in which the reader gets the results of a person or a sensor, newest first. */
 	async *attendedBy(who: Identity, memberId: string, filter: SessionFilter): AsyncGenerator<Attendance> {
 		const { clock, sessions } = this.#context;
-		const sought = memberId.startsWith(SENSOR_PREFIX)
-			? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
-			: { personId: memberId };
-		for await (const session of sessions.attendedBy(who, sought, filter)) {
+		for await (const session of sessions.attendedBy(who, attendeeOf(memberId), filter)) {
 			const subject = subjectOf(session, clock.now());
 			const member = this.shown(who, subject).find(({ id }) => id === memberId);
 			if (member !== undefined) yield { subject, member };
 		}
+	}
+
+	/** Like {@link attendedBy} for each of several people. One query reads about `expected` sessions for each of them. */
+	async attendedByEach(
+		who: Identity,
+		memberIds: readonly string[],
+		expected: number,
+	): Promise<AsyncGenerator<Attendance>[]> {
+		const { clock, sessions } = this.#context;
+		const limit = expected * memberIds.length;
+		const { before, sessions: newest } = await sessions.newestOf(who, memberIds.map(attendeeOf), limit);
+		const attendances = newest
+			.map((session) => subjectOf(session, clock.now()))
+			.flatMap((subject) => this.shown(who, subject).map((member) => ({ subject, member })));
+		const byMember = Map.groupBy(attendances, ({ member }) => member.id);
+		const olderOf = (id: string) => this.attendedBy(who, id, { before, expected });
+		return memberIds.map(async function* (id) {
+			yield* byMember.get(id) ?? [];
+			if (before !== undefined) yield* olderOf(id);
+		});
 	}
 
 	/** Yields a room's sessions, newest first, each with the people whose results the reader gets. */
@@ -149,3 +166,8 @@ export class ReportAccess {
 		return readsBetween(who, ownership.resource(sensorId), Date.parse(from), end);
 	}
 }
+
+const attendeeOf = (memberId: string): Attendee =>
+	memberId.startsWith(SENSOR_PREFIX)
+		? { sensorId: memberId.slice(SENSOR_PREFIX.length) }
+		: { personId: memberId };

@@ -64,7 +64,7 @@ export class SessionResults {
 		this.#context = context;
 	}
 
-	/** Looks up several results with a fixed number of queries per sensor. */
+	/** Looks up several results with a fixed number of queries. */
 	async lookUp(
 		reader: Reader,
 		attendances: readonly Attendance[],
@@ -72,7 +72,11 @@ export class SessionResults {
 	): Promise<Lookup[]> {
 		if (attendances.length === 0) return [];
 		const all = await this.#sourcesOf(reader, attendances);
-		const keys = all.map((sources) => this.#keyOf(sources, options));
+		const keys: (Key | undefined)[] = [];
+		for (const sources of all) {
+			keys.push(this.#keyOf(sources, options));
+			await yieldIfBusy();
+		}
 		const stored = await this.#read(keys.filter((key) => key !== undefined));
 		return all.map((sources, index): Lookup => {
 			const { hours, signals, subject } = sources;
@@ -98,6 +102,7 @@ export class SessionResults {
 	async #sourcesOf(reader: Reader, attendances: readonly Attendance[]): Promise<Sources[]> {
 		const { exports, rows } = this.#context;
 		const offsets = await rows.clockOffsets(attendances.map(({ subject }) => subject.outline.id));
+		await reader.catalogue?.preload(attendances.flatMap(({ member }) => member.sensors));
 		const opened: OpenedSignal[][] = [];
 		for (const attendance of attendances) {
 			const signals = await memberSignals(
@@ -116,20 +121,18 @@ export class SessionResults {
 		});
 	}
 
-	/** Reads from the database server that has each sensor's samples, so that a revision is never newer than they are. */
+	/** Reads from a database server that has all of the sensors' samples, so that a revision is never newer than they are. */
 	async #hoursOf(signals: readonly OpenedSignal[]): Promise<Map<OpenedSignal, HourRevision[]>> {
-		const hours = new Map<OpenedSignal, HourRevision[]>();
 		const readable = signals.filter(({ ranges }) => ranges.length > 0);
-		for (const [sensorId, own] of Map.groupBy(readable, (signal) => signal.sensorId)) {
-			const extents = own.map(({ ranges, seriesId }) => ({
-				seriesId,
-				from: ranges[0]!.from,
-				to: ranges.at(-1)!.to,
-			}));
-			const revisions = await this.#context.reads.use((client) => readRevisions(client, extents), sensorId);
-			for (const [index, signal] of own.entries()) hours.set(signal, revisions[index]!);
-		}
-		return hours;
+		if (readable.length === 0) return new Map();
+		const extents = readable.map(({ ranges, seriesId }) => ({
+			seriesId,
+			from: ranges[0]!.from,
+			to: ranges.at(-1)!.to,
+		}));
+		const sensorIds = [...new Set(readable.map(({ sensorId }) => sensorId))];
+		const revisions = await this.#context.reads.use((client) => readRevisions(client, extents), sensorIds);
+		return new Map(readable.map((signal, index) => [signal, revisions[index]!]));
 	}
 
 	/** Returns undefined if the results are not worth storing. */

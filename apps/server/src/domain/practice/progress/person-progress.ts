@@ -1,5 +1,6 @@
 import { MIN_TESTED_RATES } from "@sensocto/protocol";
 import type { Progress, ProgressEntry, Resonance } from "@sensocto/protocol/schemas";
+import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { Exports } from "../../exports/exports.ts";
 import type { SessionFilter } from "../../recordings/sessions/sessions.ts";
@@ -8,7 +9,7 @@ import { SUMMARY } from "../../reports/person-results.ts";
 import type { ReportAccess } from "../../reports/report-access.ts";
 import { isResonanceTest } from "../../reports/resonance.ts";
 import { getAll, type Lookup, type SessionResults } from "../../reports/session-results.ts";
-import { type Attendance, isPacedSession, isRestingReading } from "../../reports/subjects.ts";
+import { type Attendance, isPacedSession, isRestingReading, type Subject } from "../../reports/subjects.ts";
 import { isBeforeBreak, trendsOf } from "./trends.ts";
 
 /** Maximum number of resonance tests that are analysed to find one that names a rate. */
@@ -20,7 +21,7 @@ const MAX_UNREADY = 12;
 
 /** Dependencies of {@link PersonProgress}. */
 export interface PersonProgressContext {
-	readonly access: Pick<ReportAccess, "attendedBy">;
+	readonly access: Pick<ReportAccess, "attendedBy" | "attendedByEach">;
 	readonly exports: Pick<Exports, "catalogue">;
 	readonly results: Pick<SessionResults, "lookUp">;
 }
@@ -57,6 +58,19 @@ interface Newest {
 	readonly hasMore: boolean;
 }
 
+/** Some of a person's sessions, newest first, and the way to the earlier ones. */
+interface Batch {
+	readonly attendances: readonly Attendance[];
+	readonly lookups: readonly Lookup[];
+	/** The newest of the earlier sessions. */
+	readonly next: Attendance | undefined;
+	/** The sessions before `next`. */
+	readonly rest: AsyncGenerator<Attendance, void>;
+}
+
+/** The sessions of a person that have not been looked up yet. */
+type Unread = Pick<Batch, "rest"> & Partial<Pick<Batch, "next">>;
+
 /** Reads a person's results over many sessions. An unknown person has none. */
 export class PersonProgress {
 	readonly #context: PersonProgressContext;
@@ -77,7 +91,9 @@ export class PersonProgress {
 			isUnpacedPractice: kind === "resting",
 		};
 		const isListed: IsListed = (_, index) => index <= limit;
-		const course = trends && (await this.#sinceBreak(reader, personId, filter, trends, isListed));
+		const rest = this.#attended(reader, personId, { ...filter, expected: BATCH + 1 });
+		const course =
+			trends && (await this.#sinceBreak(reader, await this.#nextBatch(reader, { rest }), trends, isListed));
 		const hasPage = course !== undefined && (course.entries.length >= limit || !course.hasMore);
 		const { entries, hasMore } = hasPage ? course : await this.#newest(reader, personId, filter, limit);
 		return {
@@ -87,20 +103,28 @@ export class PersonProgress {
 		};
 	}
 
-	/** Returns the results of recent sessions, and the trends of the main kind. @throws SensoctoError `too_many_analyses` */
-	async recent(reader: Reader, personId: string, { atLeast, from, trends }: RecentQuery): Promise<Recent> {
+	/**
+	 * Returns each person's recent results, and the trends of their main kind. All people share the queries for their
+	 * first batch. @throws SensoctoError `too_many_analyses`
+	 */
+	async recent(reader: Reader, personIds: readonly string[], query: RecentQuery): Promise<Recent[]> {
+		const attended = await this.#context.access.attendedByEach(reader.who, personIds, BATCH + 1);
+		const unread = attended.map((all) => ({ rest: only(isPacedSession, all) }));
+		const found: Recent[] = [];
+		for (const batch of await this.#nextBatches(reader, unread))
+			found.push(await this.#recentOf(reader, batch, query));
+		return found;
+	}
+
+	async #recentOf(reader: Reader, first: Batch, { atLeast, from, trends }: RecentQuery): Promise<Recent> {
 		const isRecent: IsListed = (start, index) => index < atLeast || (start >= from && index < BATCH);
-		const course = await this.#sinceBreak(reader, personId, {}, trends, isRecent);
+		const course = await this.#sinceBreak(reader, first, trends, isRecent);
 		if (course !== undefined) {
 			const sessions = course.entries.filter((entry, index) => isRecent(entry.from, index));
 			return { sessions, known: course.entries, trends: trendsOf(course.entries).slice(0, 1) };
 		}
-		const found: Attendance[] = [];
-		for await (const attendance of this.#attended(reader, personId, {})) {
-			if (!isRecent(attendance.subject.outline.from, found.length)) break;
-			found.push(attendance);
-		}
-		const sessions = await entriesOf(found, await this.#context.results.lookUp(reader, found, SUMMARY));
+		const listed = first.attendances.filter(({ subject }, index) => isRecent(subject.outline.from, index));
+		const sessions = await entriesOf(listed, first.lookups.slice(0, listed.length));
 		return { sessions, known: sessions };
 	}
 
@@ -138,41 +162,61 @@ export class PersonProgress {
 	 */
 	async #sinceBreak(
 		reader: Reader,
-		personId: string,
-		filter: SessionFilter,
+		first: Batch,
 		trends: RecentQuery["trends"],
 		isListed: IsListed,
 	): Promise<Newest | undefined> {
-		const sessions = this.#attended(reader, personId, { ...filter, expected: BATCH + 1 });
 		const entries: ProgressEntry[] = [];
 		let count = 0;
 		let unready = 0;
-		let next = await sessions.next();
-		while (!next.done && !isBeforeBreak(next.value.subject.outline.from, entries)) {
-			const batch: Attendance[] = [];
-			for (; !next.done && batch.length < BATCH; next = await sessions.next()) batch.push(next.value);
-			const lookups = await this.#context.results.lookUp(reader, batch, SUMMARY);
+		for (let batch = first; ; batch = await this.#nextBatch(reader, batch)) {
+			await yieldIfBusy();
+			const { attendances, lookups, next } = batch;
 			unready += lookups.filter(({ isReady }) => !isReady).length;
 			if (trends === "if_ready" && unready > MAX_UNREADY) return undefined;
-			const isNeeded = batch.map(
+			const isNeeded = attendances.map(
 				({ subject }, index) => lookups[index]?.hasSamples || isListed(subject.outline.from, count + index),
 			);
 			const needed = <Item>(items: readonly Item[]): Item[] => items.filter((_, index) => isNeeded[index]);
-			entries.push(...(await entriesOf(needed(batch), needed(lookups))));
-			count += batch.length;
+			entries.push(...(await entriesOf(needed(attendances), needed(lookups))));
+			count += attendances.length;
+			if (next === undefined) return { entries, hasMore: false };
+			if (isBeforeBreak(next.subject.outline.from, entries)) return { entries, hasMore: true };
 		}
-		return { entries, hasMore: !next.done };
 	}
 
-	async *#attended(
-		{ who }: Reader,
-		personId: string,
-		filter: SessionFilter,
-	): AsyncGenerator<Attendance, void> {
-		const isWanted = filter.isUnpacedPractice ? isRestingReading : isPacedSession;
-		for await (const attendance of this.#context.access.attendedBy(who, personId, filter))
-			if (isWanted(attendance.subject)) yield attendance;
+	async #nextBatch(reader: Reader, unread: Unread): Promise<Batch> {
+		return (await this.#nextBatches(reader, [unread]))[0]!;
 	}
+
+	/** Looks up the next sessions of several people together. */
+	async #nextBatches(reader: Reader, people: readonly Unread[]): Promise<Batch[]> {
+		const batches: Omit<Batch, "lookups">[] = [];
+		for (const { next, rest } of people) {
+			const taken = next === undefined ? [] : [next];
+			while (taken.length <= BATCH) {
+				const { done, value } = await rest.next();
+				if (done) break;
+				taken.push(value);
+			}
+			batches.push({ attendances: taken.slice(0, BATCH), next: taken[BATCH], rest });
+		}
+		const all = batches.flatMap(({ attendances }) => attendances);
+		const lookups = await this.#context.results.lookUp(reader, all, SUMMARY);
+		return batches.map((batch) => ({ ...batch, lookups: lookups.splice(0, batch.attendances.length) }));
+	}
+
+	#attended({ who }: Reader, personId: string, filter: SessionFilter): AsyncGenerator<Attendance, void> {
+		const isWanted = filter.isUnpacedPractice ? isRestingReading : isPacedSession;
+		return only(isWanted, this.#context.access.attendedBy(who, personId, filter));
+	}
+}
+
+async function* only(
+	isWanted: (subject: Subject) => boolean,
+	all: AsyncIterable<Attendance>,
+): AsyncGenerator<Attendance, void> {
+	for await (const attendance of all) if (isWanted(attendance.subject)) yield attendance;
 }
 
 async function entriesOf(

@@ -1,4 +1,4 @@
-import { CURRENT_RESULT_MS, MIN_MEASURED_PERCENT } from "@sensocto/protocol";
+import { CURRENT_RESULT_MS, MAX_SUMMARIES, MIN_MEASURED_PERCENT } from "@sensocto/protocol";
 import type { ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
@@ -7,8 +7,8 @@ import { type Reader, readerOf } from "../../reports/member-signals.ts";
 import { RECENT_MS } from "./hosted-people.ts";
 import type { PersonProgress } from "./person-progress.ts";
 
-/** Number of people whose sessions are read concurrently. */
-const CONCURRENT_PEOPLE = 3;
+/** Number of people who share their queries. A request has at most two such groups, and one is computed while the other waits. */
+const GROUP_SIZE = MAX_SUMMARIES / 2;
 /** A summary has at least this many sessions, even if they are not recent. */
 const MIN_SESSIONS = 3;
 /** The highest answer to "How do you feel?" that is bad, and the number of those in a row that is a concern. */
@@ -67,17 +67,17 @@ export class ProgressSummaries {
 		const { clock, progress } = this.#context;
 		const nowMs = clock.now();
 		const recent = { from: new Date(nowMs - RECENT_MS).toISOString(), atLeast: MIN_SESSIONS, trends };
-		const summaries: ProgressSummary[] = [];
-		const waiting = [...new Set(ids)].entries();
-		const work = async (): Promise<void> => {
-			for (const [index, id] of waiting) {
-				const { known, ...found } = await progress.recent(reader, id, recent);
-				const concerns = concernsOf(known, found.trends?.[0], nowMs);
-				summaries[index] = { id, ...found, bad_feelings: badFeelingsOf(known).length, concerns };
-			}
-		};
-		await Promise.all(Array.from({ length: CONCURRENT_PEOPLE }, work));
-		return summaries;
+		const unique = [...new Set(ids)];
+		const groups = Map.groupBy(unique, (_, index) => Math.floor(index / GROUP_SIZE));
+		const found = await Promise.all(
+			[...groups.values()].map((group) => progress.recent(reader, group, recent)),
+		);
+		return found.flat().map(({ known, ...results }, index) => ({
+			id: unique[index]!,
+			...results,
+			bad_feelings: badFeelingsOf(known).length,
+			concerns: concernsOf(known, results.trends?.[0], nowMs),
+		}));
 	}
 }
 

@@ -40,6 +40,26 @@ export interface SessionsContext {
 	readonly recordable: (room: Room, hostId: string) => string[];
 }
 
+/** A person, or a sensor that belongs to no participant. */
+export interface Attendee {
+	readonly personId?: string | undefined;
+	readonly sensorId?: string | undefined;
+}
+
+/** The newest part of a list of sessions. */
+export interface NewestSessions {
+	readonly sessions: GuidedSession[];
+	/** All other sessions started before this time. Undefined if there are none. */
+	readonly before: Date | undefined;
+}
+
+/** The sensors and rooms by which attendees' sessions are found, and the condition that finds them. */
+interface Traces {
+	readonly worn: readonly string[];
+	readonly practiceRooms: readonly string[];
+	readonly attended: RawBuilder<boolean>;
+}
+
 /** Limits a list of sessions. */
 export interface SessionFilter {
 	/** Only sessions that started before this time. */
@@ -105,14 +125,10 @@ export class Sessions {
 	/** Like {@link ofPerson}, for a person or for a sensor. It reads older sessions only when they are needed. */
 	async *attendedBy(
 		who: Identity,
-		{ personId, sensorId }: { personId?: string; sensorId?: string },
+		{ personId, sensorId }: Attendee,
 		{ before, expected, isUnpacedPractice, minPacerRates }: SessionFilter = {},
 	): AsyncGenerator<GuidedSession> {
-		const { ownership, store } = this.#context;
-		const worn = personId === undefined ? [sensorId] : ownership.ownedBy(personId);
-		// Without accounts, the sensors that a person practises with have no owner.
-		const practiceRooms = personId === undefined ? [] : store.practiceRoomsOf(personId).map(({ id }) => id);
-		const attended = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
+		const { attended, practiceRooms, worn } = this.#tracesOf([{ personId, sensorId }]);
 		const conditions = [attended];
 		if (before !== undefined) conditions.push(sql`from_at < ${before}`);
 		if (isUnpacedPractice)
@@ -127,6 +143,28 @@ export class Sessions {
 			);
 			if (isAttended) yield session;
 		}
+	}
+
+	/** Returns up to `limit` sessions that the caller may see and that any of these may have attended, newest first. */
+	async newestOf(who: Identity, attendees: readonly Attendee[], limit: number): Promise<NewestSessions> {
+		const pages = this.#context.rows.sessions(this.#tracesOf(attendees).attended, limit);
+		const rows: SessionRow[] = (await pages.next()).value;
+		const last = rows[limit - 1];
+		// Further sessions may have started at the same time as the last one.
+		const before = last && new Date(last.from_at.getTime() + 1);
+		const newest = rows.filter(({ from_at }) => before === undefined || from_at >= before);
+		return { sessions: await this.#views(who, newest), before };
+	}
+
+	#tracesOf(attendees: readonly Attendee[]): Traces {
+		const { ownership, store } = this.#context;
+		const people = attendees.flatMap(({ personId }) => personId ?? []);
+		const sensors = attendees.flatMap(({ sensorId }) => sensorId ?? []);
+		const worn = [...sensors, ...people.flatMap((id) => ownership.ownedBy(id))];
+		// Without accounts, the sensors that a person practises with have no owner.
+		const practiceRooms = people.flatMap((id) => store.practiceRoomsOf(id)).map(({ id }) => id);
+		const attended = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
+		return { worn, practiceRooms, attended };
 	}
 
 	/** Starts a session and returns its id. @throws SensoctoError `session_running`, `too_many_recordings` */

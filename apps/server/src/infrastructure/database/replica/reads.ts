@@ -29,20 +29,21 @@ export class Reads {
 	}
 
 	/**
-	 * Reads a sensor's samples, for at most 30 s. @throws SensoctoError `storage_unavailable`, or the error from `work`
+	 * Reads the samples of one or more sensors, for at most 30 s. @throws SensoctoError `storage_unavailable`, or the error from `work`
 	 */
-	use<T>(work: (client: pg.PoolClient) => Promise<T>, sensorId: string): Promise<T> {
-		return this.#read(sensorId, (access) => access.use(work));
+	use<T>(work: (client: pg.PoolClient) => Promise<T>, sensorIds: string | readonly string[]): Promise<T> {
+		return this.#read([sensorIds].flat(), (access) => access.use(work));
 	}
 
 	/** Reads rows with the query builder. @throws SensoctoError `storage_unavailable`, or the error from `work` */
 	query<T>(work: (kysely: Kysely<Schema>) => Promise<T>): Promise<T> {
-		return this.#read(ROWS, ({ kysely }) => work(kysely));
+		return this.#read([ROWS], ({ kysely }) => work(kysely));
 	}
 
-	async #read<T>(subject: Subject, work: (access: ReadAccess) => Promise<T>): Promise<T> {
+	async #read<T>(subjects: readonly Subject[], work: (access: ReadAccess) => Promise<T>): Promise<T> {
 		const { ref, written } = this.#replica ?? {};
-		const found = written && (await ref?.peek()?.read(written.of(subject), work));
+		const found =
+			written && (await ref?.peek()?.read(Math.max(...subjects.map((each) => written.of(each))), work));
 		this.counts[found ? "replica" : "primary"] += 1;
 		return found ? found.result : work(this.#primary.get());
 	}

@@ -88,12 +88,12 @@ export class HistoryReader {
 
 	/** Like {@link runQueued}, for a single statement, which needs no transaction. */
 	queryQueued<Row extends pg.QueryResultRow>(
-		sensorId: string,
+		sensorIds: string | readonly string[],
 		text: string,
 		values: unknown[],
 	): Promise<Row[]> {
 		const query = async (client: pg.ClientBase) => (await client.query<Row>(text, values)).rows;
-		return this.#queue.run(sensorId, () => this.#database.get().use(query, sensorId));
+		return this.#queue.run(String(sensorIds), () => this.#database.get().use(query, sensorIds));
 	}
 
 	async #readNow(query: HistoryQuery): Promise<HistoryResponse | undefined> {

@@ -39,24 +39,24 @@ const GIVEN: Readonly<Record<string, string>> = {
 	unit: "coalesce(g.unit, a.unit) as unit",
 };
 
-/** Returns the attributes of a sensor that have history, in order of creation, with the types and units that the owner has set. */
+/** Returns the attributes of one or more sensors that have history, in order of creation, with the types and units that the owner has set. */
 export function findSignals(
 	reader: HistoryReader,
-	sensorId: string,
+	sensorIds: string | readonly string[],
 	attributeIds: readonly string[] | undefined,
 ): Promise<StoredSignal[]> {
 	return reader.queryQueued<StoredSignal>(
-		sensorId,
+		sensorIds,
 		`select ${SERIES_COLUMNS.map((column) => GIVEN[column] ?? `a.${column}`).join(", ")}, a.display_name, a.provenance,
 				s.external_id as sensor_id, s.name as sensor_name, s.source,
 				(select coalesce(json_agg(json_build_object('kind', kind, 'from', from_ms, 'to', to_ms)), '[]')
 					from beat_corrections c
-					where c.sensor_id = $1 and c.attribute_id = regexp_replace(a.attribute_id, '_rr$', '')) as corrections
+					where c.sensor_id = s.external_id and c.attribute_id = regexp_replace(a.attribute_id, '_rr$', '')) as corrections
 			from sensor_attributes a join sensors s on s.id = a.sensor_id
-				left join given_names g on g.sensor_id = $1 and g.attribute_id = a.attribute_id
-			where s.external_id = $1 and s.removed_at is null and ($2::text[] is null or a.attribute_id = any($2))
+				left join given_names g on g.sensor_id = s.external_id and g.attribute_id = a.attribute_id
+			where s.external_id = any($1::text[]) and s.removed_at is null and ($2::text[] is null or a.attribute_id = any($2))
 			order by a.created_at, a.series_id`,
-		[sensorId, attributeIds ?? null],
+		[[sensorIds].flat(), attributeIds ?? null],
 	);
 }
 
