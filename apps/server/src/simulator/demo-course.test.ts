@@ -10,14 +10,14 @@ const meetings = ({ sessions }: ReturnType<typeof start>) => sessions.filter(({ 
 const weeksOf = (result: ReturnType<typeof start>) =>
 	meetings(result).map(({ name }) => /\d+/.exec(name)?.[0] ?? "test");
 
-it("starts with six meetings, of which one person has missed the last three, and a week of practice", () => {
+it("starts with six meetings, of which one person has missed the last three, and at least a week of practice", () => {
 	const first = start(undefined, 0);
 	expect(meetings(first).map(({ people }) => people.length)).toEqual([6, 6, 6, 5, 5, 5]);
 	const practice = first.sessions.filter(({ isPractice }) => isPractice);
 	const days = [0, 1, 2, 3, 4, 5].map(
 		(person) => practice.filter(({ people }) => people[0] === person).length,
 	);
-	expect(days).toEqual([4, 4, 4, 1, 4, 0]);
+	expect(days).toEqual([4, 4, 20, 1, 4, 0]);
 	expect(first.sessions.at(-1)!.fromMs).toBeLessThan(NOW - HOUR_MS);
 });
 
@@ -40,7 +40,7 @@ it("continues an old course with its last weeks, and starts again after a long b
 
 it("adds only the practice to a recent course of an earlier version", () => {
 	const { sessions } = start(courseEndingAt(NOW - DAY_MS), 0.5);
-	expect(sessions.map(({ isPractice }) => isPractice)).toEqual(Array(17).fill(true));
+	expect(sessions.map(({ isPractice }) => isPractice)).toEqual(Array(33).fill(true));
 });
 
 it("avoids the hours in which the people were simulated live", () => {

@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from "@sensocto/protocol";
-import type { PracticePlan } from "@sensocto/protocol/schemas";
+import type { Feeling, PracticePlan } from "@sensocto/protocol/schemas";
 
 /** The pacer's ratio in all sessions. */
 export const DEMO_RATIO = { inhale: 4, hold: 0, exhale: 6 };
@@ -43,6 +43,10 @@ const PRACTICE_DAYS: readonly (readonly number[])[] = [
 ];
 /** The index of the person who has stopped coming, and the time since then in ms. */
 const ABSENT = { person: 5, forMs: 16 * DAY_MS };
+/** The index of the person who feels bad after practice. */
+const UNWELL = 1;
+/** The index of the person whom Progress shows as an example. Only their practice is simulated for all weeks, to keep the start short. */
+const EXAMPLE = 2;
 
 /** A session starts this long after the full hour, so that all of its samples are in one hour, in ms. */
 const START_MS = 5 * MINUTE_MS;
@@ -64,6 +68,7 @@ export interface DemoSession {
 	readonly fromMs: number;
 	readonly phases: readonly Phase[];
 	readonly skill: number;
+	readonly feeling?: Feeling;
 	/** The indexes of the scenario's sensors that take part. */
 	readonly people: readonly number[];
 }
@@ -84,7 +89,7 @@ const meetingAt = ({ startedAt }: DemoCourse, week: number): number => startedAt
 
 /**
  * Returns the sessions that bring a course up to date, oldest first: the meetings of the last weeks, and the practice
- * of the last 7 days.
+ * of at least the last 7 days.
  *
  * @param usedHours The starts of the hours that already have samples, which new ones would garble.
  */
@@ -106,20 +111,31 @@ export function continueCourse(
 		const skill = SKILLS[Math.min(week, SKILLS.length - 1)]!;
 		if (week >= course.weeks) add(at, meeting(week, skill, nowMs - at));
 		for (const [person, days] of PRACTICE_DAYS.entries())
-			for (const hour of days.map((day) => at + day * DAY_MS))
-				if (hour > Math.max(course.practisedUntil, nowMs - WEEK_MS) && hour <= until)
+			for (const day of days) {
+				const hour = at + day * DAY_MS;
+				const isWanted = person === EXAMPLE || hour > nowMs - WEEK_MS;
+				if (isWanted && hour > course.practisedUntil && hour <= until)
 					add(hour, {
 						name: "Practice (simulated)",
 						isPractice: true,
 						phases: PRACTICE,
 						skill,
 						people: [person],
+						feeling: feelingOf(person, week, day),
 					});
+			}
 	}
 	return {
 		sessions: sessions.sort((a, b) => a.fromMs - b.fromMs),
 		course: { ...course, weeks, practisedUntil: Math.max(course.practisedUntil, until) },
 	};
+}
+
+/** Most people feel better after most practices, and better in the later weeks. */
+function feelingOf(person: number, week: number, day: number): Feeling {
+	if (person === UNWELL) return { before: 2, after: 1 + (day % 2) };
+	const before = (week > TEST_WEEK ? 3 : 2) + ((person + day) % 2);
+	return { before, after: (week + day) % 4 === 0 ? before : before + 1 };
 }
 
 function meeting(week: number, skill: number, ageMs: number): Omit<DemoSession, "fromMs"> {

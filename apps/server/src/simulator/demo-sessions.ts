@@ -3,12 +3,14 @@ import { DAY_MS, MINUTE_MS, type SharedPacer } from "@sensocto/protocol";
 import { pastSamples, type Scenario } from "@sensocto/simulator";
 import type { Clock } from "@sensocto/supervision";
 import type pg from "pg";
+import { feelingSignals } from "../domain/practice/inbox/feeling-signals.ts";
 import type { PracticePlans } from "../domain/practice/practice-plans.ts";
 import type { StoredPhase } from "../domain/recordings/tables.ts";
 import { LEAD_IN_MS } from "../domain/reports/member-signals.ts";
 import type { Room } from "../domain/rooms/room.ts";
 import type { DatabaseRef } from "../infrastructure/database/database.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
+import { getOrInsert } from "../infrastructure/get-or-insert.ts";
 import type { HistoryPart } from "../storage/history/part.ts";
 import { findSignals, type StoredSignal } from "../storage/history/read/stored-signals.ts";
 import type { AdoptedSensor } from "../storage/history/staging/adopt-series.ts";
@@ -31,7 +33,7 @@ export interface DemoSessionsContext {
 }
 
 /** A session that is being generated. Times are in ms since 1970. */
-interface PastSession extends Pick<DemoSession, "fromMs" | "isPractice" | "name" | "skill"> {
+interface PastSession extends Pick<DemoSession, "feeling" | "fromMs" | "isPractice" | "name" | "skill"> {
 	readonly sensorIds: readonly string[];
 	readonly toMs: number;
 	readonly phases: readonly StoredPhase[];
@@ -40,7 +42,7 @@ interface PastSession extends Pick<DemoSession, "fromMs" | "isPractice" | "name"
 }
 
 /** The staged series of the scenario, by sensor id and attribute id. */
-type Series = ReadonlyMap<string, ReadonlyMap<string, StagedSeries>>;
+type Series = ReadonlyMap<string, Map<string, StagedSeries>>;
 
 /**
  * Simulates the sessions that the demo room's course has had since the last call, and stores them and their samples in one
@@ -87,6 +89,7 @@ export async function storeDemoSessions(
 	);
 	try {
 		for (const session of simulated) await simulate(scenario, session, shiftMs, series, signal);
+		for (const session of sessions) stageFeeling(staged, session, series);
 		await staged.adopt(adopted(scenario, series, sessions.at(-1)!.toMs), async (client) => {
 			for (const session of sessions) await insertSession(client, room, session);
 			await recordCourse(client, course);
@@ -128,6 +131,26 @@ function stage(staged: StagedSamples, signal: StoredSignal): StagedSeries {
 		precision: signal.value_kind === "float4" ? 32 : 64,
 		stride: signal.stride,
 	});
+}
+
+function stageFeeling(
+	staged: StagedSamples,
+	{ feeling = {}, fromMs, sensorIds, toMs }: PastSession,
+	series: Series,
+): void {
+	for (const signal of feelingSignals(feeling, toMs - fromMs)) {
+		const { handle } = getOrInsert(series.get(sensorIds[0]!)!, signal.attribute_id, () =>
+			staged.series({
+				attributeType: signal.attribute_type,
+				unit: null,
+				samplingRateHz: null,
+				provenance: "simulated",
+				precision: 32,
+				stride: 1,
+			}),
+		);
+		handle.append(fromMs + signal.steps_ms[0]!, signal.values[0]!);
+	}
 }
 
 async function simulate(

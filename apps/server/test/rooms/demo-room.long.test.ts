@@ -63,9 +63,10 @@ async function expectStory(): Promise<void> {
 	const path = `/api/progress/summaries?trends=wait&people=${people.map(({ id }) => id)}`;
 	const summaries: ProgressSummary[] = (await call("GET", path)).summaries;
 	expect(summaries.map(({ trends }) => trends![0]?.measures.coherence.verdict)).toContain("higher");
+	expect(summaries[1]).toMatchObject({ concerns: ["feeling_bad"] });
 }
 
-it("has a plan, and people who are improving, behind and absent", expectStory);
+it("has a plan, and people who are improving, unwell, behind and absent", expectStory);
 
 it("has people who follow the room's pacer", { timeout: 120_000 }, async () => {
 	// Far faster than anyone's own rate, so that a short phase is enough.
