@@ -158,3 +158,16 @@ it("applies a pause to a host who is an admin", async () => {
 	}, "guest");
 	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
 });
+
+it("counts only the bad feelings of shared practice", async () => {
+	const text = await expectTwins(async (run) => {
+		await run.share();
+		await run.watch();
+		await run.send(3);
+		await run.request(run.zoe, "PUT", `${run.room.path}/practice`);
+		for (let count = 0; count < 3; count++) await run.uploadFeeling();
+		await run.pause(true);
+		await run.uploadFeeling(HIDDEN);
+	}, "guest");
+	expect(text).toContain('"bad_feelings":3,"concerns":["feeling_bad"]');
+});

@@ -126,3 +126,26 @@ it("gives each reader what the progress of each person gives them", async () => 
 	expect(await summaries(people.Steady!, "&only=concerns")).toEqual([]);
 	expect(await host.status(`/api/progress/summaries?people=${[...Array(51).keys()]}`)).toBe(422);
 });
+
+it("names the people whose trends are pending, and reads on behind the sessions of a busy person", async () => {
+	const busy = people.New!;
+	const upload = (index: number) =>
+		busy.ok("PUT", `/api/practice/${uuidV7(Date.now())}`, {
+			...finishedPractice(busy.id, NOW - index * HOUR_MS, 10_000),
+			feeling: { after: 2 },
+		});
+	for (let index = 1; index <= 13; index++) await upload(index);
+	const path = `/api/progress/summaries?only=concerns&people=${busy.id},${people.Fast!.id}`;
+	// More sessions than the shared query reads, of which many start at the same time.
+	await queryDatabase(
+		server.dataDir,
+		`insert into recordings (id, room_id, name, from_at, to_at, sensors, phases, clock_offsets)
+		select gen_random_uuid(), room_id, name, from_at, to_at, sensors, phases, clock_offsets
+		from recordings, generate_series(1, 12) where owner_id is null and from_at > now() - interval '1 day'`,
+	);
+	expect((await host.ok("GET", path)).pending).toEqual([busy.id]);
+	expect(await host.ok("GET", `${path}&trends=wait`)).toMatchObject({
+		pending: [],
+		summaries: [{ bad_feelings: 169, concerns: ["feeling_bad"] }, { concerns: ["not_following"] }],
+	});
+});

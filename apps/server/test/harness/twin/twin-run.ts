@@ -1,9 +1,11 @@
 import { expect } from "vitest";
+import { uuidV7 } from "../../../src/infrastructure/database/uuid-v7.ts";
 import { Caller, mailsTo, push } from "../access-fixture.ts";
 import { type Probe, probesOf, readsByPost, sendProbe } from "../access-model/route-probes.ts";
 import type { Route } from "../access-model/routes.ts";
 import { WITHIN } from "../access-model/world.ts";
 import type { Answer } from "../browser-session.ts";
+import { finishedPractice } from "../finished-practice.ts";
 import { MqttSubscriber, SampleStream } from "../live-clients.ts";
 import type { RawSocket } from "../raw-socket.ts";
 import { ALARM_LIMIT, ATTRIBUTES, Body } from "./body.ts";
@@ -233,11 +235,21 @@ export class TwinRun {
 		];
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
-		for (const probe of probes.filter(({ isSecondary, path }) => !isSecondary && !isAboutBob(path))) {
+		const isWanted = ({ isSecondary, path }: Probe): boolean =>
+			!isSecondary || path.includes("only=concerns");
+		for (const probe of probes.filter((each) => isWanted(each) && !isAboutBob(each.path))) {
 			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, this.#limited(probe)));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);
 			this.#add(`${probe.route.method} ${probe.path}`, `${status} ${text.slice(text.indexOf("\n"))}`);
 		}
+	}
+
+	/** Lets Zoe upload a short practice with a bad feeling. If it is hidden, one twin has a good feeling instead. */
+	async uploadFeeling({ isHidden }: SendOptions = {}): Promise<void> {
+		await this.#stepped.advance(30_000);
+		const practice = finishedPractice(this.zoe.id, this.now - 20_000, 10_000);
+		const feeling = { after: isHidden && this.#twin === 1 ? 5 : 1 };
+		await this.request(this.zoe, "PUT", `/api/practice/${uuidV7(this.now)}`, { ...practice, feeling });
 	}
 
 	/** Lets Zoe attach all her samples to the room. */
