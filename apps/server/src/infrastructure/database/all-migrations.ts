@@ -106,6 +106,7 @@ import { rulesOf11Migration } from "./migrations/0400-rules-of-1-1.ts";
 import { upgradeGateOf15Migration } from "./migrations/0500-upgrade-gate.ts";
 import { practiceStopsMigration } from "./migrations/0510-practice-stops.ts";
 import { guestDevicesMigration } from "./migrations/0520-guest-devices.ts";
+import { sessionSensorsIndexMigration } from "./migrations/0530-session-sensors-index.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -227,4 +228,5 @@ export const MIGRATIONS: Migrations = {
 	"0500-upgrade-gate": { ...upgradeGateOf15Migration, isCompatible: true },
 	"0510-practice-stops": { ...practiceStopsMigration, isCompatible: true },
 	"0520-guest-devices": { ...guestDevicesMigration, isCompatible: true },
+	"0530-session-sensors-index": { ...sessionSensorsIndexMigration, isCompatible: true },
 };

@@ -163,7 +163,10 @@ export class Sessions {
 		const worn = [...sensors, ...people.flatMap((id) => ownership.ownedBy(id))];
 		// Without accounts, the sensors that a person practises with have no owner.
 		const practiceRooms = people.flatMap((id) => store.practiceRoomsOf(id)).map(({ id }) => id);
-		const attended = sql<boolean>`(sensors ?| ${worn}::text[] or room_id = any(${practiceRooms}::uuid[]))`;
+		// With `?|` and many sensors, the planner would scan all sessions.
+		const attended = sql<boolean>`(room_id = any(${practiceRooms}::uuid[]) or id = any(array(
+			select distinct r.id from unnest(${worn}::text[]) worn join recordings r on r.sensors ? worn
+			where r.room_id is not null and r.room_id <> all(${practiceRooms}::uuid[]))))`;
 		return { worn, practiceRooms, attended };
 	}
 
