@@ -39,6 +39,7 @@ it("counts as absent only a person who was measured before, and has missed meeti
 		client("practises at home", 1),
 		client("never measures", undefined),
 		client("paused sharing", 30, { isPaused: true }),
+		client("resumed sharing", 30, { practiceGrants: [{ from: ago(1), until: null }] }),
 		client("came back yesterday", 40, { joinedAt: ago(1) }),
 		client("left long ago", 70, { joinedAt: ago(100) }),
 	);

@@ -59,10 +59,15 @@ function isCourseRunning({ clients, lastMeetingAt }: Group, nowMs: number): bool
 	return isWithin(COURSE_MS, lastMeetingAt, nowMs) || active.length > clients.length / 2;
 }
 
-function isAbsent({ isPaused, joinedAt, lastSessionAt }: Client, group: Group, nowMs: number): boolean {
+function isAbsent(
+	{ isPaused, joinedAt, lastSessionAt, practiceGrants }: Client,
+	group: Group,
+	nowMs: number,
+): boolean {
 	// A person who has never been measured may attend without a sensor.
 	if (lastSessionAt === undefined || isPaused) return false;
-	const seenAt = Math.max(joinedAt, lastSessionAt);
+	// They may have practised until the end of a pause.
+	const seenAt = Math.max(joinedAt, lastSessionAt, practiceGrants.at(-1)?.from ?? 0);
 	if (isWithin(CURRENT_RESULT_MS, seenAt, nowMs)) return false;
 	// No one is absent during a group's holidays. An only client's meetings do not take place without them.
 	const { clients, lastMeetingAt = seenAt } = group;
