@@ -9,31 +9,33 @@ test.use({ settings: { DEMO_ROOM: "true" } });
 test("Home lists the demo's people who need their host, and People sorts them", async ({ page }) => {
 	await page.goto("/");
 	const lines = page.getByRole("region", { name: "Needs attention" }).getByRole("listitem");
-	const [absent, behind] = [
-		/Simulated 6\s*Absent: last measured on/,
+	const [unwell, absent, behind] = [
+		/Simulated 2\s*Felt bad 4 times in a row/,
+		/Simulated 6\s*Absent since/,
 		/Simulated 4\s*Behind the plan: 1 of 4 days/,
 	];
-	await expect(lines).toHaveText([absent, behind], { timeout: 90_000 });
+	await expect(lines).toHaveText([unwell, absent, behind], { timeout: 90_000 });
 	await expectUsable(page, page.getByRole("navigation", { name: "Main" }));
 	await page.getByRole("button", { name: "Dismiss: Simulated 6" }).click();
 	const later = await page.context().newPage();
 	await later.goto("/");
 	await expect(later.getByRole("region", { name: "Needs attention" }).getByRole("listitem")).toHaveText([
+		unwell,
 		behind,
 	]);
 	await later.close();
-	await lines.getByRole("link").click();
+	await lines.last().getByRole("link").click();
 	await expect(page.getByRole("heading", { name: "Progress of Simulated 4", level: 1 })).toBeVisible();
 
 	await page.goto("/people");
 	const rows = page.getByTestId("hosted-person");
 	await page.getByLabel("Sort by").selectOption("Longest absent");
-	await expect(rows.first()).toContainText(/Simulated 6.*Last comparable session/s);
+	await expect(rows.first()).toContainText(/Simulated 6.*Absent since.*As of/s);
 	await expect(rows.first()).not.toContainText("the pacer");
 	await page.getByLabel("Sort by").selectOption("Fewest days");
 	await page.reload();
-	await expect(rows.first()).toContainText(/Simulated 4.*1\s+of 7.*Plan: 4 of 7/s);
-	await expect(rows.filter({ hasText: "Higher than at the start" }).first()).toBeVisible();
+	await expect(rows.first()).toContainText(/Simulated 4.*1 of 4 days/s);
+	await expect(rows.filter({ hasText: "Coherence is higher" }).first()).toBeVisible();
 	await expectUsable(page, page.getByRole("navigation", { name: "Main" }));
 });
 
@@ -66,20 +68,19 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	const sessions = () => platform.api<{ sessions: object[] }>(`/api/rooms/${DEMO_ROOM_ID}/sessions`);
 	await expect(async () => expect((await sessions()).sessions.length).toBeGreaterThanOrEqual(6)).toPass();
 	await page.goto("/");
-	await expect(page.getByTestId("last-result")).toContainText(/This example shows Simulated 3.*Coherence/s);
 	await page.getByRole("link", { name: "Live signals" }).click();
 	await expect(page.getByRole("heading", { name: "Live now" })).toBeVisible();
 	await page.getByTestId("nav-progress").click();
 	await expect(page.getByTestId("progress-example")).toContainText("You have no results yet.");
-	await expect(page.getByTestId("progress-session")).toHaveCount(10);
+	await expect(page.getByTestId("progress-session")).toHaveCount(26);
 	await page.getByTestId("nav-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
 	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(
-		/Followed the pacer.*Coherence.*at first.*5 measured weeks/s,
+		/4 of 4 days.*Last feeling.*Coherence is higher/s,
 	);
 });
 
-test("Home shows the demo room and its example as soon as they exist", async ({ page, platform }) => {
+test("Home shows the demo room and its report as soon as they exist", async ({ page, platform }) => {
 	const sessions = () => platform.api<{ sessions: object[] }>(`/api/rooms/${DEMO_ROOM_ID}/sessions`);
 	await expect(async () => expect((await sessions()).sessions.length).toBeGreaterThanOrEqual(6)).toPass();
 	// The server is faster than a browser starts, so the test replays the responses of its first seconds.
@@ -89,18 +90,12 @@ test("Home shows the demo room and its example as soon as they exist", async ({ 
 	await page.route(`/api/rooms/${DEMO_ROOM_ID}/sessions`, (route) =>
 		route.fulfill({ json: { sessions: [] } }),
 	);
-	await page.route(/\/api\/progress\?/, (route) =>
-		route.fulfill({ json: { sessions: [], has_more: false } }),
-	);
 	await page.goto("/?view=next");
-	const result = page.getByTestId("last-result");
 	const report = page.getByRole("link", { name: "Open a report" });
 	await expect(page.getByTestId("demo-room")).toBeVisible();
-	await expect(result).toContainText("your results appear here");
 	await expect(report).toBeHidden();
 
 	await page.unrouteAll();
-	await expect(result).toContainText(/This example shows Simulated 3.*Coherence/s);
 	await expect(report).toBeVisible();
 });
 

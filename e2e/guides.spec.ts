@@ -109,7 +109,7 @@ test("a host and a participant follow their guides on a server with the supplied
 	await test.step("the host sees the practice", async () => {
 		await page.goto("/");
 		await link(page, "People").click();
-		await expect(page.getByTestId("hosted-person")).toContainText(/Ada.*Alone.*1\s+of 7.*Plan: 5 of 7/s);
+		await expect(page.getByTestId("hosted-person")).toContainText(/Ada.*1 of 5 days/s);
 	});
 });
 

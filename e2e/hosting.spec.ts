@@ -1,10 +1,14 @@
 import type { Browser, Locator, Page } from "@playwright/test";
+import { HOUR_MS } from "@sensocto/protocol";
+import { uuidV7 } from "../apps/server/src/infrastructure/database/uuid-v7.ts";
+import { finishedPractice } from "../apps/server/test/harness/finished-practice.ts";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { navigateTo } from "./fixtures/navigation.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { joinAsGuest, ringOf } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { expectUsable } from "./fixtures/usable-page.ts";
 import { WITH_ACCOUNTS } from "./fixtures/worker-servers.ts";
 
 test.use({ settings: WITH_ACCOUNTS });
@@ -183,4 +187,65 @@ test("Back asks before it leaves a session, and an outage takes one line", async
 	expect((await banner.boundingBox())!.height).toBeLessThan(40);
 	await platform.launch();
 	await expect(banner).toBeHidden();
+});
+
+test("a group's Home and room start with its people, and a pause is no missed practice", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	await signIn(page, "vera@example.org", "/rooms");
+	const { room } = await send(page, platform, "/api/rooms", { name: "Sunday group" });
+	const phone = await joinOnPhone(browser, platform, room.join_code, "Cy");
+	const { user } = await (await phone.request.get("/api/me")).json();
+	const navigation = page.getByRole("navigation", { name: "Main" });
+	await send(phone, platform, `/api/rooms/${room.id}/practice`, {}, "PUT");
+	for (let hours = 1; hours <= 3; hours++) {
+		const practice = finishedPractice(user.id, Date.now() - hours * HOUR_MS, 10_000);
+		await send(
+			phone,
+			platform,
+			`/api/practice/${uuidV7(Date.now())}`,
+			{ ...practice, feeling: { after: 1 } },
+			"PUT",
+		);
+	}
+	await send(phone, platform, `/api/me/rooms/${room.id}/sensors`, { paused: true }, "PATCH");
+	// The server responds like this while many sessions need an analysis.
+	await page.route(
+		/summaries.*if_ready/,
+		(route) => route.fulfill({ json: { summaries: [], pending: [user.id] } }),
+		{ times: 1 },
+	);
+	const analysed = Promise.withResolvers<void>();
+	await page.route(/summaries.*wait/, (route) => analysed.promise.then(() => route.continue()));
+
+	await page.goto("/");
+	const attention = page.getByRole("region", { name: "Needs attention" });
+	await expect(attention).toContainText("Results are still being computed");
+	analysed.resolve();
+	await expect(attention).toContainText(/Felt bad 3 times in a row.*Paused sharing: Cy/s);
+	await expect(attention).not.toContainText("being computed");
+	await button(page, "Plan for Sunday group").click();
+	await button(page, "Save").click();
+	await expect(page.getByTestId("my-group")).toContainText("10 minutes · 5 days a week");
+	await expectUsable(page, navigation);
+	await expect(page.getByTestId("start-practice")).toBeHidden();
+	await page.getByRole("link", { name: "Practise myself" }).click();
+	await expect(page.getByTestId("start-practice")).toBeVisible();
+
+	await page.getByTestId("my-room").click();
+	const overview = page.getByTestId("group-overview");
+	await expect(overview).toContainText(/Here now.*Cy.*5 days a week/s);
+	await expectUsable(page, navigation);
+	await page.getByTestId("open-signals").click();
+	await button(page, "Members").click();
+	await button(page, "Signals").click();
+	await page.reload();
+	await expect(page.getByText("No signals yet")).toBeVisible();
+	await page.goBack();
+	await overview.getByRole("link", { name: "People" }).click();
+	await expect(page.getByTestId("hosted-person")).toContainText(/Cy.*Paused.*Felt bad/s);
+	await expect(page.getByTestId("hosted-person")).not.toContainText("of 5");
+	await expectUsable(page, navigation);
 });

@@ -149,9 +149,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await page.goto("/");
 	await page.getByRole("link", { name: "People", exact: true }).click();
 	const row = page.getByTestId("hosted-person");
-	await expect(row).toContainText(
-		/Bo.*In a group.*Days practised\s*[56] of 7.*Minutes measured\s*3\d.*Coherence\s*Too few weeks to tell/s,
-	);
+	await expect(row).toContainText(/Bo.*[56] days\s*· 3\d min.*Too few weeks to tell/s);
 	expect(await graveFindings(page)).toEqual([]);
 	await row.click();
 	await expect(page.getByRole("heading", { name: "Progress of Bo", level: 1 })).toBeVisible();

@@ -43,7 +43,7 @@ it("has earlier sessions whose reports are computed from simulated samples", asy
 	expect((await reportOf(test!.id)).people.filter(({ resonance }) => resonance!.rate).length).toBeGreaterThan(
 		1,
 	);
-	const progress: Progress = await call("GET", `/api/progress?person=${people[2]!.id}`);
+	const progress: Progress = await call("GET", `/api/progress?limit=30&person=${people[2]!.id}`);
 	const meetings = progress.sessions.filter(({ is_practice }) => !is_practice);
 	const coherence = meetings.map(({ results }) => results.coherence.value!);
 	expect(coherence).toHaveLength(6);

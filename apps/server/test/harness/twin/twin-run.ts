@@ -246,8 +246,8 @@ export class TwinRun {
 
 	/** Lets Zoe upload a short practice with a bad feeling. If it is hidden, one twin has a good feeling instead. */
 	async uploadFeeling({ isHidden }: SendOptions = {}): Promise<void> {
-		await this.#stepped.advance(30_000);
-		const practice = finishedPractice(this.zoe.id, this.now - 20_000, 10_000);
+		await this.#stepped.advance(4_000);
+		const practice = finishedPractice(this.zoe.id, this.now - 3_000, 1_000);
 		const feeling = { after: isHidden && this.#twin === 1 ? 5 : 1 };
 		await this.request(this.zoe, "PUT", `/api/practice/${uuidV7(this.now)}`, { ...practice, feeling });
 	}

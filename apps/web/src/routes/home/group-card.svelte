@@ -41,13 +41,10 @@ const facts = $derived([
 		</div>
 		<p class="text-soft">{facts.join(" · ")}</p>
 	</div>
-	<div class="cluster gap-2 pt-2 phone:w-full phone:pt-0">
+	<div class="cluster gap-2 pt-2 phone:w-full phone:pt-0 phone:*:flex-auto">
 		<PlanButton rooms={[room]} onchange={() => (course = load())} />
 		<Invite {room} buttonClass="btn" />
-		<a
-			class="btn btn-primary w-30 phone:w-auto phone:flex-1"
-			href={screenHref(roomId)}
-			aria-label="Join {room.name}"
+		<a class="btn btn-primary w-30 phone:w-auto" href={screenHref(roomId)} aria-label="Join {room.name}"
 			>Join</a
 		>
 	</div>

@@ -14,7 +14,14 @@ function row(name: string, daysAgo: number, measuredMinutes: number, pacer: stri
 		lastPaced: { from, pacing: { following: { verdict: pacer } } },
 		trends: [{ to: from, measures: { coherence: { verdict: trend, weeks: 6 } } }],
 	};
-	return { name, last_session: { from }, recent_sessions, shares_practice: true, practice_pauses: [], summary };
+	return {
+		name,
+		last_session: { from },
+		recent_sessions,
+		shares_practice: true,
+		practice_pauses: [],
+		summary,
+	};
 }
 
 it("puts first who needs the host, and last who has no current value", () => {

@@ -1,7 +1,7 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { isOld, mainMeasure } from "../../features/practice/trend-text.ts";
 import { daysPractised, type PersonSummary } from "./person-summary.ts";
-import { isPausedNow, isWeekKnown } from "./shared-week.ts";
+import { isWeekKnown } from "./shared-week.ts";
 
 /** The orders of the list. Each starts with the people who are most likely to need their host. */
 export const ORDERS = [
@@ -46,7 +46,7 @@ function rankOf(
 		case "days":
 			return isWeekKnown(person, nowMs) ? daysPractised(person, nowMs) : undefined;
 		case "minutes":
-			return isPausedNow(person) ? undefined : summary?.measuredMinutes;
+			return isWeekKnown(person, nowMs) ? summary?.measuredMinutes : undefined;
 		case "pacer": {
 			const last = summary?.lastPaced;
 			if (last === undefined || isOld(last.from, nowMs)) return undefined;

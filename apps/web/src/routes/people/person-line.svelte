@@ -13,7 +13,7 @@ import { followingFact } from "../report/headline.ts";
 import { isBehind } from "./person-summary.ts";
 import type { RowSummaries } from "./row-summaries.svelte.ts";
 import SharedDays from "./shared-days.svelte";
-import { sharedWeek, sharedWeekText } from "./shared-week.ts";
+import { isWeekKnown, sharedWeek, sharedWeekText } from "./shared-week.ts";
 import TrendLine from "./trend-line.svelte";
 
 interface Props {
@@ -61,7 +61,9 @@ const origin = $derived(person.is_simulated ? word("simulated") : rooms);
 			<b class="block truncate font-semibold text-link"><ShortName {name} /></b>
 			<small class="block truncate text-caption">{origin}</small>
 			<small class="block text-xs {person.follow_up?.is_absent ? "text-warn" : "text-muted"}">
-				{#if last}
+				{#if last && person.follow_up?.is_absent}
+					Absent since {dayText(last.from)}
+				{:else if last}
 					Last session {isOld(last.from, nowMs) ? dateText(last.from) : dayText(last.from)}
 				{:else if person.shares_practice}
 					No sessions yet
@@ -76,7 +78,7 @@ const origin = $derived(person.is_simulated ? word("simulated") : rooms);
 		<span class={isBehind(person, nowMs) ? ["font-semibold", "text-warn"] : "text-soft"}
 			>{sharedWeekText(person, nowMs)}</span
 		>
-		{#if minutes > 0}
+		{#if minutes > 0 && isWeekKnown(person, nowMs)}
 			<small class="text-caption whitespace-nowrap">· {roundedText(minutes)} min</small>
 		{/if}
 	</span>
