@@ -59,6 +59,10 @@ export function clusterLocation(
 	makeDirectory(dataDir);
 	const home = realpathSync(dataDir);
 	const pointer = path.join(home, CLUSTER);
+	if (lstatSync(pointer, { throwIfNoEntry: false })?.isFile())
+		throw new UnusableClusterError(
+			`${pointer} is a file, but was a link to the database before ${home} was copied. Replace it with the folder that it links to on the original machine, or restore a backup.`,
+		);
 	const target = linkTarget(pointer);
 	const usualRoot = path.join(shared, createHash("sha256").update(home).digest("hex").slice(0, 12));
 	// The link to the usual location also dangles after an interrupted first start.

@@ -308,6 +308,16 @@ describe("the binaries from npm", () => {
 		await expect(query(await embedded.start(), "do $$ begin end $$")).resolves.toEqual([]);
 	});
 
+	it("repair a copy whose links have become files, and whose files are damaged", async () => {
+		await embedded.stop();
+		for (const file of globSync(`${home}/pg-runtime-2/native/lib/{lib*,*/plpgsql.*}`)) {
+			const { size } = lstatSync(file);
+			rmSync(file);
+			writeFileSync(file, Buffer.alloc(size));
+		}
+		await expect(query(await embedded.start(), "do $$ begin end $$")).resolves.toEqual([]);
+	});
+
 	it("replace a server whose own files npm has replaced, as happens with earlier releases", async () => {
 		linkLibraries(native);
 		await embedded.stop();

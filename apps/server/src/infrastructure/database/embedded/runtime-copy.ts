@@ -9,6 +9,7 @@ import {
 	mkdirSync,
 	readdirSync,
 	readFileSync,
+	readlinkSync,
 	rmSync,
 	statfsSync,
 	statSync,
@@ -38,8 +39,6 @@ export function copyRuntime(native: string, root: string): string {
 	const folder = path.join(root, PREFIX + version);
 	const copy = path.join(folder, "native");
 	const program = programIn(path.join(copy, "bin"), "postgres");
-	// A copy of the data directory may have lost the modes of its files.
-	if (!isExecutableByAll(program)) rmSync(folder, { recursive: true, force: true });
 	if (!existsSync(folder)) requireSpace(root);
 	makeFolder(folder);
 	copyChanges(native, copy);
@@ -61,20 +60,21 @@ export function removeOtherRuntimes(root: string, used: string): void {
 	}
 }
 
-/** Creates the missing library links, because npm archives contain no symbolic links. */
+/** Creates the library links. An npm archive has none, and a copy may have files or other targets in their place. */
 export function linkLibraries(native: string): void {
 	const list = path.join(native, "pg-symlinks.json");
 	if (!existsSync(list)) return;
 	const links = JSON.parse(readFileSync(list, "utf8")) as { source: string; target: string }[];
 	for (const { source, target } of links) {
 		const link = path.join(native, "..", target);
-		if (!lstatSync(link, { throwIfNoEntry: false })) symlinkSync(path.basename(source), link);
+		const name = path.basename(source);
+		const stats = lstatSync(link, { throwIfNoEntry: false });
+		if (stats?.isSymbolicLink() && readlinkSync(link) === name) continue;
+		// A read-only installation may have the library itself there.
+		if (stats?.isFile() && hasSameContent(link, path.join(path.dirname(link), name))) continue;
+		rmSync(link, { force: true });
+		symlinkSync(name, link);
 	}
-}
-
-function isExecutableByAll(program: string): boolean {
-	const stats = statSync(program, { throwIfNoEntry: false });
-	return stats !== undefined && (process.platform === "win32" || (stats.mode & 0o001) !== 0);
 }
 
 function requireSpace(root: string): void {
@@ -84,12 +84,19 @@ function requireSpace(root: string): void {
 }
 
 function makeFolder(folder: string): void {
-	if (existsSync(folder)) return;
-	mkdirSync(folder);
-	chmodSync(folder, MODE);
+	mkdirSync(folder, { recursive: true });
+	repairMode(folder);
 }
 
-/** Copies the files that are missing or have another size. */
+function repairMode(file: string): void {
+	if (process.platform !== "win32" && (statSync(file).mode & MODE) !== MODE) chmodSync(file, MODE);
+}
+
+function hasSameContent(file: string, original: string): boolean {
+	return existsSync(file) && readFileSync(file).equals(readFileSync(original));
+}
+
+/** Copies the files that are missing or differ. */
 function copyChanges(from: string, to: string): void {
 	makeFolder(to);
 	for (const entry of readdirSync(from, { withFileTypes: true })) {
@@ -97,9 +104,11 @@ function copyChanges(from: string, to: string): void {
 		const target = path.join(to, entry.name);
 		if (entry.isDirectory()) copyChanges(source, target);
 		if (!entry.isFile() || entry.name.endsWith(".a")) continue;
-		if (statSync(target, { throwIfNoEntry: false })?.size === statSync(source).size) continue;
-		rmSync(target, { force: true });
-		copyFileSync(source, target, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-		chmodSync(target, MODE);
+		if (!hasSameContent(target, source)) {
+			rmSync(target, { force: true });
+			copyFileSync(source, target, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+			chmodSync(target, MODE);
+		}
+		repairMode(target);
 	}
 }
