@@ -5,6 +5,7 @@ import { type Base, worker } from "../../part.ts";
 import { PermanentFailure } from "../outbound/permanent-failure.ts";
 import { type Mail, Mailbox } from "./mailbox.ts";
 import { Mailer, type Transport } from "./mailer.ts";
+import { senderOf } from "./sender.ts";
 
 /** Sends mail by SMTP. Without a mail server, development stores it in a mailbox and production sends none. */
 export function mailPart({ clock, config, log, parts }: Base) {
@@ -77,7 +78,7 @@ function smtp(url: string, from: string): Transport {
 	return async ({ subject, text, to }) => {
 		transport ??= connected();
 		await (await transport)
-			.sendMail({ from, to, subject, text })
+			.sendMail({ from: senderOf(from), to, subject, text })
 			.catch((error: Error & { responseCode?: number }) => {
 				throw (error.responseCode ?? 0) >= 500 ? new PermanentFailure(error.message) : error;
 			});

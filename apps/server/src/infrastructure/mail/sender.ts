@@ -1,0 +1,11 @@
+const IN_BRACKETS = /<\s*([^\s<>]+@[^\s<>]+)\s*>/;
+const BARE = /([^\s"(),]+@[^\s"(),]+)/;
+
+/** Splits `MAIL_FROM` into its parts. Nodemailer refuses forms that operators have set, such as a quoted value or a name after the address. */
+export function senderOf(setting: string): { name: string; address: string } {
+	const text = unwrap(setting);
+	const [matched, address] = IN_BRACKETS.exec(text) ?? BARE.exec(text) ?? [text, text];
+	return { name: unwrap(text.replace(matched, "")), address: address! };
+}
+
+const unwrap = (text: string): string => text.trim().replace(/^["'(](.*)["')]$/, "$1");
