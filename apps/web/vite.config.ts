@@ -39,7 +39,6 @@ export default defineConfig({
 	root: import.meta.dirname,
 	plugins: [texts, manual(root), svelte(), tailwind(), offlineFiles, compress, recordInputs(root)],
 	build: {
-		outDir: "dist",
 		target: TARGETS,
 		// Do not inline assets: the content security policy forbids data: URLs.
 		assetsInlineLimit: 0,

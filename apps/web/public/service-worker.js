@@ -10,6 +10,11 @@ const isServerPath = (path) => /^\/(api|assets|socket|health|metrics)(\/|$)/.tes
 /** A tab can also open other files, such as the icon. */
 const isHtml = (response) => response.ok && response.headers.get("content-type")?.startsWith("text/html");
 
+/** Another application can share the site, or use the port later. Only index.html has this script. */
+const isOwnPage = (html) => html.includes('src="/browser-check.js"');
+
+const findCached = (request) => caches.match(request, { cacheName: CACHE });
+
 /** A full or failing storage must not fail a request to which the server has responded. */
 const ignoreStorageError = () => {};
 
@@ -20,7 +25,7 @@ const PATIENCE_MS = 5_000;
 async function fetchPage(request) {
 	// Other pages, such as a sign-in that takes long, must still get their own response.
 	const isHome = /^\/(practice(\/|$)|$)/.test(new URL(request.url).pathname);
-	if (!isHome || !(await caches.match("/").catch(ignoreStorageError))) return fetch(request);
+	if (!isHome || !(await findCached("/").catch(ignoreStorageError))) return fetch(request);
 	return Promise.race([fetch(request), new Promise((_, reject) => setTimeout(reject, PATIENCE_MS))]);
 }
 
@@ -35,20 +40,21 @@ async function servePage(request) {
 	} catch {
 		// Offline.
 	}
-	return (await caches.match("/")) ?? Response.error();
+	return (await findCached("/")) ?? Response.error();
 }
 
 /** Caches the HTML, and discards the assets that were cached for a different version of it. */
 async function cachePage(response) {
 	const text = await response.clone().text();
-	const kept = await caches.match("/");
+	if (!isOwnPage(text)) return;
+	const kept = await findCached("/");
 	if ((await kept?.text()) === text) return;
 	await caches.delete(CACHE);
 	await (await caches.open(CACHE)).put("/", response);
 }
 
 async function serveAsset(request) {
-	const kept = await caches.match(request);
+	const kept = await findCached(request);
 	if (kept !== undefined) return kept;
 	const response = await fetch(request);
 	if (response.ok) await cacheAsset(request, response.clone()).catch(ignoreStorageError);

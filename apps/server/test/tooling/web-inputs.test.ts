@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { build, type InlineConfig } from "vite";
@@ -76,6 +76,18 @@ describe("isWebBuildCurrent", () => {
 		const generateBundle = () => write("examples/b.py", "changed", new Date());
 		await buildWeb({ plugins: [{ name: "edit", generateBundle }] });
 		expect(isWebBuildCurrent(root)).toBe(false);
+	});
+
+	it("keeps the earlier build in place until the new one is complete", async () => {
+		const isServed = () =>
+			["index.html", "assets/earlier.js"].map((name) => existsSync(path.join(root, "apps/web/dist", name)));
+		write("apps/web/dist/assets/earlier.js", "");
+		const during = [];
+		await buildWeb({ plugins: [{ name: "look", writeBundle: () => void during.push(...isServed()) }] });
+		expect([during, isServed()]).toEqual([
+			[true, true],
+			[true, false],
+		]);
 	});
 
 	it("ignores a build into another folder", async () => {

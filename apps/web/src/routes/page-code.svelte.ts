@@ -2,6 +2,7 @@ import { untrack } from "svelte";
 import { callNow } from "../stores/call-now.svelte.ts";
 import { loadWhenSafe } from "../stores/load-when-safe.svelte.ts";
 import type { PageName } from "../stores/navigation/route-match.ts";
+import { isTabOutdated } from "../stores/served-version.ts";
 import { session } from "../stores/session.svelte.ts";
 import { sharingNow } from "../stores/sharing-now.svelte.ts";
 import { Loaded } from "../ui/loaded.svelte.ts";
@@ -24,8 +25,7 @@ class PageCode {
 			$effect(() => {
 				if (session.state !== "open") return;
 				// Reload only after a reconnect. If the import failed without an outage, it would fail again after the reload.
-				if (this.#isMissing && this.#wasOpen && !untrack(() => sharingNow.stop || callNow.hasStage))
-					location.reload();
+				if (this.#isMissing && this.#wasOpen) untrack(reloadIfIdle);
 				this.#wasOpen = true;
 			});
 		});
@@ -37,6 +37,11 @@ class PageCode {
 		return this.#pages.get(page);
 	}
 
+	/** Reloads the tab if an upgrade has deleted the modules of its build. */
+	async reloadIfOutdated(): Promise<void> {
+		if (await isTabOutdated()) reloadIfIdle();
+	}
+
 	#load(page: PageName): Loaded<PageModule> | undefined {
 		const load = pageLoader(page);
 		if (load === undefined) return undefined;
@@ -46,6 +51,10 @@ class PageCode {
 		});
 		return new Loaded(loading);
 	}
+}
+
+function reloadIfIdle(): void {
+	if (!sharingNow.stop && !callNow.hasStage) location.reload();
 }
 
 export const pageCode = new PageCode();

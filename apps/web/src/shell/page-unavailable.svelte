@@ -1,14 +1,19 @@
 <script lang="ts">
 import PageHeader from "../features/page-header/page-header.svelte";
+import { pageCode } from "../routes/page-code.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
 import { sharingNow } from "../stores/sharing-now.svelte.ts";
 import EmptyState from "../ui/empty-state.svelte";
 
 /** `hasFailed`: the page module failed to load and needs a reload. Otherwise it is still pending. */
 const { hasFailed }: { hasFailed: boolean } = $props();
+
+$effect(() => {
+	if (hasFailed) void pageCode.reloadIfOutdated();
+});
 </script>
 
-<PageHeader title="Waiting for the server" />
+<PageHeader title={hasFailed && session.state === "open" ? "Reload needed" : "Waiting for the server"} />
 <EmptyState title="This page could not be loaded">
 	{#if hasFailed && sharingNow.stop}
 		<span role="status"

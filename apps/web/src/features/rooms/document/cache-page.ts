@@ -1,3 +1,5 @@
+import { entryScript } from "../../../stores/served-version.ts";
+
 /** Must match the service worker's cache name. */
 const CACHE = "page";
 
@@ -10,7 +12,7 @@ export async function cachePage({ withPractice = false } = {}): Promise<void> {
 	// The service worker did not see the files that this tab loaded before it started, so cache them here. Another tab or
 	// a notification may have started it, or an earlier attempt may have failed.
 	const page = await fetch("/");
-	const entry = document.querySelector('script[type="module"]')?.getAttribute("src") ?? "";
+	const entry = entryScript();
 	// Stop if the server already has a newer version of the app. The next page load caches that version.
 	if (!(await page.clone().text()).includes(entry)) return;
 	const loaded = performance.getEntriesByType("resource").map(({ name }) => name);

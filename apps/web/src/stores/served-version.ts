@@ -1,0 +1,13 @@
+/** Returns the path of this tab's entry script, whose name identifies the build. */
+export const entryScript = (): string =>
+	document.querySelector('script[type="module"]')?.getAttribute("src") ?? "";
+
+/** Whether the server is reachable, and now serves another build than the one that this tab runs. */
+export async function isTabOutdated(): Promise<boolean> {
+	try {
+		const page = await fetch("/");
+		return page.ok && !(await page.text()).includes(entryScript());
+	} catch {
+		return false;
+	}
+}
