@@ -14,10 +14,16 @@ async function inspect(page: Page, name: string): Promise<void> {
 	expect(await graveFindings(page), name).toEqual([]);
 }
 
-/** Practises with the pulse, and returns the path of the report. */
-async function practise(phone: Page): Promise<string> {
-	await button(phone, "Pulse").click();
-	const streamed = phone.waitForResponse(/\/api\/rooms\/[^/]+\/sensors\//);
+/** Shares the pulse in a meeting, practises with it afterwards, and returns the path of the report. */
+async function attendAndPractise(phone: Page, roomCode: string): Promise<string> {
+	const sensorAdded = () => phone.waitForResponse(/\/api\/rooms\/[^/]+\/sensors\//);
+	await phone.goto(`/R/${roomCode}`);
+	await phone.getByTestId("measure-pulse").check();
+	await Promise.all([sensorAdded(), phone.getByTestId("send").click()]);
+	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
+	await phone.getByTestId("leave-meeting").click();
+	await phone.goto("/?view=next");
+	const streamed = sensorAdded();
 	await phone.getByTestId("start-practice").click();
 	expect((await streamed).status()).toBe(200);
 	await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe out/);
@@ -122,7 +128,7 @@ test("a guest follows the guide to a new phone, with a code and then with the li
 		await button(old, "Sign out on this device").click();
 		await expect(link(old, "Use a code from another device")).toBeVisible();
 		await old.context().close();
-		return practise(phone);
+		return attendAndPractise(phone, room.join_code);
 	});
 	await phone.context().close();
 
@@ -139,7 +145,7 @@ test("a guest follows the guide to a new phone, with a code and then with the li
 		await spare.goto("/");
 		await expect(spare.getByTestId("restricted")).toContainText("Your hosts see your practice");
 		await inspect(spare, "home");
-		for (const report of [earlier, await practise(spare)])
+		for (const report of [earlier, await attendAndPractise(spare, room.join_code)])
 			for (const reader of [host, spare]) await expect(await reader.request.get(`/api${report}`)).toBeOK();
 		await spare.goto("/progress", { waitUntil: "networkidle" });
 		await inspect(spare, "progress");

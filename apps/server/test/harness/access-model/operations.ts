@@ -464,7 +464,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 					// A ticket ends with the sign-in that issued it.
 					for (const each of model.rooms.flatMap(({ tickets }) => tickets))
 						each.isValid &&= each.issuer !== GUEST;
-					return checkDeviceLink(world, path, index);
+					return checkDeviceLink(world, path, index, name);
 				},
 			};
 		},

@@ -114,7 +114,12 @@ export async function checkPlaylistControl(world: World): Promise<void> {
 }
 
 /** Uses a host's link, whose sign-in is restricted to the room. An admin's link then restores the guest's access. */
-export async function checkDeviceLink(world: World, path: string, index: number): Promise<void> {
+export async function checkDeviceLink(
+	world: World,
+	path: string,
+	index: number,
+	host: string,
+): Promise<void> {
 	const use = async (link: string): Promise<Caller> => {
 		const [browser, old] = [new BrowserSession(world.rig.server), world.as(GUEST)];
 		expect((await browser.post("/api/auth/device-link", { token: link.split("/").at(-1) })).status).toBe(200);
@@ -126,6 +131,9 @@ export async function checkDeviceLink(world: World, path: string, index: number)
 	const [device, room, sensor] = [await use(path), world.rooms[index]!, `/api/sensors/${world.idOf(GUEST)}`];
 	expect(await device.status(room.path), "the link's room").toBe(200);
 	expect(await probeRoutes(world, GUEST), "restricted sign-in").toEqual([]);
+	for (const { id, is_practice } of (await device.ok("GET", "/api/sessions")).sessions)
+		if (is_practice)
+			expect(await world.as(host).status(`/api/sessions/${id}`), "practice after a host's link").toBe(200);
 	for (const [method, url, body] of [
 		["PATCH", sensor, { visibility: "public" }],
 		["PATCH", `${sensor}/rooms/${room.id}`, { history: "all" }],

@@ -25,8 +25,8 @@ async function send(): Promise<void> {
 	<SignedOutNotice />
 	{#if isReminder}
 		<p data-testid="other-browser">
-			This browser is not signed in. Open Sensocto in the browser or Home Screen app in which you
-			usually practise.
+			This browser is not signed in. Open Sensocto in the browser or Home Screen app in which you usually
+			practise.
 		</p>
 		<p>To practise here too, select Menu there, then Continue on another device, and type the code below.</p>
 	{:else if linked === ""}
