@@ -71,6 +71,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"POST /api/rooms/:id/join": true,
 	"GET /api/rooms/:id/leader": true,
 	"GET /api/rooms/:id/members": true,
+	"GET /api/rooms/:id/practice-plans": true,
 	"GET /api/rooms/:id/recordings": true,
 	"GET /api/rooms/:id/recordings/:attached/file": true,
 	"GET /api/rooms/:id/sensor-types": true,
