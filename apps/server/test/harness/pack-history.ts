@@ -5,9 +5,14 @@ import type { DatabaseAccess } from "../../src/infrastructure/database/database.
 import { HistoryMaintenance } from "../../src/storage/history/hours/maintenance.ts";
 import { HistoryPacker } from "../../src/storage/history/packing/history-packer.ts";
 
-/** Counts and hashes the samples, except those around the time $1, which a restored scenario is still sending. */
+/** The view has both values of a replaced point until its hour is merged. */
+const REPLACED = `select concat(series_id, ' ', ts) as point from sensor_attribute_data
+	group by series_id, ts having min(value) <> max(value)`;
+
+/** Counts and hashes the samples, except those around the time $1, which a restored scenario is still sending. It ignores the values of the points $2. */
 const DIGEST = `select count(*), sum(hashtextextended(sample, 0)) from (
-	select distinct concat_ws(' ', series_id, ts, value, payload) as sample from sensor_attribute_data
+	select distinct concat_ws(' ', series_id, ts, case when concat(series_id, ' ', ts) <> all($2) then value end, payload) as sample
+	from sensor_attribute_data
 	where ts not between $1::timestamptz - interval '1 hour' and $1::timestamptz + interval '1 hour') as samples`;
 
 /**
@@ -17,13 +22,14 @@ const DIGEST = `select count(*), sum(hashtextextended(sample, 0)) from (
 export async function packHistory(connection: pg.ClientConfig): Promise<void> {
 	const pool = new pg.Pool(connection);
 	const now = new Date();
-	const digest = async () => (await pool.query(DIGEST, [now])).rows;
 	const warnings: object[] = [];
 	const warn = (fields: object): void => void warnings.push(fields);
 	const log = { info: () => {}, warn, error: warn };
 	const context = { database: { get: () => ({ pool }) as DatabaseAccess }, clock: systemClock };
 	const retention = { waveform: 0, scalar: 0, rollup: 0 };
 	try {
+		const replaced = (await pool.query(REPLACED)).rows.map(({ point }) => point);
+		const digest = async () => (await pool.query(DIGEST, [now, replaced])).rows;
 		const before = await digest();
 		await new HistoryMaintenance({ ...context, logger: log, waiting: () => 0, retention }).runOnce();
 		await new HistoryPacker({ ...context, log }).run();
