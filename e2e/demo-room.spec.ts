@@ -72,6 +72,7 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await expect(page.getByRole("heading", { name: "Live now" })).toBeVisible();
 	await page.getByTestId("nav-progress").click();
 	await expect(page.getByTestId("progress-example")).toContainText("You have no results yet.");
+	await page.getByTestId("progress-view-sessions").click();
 	await expect(page.getByTestId("progress-session")).toHaveCount(26);
 	await page.getByTestId("nav-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);

@@ -98,11 +98,12 @@ test("a host and a participant follow their guides on a server with the supplied
 		await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 		await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe out/);
 		await phone.getByTestId("leave-meeting").click();
-		await expect(phone.getByTestId("report-summary")).toBeVisible();
-		await phone.goto("/");
+		await expect(phone.getByTestId("report-outcome")).toBeVisible();
+		await link(phone, "Done").click();
 		const sharing = phone.getByRole("switch", { name: "Share my practice with the hosts of Tuesday group" });
 		await Promise.all([phone.waitForResponse(/\/practice$/), sharing.check()]);
 		await link(phone, "Progress").click();
+		await phone.getByTestId("progress-view-sessions").click();
 		await expect(phone.getByTestId("progress-session")).toHaveCount(2);
 	});
 

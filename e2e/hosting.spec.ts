@@ -63,9 +63,9 @@ test("the navigation and Home follow what a person does", async ({ browser, page
 	await send(page, platform, `/api/rooms/${room.id}/sessions`, { name: "Week 1", plan: PLAN });
 	await expect(phone.getByRole("heading", { level: 2 })).toHaveText([
 		"Week 1",
-		"Your rooms",
-		"Last result",
 		"Practise",
+		"0 of 7 days",
+		"Your rooms",
 	]);
 	expect(await graveFindings(phone)).toEqual([]);
 	await phone.getByRole("link", { name: "Join the session" }).click();

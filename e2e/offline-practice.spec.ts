@@ -72,10 +72,10 @@ test("a phone with a wrong clock that has never practised does so without the se
 
 	await phone.goto("/");
 	await button(phone, "Pulse").click();
-	await feel(phone, "Bad");
 	await inspect(phone, "home");
 	const beforeMs = Date.now();
 	await phone.getByTestId("start-practice").click();
+	await feel(phone, "Bad");
 	await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 	const startedMs = Date.now();
 	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
@@ -98,22 +98,22 @@ test("a phone with a wrong clock that has never practised does so without the se
 	await expect(phone.getByTestId("unsent-result")).toBeVisible();
 	expect(await phone.evaluate(() => window.emulated.camera!.active)).toBe(false);
 	await feel(phone, "Good");
-	await expect(phone.getByTestId("report-feeling")).toContainText("Feeling after: Good");
+	await expect(phone.getByTestId("report-feeling")).toContainText("Good");
 	await phone.reload();
-	await expect(phone.getByTestId("report-feeling")).toContainText(/before: Bad\s*Feeling after: Good/);
+	await expect(phone.getByTestId("report-feeling")).toContainText("Good");
 	await inspect(phone, "result");
-	await phone.getByRole("main").getByRole("link", { name: "Home" }).click();
+	await phone.getByRole("main").getByRole("link", { name: "Done" }).click();
 	await phone.getByText("1 practice is waiting to be sent").click();
 	// Each attempt to send makes the tabs read the store again.
 	await phone.evaluate(() => new BroadcastChannel("sensocto:practice").postMessage(null));
 	await inspect(phone, "waiting");
 	await expect(phone.getByTestId("waiting-practice").getByRole("link")).toBeVisible();
 
-	await feel(phone, "Okay");
+	await button(phone, "Options").click();
 	await platform.launch();
 	await expect(phone.getByTestId("waiting-practice")).toBeHidden();
 	await expect(button(phone, "Keep my results")).toBeVisible();
-	await expect(button(phone, "Okay")).toHaveAttribute("aria-pressed", "true");
+	await expect(button(phone, "Options")).toHaveAttribute("aria-expanded", "true");
 	const sessions = await sessionsOf(phone);
 	expect(sessions).toMatchObject([{ participants: [{ name: "Bo" }], phases: [{ paused: [{}, {}] }] }]);
 	const { from, id } = sessions[0]!;
@@ -205,7 +205,7 @@ test("a refused practice stays until it is discarded, is hidden from the next pe
 	await button(phone, "Discard").click();
 	await button(phone, "Discard permanently").click();
 	await practiseBriefly(phone);
-	await phone.getByRole("main").getByRole("link", { name: "Home" }).click();
+	await phone.getByRole("main").getByRole("link", { name: "Done" }).click();
 	await expect(phone.getByTestId("waiting-practice")).toContainText(/1 practice.*Not accepted/s);
 
 	const cookies = await phone.context().cookies();
@@ -232,7 +232,6 @@ test("a browser with full storage warns before the start, and still sends the pr
 	await signInAsGuest(phone, "Uma");
 	await expect(phone.getByTestId("no-storage")).toBeVisible();
 	await inspect(phone, "no-storage");
-	await feel(phone, "Okay");
 	await practiseBriefly(phone);
 	await expect(phone).toHaveURL(/\/reports\//);
 	expect(await sessionsOf(phone)).toMatchObject([{ participants: [{ name: "Uma" }] }]);
@@ -251,7 +250,8 @@ test("a second tab offers to continue a running practice, and its empty report c
 	await expect(tab.getByRole("link", { name: "Continue the unfinished practice" })).toBeVisible();
 	await tab.close();
 	await phone.getByTestId("leave-meeting").click();
-	await expect(phone.getByRole("heading", { name: "No results" })).toBeVisible();
+	await expect(phone.getByTestId("report-outcome")).toContainText("Nothing was measured.");
+	await phone.getByRole("link", { name: "Details" }).click();
 	await button(phone, "Remove").click();
 	await button(phone, "Remove from my progress").click();
 	await expect.poll(() => sessionsOf(phone)).toEqual([]);

@@ -107,7 +107,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await expect(phone.getByTestId("practice-plan")).toHaveText(
 		/10 minutes at your resonance rate, 5\.5 breaths/,
 	);
-	await expect(phone.getByTestId("last-result")).toContainText(/\d+\s*%\s*Coherence: High/);
+	await expect(phone.getByTestId("my-week")).toHaveText("6 of 7 days");
 	await expect(phone.getByRole("heading", { name: "Live now" })).toHaveCount(0);
 	expect(await graveFindings(phone)).toEqual([]);
 
@@ -124,14 +124,18 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await button(phone, "Resume").click();
 	await expect(button(phone, "End session")).toHaveCount(0);
 	await phone.getByTestId("leave-meeting").click();
+	await phone.getByRole("link", { name: "Details" }).click();
 	await expect(phone.getByTestId("report-summary")).toContainText(
 		"The pacer was set to 5.5 breaths per minute.",
 	);
 	await button(phone, "Remove").click();
 	await button(phone, "Remove from my progress").click();
 
-	await phone.getByRole("link", { name: "All results" }).click();
+	await expect(phone.getByTestId("my-week")).toHaveText("6 of 7 days");
+	await phone.getByRole("main").getByRole("link", { name: "Progress" }).click();
+	await button(phone, "Measures").click();
 	await expect(phone.getByTestId("progress-coherence")).toContainText(/Alone\s*Usual range/);
+	await phone.getByTestId("progress-view-sessions").click();
 	await phone.getByTestId("progress-session").filter({ hasText: "Coherence" }).first().click();
 	await expect(phone.getByTestId("report-outcome")).toContainText(/Coherence: High.*the usual range/s);
 	await expect(phone.getByTestId("report-summary")).toBeInViewport({ ratio: 1 });
@@ -154,6 +158,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await row.click();
 	await expect(page.getByRole("heading", { name: "Progress of Bo", level: 1 })).toBeVisible();
 	expect(hostTaps()).toBe(2);
+	await page.getByTestId("progress-view-sessions").click();
 	const practice = page.getByTestId("progress-session").filter({ hasText: "Practice" });
 	await expect(practice).toHaveCount(7);
 	expect(await graveFindings(page)).toEqual([]);
@@ -260,7 +265,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await phone.goto("/");
 	const summary = phone.getByTestId("practice-plan");
 	await expect(summary).toHaveText("5 minutes at 4.5 breaths per minute");
-	await expect(phone.getByTestId("my-week")).toHaveText("Last 7 days: 2 days, 12 minutes");
+	await expect(phone.getByTestId("my-week")).toHaveText("2 of 7 days");
 
 	await page.goto("/");
 	await button(page, "Plan for Tuesday group").click();
@@ -273,7 +278,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await phone.reload();
 	await expect(summary).toHaveText("15 minutes in the rhythm 4-4-4-4");
 	await expect(phone.getByTestId("plan-origin")).toHaveText("Plan from Tuesday group");
-	await expect(phone.getByTestId("my-week")).toHaveText("Last 7 days: 2 of 5 days, 12 minutes");
+	await expect(phone.getByTestId("my-week")).toHaveText("2 of 5 days");
 	await expect(phone.getByTestId("dizziness-practice")).toBeVisible();
 	await checkScreen(phone);
 
@@ -296,7 +301,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await expect(phone.getByTestId("my-week")).toBeVisible();
 	await expect(phone.getByTestId("start-practice")).toBeInViewport();
 	await expect(summary).toHaveText("15 minutes in the rhythm 4-4-4-4");
-	await button(phone, "Change").click();
+	await button(phone, "Options").click();
 	await button(phone, "4-7-8").click();
 	await expect(phone.getByTestId("plan-origin")).toHaveText("Your own plan");
 	await expect(phone.getByTestId("dizziness-resonance")).toBeVisible();
@@ -305,7 +310,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await phone.reload();
 	const stored = async () => (await (await phone.request.get("/api/me/practice-plan")).json()).plan;
 	await expect.poll(stored).toMatchObject({ room_id: null, minutes: 15, rhythm: { ratio: { hold: 7 } } });
-	await button(phone, "Change").click();
+	await button(phone, "Options").click();
 	await button(phone, "Use the plan from Tuesday group").click();
 	await expect(summary).toHaveText("15 minutes in the rhythm 4-4-4-4");
 	await phone.getByLabel("Length").selectOption("3 minutes");
@@ -331,6 +336,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 	expect(taps()).toBe(1);
 	await phone.getByTestId("leave-meeting").click();
+	await phone.getByRole("link", { name: "Details" }).click();
 	await expect(phone.getByTestId("report-summary")).toContainText(
 		"The pacer was set to 5 breaths per minute.",
 	);
@@ -357,12 +363,16 @@ test("a resting reading has no pacer, and its own report and progress", async ({
 			rest,
 		);
 	await phone.goto("/progress");
+	await expect(phone.getByTestId("progress-days")).toContainText("3 days of practice");
+	await phone.getByTestId("progress-view-sessions").click();
 	await expect(button(phone, "Resting readings")).toHaveAttribute("aria-pressed", "true");
 	await expect(phone.getByTestId("progress-session")).toHaveCount(3);
+	await button(phone, "Measures").click();
 	await expect(phone.getByTestId("trend-heart_rate")).toContainText("Too few weeks to tell");
 	await expect(phone.getByTestId("progress-rmssd")).toBeVisible();
 	await expect(phone.getByTestId("progress-coherence")).toHaveCount(0);
 	await checkScreen(phone);
+	await phone.getByTestId("progress-view-sessions").click();
 	await phone.getByTestId("progress-session").first().click();
 	await expect(phone.getByTestId("report-outcome")).toContainText(
 		/Heart rate\s*70\s*bpm.*too few.*RMSSD\s*\d+\s*ms/s,
@@ -370,6 +380,7 @@ test("a resting reading has no pacer, and its own report and progress", async ({
 	await checkScreen(phone);
 
 	await phone.goto("/");
+	await button(phone, "Options").click();
 	await button(phone, "Resting reading").click();
 	await expect(phone.getByText("A resting reading needs your pulse.")).toBeVisible();
 	await button(phone, "Pulse").click();

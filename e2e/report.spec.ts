@@ -134,10 +134,12 @@ test("a report says what was measured, and progress compares only like sessions"
 	}
 
 	await outcome.getByRole("link", { name: "All results" }).click();
+	await page.getByTestId("progress-view-sessions").click();
 	await expect(page.getByTestId("progress-session").filter({ hasText: "Pace changed" })).toHaveText([
 		/Week 5.*6 per minute/s,
 		/Week 4.*5 per minute/s,
 	]);
+	await page.getByTestId("progress-view-measures").click();
 	const chart = page.getByTestId("progress-coherence");
 	await expect(page.getByTestId("trend-coherence")).toHaveText(
 		/No clear change: \d+\s% at first and \d+\s% most recently \(6 measured weeks\)/,

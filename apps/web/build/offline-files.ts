@@ -1,15 +1,17 @@
 import type { Plugin } from "vite";
 
-/** The modules that Home and a practice may load on demand. */
+/** The modules that Home, Progress and a practice may load on demand. */
 const NEEDED_OFFLINE =
-	/\/src\/(routes\/(home|practice)|features\/(practice|sensing|circle|account|checks|rooms\/feel))\//;
+	/\/src\/(routes\/(home|practice|progress)|features\/(practice|sensing|circle|account|checks|rooms\/feel))\//;
 
 /**
- * Lists the files that Home and a practice need, so that a browser can cache them before it loses its connection. The list
+ * Lists the files that these pages need, so that a browser can cache them before it loses its connection. The list
  * has the name of the entry script, and so belongs to one build.
  */
 export const offlineFiles: Plugin = {
 	name: "offline-files",
+	// Vite first removes the chunks that contain only CSS.
+	enforce: "post",
 	generateBundle(_options, bundle) {
 		const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
 		const roots = chunks.filter(({ moduleIds }) =>

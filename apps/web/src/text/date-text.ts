@@ -2,6 +2,7 @@ import { perLocale } from "./per-locale.ts";
 
 const day = perLocale((locale) => new Intl.DateTimeFormat(locale, { dateStyle: "medium" }));
 const dayOfYear = perLocale((locale) => new Intl.DateTimeFormat(locale, { day: "numeric", month: "short" }));
+const weekday = perLocale((locale) => new Intl.DateTimeFormat(locale, { weekday: "long" }));
 const month = perLocale((locale) => new Intl.DateTimeFormat(locale, { month: "long", year: "numeric" }));
 const minute = perLocale((locale) => new Intl.DateTimeFormat(locale, { timeStyle: "short" }));
 const dayAndMinute = perLocale(
@@ -16,6 +17,9 @@ export const dateText = (at: Instant): string => day().format(new Date(at));
 
 /** Formats a date without its year: "2 Jan". */
 export const dayText = (at: Instant): string => dayOfYear().format(new Date(at));
+
+/** Names a day of the week: "Friday". */
+export const weekdayText = (at: Instant): string => weekday().format(new Date(at));
 
 /** Formats a month: "January 2026". */
 export const monthText = (at: Instant): string => month().format(new Date(at));

@@ -48,7 +48,7 @@ $effect(() => {
 </script>
 
 <section class="card-surface overflow-hidden" aria-label="Your last minute" data-testid="own-wave">
-	<div class="hstack gap-x-3 px-3 pt-1.5 text-sm text-soft">
+	<div class="hstack gap-x-3 px-3 pt-1.5 text-sm text-soft" data-numbers>
 		{#if pulse !== undefined}
 			<span class="whitespace-nowrap" data-testid="own-pulse"><b>{numberText(pulse, 0)}</b> bpm</span>
 		{/if}

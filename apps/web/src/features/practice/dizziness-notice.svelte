@@ -6,6 +6,9 @@ type Occasion = "practice" | "resonance";
 
 const keyOf = (occasion: Occasion): string => `dizziness:${occasion}:${person.me?.id}`;
 
+/** Whether this person has yet to start their first practice or test in this browser. */
+export const isFirst = (occasion: Occasion): boolean => remembered(keyOf(occasion)) === "";
+
 /** Hides the notice from now on, for this person in this browser. */
 export function dismissNotice(occasion: Occasion): void {
 	remember(keyOf(occasion), "seen");
@@ -19,7 +22,7 @@ import Info from "@lucide/svelte/icons/info";
 const { occasion }: { occasion: Occasion } = $props();
 </script>
 
-{#if remembered(keyOf(occasion)) === ""}
+{#if isFirst(occasion)}
 	<p class="flex gap-2 text-sm" data-testid="dizziness-{occasion}">
 		<Info size={18} class="mt-px flex-none text-muted" aria-hidden="true" />
 		Breathe gently, not deeply. If you feel dizzy, stop and breathe normally.

@@ -4,22 +4,36 @@ import Grinning from "@lucide/svelte/icons/face-grinning";
 import Neutral from "@lucide/svelte/icons/face-neutral";
 import Frowning from "@lucide/svelte/icons/face-slightly-frowning";
 import Smiling from "@lucide/svelte/icons/face-slightly-smiling";
+import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { feelingText } from "./feeling-text.ts";
 
-/** Asks how the user feels, on a scale of five. */
+/** Asks how the user feels, on a scale of five, and says who sees the answer. */
 const { value, onchoice }: { value: number | undefined; onchoice: (value: number) => void } = $props();
 
 const FACES = [Angry, Frowning, Neutral, Smiling, Grinning];
 const labelId = $props.id();
+
+function readersText(): string {
+	const rooms = myRooms.all;
+	if (rooms?.some(({ practice_paused, shares_practice }) => shares_practice && !practice_paused))
+		return "Your host sees your answers.";
+	if (rooms?.every(isHostOf)) return "Your answers are stored with your practice.";
+	return "Your host sees your answers if you share your practice.";
+}
 </script>
 
 <fieldset
-	class="cluster min-w-0 justify-between gap-x-2 print:hidden"
+	class="vstack min-w-0 justify-items-center gap-1 text-center print:hidden"
 	aria-labelledby={labelId}
 	data-testid="feeling"
 >
-	<span id={labelId} class="flex-[1_1_60px] text-sm leading-tight text-soft">How do you feel?</span>
-	<div class="flex">
+	<p class="cluster justify-center gap-x-2">
+		<span id={labelId} class="font-semibold">How do you feel?</span>
+		{#if value}
+			<span class="text-soft">{feelingText(value)}</span>
+		{/if}
+	</p>
+	<div class="flex w-full max-w-72 justify-between">
 		{#each FACES as Face, index (index)}
 			<button
 				type="button"
@@ -29,8 +43,12 @@ const labelId = $props.id();
 				aria-pressed={value === index + 1}
 				onclick={() => onchoice(index + 1)}
 			>
-				<Face size={24} strokeWidth={1.6} aria-hidden="true" />
+				<Face size={32} strokeWidth={1.4} aria-hidden="true" />
 			</button>
 		{/each}
+	</div>
+	<div class="text-caption">
+		<p>{readersText()}</p>
+		<p>No one watches them for emergencies.</p>
 	</div>
 </fieldset>

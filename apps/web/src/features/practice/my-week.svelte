@@ -1,33 +1,33 @@
 <script lang="ts">
-import { session } from "../../stores/session.svelte.ts";
-import { weekText } from "./plan-text.ts";
-import { practiceApi } from "./practice-api.ts";
-import { measuredMinutes, practiceDays, readResults } from "./practice-week.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { cacheOwnCourse } from "./course.ts";
+import { outbox } from "./outbox/outbox.svelte.ts";
+import { OwnWeek } from "./own-week.svelte.ts";
+import { practisedText } from "./plan-text.ts";
+import { progressHref } from "./practice-api.ts";
+import WeekDays from "./week-days.svelte";
 
-/** The user's last 7 days, counted as on People. It loads them again whenever `revision` changes. */
+/** The card with the user's last 7 days. It loads them again whenever `revision` changes. */
 const { goal, revision }: { goal: number | null; revision: number } = $props();
 
-let week = $state.raw<{ readonly days: number; readonly minutes: number }>();
+const week = new OwnWeek(() => revision);
+const personId = $derived(person.me?.id ?? "");
 
-async function load(signal: AbortSignal): Promise<void> {
-	const recent = await practiceApi.recentSessions();
-	const readPage = (limit: number, before?: string) => practiceApi.progress({ limit, before });
-	const sessions = recent.recent_sessions.length === 0 ? [] : (await readResults(recent, readPage)).sessions;
-	const days = practiceDays(recent, session.serverNow()).filter(({ hasPractice }) => hasPractice).length;
-	if (!signal.aborted) week = { days, minutes: measuredMinutes(recent, sessions) };
-}
-
+// The link to Progress must also work after the connection is lost. After a failure, the earlier copy remains.
 $effect(() => {
-	revision;
+	outbox.arrivals;
 	const stop = new AbortController();
-	// The card must work without the server, and the connection banner reports its absence.
-	load(stop.signal).catch(() => {});
+	cacheOwnCourse(personId, stop.signal).catch(() => {});
 	return () => stop.abort();
 });
 </script>
 
-{#if week && (goal !== null || week.days > 0)}
-	<p class="text-sm text-soft" data-testid="my-week">
-		Last 7 days: <b class="font-semibold text-strong">{weekText(week.days, goal, week.minutes)}</b>
-	</p>
+{#if week.days}
+	<section class="card-surface px-4 pt-1 pb-3.5" aria-label="Last 7 days">
+		<div class="hstack justify-between gap-3">
+			<h2 data-testid="my-week">{practisedText(week.count, goal ?? 7)}</h2>
+			<a class="grid touch-target items-center text-link" href={progressHref()}>Your progress</a>
+		</div>
+		<WeekDays days={week.days} />
+	</section>
 {/if}

@@ -20,12 +20,8 @@ export function daysText({ days_per_week }: Pick<PracticePlan, "days_per_week">)
 	return days_per_week === 1 ? "1 day a week" : `${days_per_week} days a week`;
 }
 
-/** Describes a person's last 7 days: "3 of 5 days, 40 minutes". */
-export function weekText(days: number, goal: number | null, minutes: number): string {
-	return [practisedText(days, goal), counted(Math.round(minutes), "minute")].join(", ");
-}
-
-function practisedText(days: number, goal: number | null): string {
+/** Describes a person's last 7 days: "3 of 5 days". */
+export function practisedText(days: number, goal: number | null): string {
 	if (goal === null || days > goal) return counted(days, "day");
 	return goal === 1 ? `${days} of 1 day` : `${days} of ${goal} days`;
 }

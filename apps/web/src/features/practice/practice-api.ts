@@ -55,6 +55,9 @@ export const practiceApi = {
 	},
 	share: (roomId: string, isShared: boolean) =>
 		rest.request(sharingPath(roomId), { method: isShared ? "PUT" : "DELETE" }),
+	/** Shares future practice again. The practice of the pause stays private. */
+	resumeSharing: (roomId: string) =>
+		rest.request(sharingPath(roomId), { method: "PATCH", body: { paused: false } }),
 	/** Returns the people in the rooms that the user hosts, sorted by name. */
 	people: async () =>
 		withTaggedNames((await rest.request<{ people: HostedPerson[] }>("/api/me/people")).people),

@@ -1,21 +1,31 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { practiceApi } from "./practice-api.ts";
 
+interface Props {
+	room: RoomView;
+	/** Whether the switch is shown under the room's name, so that its label can be short. */
+	isBrief?: boolean;
+}
+
 /** The switch that shares the user's practice with the hosts of one of their rooms. */
-const { room }: { room: RoomView } = $props();
+const { room, isBrief = false }: Props = $props();
 
 const attempt = new Attempt();
 let isShared = $derived(room.shares_practice === true);
-let isPaused = $derived(room.practice_paused === true);
+let hasJustShared = $state(false);
+const label = $derived(`Share my practice with the hosts of ${room.name}`);
 
 async function save(): Promise<void> {
 	const wanted = isShared;
 	await attempt.run(() => practiceApi.share(room.id, wanted));
 	if (attempt.problem !== "") isShared = !wanted;
-	else isPaused = false;
+	else hasJustShared = wanted;
+	await myRooms.refresh(person.me!.id);
 }
 </script>
 
@@ -23,17 +33,17 @@ async function save(): Promise<void> {
 	<input
 		type="checkbox"
 		role="switch"
+		aria-label={label}
 		aria-checked={isShared}
 		class="toggle toggle-sm toggle-primary flex-none"
 		bind:checked={isShared}
 		onchange={save}
 	>
-	<span class="min-w-0 wrap-anywhere">Share my practice with the hosts of {room.name}</span>
+	<span class="min-w-0 wrap-anywhere">{isBrief ? "Share my practice with the hosts" : label}</span>
 </label>
-{#if isShared && isPaused}
-	<p class="text-xs text-soft" role="status" data-testid="practice-paused">
-		Paused until you share with this room again. The hosts keep your earlier practice.
+{#if hasJustShared}
+	<p class="pb-2 text-caption" role="status">
+		The hosts see your days, results and feelings. No one watches them for emergencies.
 	</p>
-	<button type="button" class="btn btn-sm w-fit" onclick={save}>Share all my practice</button>
 {/if}
 <Problem message={attempt.problem} />

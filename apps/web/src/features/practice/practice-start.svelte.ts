@@ -9,6 +9,8 @@ import { meeting } from "../meeting/meeting.svelte.ts";
 export interface PreparedPractice {
 	readonly name: string;
 	readonly plan: readonly PlannedPhase[];
+	/** Whether the practice waited for a signal, which is when the user is asked how they feel. */
+	readonly hasWaited: boolean;
 	readonly feelingBefore?: number | undefined;
 }
 
@@ -63,8 +65,10 @@ export class PracticeStart {
 	prepare(name: string, plan: PreparedPractice["plan"]): void {
 		stopAllSharing();
 		meeting.begin();
-		this.#waiting = { name, plan: $state.snapshot(plan) };
-		if (!meeting.sources.some((id) => meeting.sensor?.view(id).missing === "")) this.start();
+		const hasWaited = meeting.sources.some((id) => meeting.sensor?.view(id).missing === "");
+		this.feeling = undefined;
+		this.#waiting = { name, plan: $state.snapshot(plan), hasWaited };
+		if (!hasWaited) this.start();
 	}
 
 	readonly cancel = (): void => {

@@ -15,10 +15,6 @@ const { children, starter }: { starter: PracticeStart; children: Snippet } = $pr
 const space = new Loaded(outbox.hasSpace());
 </script>
 
-<FeelingScale
-	value={starter.feeling}
-	onchoice={(value) => (starter.feeling = value === starter.feeling ? undefined : value)}
-/>
 {#if space.value === false}
 	<p class="text-sm text-warn" role="status" data-testid="no-storage">
 		This browser's storage is full or blocked. A practice is lost if you close the page before it is sent.
@@ -28,7 +24,12 @@ const space = new Loaded(outbox.hasSpace());
 	<p class="text-sm text-warn" role="status">{awakeScreen.problem}</p>
 {/if}
 {#if starter.isWaitingForSignal}
-	<SignalWait start={starter.start} cancel={starter.cancel} />
+	<SignalWait start={starter.start} cancel={starter.cancel}>
+		<FeelingScale
+			value={starter.feeling}
+			onchoice={(value) => (starter.feeling = value === starter.feeling ? undefined : value)}
+		/>
+	</SignalWait>
 {:else}
 	{@render children()}
 	<WaitingPractice />

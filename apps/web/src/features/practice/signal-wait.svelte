@@ -1,5 +1,5 @@
 <script lang="ts">
-import { untrack } from "svelte";
+import { type Snippet, untrack } from "svelte";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
@@ -10,7 +10,7 @@ import QualityBadge from "../sensing/quality/quality-badge.svelte";
 import { SOURCE_DISPLAYS } from "../sensing/source-display.ts";
 
 /** Shows the state of the chosen sources, and starts practice when one of them has a good signal. */
-const { start, cancel }: { start: () => void; cancel: () => void } = $props();
+const { start, cancel, children }: { start: () => void; cancel: () => void; children: Snippet } = $props();
 
 const views = $derived(
 	meeting.sources.flatMap((id) => (meeting.sensor ? { ...meeting.sensor.view(id), id } : [])),
@@ -28,6 +28,8 @@ $effect(() => {
 });
 </script>
 
+<!-- The states below change their height, and must not move the question. -->
+<div class="border-y border-line py-3">{@render children()}</div>
 <div class="vstack gap-2" role="status" data-testid="signal-wait">
 	<p class="font-semibold">
 		{good.some(({ reason }) => reason === undefined)

@@ -25,7 +25,7 @@ const rooms = $derived(myRooms.all?.filter((room) => !except.includes(room)));
 </script>
 
 <section class="card-surface px-4 py-1.5" aria-labelledby="my-rooms">
-	<div class="hstack touch-target justify-between gap-3">
+	<div class="hstack touch-target justify-between gap-3" class:sr-only={rooms?.length === 1}>
 		<h2 id="my-rooms">Your rooms</h2>
 		{#if rooms && rooms.length > SHOWN}
 			<a class="grid touch-target items-center text-link" href="/rooms">All rooms</a>
@@ -38,7 +38,7 @@ const rooms = $derived(myRooms.all?.filter((room) => !except.includes(room)));
 	{:else}
 		<ul class="divide-y divide-line">
 			{#each rooms.slice(0, SHOWN) as room (room.id)}
-				<li class="py-2 first:pt-0">
+				<li class="py-2 first:pt-0 only:pt-1.5 only:pb-0">
 					<div class="hstack gap-3">
 						<a
 							class="grid touch-target min-w-0 flex-1 content-center wrap-anywhere"
@@ -56,7 +56,7 @@ const rooms = $derived(myRooms.all?.filter((room) => !except.includes(room)));
 						<a class="btn" href={screenHref(room.id)} aria-label="Join {room.name}">Join</a>
 					</div>
 					{#if offersSharing && !isHostOf(room)}
-						<PracticeSharing {room} />
+						<PracticeSharing {room} isBrief />
 					{/if}
 				</li>
 			{:else}

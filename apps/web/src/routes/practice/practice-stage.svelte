@@ -19,16 +19,19 @@ import { session } from "../../stores/session.svelte.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 import Loading from "../../ui/loading.svelte";
 import Stage from "../room/stage.svelte";
+import FirstFeeling from "./first-feeling.svelte";
 
 /** Runs the practice that the user has just started, or continues the one that a reload has interrupted. */
 const { me }: { me: Me } = $props();
 
 let live = $state.raw<PracticeSession>();
+let asksFeeling = $state(false);
 let isMounted = true;
 const hasEnded = $derived(live?.guided === null);
 
 onMount(() => {
 	const prepared = takeStartedPractice();
+	asksFeeling = prepared?.hasWaited === false;
 	if (prepared === undefined) void resume();
 	else run(start(prepared));
 	return () => (isMounted = false);
@@ -101,7 +104,11 @@ async function leave(): Promise<void> {
 </script>
 
 {#if live}
-	<Stage {live} room={live.room} onleave={leave} onended={leave} />
+	<Stage {live} room={live.room} onleave={leave} onended={leave}>
+		{#if asksFeeling}
+			<FirstFeeling recorder={live.recorder} />
+		{/if}
+	</Stage>
 {:else}
 	<Loading class="page" />
 {/if}

@@ -7,18 +7,17 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { deviceResults } from "../../features/practice/device-results.ts";
 import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
-import PracticeFeeling from "../../features/practice/practice-feeling.svelte";
+import PracticeDone from "../../features/practice/practice-done.svelte";
 import { progressMeasures, restingMeasures } from "../../features/practice/progress-measures.ts";
 import { reportHref } from "../../features/sessions/session-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { dateTimeText } from "../../text/date-text.ts";
-import { duration } from "../../text/duration.ts";
 import { numberText } from "../../text/number-text.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
-import { problemTexts } from "../report/report-labels.ts";
+import OneResult from "../report/one-result.svelte";
+import { problemAdvice, unmeasuredAdvice } from "../report/result-advice.ts";
 
 /** The main result of a practice that the server does not have yet. The report replaces it when the practice arrives. */
 const { id }: { id: string } = $props();
@@ -47,10 +46,16 @@ const measures = $derived(
 const shown = $derived(
 	measures.flatMap((measure) => {
 		const value = main?.results[measure.key].value ?? null;
-		return value === null ? [] : { ...measure, value };
+		return value === null ? [] : { measure, title: measure.title, value };
 	}),
 );
 const problem = $derived(main?.results[isPaced ? "coherence" : "rmssd"].problem ?? null);
+const advice = $derived.by(() => {
+	if (main === undefined) return unmeasuredAdvice();
+	return problem === null ? undefined : problemAdvice(problem);
+});
+const isRefused = $derived(practice?.state.kind === "refused");
+let hasDetails = $derived(isRefused);
 
 onMount(() => {
 	const timer = setTimeout(() => (isPatient = false), PATIENCE_MS);
@@ -76,73 +81,62 @@ function discard(): void {
 }
 </script>
 
-<PageHeader title="Report" />
+<PageHeader title={practice?.name ?? "Practice"} />
 
-<div class="page vstack max-w-180 gap-3.5">
-	{#if practice && isComputed}
-		<div>
-			<h2 class="text-[22px] wrap-anywhere">{practice.name}</h2>
-			<p class="text-soft">
-				{dateTimeText(practice.trueStart?.fromMs ?? practice.start.wallMs)}
-				· {duration(practice.lengthMs)}
-			</p>
-		</div>
-		<section class="card-surface vstack gap-2 p-4" aria-label="Result" data-testid="unsent-result">
-			{#if shown.length > 0}
-				<dl class="cluster gap-x-8 gap-y-2">
-					{#each shown as { digits, key, title, unit, value } (key)}
-						<div data-testid="unsent-{key}">
-							<dt class="text-sm text-soft">{title}</dt>
-							<dd><b class="text-[28px] font-heading">{numberText(value, digits)}</b> {unit}</dd>
-						</div>
-					{/each}
-				</dl>
-			{/if}
-			{#if results?.error}
-				<Problem message={ApiError.from(results.error).message} />
-			{:else if main === undefined}
-				<p class="text-soft">
-					Nothing was measured. To get results, choose what to measure before you start.
-				</p>
-			{:else if problem === "no_data" && isPaced}
-				<p class="text-sm text-soft">Coherence needs the heartbeat. To get it, measure your pulse.</p>
-			{:else if problem === "too_short" && isPaced}
-				<p class="text-sm text-soft">Coherence needs more than a minute of clear heartbeats.</p>
-			{:else if problem !== null}
-				<p class="text-sm text-soft">{problemTexts()[problem][1]}</p>
-			{/if}
-		</section>
-		<PracticeFeeling {id} />
+{#if practice && isComputed}
+	<PracticeDone {practice}>
+		{#if results?.error}
+			<Problem message={ApiError.from(results.error).message} />
+		{:else}
+			<OneResult result={shown[0]} {advice} testid="unsent-result" />
+		{/if}
 		{#if practice.state.kind === "refused"}
 			<Problem message={practice.state.reason} />
+			<button type="button" class="btn" disabled={outbox.isSending} onclick={() => outbox.retry(id)}>
+				Try again
+			</button>
 		{:else}
-			<p class="flex gap-2 text-soft" role="status">
-				<CloudOff size={18} class="mt-0.5 flex-none" aria-hidden="true" />
+			<p class="flex justify-center gap-2 text-sm text-soft" role="status">
+				<CloudOff size={18} class="flex-none" aria-hidden="true" />
 				{outbox.isVolatile(id)
 					? "Keep this page open until the practice is sent, because this browser cannot store it."
-					: "This practice is saved on this device. It is sent when the server can be reached, and you then get the full report."}
+					: "Saved on this device until you are online."}
 			</p>
 		{/if}
-		<p class="text-caption">Not a medical device. This report is not a diagnosis.</p>
-		<div class="cluster gap-2">
-			<a class="btn" href="/">Home</a>
-			{#if practice.state.kind === "refused"}
-				<button type="button" class="btn" disabled={outbox.isSending} onclick={() => outbox.retry(id)}>
-					Try again
-				</button>
-			{/if}
+		{#snippet details()}
 			<button
 				type="button"
-				class="btn"
-				class:btn-error={isDiscarding}
-				onclick={discard}
-				onblur={() => (isDiscarding = false)}
+				class="btn btn-ghost -my-1.5 text-link"
+				aria-expanded={hasDetails}
+				onclick={() => (hasDetails = !hasDetails)}
 			>
-				{isDiscarding ? "Discard permanently" : "Discard"}
+				Details
 			</button>
-		</div>
-		<Problem message={attempt.problem} />
-	{:else}
-		<Loading>Analysing …</Loading>
-	{/if}
-</div>
+			<div class="card-surface vstack gap-3 p-4" hidden={!hasDetails}>
+				{#if shown.length > 0}
+					<dl class="cluster gap-x-8 gap-y-2">
+						{#each shown as { measure: { digits, key, unit }, title, value } (key)}
+							<div data-testid="unsent-{key}">
+								<dt class="text-sm text-soft">{title}</dt>
+								<dd><b class="text-[28px] font-heading">{numberText(value, digits)}</b> {unit}</dd>
+							</div>
+						{/each}
+					</dl>
+				{/if}
+				<p class="text-sm text-soft">You get the full report when the server has this practice.</p>
+				<button
+					type="button"
+					class="btn"
+					class:btn-error={isDiscarding}
+					onclick={discard}
+					onblur={() => (isDiscarding = false)}
+				>
+					{isDiscarding ? "Discard permanently" : "Discard"}
+				</button>
+				<Problem message={attempt.problem} />
+			</div>
+		{/snippet}
+	</PracticeDone>
+{:else}
+	<Loading class="page">Analysing …</Loading>
+{/if}

@@ -1,67 +1,86 @@
 <script lang="ts">
-import {
-	differingConditions,
-	isComparable,
-	kindsOf,
-	likeSessions,
-	MIN_MEASURED_PERCENT,
-} from "@sensocto/protocol";
-import type { HostedPerson, ProgressEntry, Trends } from "@sensocto/protocol/schemas";
-import { Attempt } from "../../api/attempt.svelte.ts";
+import { kindsOf, likeSessions } from "@sensocto/protocol";
+import type { HostedPerson, ProgressEntry } from "@sensocto/protocol/schemas";
+import { ApiError } from "../../api/api-error.ts";
 import { isDemoPerson } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { changeLabels, conditionsText } from "../../features/practice/condition-texts.ts";
+import { conditionsText } from "../../features/practice/condition-texts.ts";
+import { type Course, readCourse } from "../../features/practice/course.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
-import { type ProgressQuery, practiceApi, trendsOf } from "../../features/practice/practice-api.ts";
+import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
+import { practiceOnDevice } from "../../features/practice/own-week.svelte.ts";
+import PausedSharing from "../../features/practice/paused-sharing.svelte";
+import { practiceApi } from "../../features/practice/practice-api.ts";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
 import { measuresFor, restingMeasures, valuesOf } from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
 import { MAX_FOR_RANGE, MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
-import { roomApi } from "../../features/rooms/room-api.ts";
 import { reportHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { ownCache } from "../../stores/account/own-cache.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
-import { counted } from "../../text/counted.ts";
-import { dateText, dateTimeText } from "../../text/date-text.ts";
+import { session } from "../../stores/session.svelte.ts";
+import { dateText, dayText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
+import CourseOverview from "./course-overview.svelte";
 import PersonPlan from "./person-plan.svelte";
+import SessionList from "./session-list.svelte";
 import "../report/report.css";
 
-/** Number of sessions per request. */
-const PAGE = 30;
+const VIEWS = [
+	{ id: "overview", label: "Overview" },
+	{ id: "measures", label: "Measures" },
+	{ id: "sessions", label: "Sessions" },
+] as const;
 
-const chosenId = $derived(router.query.get("person") ?? undefined);
-const isOwn = $derived(chosenId === undefined || chosenId === person.me?.id);
-const lastResting = $derived(
-	new Loaded(practiceApi.progress({ person: chosenId, kind: "resting", limit: 1 })),
-);
-const hasResting = $derived(lastResting.value?.sessions.length === 1);
+const myId = $derived(person.me?.id);
+const chosenId = $derived(router.query.get("person") ?? myId);
+const isOwn = $derived(chosenId === myId);
 const demo = new DemoHistory();
-let hasNoOwnResults = $state(false);
-const defaultKind = $derived(isOwn && hasNoOwnResults && hasResting ? "resting" : "paced");
-const isResting = $derived((router.query.get("kind") ?? defaultKind) === "resting");
-const exampleId = $derived(
-	isOwn && hasNoOwnResults && !isResting && !hasResting ? demo.examplePersonId : undefined,
-);
+let hasNoOwnSessions = $state(false);
+const exampleId = $derived(isOwn && hasNoOwnSessions ? demo.examplePersonId : undefined);
 const personId = $derived(exampleId ?? chosenId);
+const isMe = $derived(personId === myId);
 /** The list has the names of people without results, and distinguishes namesakes. */
-const people = $derived(isOwn ? undefined : new Loaded(practiceApi.people()));
+const people = $derived(isMe ? undefined : new Loaded(practiceApi.people()));
 /** The list after a change of a plan. The earlier list stays until it has arrived. */
 let reloaded = $state.raw<Loaded<HostedPerson[]>>();
 const hosted = $derived((reloaded?.value ?? people?.value)?.find(({ id }) => id === personId));
-const attempt = new Attempt();
-const rooms = new Loaded(roomApi.mine());
-/** Newest first. */
-let sessions = $state.raw<readonly ProgressEntry[]>([]);
-let trends = $state.raw<readonly Trends[]>([]);
-let isComplete = $state(false);
 
-const personName = $derived(hosted?.name ?? sessions[0]?.person_name);
+/** The last response. The server may have to analyse the sessions first, so their list grows page by page. */
+let loaded = $state.raw<{ personId: string; course?: Course; soFar?: readonly ProgressEntry[] }>();
+let problem = $state("");
+const current = $derived(loaded?.personId === personId ? loaded : undefined);
+const isUnreachable = $derived(session.announced || problem !== "");
+const course = $derived(
+	current?.course ?? (personId && isUnreachable ? ownCache.get<Course>(personId, "course") : undefined),
+);
+/** Without the list of people, a paused week would look like a week without practice. */
+const isComplete = $derived(course !== undefined && (isMe || people?.value !== undefined));
+const all = $derived(course ? [...course.paced.sessions, ...course.resting.sessions] : []);
+const latest = $derived(all.toSorted((a, b) => b.from.localeCompare(a.from))[0]);
+const isEmpty = $derived(isComplete && all.length === 0 && !(isMe && practiceOnDevice().length > 0));
+
+const defaultView = $derived(router.query.has("kind") || router.query.has("like") ? "measures" : "overview");
+const view = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id ?? defaultView);
+const hasResting = $derived(course !== undefined && course.resting.sessions.length > 0);
+const defaultKind = $derived(hasResting && course?.paced.sessions.length === 0 ? "resting" : "paced");
+const isResting = $derived((router.query.get("kind") ?? defaultKind) === "resting");
+const { sessions, trends } = $derived(
+	isResting
+		? (course?.resting ?? { sessions: [], trends: [] })
+		: (course?.paced ?? { sessions: current?.soFar ?? [], trends: [] }),
+);
+
+const personName = $derived(
+	hosted?.name ?? latest?.person_name ?? (isMe ? person.me?.display_name : undefined),
+);
 const entries = $derived(sessions.toReversed());
 const kinds = $derived(kindsOf(entries));
 const kindOf = (sessionId: string | null | undefined) => kinds.find(({ id }) => id === sessionId);
@@ -75,65 +94,41 @@ const measures = $derived(
 	),
 );
 const otherRooms = $derived(
-	person.me?.restricted_to ? [] : (rooms.value ?? []).filter(({ my_role }) => my_role !== "owner"),
+	person.me?.restricted_to ? [] : (myRooms.all ?? []).filter(({ my_role }) => my_role !== "owner"),
 );
 
-/** Shows each page as it arrives, because the server may have to analyse its sessions first. */
-async function load(
-	who: string | undefined,
-	kind: ProgressQuery["kind"],
-	signal: AbortSignal,
-): Promise<void> {
-	sessions = [];
-	trends = [];
-	isComplete = false;
-	const first = await practiceApi.progress({ person: who, kind, limit: PAGE, trends: "if_ready" });
-	if (signal.aborted) return;
-	sessions = first.sessions;
-	trends = first.trends ?? [];
-	for (let page = first; page.has_more; ) {
-		page = await practiceApi.progress({ person: who, kind, before: page.sessions.at(-1)!.from, limit: PAGE });
-		if (signal.aborted) return;
-		sessions = [...sessions, ...page.sessions];
+async function load(who: string, signal: AbortSignal): Promise<void> {
+	const onpage = (soFar: readonly ProgressEntry[], kind: "resting" | undefined): boolean => {
+		if (kind === undefined) loaded = { ...current, personId: who, soFar };
+		return true;
+	};
+	problem = "";
+	try {
+		const read = await readCourse({ person: who, signal, onpage });
+		loaded = { personId: who, course: read };
+		ownCache.set(who, "course", read);
+		if (who === myId) hasNoOwnSessions = all.length === 0;
+	} catch (error) {
+		if (!signal.aborted) problem = ApiError.from(error).message;
 	}
-	const found = await trendsOf(first, who, kind);
-	if (signal.aborted) return;
-	trends = found;
-	isComplete = true;
-	if (who === undefined && kind === undefined) hasNoOwnResults = sessions.length === 0;
 }
 
 $effect(() => {
+	session.announced;
+	outbox.arrivals;
 	const stop = new AbortController();
-	const who = personId;
-	const shown = isResting ? "resting" : undefined;
-	void attempt.run(() => load(who, shown, stop.signal));
+	if (personId !== undefined) void load(personId, stop.signal);
 	return () => stop.abort();
 });
 
-/** Returns why a session is not compared, or else what changed since the previous comparable one. */
-function tagsOf(index: number): string[] {
-	const { pacing } = sessions[index]!;
-	if (pacing.source === null) return [];
-	if (pacing.following?.verdict === "not_followed") return ["Pacer not followed"];
-	if (pacing.measured_percent < MIN_MEASURED_PERCENT) return [`${pacing.measured_percent} % measured`];
-	const previous = sessions.find((each, at) => at > index && isComparable(each.pacing));
-	return previous ? differingConditions(previous.pacing, pacing).map((change) => changeLabels()[change]) : [];
-}
-
 const hrefOf = (id: string): string =>
-	personId === undefined || personId === person.me?.id
-		? reportHref(id)
-		: `${reportHref(id)}?person=${encodeURIComponent(personId)}`;
+	isMe ? `${reportHref(id)}?view=report` : `${reportHref(id)}?person=${encodeURIComponent(personId!)}`;
 </script>
 
-<PageHeader
-	title={isOwn ? "Your progress" : personName ? `Progress of ${personName}` : "Progress"}
-	sub={isComplete && sessions.length > 0 && !exampleId ? counted(sessions.length, "session") : ""}
-/>
+<PageHeader title={isOwn ? "Your progress" : personName ? `Progress of ${personName}` : "Progress"} />
 
 <div class="page report">
-	{#if sessions[0] && personId && isDemoPerson(personId)}
+	{#if latest && personId && isDemoPerson(personId)}
 		<p class="text-soft" data-testid="progress-example">
 			<span class="tag">{word("simulated")}</span>
 			{exampleId
@@ -141,18 +136,33 @@ const hrefOf = (id: string): string =>
 				: "This person is part of the demo."}
 		</p>
 	{/if}
-	{#if sessions[0]}
+	{#if personName}
 		<div class="title not-print:hidden">
 			<h2>Progress of {personName}</h2>
-			{#if kind}
+			{#if kind && view === "measures"}
 				<p class="text-soft">{conditionsText(kind.pacing)}</p>
 			{/if}
 		</div>
 	{/if}
-	{#if hosted}
-		<PersonPlan person={hosted} onchange={() => (reloaded = new Loaded(practiceApi.people()))} />
+	{#if !isEmpty}
+		<nav class="tools" aria-label="Views">
+			{#each VIEWS as { id, label } (id)}
+				<button
+					type="button"
+					class="chip"
+					aria-pressed={id === view}
+					data-testid="progress-view-{id}"
+					onclick={() => router.setQuery({ view: id })}
+				>
+					{word(label)}
+				</button>
+			{/each}
+		</nav>
 	{/if}
-	{#if hasResting || isResting}
+	{#if course && problem}
+		<p class="text-sm text-warn" role="status">Could not update. This is what this device last knew.</p>
+	{/if}
+	{#if view !== "overview" && (hasResting || isResting)}
 		<div class="tools">
 			<button
 				type="button"
@@ -173,8 +183,31 @@ const hrefOf = (id: string): string =>
 		</div>
 	{/if}
 	{#if !isComplete}
-		<Loading problem={attempt.problem}>Analysing …</Loading>
-	{:else if sessions.length === 0}
+		<Loading problem={people?.error ? ApiError.from(people.error).message : problem}>Analysing …</Loading>
+	{:else if view === "overview" && !isEmpty}
+		<CourseOverview
+			personId={personId!}
+			{hosted}
+			{all}
+			{compared}
+			measures={kind ? measures : []}
+			trends={kindTrends}
+		>
+			{#if latest}
+				<a
+					class="card-surface hstack min-h-12 justify-between gap-3 px-4"
+					href={hrefOf(latest.id)}
+					data-testid="progress-session"
+				>
+					<span class="text-link">Last report</span>
+					<span class="text-sm text-soft">{dayText(latest.from)}</span>
+				</a>
+			{/if}
+			{@render settings()}
+		</CourseOverview>
+	{:else if isEmpty && hosted?.shares_practice && hosted.practice_pauses.some(({ until }) => until === null)}
+		<EmptyState title="Paused">This person has paused the sharing of their practice.</EmptyState>
+	{:else if sessions.length === 0 || (view === "measures" && measures.length === 0)}
 		<EmptyState title="No results yet">
 			{isResting
 				? "Results appear after a resting reading in which the pulse was measured."
@@ -188,7 +221,7 @@ const hrefOf = (id: string): string =>
 			{/snippet}
 		</EmptyState>
 	{/if}
-	{#if kinds.length > 1}
+	{#if view === "measures" && kinds.length > 1}
 		<label class="tools">
 			<span class="text-soft">Compare sessions with</span>
 			<select
@@ -202,17 +235,17 @@ const hrefOf = (id: string): string =>
 			</select>
 		</label>
 	{/if}
-	{#if measures.length > 0}
+	{#if view === "measures" && measures.length > 0}
 		<div class="grid grid-cols-2 gap-3.5 not-print:phone:grid-cols-1">
 			{#each measures as measure (measure.key)}
-				{@const latest = valuesOf(compared, measure.key).at(-1)!}
+				{@const last = valuesOf(compared, measure.key).at(-1)!}
 				<section
 					class="card-surface break-inside-avoid px-4 py-3 first:col-span-full first:[--chart-height:150px]"
 				>
 					<div class="flex items-baseline justify-between gap-3">
 						<h2>{measure.title}</h2>
 						<p class="text-sm text-soft">
-							Latest: <b class="text-lg font-semibold text-strong">{numberText(latest, measure.digits)}</b>
+							Latest: <b class="text-lg font-semibold text-strong">{numberText(last, measure.digits)}</b>
 							{measure.unit}
 						</p>
 					</div>
@@ -243,51 +276,29 @@ const hrefOf = (id: string): string =>
 			measure of health.
 		</p>
 	{/if}
+	{#if view === "sessions" && sessions.length > 0}
+		<SessionList {sessions} {hrefOf} />
+	{/if}
+	{#if isEmpty}
+		{@render settings()}
+	{/if}
+</div>
+
+{#snippet settings()}
+	{#if hosted && !isOwn}
+		<PersonPlan person={hosted} onchange={() => (reloaded = new Loaded(practiceApi.people()))} />
+	{/if}
 	{#if isOwn && otherRooms.length > 0}
-		<section class="card-surface px-4 pt-3 pb-1.5 print:hidden">
-			<h2>Who sees your practice</h2>
+		<details class="card-surface px-4 open:pb-2 print:hidden">
+			<summary class="min-h-12 cursor-pointer content-center text-link">Who sees your practice</summary>
 			<p class="text-sm text-soft">
-				If you share it, a room's hosts see the results and signals of your past and future practice, but
-				never live. You can stop at any time.
+				If you share it, a room's hosts see the results, feelings and signals of your past and future
+				practice, but never live. You can stop at any time.
 			</p>
 			{#each otherRooms as room (room.id)}
 				<PracticeSharing {room} />
 			{/each}
-		</section>
+			<PausedSharing class="py-2" />
+		</details>
 	{/if}
-	{#if sessions.length > 0}
-		<section class="card-surface px-4 pt-3 pb-1">
-			<h2>Reports</h2>
-			<ul class="divide-y divide-line">
-				{#each sessions as { from, id, name, pacing, results }, index (id)}
-					<li>
-						<a class="hstack min-h-13 gap-3 py-1.5" href={hrefOf(id)} data-testid="progress-session">
-							<span class="min-w-0 flex-1 wrap-anywhere">
-								<b class="font-semibold text-link">{name}</b>
-								<small class="block text-muted">{dateTimeText(from)}</small>
-								<small class="cluster gap-x-2 gap-y-0.5 text-muted">
-									{conditionsText(pacing)}
-									{#each tagsOf(index) as tag (tag)}
-										<span class="tag">{tag}</span>
-									{/each}
-								</small>
-							</span>
-							{#if pacing.is_resting}
-								{#if results.heart_rate.value !== null}
-									<span class="text-sm text-soft">{numberText(results.heart_rate.value, 0)} bpm</span>
-								{/if}
-							{:else if results.coherence.value !== null}
-								<span class="text-sm text-soft">Coherence {numberText(results.coherence.value, 0)} %</span>
-							{:else if results.breathing_rate.value !== null}
-								<span class="text-sm text-soft"
-									>{numberText(results.breathing_rate.value, 1)}
-									breaths per minute</span
-								>
-							{/if}
-						</a>
-					</li>
-				{/each}
-			</ul>
-		</section>
-	{/if}
-</div>
+{/snippet}

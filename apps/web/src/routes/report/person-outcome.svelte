@@ -7,6 +7,7 @@ import type { PacedResults, Pacing, ProgressEntry, Report } from "@sensocto/prot
 import { progressHref } from "../../features/practice/practice-api.ts";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
 import { valuesOf } from "../../features/practice/progress-measures.ts";
+import ResultRing from "../../features/practice/result-ring.svelte";
 import { numberText } from "../../text/number-text.ts";
 import type { ReportPerson } from "./earlier-results.ts";
 import { type Headline, headlineOf } from "./headline.ts";
@@ -70,20 +71,7 @@ function coherenceText(): string {
 		{#if headline}
 			{@const { measure, title, value } = headline}
 			<div class="hstack gap-4">
-				<div class="relative grid size-22 flex-none place-content-center text-center leading-none">
-					<svg
-						class="absolute inset-0 -rotate-90 fill-none stroke-[3.5]"
-						viewBox="0 0 40 40"
-						aria-hidden="true"
-					>
-						<circle class="stroke-surface-3" cx="20" cy="20" r="18" />
-						{#if measure.key === "coherence" && isCompared}
-							<circle class="share" cx="20" cy="20" r="18" pathLength="100" stroke-dasharray="{value} 100" />
-						{/if}
-					</svg>
-					<b class="text-[28px] font-heading">{numberText(value, measure.digits)}</b>
-					<span class="text-caption">{measure.unit}</span>
-				</div>
+				<ResultRing {measure} {value} isFilled={measure.key === "coherence" && isCompared} />
 				<div class="min-w-0">
 					<h3 class="text-xl font-heading">{title}</h3>
 					{#if earlier && isCompared}
@@ -125,10 +113,5 @@ function coherenceText(): string {
 	gap: 8px 28px;
 	padding: 16px;
 	break-inside: avoid;
-}
-
-.share {
-	stroke: var(--accent);
-	stroke-linecap: round;
 }
 </style>

@@ -10,6 +10,8 @@ import { timeRangeHref } from "../../charts/compare/time-range-href.ts";
 import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
+import PracticeDone from "../../features/practice/practice-done.svelte";
 import PracticeFeeling from "../../features/practice/practice-feeling.svelte";
 import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
 import AttachButton from "../../features/rooms/attached/attach-button.svelte";
@@ -33,6 +35,7 @@ import GroupOutcome from "./group-outcome.svelte";
 import GroupResults from "./group-results.svelte";
 import PersonOutcome from "./person-outcome.svelte";
 import PersonResults from "./person-results.svelte";
+import PracticeOutcome from "./practice-outcome.svelte";
 import ReportGuide from "./report-guide.svelte";
 import ResonanceOutcome from "./resonance-outcome.svelte";
 import RestingOutcome from "./resting-outcome.svelte";
@@ -84,6 +87,15 @@ const isIncomplete = $derived(
 	[group, earlier, comparison].some((each) => each && !each.value && !each.error),
 );
 
+/** A practice that has just ended on this device opens with its summary. Any query selects the full report. */
+const justEnded = $derived(
+	String(router.query) === ""
+		? outbox.all?.find(
+				(each) => each.id === id && each.state.kind === "arrived" && outbox.core.isRecent(each),
+			)
+		: undefined,
+);
+
 const attempt = new Attempt();
 const messageOf = ({ error }: { error: unknown }) => (error ? ApiError.from(error).message : undefined);
 const signalsHref = (each: Report): string =>
@@ -111,191 +123,208 @@ function remove(): void {
 	if (isDeleting)
 		void attempt.run(async () => {
 			await sessionApi.remove({ id, room_id: report!.room_id! });
+			await outbox.discard(id);
 			router.navigate("/", { replace: true });
 		});
 	isDeleting = true;
 }
 </script>
 
-<PageHeader title="Report" />
+<PageHeader title={justEnded?.name ?? "Report"} />
 
-<div class="page report">
-	{#if everyone.length > 1 || chosen !== null}
-		<div class="tools">
-			<select
-				class="select w-55"
-				aria-label="Report for"
-				value={chosen ?? ""}
-				onchange={({ currentTarget }) => router.setQuery({ person: currentTarget.value || null })}
+{#if justEnded}
+	<PracticeDone practice={justEnded}>
+		{#if report}
+			<PracticeOutcome {report} earlier={earlier?.value} />
+		{:else}
+			<Loading class="card-surface min-h-30.5 content-center p-4 text-center" problem={messageOf(shown)}
+				>Analysing …</Loading
 			>
-				<option value="">Everyone</option>
-				{#each everyone as person (person.id)}
-					<option value={person.id}>{person.name}</option>
-				{/each}
-			</select>
-		</div>
-	{/if}
-	{#if report}
-		<div class="title">
-			<h2>{report.name}</h2>
-			<p class="text-soft">
-				{[single?.name, dateTimeText(report.from), duration(lengthOf(report))].filter(Boolean).join(" · ")}
-				{#if report.people.some(({ is_simulated }) => is_simulated)}
-					<span class="tag">{word("simulated")}</span>
-				{/if}
-			</p>
-			{#if report.is_running}
-				<p>Still recording. These are the results up to {timeText(report.to)}.</p>
-			{/if}
-		</div>
-		{#if first?.resonance}
-			<ResonanceOutcome {report} />
-		{:else if single?.paced && single.pacing}
-			<PersonOutcome
-				{report}
-				person={single}
-				results={single.paced}
-				pacing={single.pacing}
-				earlier={earlier?.value}
-			/>
-			<Problem message={earlier && messageOf(earlier)} />
-		{:else if single?.resting}
-			<RestingOutcome person={single} {...single.resting} earlier={earlier?.value} />
-			<Problem message={earlier && messageOf(earlier)} />
-		{:else if first?.pacing}
-			<GroupOutcome {report} />
-		{:else if first === undefined}
-			<EmptyState title="No results">
-				{report.is_practice
-					? "Nothing was measured. To get results, choose what to measure before you start."
-					: "A report needs heart or breathing signals whose history you may view."}
-			</EmptyState>
 		{/if}
-		<div>
-			{#if first}
-				<p class="mb-1 text-lg" data-testid="report-summary">{summaryOf(report, isOwn).join(" ")}</p>
-			{/if}
-			<p class="remark">Not a medical device. This report is not a diagnosis.</p>
-			{#if report.detrend !== "none"}
-				<p>Slow trends were removed (smoothness priors, λ = 500).</p>
-			{/if}
-			{#if report.phases.some(({ paused }) => paused)}
-				<p class="remark">Pauses are left out of the results.</p>
-			{/if}
-		</div>
-		{#if report.is_practice}
-			<PracticeFeeling {id} reported={first?.feeling} />
-		{/if}
-		{#if needsConfirmation}
+		{#snippet details()}
+			<a class="btn btn-ghost -my-1.5 text-link" href="{router.path}?view=report">Details</a>
+			<KeepOrDelete class="card-surface p-4" />
+		{/snippet}
+	</PracticeDone>
+{:else}
+	<div class="page report">
+		{#if everyone.length > 1 || chosen !== null}
 			<div class="tools">
-				<button type="button" class="btn" onclick={() => (confirmed = only!)}>Compare sessions</button>
-				<p class="remark">
-					This sensor belongs to no participant. Compare only if the same person wore it each time.
-				</p>
-			</div>
-		{/if}
-		<KeepOrDelete class="card-surface p-4 print:hidden" />
-		<CourseCharts {report} />
-		{#if report.notes.length > 0}
-			<section class="block long" data-testid="report-notes">
-				<h2>Notes</h2>
-				<ul>
-					{#each report.notes as note (note.id)}
-						<li>
-							<span class="remark">{timeText(note.at)} · {note.author.name}</span>
-							{note.data.text ?? (note.data.until ? "Time range" : "Annotation")}
-							{#if note.audience}
-								<span class="tag">{note.audience === "hosts" ? "Hosts only" : "Only me"}</span>
-							{/if}
-						</li>
+				<select
+					class="select w-55"
+					aria-label="Report for"
+					value={chosen ?? ""}
+					onchange={({ currentTarget }) => router.setQuery({ person: currentTarget.value || null })}
+				>
+					<option value="">Everyone</option>
+					{#each everyone as person (person.id)}
+						<option value={person.id}>{person.name}</option>
 					{/each}
-				</ul>
-			</section>
+				</select>
+			</div>
 		{/if}
-		<div class="tools">
-			{#if hasMainResult}
-				<button
-					type="button"
-					class="btn"
-					aria-expanded={hasDetails}
-					data-testid="report-details"
-					onclick={() => router.setQuery({ details: hasDetails ? null : "1" })}
-				>
-					Details
-					<ChevronDown size={16} class={hasDetails ? "rotate-180" : ""} aria-hidden="true" />
-				</button>
-			{/if}
-			<button type="button" class="btn" disabled={isIncomplete} onclick={() => print()}>Print</button>
-			{#if report.is_practice}
-				<a class="btn" href="/">Home</a>
-			{:else if report.room_id}
-				<a class="btn" href="/rooms/{report.room_id}">Open room</a>
-				{#if attachedId === id}
-					<p role="status">Attached. The room lists it under Sessions.</p>
-				{:else if mayAttach}
-					<AttachButton
-						roomId={report.room_id}
-						recordings={[{ id, name: report.name, from: report.from }]}
-						attached={() => (attachedId = id)}
-					/>
-				{/if}
-			{/if}
-			{#if mayRemove}
-				<button
-					type="button"
-					class="btn"
-					class:btn-error={isDeleting}
-					onclick={remove}
-					onblur={() => (isDeleting = false)}
-				>
-					{isDeleting ? "Remove from my progress" : "Remove"}
-				</button>
-			{/if}
-			<Problem message={attempt.problem} />
-		</div>
-		<!-- A print always has the details. -->
-		<div class={["details", !hasDetails && "collapsed"]}>
-			<div class="tools">
-				<button
-					type="button"
-					class="btn"
-					onclick={() => attempt.run(() => reportApi.saveCsv(id, chosen, detrend))}
-				>
-					Export CSV
-				</button>
-				{#if report.sensors.length > 0}
-					<a class="btn" href={signalsHref(report)}>View signals</a>
+		{#if report}
+			<div class="title">
+				<h2>{report.name}</h2>
+				<p class="text-soft">
+					{[single?.name, dateTimeText(report.from), duration(lengthOf(report))].filter(Boolean).join(" · ")}
+					{#if report.people.some(({ is_simulated }) => is_simulated)}
+						<span class="tag">{word("simulated")}</span>
+					{/if}
+				</p>
+				{#if report.is_running}
+					<p>Still recording. These are the results up to {timeText(report.to)}.</p>
 				{/if}
 			</div>
-			{#each report.people as person (person.id)}
-				<PersonResults {report} {person} />
-			{/each}
-			{#if comparison?.value && comparison.value.sessions.length > 1}
-				<SessionComparison comparison={comparison.value} />
-			{:else if comparison?.value}
-				<p class="tools remark">There are no earlier sessions to compare with.</p>
-			{:else if comparison?.error}
-				<Problem message={messageOf(comparison)} />
-			{:else if everyone.length > 1 && chosen === null && report.room_id}
-				<p class="tools remark">Select a person above to print their part, or to compare their sessions.</p>
+			{#if first?.resonance}
+				<ResonanceOutcome {report} />
+			{:else if single?.paced && single.pacing}
+				<PersonOutcome
+					{report}
+					person={single}
+					results={single.paced}
+					pacing={single.pacing}
+					earlier={earlier?.value}
+				/>
+				<Problem message={earlier && messageOf(earlier)} />
+			{:else if single?.resting}
+				<RestingOutcome person={single} {...single.resting} earlier={earlier?.value} />
+				<Problem message={earlier && messageOf(earlier)} />
+			{:else if first?.pacing}
+				<GroupOutcome {report} />
+			{:else if first === undefined}
+				<EmptyState title="No results">
+					{report.is_practice
+						? "Nothing was measured. To get results, choose what to measure before you start."
+						: "A report needs heart or breathing signals whose history you may view."}
+				</EmptyState>
 			{/if}
-			{#each groups as synchrony (synchrony.kind)}
-				<GroupResults {report} {synchrony} />
-			{/each}
-			{#if group.error || isIncomplete}
-				<Loading problem={messageOf(group)}>Analysing …</Loading>
-			{/if}
-			{#if first}
-				<ReportGuide hasGroup={groups.length > 0} hasSwing={first.resonance !== undefined} />
-				{#if !isParticipant || detrend !== null}
-					<details class="print:hidden" open={untrack(() => detrend !== null)}>
-						<summary class="touch-target content-center text-link">Analysis options</summary>
-						<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
-					</details>
+			<div>
+				{#if first}
+					<p class="mb-1 text-lg" data-testid="report-summary">{summaryOf(report, isOwn).join(" ")}</p>
 				{/if}
+				<p class="remark">Not a medical device. This report is not a diagnosis.</p>
+				{#if report.detrend !== "none"}
+					<p>Slow trends were removed (smoothness priors, λ = 500).</p>
+				{/if}
+				{#if report.phases.some(({ paused }) => paused)}
+					<p class="remark">Pauses are left out of the results.</p>
+				{/if}
+			</div>
+			{#if report.is_practice}
+				<PracticeFeeling {id} reported={first?.feeling} />
 			{/if}
-		</div>
-	{:else}
-		<Loading problem={messageOf(shown)}>Analysing …</Loading>
-	{/if}
-</div>
+			{#if needsConfirmation}
+				<div class="tools">
+					<button type="button" class="btn" onclick={() => (confirmed = only!)}>Compare sessions</button>
+					<p class="remark">
+						This sensor belongs to no participant. Compare only if the same person wore it each time.
+					</p>
+				</div>
+			{/if}
+			<KeepOrDelete class="card-surface p-4 print:hidden" />
+			<CourseCharts {report} />
+			{#if report.notes.length > 0}
+				<section class="block long" data-testid="report-notes">
+					<h2>Notes</h2>
+					<ul>
+						{#each report.notes as note (note.id)}
+							<li>
+								<span class="remark">{timeText(note.at)} · {note.author.name}</span>
+								{note.data.text ?? (note.data.until ? "Time range" : "Annotation")}
+								{#if note.audience}
+									<span class="tag">{note.audience === "hosts" ? "Hosts only" : "Only me"}</span>
+								{/if}
+							</li>
+						{/each}
+					</ul>
+				</section>
+			{/if}
+			<div class="tools">
+				{#if hasMainResult}
+					<button
+						type="button"
+						class="btn"
+						aria-expanded={hasDetails}
+						data-testid="report-details"
+						onclick={() => router.setQuery({ details: hasDetails ? null : "1" })}
+					>
+						Details
+						<ChevronDown size={16} class={hasDetails ? "rotate-180" : ""} aria-hidden="true" />
+					</button>
+				{/if}
+				<button type="button" class="btn" disabled={isIncomplete} onclick={() => print()}>Print</button>
+				{#if report.is_practice}
+					<a class="btn" href="/">Home</a>
+				{:else if report.room_id}
+					<a class="btn" href="/rooms/{report.room_id}">Open room</a>
+					{#if attachedId === id}
+						<p role="status">Attached. The room lists it under Sessions.</p>
+					{:else if mayAttach}
+						<AttachButton
+							roomId={report.room_id}
+							recordings={[{ id, name: report.name, from: report.from }]}
+							attached={() => (attachedId = id)}
+						/>
+					{/if}
+				{/if}
+				{#if mayRemove}
+					<button
+						type="button"
+						class="btn"
+						class:btn-error={isDeleting}
+						onclick={remove}
+						onblur={() => (isDeleting = false)}
+					>
+						{isDeleting ? "Remove from my progress" : "Remove"}
+					</button>
+				{/if}
+				<Problem message={attempt.problem} />
+			</div>
+			<!-- A print always has the details. -->
+			<div class={["details", !hasDetails && "collapsed"]}>
+				<div class="tools">
+					<button
+						type="button"
+						class="btn"
+						onclick={() => attempt.run(() => reportApi.saveCsv(id, chosen, detrend))}
+					>
+						Export CSV
+					</button>
+					{#if report.sensors.length > 0}
+						<a class="btn" href={signalsHref(report)}>View signals</a>
+					{/if}
+				</div>
+				{#each report.people as person (person.id)}
+					<PersonResults {report} {person} />
+				{/each}
+				{#if comparison?.value && comparison.value.sessions.length > 1}
+					<SessionComparison comparison={comparison.value} />
+				{:else if comparison?.value}
+					<p class="tools remark">There are no earlier sessions to compare with.</p>
+				{:else if comparison?.error}
+					<Problem message={messageOf(comparison)} />
+				{:else if everyone.length > 1 && chosen === null && report.room_id}
+					<p class="tools remark">Select a person above to print their part, or to compare their sessions.</p>
+				{/if}
+				{#each groups as synchrony (synchrony.kind)}
+					<GroupResults {report} {synchrony} />
+				{/each}
+				{#if group.error || isIncomplete}
+					<Loading problem={messageOf(group)}>Analysing …</Loading>
+				{/if}
+				{#if first}
+					<ReportGuide hasGroup={groups.length > 0} hasSwing={first.resonance !== undefined} />
+					{#if !isParticipant || detrend !== null}
+						<details class="print:hidden" open={untrack(() => detrend !== null)}>
+							<summary class="touch-target content-center text-link">Analysis options</summary>
+							<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />
+						</details>
+					{/if}
+				{/if}
+			</div>
+		{:else}
+			<Loading problem={messageOf(shown)}>Analysing …</Loading>
+		{/if}
+	</div>
+{/if}

@@ -1,9 +1,12 @@
 <script lang="ts">
+import Eye from "@lucide/svelte/icons/eye";
+import EyeOff from "@lucide/svelte/icons/eye-off";
 import HeartPulse from "@lucide/svelte/icons/heart-pulse";
 import LogOut from "@lucide/svelte/icons/log-out";
 import type { RoomView } from "@sensocto/protocol";
 import MediaButtons from "../../features/calls/media-buttons.svelte";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
+import { hiddenNumbers } from "../../features/practice/hidden-numbers.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import MySignals from "./my-signals.svelte";
@@ -42,6 +45,13 @@ const isSharingScreen = $derived(media?.sending.screen_enabled);
 	{/if}
 	{#if live.mayChange || !(live.guided || room.is_practice)}
 		<ShowButton {live} {room} {view} {chosen} />
+	{/if}
+	{#if room.is_practice}
+		{@const Icon = hiddenNumbers.isOn ? Eye : EyeOff}
+		<button type="button" class="btn btn-sm" onclick={hiddenNumbers.toggle}>
+			<Icon size={15} aria-hidden="true" />
+			<span>{hiddenNumbers.isOn ? "Show numbers" : "Hide numbers"}</span>
+		</button>
 	{/if}
 	{#if isSharingScreen}
 		<button type="button" class="btn btn-sm btn-primary" onclick={() => media?.setScreen(false)}>

@@ -83,6 +83,8 @@ function restText(): string {
 }
 
 function colorOf({ body, id }: RoomPerson): string {
+	// In a practice, the ring lies on the pacer, and need not differ from anyone's.
+	if (room.is_practice) return "--accent";
 	return body ? live.colorOfSensor(body.lead.sensorId) : live.colorOf(id);
 }
 

@@ -1,9 +1,11 @@
 <script lang="ts">
 import type { RoomView, SharedMedia, SharedObject3D } from "@sensocto/protocol";
 import { onMount, type Snippet, untrack } from "svelte";
+import { MediaQuery } from "svelte/reactivity";
 import { CAN_CALL, meeting } from "../../features/meeting/meeting.svelte.ts";
 import PersonTile from "../../features/meeting/person-tile.svelte";
 import { callTiles } from "../../features/meeting/tiles.ts";
+import { hiddenNumbers } from "../../features/practice/hidden-numbers.svelte.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import { followRoomClock } from "../../features/rooms/room-time.svelte.ts";
 import HeldControl from "../../features/rooms/surfaces/control/held-control.svelte";
@@ -30,6 +32,8 @@ interface Props {
 	room: RoomView;
 	/** Renders the grid of signals. */
 	signals?: Snippet;
+	/** Appears below the pacer. */
+	children?: Snippet;
 	/** Default: leaves the meeting. */
 	onleave?: () => void;
 	/** Called when no session is running, and its last breath and chime have ended. */
@@ -37,7 +41,10 @@ interface Props {
 }
 
 /** A joined room: one main thing, the people, and the controls. */
-const { live, room, signals, onleave = meeting.leave, onended }: Props = $props();
+const { live, room, signals, children, onleave = meeting.leave, onended }: Props = $props();
+
+const small = new MediaQuery("(max-width: 760px), (orientation: landscape) and (max-height: 500px)");
+const isCompact = $derived(small.current && Boolean(live.guided) && !live.mayChange);
 
 const clock = followRoomClock(() => live);
 const now = $derived.by(() => {
@@ -102,14 +109,21 @@ $effect(() => {
 
 <div
 	class="stage"
+	class:without-numbers={room.is_practice && hiddenNumbers.isOn}
 	data-whole-page
 	data-testid="stage"
 	data-view={view}
 	data-topology={call?.isJoined ? call.topology : undefined}
 >
-	<div class="top" class:compact={live.guided && !live.mayChange}>
+	<div class="top" class:compact={isCompact}>
+		<!-- The keyboard's order follows the screen's. -->
+		{#if isCompact}
+			<SessionBar {live} isOnStage />
+		{/if}
 		<StageHeader {live} {room} {now} {view} {chosen} />
-		<SessionBar {live} isOnStage />
+		{#if !isCompact}
+			<SessionBar {live} isOnStage />
+		{/if}
 		{#each surfaces as surface (surface)}
 			<HeldControl {live} {surface} hidden={chosen === surface ? "nowhere" : "everywhere"} />
 		{/each}
@@ -137,7 +151,7 @@ $effect(() => {
 		{/if}
 	</div>
 	<StagePeople {live} {room} {view} {tiles} {clock} {now} />
-	<div class="notices"><StageNotices {live} /></div>
+	<div class="notices">{@render children?.()}<StageNotices {live} /></div>
 	<StageControls {live} {room} {view} {chosen} {onleave} />
 </div>
 {#if live.guided}
@@ -168,38 +182,40 @@ $effect(() => {
 }
 
 /* On a phone, a participant's session and menu share one row, which leaves more space for the circle. */
-@media (max-width: 760px), (orientation: landscape) and (max-height: 500px) {
-	.compact {
-		display: grid;
-		grid-template-columns: minmax(0, 1fr) auto;
-		align-items: center;
-	}
+.compact {
+	display: grid;
+	grid-template-columns: minmax(0, 1fr) auto;
+	align-items: center;
+}
 
-	.compact > :global(*) {
-		grid-column: span 2;
-	}
+.compact > :global(*) {
+	grid-column: span 2;
+}
 
-	.compact > :global(header) {
-		grid-area: 1 / 2;
-		padding: 4px 8px 0 0;
-	}
+.compact > :global(header) {
+	grid-area: 1 / 2;
+	padding: 4px 8px 0 0;
+}
 
-	.compact > :global(header > :first-child) {
-		position: absolute;
-		clip-path: inset(50%);
-	}
+.compact > :global(header > :first-child) {
+	position: absolute;
+	clip-path: inset(50%);
+}
 
-	.compact > :global([data-testid="session-bar"]) {
-		grid-area: 1 / 1;
-		column-gap: 8px;
-		padding: 4px 6px 0 12px;
-		background: none;
-		border: 0;
-	}
+.compact > :global([data-testid="session-bar"]) {
+	grid-area: 1 / 1;
+	column-gap: 8px;
+	padding: 4px 6px 0 12px;
+	background: none;
+	border: 0;
+}
 
-	.compact :global([data-testid="phase"]) {
-		font-size: 15px;
-	}
+.compact :global([data-testid="phase"]) {
+	font-size: 15px;
+}
+
+.without-numbers :global(:is([data-numbers], [role="timer"])) {
+	display: none;
 }
 
 .notices {

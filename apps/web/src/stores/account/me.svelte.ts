@@ -2,6 +2,7 @@ import { accountApi, type Me } from "../../api/account-api.ts";
 import { ApiError } from "../../api/api-error.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
 import { lastKnown } from "../last-known.ts";
+import { ownCache } from "./own-cache.ts";
 
 /** A new tab needs the user too, to practise without a connection. */
 const KEY = "sensocto:me";
@@ -49,7 +50,11 @@ class Person {
 		try {
 			this.#me = await accountApi.me();
 			this.#isUnknown = false;
+			// A host's link may read less than the same person's earlier sign-in.
+			if (this.#me.restricted_to !== deviceStorage.getJson<Me>(KEY)?.restricted_to)
+				ownCache.setOwner(undefined);
 			deviceStorage.setJson(KEY, this.#me);
+			ownCache.setOwner(this.#me.id);
 		} catch (error) {
 			// Ignore a stale response: a user may have signed in since the request was sent.
 			if (request !== this.#requestCount) return;
@@ -64,6 +69,7 @@ class Person {
 	forget(): void {
 		deviceStorage.setJson(KEY, undefined);
 		lastKnown.forget();
+		ownCache.setOwner(undefined);
 	}
 
 	#recall(): void {

@@ -1,8 +1,8 @@
 import type { RoomView } from "@sensocto/protocol";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
-import { lastKnown } from "../last-known.ts";
 import { person } from "./me.svelte.ts";
+import { ownCache } from "./own-cache.ts";
 
 interface RoomsOfUser {
 	readonly userId: string;
@@ -14,15 +14,16 @@ export const isHostOf = ({ my_role }: RoomView): boolean => my_role === "owner" 
 
 /** The rooms of the current user. The shell reloads them on each page. */
 class MyRooms {
+	#loaded = $state.raw<RoomsOfUser>();
 	/** The cached rooms keep the navigation from changing after a reload. */
-	#loaded = $state.raw(lastKnown.read<RoomsOfUser>("rooms"));
+	readonly #cached = $derived(person.me && ownCache.get<RoomView[]>(person.me.id, "rooms"));
 	#problem = $state("");
 	#requestCount = 0;
 
 	/** Newest first. Undefined until they have been loaded. */
 	get all(): readonly RoomView[] | undefined {
 		const loaded = this.#loaded;
-		return loaded?.userId === person.me?.id ? loaded?.rooms : undefined;
+		return loaded?.userId === person.me?.id ? loaded?.rooms : this.#cached;
 	}
 
 	get hosted(): readonly RoomView[] {
@@ -44,10 +45,9 @@ class MyRooms {
 		try {
 			const { rooms } = await rest.request<{ rooms: RoomView[] }>("/api/rooms?sensors=false");
 			if (request !== this.#requestCount) return;
-			const loaded = { userId, rooms };
-			this.#loaded = loaded;
+			this.#loaded = { userId, rooms };
 			this.#problem = "";
-			lastKnown.keep("rooms", loaded);
+			ownCache.set(userId, "rooms", rooms);
 		} catch (error) {
 			if (request === this.#requestCount) this.#problem = ApiError.from(error).message;
 		}

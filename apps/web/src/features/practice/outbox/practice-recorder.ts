@@ -110,6 +110,10 @@ export class PracticeRecorder {
 		this.#phases = resumed.with(current, { ...resumed[current]!, actual_ms });
 	}
 
+	setFeelingBefore(before: number | undefined): void {
+		void this.#write((practice) => ({ ...practice, feeling: { before } }));
+	}
+
 	/** Stores what has happened since the last call. */
 	save(): Promise<unknown> {
 		return this.#write((practice) => practice);

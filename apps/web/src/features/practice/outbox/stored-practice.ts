@@ -42,6 +42,9 @@ export interface SampleChunk {
 	readonly values: SampleValue[];
 }
 
+/** Returns the start of a practice in ms. It comes from the device's clock until the server has dated the practice. */
+export const startOf = ({ start, trueStart }: StoredPractice): number => trueStart?.fromMs ?? start.wallMs;
+
 /** Returns the times of a running practice on a clock on which it has started at `originMs`. */
 export function timesFrom(originMs: number, phases: readonly TimedPhase[]): SessionTimes {
 	const shifted = phases.map((phase) => ({

@@ -82,7 +82,7 @@ $effect(() => {
 				{stage === undefined ? "Get ready" : word(STAGES[stage].label)}
 			</p>
 			{#if rate !== undefined && !isSmall}
-				<p class="rate">{numberText(rate, 1)} per minute</p>
+				<p class="rate" data-numbers>{numberText(rate, 1)} per minute</p>
 			{/if}
 		</div>
 	</div>

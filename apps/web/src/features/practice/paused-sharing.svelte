@@ -1,0 +1,46 @@
+<script lang="ts">
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import Problem from "../../ui/problem.svelte";
+import { practiceApi } from "./practice-api.ts";
+
+/** One notice for each room with which the user shares their practice, but whose hosts get none at present. */
+const { class: className }: { class: string } = $props();
+
+const attempt = new Attempt();
+const rooms = $derived(myRooms.all?.filter((room) => room.shares_practice && room.practice_paused) ?? []);
+
+const change = (request: () => Promise<unknown>): Promise<void> =>
+	attempt.run(async () => {
+		await request();
+		await myRooms.refresh(person.me!.id);
+	});
+</script>
+
+{#each rooms as { id, name, practice_private } (id)}
+	<div class="vstack gap-2 {className}" data-testid="practice-paused">
+		<p class="text-soft wrap-anywhere" role="status">
+			<b class="font-semibold text-warn">Paused:</b>
+			{`The hosts of ${name} get no new practice.`}
+		</p>
+		<!-- A sign-in with a host's link cannot change the sharing. -->
+		<div class="cluster gap-x-2" hidden={person.me?.restricted_to !== undefined}>
+			{#if practice_private}
+				<a class="btn h-auto" href="/my-data">Change “Only me” in My data</a>
+			{:else}
+				<button type="button" class="btn" onclick={() => change(() => practiceApi.resumeSharing(id))}>
+					Resume
+				</button>
+				<button
+					type="button"
+					class="btn btn-ghost px-2 text-link"
+					onclick={() => change(() => practiceApi.share(id, true))}
+				>
+					Share all my practice
+				</button>
+			{/if}
+		</div>
+	</div>
+{/each}
+<Problem message={attempt.problem} />

@@ -1,0 +1,45 @@
+import type { GuidedSession, ProgressEntry } from "@sensocto/protocol/schemas";
+import { overlaps, type Pause } from "../../features/practice/course-weeks.ts";
+
+/** Returns the mean of at least one value. */
+export const mean = (values: readonly number[]): number =>
+	values.reduce((sum, value) => sum + value, 0) / values.length;
+
+/** Counts the sessions with both answers, and those after which the person felt better or worse. */
+export function feelingChanges(
+	entries: readonly Pick<ProgressEntry, "feeling">[],
+): Record<"answered" | "better" | "worse", number> {
+	const changes = entries.flatMap(({ feeling }) =>
+		feeling?.before && feeling.after ? feeling.after - feeling.before : [],
+	);
+	return {
+		answered: changes.length,
+		better: changes.filter((change) => change > 0).length,
+		worse: changes.filter((change) => change < 0).length,
+	};
+}
+
+type Meeting = Pick<GuidedSession, "from" | "participants" | "room_id" | "to">;
+
+/**
+ * Counts the finished meetings, those in which a person was measured, and those that they may have attended unseen. A room's
+ * sessions on one day are one meeting.
+ */
+export function attendanceOf(
+	personId: string,
+	sessions: readonly Meeting[],
+	pauses: readonly Pause[],
+): Record<"attended" | "held" | "paused", number> {
+	const count = (some: readonly Meeting[]): number =>
+		new Set(some.map(({ from, room_id }) => room_id + new Date(from).toDateString())).size;
+	const hasPerson = ({ participants }: Meeting): boolean =>
+		participants.some(
+			({ sensors, user_id }) => user_id === personId || sensors.some((id) => `sensor:${id}` === personId),
+		);
+	const finished = sessions.filter(({ to }) => to !== null);
+	const isPaused = ({ from, to }: Meeting): boolean =>
+		pauses.some((pause) => overlaps(pause, { from: Date.parse(from), until: Date.parse(to!) }));
+	const attended = count(finished.filter(hasPerson));
+	const possible = count(finished.filter((each) => hasPerson(each) || isPaused(each)));
+	return { attended, paused: possible - attended, held: count(finished) };
+}
