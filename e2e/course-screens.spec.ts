@@ -148,6 +148,7 @@ test("Home and Progress open without the server, and keep nothing for the next p
 	await platform.launch();
 	await expect(notice).toBeHidden();
 
+	await phone.context().clearCookies();
 	await signInAsGuest(phone, "Next");
 	await expect(phone.getByTestId("my-week")).toHaveText("0 of 7 days");
 	expect(await stored(phone)).not.toMatch(/coherence|Tuesday group/);

@@ -169,7 +169,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await expect(page.getByRole("heading", { name: /Progress/ })).toBeVisible();
 	await expect(practice).toHaveCount(0);
 	await page.goBack();
-	await expect(row).toContainText(/In a group.*Not shared/s);
+	await expect(row).toContainText(/Last session.*Not shared/s);
 
 	await sendData(phone, platform, "board", `time,temperature\n${Date.now()},21`);
 	await expect(phone.getByRole("heading", { name: "Live now" })).toBeVisible();

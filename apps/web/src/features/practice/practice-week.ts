@@ -1,7 +1,4 @@
-import type { HostedPerson, Progress, ProgressEntry } from "@sensocto/protocol/schemas";
-
-/** Maximum number of sessions in one response of the server. */
-const MAX_PAGE = 30;
+import type { HostedPerson, ProgressEntry } from "@sensocto/protocol/schemas";
 
 /** A hosted person or the user. People and Home count their week with the same functions. */
 type Person = Pick<HostedPerson, "recent_sessions">;
@@ -26,24 +23,7 @@ export function practiceDays({ recent_sessions }: Person, nowMs: number): Practi
 	return days.map((at) => ({ at, hasPractice: practised.has(at) }));
 }
 
-/** Reads a person's recent results, or else the last one, with the trends that come with the first page. */
-export async function readResults(
-	{ recent_sessions }: Person,
-	readPage: (limit: number, before?: string) => Promise<Progress>,
-): Promise<Progress> {
-	const wanted = Math.max(1, recent_sessions.length);
-	let found = await readPage(Math.min(MAX_PAGE, wanted));
-	while (found.has_more && found.sessions.length < wanted) {
-		const page = await readPage(
-			Math.min(MAX_PAGE, wanted - found.sessions.length),
-			found.sessions.at(-1)!.from,
-		);
-		found = { ...found, sessions: [...found.sessions, ...page.sessions], has_more: page.has_more };
-	}
-	return found;
-}
-
-/** Returns the measured time of the paced phases in the last 7 days. `sessions` come from {@link readResults}. */
+/** Returns the measured time of the paced phases in the last 7 days. */
 export function measuredMinutes({ recent_sessions }: Person, sessions: readonly ProgressEntry[]): number {
 	const recent = sessions.filter(({ id }) => recent_sessions.some((each) => each.id === id));
 	const measuredS = recent.reduce(

@@ -1,6 +1,6 @@
 import type { HostedPerson, Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
 import { expect, it } from "vitest";
-import { practiceDays, readResults } from "../../features/practice/practice-week.ts";
+import { practiceDays } from "../../features/practice/practice-week.ts";
 import { summarise } from "./person-summary.ts";
 
 const NONE = { value: null, problem: "no_data" } as const;
@@ -42,14 +42,4 @@ it("adds up the measured time of the recent sessions", () => {
 		measuredMinutes: 14,
 		lastPaced: sessions[0],
 	});
-});
-
-it("reads all recent sessions, even if they need several pages", async () => {
-	const all = Array.from({ length: 50 }, (_, index) => entry(String(index), 50));
-	const readPage = async (limit: number, before = "-1") => {
-		const from = Number(before) + 1;
-		return { sessions: all.slice(from, from + limit), has_more: from + limit < all.length };
-	};
-	expect((await readResults(personWith(all.slice(0, 35)), readPage)).sessions).toEqual(all.slice(0, 35));
-	expect((await readResults(personWith([]), readPage)).sessions).toEqual(all.slice(0, 1));
 });

@@ -1,4 +1,5 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
+import { overlaps } from "../../features/practice/course-weeks.ts";
 import { practiceDays } from "../../features/practice/practice-week.ts";
 import { counted } from "../../text/counted.ts";
 
@@ -14,10 +15,7 @@ export function sharedWeek(person: HostedPerson, nowMs: number): SharedDay[] {
 	return practiceDays(person, nowMs).map(({ at, hasPractice }, index, days) => {
 		if (hasPractice) return { at, state: "practised" };
 		const end = days[index + 1]?.at ?? Number.POSITIVE_INFINITY;
-		const isPaused = person.practice_pauses.some(
-			({ from, until }) =>
-				(from === null || Date.parse(from) < end) && (until === null || Date.parse(until) > at),
-		);
+		const isPaused = person.practice_pauses.some((pause) => overlaps(pause, { from: at, until: end }));
 		return { at, state: isPaused ? "paused" : "none" };
 	});
 }

@@ -28,6 +28,7 @@ import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
+import { isPausedNow } from "../people/shared-week.ts";
 import CourseOverview from "./course-overview.svelte";
 import PersonPlan from "./person-plan.svelte";
 import SessionList from "./session-list.svelte";
@@ -205,7 +206,7 @@ const hrefOf = (id: string): string =>
 			{/if}
 			{@render settings()}
 		</CourseOverview>
-	{:else if isEmpty && hosted?.shares_practice && hosted.practice_pauses.some(({ until }) => until === null)}
+	{:else if isEmpty && hosted && isPausedNow(hosted)}
 		<EmptyState title="Paused">This person has paused the sharing of their practice.</EmptyState>
 	{:else if sessions.length === 0 || (view === "measures" && measures.length === 0)}
 		<EmptyState title="No results yet">
