@@ -134,7 +134,9 @@ async function openZip(packed: FileSource, { budget, isPacked, recipe }: Opening
 	const members: Member[] = isWorkbook
 		? []
 		: await openFiles(withoutRoot(parts), { budget, recipe, isPacked: true });
-	const sheets = isWorkbook ? await readWorkbook(file, parts) : [];
+	const { emptyFormulas, sheets } = isWorkbook
+		? await readWorkbook(file, parts)
+		: { emptyFormulas: 0, sheets: [] };
 	for (const sheet of sheets) {
 		const { format, read } = single(
 			sheet,
@@ -147,7 +149,14 @@ async function openZip(packed: FileSource, { budget, isPacked, recipe }: Opening
 		name: file.name,
 		format: isWorkbook ? "Excel" : "ZIP",
 		files: [packed],
-		read: (reading) => readArchive(file.name, shared, budget, reading),
+		read: (reading) => {
+			if (emptyFormulas > 0)
+				reading.note(
+					"left_out",
+					phrase`${file.name}: formulas without a result were skipped (${emptyFormulas}). Recalculate the workbook, check it for errors, and save it again.`,
+				);
+			return readArchive(file.name, shared, budget, reading);
+		},
 	};
 }
 

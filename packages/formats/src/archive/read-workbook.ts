@@ -13,21 +13,28 @@ export const MAX_WORKBOOK_MB = 64;
 /** Maximum number of cells, including the empty ones above and to the left of the last cell of each sheet. */
 const MAX_CELLS = 5_000_000;
 
+/** The tables of a workbook. */
+export interface Workbook {
+	readonly sheets: readonly FileSource[];
+	/** Number of formulas whose result is an error or was not saved. Their cells are read as empty. */
+	readonly emptyFormulas: number;
+}
+
 /**
  * Converts each non-empty sheet of an Excel workbook to a tab-separated table.
  *
  * @param parts the files in the workbook's ZIP container
  * @throws SensoctoError `unreadable_file` if the workbook is damaged or too large
  */
-export async function readWorkbook(file: FileSource, parts: readonly FileSource[]): Promise<FileSource[]> {
-	await checkSize(file, parts);
+export async function readWorkbook(file: FileSource, parts: readonly FileSource[]): Promise<Workbook> {
+	const emptyFormulas = await checkCells(file, parts);
 	const { default: readSheets } = await import("read-excel-file/universal");
 	const bytes = new Uint8Array(await firstBytes(file.open(), file.size!));
 	const all = await readSheets(bytes.buffer).catch(() => {
 		throw unreadable(file.name, phrase`a damaged workbook`, phrase`Save it again.`);
 	});
 	const sheets = all.filter(({ data }) => data.length > 0);
-	return sheets.map(({ data, sheet }) =>
+	const tables = sheets.map(({ data, sheet }) =>
 		textFile(
 			sheets.length === 1
 				? file.name
@@ -42,13 +49,16 @@ export async function readWorkbook(file: FileSource, parts: readonly FileSource[
 			},
 		),
 	);
+	return { sheets: tables, emptyFormulas };
 }
 
 /**
  * Checks the workbook's size before parsing. read-excel-file allocates every cell up to the last one, so one distant
  * cell in a small file could exhaust the memory.
+ *
+ * @returns the number of formulas without a result
  */
-async function checkSize(file: FileSource, parts: readonly FileSource[]): Promise<void> {
+async function checkCells(file: FileSource, parts: readonly FileSource[]): Promise<number> {
 	const tooLarge = (): Error =>
 		unreadable(
 			file.name,
@@ -59,10 +69,18 @@ async function checkSize(file: FileSource, parts: readonly FileSource[]): Promis
 	const unpacked = xml.reduce((sum, { size }) => sum + size!, 0);
 	if (Math.max(file.size!, unpacked) > MAX_WORKBOOK_MB * 1_048_576) throw tooLarge();
 	let cells = 0;
+	let emptyFormulas = 0;
 	for (const part of xml) {
 		let [rows, columns, column] = [0, 1, 0];
+		let isSheet = false;
+		let cellTag = "";
+		let lacksResult = false;
 		const open = (name: string, tag: string): void => {
-			if (name !== "row" && name !== "c") return;
+			// Other parts use the same element names, such as the list of formulas in calcChain.xml.
+			isSheet ||= name === "sheetData";
+			if (!isSheet || (name !== "row" && name !== "c")) return;
+			cellTag = tag;
+			lacksResult = false;
 			const place = /^([A-Z]*)(\d*)$/.exec(attributeOf(tag, "r") ?? "");
 			if (place === null) throw unreadable(file.name, phrase`a damaged workbook`, phrase`Save it again.`);
 			const stated = [...place[1]!].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
@@ -71,11 +89,21 @@ async function checkSize(file: FileSource, parts: readonly FileSource[]): Promis
 			rows = Math.max(rows + Number(name === "row"), Number(place[2]));
 			if (cells + Math.max(1, rows) * columns > MAX_CELLS) throw tooLarge();
 		};
-		const scanner = new XmlScanner(file.name, { open, close: () => {} });
+		const close = (name: string, text: string): void => {
+			if (name === "f") lacksResult = isSheet;
+			else if (name === "v" && lacksResult) lacksResult = !isResult(text, attributeOf(cellTag, "t"));
+			else if (name === "c" && lacksResult) emptyFormulas++;
+		};
+		const scanner = new XmlScanner(file.name, { open, close });
 		for await (const text of textOf(part)) scanner.write(text);
 		cells += rows * columns;
 	}
+	return emptyFormulas;
 }
+
+/** A formula may return an empty text on purpose. */
+const isResult = (text: string, type: string | undefined): boolean =>
+	type === "str" || (type !== "e" && text !== "");
 
 /**
  * Returns the apparent resolution of a sheet's dates: 1 or 10 ms. Dates are rounded to it, because read-excel-file

@@ -18,6 +18,7 @@ import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
 import { linesOf, textOf } from "../text-stream.ts";
 import { unixMs } from "../time/read-time.ts";
+import { type Pace, steadyPace } from "../time/steady-pace.ts";
 import { unreadable } from "../unreadable.ts";
 
 /** A date and time without a zone. */
@@ -52,6 +53,8 @@ export function signalKeyOf(lines: readonly string[]): string | undefined {
 	return Object.keys(rows[0] ?? {}).find((key) => SIGNAL_TITLE.test(key) && varies(key));
 }
 
+const isLocalTime = (value: unknown): boolean => typeof value === "string" && LOCAL_TIME.test(value);
+
 /** Reads NDJSON. A line is either a measurement as devices send it, or an object with a time and one value per signal. */
 export async function* readNdjson(
 	file: FileSource,
@@ -66,9 +69,14 @@ export async function* readNdjson(
 	let clock: LocalClock | undefined;
 	const zonedTime = (value: unknown): number | undefined => {
 		const time = timeOf(value);
-		if (time === undefined || typeof value !== "string" || !LOCAL_TIME.test(value)) return time;
+		if (time === undefined || !isLocalTime(value)) return time;
 		clock ??= clockOf(file.name, reading);
 		return clock.toUtc(time);
+	};
+	const paces = new Map<string, Pace>();
+	const paced = (key: string, time: number): number => {
+		if (!paces.has(key)) paces.set(key, steadyPace(clock!));
+		return paces.get(key)!(time);
 	};
 	const take = (sensor: string, name: string, time: number, value: JsonValue): BlockBuilder => {
 		const key = `${sensor}\n${name}`;
@@ -120,6 +128,7 @@ export async function* readNdjson(
 				skipped.add(at, line);
 				continue;
 			}
+			const isLocal = clock !== undefined && clock.zone !== "UTC" && isLocalTime(row[timeName!]);
 			const sensor = typeof row.sensor_id === "string" ? row.sensor_id : "";
 			const values: [string, unknown][] =
 				typeof row.attribute_id === "string"
@@ -146,7 +155,8 @@ export async function* readNdjson(
 					(value === null && origins.length === 0 && !builders.has(`${sensor}\n${name}`))
 				)
 					continue;
-				const builder = take(sensor, name, time, value as JsonValue);
+				const ownTime = isLocal ? paced(`${sensor}\n${name}`, time) : time;
+				const builder = take(sensor, name, ownTime, value as JsonValue);
 				if (!builder.isFull) continue;
 				const block = builder.take();
 				if (block !== undefined) yield block;

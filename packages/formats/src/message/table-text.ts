@@ -60,7 +60,9 @@ function suggestedTable(text: string, delimiter: string | undefined, rules: Rule
 	if (delimiter === undefined && isLog(sample)) return logRecords(lines);
 	try {
 		const reading = new Reading(0, { recipe: { version: 1, rows: { delimiter } } });
-		const { headLines, names, separator, titleRows, units } = suggestRows(sample, "", reading, {});
+		const { headLines, names, separator, titleRows, units } = suggestRows(sample, "", reading, {
+			isMessage: true,
+		});
 		// Nobody would see that rows were left out, so a text with several tables stays unrecognised.
 		if (reading.notes.some(({ reason }) => reason === "layout_assumed")) return undefined;
 		const body = lines.slice(headLines).filter((line) => !isComment(line));

@@ -120,6 +120,9 @@ export const NUMBER_TITLE =
 /** Headers of a column that can name the source of each row, such as an accelerometer or a gyroscope. */
 export const STREAM_TITLE = /^(?:(?:sensor|data)[-_ ]?type|type|source|stream|location|room)$/i;
 
+/** Headers of a column that can name where a row was measured. */
+export const PLACE_TITLE = /^(?:room|location|site|host|meter|raum|standort)(?:[-_ ]?(?:id|name))?$/i;
+
 /** Fields that name the device of a record. */
 export const DEVICE_NAMES: readonly string[] = words(
 	"deviceid device devicemac devicename sensorid sensor node nodeid mac",

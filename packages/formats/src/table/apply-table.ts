@@ -1,18 +1,30 @@
 import { phrase } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { BlockBuilder, lastBlocks } from "../block-builder.ts";
+import { LocalClock } from "../local-clock.ts";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import type { Device, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
 import { clockFactory, withRestarts } from "../time/row-clock.ts";
+import { steadyPace } from "../time/steady-pace.ts";
 import { unreadable } from "../unreadable.ts";
 import { INTERVAL_LIST } from "./beat-rows.ts";
-import { cellsOf, endsInQuotes, hasSummaryLabel, isComment, isTotal, textOfCell, tidy } from "./cells.ts";
+import {
+	cellsOf,
+	endsInQuotes,
+	hasSummaryLabel,
+	isComment,
+	isTotal,
+	isValue,
+	textOfCell,
+	tidy,
+} from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
-import { hasOtherTitles, repeatedBy } from "./repeated-header.ts";
+import { hasOtherTitles, repeatedBy, trimmed } from "./repeated-header.ts";
+import { tagChecker } from "./series-tags.ts";
 import { withSplitCells } from "./split-columns.ts";
 import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
 import { numberOrText, originalSignal, type RowConsumer, signalsOf, valueOfCell } from "./table-signals.ts";
@@ -30,6 +42,9 @@ interface Participant {
 	readonly clock: RowClock;
 }
 
+/** Checks the next row of one series, and returns its final time. */
+type FollowSeries = (time: number, cells: readonly string[]) => number;
+
 /** Applies a layout to the lines of a table, and returns sample blocks. */
 export class TableRun {
 	#layout: TableLayout;
@@ -41,13 +56,14 @@ export class TableRun {
 	/** The participant of a table that has only one. */
 	readonly #only: Participant;
 	/** Signals of a long-format table, by sensor and name. */
-	readonly #long = new Map<string, BlockBuilder>();
+	readonly #long = new Map<string, { builder: BlockBuilder; follow: FollowSeries }>();
 	/** Signals of a table with several participants, by participant ID. */
 	readonly #people = new Map<string, Participant>();
 	readonly #full: SampleBlock[] = [];
 	#line = 0;
 	#open: string[] = [];
 	#hasExtraCells = false;
+	#hasOtherHeader = false;
 
 	constructor(layout: TableLayout, file: string, reading: Reading) {
 		this.#layout = layout;
@@ -100,7 +116,7 @@ export class TableRun {
 		yield* lastBlocks(
 			[this.#only, ...this.#people.values()].flatMap(({ takers }) => takers).map(({ builder }) => builder),
 		);
-		yield* lastBlocks(this.#long.values());
+		yield* lastBlocks(Array.from(this.#long.values(), ({ builder }) => builder));
 	}
 
 	*end(): Generator<SampleBlock> {
@@ -135,6 +151,7 @@ export class TableRun {
 		const { clock, takers } = this.#participantOf(cells);
 		const time = clock(cells);
 		if (Number.isNaN(time)) {
+			if (mayBeText) this.#checkOtherHeader(cells);
 			if (cells.some((cell) => cell.trim() !== "")) this.#skip(cells.join(separator));
 		} else if (long !== null) this.#takeLong(time, cells);
 		else this.#takeWide(time, cells, takers);
@@ -170,6 +187,20 @@ export class TableRun {
 		return header !== undefined;
 	}
 
+	/** Reports a header that moves or renames columns, because the rows below it are then misread. */
+	#checkOtherHeader(cells: readonly string[]): void {
+		if (this.#hasOtherHeader || cells.length < 2 || cells.some(isValue)) return;
+		const fields = new Set(this.#layout.fields);
+		const titles = trimmed(cells).map((cell) => splitTitle(cell).name);
+		const differs = titles.some((title, at) => title !== "" && title !== this.#layout.fields[at]);
+		this.#hasOtherHeader = differs && titles.some((title) => fields.has(title));
+		if (this.#hasOtherHeader)
+			this.#reading.note(
+				"suspicious",
+				phrase`${this.#file}, line ${this.#line}: the header changes, but the rows below it were read with the earlier titles. To import them separately, set the header line and the last line.`,
+			);
+	}
+
 	#isSummary(cells: readonly string[]): boolean {
 		const { long, timing, valued } = this.#layout;
 		return hasSummaryLabel(cells, valued) || (timing.kind !== "stamps" && long === null && isTotal(cells));
@@ -178,10 +209,22 @@ export class TableRun {
 	#newParticipant(device: Device | null): Participant {
 		const { isElapsed, long } = this.#layout;
 		if (long !== null) return { device, takers: [], clock: this.#clocks() };
+		const clock = this.#clocks();
+		const follow = this.#newSeries();
 		return {
 			device,
 			takers: signalsOf({ ...this.#layout, device }, this.#number, this.#reading),
-			clock: withRestarts(this.#clocks(), isElapsed, this.#file, this.#reading),
+			clock: withRestarts((cells) => follow(clock(cells), cells), isElapsed, this.#file, this.#reading),
+		};
+	}
+
+	#newSeries(): FollowSeries {
+		const { localZone, tags } = this.#layout;
+		const pace = localZone === null ? undefined : steadyPace(new LocalClock(localZone));
+		const checkTags = tagChecker(this.#layout, this.#file, this.#reading);
+		return (time, cells) => {
+			if (tags.length > 0 && !Number.isNaN(time)) checkTags(cells);
+			return pace === undefined ? time : pace(time);
 		};
 	}
 
@@ -242,7 +285,7 @@ export class TableRun {
 			);
 	}
 
-	#takeLong(time: number, cells: readonly string[]): void {
+	#takeLong(stamp: number, cells: readonly string[]): void {
 		const { device, long, origins } = this.#layout;
 		const number = this.#number;
 		const { sensor, signal, unit, value } = long!;
@@ -255,9 +298,9 @@ export class TableRun {
 				? ""
 				: textOfCell(cells[sensor] ?? "").replace(/^<<\w+: 0x\w+>, (?:name:)?(.*)>$/, "$1");
 		const key = `${from}\0${name}`;
-		let builder = this.#long.get(key);
-		const hasStates = builder?.isJson !== false && hasTextCodes(this.#reading.columnOf(name));
-		if (builder === undefined) {
+		let series = this.#long.get(key);
+		const hasStates = series?.builder.isJson !== false && hasTextCodes(this.#reading.columnOf(name));
+		if (series === undefined) {
 			this.#checkSignalLimit(this.#long.size + 1);
 			const origin = origins.find(
 				(each) => each.attribute_id === name && (sensor === null || each.sensor_id === from),
@@ -266,7 +309,7 @@ export class TableRun {
 			if (origin === undefined && text !== "NaN" && Number.isNaN(number(text))) return;
 			const isNumber = origin === undefined ? number(text) !== undefined : origin.kind === "number";
 			const owner = sensor === null || from === "" ? device : { key: from, name: from };
-			builder = new BlockBuilder(
+			const builder = new BlockBuilder(
 				origin === undefined
 					? {
 							name,
@@ -277,8 +320,11 @@ export class TableRun {
 					: originalSignal(origin),
 				isNumber && !hasStates ? "numbers" : "json",
 			);
-			this.#long.set(key, builder);
+			series = { builder, follow: this.#newSeries() };
+			this.#long.set(key, series);
 		}
+		const { builder, follow } = series;
+		const time = follow(stamp, cells);
 		if (builder.isJson) builder.pushJson(time, hasStates ? numberOrText(text, number) : valueOfCell(text));
 		else {
 			const read = number(text);

@@ -2,7 +2,7 @@ import { cellsOf, isValue, tidy } from "./cells.ts";
 import { isTimeTitle, isUnitRow } from "./column-titles.ts";
 
 /** A date, a time of day or a Unix time. */
-const DATED = /\d[-/.]\d+[-/.]\d|\d:\d\d|(?<![\d.,])1\d{9}/;
+export const DATED = /\d[-/.]\d+[-/.]\d|\d:\d\d|(?<![\d.,])1\d{9}/;
 
 /** Number of lines after a header that can be empty or contain units. */
 const MAX_LINES_BETWEEN = 3;

@@ -40,9 +40,14 @@ export function findPersonColumn(
 		);
 	});
 	if (found === undefined) return null;
+	noteSeparated({ file, reading }, found.name);
+	return found.index;
+}
+
+/** Reports that a column was assumed to separate the sensors. */
+export function noteSeparated({ file, reading }: Pick<TableSample, "file" | "reading">, name: string): void {
 	reading.note(
 		"layout_assumed",
-		phrase`${file}: each value of the column "${found.name}" was assumed to be a separate participant or device.`,
+		phrase`${file}: each value of the column "${name}" was assumed to be a separate participant or device.`,
 	);
-	return found.index;
 }

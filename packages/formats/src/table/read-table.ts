@@ -4,6 +4,7 @@ import { linesOf, textOf } from "../text-stream.ts";
 import { unreadable } from "../unreadable.ts";
 import { TableRun } from "./apply-table.ts";
 import { rowText } from "./cells.ts";
+import { findInfluxSeries } from "./influx-series.ts";
 import { suggestTable } from "./suggest-table.ts";
 import type { KnownLayout, Line } from "./table-layout.ts";
 import { isPreambleLine } from "./table-preamble.ts";
@@ -31,10 +32,11 @@ export async function* readTable(
 	const head = { lines: 0, length: 0 };
 	const pending: Line[] = [];
 	const wanted = (): number => Math.max(head.lines, header_line, first_line) + SAMPLE_LINES;
+	const series = known.separator === undefined || known.isSheet ? await findInfluxSeries(file) : undefined;
 	let run: TableRun | undefined;
 	const apply = (lines: readonly Line[]): SampleBlock[] => {
 		run ??= new TableRun(
-			suggestTable(lines.slice(0, wanted()).map(textOfLine), file.name, reading, known),
+			suggestTable(lines.slice(0, wanted()).map(textOfLine), file.name, reading, { ...known, series }),
 			file.name,
 			reading,
 		);

@@ -14,7 +14,8 @@ const MAX_TITLE_ROWS = 3;
 /** Number of leading words by which a row that also has numbers is recognised as a header. */
 const MIN_WORDS = 3;
 
-function trimmed(row: readonly string[]): string[] {
+/** Returns a row without spaces around its cells, and without empty cells at its end. */
+export function trimmed(row: readonly string[]): string[] {
 	const cells = row.map((cell) => cell.trim());
 	return cells.slice(0, cells.findLastIndex(Boolean) + 1);
 }

@@ -15,6 +15,7 @@ import {
 	tidy,
 	withoutQuoted,
 } from "./cells.ts";
+import { earlierRows, noteChangedWidth, skippedRows } from "./changed-width.ts";
 import { alignTitles, hasRowNames, isNumbering, isTimeTitle, isUnitRow, titlesOf } from "./column-titles.ts";
 import { isFact } from "./header-facts.ts";
 import { headerBelowSettings, isLabelled } from "./listed-settings.ts";
@@ -32,6 +33,9 @@ const MAX_COLUMNS = 16_384;
 
 /** Number of leading rows that may be metadata. */
 const MAX_FACT_ROWS = 100;
+
+/** Share of the lines that a separator must split alike. */
+const MIN_SCORE = 0.5;
 
 /** The position of a table in its file, its headers and its first rows. */
 export interface TableRows
@@ -64,7 +68,7 @@ export function suggestRows(
 	const statedSeparator = known.separator ?? delimiter ?? readPreamble(above).separator;
 	const separator =
 		statedSeparator ??
-		(isDecimalColumn(lines, file, reading) ? ";" : separatorOf(joinQuotedRows(lines, "\t;|,").body));
+		(isDecimalColumn(lines, file, reading) ? ";" : separatorOf(joinQuotedRows(lines, "\t;|,").body, known));
 	const { body, starts } = joinQuotedRows(lines, separator);
 	const split = (line: string): string[] => cellsOf(tidy(line, separator), separator);
 	const rows = body.map(split);
@@ -80,16 +84,18 @@ export function suggestRows(
 		// The user can extract numbers from text only after its columns are listed.
 		return found === -1 && headerLine !== undefined ? firstWith(hasDigit) : found;
 	};
-	const first = findFirst();
+	const typical = findFirst();
+	const isOpen = !isDescribed && (headerLine ?? firstLine) === undefined;
+	const earlier = isOpen && typical > 0 && !known.isMessage ? earlierRows(rows, typical) : undefined;
+	const first = earlier?.first ?? typical;
 	// If the rows have few plain numbers, only the fields in the recipe reveal the header.
 	const named = isDescribed || headerLine !== undefined ? undefined : namedHeader(rows, reading.recipe);
 	const withNamedHeader = (row: number): TableRows =>
 		suggestRows(sample, file, reading, known, above.length + starts[row]! + 1);
 	if (first === -1 && named !== undefined) return withNamedHeader(named.row);
-	const isOpen = !isDescribed && (headerLine ?? firstLine) === undefined;
 	if (isOpen && startsWithRepeatedHeader(rows) && !wasReadWithout(rows[0]!, file, reading))
 		return withNamedHeader(0);
-	const later = isOpen && first !== -1 ? largerTable(rows, first) : undefined;
+	const later = isOpen && first !== -1 ? largerTable(rows, typical) : undefined;
 	// With a given rate, rows need neither a date nor a number at their start.
 	const maySkipSettings = isOpen && later === undefined && reading.options.rateHz === undefined;
 	const belowSettings =
@@ -117,12 +123,13 @@ export function suggestRows(
 		return { ...suggestRows(sample.slice(0, lastLine), file, reading, known, line), lastLine };
 	}
 	const filled = rows
-		.slice(first, first + SAMPLE_ROWS)
+		.slice(first, typical + SAMPLE_ROWS)
 		.filter((row) => row.some((cell) => cell.trim() !== "") && !isComment(row[0]!));
 	// A word such as "total" or "min" marks a summary row only in a column of values. In a text column, it is a name or a
 	// unit.
 	const valued = filled[0]?.flatMap((cell, index) => (isValue(cell) ? [index] : [])) ?? [];
-	const leading = (isDescribed ? [] : rows.slice(0, first)).filter((_, index) => !facts.has(index));
+	const preceding = (isDescribed ? [] : rows.slice(0, first)).filter((_, index) => !facts.has(index));
+	const leading = earlier?.header === undefined ? preceding : [earlier.header];
 	const titleRows = titleRowsOf(firstLine === undefined ? leading : leading.slice(0, 1), valued);
 	const data = filled.filter((row) => !hasSummaryLabel(row, valued) && !repeatedBy(row, titleRows));
 	// A summary can have its labels in one row and their values in the next.
@@ -133,6 +140,7 @@ export function suggestRows(
 		...known,
 	};
 	const dataWidth = Math.max(0, ...data.map((row) => row.length));
+	const titledWidth = earlier === undefined ? dataWidth : rows[first]!.length;
 	const detected = leading
 		.filter((row) => !/^[-=+|\s,]*[-=]{3}[-=+|\s,]*$/.test(row.join().slice(0, 500)))
 		// A recipe can skip the first rows.
@@ -141,7 +149,8 @@ export function suggestRows(
 	const commented =
 		isDescribed || head.names !== null
 			? undefined
-			: commentedHeader(above, separator, dataWidth, file, reading);
+			: (commentedHeader(above, separator, dataWidth, file, reading) ??
+				commentedHeader(above, separator, titledWidth, file, reading));
 	if (commented !== undefined) detected.unshift(commented);
 	const chosen = headerLine
 		? [split(body[0]!.replace(/^[#%]\s*(?=\w)/, "")), ...rows.slice(1, first).filter(isUnitRow).slice(0, 1)]
@@ -161,7 +170,7 @@ export function suggestRows(
 			phrase`more than ${MAX_COLUMNS} columns`,
 			phrase`Save it with one line per sample.`,
 		);
-	const { names, units: stated } = titlesOf(titles, width, dataWidth, head);
+	const { names, units: stated } = titlesOf(titles, width, titledWidth, head);
 	const units = stated.map((unit, index) => unit ?? known.unitOf?.(names[index]!) ?? null);
 	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];
@@ -170,6 +179,14 @@ export function suggestRows(
 	const isGenerated = known.separator !== undefined && known.isSheet !== true;
 	if (headerLine === undefined && !isDescribed && !isGenerated && names.every((name) => name === ""))
 		reportMissingHeader(rows.slice(first, first + SAMPLE_ROWS), lineOf, file, reading);
+	const skipped = isOpen ? skippedRows(rows, first, facts).map((row) => lineOf(row - first)) : [];
+	if (skipped.length > 0)
+		reading.note(
+			"left_out",
+			phrase`${file}: the values above line ${lineOf(0)} were skipped, starting in line ${skipped[0]!}. If they are samples, set the header line.`,
+		);
+	if (!isDescribed && !isGenerated && !known.isMessage)
+		noteChangedWidth(data, names, (row) => lineOf(rows.indexOf(row) - first), file, reading);
 	if (first > 0 && !headerLine && isNumbering(rows[0]!))
 		reading.note("layout_assumed", phrase`${file}: the first row was assumed to number the columns.`);
 	return { data, head, headLines: above.length + starts[first]!, names, separator, titleRows, units, valued };
@@ -219,14 +236,21 @@ function joinQuotedRows(lines: readonly string[], separators: string): { body: s
 }
 
 /** Returns the separator that splits the most lines into the same number of cells. */
-function separatorOf(lines: readonly string[]): string {
+function separatorOf(lines: readonly string[], { isMessage }: KnownLayout): string {
 	const sampled = lines
 		.filter((line, index) => line.trim() !== "" && !(index < MAX_FACT_ROWS && isFact(line)))
 		.slice(0, SAMPLE_ROWS);
-	let best = { score: 0.5, separator: "," };
+	let best = { score: MIN_SCORE, separator: "," };
 	for (const separator of SEPARATORS) {
 		// Dates and times contain spaces, so any other separator that fits takes precedence.
 		if (separator === " " && best.score > 0.8 && best.separator !== ",") break;
+		if (
+			separator === " " &&
+			best.score > 0.8 &&
+			!isMessage &&
+			filterIfMajority(sampled, hasSpacesOnlyInDates)
+		)
+			break;
 		const counts = sampled.map((line) => cellsOf(tidy(line, separator), separator).length);
 		const last = counts.slice(-10);
 		const overall = mode(counts);
@@ -246,7 +270,16 @@ function separatorOf(lines: readonly string[]): string {
 		);
 		if (score > best.score + 0.05 && !isDecimal && !words) best = { score, separator };
 	}
-	return best.separator;
+	const hasNoFit = best.score === MIN_SCORE && !isMessage;
+	return hasNoFit && filterIfMajority(sampled, isSpacedValues) ? " " : best.separator;
+}
+
+const hasSpacesOnlyInDates = (line: string): boolean =>
+	!/\s/.test(line.trim().replace(/\d \d\d?:\d\d| [AP]M\b/g, ""));
+
+function isSpacedValues(line: string): boolean {
+	const cells = line.trim().split(/\s+/);
+	return cells.length > 1 && cells.every(isValue);
 }
 
 /** Returns whether a line has words that are not cells. R quotes its texts, except for its logical values. */

@@ -27,6 +27,7 @@ import { withoutUnit } from "./column-titles.ts";
 import { longOf } from "./long-table.ts";
 import { decimalSign, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
+import { findSeparatingTag, likelyTags } from "./series-tags.ts";
 import { checkSignalColumns } from "./signal-limit.ts";
 import { withSplitColumns } from "./split-columns.ts";
 import { suggestRows } from "./suggest-rows.ts";
@@ -89,7 +90,7 @@ export function suggestTable(
 	// In a wide table written by Sensocto, "signal" and "value" are ordinary column names.
 	const long = isDescribed || (isOwn && !names.includes("attribute_id")) ? null : longOf(context, all);
 	const times = time && Float64Array.from(data, stampReader(time.stamps, number));
-	const person =
+	const named =
 		chosen.sensor !== undefined
 			? chosen.sensor
 			: isOwn || isDescribed
@@ -99,6 +100,13 @@ export function suggestTable(
 						all.filter(({ index }) => index !== long?.signal && !isOmitted(index)),
 						long === null ? times : null,
 					);
+	const series = known.series?.tags.every((at) => known.series?.header[at] === names[at])
+		? known.series
+		: undefined;
+	const lacksSensor = chosen.sensor === undefined && (long?.sensor ?? named) === null;
+	const person = lacksSensor && series !== undefined ? findSeparatingTag(context, series, long) : named;
+	const roles = [long?.sensor ?? person, long?.signal, long?.value];
+	const tags = [...new Set([...(series?.tags ?? []), ...likelyTags(context, all)])];
 	const columns = all.filter(({ index }) => !isOmitted(index));
 	const used = long && [long.signal, long.value, long.sensor ?? person, long.unit];
 	const omitted = all.filter(({ index }) => (used === null ? isOmitted(index) : !used.includes(index)));
@@ -135,6 +143,8 @@ export function suggestTable(
 		columns,
 		device: head.device === null ? null : { key: head.device, name: head.device },
 		person,
+		tags: isOwn || chosen.sensor === null ? [] : tags.filter((index) => !roles.includes(index)),
+		localZone: time?.localZone ?? null,
 		intervalLists,
 		packet: isOwn || !stamps ? [] : packetColumns(context, columns, stamps),
 		listsBeats: isBeats,

@@ -52,6 +52,15 @@ export interface TablePreamble {
 	readonly origins: readonly ColumnOrigin[];
 }
 
+/** The series of a database's export. */
+export interface TaggedSeries {
+	readonly header: readonly string[];
+	/** Indices of the columns that together identify a series. */
+	readonly tags: readonly number[];
+	/** The first row of each series. */
+	readonly rows: readonly (readonly string[])[];
+}
+
 /** The parts of a table's layout that are known from its format or from a sidecar file. */
 export interface KnownLayout extends Partial<TablePreamble> {
 	/** Number of lines before the first data row. If it is set, the table has neither a header row nor timestamps. */
@@ -61,6 +70,9 @@ export interface KnownLayout extends Partial<TablePreamble> {
 	readonly unitOf?: (name: string) => string | null;
 	/** Whether the table is a sheet of a workbook. */
 	readonly isSheet?: boolean;
+	/** Whether the table is a device's message, whose released rules are frozen. */
+	readonly isMessage?: boolean;
+	readonly series?: TaggedSeries | undefined;
 	/** The headers of a log. The list grows when a later line has a new label. */
 	readonly labels?: readonly string[];
 	/** Streams the lines as cells, if the table is generated. Its text is then not parsed again. */
@@ -126,6 +138,10 @@ export interface TableLayout {
 	readonly device: Device | null;
 	/** Index of the column that identifies the participant, in study data. */
 	readonly person: number | null;
+	/** Indices of the columns that should be constant within a signal. */
+	readonly tags: readonly number[];
+	/** The zone of the timestamps, if they are local dates. */
+	readonly localZone: string | null;
 	/** Indices of the columns whose cells can list several beat intervals. */
 	readonly intervalLists: readonly number[];
 	/** Indices of the columns that together contain a packet of consecutive samples. */

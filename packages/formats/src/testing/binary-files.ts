@@ -51,10 +51,11 @@ export function zip(files: Files, declaredSize?: number): Buffer {
 }
 
 /** Returns an Excel workbook with the XML of each sheet's rows. Cells with `s="1"` are dates. */
-export function workbook(sheets: Record<string, string>): Buffer {
+export function workbook(sheets: Record<string, string>, otherParts: Record<string, string> = {}): Buffer {
 	const names = Object.keys(sheets);
 	const type = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 	return zip({
+		...otherParts,
 		"xl/workbook.xml": `<workbook xmlns:r="${type}"><sheets>${names.map((name, at) => `<sheet name="${name}" sheetId="${at + 1}" r:id="s${at}"/>`).join("")}</sheets></workbook>`,
 		"xl/_rels/workbook.xml.rels": `<Relationships>${names.map((_, at) => `<Relationship Id="s${at}" Type="${type}/worksheet" Target="worksheets/${at}.xml"/>`).join("")}<Relationship Id="styles" Type="${type}/styles" Target="styles.xml"/></Relationships>`,
 		"xl/styles.xml": '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',

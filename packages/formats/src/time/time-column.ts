@@ -5,6 +5,7 @@ import { clockOf } from "../local-clock.ts";
 import { BEAT_NAME, PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { filterIfMajority } from "../table/cells.ts";
 import type { TableSample } from "../table/table-layout.ts";
+import { fieldName } from "../table/table-recipe.ts";
 import { needsOption } from "../unreadable.ts";
 import { CLOCK } from "./date-cells.ts";
 import { timeReader } from "./read-stamps.ts";
@@ -32,6 +33,8 @@ export interface TimeColumn {
 	readonly isClock: boolean;
 	/** Whether the times have no unit and increase by one, so that they may be sample numbers. */
 	readonly isCounter: boolean;
+	/** The zone of dates that do not state their own. */
+	readonly localZone?: string | undefined;
 	readonly noteAssumptions: () => void;
 }
 
@@ -62,9 +65,12 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	const timeOf = (stamps: Stamps, ...used: Candidate[]): TimeColumn => {
 		const [{ cells, field, texts }] = used as [Candidate];
 		const ones = texts.filter((text, index) => Number(text) - Number(texts[index - 1]) === 1);
+		const columns = used.flatMap((each) => each.columns);
+		const isLocal = stamps.kind === "field" && cells.kind === "local" && field.zoneColumn === null;
 		return {
 			stamps,
-			columns: used.flatMap(({ columns }) => columns),
+			columns,
+			localZone: isLocal && field.zone !== "UTC" ? field.zone : undefined,
 			others: all.filter((each) => !used.includes(each)).flatMap(({ columns }) => columns),
 			isRelative: cells.kind === "relative" && field.startColumn === undefined,
 			isClock: texts[0]!.includes(":"),
@@ -76,6 +82,8 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 			noteAssumptions: () => {
 				for (const each of used)
 					noteAssumptions(each.cells, sample, each.field.zone !== "UTC" || each.field.zoneColumn !== null);
+				const isGuess = sample.chosen.time === undefined && !isDateAndTime(sample, all);
+				if (columns.length > 1 && isGuess) noteCombined(sample, columns);
 				if (used.length === 1 && next?.rank === best.rank && next.texts.join() !== texts.join())
 					sample.reading.note(
 						"layout_assumed",
@@ -263,6 +271,19 @@ const aligned = (device: Candidate, calendar: Candidate): Stamps => ({
 	device: device.field,
 	calendar: calendar.field,
 });
+
+/** Returns whether a table's only times are one date and one time of day, with headers that say so. */
+function isDateAndTime({ names }: TableSample, all: readonly Candidate[]): boolean {
+	const columns = [...new Set(all.flatMap((each) => each.columns))];
+	return (
+		all[0]!.parts.length === 2 && columns.length === 2 && columns.every((at) => TIME_NAME.test(names[at]!))
+	);
+}
+
+function noteCombined({ file, names, reading }: TableSample, columns: readonly number[]): void {
+	const list = columns.map((at) => fieldName(names[at]!, at)).join(", ");
+	reading.note("layout_assumed", phrase`${file}: the times were combined from these columns: ${list}.`);
+}
 
 function noteAssumptions(
 	{ assumed, kind, unit }: TimeCells,
