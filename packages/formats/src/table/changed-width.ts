@@ -34,9 +34,11 @@ export function earlierRows(
 	rows: readonly string[][],
 	typical: number,
 ): { first: number; header: string[] | undefined } | undefined {
-	const model = rows[typical]!;
+	// A single row may have a damaged cell.
+	const models = rows.slice(typical, typical + 3);
 	const above = rows.slice(0, typical);
-	const isData = (row: Row): boolean => isWritten(row) && !isNumbering(row) && resembles(row, model);
+	const isData = (row: Row): boolean =>
+		isWritten(row) && !isNumbering(row) && models.some((model) => resembles(row, model));
 	const first = above.findIndex(isData);
 	if (first === -1) return undefined;
 	const written = above.slice(first).filter(isWritten);
@@ -55,6 +57,7 @@ export function earlierRows(
 export function skippedRows(rows: readonly Row[], first: number, facts: ReadonlySet<number>): number[] {
 	const mayBeData = (row: Row, index: number): boolean =>
 		resembles(row, rows[first]!) ||
+		(row.length > 2 && row.some((cell, at) => isDated(cell) && isDated(rows[first]![at] ?? ""))) ||
 		(!facts.has(index) && (isValue(row[0]!) || row.slice(0, -1).some(isDated)));
 	return rows
 		.slice(0, first)

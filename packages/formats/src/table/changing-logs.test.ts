@@ -50,6 +50,7 @@ describe("a log whose columns change", () => {
 			["a 2: 30", "a 3: 20", "a 4: 10"],
 		],
 		["a column that a comment does not name", `# time,x\n${narrow(5)}${wide(20, 5)}`, ["x: 25", "a 3: 20"]],
+		["a damaged wider row", `${narrow(5)}${unix(5)},#REF!,50\n${wide(20, 6)}`, ["a 2: 25", "a 3: 21"]],
 		["a lost column", wide(5) + narrow(20, 5), ["a 2: 25", "a 3: 5"]],
 		["a boot message", `${narrow(5)}restarted\n${wide(20, 5)}`, ["a 2: 25", "a 3: 20"]],
 		["an extended header", `time,x\n${narrow(5)}\ntime,x,y\n${wide(20, 5)}`, ["x: 25", "y: 20"]],
@@ -85,6 +86,13 @@ describe("an export of InfluxDB", () => {
 		const text = flux(length, "x,air,attic", "x,air,cellar");
 		expect(await counts(text)).toEqual([`attic x: ${length}`, `cellar x: ${length}`]);
 		expect((await read(text)).notes).not.toContain("suspicious");
+	});
+
+	it("keeps a short first table whose values have another type", async () => {
+		const types = (type: string): string =>
+			`#datatype,string,long,dateTime:RFC3339,${type},string,string,string\n`;
+		const text = `${types("long")}${flux(5, "x,air,attic")}\n${types("double")}${flux(30, "y,air,attic")}`;
+		expect(await counts(text)).toEqual(["x: 5", "y: 30"]);
 	});
 
 	it("stays one sensor if no series share a signal", async () => {

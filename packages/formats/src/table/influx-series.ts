@@ -30,7 +30,12 @@ export async function findInfluxSeries(file: FileSource): Promise<TaggedSeries |
 		const header = head.find(isHeader);
 		if (header === undefined) continue;
 		const tags = tagsOf(header, head);
-		return { header, tags, rows: await firstRows(open(), separator, tags) };
+		return {
+			header,
+			headerLine: head.indexOf(header) + 1,
+			tags,
+			rows: await firstRows(open(), separator, tags),
+		};
 	}
 	return undefined;
 }

@@ -54,7 +54,7 @@ export function suggestRows(
 	file: string,
 	reading: Reading,
 	known: KnownLayout,
-	headerLine = reading.recipe.rows?.header_line,
+	headerLine = reading.recipe.rows?.header_line ?? known.series?.headerLine,
 ): TableRows {
 	const { delimiter, first_line: firstLine } = reading.recipe.rows ?? {};
 	const isDescribed = known.headLines !== undefined;

@@ -54,6 +54,7 @@ export interface TablePreamble {
 
 /** The series of a database's export. */
 export interface TaggedSeries {
+	readonly headerLine: number;
 	readonly header: readonly string[];
 	/** Indices of the columns that together identify a series. */
 	readonly tags: readonly number[];
