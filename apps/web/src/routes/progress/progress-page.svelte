@@ -264,8 +264,8 @@ const hrefOf = (id: string): string =>
 		</div>
 		{#if kindTrends}
 			<p class="text-sm text-soft">
-				Trends use weekly averages since {dateText(kindTrends.from)}. The two values are the averages of the
-				first two and the last two weeks. After a break of more than 8 weeks, a trend starts again.
+				Trends compare the first sessions since {dateText(kindTrends.from)} with the latest ones. After a
+				break of more than 8 weeks, a trend starts again.
 			</p>
 		{/if}
 		<p class="text-sm text-soft">
