@@ -73,9 +73,13 @@ test("a phone with a wrong clock that has never practised does so without the se
 	await phone.goto("/");
 	await button(phone, "Pulse").click();
 	await inspect(phone, "home");
-	const beforeMs = Date.now();
+	// A good signal would end the question.
+	await phone.evaluate(() => (window.emulated.isFingerLifted = true));
 	await phone.getByTestId("start-practice").click();
 	await feel(phone, "Bad");
+	await inspect(phone, "signal-wait");
+	const beforeMs = Date.now();
+	await phone.evaluate(() => (window.emulated.isFingerLifted = false));
 	await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 	const startedMs = Date.now();
 	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
