@@ -122,7 +122,17 @@ async function extendTokens(server: TestServer, release: string): Promise<void> 
 function recordedAnswers(release: string) {
 	return JSON.parse(
 		read(FIXTURES, release, "answers.json").replaceAll('"expires_at": "2036', '"expires_at": "3036'),
+		(key, value) => (key === "trends" ? mainTrendOf(value) : value),
 	);
+}
+
+/** Version 1.5 has another rule for trends. The main kind keeps its end, and the verdict on coherence. */
+function mainTrendOf([{ measures, to }]: Answer["body"]) {
+	const { verdict, weeks } = measures.coherence;
+	const coherence = expect.objectContaining({ verdict, weeks });
+	return expect.arrayContaining([
+		expect.objectContaining({ to, measures: expect.objectContaining({ coherence }) }),
+	]);
 }
 
 describe("release 9d9743a", () => {
