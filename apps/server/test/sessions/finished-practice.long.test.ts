@@ -180,6 +180,16 @@ it("takes a removed practice from the hosts, and leaves its samples to the perso
 	expect(await countsFor(guest)).toEqual([2, 2]);
 });
 
+it("keeps a practice removed if its upload arrives afterwards", async () => {
+	const { guest } = await sharingGuest();
+	const id = uuidV7(Date.now());
+	const body = practiceOf(guest);
+	const { session } = await guest.ok("POST", "/api/practice", { id, name: body.name, plan: body.plan });
+	await guest.ok("DELETE", `/api/rooms/${session.room_id}/sessions/${id}`);
+	await send(guest, body, id);
+	expect(await guest.status(`/api/sessions/${id}`)).toBe(404);
+});
+
 it("gives a host no part of a practice during which sharing was paused", async () => {
 	const { guest, room } = await sharingGuest();
 	const pause = () => guest.ok("PATCH", `/api/me/rooms/${room.id}/sensors`, { paused: true });
@@ -279,6 +289,13 @@ it("keeps a waiting practice of a pause from hosts after a shift of shared ones 
 	await practise(pausedAt + 30, 4);
 	expect(await feelingsFor(guest)).toEqual([1, 2, 4, 3]);
 	expect(await feelingsFor(host)).toEqual([2, 3]);
+});
+
+it("leaves the hosts their practice when all of a phone's history is shared", async () => {
+	const { feelingsFor, guest } = await guestWithPause();
+	const [{ participants, room_id }] = (await guest.ok("GET", "/api/sessions")).sessions;
+	await guest.ok("PATCH", `/api/sensors/${participants[0].sensors[0]}/rooms/${room_id}`, { history: "all" });
+	expect(await feelingsFor(host)).toEqual([2]);
 });
 
 it("follows a guest to their account, and ends with a deleted guest", async () => {

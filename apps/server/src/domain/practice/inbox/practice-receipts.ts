@@ -65,6 +65,16 @@ export class PracticeReceipts {
 		if (rowCount === 0) throw new SensoctoError("too_many_recordings", { limit: MAX_RECORDINGS });
 	}
 
+	/** Stores a receipt alone, so that a practice that is removed before its upload never arrives. */
+	async close(id: string, roomId: string): Promise<void> {
+		await this.#database
+			.get()
+			.kysely.insertInto("received_practice")
+			.values({ id, room_id: roomId })
+			.onConflict((conflict) => conflict.doNothing())
+			.execute();
+	}
+
 	/** Adds the sensor whose samples the transaction stores to a practice. Their times are server times. */
 	async addSensor(client: pg.ClientBase, id: string, sensorId: string): Promise<void> {
 		await client.query(

@@ -40,7 +40,8 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 		);
 	const participants = new Participants({ guests, ownership, registry, store, users });
 	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
-	const sessions = new Sessions({ ...shared, ownership, phones: rooms.phones });
+	const receipts = new PracticeReceipts(database.ref);
+	const sessions = new Sessions({ ...shared, ownership, receipts, phones: rooms.phones });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
 	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
 	const inbox = new PracticeInbox({
@@ -48,7 +49,7 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 		database: database.ref,
 		phones: rooms.phones,
 		practice: rooms.practice,
-		receipts: new PracticeReceipts(database.ref),
+		receipts,
 		recordings,
 		sessions,
 		sensors: new PracticeSensors({

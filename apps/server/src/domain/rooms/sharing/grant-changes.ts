@@ -150,6 +150,12 @@ export function withTerms(sharing: Sharing, terms: Terms): Sharing {
 
 /** Replaces the grants by one that covers all earlier samples, and ends where the last grant does. */
 export function withAllHistory(sharing: Sharing): Sharing {
+	// One grant of all uploads would also span the pauses, and so have no reader.
+	if (sharing.grants.some(({ isUpload }) => isUpload))
+		return {
+			...sharing,
+			grants: sharing.grants.map((each) => ({ ...each, audience: sharing.terms.history })),
+		};
 	const { deviceUntil = null, until = null } = sharing.grants.at(-1) ?? {};
 	const grant: Grant = { audience: sharing.terms.history, from: null, until, deviceFrom: null, deviceUntil };
 	if (sharing.grants.at(-1)?.signals === undefined) return { ...sharing, grants: [grant] };
