@@ -101,6 +101,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	growth: { "median ratio": atMost(LIMIT), "highest ratio": atMost(LIMIT) },
 	"history-day": { "24 h of the waveform": NO_SLOWER, "24 h of the vector": NO_SLOWER },
 	"history-days": { ratio: atMost(1.2), ...exact({ "* days, locks": atMost("0 days, locks") }) },
+	"history-statistics": { "every * s, ratio": atMost(2) },
 	"history-maintenance": { "10 000 sensors, CPU": NO_SLOWER, "10 000 sensors, with pauses": atMost(60) },
 	"history-peers": exact({
 		"writing to InfluxDB": atMost(0.5),

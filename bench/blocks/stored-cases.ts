@@ -95,6 +95,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		"export of an account": "GET /api/me/export",
 		"My data": "GET /api/me/data",
 		"history of 20 000 points": `GET /api/sensors/ecg/attributes/${ecg}/history?${DAY}&max_points=${LIMITS.historyPoints}`,
+		"statistics of 400 days by hour": `GET /api/sensors/ecg/attributes/${ecg}/statistics?from=${iso(START - 398 * 86_400_000).slice(0, 10)}&to=${iso(START + 86_400_000).slice(0, 10)}&every=hour&meter=lifetime&zone=Europe/Berlin`,
 		"HRV of 299 000 beats": "GET /api/sensors/day/analysis/hrv",
 		"HRV of 600 000 beats": "GET /api/sensors/beats/analysis/hrv",
 		"HRV of an ECG": "GET /api/sensors/ecg/analysis/hrv",

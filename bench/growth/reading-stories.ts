@@ -26,6 +26,8 @@ const reports: Story = async (scene) => {
 	const range = `from=${Date.parse(from)}&to=${Date.parse(from) + 120_000}`;
 	await host.caller.get(`/api/reports/${sessionId}?person=${member.id}&only=people`);
 	await member.caller.get(`/api/reports/${sessionId}/csv?person=${member.id}`);
+	const day = new Date(from).toISOString().slice(0, 10);
+	await member.caller.get(`/api/sensors/${member.belt}/attributes/rr/statistics?from=${day}&to=${day}`);
 	await member.caller.get(`/api/sensors/${member.belt}/analysis/hrv?from=${from}&to=${to}`);
 	await host.caller.get(`/api/analysis/synchrony?sensors=${member.belt},${host.belt}&${range}`);
 	for (const part of ["", "/csv"])

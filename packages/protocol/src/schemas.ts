@@ -22,6 +22,7 @@ export * from "./schemas/responses/room-responses.ts";
 export * from "./schemas/responses/sensor-responses.ts";
 export * from "./schemas/responses/session-responses.ts";
 export * from "./schemas/responses/simulator-responses.ts";
+export * from "./schemas/responses/statistics-responses.ts";
 export * from "./schemas/responses/threshold-responses.ts";
 export * from "./schemas/responses/ticket-responses.ts";
 export * from "./schemas/viewer-schemas.ts";

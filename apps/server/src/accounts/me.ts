@@ -43,6 +43,13 @@ export class Me {
 		return who.kind === "guest" ? who.id : this.account(who);
 	}
 
+	/** Returns the time zone of the caller's profile, or UTC if there is none. */
+	async timeZone(who: Identity): Promise<string> {
+		const id = await this.accountOf(who);
+		const profile = id === null ? undefined : await this.#users.profile(id);
+		return profile?.time_zone ?? "UTC";
+	}
+
 	/** Returns the caller as sent to clients. During a database outage, it returns the last known data. */
 	async view(who: Identity): Promise<MeView> {
 		if (who.kind === "guest")

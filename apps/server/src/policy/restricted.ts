@@ -88,6 +88,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/sensors/:id/analysis/hrv": true,
 	"GET /api/sensors/:id/annotations": true,
 	"GET /api/sensors/:id/attributes/:attribute/history": true,
+	"GET /api/sensors/:id/attributes/:attribute/statistics": true,
 	"GET /api/sensors/:id/links": true,
 	"POST /api/sensors/:id/pause": true,
 	"PATCH /api/sensors/:id/rooms/:room": ({ body, params }, roomId) =>

@@ -23,6 +23,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	// Equal runs prove nothing unless the computations have produced values.
 	expect(text).toMatch(/^alert,.*"spike"/m);
 	expect(text).toMatch(/^synchrony,.*"index":-?\d/m);
+	expect(text).toMatch(/"attribute_id":"temperature".*"mean":\d.*"increase":\d/);
 	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
 	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
 	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);

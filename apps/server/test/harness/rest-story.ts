@@ -116,6 +116,10 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	const { correction } = await ask("POST", corrections, { body: { kind: "exclude", from: Date.now() } });
 	await ask("GET", corrections);
 	await ask("GET", "/api/sensors/strap/analysis/hrv?beats=true");
+	await ask(
+		"GET",
+		"/api/sensors/strap/attributes/rr/statistics?from=2026-01-01&to=2026-01-02&meter=lifetime",
+	);
 	await ask("DELETE", `${corrections}/${correction.id}`);
 	for (const part of ["", "/csv"]) await ask("GET", `/api/reports/conditions${part}?sensors=strap`);
 	await ask("GET", "/api/analysis/synchrony?sensors=strap,gift&from=0&to=60000");

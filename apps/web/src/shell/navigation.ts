@@ -69,6 +69,7 @@ const PART_OF: Partial<Record<PageName, PageName>> = {
 	sensor: "sensors",
 	compare: "sensors",
 	conditions: "sensors",
+	statistics: "sensors",
 	messages: "sensors",
 	resources: "admin",
 	"iroh-gossip": "admin",

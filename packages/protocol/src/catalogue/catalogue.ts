@@ -121,3 +121,8 @@ export function hasPulseBeats(attributeId: string, type: string): boolean {
 		(type === "rr" && (attributeId === "pulse_interval" || attributeId === "strap_pulse_interval"))
 	);
 }
+
+/** Whether a type is a signal of the body, such as an ECG, a heart rate or breathing. */
+export function isBodySignal(type: AttributeType): boolean {
+	return HEALTH.includes(type);
+}

@@ -14,6 +14,7 @@ import { removalRoutes } from "./removal-routes.ts";
 import { repairRoutes } from "./repair-routes.ts";
 import { searchRoutes } from "./search-routes.ts";
 import { sensorRoutes } from "./sensor-routes.ts";
+import { statisticsRoutes } from "./statistics-routes.ts";
 import { streamRoutes } from "./stream-routes.ts";
 import { thresholdRoutes } from "./threshold-routes.ts";
 
@@ -30,6 +31,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
+	const clockOffset = (id: string): number => registry.lookup(id)?.clockOffsetMs ?? 0;
 	return parts.make({
 		routes: async (app) => {
 			await displayRoutes(app, {
@@ -48,12 +50,21 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				ownership,
 				load: load.load,
 				audit: audit.log,
-				clockOffset: (id) => registry.lookup(id)?.clockOffsetMs ?? 0,
+				clockOffset,
 				now: () => clock.now(),
 				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
 				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
 				historyReader: new HistoryRecall(history.reader, registry),
+			});
+			await statisticsRoutes(app, {
+				clockOffset,
+				directory,
+				me,
+				ownership,
+				audit: audit.log,
+				history: history.reader,
+				load: load.load,
 			});
 			await alertRoutes(app, { logRead, ownership, alerts: alerts.alerts });
 			await linkRoutes(app, { sensorIndex, linked: sensorLinks.linked });

@@ -1,11 +1,8 @@
-import { HISTORY_GAP_REASONS, LIMITS, readAttributeName, SensoctoError } from "@sensocto/protocol";
+import { HISTORY_GAP_REASONS, LIMITS, SensoctoError } from "@sensocto/protocol";
 import { historySchema, sensorResponseSchema, sensorSummarySchema } from "@sensocto/protocol/schemas";
-import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import type { SystemLoad } from "../../domain/load/system-load.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
-import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
@@ -13,35 +10,27 @@ import { findStoredSensor } from "../../domain/sensors/recall/known-sensors.ts";
 import type { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
 import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { knowsSignal } from "../../policy/computed-values.ts";
 import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { readableRanges } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
+import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
 
-interface SensorRoutesContext {
-	readonly directory: Ref<SensorsStateAgent>;
+interface SensorRoutesContext extends HistoryAccessContext {
 	/** Stored sensors, for finding those that were evicted from the registry. */
 	readonly sensorStore: Pick<SensorStore, "find">;
 	readonly older: OlderSensors;
 	readonly historyReader: Pick<HistoryReader, "read">;
-	readonly load: SystemLoad;
 	readonly now: () => number;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly ownership: Pick<Ownership, "ids" | "resource">;
 	readonly audit: Pick<AuditLog, "recordAdminAccess" | "recordRead">;
-	/** Server time minus device time of a sensor in ms; 0 if unknown. */
-	readonly clockOffset: (sensorId: string) => number;
 	/** Returns the offsets between a sensor's sample times and server time during the last hour, in ms. */
 	readonly clockOffsets: (sensorId: string) => readonly number[];
 }
-
-/** Retry delay for a history request that was rejected because memory is low, in s. */
-const MEMORY_RETRY_S = 10;
 
 const OLDER_URL = "/api/older-sensors";
 const OLDER_PER_PAGE = 100;
@@ -56,7 +45,8 @@ export const sensorParams = z.object({
 	id: z.string().min(1).max(LIMITS.idBytes).describe("The sensor's id (`sensor_id`)."),
 });
 
-const historyParams = sensorParams.extend({
+/** Parameters of a route about one signal. */
+export const historyParams = sensorParams.extend({
 	attribute: z
 		.string()
 		.min(1)
@@ -208,24 +198,17 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			const { max_points, ...range } = request.query;
 			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
 			checkRange(from, to);
-			if (context.load.memoryCritical)
-				throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
-			const sensor = context.ownership.resource(id);
-			const readable = readableRanges(request.identity, sensor, context.clockOffset(id));
+			const { attributeId, isKnown, readable, sensor } = historyAccess(
+				context,
+				request.identity,
+				request.params,
+			);
 			const ranges = clipRanges(readable, { from, to });
-			const attributeId = readAttributeName(attribute)?.id ?? attribute;
 			const answer = await readRanges(
 				context.historyReader,
 				{ sensorId: id, attributeId, maxPoints: max_points },
 				ranges,
 			);
-			const isKnown = (): boolean => {
-				const listed = context.directory
-					.peek()
-					?.get(id)
-					?.attributes.find((each) => each.attribute_id === attributeId);
-				return knowsSignal(request.identity, sensor, attributeId, listed?.last_value?.timestamp);
-			};
 			if (answer === undefined || answer === null || (answer.samples === 0 && !isKnown()))
 				throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
 			if (ranges.length > 0) context.audit.recordRead(request.identity, sensor);

@@ -31,6 +31,10 @@ const SECONDARY_INTERVAL = 5;
 /** The routes on which an admin has full access. */
 const FULL_ACCESS = /^\/api\/(admin|sensors|older-sensors|export)\b/;
 
+const STATISTICS = "/api/sensors/:id/attributes/:attribute/statistics";
+
+const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+
 const agent = new Agent({ keepAlive: true, maxSockets: 4 });
 
 /** The IDs and times with which the probes fill their parameters. */
@@ -69,7 +73,7 @@ const subjectsOf = (world: World): Subjects => ({
 
 /**
  * Returns the values to try for each parameter, by its name. A key such as `rooms/:id` applies to a path parameter that
- * follows this segment.
+ * follows this segment. The key of a route's URL has its complete queries.
  */
 function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 	const { people, sensors } = subjects;
@@ -96,6 +100,10 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("q", subjects.searches),
 		...all("from", [subjects.from]),
 		...all("to at", [subjects.to]),
+		// A meter reads the most samples and has every value, so one query is enough.
+		...all(STATISTICS, [
+			{ from: dateOf(subjects.from), to: dateOf(subjects.to), zone: "UTC", meter: "lifetime" },
+		]),
 		// Ends a streaming response.
 		...all("duration_s", [0.02]),
 		// The test creates nothing that these parameters could name.
@@ -186,7 +194,9 @@ function fill(route: Route, known: Record<string, readonly unknown[]>, isPathOnl
 	}
 	// The permission is checked before the query and the body.
 	if (isPathOnly) return paths.map((path) => ({ route, path, isSecondary: true }));
-	const queries = combine(route.parameters?.filter((each) => each.in === "query") ?? []);
+	const queries =
+		(known[route.url] as Values[] | undefined) ??
+		combine(route.parameters?.filter((each) => each.in === "query") ?? []);
 	const { properties = {}, required = [] } = bodyOf(route);
 	const fields = Object.entries(properties).map(([name, schema]) => ({
 		name,
@@ -256,6 +266,12 @@ export async function probeRoutes(world: World, name: string, caller = world.as(
 		const notes = route.url === "/api/me/export" ? markers.notes() : [];
 		const ownNotes = notes.filter(([, { author }]) => author === name).map(([found]) => found);
 		const repeated = [...inRequest, ...ownNotes];
-		return markers.leaks(source, text, repeated.length === 0 ? allowed : new Set([...allowed, ...repeated]));
+		// The mean of two readable markers can equal a hidden one. The twin test covers means.
+		const searched = route.url === STATISTICS ? text.replace(/"mean":[\d.]+/g, "") : text;
+		return markers.leaks(
+			source,
+			searched,
+			repeated.length === 0 ? allowed : new Set([...allowed, ...repeated]),
+		);
 	});
 }

@@ -1,4 +1,5 @@
 import { DAY_MS } from "@sensocto/protocol";
+import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { expectSameWithoutStoredResults } from "../stored-results.ts";
 import type { Device } from "./device.ts";
 import type { Sample, Signal } from "./ledger.ts";
@@ -58,6 +59,29 @@ export async function checkView({ ledger, rig, sensorId }: Device): Promise<void
 		const isArchived = archived.get(signal)?.includes(time - (time % DAY_MS));
 		return [isArchived || ledger.replaced.includes(sample) ? 0 : 1, copies];
 	});
+}
+
+/** Each day's statistics have the number and the sum of its visible samples, in the year up to a signal's last one. */
+export async function checkStatistics({ ledger, rig, sensorId }: Device): Promise<void> {
+	const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+	for (const [signal, samples] of Map.groupBy(ledger.visible, (sample) => sample.signal)) {
+		const days = Map.groupBy(samples, ({ time }) => dateOf(time));
+		const dates = [...days.keys()].sort();
+		const to = Date.parse(dates.at(-1)!) + DAY_MS;
+		const from = Math.max(Date.parse(dates[0]!) - DAY_MS, to - 365 * DAY_MS);
+		const path = `/api/sensors/${sensorId}/attributes/${signal}/statistics`;
+		const { periods } = await rig.owner.ok("GET", `${path}?from=${dateOf(from)}&to=${dateOf(to)}&zone=UTC`);
+		for (const period of periods as StatisticsPeriod[]) {
+			const values = (days.get(period.from.slice(0, 10)) ?? []).map(({ value }) => value);
+			const sum = values.reduce((total, value) => total + value, 0);
+			// Most signals are stored with seven digits.
+			const slack = 1e-6 * values.reduce((total, value) => total + Math.abs(value), 0);
+			if (period.count === values.length && Math.abs((period.sum ?? 0) - sum) <= slack) continue;
+			throw new Error(
+				`the statistics differ from ${values.length} samples of ${signal} with the sum ${sum}: ${JSON.stringify(period)}`,
+			);
+		}
+	}
 }
 
 /** The results that were stored before the last step give the same report as an analysis. */

@@ -8,6 +8,7 @@ import {
 	checkExport,
 	checkLastValues,
 	checkReport,
+	checkStatistics,
 	checkStoredResults,
 	checkView,
 } from "./checks.ts";
@@ -186,6 +187,7 @@ export class Scenario implements Device {
 			// The export waits until the accepted samples are in the database.
 			await checkExport(this);
 			await checkView(this);
+			await checkStatistics(this);
 			await checkLastValues(this);
 			await checkClock(this);
 			await this.#board?.check();

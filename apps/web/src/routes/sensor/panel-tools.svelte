@@ -11,6 +11,7 @@ import type { TrendAxis } from "../../charts/trend/trend-axis.svelte.ts";
 import AlarmDialog from "../../features/alerts/thresholds/alarm-dialog.svelte";
 import HrvDialog from "../../features/analysis/hrv-dialog.svelte";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
+import { sensorHref } from "../../stores/navigation/route-match.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import RawInspector from "./raw-inspector.svelte";
 
@@ -110,6 +111,13 @@ async function save(): Promise<void> {
 			href={compareHref([{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }]) + range}
 		>
 			Compare
+		</a>
+		<a
+			class="btn btn-ghost btn-sm text-soft font-medium"
+			href="{sensorHref(sensor.sensor_id)}/statistics/{encodeURIComponent(attribute.attribute_id)}"
+			data-testid="statistics-{attribute.attribute_id}"
+		>
+			Statistics
 		</a>
 	{/if}
 	<span class="text-caption" role="status">{statusText}</span>

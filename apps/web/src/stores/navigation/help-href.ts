@@ -23,6 +23,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	sense: "phone",
 	sensor: "sensors",
 	sensors: "sensors",
+	statistics: "statistics",
 	sessions: "sessions#sessions",
 	settings: "web-ui#preferences",
 };

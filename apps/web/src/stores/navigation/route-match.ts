@@ -4,7 +4,7 @@ export type PageName =
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
 	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
-	| ("other-device" | "practice")
+	| ("other-device" | "practice" | "statistics")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -46,6 +46,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/sessions", page: "sessions" },
 	{ pattern: "/messages", page: "messages" },
 	{ pattern: "/sensors/:id", page: "sensor" },
+	{ pattern: "/sensors/:id/statistics/:attribute", page: "statistics" },
 	{ pattern: "/rooms", page: "rooms" },
 	{ pattern: "/rooms/new", page: "new-room" },
 	{ pattern: "/rooms/join", page: "join-ticket" },

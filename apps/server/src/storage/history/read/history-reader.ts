@@ -116,9 +116,10 @@ export class HistoryReader {
 	}
 }
 
-async function findSeries(
+/** Returns the series of a sensor's attribute, if it is stored. */
+export async function findSeries(
 	client: pg.ClientBase,
-	{ attributeId, sensorId }: HistoryQuery,
+	{ attributeId, sensorId }: Pick<HistoryQuery, "attributeId" | "sensorId">,
 ): Promise<StoredSeries | undefined> {
 	const { rows } = await client.query<StoredSeries>(
 		`select ${SERIES_COLUMNS.map((column) => `a.${column}`).join(", ")}
@@ -189,7 +190,8 @@ function toResponse(
 	};
 }
 
-function fieldNames(series: StoredSeries): string[] {
+/** Returns the names of the numbers in a sample. A structured series has none. */
+export function fieldNames(series: StoredSeries): string[] {
 	const { stride, value_kind } = series;
 	if (value_kind === "jsonb") return [];
 	const { fields } = typeOfAttribute(series);

@@ -1,0 +1,182 @@
+import { DAY_MS, HOUR_MS, LIMITS, MINUTE_MS } from "@sensocto/protocol";
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { MinuteSummariser } from "../../storage/history/hours/minute-summaries.ts";
+import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { boundariesOf, type Calendar } from "./calendar.ts";
+import { computePeriods, FLOAT8_DIGITS, type MinuteSource, type PeriodOptions } from "./compute-periods.ts";
+
+type Sample = [time: number, value: number];
+
+const RUNS = { numRuns: Number(process.env.PROPERTY_RUNS ?? 100) };
+
+/** Summer time ends in Europe on day 10. */
+const START = Date.parse("2025-10-16");
+
+const dateOf = (day: number): string => new Date(START + day * DAY_MS).toISOString().slice(0, 10);
+const spaced = (stepMs: number, values: readonly number[], from = START): Sample[] =>
+	values.map((value, index) => [from + index * stepMs, value]);
+const hourly = (hour: number, length: number, first: number, rise = 1): Sample[] =>
+	spaced(
+		HOUR_MS,
+		Array.from({ length }, (_, index) => first + index * rise),
+		START + hour * HOUR_MS,
+	);
+
+function compute(
+	samples: Sample[],
+	[first, last]: [number, number],
+	options: Partial<PeriodOptions & Calendar> = {},
+) {
+	const within = ({ from, to }: TimeRange) => samples.filter(([time]) => time >= from && time <= to);
+	const source: MinuteSource = {
+		read: async (range, visit) => {
+			const summariser = new MinuteSummariser(visit);
+			for (const sample of within(range)) summariser.add(sample[0], sample, 1);
+			summariser.finish();
+		},
+		findKnown: async (end, ranges) => {
+			const known = ranges.flatMap(within).filter(([, value]) => !Number.isNaN(value));
+			return known.at(end === "first" ? 0 : -1)?.[0];
+		},
+	};
+	return computePeriods(source, {
+		boundaries: boundariesOf({
+			from: dateOf(first),
+			to: dateOf(last),
+			every: "day",
+			zone: "UTC",
+			...options,
+		}),
+		readable: [{ from: 0, to: LIMITS.timestampMs }],
+		meter: undefined,
+		maxGapMs: 2 * HOUR_MS,
+		digits: FLOAT8_DIGITS,
+		...options,
+	});
+}
+
+describe("the mean", () => {
+	it("weights by time, without gaps and unknown values", async () => {
+		const samples = [
+			...spaced(2 * HOUR_MS, [10, 40]),
+			...spaced(HOUR_MS, [Number.NaN, 99], START + 3 * HOUR_MS),
+		];
+		expect(await compute([...samples, ...hourly(24, 1, 7)], [0, 2])).toMatchObject([
+			{ count: 3, min: 10, max: 99, sum: 149, mean: 20, integral: 60, coverage: 0.125 },
+			{ count: 1, mean: 7, integral: null, coverage: 0 },
+			{ count: 0, min: null, max: null, sum: null, mean: null, integral: null, coverage: 0 },
+		]);
+	});
+
+	it("is exact for evenly spaced samples within a minute", async () => {
+		const samples = spaced(10_000, [1, Number.NaN, 2, 3, 4, 20, 1_000]);
+		expect(await compute(samples, [0, 0])).toMatchObject([{ mean: 6 }]);
+	});
+});
+
+describe("a meter", () => {
+	it.each([
+		["a dip to zero", "lifetime", [40_000, 0, 40_000, 0, 40_000.1], 0.1, 0],
+		["a spike", "lifetime", [5, 900, 900, 6], 1, 0],
+		["a replacement", "lifetime", [500, 501, 120, 121], 2, 1],
+		["a restart of its gateway", "resetting", [3.7, Number.NaN, 0, 3.8], 0.1, 0],
+		["a reset", "resetting", [8, 9, 2, 3], 4, 1],
+		["jitter", "resetting", [10, 10, 9.9, 9.8, 9.9], 0, 0],
+	] as const)("handles %s", async (_, meter, values, increase, resets) => {
+		expect(await compute(spaced(MINUTE_MS, values), [0, 0], { meter })).toMatchObject([
+			{ increase, resets, uncertain: false },
+		]);
+	});
+
+	it("closes a day with the reading at midnight", async () => {
+		const days = await compute(hourly(23, 2, 5), [0, 1], { meter: "lifetime" });
+		expect(days.map(({ increase }) => increase)).toEqual([1, null]);
+	});
+
+	it("subtracts 32-bit readings as the decimals that the device sent", async () => {
+		const samples = spaced(HOUR_MS, [12_345.6, 12_345.7].map(Math.fround));
+		expect(await compute(samples, [0, 0], { meter: "lifetime", digits: 7 })).toMatchObject([
+			{ increase: 0.1 },
+		]);
+	});
+
+	// The meter reads 130 at hour 30, on day 1.
+	it.each([
+		["rises across a gap", hourly(80, 40, 180), [1, 2, 3]],
+		[
+			"repeats its old reading after a gap, and then catches up",
+			[...hourly(78, 2, 130, 0), ...hourly(80, 40, 180)],
+			[1, 2, 3],
+		],
+		["freezes, and then catches up", [...hourly(31, 49, 130, 0), ...hourly(80, 40, 180)], [3]],
+		["reads zero for two days", [...hourly(31, 49, 0, 0), ...hourly(80, 3, 180)], [3]],
+		["is reset during a gap", hourly(40, 40, 1), [1]],
+		["was switched off, and continues as before", hourly(80, 40, 130), []],
+		["catches up within the day", [...hourly(39, 1, 130), ...hourly(40, 40, 140)], []],
+	])("has the right uncertain days if it %s", async (_, later, expected) => {
+		const days = await compute([...hourly(0, 31, 100), ...later], [0, 4], { meter: "lifetime" });
+		expect(days.flatMap(({ uncertain }, day) => (uncertain ? day : []))).toEqual(expected);
+	});
+});
+
+describe("for any meter with faults and outages", () => {
+	const interval = fc.oneof(
+		{ weight: 30, arbitrary: fc.constantFrom(20_000, 5 * MINUTE_MS, HOUR_MS, 2 * HOUR_MS, 7 * HOUR_MS) },
+		{ weight: 1, arbitrary: fc.constantFrom(DAY_MS, 3 * DAY_MS, 9 * DAY_MS) },
+	);
+	const fault = fc.option(fc.constantFrom("reset", "zero", "spike", "jitter", "unknown"), { freq: 2 });
+	const steps = fc.array(fc.tuple(interval, fc.constantFrom(0, 0, 1, 2, 50), fault), {
+		minLength: 100,
+		maxLength: 200,
+	});
+	const log = steps.map((all) => {
+		let time = START;
+		let level = 1_000;
+		return all.map(([ms, rise, kind]): Sample => {
+			time += ms;
+			level = kind === "reset" ? rise : level + rise;
+			const faulty = { reset: level, zero: 0, spike: level + 500, jitter: level - 1, unknown: Number.NaN };
+			return [time, kind === null ? level : faulty[kind]];
+		});
+	});
+	const choices = fc.record({
+		meter: fc.constantFrom("lifetime", "resetting"),
+		zone: fc.constantFrom("Europe/Berlin", "Asia/Kathmandu"),
+	});
+
+	it("a day does not depend on the requested range", () =>
+		fc.assert(
+			fc.asyncProperty(log, choices, fc.nat(25), async (samples, options, day) => {
+				const all = await compute(samples, [0, 40], options);
+				expect(await compute(samples, [day, day], options)).toEqual([all[day]]);
+			}),
+			RUNS,
+		));
+
+	it("a day's hours add up to it", () =>
+		fc.assert(
+			fc.asyncProperty(log, choices, fc.nat(25), async (samples, options, day) => {
+				const [whole] = await compute(samples, [day, day], options);
+				const hours = await compute(samples, [day, day], { ...options, every: "hour" });
+				for (const key of ["increase", "resets", "count", "integral"] as const)
+					expect(
+						hours.reduce((sum, hour) => sum + (hour[key] ?? 0), 0),
+						key,
+					).toBeCloseTo(whole![key] ?? 0, 5);
+			}),
+			RUNS,
+		));
+
+	it("hidden samples have no effect", () =>
+		fc.assert(
+			fc.asyncProperty(log, choices, fc.nat(40), async (samples, options, index) => {
+				const shared = [samples.slice(index, index + 10), samples.slice(60, 90)];
+				const readable = shared.map((part) => ({ from: part[0]![0], to: part.at(-1)![0] }));
+				expect(await compute(samples, [5, 15], { ...options, readable })).toEqual(
+					await compute(shared.flat(), [5, 15], options),
+				);
+			}),
+			RUNS,
+		));
+});

@@ -1,0 +1,107 @@
+import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
+import { signalStatisticsSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import type { Me } from "../../accounts/me.ts";
+import { readStatistics } from "../../domain/statistics/read-statistics.ts";
+import { statisticsCsv } from "../../domain/statistics/statistics-csv.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
+import { sharedOnly } from "../history/requested-range.ts";
+import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
+import { historyParams } from "./sensor-routes.ts";
+
+interface StatisticsRoutesContext extends HistoryAccessContext {
+	readonly history: Pick<HistoryReader, "runQueued">;
+	readonly audit: Pick<AuditLog, "recordRead">;
+	readonly me: Pick<Me, "timeZone">;
+}
+
+const MAX_DAYS = 400;
+
+/** The summaries do not show a gap within a minute. */
+const MIN_GAP_S = 60;
+const MAX_GAP_S = (40 * DAY_MS) / 1_000;
+
+const date = z.iso
+	.date("expected a date such as 2026-03-01")
+	.refine((text) => text >= "1970" && text < "9999", "expected a year from 1970 to 9998");
+
+const querystring = z.object({
+	from: date.describe("The first day."),
+	to: date.describe(`The last day, which is included. A request covers at most ${MAX_DAYS} days.`),
+	every: signalStatisticsSchema.shape.every.default("day"),
+	zone: z
+		.string()
+		.max(64)
+		.optional()
+		.describe("Time zone. Default: that of the caller's profile, or else UTC."),
+	field: z.string().max(64).optional().describe("A field of a vector. Default: the first."),
+	meter: signalStatisticsSchema.shape.meter
+		.unwrap()
+		.optional()
+		.describe("Reads the signal as a meter that counts up for life, or that regularly restarts at zero."),
+	max_gap_s: z.coerce
+		.number()
+		.min(MIN_GAP_S)
+		.max(MAX_GAP_S)
+		.optional()
+		.describe("A longer interval between samples is a gap. Default: 7200, or 60 for signals of the body."),
+	format: z.enum(["json", "csv"]).default("json"),
+	shared_only: sharedOnly,
+});
+
+const content = {
+	"application/json": { schema: signalStatisticsSchema },
+	"text/csv": { schema: z.string() },
+};
+
+/** Registers the route for a signal's statistics. */
+export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesContext): Promise<void> {
+	app.get(
+		"/api/sensors/:id/attributes/:attribute/statistics",
+		{
+			config: { permission: "sensor:see past", audit: { inHandler: "read history" } },
+			schema: {
+				summary: "Get an attribute's statistics by hour, day or month",
+				description: "Uses only the samples that the caller may read. See [the manual](/help/statistics).",
+				tags: ["sensors"],
+				params: historyParams,
+				querystring,
+				response: { 200: { description: "One entry for each period.", content } },
+			},
+		},
+		async ({ identity, params, query }, reply) => {
+			checkDates(query.from, query.to);
+			const zone = query.zone ?? (await context.me.timeZone(identity));
+			const { attributeId, isKnown, readable, sensor } = historyAccess(context, identity, params);
+			const statistics = await readStatistics(context.history, {
+				...query,
+				attributeId,
+				readable,
+				zone,
+				sensorId: params.id,
+				knowsSignal: isKnown(),
+				maxGapS: query.max_gap_s,
+			});
+			if (statistics === undefined)
+				throw new SensoctoError("attribute_not_found", { attribute_id: params.attribute });
+			if (readable.length > 0) context.audit.recordRead(identity, sensor);
+			if (query.format === "json") return statistics;
+			const name = [params.id, attributeId, query.from, query.to].join("_").replace(/[^\w-]/g, "-");
+			reply
+				.type("text/csv; charset=utf-8")
+				.header("content-disposition", `attachment; filename="${name}.csv"`);
+			return statisticsCsv(statistics);
+		},
+	);
+}
+
+function checkDates(from: string, to: string): void {
+	if (from > to) throw new SensoctoError("invalid_range", { from, to });
+	const days = (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
+	if (days <= MAX_DAYS) return;
+	throw new SensoctoError("validation_failed", {
+		received: phrase`statistics cover at most ${MAX_DAYS} days, but the range has ${days}`,
+	});
+}

@@ -1,0 +1,38 @@
+import { z } from "zod";
+
+const value = z.number().nullable();
+
+/** The statistics of one hour, day or month. A value is null if the period has no data for it. */
+export const statisticsPeriodSchema = z.object({
+	from: z.string().describe("Start of the period, as ISO 8601 with the zone's offset."),
+	to: z.string().describe("Start of the next period."),
+	count: z.int().describe("Number of samples with a known value."),
+	min: value,
+	max: value,
+	mean: value.describe("Weighted by time. Null for an angle."),
+	sum: value.describe("Sum of the samples."),
+	integral: value.describe("In the signal's unit times hours: W gives Wh."),
+	coverage: z.number().describe("Share of the period in which the value is known, from 0 to 1."),
+	increase: value.optional().describe("For a meter: the sum of its steps."),
+	resets: z.int().optional().describe("For a meter: the number of resets."),
+	uncertain: z.boolean().optional().describe("For a meter: whether an outage may have changed the increase."),
+});
+
+/** The statistics of one signal in consecutive periods. */
+export const signalStatisticsSchema = z.object({
+	sensor_id: z.string(),
+	attribute_id: z.string(),
+	field: z.string(),
+	unit: z.string().nullable(),
+	zone: z.string(),
+	every: z.enum(["hour", "day", "month"]),
+	meter: z.enum(["lifetime", "resetting"]).nullable(),
+	max_gap_s: z.number(),
+	periods: z.array(statisticsPeriodSchema),
+});
+
+/** See {@link statisticsPeriodSchema}. */
+export type StatisticsPeriod = z.infer<typeof statisticsPeriodSchema>;
+
+/** See {@link signalStatisticsSchema}. */
+export type SignalStatistics = z.infer<typeof signalStatisticsSchema>;
