@@ -207,3 +207,22 @@ test("a device is repaired by selecting fields of its message, which leaves no e
 	await expect(page.getByRole("dialog")).toHaveCount(0);
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });
+
+test("the owner decides whether lines with one timestamp replace each other", async ({ page }) => {
+	const second = Math.floor(Date.now() / 1_000) - 60;
+	const recipe = async () => (await (await page.request.get("/api/sensors/queue/recipe")).json()).recipe;
+	for (const level of [1, 2])
+		await page.request.post("/write?precision=s", { data: `queue level=${level} ${second}` });
+	// An export waits until the samples are stored.
+	await page.request.get("/api/export?sensors=queue&format=ndjson");
+	await page.goto("/sensors/queue");
+	await page.getByTestId("sensor-care").click();
+	await page.getByRole("button", { name: "Keep them from now on" }).click();
+	await expect(page.getByTestId("edits")).toContainText("kept as separate samples");
+	await page.keyboard.press("Escape");
+
+	await page.getByTestId("recipe").click();
+	await page.getByLabel("Exact timestamps").check();
+	await page.getByRole("button", { name: "Save" }).click();
+	await expect.poll(recipe).toMatchObject({ rules: "1.3", time: { exact: true } });
+});

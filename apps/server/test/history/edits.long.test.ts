@@ -26,7 +26,7 @@ function sensor(id: string) {
 	const stored = async (): Promise<string> => {
 		const lines: string = await owner.ok(
 			"GET",
-			`/api/export?sensors=${id}&format=ndjson&from=0&to=${at(2_000)}`,
+			`/api/export?sensors=${id}&format=ndjson&from=0&to=${at(4_000)}`,
 		);
 		const rows = lines.trim().split("\n").slice(1);
 		const text = ({ payload, timestamp }: { payload: number; timestamp: number }): string =>
@@ -292,6 +292,38 @@ describe("a point", () => {
 		await expect.poll(async () => (await owner.ok("GET", `${path}/edits`)).replaced).toBe(1);
 	});
 
+	it("is counted before its hour is merged, and the rules of 1.3 keep such lines", async () => {
+		const { path, stored } = sensor("queued");
+		const second = Math.floor(Date.now() / 1_000) - 60;
+		const write = async (time: number, values: number[]): Promise<string> => {
+			for (const value of values)
+				await owner.ok("POST", "/write?precision=s", `queued level=${value} ${time}`);
+			return (await stored()).replaceAll(/\S*:/g, "");
+		};
+		expect(await write(second, [1, 2])).toBe("2");
+		expect((await owner.ok("GET", `${path}/edits`)).replaced).toBe(1);
+		await owner.ok("PUT", `${path}/recipe`, { recipe: { version: 1, rules: "1.3" } });
+		expect(await write(second + 10, [3, 4])).toBe("2 3 4");
+	});
+
+	it.each<[string, (time: number, level: number) => object | string]>([
+		["ms", (time, level) => ({ time, level })],
+		["seconds", (time, level) => ({ time: time / 1_000, level })],
+		["rows", (time, level) => [0, level].map((level) => ({ timestamp: time / 1_000, level }))],
+		["local", (time, level) => ({ time: new Date(time).toISOString().slice(0, 19), level })],
+		["table", (time, level) => `time,level\n${time / 1_000},${level}\n`],
+		["lines", (time, level) => `prices level=${level} ${time}`],
+	])("is every sample with an exact timestamp (%s)", async (name, write) => {
+		const { path, stored } = sensor(`exact-${name}`);
+		const send = (minute: number, level: number) =>
+			owner.ok("POST", `${path}/data`, write(at(minute), level));
+		await send(-600, 1);
+		const { recipe } = await owner.ok("GET", `${path}/recipe`);
+		await owner.ok("PUT", `${path}/recipe`, { recipe: { ...recipe, time: { ...recipe.time, exact: true } } });
+		for (const minute of [700, 3_000, 2_940]) for (const level of [2, 2, 3]) await send(minute, level);
+		expect(await stored()).toMatch(/:1 700:3 2940:3 3000:3$/);
+	});
+
 	it("of an import replaces an edited sample and is counted, and an earlier file brings its values back", async () => {
 		const { path, shift, stored } = sensor("imported");
 		const upload = async (text: string) =>
@@ -413,10 +445,16 @@ describe("a new factor", () => {
 		for (const sensor_id of ["shop/b", "shop/c"])
 			await owner.ok("POST", "/api/me/thresholds", { sensor_id, attribute_id: "raw", above: 80 });
 
-		expect(await save("shop", { sensor, columns: { raw: { factor: 0.1 } } })).toMatchObject({
-			conversions: [{ factor: 0.1 }],
-			inherited_conversions: [{ sensor_id: expect.stringMatching(/^shop\/b/), factor: 0.1 }],
-		});
+		const { conversions } = await save("shop", { sensor, columns: { raw: { factor: 0.1 } } });
+		expect(conversions).toMatchObject([
+			{ factor: 0.1 },
+			{ sensor_id: expect.stringMatching(/^shop\/b/), factor: 0.1 },
+		]);
+		// A client of an earlier release sends every offer to the gateway.
+		const convert = async ({ factor, to }: { factor: number; to: string }) =>
+			(await owner.send("POST", "/api/sensors/shop/samples/rescale", { attribute: "raw", factor, to }))
+				.status;
+		expect([await convert(conversions[0]), await convert(conversions[1])]).toEqual([200, 409]);
 		const { thresholds } = await owner.ok("GET", "/api/me/thresholds");
 		expect(thresholds.slice(-2)).toMatchObject([
 			{ converted_limits: { above: 8 } },

@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { chosenSeed, SeededRng } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { hasCommit, installRelease } from "../harness/previous-release.ts";
-import { generateTraffic, type Traffic } from "../harness/traffic/devices.ts";
+import { generateTraffic, generateUploads, type Traffic } from "../harness/traffic/devices.ts";
 
 const RELEASES = { "1.2": "9881cf1c", "1.3": "f7b439a4", "1.4": "bd038824" };
 const DEVICES = Number(process.env.TRAFFIC_DEVICES ?? 1_500);
@@ -19,11 +19,15 @@ async function play(directory: string, traffic: readonly Traffic[]): Promise<His
 }
 
 /** Whether a history ends with exactly the expected samples, and has no more than the device has measured. */
-function isCorrect({ expected, measured, slackMs }: Traffic, history: History): boolean {
+function isCorrect({ batchSize = 1, expected, measured, slackMs }: Traffic, history: History): boolean {
 	if (history.length < expected.length || history.length > measured) return false;
-	return history
-		.slice(-expected.length)
-		.every(([time, value], k) => value === expected[k]![1] && Math.abs(time - expected[k]![0]) <= slackMs);
+	const stored = history.slice(-expected.length);
+	const errorsMs = stored.map(([time], k) => time - expected[k]![0]);
+	const keepsSpacing = (k: number): boolean =>
+		k % batchSize === 0 || Math.abs(errorsMs[k]! - errorsMs[k - 1]!) < 1_000;
+	return stored.every(
+		([, value], k) => value === expected[k]![1] && Math.abs(errorsMs[k]!) <= slackMs && keepsSpacing(k),
+	);
 }
 
 it.skipIf(!Object.values(RELEASES).every(hasCommit))(
@@ -31,7 +35,9 @@ it.skipIf(!Object.values(RELEASES).every(hasCommit))(
 	{ timeout: 900_000 },
 	async () => {
 		const rng = new SeededRng(chosenSeed());
-		const traffic = Array.from({ length: DEVICES }, () => generateTraffic(rng));
+		const traffic = Array.from({ length: DEVICES }, (_, k) =>
+			k % 5 === 0 ? generateUploads(rng) : generateTraffic(rng),
+		);
 		const ours = await play(path.join(import.meta.dirname, "../../../.."), traffic);
 		const broken = new Set<string>();
 		for (const [version, commit] of Object.entries(RELEASES)) {

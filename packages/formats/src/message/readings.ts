@@ -182,6 +182,11 @@ export class SensorReadings {
 		return !this.isHeartbeat && this.readings.length === 0 && this.#events.length === 0;
 	}
 
+	/** Whether the recipe, or that of the parent, declares the timestamps exact. */
+	get hasExactTimes(): boolean {
+		return this.recipe.time?.exact ?? this.parent?.recipe.time?.exact ?? false;
+	}
+
 	/** Whether the server must not correct the times. */
 	get isRecording(): boolean {
 		let first: number | undefined;

@@ -77,6 +77,10 @@ const timeSchema = z.strictObject({
 	rate_hz: z.number().min(1e-6).max(1e6).optional(),
 	start: z.number().min(0).max(1e14).optional().describe("In ms since 1970."),
 	start_field: optionalField.describe("The field with the date at which elapsed times start."),
+	exact: z
+		.boolean()
+		.optional()
+		.describe("In messages, dates are never corrected, and a sample replaces the one with the same time."),
 });
 
 const sensorSchema = z.strictObject({

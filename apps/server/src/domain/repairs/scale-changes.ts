@@ -1,35 +1,26 @@
-import { combineScales, invertScale } from "@sensocto/protocol";
+import { invertScale, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import type { Rescale } from "../../storage/history/removal/rescale-samples.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
+import { plainId } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { isSameScale, type SignalConversion } from "../thresholds/rescaled-limits.ts";
 import { latestOf, shownUnit } from "../thresholds/signal-level.ts";
 import type { Thresholds } from "../thresholds/thresholds.ts";
-
-declare module "../../infrastructure/database/schema.ts" {
-	interface Schema {
-		/** The last conversion that was offered for each signal's stored samples, until it is applied. */
-		awaited_conversions: {
-			sensor_id: string;
-			attribute_id: string;
-			factor: number;
-			value_offset: number;
-			from_at: Date | null;
-			to_at: Date;
-		};
-	}
-}
+import {
+	type AwaitedConversion,
+	AwaitedConversions,
+	afterChange,
+	afterConversion,
+	afterUndo,
+	isEmpty,
+} from "./awaited-conversions.ts";
 
 /** The conversion of a signal's stored samples to its new scale. */
-export interface HistoryConversion extends SignalConversion {
-	/** Device time in ms from which the samples are known to be in the old scale. Null if all are. */
-	readonly fromMs: number | null;
-	/** Device time of the last sample in the old scale, in ms. */
-	readonly toMs: number;
-}
+export type HistoryConversion = SignalConversion & AwaitedConversion;
 
 /** The result of a write, and the conversions that the stored samples need because of it. */
 export interface Stored<Result> {
@@ -41,6 +32,7 @@ export interface Stored<Result> {
 export interface ScaleChangesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	/** Fetches the latest values of the sensors on other nodes. */
 	readonly refreshSensors: () => Promise<void>;
@@ -49,10 +41,12 @@ export interface ScaleChangesContext {
 
 /** Follows every change of a signal's scale: it suspends the alarm limits, and works out the conversion of the history. */
 export class ScaleChanges {
+	readonly #awaited: AwaitedConversions;
 	readonly #context: ScaleChangesContext;
 
 	constructor(context: ScaleChangesContext) {
 		this.#context = context;
+		this.#awaited = new AwaitedConversions(context.database);
 	}
 
 	/** Stores settings that convert signals. */
@@ -74,14 +68,33 @@ export class ScaleChanges {
 	}
 
 	/**
+	 * Rejects a gateway's rescaling that was offered for one of its sensors. Clients of earlier releases send every offer to
+	 * the sensor of the recipe, and would convert it several times.
+	 *
+	 * @throws SensoctoError `conflict`
+	 */
+	async checkTarget(sensorId: string, rescale: Rescale): Promise<void> {
+		const ownerOf = (id: string): string | null => this.#context.ownership.resource(id).owner;
+		const ids = await this.#awaited.sensorsWith(rescale.attributeId, rescale);
+		if (ids.includes(sensorId)) return;
+		const heir = ids.find(
+			(id) => id.startsWith(`${plainId(sensorId)}/`) && ownerOf(id) === ownerOf(sensorId),
+		);
+		if (heir !== undefined)
+			throw new SensoctoError("conflict", {
+				received: phrase`this conversion was offered for the sensor ${heir}`,
+			});
+	}
+
+	/**
 	 * Suspends the limits that were entered for samples that an edit has rescaled. An edit of other times is a repair, and
 	 * an offered conversion only catches up with the signal's scale.
 	 */
 	async rescaled(edit: Edit, { fromMs, toMs }: Rescale): Promise<void> {
 		const conversion = this.#conversionOf(edit);
 		const { attributeId, sensorId } = conversion;
-		const awaited = await this.#awaited(conversion);
-		if (awaited !== undefined && isSameScale(awaited, conversion)) return this.#settle(conversion);
+		const awaited = await this.#awaited.get(conversion);
+		if (awaited !== undefined && isSameScale(awaited, conversion)) return this.#accepted(edit, awaited);
 		const record = this.#context.registry.lookup(sensorId);
 		const newestMs = latestOf(record, attributeId)?.time ?? Number.POSITIVE_INFINITY;
 		await this.#context.thresholds.rescale(conversion, ({ limitsSetAt, rescaling }) => {
@@ -93,9 +106,14 @@ export class ScaleChanges {
 	}
 
 	/** Reverses {@link rescaled}. */
-	undone(edit: Edit): Promise<void> {
-		return this.#context.thresholds.rescale(
-			reversed(this.#conversionOf(edit)),
+	async undone(edit: Edit): Promise<void> {
+		const conversion = this.#conversionOf(edit);
+		if (edit.offer_to_at !== null) {
+			const awaited = await this.#awaited.get(conversion);
+			await this.#awaited.set(conversion, afterUndo(awaited, conversion, edit.offer_to_at.getTime()));
+		}
+		await this.#context.thresholds.rescale(
+			reversed(conversion),
 			({ rescaling }) => rescaling?.editIds?.includes(edit.id) === true,
 		);
 	}
@@ -106,7 +124,6 @@ export class ScaleChanges {
 		return { ...signal, factor: factor ?? 1, offset: value_offset ?? 0, oldUnit: unit, unit, editId: id };
 	}
 
-	/** Changes without a sample in between are one change, such as the deletion of a mapping and its replacement. */
 	async #offer(conversion: SignalConversion): Promise<HistoryConversion[]> {
 		const { clock, registry } = this.#context;
 		const { attributeId, oldUnit, sensorId, unit } = conversion;
@@ -114,53 +131,23 @@ export class ScaleChanges {
 		const toMs = Math.floor(
 			latestOf(record, attributeId)?.time ?? clock.now() - (record?.clockOffsetMs ?? 0),
 		);
-		const awaited = await this.#awaited(conversion);
-		const isCombined = awaited?.toMs === toMs;
-		const { factor, offset } = isCombined ? combineScales(awaited, conversion) : conversion;
-		if (isCombined && oldUnit === unit && isSameScale({ factor, offset }, { factor: 1, offset: 0 })) {
-			await this.#settle(conversion);
-			return [];
-		}
-		// An earlier offer that was not applied leaves the scale of its samples in doubt.
-		const afterAwaitedMs = awaited !== undefined && awaited.toMs < toMs ? awaited.toMs + 1 : null;
-		const fromMs = isCombined ? awaited.fromMs : afterAwaitedMs;
-		const from_at = fromMs === null ? null : new Date(fromMs);
-		const columns = { factor, value_offset: offset, from_at, to_at: new Date(toMs) };
-		await this.#kysely
-			.insertInto("awaited_conversions")
-			.values({ sensor_id: sensorId, attribute_id: attributeId, ...columns })
-			.onConflict((conflict) => conflict.columns(["sensor_id", "attribute_id"]).doUpdateSet(columns))
+		const before = await this.#awaited.get(conversion);
+		const awaited = afterChange(before, conversion, toMs);
+		const isReverted =
+			before?.toMs === toMs && oldUnit === unit && isSameScale(awaited, { factor: 1, offset: 0 });
+		const isNeeded = !isReverted && !isEmpty(awaited);
+		await this.#awaited.set(conversion, isNeeded ? awaited : afterConversion(awaited));
+		return isNeeded ? [{ ...conversion, ...awaited }] : [];
+	}
+
+	async #accepted(edit: Edit, offer: AwaitedConversion): Promise<void> {
+		const { kysely } = this.#context.database.get();
+		await kysely
+			.updateTable("sample_edits")
+			.set({ offer_to_at: new Date(offer.toMs) })
+			.where("id", "=", edit.id)
 			.execute();
-		return [{ ...conversion, factor, offset, fromMs, toMs }];
-	}
-
-	async #awaited({
-		attributeId,
-		sensorId,
-	}: SignalConversion): Promise<
-		Pick<HistoryConversion, "factor" | "fromMs" | "offset" | "toMs"> | undefined
-	> {
-		const row = await this.#kysely
-			.selectFrom("awaited_conversions")
-			.selectAll()
-			.where("sensor_id", "=", sensorId)
-			.where("attribute_id", "=", attributeId)
-			.executeTakeFirst();
-		if (row === undefined) return undefined;
-		const fromMs = row.from_at?.getTime() ?? null;
-		return { factor: row.factor, offset: row.value_offset, fromMs, toMs: row.to_at.getTime() };
-	}
-
-	async #settle({ attributeId, sensorId }: SignalConversion): Promise<void> {
-		await this.#kysely
-			.deleteFrom("awaited_conversions")
-			.where("sensor_id", "=", sensorId)
-			.where("attribute_id", "=", attributeId)
-			.execute();
-	}
-
-	get #kysely() {
-		return this.#context.database.get().kysely;
+		await this.#awaited.set(this.#conversionOf(edit), afterConversion(offer));
 	}
 }
 

@@ -65,13 +65,14 @@ const RELATIVE: Record<string, string> = {
 	sensor_attribute_rollups: "at first_ms gap_from gap_to hi_ms last_ms lo_ms",
 };
 
-/** Columns that record the times that samples had when they were imported, attached, edited or replaced. */
+/** Columns that record the times that samples had when they were sent, imported, attached, edited or replaced. */
 const RECORDS: Record<string, string> = {
 	attached_recordings: "sensors",
 	awaited_conversions: "from_at to_at",
 	imports: "sensors",
+	ingest_sessions: "run_ends",
 	replaced_samples: "hour",
-	sample_edits: "from_at to_at",
+	sample_edits: "from_at offer_to_at to_at",
 };
 
 /** JSON columns without the times of stored samples. */

@@ -58,7 +58,7 @@ const missing = z
 const replaced = z
 	.int()
 	.describe(
-		"Number of samples that later writes have given other values. It includes an hour ten minutes after its end.",
+		"Number of samples that later writes have given other values. Points count immediately, and other samples ten minutes after the end of their hour.",
 	);
 
 /** Registers the routes that repair stored samples, and those of the list of edits. */

@@ -24,7 +24,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	guests: "id name devices former_names key_hashes network_hash replaced_key_hashes restricted_to",
 	imported_recordings: "fingerprint",
 	imports: "files problems recipe recipe_key",
-	ingest_sessions: "session",
+	ingest_sessions: "run_ends session",
 	message_mappings: "topic path attribute_id unit",
 	owned_connectors: "name",
 	practice_plans: "plan",

@@ -1,6 +1,7 @@
 import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
 import type { Sharing } from "../../policy/grants.ts";
+import type { RunEnds } from "./write/run-ends.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
@@ -190,6 +191,7 @@ export interface IngestSessionsTable extends Stamped {
 	sensor_id: string;
 	session: string;
 	last_seq: number;
+	run_ends: Generated<RunEnds>;
 }
 
 /** One row per writer and shard; see `apply-flush.ts`. */

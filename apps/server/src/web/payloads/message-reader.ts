@@ -139,9 +139,10 @@ function read(
 }
 
 function timeSourceOf(
-	{ hasPoints, isRecording, rules }: SensorReadings,
+	{ hasExactTimes, hasPoints, isRecording, rules }: SensorReadings,
 	checksumOf: () => number,
 ): TimeSource {
+	if (hasExactTimes) return "exact";
 	if (!isRecording) return "stream";
 	return hasPoints ? { checksum: checksumOf(), replacesNewest: rules.newestPoints } : "recording";
 }

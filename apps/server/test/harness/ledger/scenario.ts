@@ -15,6 +15,7 @@ import {
 import { CLIENT_WAYS } from "./client-ways.ts";
 import type { Device, Sending } from "./device.ts";
 import { tryEdit } from "./edits.ts";
+import { Gateway } from "./gateway.ts";
 import { Ledger } from "./ledger.ts";
 import { FIXED_PATTERNS, heartRates, PATTERNS, type Upload } from "./patterns.ts";
 import { PAYLOAD_WAYS } from "./payload-ways.ts";
@@ -60,7 +61,7 @@ const OPENINGS: readonly [pattern: keyof typeof UPLOADS, way: WayName][] = [
 ];
 const OPENING_PERIOD = 20;
 
-/** Any this many consecutive seeds have one board with each of the counters. */
+/** Any this many consecutive seeds have one board with each of the counters, and one gateway. */
 const BOARD_PERIOD = 5;
 
 /** The uploads that a kill divides. In each period, their seeds follow those of the openings. */
@@ -99,6 +100,7 @@ export class Scenario implements Device {
 	failure: string | undefined;
 	readonly #editRoutes: readonly string[];
 	readonly #board: Board | undefined;
+	readonly #gateway: Gateway | undefined;
 	#session: { id: string; lengthMs: number } | undefined;
 	#lastValue = 1_000;
 	/** The patterns from which an upload chooses. */
@@ -112,6 +114,7 @@ export class Scenario implements Device {
 		this.#editRoutes = editRoutes;
 		const counter = COUNTERS[this.rng.seed % BOARD_PERIOD];
 		this.#board = counter && new Board(this, counter);
+		this.#gateway = this.rng.seed % BOARD_PERIOD === COUNTERS.length ? new Gateway(this) : undefined;
 	}
 
 	nextValue(): number {
@@ -151,6 +154,7 @@ export class Scenario implements Device {
 	/** Sends a random edit that the ledger has samples or entries for. */
 	edit(): Promise<void> {
 		return this.#attempt(async () => {
+			await this.#gateway?.step();
 			for (const route of this.rng.shuffle(this.#editRoutes)) {
 				const outcome = await tryEdit(this, route);
 				if (outcome !== undefined) return void this.edits.push({ route, outcome });
@@ -191,6 +195,7 @@ export class Scenario implements Device {
 			await checkLastValues(this);
 			await checkClock(this);
 			await this.#board?.check();
+			await this.#gateway?.check();
 			if (this.#session === undefined) return;
 			await checkStoredResults(this, this.#session);
 			await checkReport(this, this.#session);

@@ -25,6 +25,8 @@ export interface Traffic {
 	readonly measured: number;
 	/** How far from its time a sample may be, in ms. */
 	readonly slackMs: number;
+	/** If set, each group of this many expected samples must keep its spacing. */
+	readonly batchSize?: number;
 }
 
 interface Clock {
@@ -126,5 +128,47 @@ export function generateTraffic(rng: SeededRng): Traffic {
 		expected: readings.slice(unclear * size).map(({ time, value }) => [time + keptMs, value]),
 		measured: readings.length,
 		slackMs: 1_500,
+	};
+}
+
+/** Each returns how long a board needs to join the network for its k-th upload, in ms. */
+const JOINS: Record<string, (k: number, rng: SeededRng) => number> = {
+	"a constant delay": (_, rng) => rng.int(5, 40),
+	"a delay of every second batch": (k, rng) => (k % 2) * 3_000 + rng.int(5, 40),
+	"a varying delay": (_, rng) => rng.int(5, 4_000),
+};
+
+/** Generates the traffic of a board that uploads batches, and stamps them with an uptime that may drift. */
+export function generateUploads(rng: SeededRng): Traffic {
+	const [wayName, write] = rng.pick(Object.entries(WAYS));
+	const [joinName, joinMs] = rng.pick(Object.entries(JOINS));
+	const [habitName, habit] = rng.pick(Object.entries(HABITS).slice(0, 3));
+	const unitMs = rng.pick([1_000, 1_000, 1]);
+	const stepMs = rng.pick([2_000, 10_000, MINUTE_MS]);
+	// If the delay varies by more than a step, every release overlaps two batches by chance.
+	if (joinName === "a varying delay" && stepMs === 2_000) return generateUploads(rng);
+	const size = rng.pick([3, 10, 30]);
+	const drift = rng.pick([0, 0.002, -0.002, 0.01, -0.01]);
+	const readings = Array.from({ length: 16 * size }, (_, k): Reading => {
+		const time = NOW + Math.round(k * stepMs * (1 - drift));
+		return { time, timestamp: (2 * HOUR_MS + k * stepMs) / unitMs, value: k };
+	});
+	const batches = [...Map.groupBy(readings, (_, k) => Math.floor(k / size)).values()];
+	const sent = habit(
+		batches.map((batch, k) => ({ readings: batch, at: batch.at(-1)!.time + joinMs(k, rng) })),
+	);
+	return {
+		name: `an uptime in steps of ${unitMs} ms with drift ${drift} and ${joinName} by ${wayName} ${habitName}: ${size} values at ${stepMs} ms`,
+		messages: sent.map(({ at, readings, reconnects = false }) => ({
+			...write(readings),
+			arrival: at,
+			reconnects,
+		})),
+		// The first batches show the unit and the least delay.
+		expected: readings.slice(3 * size).map(({ time, value }) => [time, value]),
+		measured: readings.length,
+		// A delay of up to 5 s cannot be distinguished from drift.
+		slackMs: 5_100 + Math.abs(drift) * size * stepMs,
+		batchSize: size,
 	};
 }

@@ -150,6 +150,17 @@ function localText(ms: number | undefined): string {
 		value={time.start_field ?? undefined}
 		choose={(start_field) => setTime({ start_field })}
 	/>
+	{#if !isFile}
+		<label class="col-span-full flex min-h-11 items-center gap-2">
+			<input
+				type="checkbox"
+				class="checkbox"
+				checked={time.exact}
+				onchange={(event) => setTime({ exact: event.currentTarget.checked || undefined })}
+			>
+			Exact timestamps: never shift them, and replace a sample that has the same time
+		</label>
+	{/if}
 </fieldset>
 
 <fieldset>

@@ -118,7 +118,7 @@ export const savedRecipeSchema = sensorRecipeSchema.extend({
 	conversions: scaleConversionsSchema,
 	inherited_conversions: scaleConversionsSchema
 		.optional()
-		.describe("The same for the other sensors that inherit the recipe's columns."),
+		.describe("Empty since 1.5: `conversions` includes the sensors that inherit the recipe's columns."),
 });
 
 /** See {@link savedRecipeSchema}. */

@@ -193,6 +193,37 @@ describe("DeviceClock", () => {
 		expect(spansMs).toEqual([200, 200, 200, 200, 200]);
 	});
 
+	it.each([
+		["a delay of every second batch", 6, (k: number) => k * 6_000 + (k % 2) * 3_000],
+		["a slow counter", 600, (k: number) => k * 606_000],
+		["a fast counter", 600, (k: number) => k * 594_000],
+	])("keeps the unit of batches in seconds through %s, and through a restart", (_, period, arrivalOf) => {
+		const clock = new DeviceClock();
+		const unitsMs = Array.from({ length: 12 }, (_, k) => {
+			const newest = k < 8 ? 7_200 + k * period : (k - 7) * period;
+			clock.observeFrame(newest, NOW + arrivalOf(k), "a", newest - period + 2);
+			return clock.timeOf(newest) - clock.timeOf(newest - 1);
+		});
+		expect(unitsMs.slice(1)).toEqual(Array(11).fill(1_000));
+	});
+
+	it("does not take the batches of a board that has slept for seconds, although they happen to be contiguous", () => {
+		const clock = new DeviceClock();
+		for (const [k, counter] of [3_900, 3_000, 3_305, 3_650].entries()) {
+			clock.observeFrame(counter, NOW + k * 300_000, "a", counter - 200);
+			expect(clock.timeOf(counter) - clock.timeOf(counter - 200)).toBe(200);
+		}
+	});
+
+	it("keeps exact dates, and discards the correction that it has inferred before", () => {
+		const clock = new DeviceClock();
+		const date = NOW + 2 * DAY_MS;
+		expect(interpret(clock, [date], 0)).toEqual([0]);
+		clock.source = "exact";
+		expect(interpret(clock, [date, date / 1_000], 1_000)).toEqual([2 * DAY_MS, 2 * DAY_MS]);
+		expect([clock.offsetMs, clock.correction]).toEqual([0, null]);
+	});
+
 	it("recognises an uptime of weeks although its first frame was held up", () => {
 		const clock = new DeviceClock();
 		interpret(clock, [WEEKS_MS - 1_600], 0, NOW - 100);

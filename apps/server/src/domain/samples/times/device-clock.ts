@@ -6,6 +6,9 @@ import { counterLag, UptimeClock } from "./uptime-clock.ts";
 
 const MONTH_MS = 31 * DAY_MS;
 
+/** An exact timestamp in seconds is a date up to this far ahead, in ms. */
+const EXACT_AHEAD_MS = 10 * YEAR_MS;
+
 /** The fraction by which a board's counter may run fast. */
 const MAX_DRIFT = 0.01;
 
@@ -24,17 +27,20 @@ let settings = 0;
  *    Line protocol that spans more than an hour and ends in the future is a forecast, and no evidence.
  * 3. An integer that is a date in seconds counts seconds, unless it continues a known uptime. If that date is in the
  *    future or older than a month, it is also an uptime if it grows like one in ms.
+ *
+ * The dates of the source `exact` are never corrected.
  */
 export class DeviceClock implements SampleClock {
 	frame = 0;
 	setting = ++settings;
 	source: TimeSource = "stream";
 	duplicates = 0;
+	storedRuns: SampleClock["storedRuns"];
 	/** Whether the last frame had a date that was on time and needed no correction, so that its exact arrival did not matter. */
 	isSteady = true;
 	/** Called for the first frame and whenever the clock has been set, before the frame's samples are stored. */
 	onSet: () => void = () => {};
-	readonly #offset: ClockOffset;
+	#offset: ClockOffset;
 	/** Set while the device sends no dates. */
 	#uptime: UptimeClock | null = null;
 	/** The correction of dates, in ms. */
@@ -118,8 +124,8 @@ export class DeviceClock implements SampleClock {
 	observeFrame(reported: number, arrived: number, attributeId: string, first = reported): boolean {
 		const offsetMs = this.offsetMs;
 		const verdict = this.#isDate(reported, arrived)
-			? this.#observeDate(dateOf(reported, arrived), dateOf(first, arrived), arrived, attributeId)
-			: this.#observeUptime(reported, arrived, attributeId);
+			? this.#observeDate(this.#dateOf(reported, arrived), this.#dateOf(first, arrived), arrived, attributeId)
+			: this.#observeUptime(reported, first, arrived, attributeId);
 		this.frame++;
 		this.#arrived = arrived;
 		const isUnchanged = this.addedMs === 0 && reported >= EARLIEST_DATE_MS;
@@ -145,7 +151,7 @@ export class DeviceClock implements SampleClock {
 	/** Converts a timestamp of the last frame to ms. Returns NaN if it is no date although the frame's newest one is. */
 	timeOf(reported: number): number {
 		if (this.#uptime !== null) return reported >= EARLIEST_DATE_MS ? reported : this.#uptime.timeOf(reported);
-		const date = dateOf(reported, this.#arrived);
+		const date = this.#dateOf(reported, this.#arrived);
 		if (this.#shiftMs === 0) return date;
 		// One wrong date must not move the correct dates of its frame.
 		const aheadMs = date - this.#arrived;
@@ -175,8 +181,9 @@ export class DeviceClock implements SampleClock {
 	/** A date in seconds has the size of an uptime of two to three weeks in ms. */
 	#isDate(reported: number, arrived: number): boolean {
 		if (reported >= EARLIEST_DATE_MS) return true;
-		const ageMs = arrived - dateOf(reported, arrived);
+		const ageMs = arrived - this.#dateOf(reported, arrived);
 		if (Number.isNaN(ageMs)) return false;
+		if (this.source === "exact") return true;
 		const isRecent = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
 		const uptimeMs = arrived - this.addedMs - this.offsetMs;
 		const lagMs = counterLag(reported, uptimeMs);
@@ -188,6 +195,7 @@ export class DeviceClock implements SampleClock {
 	}
 
 	#observeDate(date: number, first: number, arrived: number, attributeId: string): Verdict {
+		if (this.source === "exact") return this.#observeExact();
 		const isBrief = date - first <= LIVE_MS;
 		const isForecast = !isBrief && typeof this.source === "object" && date > arrived + ON_TIME_MS;
 		const verdict = isForecast ? "late" : this.#offset.observe(arrived - date, arrived, attributeId, isBrief);
@@ -203,9 +211,18 @@ export class DeviceClock implements SampleClock {
 		return "set";
 	}
 
-	#observeUptime(reported: number, arrived: number, attributeId: string): Verdict {
+	/** Discards an offset that was inferred before the owner declared the timestamps exact. */
+	#observeExact(): Verdict {
+		if (this.#uptime === null && this.#offset.ms === 0) return "on time";
+		this.#offset = new ClockOffset(0);
+		this.#uptime = null;
+		this.#shiftMs = 0;
+		return "set";
+	}
+
+	#observeUptime(reported: number, first: number, arrived: number, attributeId: string): Verdict {
 		this.#uptime ??= new UptimeClock();
-		return this.#uptime.observe(reported, arrived, attributeId) ? "set" : "on time";
+		return this.#uptime.observe(reported, arrived, attributeId, first) ? "set" : "on time";
 	}
 
 	/** @param earlierMs The offset before the evidence. */
@@ -220,11 +237,12 @@ export class DeviceClock implements SampleClock {
 		this.setting = ++settings;
 		this.onSet();
 	}
-}
 
-/** Converts a timestamp in ms or seconds since 1970 to ms. Returns NaN if it is no date. */
-function dateOf(reported: number, arrived: number): number {
-	if (reported >= EARLIEST_DATE_MS) return reported;
-	const time = reported * 1_000;
-	return time >= EARLIEST_DATE_MS && time < arrived + DAY_MS ? time : Number.NaN;
+	/** Converts a timestamp in ms or seconds since 1970 to ms. Returns NaN if it is no date. */
+	#dateOf(reported: number, arrived: number): number {
+		if (reported >= EARLIEST_DATE_MS) return reported;
+		const time = reported * 1_000;
+		const maxAheadMs = this.source === "exact" ? EXACT_AHEAD_MS : DAY_MS;
+		return time >= EARLIEST_DATE_MS && time < arrived + maxAheadMs ? time : Number.NaN;
+	}
 }

@@ -1,3 +1,5 @@
+import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
+
 /** One sensor's part of a request of line protocol. Each request has an object of its own. */
 export interface LineRequest {
 	/** A checksum of the request's text, by which a retry is recognised. */
@@ -12,9 +14,10 @@ export interface LineRequest {
  * - `stream`: nothing.
  * - `recording`: old dates are real, however steadily they arrive.
  * - `numbered`: a recording in numbered batches. The device resends only samples that were not stored.
+ * - `exact`: the recipe declares them exact, so every sample is a point.
  * - A {@link LineRequest}: a recording in which a timestamp identifies a value.
  */
-export type TimeSource = "stream" | "recording" | "numbered" | LineRequest;
+export type TimeSource = "stream" | "recording" | "numbered" | "exact" | LineRequest;
 
 /** A sample of a frame. `time` is the device's timestamp until {@link SampleClock.resolve} has replaced it. */
 export interface TimedSample {
@@ -31,6 +34,8 @@ export interface SampleClock {
 	/** Server time minus the time of a sample that is measured now, in ms. */
 	readonly offsetMs: number;
 	readonly source: TimeSource;
+	/** The ends of the runs that numbered batches had stored before this connection, by attribute id. */
+	readonly storedRuns?: ReadonlyMap<string, readonly RunEnd[]> | undefined;
 	/** Number of samples so far that repeated a stored one. */
 	duplicates: number;
 	/** Replaces the timestamps of a frame's samples with dates in ms. */
@@ -70,7 +75,8 @@ export function isInFuture(time: number, offsetMs: number, now: number): boolean
 	return time + offsetMs - now > ON_TIME_MS;
 }
 
-/** Returns whether a timestamp is a point's: it comes from line protocol, and is not the present time of its clock. */
+/** Returns whether a timestamp is a point's: it is exact, or comes from line protocol and is not the present time of its clock. */
 export function isPoint(timestamp: number, { arrived, clock }: Frame): boolean {
+	if (clock.source === "exact") return true;
 	return typeof clock.source === "object" && Math.abs(arrived - clock.offsetMs - timestamp) >= ON_TIME_MS;
 }

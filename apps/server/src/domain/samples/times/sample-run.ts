@@ -8,9 +8,6 @@ export const MIN_STEP_MS = 2 * TIME_STEP_MS;
 /** Moves a time between those that an earlier run has assigned, which are whole ms or binary fractions of one. */
 const BETWEEN_MS = 0.3;
 
-/** The number of offsets that fit between {@link BETWEEN_MS} and the next eighth of a ms. */
-const OFFSETS = 37;
-
 /** Gives strictly ascending times to samples whose timestamps ascend or repeat. */
 export class SampleRun {
 	/** The last sample's timestamp, the same without a needless fraction, and its final time, in ms. */
@@ -24,7 +21,6 @@ export class SampleRun {
 	packets: PacketTimes | null = null;
 	/** The time until which stored samples that are not in memory may overlap this run, in ms. */
 	overlapsUntil = Number.NEGATIVE_INFINITY;
-	#betweenMs = BETWEEN_MS;
 
 	/** The parameters describe a sample that precedes the run. */
 	constructor(rounded = Number.NEGATIVE_INFINITY, time = rounded) {
@@ -62,14 +58,8 @@ export class SampleRun {
 		return this.#assign(this.packets.add(stepMs), this.packets.isFine);
 	}
 
-	/** Avoids the times of a stored run that may have avoided another one. The second of arrival distinguishes the two. */
-	avoidUnknownRun(untilMs: number, arrivedMs: number): void {
-		this.overlapsUntil = untilMs;
-		this.#betweenMs = BETWEEN_MS + (Math.floor(arrivedMs / 1_000) % OFFSETS) * MIN_STEP_MS;
-	}
-
 	#assign(wanted: number, isFine: boolean): number {
-		const offsetMs = wanted < this.overlapsUntil ? this.#betweenMs : 0;
+		const offsetMs = wanted < this.overlapsUntil ? BETWEEN_MS : 0;
 		if (isFine || offsetMs > 0)
 			this.time = Math.max(quantiseTime(wanted + offsetMs), this.time + MIN_STEP_MS);
 		else this.time = Math.max(Math.floor(wanted), Math.floor(this.time) + 1);

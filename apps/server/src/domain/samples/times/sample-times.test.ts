@@ -1,6 +1,7 @@
 import { typeOfAttribute } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import { Attribute, type Sample } from "../attribute.ts";
 import { SERVER_CLOCK } from "./sample-clock.ts";
 
@@ -188,19 +189,17 @@ describe("samples with the same timestamp", () => {
 		expect(level.frame(3_000, packet(3_000))[0]).toBe(3_000);
 	});
 
-	it("get no time of a run that has also resumed before a much later sample", () => {
-		const resume = (arrived: number, time: number) => {
-			const level = new Fed("numeric");
-			level.clock.source = "numbered";
+	it("continue after the stored end of their run, however often they resume before a much later sample", () => {
+		const storedRuns = new Map<string, readonly RunEnd[]>();
+		const times = [0, 0, 1, 1, 2, 2_500].flatMap((time) => {
+			const level = new Fed("numeric", 2);
+			level.clock = { ...level.clock, source: "numbered", storedRuns };
 			level.attribute.times.stream.storedUntil = T + 3_600_000;
-			return level.frame(
-				arrived,
-				[1, 2, 3].map((value) => [time, value] as const),
-			);
-		};
-		for (const time of [0, 1])
-			for (let restartMs = 1_000; restartMs <= 36_000; restartMs += 1_000)
-				expect(new Set([...resume(0, 0), ...resume(restartMs, time)]).size).toBe(6);
+			const placed = level.frame(0, Array(7).fill([time, 1]));
+			storedRuns.set("numeric", level.attribute.times.runs.ends);
+			return placed as number[];
+		});
+		expect(Math.min(...steps(times))).toBeGreaterThan(0);
 	});
 
 	it("are not spread over the length of a preceding pause", () => {

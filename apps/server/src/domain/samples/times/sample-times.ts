@@ -1,6 +1,7 @@
 import type { Attribute, SentSample } from "../attribute.ts";
 import { LineTimes } from "./line-times.ts";
 import { type Duplicate, type Frame, isInFuture } from "./sample-clock.ts";
+import { SampleRun } from "./sample-run.ts";
 import { SignalRuns } from "./signal-runs.ts";
 import { StreamTimes } from "./stream-times.ts";
 
@@ -33,6 +34,7 @@ export class SampleTimes {
 	/** Returns the time to assign to a sample, in ms. Hot path. */
 	place(sent: SentSample, frame: Frame): number | Duplicate {
 		const { setting, source } = frame.clock;
+		if (source === "exact") return this.#placeExact(sent, frame);
 		if (setting !== this.#setting) this.#followClock(sent.time, frame);
 		if (typeof source === "string") return this.stream.place(sent, frame);
 		this.#lines ??= new LineTimes(this.runs);
@@ -43,6 +45,15 @@ export class SampleTimes {
 	continueFromRing(): void {
 		this.runs.restart();
 		this.stream.connection = null;
+	}
+
+	/** In a run of its own, a sample's time is its timestamp. */
+	#placeExact(sent: SentSample, frame: Frame): number | Duplicate {
+		const { ring, rounding } = this.runs;
+		const rounded = rounding.round(sent.time, sent.gapMs, frame.rounds);
+		const time = this.runs.add(new SampleRun(), rounded, sent, frame);
+		const original = ring.positionOf(time);
+		return ring.holds(original, sent.sample) ? { original } : time;
 	}
 
 	/** When the clock is set back, the samples in memory are shifted with it, so that their age stays the same. */

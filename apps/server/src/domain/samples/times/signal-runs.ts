@@ -1,3 +1,4 @@
+import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import type { Attribute, Sample, SentSample } from "../attribute.ts";
 import { Rounding } from "./rounding.ts";
 import { type Frame, SERVER_CLOCK } from "./sample-clock.ts";
@@ -32,6 +33,14 @@ export class SignalRuns {
 	constructor(attribute: Attribute) {
 		this.attribute = attribute;
 		this.ring = attribute.ring;
+	}
+
+	/** The ends of the open runs that have a sample. */
+	get ends(): RunEnd[] {
+		const runs = this.backlog === null ? [this.newest] : [this.newest, this.backlog];
+		return runs
+			.filter(({ timestamp }) => !Number.isNaN(timestamp))
+			.map(({ time, timestamp }) => [timestamp, time]);
 	}
 
 	/** Adds a sample to a run, which becomes one of the two open ones. Returns the sample's time. Hot path. */

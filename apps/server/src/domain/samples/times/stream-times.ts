@@ -46,16 +46,19 @@ export class StreamTimes {
 	}
 
 	/** Keeps numbered batches off the times of samples that were stored before a restart. Returns the rounded timestamp. */
-	#resume({ gapMs, time }: SentSample, { arrived, rounds }: Frame): number {
-		const { newest, ring, rounding } = this.#runs;
+	#resume({ gapMs, time }: SentSample, { clock, rounds }: Frame): number {
+		const { attribute, newest, ring, rounding } = this.#runs;
 		const mayHaveNeighbour = time < this.storedUntil && ring.length === 0;
 		const rounded = rounding.round(time, mayHaveNeighbour ? MIN_STEP_MS : gapMs, rounds);
 		const isPacket = gapMs === 0;
 		const isRecent = this.storedUntil - rounded < ON_TIME_MS;
 		// The stored samples of a packet may have run ahead of their timestamp.
+		for (const [lastTimestamp, lastTime] of clock.storedRuns?.get(attribute.id) ?? [])
+			if (lastTimestamp <= time && rounded <= lastTime) newest.time = Math.max(newest.time, lastTime);
+		// Other ways in and earlier releases store no ends, so the newest stored sample counts too.
 		if (isPacket && isRecent) newest.time = Math.max(newest.time, this.storedUntil);
 		// A later sample, such as a shifted one, hides how far they ran.
-		else if (isPacket) newest.avoidUnknownRun(rounded + ON_TIME_MS, arrived);
+		else if (isPacket && newest.time < rounded) newest.overlapsUntil = rounded + ON_TIME_MS;
 		// A single sample may be the last of a packet or a late one, so it stays near its timestamp.
 		else if (isRecent) newest.overlapsUntil = this.storedUntil;
 		return rounded;

@@ -1,3 +1,4 @@
+import { CounterPace, JOIN_MS, unitByPace, unitOf } from "./counter-pace.ts";
 import { LeastDelay } from "./least-delay.ts";
 import { ON_TIME_MS } from "./sample-clock.ts";
 import { SteadyDelay } from "./steady-delay.ts";
@@ -8,8 +9,8 @@ const EARLY_MS = 1_000;
 /** A device may resend samples up to this old (ms). If its counter goes back further, it has restarted. */
 const REPEATED_MS = 60_000;
 
-/** How long a counter must be observed before its unit can be inferred, in ms. */
-const UNIT_KNOWN_MS = 500;
+/** The fraction by which a counter may run slow. */
+const MAX_DRIFT = 0.02;
 
 /** Converts timestamps that are no dates, such as an uptime, by aligning them with their arrival. Their spacing stays. */
 export class UptimeClock {
@@ -23,12 +24,20 @@ export class UptimeClock {
 	#aligned = Number.NaN;
 	#alignedAt = Number.NaN;
 	#lastArrival = Number.NaN;
+	/** Whether the counter has been seen running since its last restart. Until then, it may belong to a board that sleeps. */
+	#isRunning = false;
+	/** Whether its pace across pauses has shown that the counter runs. It then follows its drift. */
+	#isPaced = false;
+	readonly #pace: CounterPace;
 	readonly #repeating: SteadyDelay;
 
 	/** @param before The state of the device's previous connection. */
 	constructor(before?: UptimeClock) {
 		this.#repeating = new SteadyDelay(before === undefined ? undefined : before.#repeating);
+		this.#pace = new CounterPace(before === undefined ? undefined : before.#pace);
 		if (before === undefined) return;
+		this.#isRunning = before.#isRunning;
+		this.#isPaced = before.#isPaced;
 		this.addedMs = before.addedMs;
 		this.#unitMs = before.#unitMs;
 		this.#highest = before.#highest;
@@ -42,14 +51,26 @@ export class UptimeClock {
 		return reported * this.#unitMs + this.addedMs;
 	}
 
-	/** Records the newest timestamp of a frame. Returns whether the counter was aligned again. */
-	observe(reported: number, arrived: number, attributeId: string): boolean {
-		// Until the counter has been seen running, it may belong to a board that sleeps, whose pace means nothing.
-		const isPause = arrived - this.#lastArrival >= ON_TIME_MS;
-		const mayHaveSlept = isPause && (this.#highest - this.#aligned) * this.#unitMs < ON_TIME_MS;
-		const unitMs = this.#unitByPace(reported, arrived) ?? (mayHaveSlept ? 1 : this.#unitMs);
-		const isAligned = unitMs !== this.#unitMs || !this.#continues(reported, arrived, mayHaveSlept);
+	/** Records the newest and the first timestamp of a frame. Returns whether the counter was aligned again. */
+	observe(reported: number, arrived: number, attributeId: string, first: number): boolean {
+		const hasAdvanced = reported > this.#highest;
+		const mayHaveSlept = !this.#isRunning && arrived - this.#lastArrival >= ON_TIME_MS;
+		const keptUnitMs = mayHaveSlept && !this.#pace.keepsUnit(reported) ? 1 : this.#unitMs;
+		const pacedUnitMs = this.#pace.observe(first, reported, arrived);
+		const alignedUnitMs = unitByPace(reported - this.#aligned, arrived - this.#alignedAt, ON_TIME_MS);
+		// The backlog of a running counter can have any pace.
+		const unitMs = alignedUnitMs ?? (this.#isRunning ? keptUnitMs : (pacedUnitMs ?? keptUnitMs));
+		// A slow counter's single readings are closest to their arrival, whereas aligned batches could overlap.
+		const isLateSingle = first === reported && this.timeOf(reported) <= arrived;
+		this.#isPaced ||= mayHaveSlept && !isLateSingle && pacedUnitMs === this.#unitMs;
+		const isAligned =
+			unitMs !== this.#unitMs || !this.#continues(reported, arrived, mayHaveSlept && !this.#isPaced);
 		this.#unitMs = unitMs;
+		if (isAligned && !hasAdvanced) {
+			this.#isRunning = false;
+			this.#isPaced = false;
+			this.#pace.restart(reported, arrived);
+		}
 		if (isAligned) {
 			this.addedMs = Math.round(arrived - reported * this.#unitMs);
 			this.delay = new LeastDelay(0);
@@ -57,18 +78,20 @@ export class UptimeClock {
 			this.#alignedAt = arrived;
 			this.#repeating.reset();
 		}
+		if (this.#isPaced && hasAdvanced) this.#followDrift(reported, arrived);
 		this.#highest = isAligned ? reported : Math.max(this.#highest, reported);
+		this.#isRunning ||= this.#isPaced || (this.#highest - this.#aligned) * this.#unitMs >= ON_TIME_MS;
 		this.#lastArrival = arrived;
 		this.delay.add(arrived - this.timeOf(reported), arrived, attributeId);
 		return isAligned;
 	}
 
-	/** Returns the unit with which the counter has kept pace with its arrival. A board that sleeps matches none. */
-	#unitByPace(reported: number, arrived: number): number | undefined {
-		const elapsedMs = arrived - this.#alignedAt;
-		const steps = reported - this.#aligned;
-		const unitMs = elapsedMs < UNIT_KNOWN_MS ? undefined : unitOf(elapsedMs / steps);
-		return unitMs && Math.abs(elapsedMs - steps * unitMs) < ON_TIME_MS ? unitMs : undefined;
+	/** Removes the part of a delay that the network cannot explain, unless it is so large that the frame is a backlog. */
+	#followDrift(reported: number, arrived: number): void {
+		const pauseMs = arrived - this.#lastArrival;
+		const excessMs = Math.round(arrived - this.timeOf(reported) - JOIN_MS);
+		const maxDriftMs = Math.round(MAX_DRIFT * pauseMs);
+		if (excessMs > 0 && excessMs < JOIN_MS + maxDriftMs) this.addedMs += Math.min(excessMs, maxDriftMs);
 	}
 
 	/** Returns whether the counter has continued without a restart. Backlogs and resent samples continue it. */
@@ -88,9 +111,4 @@ export class UptimeClock {
 export function counterLag(reported: number, uptimeMs: number): number | null {
 	const unitMs = unitOf(uptimeMs / reported);
 	return unitMs === undefined || unitMs > 1 ? null : uptimeMs - reported * unitMs;
-}
-
-/** Infers a counter's unit in ms from the measured duration of one step. Returns undefined if no unit matches. */
-function unitOf(stepMs: number): number | undefined {
-	return [1_000, 1, 0.001].find((unitMs) => stepMs > unitMs / 3 && stepMs < unitMs * 3);
 }

@@ -1,6 +1,7 @@
 import type { SensorDescriptor } from "../../../storage/history/write/descriptors.ts";
 import { HeldRows } from "../../../storage/history/write/held-rows.ts";
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
+import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import type { SensorHandle } from "../../../storage/history/write/sensor-handle.ts";
 import { type Attribute, type Sample, storageKind, strideOf } from "../../samples/attribute.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
@@ -91,7 +92,14 @@ export class HistoryRecorder implements SensorHistory {
 
 	/** Calls `done` once everything appended so far for the sensor is durably stored. */
 	barrier(record: SensorRecord, session: string, seq: number, done: (error?: Error) => void): void {
-		this.#pool.barrier(this.#handle(record), session, seq, done);
+		const all = Array.from(record.store?.values() ?? [], ({ id, times }) => [id, times.runs.ends] as const);
+		const runEnds = Object.fromEntries(all.filter(([, ends]) => ends.length > 0));
+		this.#pool.barrier(this.#handle(record), session, seq, done, runEnds);
+	}
+
+	/** Returns the ends of the runs that a sensor's numbered batches have stored, by attribute id. */
+	runEnds(sensorId: string): Promise<Map<string, RunEnd[]>> {
+		return this.#pool.runEnds(sensorId);
 	}
 
 	/** Returns the sequence number of the last stored batch of a device session, or 0 if there is none. */

@@ -53,6 +53,8 @@ export interface SampleEditsTable {
 	is_layered: Generated<boolean>;
 	/** Whether a shift has also reduced the clock offset that is stored with its samples. */
 	corrects_clock: Generated<boolean>;
+	/** The end of the offered conversion that a rescaling has applied. Null for a repair. */
+	offer_to_at: Date | null;
 	/** The recordings whose clock offsets a shift has moved. */
 	recording_ids: Generated<string[]>;
 	/** The hidden series with a rescaling's original values, until `undo_until`. */

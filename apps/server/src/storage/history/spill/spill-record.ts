@@ -2,6 +2,7 @@ import { crc32 } from "node:zlib";
 import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { SensorDescriptor, SeriesDescriptor } from "../write/descriptors.ts";
 import type { SealedRow } from "../write/flush.ts";
+import type { RunEnds } from "../write/run-ends.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import type { SeriesHandle } from "../write/series-handle.ts";
 
@@ -20,6 +21,7 @@ export interface SpilledSession {
 	readonly sensor: SensorHandle;
 	readonly session: string;
 	readonly seq: number;
+	readonly runEnds?: RunEnds | undefined;
 }
 
 /** Rows and sessions that are written as one record and applied atomically. */
@@ -60,7 +62,7 @@ interface RecordIndex {
 	sensors: SensorDescriptor[];
 	series: { sensor: number; descriptor: SeriesDescriptor }[];
 	rows: RowIndex[];
-	sessions: { sensor: number; session: string; seq: number }[];
+	sessions: (Omit<SpilledSession, "sensor"> & { sensor: number })[];
 	origin?: FlushOrigin | undefined;
 }
 
@@ -79,10 +81,9 @@ export function encodeRecord(number: number, group: SpillGroup): Buffer[] {
 		const { bytes, samples, t0, waveform } = row;
 		return { series: indexIn(series, row.series), t0, samples, waveform, length: bytes.length };
 	});
-	const sessions = group.sessions.map(({ sensor, session, seq }) => ({
+	const sessions = group.sessions.map(({ sensor, ...batch }) => ({
 		sensor: indexIn(sensors, sensor),
-		session,
-		seq,
+		...batch,
 	}));
 	return assemble(
 		number,
@@ -111,10 +112,9 @@ export function decodeRecord(payload: Buffer, handles: HandleDirectory): SpillGr
 		at += length;
 		return { series: series[position]!, t0, samples, waveform, bytes, ordinal: 0 };
 	});
-	const sessions = index.sessions.map(({ sensor, session, seq }) => ({
+	const sessions = index.sessions.map(({ sensor, ...batch }) => ({
 		sensor: sensors[sensor]!,
-		session,
-		seq,
+		...batch,
 	}));
 	return { rows, sessions, origin: index.origin };
 }

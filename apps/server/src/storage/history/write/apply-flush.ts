@@ -7,6 +7,7 @@ import { claimFlush } from "./claim-flush.ts";
 import { COPY_HEADER, COPY_TRAILER, columnsOf, fieldsOf, padded, setSeriesId } from "./copy-encoder.ts";
 import { type DescribedSensors, describeSensors, emptyDescription, storable } from "./describe-sensors.ts";
 import type { Flush, SealedRow } from "./flush.ts";
+import type { RunEnds } from "./run-ends.ts";
 import type { SensorHandle } from "./sensor-handle.ts";
 import type { SeriesHandle } from "./series-handle.ts";
 import { storePresence } from "./store-presence.ts";
@@ -146,22 +147,28 @@ async function storeSessions(
 	flush: Flush,
 	rowIdOf: (sensor: SensorHandle) => string,
 ): Promise<void> {
-	const last = new Map<string, { rowId: string; session: string; seq: number }>();
-	for (const { sensor, session, seq } of flush.spilled?.group.sessions ?? flush.barriers) {
+	const last = new Map<string, { rowId: string; session: string; seq: number; runEnds: RunEnds }>();
+	for (const { sensor, session, seq, runEnds = {} } of flush.spilled?.group.sessions ?? flush.barriers) {
 		if (!sensor || session === undefined || seq === undefined) continue;
 		const rowId = rowIdOf(sensor);
 		const known = last.get(`${rowId} ${session}`);
 		if (!known || known.seq < seq)
-			last.set(`${rowId} ${session}`, { rowId, session: storable(session), seq });
+			last.set(`${rowId} ${session}`, { rowId, session: storable(session), seq, runEnds });
 	}
 	if (last.size === 0) return;
 	const all = [...last.values()];
 	await client.query(
-		`insert into ingest_sessions as i (sensor_id, session, last_seq)
-		select * from unnest($1::uuid[], $2::text[], $3::bigint[])
+		`insert into ingest_sessions as i (sensor_id, session, last_seq, run_ends)
+		select * from unnest($1::uuid[], $2::text[], $3::bigint[], $4::jsonb[])
 		on conflict (sensor_id, session) do update
-			set last_seq = greatest(i.last_seq, excluded.last_seq), updated_at = now()`,
-		[all.map((s) => s.rowId), all.map((s) => s.session), all.map((s) => s.seq)],
+			set last_seq = greatest(i.last_seq, excluded.last_seq), run_ends = i.run_ends || excluded.run_ends,
+				updated_at = now()`,
+		[
+			all.map((s) => s.rowId),
+			all.map((s) => s.session),
+			all.map((s) => s.seq),
+			all.map((s) => JSON.stringify(s.runEnds)),
+		],
 	);
 }
 

@@ -1,4 +1,5 @@
 import type { SpilledRecord } from "../spill/spill-store.ts";
+import type { RunEnds } from "./run-ends.ts";
 import type { SensorHandle } from "./sensor-handle.ts";
 import type { SeriesHandle } from "./series-handle.ts";
 
@@ -20,6 +21,7 @@ export interface Barrier {
 	readonly sensor?: SensorHandle;
 	readonly session?: string;
 	readonly seq?: number;
+	readonly runEnds?: RunEnds | undefined;
 	readonly done: (error?: Error) => void;
 	/** Ordinal of the last row before the barrier. Set when the next flush is built. */
 	upTo?: number;

@@ -81,6 +81,16 @@ describe("RepoReplicatorPool", () => {
 		});
 	}
 
+	it("stores the ends of runs with a batch's number, and keeps those of other signals and sessions", async () => {
+		const pool = await startPool();
+		const sensor = newSensor(pool);
+		await new Promise((done) => pool.barrier(sensor, "a", 1, done, { x: [[1, 2]], y: [[3, 4.5]] }));
+		pool.barrier(sensor, "a", 2, () => {}, { x: [[5, 6]] });
+		pool.barrier(sensor, "b", 1, () => {}, { z: [[7, 8]] });
+		const ends = await pool.runEnds(sensor.descriptor.sensorId);
+		expect(Object.fromEntries(ends)).toEqual({ x: [[5, 6]], y: [[3, 4.5]], z: [[7, 8]] });
+	});
+
 	it("stores samples with the session's last sequence number, and returns 0 for an unknown session", async () => {
 		const pool = await startPool();
 		const sensor = newSensor(pool);

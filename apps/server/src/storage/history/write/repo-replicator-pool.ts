@@ -13,6 +13,7 @@ import { ChunkPartitions } from "./chunk-partitions.ts";
 import { consistentHash } from "./consistent-hash.ts";
 import type { SensorDescriptor } from "./descriptors.ts";
 import { RepoReplicator } from "./repo-replicator.ts";
+import { type RunEnd, type RunEnds, readRunEnds } from "./run-ends.ts";
 import { SensorHandle } from "./sensor-handle.ts";
 import type { HistorySample, SeriesHandle } from "./series-handle.ts";
 import { ShardQueue } from "./shard-queue.ts";
@@ -197,14 +198,20 @@ export class RepoReplicatorPool {
 
 	/**
 	 * Calls `done` once all samples appended for the sensor so far are durable. The same transaction stores `seq` as the
-	 * session's last sequence number. `done` receives an error if any of the samples were dropped.
+	 * session's last sequence number, with `runEnds`. `done` receives an error if any of the samples were dropped.
 	 */
-	barrier(sensor: SensorHandle, session: string, seq: number, done: (error?: Error) => void): void {
+	barrier(
+		sensor: SensorHandle,
+		session: string,
+		seq: number,
+		done: (error?: Error) => void,
+		runEnds?: RunEnds,
+	): void {
 		if (session.length > HISTORY.sessionLength) {
 			done(new RangeError(`A session name has at most ${HISTORY.sessionLength} characters.`));
 			return;
 		}
-		sensor.persist().queue.addBarrier({ sensor, session, seq, done });
+		sensor.persist().queue.addBarrier({ sensor, session, seq, runEnds, done });
 	}
 
 	/** Resolves when all samples appended for the sensor so far are durable. @throws Error if any were dropped */
@@ -221,11 +228,20 @@ export class RepoReplicatorPool {
 	 * Waits for pending writes, so that a client never resends samples that are about to be stored. Also waits while the
 	 * database is down.
 	 */
-	async lastSeq(sensorId: string, session: string): Promise<number> {
+	lastSeq(sensorId: string, session: string): Promise<number> {
+		return this.#readAfterWrites(sensorId, () => this.#storedSeq(sensorId, session));
+	}
+
+	/** Returns the ends of the runs that a sensor's numbered batches have stored. It waits as {@link lastSeq} does. */
+	runEnds(sensorId: string): Promise<Map<string, RunEnd[]>> {
+		return this.#readAfterWrites(sensorId, () => readRunEnds(this.#options.database.get().pool, sensorId));
+	}
+
+	async #readAfterWrites<Result>(sensorId: string, read: () => Promise<Result>): Promise<Result> {
 		for (let attempt = 1; ; attempt += 1) {
 			await reached(this.#queues[consistentHash(sensorId, this.#queues.length)]!);
 			try {
-				return await this.#storedSeq(sensorId, session);
+				return await read();
 			} catch (error) {
 				if (attempt === READ_ATTEMPTS) throw error;
 			}

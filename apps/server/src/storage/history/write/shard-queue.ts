@@ -334,8 +334,8 @@ export class ShardQueue {
 
 /** Returns the session sequence numbers that these barriers acknowledge. */
 export function sessionsOf(barriers: readonly Barrier[]): SpillGroup["sessions"] {
-	return barriers.flatMap(({ sensor, session, seq }) =>
-		sensor && session !== undefined && seq !== undefined ? [{ sensor, session, seq }] : [],
+	return barriers.flatMap(({ sensor, session, seq, runEnds }) =>
+		sensor && session !== undefined && seq !== undefined ? [{ sensor, session, seq, runEnds }] : [],
 	);
 }
 

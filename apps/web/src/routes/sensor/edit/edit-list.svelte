@@ -8,6 +8,7 @@ import { dateTimeText } from "../../../text/date-text.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import { editText, rangeText, undoText } from "./edit-text.ts";
+import KeepLateLines from "./keep-late-lines.svelte";
 import { sampleEdits, samplesEdited } from "./sample-edits.svelte.ts";
 
 /** The edits of a sensor's stored samples, newest first, each with its undo. */
@@ -47,6 +48,7 @@ async function undo(edit: SampleEdit): Promise<void> {
 		<h3 id="sample-edits" class="font-semibold">Edits</h3>
 		{#if replaced > 0}
 			<p class="text-sm">Samples replaced by later writes or imports: {roundedText(replaced)}</p>
+			<KeepLateLines {id} />
 		{/if}
 		<ol class="grid gap-2" aria-live="polite">
 			{#each showsAll ? edits : edits.slice(0, FIRST_SHOWN) as edit (edit.id)}
