@@ -317,3 +317,50 @@ test("a late alarm names the time of its sample, and can be edited while its sen
 	await page.getByTestId("threshold-save").click();
 	await expect(card).toContainText("Condition: above 5 °C");
 });
+
+test("a webhook starts from a preset, has a preview, and shows the response to a failed test", async ({
+	page,
+	device,
+}) => {
+	const requests: unknown[] = [];
+	const receiver = createServer(async (request, response) => {
+		requests.push([request.headers["x-key"], JSON.parse(await text(request))]);
+		response.writeHead(400).end("<b>chat not found</b>");
+	});
+	await once(receiver.listen(0, "127.0.0.1"), "listening");
+	try {
+		const kiln = await device({ id: "kiln", name: 'Kiln "2"', attributes: WARMTH });
+		kiln.play("temperature", () => 20);
+		await page.setViewportSize({ width: 390, height: 844 });
+		await page.goto("/sensors/kiln");
+		await page.getByTestId("alarm-temperature").click();
+		await page.getByText("Notifications", { exact: true }).click();
+		for (const service of ["Teams", "Gotify", "Pushover", "Telegram"]) {
+			await page.getByLabel("Webhook format").selectOption(service);
+			await expect(page.getByTestId("webhook-preview")).toContainText('Kiln \\"2\\"');
+			await expect(page.getByTestId("threshold-save")).toBeDisabled();
+		}
+		await expect(page.getByLabel("Webhook URL")).toHaveValue(/telegram/);
+		await page
+			.getByLabel("Webhook URL")
+			.fill(`http://127.0.0.1:${(receiver.address() as AddressInfo).port}/`);
+		await expect(page.getByRole("dialog")).toContainText("Replace CHAT_ID");
+		const body = page.getByLabel("Body (JSON)");
+		await body.fill((await body.inputValue()).replace("CHAT_ID", "42"));
+		await page.getByLabel("Headers").fill("Host: a");
+		await expect(page.getByRole("dialog")).toContainText("controls the transport");
+		await page.getByLabel("Headers").fill("X-Key: a:b");
+		await page.getByTestId("threshold-save").click();
+		await expect(page.getByRole("dialog")).toHaveCount(0);
+
+		await page.goto("/alarms");
+		await page.getByRole("button", { name: "Send a test" }).click();
+		await expect(page.getByText("Response to the test: <b>chat not found</b>")).toBeVisible();
+		expect(requests).toEqual([["a:b", { chat_id: "42", text: expect.stringContaining('Test: Kiln "2"') }]]);
+		await page.getByTestId("threshold-edit").click();
+		await expect(body).toHaveValue(/"42"/);
+		await expect(page.getByLabel("Headers")).toHaveValue("X-Key: a:b");
+	} finally {
+		receiver.close();
+	}
+});

@@ -37,6 +37,7 @@ export { present } from "./catalogue/present.ts";
 export { type Range, rangeIn } from "./catalogue/range-in.ts";
 export { readState } from "./catalogue/read-number.ts";
 export * from "./connector-join.ts";
+export * from "./custom-webhook.ts";
 export type * from "./dashboard.ts";
 export * from "./delivery.ts";
 export * from "./delta.ts";

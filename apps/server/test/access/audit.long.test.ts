@@ -98,6 +98,8 @@ describe("the audit log", () => {
 			attribute_id: "heartrate",
 			above: 200,
 			webhook,
+			webhook_body: '{"token": "s3cret"}',
+			webhook_headers: { name: "s3cret" },
 		});
 		await expect
 			.poll(async () => (await entries()).find(({ action }) => action === "set a threshold")?.changes)

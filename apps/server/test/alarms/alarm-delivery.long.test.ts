@@ -18,11 +18,13 @@ describe.skipIf(LACKS_NATS)("alarm delivery on two nodes", () => {
 	let second: Caller;
 	let webhook: string;
 	let status = 204;
+	let key: unknown;
 	const received: object[] = [];
 	const receiver = createServer(async (request, response) => {
 		const body = (await json(request)) as object;
 		if (status === 204) received.push(body);
-		response.writeHead(status).end();
+		key = request.headers["x-key"];
+		response.writeHead(status).end("chat not found".padEnd(500, "."));
 	});
 
 	beforeAll(async () => {
@@ -49,6 +51,30 @@ describe.skipIf(LACKS_NATS)("alarm delivery on two nodes", () => {
 			})
 		).threshold;
 
+	it("sends custom headers and bodies, and returns an error response without storing it", async () => {
+		const { id } = await create({ above: 999, webhook_headers: { "X-Key": "s3cret" } });
+		const path = `${PATH}/${id}`;
+		await second.ok("POST", `${path}/test`);
+		expect(key).toBe("s3cret");
+		expect(received).toMatchObject([{ event: "test", threshold: { id } }]);
+		expect(JSON.stringify(received.splice(0))).not.toMatch(/s3cret|webhook_body/);
+
+		const invalid = await second.send("PATCH", path, { webhook_body: '"{{name}}"' });
+		expect(invalid.status).toBe(422);
+		expect(invalid.body.message).toContain("{{name}} does not exist");
+		await second.ok("PATCH", path, { webhook_body: '["{{title}}", "{{value}}"]', webhook_format: "ntfy" });
+		await second.ok("POST", `${path}/test`);
+		expect(received.splice(0)).toEqual([["Test: oven", null]]);
+
+		status = 400;
+		expect((await second.ok("POST", `${path}/test`)).webhook_response).toBe(
+			"chat not found".padEnd(200, "."),
+		);
+		expect(JSON.stringify(await second.ok("GET", PATH))).not.toContain("chat not found");
+		status = 204;
+		await second.ok("DELETE", path);
+	});
+
 	it("shows a dead end when the alarm is saved, tests every channel, and limits the tests", async () => {
 		const { deliveries, failure, id } = await create({ above: 999, mail: true, webhook_format: "discord" });
 		const mail = { status: "failed", reason: "the account has no email address" };
@@ -63,11 +89,12 @@ describe.skipIf(LACKS_NATS)("alarm delivery on two nodes", () => {
 		await expect
 			.poll(async () => (await first.ok("GET", PATH)).thresholds[0], WITHIN)
 			.toMatchObject({ failure: { by: "mail" }, deliveries: { webhook: { status: "delivered" } } });
+		// Four of the ten tests per minute are used.
 		const tests = await Promise.all(
 			Array.from({ length: 12 }, () => first.send("POST", `${PATH}/${id}/test`)),
 		);
-		expect(tests.filter(({ body }) => body.error === "too_many_attempts")).toHaveLength(3);
-		expect(received.splice(0)).toHaveLength(9);
+		expect(tests.filter(({ body }) => body.error === "too_many_attempts")).toHaveLength(6);
+		expect(received.splice(0)).toHaveLength(6);
 	});
 
 	it("shows a retry on every node, and delivers from the other node after a drain", async () => {

@@ -26,6 +26,6 @@ export const thresholdApi = {
 		rest.request<{ threshold: Threshold }>("/api/me/thresholds", { method: "POST", body: threshold }),
 	change: (id: string, change: ThresholdChange) =>
 		rest.request<{ threshold: Threshold }>(at(id), { method: "PATCH", body: change }),
-	test: (id: string) => rest.request(`${at(id)}/test`, { method: "POST" }),
+	test: (id: string) => rest.request<{ webhook_response?: string }>(`${at(id)}/test`, { method: "POST" }),
 	remove: (id: string) => rest.request(at(id), { method: "DELETE" }),
 };

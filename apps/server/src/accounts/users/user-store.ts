@@ -304,6 +304,7 @@ export class UserStore {
 		const thresholdRows = this.#kysely
 			.selectFrom("thresholds")
 			.select(["id", "sensor_id", "attribute_id", "above", "below", "webhook", "created_at"])
+			.select(["webhook_body", "webhook_headers"])
 			.where("owner_id", "=", userId)
 			.execute();
 		const mappingRows = this.#kysely

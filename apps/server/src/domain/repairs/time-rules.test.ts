@@ -94,7 +94,7 @@ const OTHER_JSON: Record<string, string> = {
 	simulator_battery_states: "state",
 	simulator_track_positions: "state",
 	threshold_arrivals: "arrivals",
-	thresholds: "deliveries failure notified quiet",
+	thresholds: "deliveries failure notified quiet webhook_headers",
 	tokens: "claims",
 	user_preferences: "ui_state",
 };

@@ -1,9 +1,15 @@
+import type { WebhookValues } from "@sensocto/protocol";
 import type { Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
-import { forbiddenHost, type postWebhook, type Reach } from "../../infrastructure/outbound/post-webhook.ts";
+import {
+	forbiddenHost,
+	type postWebhook,
+	type Reach,
+	type WebhookRequest,
+} from "../../infrastructure/outbound/post-webhook.ts";
 import type { AlarmText, Locale } from "./alarm-text.ts";
 import type { ThresholdSettings } from "./thresholds.ts";
-import { webhookRequest } from "./webhook-formats.ts";
+import { customRequest, webhookRequest } from "./webhook-formats.ts";
 
 /** The obstacle of email that a restart with other settings can remove. */
 export const NO_MAIL_SERVER = "no mail server is configured";
@@ -31,8 +37,9 @@ export interface Destination {
 }
 
 /** A notification, as text for people and as data for programs. */
-export interface Notification {
+export interface Notification extends Pick<WebhookRequest, "onErrorResponse"> {
 	readonly text: AlarmText;
+	readonly values: WebhookValues;
 	readonly payload: { readonly event: string; readonly threshold: ThresholdAnswer };
 }
 
@@ -72,10 +79,15 @@ export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 	},
 	webhook: {
 		reportsEnd: () => true,
-		settings: ["webhook", "webhookFormat"],
+		settings: ["webhook", "webhookFormat", "webhookBody", "webhookHeaders"],
 		obstacle: ({ reach, settings }) => forbiddenHost(settings.webhook!, reach),
-		send: ({ payload, text }, { reach, settings }, { post }, signal) =>
-			post(webhookRequest(settings, payload, text), reach, signal),
+		send({ onErrorResponse, payload, text, values }, { reach, settings }, { post }, signal) {
+			const { webhook, webhookBody, webhookHeaders } = settings;
+			const request = webhookBody
+				? customRequest(webhook!, webhookBody, values)
+				: webhookRequest(settings, payload, text);
+			return post({ ...request, headers: webhookHeaders, onErrorResponse }, reach, signal);
+		},
 	},
 };
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
@@ -92,7 +93,7 @@ export class AlarmNotices implements Worker {
 	async saved(threshold: Threshold, before = threshold): Promise<Threshold> {
 		const { sender, thresholds } = this.#context;
 		for (const by of CHANNEL_NAMES) {
-			if (CHANNELS[by].settings.every((name) => threshold[name] === before[name])) continue;
+			if (CHANNELS[by].settings.every((name) => isDeepStrictEqual(threshold[name], before[name]))) continue;
 			thresholds.setDelivery(threshold.id, by, null);
 			this.#queue?.retry(`${threshold.id} ${by}`);
 		}
@@ -101,11 +102,14 @@ export class AlarmNotices implements Worker {
 	}
 
 	/** Sends a test notification once on each of a threshold's channels, and returns the results. */
-	async test(threshold: Threshold): Promise<Threshold["deliveries"]> {
+	async test(
+		threshold: Threshold,
+		onErrorResponse?: (excerpt: string) => void,
+	): Promise<Threshold["deliveries"]> {
 		const { sender, thresholds } = this.#context;
 		const { id } = threshold;
 		const attempt = (by: Channel): Promise<unknown> =>
-			sender.send(by, { by, is: "test", threshold }, threshold).then(
+			sender.send(by, { by, is: "test", threshold }, threshold, onErrorResponse).then(
 				() => this.#queue?.retry(`${id} ${by}`),
 				(error) => sender.recordFailure(id, by, error, false),
 			);

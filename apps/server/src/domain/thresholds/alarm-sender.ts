@@ -80,7 +80,12 @@ export class AlarmSender {
 	}
 
 	/** Makes one attempt, to the addresses in `current`. @throws PermanentFailure if a retry cannot help */
-	async send(by: Channel, notice: Notice, current: Threshold): Promise<void> {
+	async send(
+		by: Channel,
+		notice: Notice,
+		current: Threshold,
+		onErrorResponse?: (excerpt: string) => void,
+	): Promise<void> {
 		const { access, clock, identityOf, nameOf, publicUrl, thresholds, unitOf } = this.#context;
 		const person = await this.#load(current.owner);
 		// Access is checked at every attempt, because it can end while a notification waits. Notifications that an older
@@ -98,11 +103,8 @@ export class AlarmSender {
 		const obstacle = channel.obstacle(destination, this.#context);
 		if (obstacle !== undefined) throw new PermanentFailure(obstacle);
 		const name = nameOf(threshold.sensorId);
-		const text = alarmText(
-			{ ...notice, threshold, isDeleted },
-			{ name, unit: unitOf(threshold), url: publicUrl() },
-			person,
-		);
+		const unit = unitOf(threshold);
+		const text = alarmText({ ...notice, threshold, isDeleted }, { name, unit, url: publicUrl() }, person);
 		const { count = 1, is } = notice;
 		const payload = {
 			event: is,
@@ -110,8 +112,21 @@ export class AlarmSender {
 			...(count > 1 && { count }),
 			...(isDeleted && { deleted: true }),
 		};
+		const alarm = is === "test" ? null : threshold.alarm;
+		const eventAt = is === "ended" ? alarm?.endedAt : alarm?.at;
+		const values = {
+			title: text.title,
+			message: text.body,
+			link: text.link,
+			event: is,
+			sensor: name || null,
+			signal: threshold.attributeId || null,
+			value: alarm?.value ?? null,
+			unit: (access.barrier(current) === null && unit) || null,
+			time: new Date(eventAt ?? clock.now()).toISOString(),
+		};
 		await withTimeout(clock, TIMEOUT_MS, (signal) =>
-			channel.send({ payload, text }, destination, this.#context, signal),
+			channel.send({ onErrorResponse, payload, text, values }, destination, this.#context, signal),
 		);
 		thresholds.setDelivery(current.id, by, { status: "delivered", reason: null });
 	}

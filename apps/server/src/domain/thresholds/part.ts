@@ -184,7 +184,7 @@ export function thresholdsPart(
 					title: "Thresholds",
 					about: "User-defined limits for signals",
 					label: "attribute_id",
-					secret: ["webhook"],
+					secret: ["webhook", "webhook_body", "webhook_headers"],
 					canRemove: true,
 					remove: ({ id, owner_id }) => thresholds.remove(owner_id, id),
 				},

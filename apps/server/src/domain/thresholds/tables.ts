@@ -28,6 +28,8 @@ export interface ThresholdsTable extends Stamped {
 	mail_on_end: Generated<boolean>;
 	webhook: string | null;
 	webhook_format: Generated<WebhookFormat>;
+	webhook_body: string | null;
+	webhook_headers: ColumnType<Record<string, string> | null, string | null | undefined, string | null>;
 	quiet: ColumnType<QuietHours | null, string | null, string | null>;
 	muted_until: Date | null;
 	raised_at: Date | null;

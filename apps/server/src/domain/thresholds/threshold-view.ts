@@ -6,7 +6,7 @@ import type { Threshold } from "./thresholds.ts";
 
 const time = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
 
-/** Returns the API representation of a threshold. */
+/** Returns the API representation of a threshold, without the webhook's body and headers. Webhook receivers get it too. */
 export function thresholdView(threshold: Threshold, sensorName: string): ThresholdAnswer {
 	const { above, alarm, attributeId, below, id, mail, margin, mutedUntil, quiet, sensorId, sound, webhook } =
 		threshold;

@@ -46,6 +46,9 @@ export interface ThresholdSettings extends Bounds {
 	readonly mailOnEnd: boolean;
 	readonly webhook: string | null;
 	readonly webhookFormat: ThresholdAnswer["webhook_format"];
+	/** JSON text with placeholders, which overrides the format. */
+	readonly webhookBody: string | null;
+	readonly webhookHeaders: Readonly<Record<string, string>> | null;
 	readonly quiet: QuietHours | null;
 	readonly onOffline: boolean;
 	/** Whether an overdue signal is notified, unless `noDataS` is set. If null, `onOffline` decides. */
@@ -186,6 +189,8 @@ export class Thresholds {
 			mailOnEnd: false,
 			webhook: null,
 			webhookFormat: "auto" as const,
+			webhookBody: null,
+			webhookHeaders: null,
 			quiet: null,
 			onOffline: true,
 			onOverdue: null,

@@ -1,3 +1,4 @@
+import { fillWebhookBody, type WebhookValues } from "@sensocto/protocol";
 import type { WebhookFormat } from "@sensocto/protocol/schemas";
 import type { WebhookRequest } from "../../infrastructure/outbound/post-webhook.ts";
 import type { AlarmText } from "./alarm-text.ts";
@@ -31,6 +32,15 @@ export function webhookRequest(
 	});
 	const body = { auto, discord, json: () => payload, slack }[format](text);
 	return { url, type: "application/json", body: JSON.stringify(body) };
+}
+
+/** Builds the request for a webhook with a custom body. */
+export function customRequest(webhook: string, body: string, values: WebhookValues): WebhookRequest {
+	return {
+		url: new URL(webhook),
+		type: "application/json",
+		body: JSON.stringify(fillWebhookBody(body, values)),
+	};
 }
 
 function detectFormat({ hostname, pathname, search }: URL): WebhookFormat {

@@ -107,6 +107,7 @@ import { upgradeGateOf15Migration } from "./migrations/0500-upgrade-gate.ts";
 import { practiceStopsMigration } from "./migrations/0510-practice-stops.ts";
 import { guestDevicesMigration } from "./migrations/0520-guest-devices.ts";
 import { sessionSensorsIndexMigration } from "./migrations/0530-session-sensors-index.ts";
+import { customWebhooksMigration } from "./migrations/0540-custom-webhooks.ts";
 import { runEndsMigration } from "./migrations/0550-run-ends.ts";
 import { acceptedOffersMigration } from "./migrations/0551-accepted-offers.ts";
 
@@ -231,6 +232,7 @@ export const MIGRATIONS: Migrations = {
 	"0510-practice-stops": { ...practiceStopsMigration, isCompatible: true },
 	"0520-guest-devices": { ...guestDevicesMigration, isCompatible: true },
 	"0530-session-sensors-index": { ...sessionSensorsIndexMigration, isCompatible: true },
+	"0540-custom-webhooks": { ...customWebhooksMigration, isCompatible: true },
 	"0550-run-ends": { ...runEndsMigration, isCompatible: true },
 	"0551-accepted-offers": { ...acceptedOffersMigration, isCompatible: true },
 };

@@ -12,7 +12,14 @@ export interface WebhookRequest {
 	readonly url: URL;
 	readonly type: string;
 	readonly body: string;
+	readonly headers?: Readonly<Record<string, string>> | null;
+	/** Receives the start of an error response. It may repeat secrets, so it is no part of the error, which is logged. */
+	readonly onErrorResponse?: ((excerpt: string) => void) | undefined;
 }
+
+/** Maximum length of the excerpt of an error response, and the time to wait for more of it, in ms. */
+const EXCERPT_LENGTH = 200;
+const EXCERPT_IDLE_MS = 2_000;
 
 /** Loopback, private and special-purpose addresses, from the IANA registries for IPv4 and IPv6. */
 const NON_PUBLIC = new BlockList();
@@ -71,7 +78,7 @@ export function forbiddenHost(url: string | URL, reach: Reach): string | undefin
  * @throws Error if the host is unreachable or not allowed, or if the status is not 2xx; see {@link PermanentFailure}
  */
 export async function postWebhook(
-	{ body, type, url }: WebhookRequest,
+	{ body, headers: custom, onErrorResponse, type, url }: WebhookRequest,
 	reach: Reach,
 	signal: AbortSignal,
 ): Promise<void> {
@@ -80,7 +87,12 @@ export async function postWebhook(
 	if (forbidden !== undefined) throw new PermanentFailure(forbidden);
 	const options = {
 		method: "POST",
-		headers: { "content-type": type, "content-length": Buffer.byteLength(body), "user-agent": "Sensocto" },
+		headers: {
+			"content-type": type,
+			"content-length": Buffer.byteLength(body),
+			"user-agent": "Sensocto",
+			...custom,
+		},
 		signal,
 		agent: false,
 		...(reach === "public" && { lookup: lookupPublic }),
@@ -89,12 +101,29 @@ export async function postWebhook(
 		const send = url.protocol === "https:" ? requestHttps : requestHttp;
 		send(url, options, resolve).on("error", reject).end(body);
 	});
-	const { headers, statusCode: status = 0 } = response.destroy();
-	if (status >= 200 && status < 300) return;
+	const { headers, statusCode: status = 0 } = response;
+	const isAccepted = status >= 200 && status < 300;
+	if (!isAccepted && onErrorResponse) onErrorResponse(await readExcerpt(response));
+	response.destroy();
+	if (isAccepted) return;
 	const reason = `${url.host} returned status ${status}`;
 	if (status < 500 && status !== 408 && status !== 429) throw new PermanentFailure(reason);
 	// The header contains seconds or a date.
 	const after = headers["retry-after"] ?? "0";
 	const retryAfterMs = /^[\d.]+$/.test(after) ? Number(after) * 1_000 : Date.parse(after) - Date.now();
 	throw Object.assign(new Error(reason), retryAfterMs > 0 && { retryAfterMs });
+}
+
+async function readExcerpt(response: IncomingMessage): Promise<string> {
+	let text = "";
+	response.setTimeout(EXCERPT_IDLE_MS, () => response.destroy());
+	try {
+		for await (const chunk of response.setEncoding("utf8")) {
+			text += chunk;
+			if (text.length >= EXCERPT_LENGTH) break;
+		}
+	} catch {
+		// The status is the result, even if the body is incomplete.
+	}
+	return text.slice(0, EXCERPT_LENGTH).toWellFormed();
 }

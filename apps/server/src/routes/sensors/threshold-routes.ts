@@ -15,12 +15,14 @@ import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import type { ThresholdWatch } from "../../domain/thresholds/threshold-watch.ts";
 import type { Threshold, ThresholdSettings, Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 
 interface ThresholdRoutesContext {
 	readonly clock: Clock;
+	readonly gate: Pick<UpgradeGate, "require">;
 	readonly thresholds: Thresholds;
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
@@ -41,6 +43,12 @@ type Silence = Pick<ThresholdSettings, "noDataS" | "onOffline" | "onOverdue">;
 const tags = ["sensors"];
 const params = z.object({ id: z.uuid().describe("The threshold's id.") });
 const answer = { 200: z.object({ threshold: thresholdSchema }) };
+const testResult = thresholdSchema.pick({ deliveries: true }).extend({
+	webhook_response: z
+		.string()
+		.optional()
+		.describe("The first 200 characters of the webhook's error response. They are not stored."),
+});
 
 /** Registers the routes for the caller's thresholds. */
 export async function thresholdRoutes(
@@ -49,16 +57,26 @@ export async function thresholdRoutes(
 		account,
 		attributeOf,
 		clock,
+		gate,
 		notices,
 		ownership,
 		idResolver,
 		tests,
 		thresholds,
 		unitOf,
-		view,
+		view: viewWithoutSecrets,
 		watch,
 	}: ThresholdRoutesContext,
 ): Promise<void> {
+	const view: ThresholdRoutesContext["view"] = (threshold) => ({
+		...viewWithoutSecrets(threshold),
+		webhook_body: threshold.webhookBody,
+		webhook_headers: threshold.webhookHeaders,
+	});
+	// Version 1.4 would send its own payload, without the headers.
+	const checkGate = ({ webhook_body, webhook_headers }: Choice): void => {
+		if (webhook_body || webhook_headers) gate.require("A webhook with a custom body or headers");
+	};
 	const find = async (who: Identity, id: string): Promise<Threshold> => {
 		const owner = await account(who);
 		const threshold = thresholds.find(id);
@@ -94,6 +112,7 @@ export async function thresholdRoutes(
 		},
 		async ({ body: { attribute_id, sensor_id, ...choice }, identity }) => {
 			const owner = await account(identity);
+			checkGate(choice);
 			const sensorId = idResolver.resolveVisible(identity, sensor_id);
 			const attributeId = readAttributeName(attribute_id)?.id ?? attribute_id;
 			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
@@ -119,6 +138,7 @@ export async function thresholdRoutes(
 		},
 		async ({ body: { acknowledged, muted_for_min, ...choice }, identity, params: { id } }) => {
 			const threshold = await find(identity, id);
+			checkGate(choice);
 			const change = {
 				...choiceOf(choice, threshold.noDataS),
 				...(acknowledged && { isAcknowledged: acknowledged }),
@@ -150,7 +170,7 @@ export async function thresholdRoutes(
 				summary: "Send a test notification on each of a threshold's channels",
 				tags,
 				params,
-				response: { 200: thresholdSchema.pick({ deliveries: true }) },
+				response: { 200: testResult },
 			},
 		},
 		async ({ identity, params: { id } }) => {
@@ -158,7 +178,11 @@ export async function thresholdRoutes(
 			const retry_after = tests.retryAfter(threshold.owner);
 			if (retry_after > 0) throw new SensoctoError("too_many_attempts", { retry_after });
 			tests.count(threshold.owner);
-			return { deliveries: await notices.test(threshold) };
+			let webhook_response: string | undefined;
+			const deliveries = await notices.test(threshold, (excerpt) => {
+				webhook_response = excerpt;
+			});
+			return { deliveries, webhook_response };
 		},
 	);
 
@@ -187,7 +211,8 @@ function entersLimits(choice: Choice, stored: z.infer<typeof thresholdSchema>): 
 }
 
 function choiceOf(body: Choice, storedNoDataS: number | null): Partial<ThresholdSettings> {
-	const { for_s, mail_on_end, no_data_s, offline, pause_s, stopped_arriving, webhook_format, ...same } = body;
+	const { for_s, mail_on_end, no_data_s, offline, pause_s, stopped_arriving, ...rest } = body;
+	const { webhook_body, webhook_format, webhook_headers, ...same } = rest;
 	return {
 		...same,
 		...silenceOf(body, storedNoDataS),
@@ -196,6 +221,8 @@ function choiceOf(body: Choice, storedNoDataS: number | null): Partial<Threshold
 		...(mail_on_end !== undefined && { mailOnEnd: mail_on_end }),
 		...(pause_s !== undefined && { pauseS: pause_s }),
 		...(webhook_format !== undefined && { webhookFormat: webhook_format }),
+		...(webhook_body !== undefined && { webhookBody: webhook_body }),
+		...(webhook_headers !== undefined && { webhookHeaders: webhook_headers }),
 	};
 }
 

@@ -45,7 +45,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	sessions: "token ip_address user_agent impersonated_by",
 	threshold_arrivals: "arrivals",
 	thresholds:
-		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format deliveries unit state_details rescaling",
+		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format webhook_body webhook_headers deliveries unit state_details rescaling",
 	tokens: "token_hash claims parent",
 	two_factors: "secret backup_codes",
 	user_preferences: "ui_state last_path",

@@ -114,8 +114,11 @@ const LOGGED_TEXTS = new Set([
 	...["role", "visibility", "history", "live_audience", "history_audience", "guest_retention"],
 ]);
 
-const withoutSecrets = (key: string, value: unknown): unknown =>
-	typeof value === "string" && !LOGGED_TEXTS.has(key) ? "(not logged)" : value;
+function withoutSecrets(key: string, value: unknown): unknown {
+	// A header can have the name of a logged field.
+	if (key === "webhook_headers" && value !== null) return "(not logged)";
+	return typeof value === "string" && !LOGGED_TEXTS.has(key) ? "(not logged)" : value;
+}
 
 /** Writes a request to the audit log, if its route declares an audit action. */
 function note({ body, identity, params, query, routeOptions }: FastifyRequest, audit: AuditLog): void {

@@ -16,6 +16,7 @@ type Marker =
 	| SampleMarker
 	| { readonly kind: "ID" | "name"; readonly sensor: string }
 	| { readonly kind: "person"; readonly name: ModelName; readonly sensor?: undefined }
+	| { readonly kind: "secret"; readonly owner: string; readonly sensor?: undefined }
 	| ({ readonly kind: "note" } & ModelNote);
 
 /** Sample values have 11 digits, unlike any time in seconds or milliseconds. Rounding to 7 digits keeps them. */
@@ -44,7 +45,7 @@ export class Markers {
 		return value;
 	}
 
-	/** Returns a new sensor ID, name of a sensor or a person, or text of a note. */
+	/** Returns a new sensor ID, name of a sensor or a person, text of a note, or secret of a webhook. */
 	word(marker: Exclude<Marker, SampleMarker>): string {
 		const text = `${WORD_PREFIX}${marker.kind.toLowerCase()}${marker.sensor ?? ""}${this.#all.size}qz`;
 		this.#all.set(text, marker);
@@ -82,6 +83,7 @@ export class Markers {
 		const known = [...model.sensors.keys()].filter((sensor) => model.knows(name, sensor));
 		const allows = (marker: Marker): boolean => {
 			if (marker.kind === "note") return model.readsNote(name, marker);
+			if (marker.kind === "secret") return marker.owner === name;
 			if (marker.kind === "person") return marker.name.isCurrent || marker.name.rooms.size > 0;
 			if (marker.kind !== "sample") return known.includes(marker.sensor);
 			const { alarmed, isDeleted, isLatest, sensor, step } = marker;

@@ -200,7 +200,16 @@ export class World {
 			for (const sensor of visible) {
 				if (this.thresholds.some((pair) => pair[0] === name && pair[1] === sensor)) continue;
 				const threshold = { attribute_id: ALARM_SIGNAL, above: 1, mail: true, offline: false, pause_s: 1 };
-				await this.as(name).ok("POST", "/api/me/thresholds", { ...threshold, sensor_id: this.idOf(sensor) });
+				const secret = () => this.markers.word({ kind: "secret", owner: name });
+				const secrets = {
+					webhook_body: JSON.stringify({ token: secret() }),
+					webhook_headers: { name: secret() },
+				};
+				await this.as(name).ok("POST", "/api/me/thresholds", {
+					...threshold,
+					...secrets,
+					sensor_id: this.idOf(sensor),
+				});
 				this.thresholds.push([name, sensor]);
 			}
 			// A threshold whose owner has just regained access starts at the latest value, so its old alarm must end first.

@@ -129,6 +129,8 @@ export const personExportSchema = z.object({
 			above: z.number().nullable(),
 			below: z.number().nullable(),
 			webhook: z.string().nullable(),
+			webhook_body: z.string().nullable().optional(),
+			webhook_headers: z.record(z.string(), z.string()).nullable().optional(),
 			created_at: timeSchema,
 		}),
 	),

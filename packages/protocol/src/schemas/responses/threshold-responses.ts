@@ -1,6 +1,8 @@
 import { z } from "zod";
 import { UNCHECKED_REASONS } from "../../alarm-status.ts";
+import { webhookBodyProblem, webhookHeadersProblem } from "../../custom-webhook.ts";
 import { LIMITS } from "../../limits.ts";
+import { type Phrase, phraseText } from "../../phrase.ts";
 
 const bound = z.number().nullable();
 
@@ -54,6 +56,17 @@ const webhookFormat = z
 
 /** The format of a webhook's requests. */
 export type WebhookFormat = z.infer<typeof webhookFormat>;
+
+const webhookBody = z
+	.string()
+	.describe("JSON text with placeholders such as `{{title}}`. It overrides `webhook_format`.");
+const webhookHeaders = z
+	.record(z.string(), z.string())
+	.describe("Further headers of the webhook's requests.");
+
+function report(problem: Phrase | null, context: z.RefinementCtx): void {
+	if (problem !== null) context.addIssue({ code: "custom", message: phraseText(problem) });
+}
 
 const delivery = z
 	.object({
@@ -120,6 +133,8 @@ export const thresholdSchema = z.object({
 	mail_on_end: mailOnEnd.optional(),
 	webhook: z.string().nullable().describe("Webhook URL to which alarms are posted."),
 	webhook_format: webhookFormat,
+	webhook_body: webhookBody.nullable().optional(),
+	webhook_headers: webhookHeaders.nullable().optional(),
 	quiet: quietHours.nullable().describe("Daily period in which alarms are shown but send no notifications."),
 	muted_until: z.iso
 		.datetime()
@@ -177,6 +192,12 @@ const settable = z
 			.max(2_000)
 			.nullable(),
 		webhook_format: webhookFormat,
+		webhook_body: webhookBody
+			.superRefine((body, context) => report(webhookBodyProblem(body), context))
+			.nullable(),
+		webhook_headers: webhookHeaders
+			.superRefine((headers, context) => report(webhookHeadersProblem(Object.entries(headers)), context))
+			.nullable(),
 	})
 	.partial();
 

@@ -33,6 +33,7 @@ const change = (work: Promise<unknown>) => attempt.run(() => work.then(reload));
 const sound = new AlarmSound(() => true);
 let isSending = $state(false);
 let isSoundTested = $state(false);
+let webhookResponse = $state<string>();
 let testProblem = $state<string>();
 // The permission is not reactive, so it is read again whenever the threshold is refreshed.
 const notificationProblem = $derived(threshold && (testProblem || whyNoNotifications()));
@@ -41,7 +42,8 @@ async function test(): Promise<void> {
 	if (threshold.sound) sound.play();
 	isSending = isSoundTested = true;
 	void testNotification().then((problem) => (testProblem = problem));
-	await change(thresholdApi.test(id));
+	webhookResponse = undefined;
+	await change(thresholdApi.test(id).then((result) => (webhookResponse = result.webhook_response)));
 	isSending = false;
 }
 
@@ -96,6 +98,9 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 		{/if}
 		{#if threshold.webhook}
 			{@render channel("Webhook", deliveryText(deliveries.webhook), !!deliveries.webhook?.reason)}
+			{#if webhookResponse && deliveries.webhook?.reason}
+				<p class="wrap-anywhere">Response to the test: {webhookResponse}</p>
+			{/if}
 		{/if}
 	</div>
 	<div class="actions flex flex-wrap gap-1.5">

@@ -11,6 +11,8 @@ import AlarmPreview from "./alarm-preview.svelte";
 import { exactDuration, STATES, scaleOf, stoppedArrivingOf } from "./alarm-text.ts";
 import { proposedSilence } from "./proposed-silence.ts";
 import { whyNoNotifications } from "./show-notification.ts";
+import { WebhookDraft } from "./webhook-draft.svelte.ts";
+import WebhookFields from "./webhook-fields.svelte";
 
 interface Props {
 	sensorId: string;
@@ -56,10 +58,10 @@ let margin = $state(typed(old?.margin, difference));
 let sound = $state(old?.sound ?? true);
 let mail = $state(old?.mail ?? false);
 let mail_on_end = $state(old?.mail_on_end ?? false);
-let webhook = $state(old?.webhook ?? "");
-let webhook_format = $state(old?.webhook_format ?? "auto");
+const webhook = new WebhookDraft(old);
 let from = $state(old?.quiet?.from ?? "");
 let to = $state(old?.quiet?.to ?? "");
+let areNotificationsOpen = $state(old !== undefined);
 
 const bounds = $derived({
 	above: states ? (side === "above" ? 0.5 : null) : limit(above),
@@ -73,6 +75,12 @@ const areLimitsEntered = $derived(
 const hasLimit = $derived((bounds.above ?? bounds.below) !== null);
 const noDataS = $derived(stopped_arriving === "fixed" && noDataMin ? Math.round(noDataMin * 60) : null);
 const conditions = $derived({ ...bounds, noDataS, forS: for_s, margin: 0, onOffline: offline });
+const example = $derived({
+	sensor: props.sensor?.sensor_name ?? props.sensorId,
+	signal: attribute_id || null,
+	unit: attribute?.unit || null,
+	value: bounds.above ?? bounds.below,
+});
 
 function silenceHint(): string {
 	if (noDataS) return `You are notified after ${exactDuration(noDataS)} without a value of this signal.`;
@@ -98,12 +106,11 @@ const save = (event: SubmitEvent) => {
 		sound,
 		mail,
 		mail_on_end,
-		webhook_format,
 		no_data_s: noDataS,
 		pause_s: Math.max(1, Math.round(pauseMin * 60)),
 		...(margin != null &&
 			margin !== typed(old?.margin, difference) && { margin: fromTyped(difference, margin) }),
-		webhook: webhook.trim() || null,
+		...webhook.settings,
 		quiet: from && to ? { from, to, time_zone } : null,
 	};
 	const request = old
@@ -180,7 +187,7 @@ const save = (event: SubmitEvent) => {
 		aria-live="polite"
 		>{silenceHint()}</small
 	>
-	<details open={old !== undefined}>
+	<details bind:open={areNotificationsOpen}>
 		<summary>Notifications</summary>
 		<label class="check"
 			><input type="checkbox" class="checkbox" bind:checked={sound}>
@@ -193,19 +200,7 @@ const save = (event: SubmitEvent) => {
 				Also when the alarm ends</label
 			>
 		{/if}
-		<label class="field">
-			Webhook URL
-			<input class="input" type="url" placeholder="https://…" bind:value={webhook}>
-		</label>
-		<label class="field">
-			<span>Webhook format</span>
-			<select class="select" bind:value={webhook_format}>
-				<option value="auto">Detect from the URL</option>
-				{#each ["Slack", "Discord", "ntfy", "JSON"] as name (name)}
-					<option value={name.toLowerCase()}>{name}</option>
-				{/each}
-			</select>
-		</label>
+		<WebhookFields draft={webhook} {example} />
 		<div class="pair">
 			<label class="field"
 				>Quiet hours from <input class="input" type="time" required={to !== ""} bind:value={from}></label
@@ -238,7 +233,14 @@ const save = (event: SubmitEvent) => {
 	<Problem message={attempt.problem} />
 	<div class="modal-action">
 		<button type="button" class="btn" onclick={props.close}>Cancel</button>
-		<button type="submit" class="btn btn-primary" data-testid="threshold-save">Save</button>
+		<button
+			type="submit"
+			class="btn btn-primary"
+			disabled={webhook.problem !== null}
+			data-testid="threshold-save"
+		>
+			Save
+		</button>
 	</div>
 </form>
 

@@ -1,0 +1,72 @@
+import { type Phrase, phrase, webhookBodyProblem, webhookHeadersProblem } from "@sensocto/protocol";
+import type { WebhookFormat } from "@sensocto/protocol/schemas";
+import type { Threshold, ThresholdChange } from "../../../api/threshold-api.ts";
+import { CUSTOM_BODY, PRESET_BLANK, WEBHOOK_PRESETS } from "./webhook-presets.ts";
+
+/** The webhook that the user is entering in the alarm form. */
+export class WebhookDraft {
+	url = $state("");
+	/** Null while a built-in format applies. */
+	body = $state<string | null>(null);
+	/** One header per line. */
+	headers = $state("");
+	#format: WebhookFormat;
+	#choice = $state("");
+
+	constructor(saved: Threshold | undefined) {
+		this.url = saved?.webhook ?? "";
+		this.body = saved?.webhook_body ?? null;
+		this.headers = Object.entries(saved?.webhook_headers ?? {})
+			.map((header) => header.join(": "))
+			.join("\n");
+		this.#format = saved?.webhook_format ?? "auto";
+		this.#choice = this.body === null ? this.#format : "custom";
+	}
+
+	/** The selected option: a built-in format, a preset or `custom`. */
+	get choice(): string {
+		return this.#choice;
+	}
+
+	set choice(choice: string) {
+		const preset = WEBHOOK_PRESETS[choice];
+		const isUrlEntered = this.url !== "" && this.url !== WEBHOOK_PRESETS[this.#choice]?.url;
+		this.#choice = choice;
+		if (choice === "custom") {
+			this.body ??= JSON.stringify(CUSTOM_BODY, null, 2);
+			return;
+		}
+		if (!isUrlEntered) this.url = preset?.url ?? "";
+		this.body = preset ? JSON.stringify(preset.body, null, 2) : null;
+		if (!preset) this.#format = choice as WebhookFormat;
+	}
+
+	get bodyProblem(): Phrase | null {
+		return this.body === null ? null : webhookBodyProblem(this.body);
+	}
+
+	/** The reason why the webhook cannot be saved, or null. */
+	get problem(): Phrase | null {
+		const blank = this.#choice in WEBHOOK_PRESETS && PRESET_BLANK.exec(this.url + this.body)?.[0];
+		if (blank) return phrase`Replace ${blank} with your own value.`;
+		return this.bodyProblem ?? webhookHeadersProblem(this.#headerEntries);
+	}
+
+	get settings(): ThresholdChange {
+		const headers = this.#headerEntries;
+		return {
+			webhook: this.url.trim() || null,
+			webhook_format: this.#format,
+			webhook_body: this.body,
+			webhook_headers: headers.length > 0 ? Object.fromEntries(headers) : null,
+		};
+	}
+
+	get #headerEntries(): [name: string, value: string][] {
+		const lines = this.headers.split("\n").filter((line) => line.trim() !== "");
+		return lines.map((line) => {
+			const [, name = "", value = ""] = /^([^:]*):(.*)$/s.exec(line) ?? [];
+			return [name.trim(), value.trim()];
+		});
+	}
+}
