@@ -15,16 +15,24 @@ const MAX_WAIT_MS = 40 * DAY_MS;
 /** Interval between the probes of the server's patience, in ms. It is no divisor of a day, so that they cover all hours. */
 const PROBE_MS = 7 * HOUR_MS;
 
+/** Resolution of the times of alarms, in ms. */
+const STEP_MS = 5 * MINUTE_MS;
+
 /** The time between two reports, in the times of their log. */
 export interface Silence {
 	readonly from: number;
 	readonly to: number;
 }
 
+/** A silence with the time of its alarm. */
+interface NoticedSilence extends Silence {
+	readonly at: number;
+}
+
 /** The result of a replay. */
 export interface Replayed {
 	/** The silences that have raised an alarm. */
-	readonly alarms: readonly Silence[];
+	readonly alarms: readonly NoticedSilence[];
 	/** Time from the last report to the alarm, in ms. */
 	readonly noticedMs: number;
 	/** The silences after which the signal would have been overdue, at regular times during the replay, in ms. */
@@ -37,15 +45,17 @@ export async function replay(reports: readonly Report[]): Promise<Replayed> {
 	const node = await cluster.start();
 	await cluster.connect(node);
 	const { clock, raised } = cluster;
-	const alarms: Silence[] = [];
+	const alarms: NoticedSilence[] = [];
 	const patienceMs: number[] = [];
 	let previous = reports[0]?.at ?? 0;
 	let probeAt = previous + PROBE_MS;
 	const start = clock.now() - previous;
 	for (const [index, { at, value }] of reports.entries()) {
 		const count = raised.length;
-		cluster.skip(start + at - clock.now());
-		if (raised.length > count) alarms.push({ from: previous, to: at });
+		do cluster.skip(Math.min(STEP_MS, start + at - clock.now()));
+		while (clock.now() < start + at);
+		const alarm = raised[count];
+		if (alarm !== undefined) alarms.push({ from: previous, to: at, at: alarm.at - start });
 		for (; probeAt < at; probeAt += PROBE_MS) {
 			const intervals = node.arrivals.get(ID, "tank")?.intervals;
 			patienceMs.push(overdueAfterMs(intervals ? usualInterval(intervals) : null, null));

@@ -55,6 +55,7 @@ export { ListenerSet } from "./listener-set.ts";
 export { readMacAddress } from "./mac-address.ts";
 export * from "./measurement.ts";
 export * from "./measurement-columns.ts";
+export * from "./outage-pacing.ts";
 export * from "./pacer.ts";
 export { packedLength, packSignal, unpackSignal } from "./packed-signals.ts";
 export { parseJson } from "./parse-json.ts";

@@ -42,14 +42,14 @@ it("raises an alarm when a sensor goes offline, unless that is switched off, and
 		await expect
 			.poll(() => read(id), WITHIN)
 			.toMatchObject({ alarm: { cause: "offline", value: 70, ended_at: null } });
-	await expect
-		.poll(async () => (await subjects()).filter((subject) => subject === "belt is offline").length, WITHIN)
-		.toBe(2);
+	// The second alarm waits 30 s for others of the same outage.
+	await expect.poll(subjects, { timeout: 50_000 }).toContain("Outage: 2 of 2 alarms active");
+	expect((await subjects()).filter((subject) => subject === "belt is offline")).toHaveLength(1);
 	expect((await read(silent)).alarm).toBeNull();
 	const again = await connect("belt");
 	await expect.poll(async () => (await read(watched)).alarm.ended_at, WITHIN).not.toBeNull();
 	await again.close();
-});
+}, 90_000);
 
 it("has three settings for a signal that stops arriving, which follow the released fields by default", async () => {
 	await ann.feed("loft", { temperature: 20 });

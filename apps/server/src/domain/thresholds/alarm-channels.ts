@@ -72,10 +72,7 @@ export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 			if (person?.is_local) return "the account has no email address";
 			return sendMail === undefined ? NO_MAIL_SERVER : undefined;
 		},
-		async send({ text }, { person }, { sendMail }) {
-			if (person === undefined) throw new Error("failed to read the email address from the database");
-			await sendMail!({ to: person.email, subject: text.title, text: `${text.body}\n\n${text.link}\n` });
-		},
+		send: ({ text }, { person }, transports) => mailText(text, person, transports),
 	},
 	webhook: {
 		reportsEnd: () => true,
@@ -90,6 +87,16 @@ export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 		},
 	},
 };
+
+/** Makes one attempt to send a text by email. The channel must have no obstacle. */
+export async function mailText(
+	text: AlarmText,
+	person: Recipient | undefined,
+	{ sendMail }: Transports,
+): Promise<void> {
+	if (person === undefined) throw new Error("failed to read the email address from the database");
+	await sendMail!({ to: person.email, subject: text.title, text: `${text.body}\n\n${text.link}\n` });
+}
 
 /** The names of all channels. */
 export const CHANNEL_NAMES = Object.keys(CHANNELS) as readonly Channel[];

@@ -9,6 +9,7 @@ import { CHANNEL_NAMES, CHANNELS, type Channel, channelsOf } from "./alarm-chann
 import type { AlarmSender } from "./alarm-sender.ts";
 import { withoutDeleted } from "./deleted-quotes.ts";
 import { type Notice, NoticePacer } from "./notice-pacer.ts";
+import { OUTAGE_LANES, OutageMails } from "./outage-mails.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
 
 /** The call with which a stopping node passes a queued notification to another node, and its time limit in ms. */
@@ -21,13 +22,16 @@ export interface AlarmNoticesContext {
 	readonly thresholds: Thresholds;
 	readonly sender: AlarmSender;
 	readonly store: MessageStore;
-	readonly peers: Pick<Peers, "call" | "linked" | "on">;
+	readonly peers: Pick<Peers, "call" | "id" | "linked" | "on">;
+	/** The upgrade gate. Version 1.4 cannot read a queued outage. */
+	readonly gate: { readonly isOpen: boolean };
 }
 
 /** Queues and retries alarm emails and webhooks, so that each is delivered at least once or shown as failed. */
 export class AlarmNotices implements Worker {
 	readonly #context: AlarmNoticesContext;
 	#queue: DeliveryQueue<Notice> | undefined;
+	#outages: OutageMails | undefined;
 	/** Notifications that failed permanently since the start. */
 	failed = 0;
 
@@ -38,20 +42,25 @@ export class AlarmNotices implements Worker {
 	/** The times at which the undelivered notifications were queued, in ms. */
 	get waiting(): number[] {
 		const entries = this.#queue?.entries ?? [];
-		return entries.filter(({ message }) => message.by !== "pause").map(({ createdAt }) => createdAt);
+		const notices = entries.filter(({ message }) => message.by !== "pause");
+		return [...notices, ...(this.#outages?.undelivered ?? [])].map(({ createdAt }) => createdAt);
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { log, peers, sender, store, thresholds } = this.#context;
+		const { peers, sender, store, thresholds } = this.#context;
+		const stored = (await store.load()) as Entry<unknown>[];
+		const isOutage = ({ lane }: Entry<unknown>): boolean => lane.startsWith(OUTAGE_LANES);
+		this.#outages = new OutageMails(scope, {
+			...this.#context,
+			store: { ...store, load: async () => stored.filter(isOutage) },
+			onFailure: (id, error, willRetry) => this.#recordFailure(id, "mail", error, willRetry),
+		});
+		await this.#outages.open();
 		const queue = new DeliveryQueue<Notice>(scope, {
-			store,
+			store: { ...store, load: async () => stored.filter((entry) => !isOutage(entry)) },
 			deliver: (notice) => this.#deliver(notice, pacer),
 			onFailure: ({ by, threshold }, error, willRetry) => {
-				if (by === "pause") return;
-				const reason = sender.recordFailure(threshold.id, by, error, willRetry);
-				if (willRetry) return;
-				this.failed++;
-				log.warn({ threshold: threshold.id, by, reason }, "failed to send an alarm notification");
+				if (by !== "pause") this.#recordFailure(threshold.id, by, error, willRetry);
 			},
 		});
 		const pacer: NoticePacer = new NoticePacer(queue, scope.clock);
@@ -71,11 +80,15 @@ export class AlarmNotices implements Worker {
 
 	async stop(): Promise<void> {
 		const { peers } = this.#context;
-		await this.#queue?.close(async (entry) => {
+		const handOver = async (call: string, entry: Entry<unknown>): Promise<boolean> => {
 			for (const node of peers.linked)
-				if (await peers.call(node, HAND_OVER, entry, HAND_OVER_MS).catch(() => false)) return true;
+				if (await peers.call(node, call, entry, HAND_OVER_MS).catch(() => false)) return true;
 			return false;
-		});
+		};
+		await Promise.all([
+			this.#outages?.close(handOver),
+			this.#queue?.close((entry) => handOver(HAND_OVER, entry)),
+		]);
 	}
 
 	/** Removes deleted samples from the queued notifications. */
@@ -127,6 +140,21 @@ export class AlarmNotices implements Worker {
 		const settings = current ?? threshold;
 		if (by === "pause" && is === "ended") pacer.releaseEnd(notice, current);
 		else if (by === "pause") pacer.endPause(notice, settings);
-		else if (settings[by]) await sender.send(by, notice, settings);
+		else if (settings[by] && !(await this.#leaveToOutage(notice))) await sender.send(by, notice, settings);
+	}
+
+	/** Returns whether the summary of an outage takes the place of a notification. */
+	async #leaveToOutage(notice: Notice): Promise<boolean> {
+		const { gate, thresholds } = this.#context;
+		const isDeleted = thresholds.find(notice.threshold.id) === undefined;
+		return notice.by === "mail" && gate.isOpen && !isDeleted && this.#outages!.hold(notice);
+	}
+
+	#recordFailure(id: string, by: Channel, error: Error, willRetry: boolean): void {
+		const { log, sender } = this.#context;
+		const reason = sender.recordFailure(id, by, error, willRetry);
+		if (willRetry) return;
+		this.failed++;
+		log.warn({ threshold: id, by, reason }, "failed to send an alarm notification");
 	}
 }

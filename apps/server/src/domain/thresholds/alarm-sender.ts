@@ -7,13 +7,15 @@ import {
 	type Channel,
 	channelsOf,
 	type Destination,
+	mailText,
 	NO_MAIL_SERVER,
 	type Recipient,
 	type Transports,
 } from "./alarm-channels.ts";
 import { withoutValue } from "./alarm-state.ts";
-import { alarmText } from "./alarm-text.ts";
+import { alarmText, outageText } from "./alarm-text.ts";
 import type { Notice } from "./notice-pacer.ts";
+import type { OutageSummary } from "./outage.ts";
 import { type ThresholdAccess, visiblePart } from "./threshold-access.ts";
 import { thresholdView } from "./threshold-view.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
@@ -23,6 +25,8 @@ const TIMEOUT_MS = 30_000;
 
 /** Longest time that a notification waits for a database query, in ms. */
 const DATABASE_MS = 1_000;
+
+const NO_ACCESS = "no access to the sensor";
 
 /** Dependencies of {@link AlarmSender}. */
 export interface AlarmSenderContext extends Transports {
@@ -97,7 +101,7 @@ export class AlarmSender {
 		const isHidden = notice.is !== "test" && threshold.alarm === null && access.barrier(current) !== null;
 		const isDeleted = thresholds.find(current.id) === undefined;
 		const isBanned = personOf(identityOf(current.owner)) === null;
-		if (isHidden || isBanned) throw new PermanentFailure("no access to the sensor");
+		if (isHidden || isBanned) throw new PermanentFailure(NO_ACCESS);
 		const channel = CHANNELS[by];
 		const destination = this.#destination(current, person);
 		const obstacle = channel.obstacle(destination, this.#context);
@@ -129,6 +133,39 @@ export class AlarmSender {
 			channel.send({ onErrorResponse, payload, text, values }, destination, this.#context, signal),
 		);
 		thresholds.setDelivery(current.id, by, { status: "delivered", reason: null });
+	}
+
+	/** Makes one attempt at an email about an outage, with the alarms that its owner may still see. @throws like {@link send} */
+	async sendSummary({ alarms, isLast, owner }: OutageSummary): Promise<void> {
+		const { access, clock, identityOf, nameOf, publicUrl, thresholds } = this.#context;
+		const person = await this.#load(owner);
+		if (personOf(identityOf(owner)) === null) throw new PermanentFailure(NO_ACCESS);
+		const url = publicUrl();
+		const listed = alarms.flatMap((each) => {
+			const current = thresholds.find(each.thresholdId);
+			if (!current?.mail) return [];
+			if (access.barrier(current) !== null) {
+				if (!each.isReported) this.recordFailure(current.id, "mail", new Error(NO_ACCESS), false);
+				return [];
+			}
+			const alarm = { ...each, value: null, isAcknowledged: false, isSilent: false };
+			const lastValueAt = current.alarm?.at === each.at ? current.lastValueAt : null;
+			const threshold = { ...current, alarm, lastValueAt };
+			const text = alarmText(
+				{ is: "raised", threshold },
+				{ name: nameOf(current.sensorId), unit: "", url },
+				person,
+			);
+			// While a newer alarm is active, the summary must not look like an all-clear.
+			return { current, text, isActive: each.endedAt === null || current.notified !== null };
+		});
+		if (listed.length === 0) return;
+		const obstacle = CHANNELS.mail.obstacle(this.#destination(listed[0]!.current, person), this.#context);
+		if (obstacle !== undefined) throw new PermanentFailure(obstacle);
+		const text = outageText(listed, { isLast, url }, person?.language);
+		await withTimeout(clock, TIMEOUT_MS, () => mailText(text, person, this.#context));
+		for (const { current } of listed)
+			thresholds.setDelivery(current.id, "mail", { status: "delivered", reason: null });
 	}
 
 	/** Records a failed attempt, and returns its reason. */

@@ -1,6 +1,7 @@
 import { BUSY, chosenSeed, type SeededRng, withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { AlarmCluster, GRACE_MS, ID } from "./testing/alarm-cluster.ts";
+import { Household } from "./testing/household.ts";
 import type { ThresholdChange } from "./thresholds.ts";
 
 const SEEDS = Number(process.env.ALARM_SEEDS ?? 10);
@@ -13,6 +14,10 @@ const HIGH = 10_000;
 const UNSHARED_MS = 10_000;
 const OVERDUE = "cannot_check overdue";
 const FAULTS = ["database", "receiver", "move", "move", "zone", "drain", "kill", "restart"] as const;
+const CUSTOM_WEBHOOK = {
+	webhook_body: '{"event": "{{event}}", "data": ["{{value}}", "{{time}}"]}',
+	webhook_headers: { "X-Key": "secret" },
+};
 
 type Samples = [time: number, value: number][];
 
@@ -63,7 +68,8 @@ class Scenario {
 		this.#forMs = rng.pick([0, 0, 4_000]);
 		const units = rng.pick([undefined, { declared: "cm", corrected: "mm" }]);
 		const settings = { for_s: this.#forMs / 1_000, pause_s: rng.pick([1, 20, 60]), unit: units?.declared };
-		this.cluster = new AlarmCluster(rng, settings);
+		const channels = { by_mail: true, mail_on_end: rng.chance(0.5), ...(rng.chance(0.5) && CUSTOM_WEBHOOK) };
+		this.cluster = new AlarmCluster(rng, { ...settings, ...channels });
 		this.cluster.units = units;
 		this.cluster.skewMs = rng.pick([0, HOUR_MS, -5 * HOUR_MS, rng.int(-2 * HOUR_MS, 2 * HOUR_MS)]);
 	}
@@ -525,19 +531,82 @@ async function simulate(rng: SeededRng): Promise<void> {
 	).toEqual(expect.arrayContaining([...notified.keys()]));
 	const ended = cluster.posts.filter(({ event }) => event === "ended").map(({ at }) => at);
 	expect(ended, steps).toEqual(expect.arrayContaining([...notified.keys()]));
+	for (const { body, headers, notice } of cluster.customPosts) {
+		const { at, endedAt, value } = notice.threshold.alarm!;
+		const time = new Date(notice.is === "ended" ? endedAt! : at).toISOString();
+		expect(body, steps).toEqual({ event: notice.is, data: [expect.toBeOneOf([value, null]), time] });
+		expect(headers).toEqual(CUSTOM_WEBHOOK.webhook_headers);
+	}
+	// Only a loss of access withholds an email.
+	if (!steps.includes("access"))
+		for (const at of notified.keys())
+			expect(cluster.mails.join(), steps).toContain(
+				new Date(at).toLocaleString("en-GB", { timeZone: "UTC" }),
+			);
 	if (cluster.posts.some(({ isRejected }) => isRejected))
 		expect(cluster.shownFailures, steps).toBeGreaterThan(0);
 	for (const { thresholds } of cluster.nodes)
 		expect(thresholds.find(ID)!.alarm?.endedAt, steps).not.toBeNull();
 }
 
-it(
-	"raises exactly the alarms of the reference model, and delivers each or shows that it failed",
-	async () => {
+/** A network fails, and the alarms of its sensors start and end on two nodes, which restart in between. */
+async function simulateOutage(rng: SeededRng): Promise<void> {
+	const sensors = Array.from({ length: rng.int(2, 25) }, (_, k) => `"room ${k}"`);
+	const mailsEnd = rng.chance(0.7);
+	const home = new Household([...sensors, "oven"], { mail_on_end: mailsEnd });
+	const { clock, mails, nodes } = home;
+	await home.start("linked");
+	await home.start("linked");
+	const failedAt = clock.now() - 20_000;
+	const wait = async (): Promise<void> => {
+		if (rng.chance(0.3)) return;
+		await clock.advance(rng.chance(0.06) ? 310_000 : rng.pick([10, 1_000, 15_000]));
+		if (!rng.chance(0.15)) return;
+		const fault = rng.pick(["drain", "kill", "restart"] as const);
+		const stopped = fault === "restart" ? [...nodes] : [rng.pick(nodes)];
+		for (const node of stopped) await home.stop(node, fault === "kill" ? "kill" : "drain");
+		for (const { disk } of stopped) await home.start("linked", fault === "drain" ? undefined : disk);
+		await clock.advance(7_000);
+	};
+	for (const id of sensors) {
+		home.raiseSilence(id, failedAt - rng.int(0, 10_000), rng.pick(nodes));
+		const raisedAt = clock.now();
+		await wait();
+		if (clock.now() > raisedAt) expect(mails.length, "the first email does not wait").toBeGreaterThan(0);
+	}
+	await clock.advance(5_000);
+	home.raiseValue("oven", rng.pick(nodes));
+	await clock.advance(1);
+	const isAboutOven = ({ subject }: { subject: string }): boolean => subject.startsWith("oven");
+	expect(mails.filter(isAboutOven), "an alarm about a value does not wait").toHaveLength(1);
+	for (const id of sensors) {
+		home.end(id, rng.pick(nodes));
+		await wait();
+	}
+	for (let k = 0; k < 200 && nodes.some(({ disk }) => disk.size > 0); k++) await clock.advance(20_000);
+
+	const ends = mails.filter(({ subject }) => subject.startsWith("Resolved"));
+	expect(mails.filter((mail) => !isAboutOven(mail)).length - ends.length).toBeLessThanOrEqual(3);
+	expect(ends.length).toBeOneOf(mailsEnd ? [1] : [0, 1]);
+	for (const id of sensors) expect(mails.map(({ text }) => text).join()).toContain(id);
+	const events = sensors.flatMap((id) => [`raised ${id}`, `ended ${id}`]);
+	expect(home.posts.sort()).toEqual([...events, "raised oven"].sort());
+	expect(nodes.map(({ disk }) => disk.size)).toEqual([0, 0]);
+}
+
+it.each([
+	["raises exactly the alarms of the reference model, and delivers each or shows that it failed", simulate],
+	[
+		"names all alarms of an outage in three emails and one for its end, and calls the webhook for each",
+		simulateOutage,
+	],
+])(
+	"%s",
+	async (_, run) => {
 		const first = chosenSeed();
 		const failures: Error[] = [];
 		for (let k = 0; k < SEEDS; k++)
-			await withSeed(simulate, (first + k) % 2 ** 32).catch((error) => failures.push(error));
+			await withSeed(run, (first + k) % 2 ** 32).catch((error) => failures.push(error));
 		if (failures.length > 0) throw new AggregateError(failures, `${failures.length} seeds failed`);
 	},
 	SEEDS * 5_000 * BUSY,

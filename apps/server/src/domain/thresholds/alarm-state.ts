@@ -35,6 +35,8 @@ export interface Alarm extends Crossing {
 	readonly reason?: UncheckedReason;
 	/** Whether the sample arrived more than a minute late. If so, `at` is the time of the sample. */
 	readonly isLate?: boolean;
+	/** For an alarm about silence: when the signal or the sensor was last known to work. Version 1.4 did not record it. */
+	readonly silentSince?: number | undefined;
 	readonly endedAt: number | null;
 	readonly isAcknowledged: boolean;
 	/** Whether browsers show the alarm without a sound or notification. */

@@ -66,6 +66,23 @@ export function alarmText(
 	};
 }
 
+/** Words the summary of an outage from the texts of its alarms. The active ones come first. */
+export function outageText(
+	alarms: readonly { readonly text: AlarmText; readonly isActive: boolean }[],
+	{ isLast, url }: { readonly isLast: boolean; readonly url: string },
+	language: MailLanguage = "en",
+): AlarmText {
+	const words = WORDS[language];
+	const active = alarms.filter(({ isActive }) => isActive);
+	const ended = alarms.filter(({ isActive }) => !isActive);
+	const list = [...active, ...ended].map(({ text }) => `- ${text.body}`).join("\n");
+	return {
+		title: active.length > 0 ? words.outage(active.length, alarms.length) : words.outageOver,
+		body: isLast ? `${list}\n\n${words.lastSummary}` : list,
+		link: `${url}/alarms`,
+	};
+}
+
 /**
  * Shortens a user's text to one line. Zero-width spaces keep chat and mail programs from turning it into a mention or a
  * link.
@@ -96,6 +113,10 @@ const ENGLISH = {
 	},
 	lastValue: (time: string) => `Its last value arrived on ${time}.`,
 	resolved: "Resolved",
+	outage: (active: number, all: number) => `Outage: ${active} of ${all} alarms active`,
+	outageOver: "Resolved: all alarms of the outage have ended",
+	lastSummary:
+		"Further alarms of this outage are sent when it ends, or after a week. The Alarms page shows them immediately.",
 	removed: "Alarm deleted",
 	deleted: "It was deleted, so its condition may still hold.",
 	late: "The data arrived late, so it may be out of date.",
@@ -131,6 +152,10 @@ const WORDS: Readonly<Record<MailLanguage, typeof ENGLISH>> = {
 		},
 		lastValue: (time) => `Der letzte Wert kam am ${time} an.`,
 		resolved: "Beendet",
+		outage: (active, all) => `Ausfall: ${active} von ${all} Alarmen aktiv`,
+		outageOver: "Beendet: alle Alarme des Ausfalls",
+		lastSummary:
+			"Weitere Alarme dieses Ausfalls werden an seinem Ende oder nach einer Woche gesendet. Die Seite „Alarme“ zeigt sie sofort.",
 		removed: "Alarm gelöscht",
 		deleted: "Er wurde gelöscht; seine Bedingung kann weiterhin zutreffen.",
 		late: "Die Daten kamen verspätet an und sind vielleicht nicht mehr aktuell.",

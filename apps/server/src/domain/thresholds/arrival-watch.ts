@@ -233,6 +233,13 @@ export class ArrivalWatch implements SensorWatcher {
 		return Math.max(request.at + timeoutMs, this.#listeningSince + catchUpMs);
 	}
 
+	/** Returns when the sensor was last known to be reachable. Heartbeats prove that for a connection, even without samples. */
+	reachableAt({ onlineAt, record }: Observation): number {
+		const heartbeatAt = onlineAt - DEAD_CONNECTION_MS;
+		const seenAt = record?.lastSeenAt ?? heartbeatAt;
+		return this.#arrivals.request === null ? Math.max(seenAt, heartbeatAt) : seenAt;
+	}
+
 	/** Returns the facts for the rule about overdue signals. */
 	silence({ sensorSeenAt, threshold }: Observation): AlarmSilence {
 		const since = this.#countsFrom;

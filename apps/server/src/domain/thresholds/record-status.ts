@@ -28,6 +28,14 @@ export interface Findings extends SignalFacts {
 	readonly isSettling: boolean;
 }
 
+/** The last signs of life, as server times in ms. */
+interface LastSigns {
+	/** The signal's last arrival, if it is known. */
+	readonly lastArrival: number | null;
+	/** When the sensor was last known to be reachable. */
+	readonly reachableAt: number;
+}
+
 /** Whether the offline or the no-data condition is firing. */
 export function isSilence(status: AlarmStatus): status is { state: "firing"; cause: "offline" | "no_data" } {
 	return status.state === "firing" && (status.cause === "offline" || status.cause === "no_data");
@@ -70,7 +78,7 @@ export function recordStatus(
 	save: SaveState,
 	threshold: Threshold,
 	status: AlarmStatus,
-	findings: Findings & { readonly lastArrival: number | null },
+	findings: Findings & LastSigns,
 	now: number,
 ): Threshold {
 	const pending = status.state === "pending" ? findings.run.start : null;
@@ -88,23 +96,26 @@ function recordAlarm(
 	save: SaveState,
 	threshold: Threshold,
 	status: AlarmStatus,
-	findings: Findings,
+	findings: Findings & LastSigns,
 	now: number,
 ): Threshold {
-	const { last, returnedAt, run } = findings;
+	const { last, lastArrival, reachableAt, returnedAt, run } = findings;
 	const active = activeAlarm(threshold);
 	if (active !== null && continues(threshold, active, status, run.holds)) return threshold;
 	if (awaitsBacklog(threshold, status, findings)) return threshold;
 	if (isSilence(status)) {
 		const quote = { value: last?.value ?? null, sampleTime: last?.sampleTime };
-		return save(raising(threshold, { at: now, cause: status.cause, ...quote }), "raised");
+		const silentSince = status.cause === "offline" ? reachableAt : (lastArrival ?? reachableAt);
+		return save(raising(threshold, { at: now, cause: status.cause, silentSince, ...quote }), "raised");
 	}
 	if (status.state === "firing") return raiseCrossing(save, threshold, run.start!, now);
-	if (status.state === "cannot_check" && status.isDue)
+	if (status.state === "cannot_check" && status.isDue) {
+		const silence = status.reason === "overdue" && { silentSince: lastArrival ?? reachableAt };
 		return save(
-			raising(threshold, { at: now, cause: "no_data", reason: status.reason, value: null }),
+			raising(threshold, { at: now, cause: "no_data", reason: status.reason, value: null, ...silence }),
 			"raised",
 		);
+	}
 	if (active === null) return threshold;
 	return save(ending(threshold, active, Math.max(returnedAt ?? now, active.at)), "ended");
 }

@@ -62,7 +62,7 @@ export interface ThresholdsTable extends Stamped {
  * Version 1.3 does not write the facts.
  */
 interface StateDetails extends Pick<AlarmState, "notified" | "reason" | "version">, Partial<SignalFacts> {
-	readonly alarm: Pick<Alarm, "at" | "limit" | "reason" | "sampleTime"> | null;
+	readonly alarm: Pick<Alarm, "at" | "limit" | "reason" | "sampleTime" | "silentSince"> | null;
 	/** Version 1.2 does not write it. */
 	readonly lastValueAt?: number | null;
 }

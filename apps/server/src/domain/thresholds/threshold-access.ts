@@ -67,6 +67,6 @@ export function visiblePart(threshold: Threshold, access: ThresholdAccess): Thre
 		sensorId: access.knowsSensor(threshold) ? sensorId : "",
 		reason: barrier,
 		rescaling: null,
-		alarm: alarm?.reason ? { ...alarm, reason: barrier } : null,
+		alarm: alarm?.reason ? { ...alarm, reason: barrier, silentSince: undefined } : null,
 	};
 }

@@ -46,6 +46,7 @@ export function stateColumns(threshold: Threshold) {
 		limit: alarm.limit,
 		reason: alarm.reason,
 		sampleTime: alarm.sampleTime,
+		silentSince: alarm.silentSince,
 	};
 	return {
 		state_details: JSON.stringify({ alarm: details, last, lastValueAt, notified, obstacle, reason, version }),

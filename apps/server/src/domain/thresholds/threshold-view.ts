@@ -42,6 +42,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 			value: alarm.value,
 			state: alarm.state ?? null,
 			late: alarm.isLate === true,
+			...(alarm.silentSince !== undefined && { last_alive_at: new Date(alarm.silentSince).toISOString() }),
 			ended_at: time(alarm.endedAt),
 			acknowledged: alarm.isAcknowledged,
 			silent: alarm.isSilent,

@@ -183,7 +183,7 @@ export class ThresholdWatch implements Worker {
 			save,
 			raised,
 			status,
-			{ ...findings, lastArrival: arrival.lastArrival },
+			{ ...findings, lastArrival: arrival.lastArrival, reachableAt: arrival.reachableAt(observation) },
 			now,
 		);
 

@@ -161,6 +161,10 @@ export const thresholdSchema = z.object({
 				.describe(
 					"Whether the sample arrived more than a minute late. If so, `at` is the time of the sample.",
 				),
+			last_alive_at: z.iso
+				.datetime()
+				.optional()
+				.describe("For an alarm about silence: when the signal or the sensor was last known to work."),
 			ended_at: z.iso.datetime().nullable().describe("Time at which the signal returned within its limits."),
 			acknowledged: z.boolean().describe("Whether the owner has acknowledged the alarm."),
 			silent: z

@@ -15,6 +15,7 @@ import { AlarmNotices } from "../alarm-notices.ts";
 import { AlarmSender } from "../alarm-sender.ts";
 import type { Alarm } from "../alarm-state.ts";
 import { Downtime, INTERRUPTION_MS } from "../downtime.ts";
+import type { Notice } from "../notice-pacer.ts";
 import { type ArrivalsRow, SharedArrivals } from "../shared-arrivals.ts";
 import type { ReadHistory } from "../stored-interval.ts";
 import type { Barrier, ThresholdAccess } from "../threshold-access.ts";
@@ -54,6 +55,10 @@ export class AlarmCluster {
 	/** Every alarm that a node has raised. */
 	readonly raised: Alarm[] = [];
 	readonly posts: Post[] = [];
+	/** The texts of the emails. */
+	readonly mails: string[] = [];
+	/** The custom bodies that were sent, each with the notification that it stands for. */
+	readonly customPosts: { readonly body: unknown; readonly headers: unknown; readonly notice: Notice }[] = [];
 	/** The times at which the frames with the watched signal have arrived. */
 	readonly arrivals: number[] = [];
 	/** Number of times that the threshold has shown a failed webhook call. */
@@ -159,6 +164,8 @@ export class AlarmCluster {
 			if (webhook !== shown && webhook?.status === "failed") this.shownFailures++;
 			shown = webhook;
 		});
+		/** The notification of the current webhook call. A threshold makes one at a time. */
+		let posting: Notice | undefined;
 		const sender = new AlarmSender({
 			clock,
 			thresholds,
@@ -169,23 +176,35 @@ export class AlarmCluster {
 			publicUrl: () => "https://example.org",
 			profile: () =>
 				this.#query(life, () => ({ email: "", is_local: false, language: "en", time_zone: null })),
-			sendMail: undefined,
-			post: ({ body }) => this.#receive(body, life),
+			sendMail: async ({ text }) => void this.mails.push(text),
+			post: ({ body, headers }) => {
+				if (!this.#row.webhook_body) return this.#receive(body, life);
+				// A custom body has no field that identifies its alarm.
+				const { count, is, threshold } = posting!;
+				this.customPosts.push({ body: JSON.parse(body), headers, notice: posting! });
+				return this.#receive(
+					JSON.stringify({ count, event: is, threshold: thresholdView(threshold, "") }),
+					life,
+				);
+			},
 		});
 		const send = sender.send.bind(sender);
-		sender.send = (by, notice, current) =>
-			send(by, notice, current).catch((error) => {
+		sender.send = (by, notice, current) => {
+			if (by === "mail") return send(by, notice, current);
+			posting = notice;
+			return send(by, notice, current).catch((error) => {
 				const { at, cause } = notice.threshold.alarm!;
 				const post = { at, cause, event: notice.is, count: notice.count ?? 1, isRejected: true };
 				if (error.message === "no access to the sensor" && !life.isDead) this.posts.push(post);
 				throw error;
 			});
+		};
 		const store = {
 			load: async () => [...disk.values()].map((text) => JSON.parse(text)),
 			save: async (id: string, entry?: object) =>
 				void (life.isDead || (entry ? disk.set(id, JSON.stringify(entry)) : disk.delete(id))),
 		};
-		const notices = new AlarmNotices({ log, thresholds, sender, store, peers });
+		const notices = new AlarmNotices({ log, thresholds, sender, store, peers, gate: { isOpen: true } });
 		const lookup = (id: string) => {
 			const record = this.#owner?.live.registry.lookup(id);
 			if (record === undefined || this.#owner!.live === live) return record;

@@ -3,6 +3,7 @@ import { directory } from "../../../stores/directory.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { AlarmSound } from "./alarm-sound.svelte.ts";
 import { alarmText } from "./alarm-text.ts";
+import { OutageNotifications } from "./outage-notifications.ts";
 import { showNotification } from "./show-notification.ts";
 
 /** The user's active and past alarms, received from the server and listed until they are acknowledged. */
@@ -12,6 +13,11 @@ class Alarms {
 	#all = $state.raw<readonly Threshold[]>([]);
 	/** Start time of the last alarm that this tab announced, by threshold id. */
 	readonly #announced = new Map<string, string>();
+	readonly #outages = new OutageNotifications((ids) =>
+		this.#show(
+			this.unseen.filter(({ alarm, id }) => ids.includes(id) && alarm?.last_alive_at && !alarm.ended_at),
+		),
+	);
 
 	constructor() {
 		// The server sends nothing if there are no alarms, so alarms acknowledged elsewhere in the meantime would never
@@ -39,17 +45,27 @@ class Alarms {
 	}
 
 	#notify(threshold: Threshold): void {
-		const { alarm, id, sensor_id, sound } = threshold;
+		const { alarm, id, sound } = threshold;
 		if (alarm === null || alarm.acknowledged || alarm.silent) return;
 		// A late alarm has often ended by the time it arrives.
 		if (alarm.ended_at !== null && !alarm.late) return;
 		if (this.#announced.get(id) === alarm.at) return;
 		this.#announced.set(id, alarm.at);
 		if (sound) this.sound.play();
-		if (document.hidden || !document.hasFocus())
-			void showNotification(alarmText(threshold, directory.get(sensor_id)), id).then((problem) => {
+		if (alarm.last_alive_at === undefined) this.#show([threshold]);
+		else this.#outages.add(id, { at: Date.parse(alarm.at), silentSince: Date.parse(alarm.last_alive_at) });
+	}
+
+	/** Shows one browser notification for some alarms, unless the user is viewing this tab. Returns whether it does. */
+	#show([first, ...others]: readonly Threshold[]): boolean {
+		if (first === undefined || (!document.hidden && document.hasFocus())) return false;
+		const text = alarmText(first, directory.get(first.sensor_id));
+		void showNotification(others.length > 0 ? `${text} and ${others.length} more` : text, first.id).then(
+			(problem) => {
 				this.#notificationProblem = problem;
-			});
+			},
+		);
+		return true;
 	}
 }
 

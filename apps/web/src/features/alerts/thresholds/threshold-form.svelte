@@ -236,7 +236,7 @@ const save = (event: SubmitEvent) => {
 		<button
 			type="submit"
 			class="btn btn-primary"
-			disabled={webhook.problem !== null}
+			disabled={webhook.problem !== ""}
 			data-testid="threshold-save"
 		>
 			Save

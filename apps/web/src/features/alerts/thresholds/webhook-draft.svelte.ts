@@ -1,6 +1,7 @@
-import { type Phrase, phrase, webhookBodyProblem, webhookHeadersProblem } from "@sensocto/protocol";
+import { type Phrase, phraseText, webhookBodyProblem, webhookHeadersProblem } from "@sensocto/protocol";
 import type { WebhookFormat } from "@sensocto/protocol/schemas";
 import type { Threshold, ThresholdChange } from "../../../api/threshold-api.ts";
+import { word } from "../../../text/word.ts";
 import { CUSTOM_BODY, PRESET_BLANK, WEBHOOK_PRESETS } from "./webhook-presets.ts";
 
 /** The webhook that the user is entering in the alarm form. */
@@ -45,11 +46,12 @@ export class WebhookDraft {
 		return this.body === null ? null : webhookBodyProblem(this.body);
 	}
 
-	/** The reason why the webhook cannot be saved, or null. */
-	get problem(): Phrase | null {
+	/** The reason why the webhook cannot be saved; "" if it can. */
+	get problem(): string {
 		const blank = this.#choice in WEBHOOK_PRESETS && PRESET_BLANK.exec(this.url + this.body)?.[0];
-		if (blank) return phrase`Replace ${blank} with your own value.`;
-		return this.bodyProblem ?? webhookHeadersProblem(this.#headerEntries);
+		if (blank) return `Replace ${blank} with your own value.`;
+		const problem = this.bodyProblem ?? webhookHeadersProblem(this.#headerEntries);
+		return problem === null ? "" : phraseText(problem, word);
 	}
 
 	get settings(): ThresholdChange {

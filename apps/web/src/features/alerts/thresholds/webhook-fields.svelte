@@ -1,6 +1,5 @@
 <script lang="ts">
-import { fillWebhookBody, phraseText, WEBHOOK_PLACEHOLDERS, type WebhookValues } from "@sensocto/protocol";
-import { word } from "../../../text/word.ts";
+import { fillWebhookBody, WEBHOOK_PLACEHOLDERS, type WebhookValues } from "@sensocto/protocol";
 import Problem from "../../../ui/problem.svelte";
 import type { WebhookDraft } from "./webhook-draft.svelte.ts";
 import { WEBHOOK_PRESETS } from "./webhook-presets.ts";
@@ -77,5 +76,5 @@ const values = $derived({
 			></textarea>
 		</label>
 	{/if}
-	<Problem message={draft.problem ? phraseText(draft.problem, word) : ""} />
+	<Problem message={draft.problem} />
 </div>

@@ -50,7 +50,13 @@ export const WEBHOOK_PRESETS: Readonly<Record<string, WebhookPreset>> = {
 						type: "AdaptiveCard",
 						version: "1.2",
 						body: [textRun("{{title}}"), textRun("{{message}}")],
-						actions: [{ type: "Action.OpenUrl", title: "Sensocto", url: "{{link}}" }],
+						actions: [
+							{
+								type: /* @wc-ignore */ "Action.OpenUrl",
+								title: /* @wc-ignore */ "Sensocto",
+								url: "{{link}}",
+							},
+						],
 					},
 				},
 			],
