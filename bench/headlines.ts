@@ -139,7 +139,11 @@ export const HEADLINES: readonly Headline[] = [
 	{ of: "predictor", what: "mean squared error of the attention forecast", metric: "MSE ours" },
 	{ of: "controller", what: "time overloaded, simulated", metric: "overloaded, budget" },
 	{ of: "adaptive-cost", what: "CPU usage of the adaptive layer", metric: "modules, by profile" },
-	{ of: "alarms", what: "false alarms in a month of 25 real home signals", metric: "false alarms" },
+	{
+		of: "alarms",
+		what: "false alarms in a month of 25 real home signals, real dropouts not counted",
+		metric: "false alarms",
+	},
 	{ of: "alarms", what: "time until a dead home sensor is noticed, median", metric: "noticed after" },
 	{ of: "novelty", what: "false alerts on a calm ECG", metric: "robust: calm ECG" },
 	{ of: "signals", what: "R-peak detection at 6 dB SNR (F1)", metric: "F1 at 6 dB" },
