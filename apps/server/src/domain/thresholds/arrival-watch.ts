@@ -317,7 +317,8 @@ export class ArrivalWatch implements SensorWatcher {
 			countsFrom,
 			// The last arrival is reported, so it moves only with a clock that was set back.
 			silentSince: silentSince + Math.min(0, lostMs),
-			knownAt: knownAt + lostMs,
+			// The downtime can be overestimated, and a time in the future would outlast the next values.
+			knownAt: Math.min(knownAt + lostMs, this.#now()),
 			request: request && { ...request, at: request.at + lostMs },
 		});
 	}
@@ -331,6 +332,8 @@ export class ArrivalWatch implements SensorWatcher {
 		else if (isAtZero !== intervals.isAtZero) intervals = { ...intervals, isAtZero };
 		if (intervals !== this.#arrivals.intervals) this.#learn(intervals);
 		if (intervalMs < 0 || intervalMs >= MIN_ARRIVAL_GAP_MS) this.#intervalStart = at;
+		// A node that takes over without knowing the end of a silence would raise an alarm for it.
+		if (at - this.#arrivals.silentSince > SHARE_MS) this.#sharedAt = Number.NEGATIVE_INFINITY;
 		this.#change({ silentSince: at, countsFrom: at, hasArrived: true, intervals });
 	}
 
