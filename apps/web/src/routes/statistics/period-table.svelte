@@ -13,7 +13,7 @@ const newestFirst = $derived([...rows.entries()].slice(-limit).reverse());
 
 <ScrollRegion label="Table">
 	<table class="w-full text-sm text-right tabular-nums" data-testid="statistics-table">
-		<thead class="bg-surface-2 text-soft">
+		<thead class="bg-surface-2 text-soft text-xs">
 			<tr class="*:px-2 *:py-1 *:font-normal">
 				<th scope="col" class="text-left">Period</th>
 				{#each columns as { title } (title)}
