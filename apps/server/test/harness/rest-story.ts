@@ -245,7 +245,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 		body: finishedPractice(user.id, server_time_ms - 60_000, 1_000),
 	});
 	for (const method of ["PUT", "GET", "DELETE"]) await ask(method, `${at}/practice`);
-	await ask("PATCH", `${at}/practice`, { paused: false });
+	await ask("PATCH", `${at}/practice`, { body: { paused: false } });
 	const planned = ["/api/me", at, `${at}/members/${room.owner_id}`].map((path) => `${path}/practice-plan`);
 	for (const path of planned)
 		await ask("PUT", path, { body: { rhythm: null, minutes: 10, days_per_week: 5 } });

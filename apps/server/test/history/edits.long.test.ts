@@ -445,16 +445,10 @@ describe("a new factor", () => {
 		for (const sensor_id of ["shop/b", "shop/c"])
 			await owner.ok("POST", "/api/me/thresholds", { sensor_id, attribute_id: "raw", above: 80 });
 
-		const { conversions } = await save("shop", { sensor, columns: { raw: { factor: 0.1 } } });
-		expect(conversions).toMatchObject([
-			{ factor: 0.1 },
-			{ sensor_id: expect.stringMatching(/^shop\/b/), factor: 0.1 },
-		]);
-		// A client of an earlier release sends every offer to the gateway.
-		const convert = async ({ factor, to }: { factor: number; to: string }) =>
-			(await owner.send("POST", "/api/sensors/shop/samples/rescale", { attribute: "raw", factor, to }))
-				.status;
-		expect([await convert(conversions[0]), await convert(conversions[1])]).toEqual([200, 409]);
+		expect(await save("shop", { sensor, columns: { raw: { factor: 0.1 } } })).toMatchObject({
+			conversions: [{ factor: 0.1, inherited_by: [expect.stringMatching(/^shop\/b/)] }],
+			inherited_conversions: [{ sensor_id: expect.stringMatching(/^shop\/b/), factor: 0.1 }],
+		});
 		const { thresholds } = await owner.ok("GET", "/api/me/thresholds");
 		expect(thresholds.slice(-2)).toMatchObject([
 			{ converted_limits: { above: 8 } },

@@ -94,18 +94,6 @@ export class AwaitedConversions {
 			.execute();
 	}
 
-	/** Returns the ids of the sensors that await exactly this conversion. */
-	async sensorsWith(attributeId: string, { factor, offset, toMs }: AwaitedConversion): Promise<string[]> {
-		const rows = await this.#kysely
-			.selectFrom("awaited_conversions")
-			.select("sensor_id")
-			.where((where) =>
-				where.and({ attribute_id: attributeId, factor, value_offset: offset, to_at: new Date(toMs) }),
-			)
-			.execute();
-		return rows.map(({ sensor_id }) => sensor_id);
-	}
-
 	async #delete({ attributeId, sensorId }: Signal): Promise<void> {
 		await this.#kysely
 			.deleteFrom("awaited_conversions")

@@ -24,7 +24,6 @@ export function repairsPart(
 	const scaleChanges = new ScaleChanges({
 		clock,
 		database: database.ref,
-		ownership: sensorIndex.ownership,
 		refreshSensors: () => mirrors.refresh(),
 		registry: sensorIndex.registry,
 		thresholds: thresholds.thresholds,

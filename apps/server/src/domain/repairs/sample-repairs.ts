@@ -48,7 +48,7 @@ export interface SampleRepairsContext {
 	readonly peers: Pick<Peers, "callAll" | "on">;
 	readonly phones: Pick<Phones, "copiesOf">;
 	readonly removals: Pick<Removals, "edit" | "removeValues">;
-	readonly scaleChanges: Pick<ScaleChanges, "checkTarget" | "rescaled" | "undone">;
+	readonly scaleChanges: Pick<ScaleChanges, "rescaled" | "undone">;
 	readonly sensors: Pick<
 		SensorRemovals,
 		"find" | "recallLastValues" | "restorable" | "restore" | "samplesChanged"
@@ -152,7 +152,6 @@ export class SampleRepairs {
 		const { removals, scaleChanges, sensors } = this.#context;
 		return this.#queue.run(async () => {
 			await sensors.find(sensorId);
-			await scaleChanges.checkTarget(sensorId, rescale);
 			const edit = await removals.edit(sensorId, (transaction) =>
 				rescaleSamples(transaction, rescale, transaction.now + UNDO_MS),
 			);

@@ -1,11 +1,9 @@
-import { invertScale, phrase, SensoctoError } from "@sensocto/protocol";
+import { invertScale } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import type { Rescale } from "../../storage/history/removal/rescale-samples.ts";
-import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import { plainId } from "../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { isSameScale, type SignalConversion } from "../thresholds/rescaled-limits.ts";
 import { latestOf, shownUnit } from "../thresholds/signal-level.ts";
@@ -32,7 +30,6 @@ export interface Stored<Result> {
 export interface ScaleChangesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
-	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	/** Fetches the latest values of the sensors on other nodes. */
 	readonly refreshSensors: () => Promise<void>;
@@ -65,25 +62,6 @@ export class ScaleChanges {
 		const offers: HistoryConversion[] = [];
 		for (const conversion of conversions) offers.push(...(await this.#offer(conversion)));
 		return { result, conversions: offers };
-	}
-
-	/**
-	 * Rejects a gateway's rescaling that was offered for one of its sensors. Clients of earlier releases send every offer to
-	 * the sensor of the recipe, and would convert it several times.
-	 *
-	 * @throws SensoctoError `conflict`
-	 */
-	async checkTarget(sensorId: string, rescale: Rescale): Promise<void> {
-		const ownerOf = (id: string): string | null => this.#context.ownership.resource(id).owner;
-		const ids = await this.#awaited.sensorsWith(rescale.attributeId, rescale);
-		if (ids.includes(sensorId)) return;
-		const heir = ids.find(
-			(id) => id.startsWith(`${plainId(sensorId)}/`) && ownerOf(id) === ownerOf(sensorId),
-		);
-		if (heir !== undefined)
-			throw new SensoctoError("conflict", {
-				received: phrase`this conversion was offered for the sensor ${heir}`,
-			});
 	}
 
 	/**

@@ -130,7 +130,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 			schema: {
 				summary: "Replace a sensor's recipe",
 				description:
-					"It applies from the next message on. Stored samples are not changed. After a new factor or unit, the alarm limits of a signal in `conversions` are not checked until they are set again.",
+					"It applies from the next message on. Stored samples are not changed. After a new factor or unit, the alarm limits of a signal in `conversions` or `inherited_conversions` are not checked until they are set again.",
 				tags,
 				params: sensorParams,
 				body,
@@ -147,10 +147,18 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 				directory.get().changed(record, "state");
 			});
 			recent.clearMisfits(record.id);
+			// Released clients send each of `conversions` to this sensor, so the lists must stay separate.
+			const own = offers.filter(({ sensorId }) => sensorId === record.id).map(conversionView);
+			const inherited = offers.filter(({ sensorId }) => sensorId !== record.id).map(conversionView);
+			const heirsOf = (attributeId: string): string[] =>
+				inherited.filter((each) => each.attribute_id === attributeId).map(({ sensor_id }) => sensor_id);
 			return {
 				...view(identity, record.id),
-				conversions: offers.map(conversionView),
-				inherited_conversions: [],
+				conversions: own.map((each) => ({
+					...each,
+					...(inherited.length > 0 && { inherited_by: heirsOf(each.attribute_id) }),
+				})),
+				inherited_conversions: inherited,
 			};
 		},
 	);

@@ -68,7 +68,7 @@ export class Gateway {
 	async #save(): Promise<ScaleConversion[]> {
 		const recipe = { version: 1, sensor: { field: "room" }, columns: { level: { factor: this.#factor } } };
 		return (await this.#device.rig.owner.ok("PUT", `/api/sensors/${this.#id}/recipe`, { recipe }))
-			.conversions;
+			.inherited_conversions;
 	}
 
 	async #accept({ factor, from, offset, to }: ScaleConversion): Promise<void> {

@@ -104,6 +104,10 @@ export const scaleConversionsSchema = z
 					"Set if the scale of earlier samples is in doubt, because their conversion was not applied.",
 				),
 			to: z.iso.datetime().describe("The time of the last sample in the old scale."),
+			inherited_by: z
+				.array(z.string())
+				.optional()
+				.describe("The sensors that also need a conversion of this signal, from `inherited_conversions`."),
 		}),
 	)
 	.describe(
@@ -118,7 +122,7 @@ export const savedRecipeSchema = sensorRecipeSchema.extend({
 	conversions: scaleConversionsSchema,
 	inherited_conversions: scaleConversionsSchema
 		.optional()
-		.describe("Empty since 1.5: `conversions` includes the sensors that inherit the recipe's columns."),
+		.describe("The same for the other sensors that inherit the recipe's columns."),
 });
 
 /** See {@link savedRecipeSchema}. */
