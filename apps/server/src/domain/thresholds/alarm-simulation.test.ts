@@ -162,7 +162,10 @@ class Scenario {
 		const [first] = crossings(samples, this.#forMs);
 		if (first !== undefined) this.expected.push({ ...first, isLate: true });
 		if (rng.chance(0.3)) await this.#calm(1, 0);
-		const size = Math.ceil(samples.length / rng.pick([1, 3, 20]));
+		const frames = rng.pick([1, 3, 20]);
+		// A frame that is as old as the clock is ahead shows the correct time, and cannot be told from a corrected clock.
+		const isAmbiguous = cluster.skewMs > 0 && cluster.skewMs < awayMs + 5_000;
+		const size = isAmbiguous ? samples.length : Math.ceil(samples.length / frames);
 		this.#note(`backlog of ${samples.length} in frames of ${size}`);
 		for (let k = 0; k < samples.length; k += size) await cluster.send(samples.slice(k, k + size));
 		await this.#calm(rng.pick([1, 6]));
