@@ -412,6 +412,20 @@ test("My data says whether hosts can read a phone's practice", async ({ browser,
 	await practice.getByRole("button", { name: "Withdraw my data" }).click();
 	await button(phone, "Withdraw").click();
 	await expect(phone.getByText("Visible to the hosts with whom")).toBeHidden();
+
+	// Home promises privacy only on the phone that has the stop.
+	const notice = phone.getByTestId("practice-paused");
+	await phone.goto("/?view=next");
+	await expect(phone.getByRole("switch")).toBeChecked();
+	await expect(notice).toHaveCount(0);
+	await phone.evaluate(
+		({ device, person_id }) => localStorage.setItem(`sensocto:sense:id:${person_id}`, device.id),
+		data,
+	);
+	await phone.reload();
+	await expect(notice).toContainText("no new practice from this device");
+	await notice.getByRole("button").click();
+	await expect(notice).toHaveCount(0);
 });
 
 test("a long room name fits a phone", async ({ browser, page, platform }) => {

@@ -1,9 +1,18 @@
+import type { RoomView } from "@sensocto/protocol";
 import { mergeRanges, type ReadableRange, type Stop, subtractRanges } from "../../policy/grants.ts";
 import type { PracticeGrant } from "../../policy/rooms.ts";
 import type { Room } from "../rooms/room.ts";
 
+/** Returns the sensors of a person's phones that share no new practice. */
+export function stoppedPhones(practiceRooms: readonly Room[]): NonNullable<RoomView["stopped_phones"]> {
+	return practiceRooms
+		.flatMap((room) => [...room.sharing])
+		.filter(([, { stops = [] }]) => stops.some(({ until }) => until === null))
+		.map(([sensor_id, { isHidden }]) => ({ sensor_id, is_private: isHidden }));
+}
+
 /**
- * Returns the stops of a person's phones. A stop that is still in force counts until another phone shares a practice, so
+ * Returns a person's stops, for a host. A stop that is still in force counts until another phone shares a practice, so
  * that a phone in a drawer does not pause the person for ever.
  */
 export function phoneStops(practiceRooms: readonly Room[]): Stop[] {

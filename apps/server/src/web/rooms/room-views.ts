@@ -1,8 +1,7 @@
 import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import { hasOpenStop } from "../../domain/practice/phones/stops.ts";
-import { phoneStops } from "../../domain/practice/practice-pauses.ts";
+import { stoppedPhones } from "../../domain/practice/practice-pauses.ts";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
 import { ANONYMOUS_GUEST, type RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
@@ -45,8 +44,8 @@ export class RoomViews {
 	room(room: Room, who: Identity, personId: string): RoomView {
 		const role = room.isLobby ? roleInLobby(room, who) : (room.members.get(personId) ?? null);
 		const practiceEnd = room.practiceGrants.get(personId)?.at(-1)?.until;
-		const stops = practiceEnd === undefined ? [] : phoneStops(this.#context.store.practiceRoomsOf(personId));
-		const isPaused = typeof practiceEnd === "number" || stops.some(({ until }) => until === null);
+		const stopped =
+			practiceEnd === undefined ? [] : stoppedPhones(this.#context.store.practiceRoomsOf(personId));
 		return {
 			id: room.id,
 			...room.details,
@@ -56,8 +55,8 @@ export class RoomViews {
 				}),
 			...(room.practiceOf !== undefined && { is_practice: true }),
 			...(practiceEnd !== undefined && { shares_practice: true }),
-			...(isPaused && { practice_paused: true }),
-			...(hasOpenStop(stops, "private") && { practice_private: true }),
+			...(typeof practiceEnd === "number" && { practice_paused: true }),
+			...(stopped.length > 0 && { stopped_phones: stopped }),
 			owner_id: room.ownerId,
 			join_code: role === null || !this.#seesCode(who, room, personId) ? null : room.joinCode,
 			my_role: role,

@@ -215,7 +215,8 @@ export async function checkPracticePauses(world: World, person: string): Promise
 		if (shared === undefined || room.isDeleted) continue;
 		paused.push(!shared.isOpen || phone.isPaused || phone.isPrivate);
 		const view = (await world.as(person).ok("GET", world.rooms[index]!.path)).room;
-		expect(view.practice_paused === true, "pause in the person's room").toBe(paused.at(-1));
+		expect(view.practice_paused === true, "pause in the person's room").toBe(!shared.isOpen);
+		expect("stopped_phones" in view, "stop of the phone").toBe(phone.isPaused || phone.isPrivate);
 	}
 	if (paused.length === 0) return;
 	const { people } = await world.as("host").ok("GET", "/api/me/people");

@@ -6,6 +6,7 @@ import Frowning from "@lucide/svelte/icons/face-slightly-frowning";
 import Smiling from "@lucide/svelte/icons/face-slightly-smiling";
 import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { feelingText } from "./feeling-text.ts";
+import { practiceStopOf } from "./practice-stop.ts";
 
 /** Asks how the user feels, on a scale of five, and says who sees the answer. */
 const { value, onchoice }: { value: number | undefined; onchoice: (value: number) => void } = $props();
@@ -15,7 +16,7 @@ const labelId = $props.id();
 
 function readersText(): string {
 	const rooms = myRooms.all;
-	if (rooms?.some(({ practice_paused, shares_practice }) => shares_practice && !practice_paused))
+	if (rooms?.some((room) => room.shares_practice && practiceStopOf(room) === undefined))
 		return "Your host sees your answers.";
 	if (rooms?.every(isHostOf)) return "Your answers are stored with your practice.";
 	return "Your host sees your answers if you share your practice.";

@@ -4,12 +4,13 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { practiceApi } from "./practice-api.ts";
+import { practiceStopOf } from "./practice-stop.ts";
 
 /** One notice for each room with which the user shares their practice, but whose hosts get none at present. */
 const { class: className }: { class: string } = $props();
 
 const attempt = new Attempt();
-const rooms = $derived(myRooms.all?.filter((room) => room.shares_practice && room.practice_paused) ?? []);
+const rooms = $derived(myRooms.all?.filter((room) => practiceStopOf(room) !== undefined) ?? []);
 
 const change = (request: () => Promise<unknown>): Promise<void> =>
 	attempt.run(async () => {
@@ -18,20 +19,26 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
 	});
 </script>
 
-{#each rooms as { id, name, practice_private } (id)}
+{#each rooms as room (room.id)}
+	{@const { id, name } = room}
+	{@const stop = practiceStopOf(room)}
 	<div class="vstack gap-2 {className}" data-testid="practice-paused">
 		<p class="text-soft wrap-anywhere" role="status">
 			<b class="font-semibold text-warn">Paused:</b>
-			{`The hosts of ${name} get no new practice.`}
+			{stop === "room"
+				? `The hosts of ${name} get no new practice.`
+				: `The hosts of ${name} get no new practice from this device.`}
 		</p>
 		<!-- A sign-in with a host's link cannot change the sharing. -->
 		<div class="cluster gap-x-2" hidden={person.me?.restricted_to !== undefined}>
-			{#if practice_private}
+			{#if stop === "private"}
 				<a class="btn h-auto" href="/my-data">Change “Only me” in My data</a>
 			{:else}
 				<button type="button" class="btn" onclick={() => change(() => practiceApi.resumeSharing(id))}>
 					Resume
 				</button>
+			{/if}
+			{#if stop === "room"}
 				<button
 					type="button"
 					class="btn btn-ghost px-2 text-link"

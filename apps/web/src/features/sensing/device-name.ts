@@ -9,16 +9,16 @@ export interface NamedNavigator {
 }
 
 /** Returns the device's model if the browser reports it, otherwise its type. */
-export async function deviceKind({
-	maxTouchPoints,
-	userAgent,
-	userAgentData,
-}: NamedNavigator): Promise<string> {
-	const model = await userAgentData?.getHighEntropyValues(["model"]).then(
+export async function deviceKind(device: NamedNavigator): Promise<string> {
+	const model = await device.userAgentData?.getHighEntropyValues(["model"]).then(
 		(values) => values.model,
 		() => undefined,
 	);
-	if (model) return model;
+	return model || deviceType(device);
+}
+
+/** Returns the type of a device, such as "iPhone" or "tablet". */
+export function deviceType({ maxTouchPoints, userAgent }: NamedNavigator): string {
 	if (userAgent.includes("iPhone")) return "iPhone";
 	if (isIos({ maxTouchPoints, userAgent })) return "iPad";
 	if (userAgent.includes("Android")) return userAgent.includes("Mobile") ? word("phone") : word("tablet");

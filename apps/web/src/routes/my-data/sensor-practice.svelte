@@ -21,7 +21,9 @@ const rooms = $derived(
 		.filter(({ is_practice }) => is_practice),
 );
 const isShared = $derived(rooms.some(({ history }) => history !== "none"));
-const withdrawable = $derived(rooms.filter(({ paused, periods }) => !paused || periods.length > 0));
+const withdrawable = $derived(
+	rooms.filter(({ history, paused, periods }) => !paused || history !== "none" || periods.length > 0),
+);
 const isPrivate = $derived(sensors.some(({ visibility }) => visibility === "private"));
 /** `paused` stops only a connected device. */
 const isPaused = $derived(
@@ -53,6 +55,6 @@ async function withdraw(): Promise<void> {
 		<button type="button" class="btn" onclick={() => change(resume)}>Resume sharing</button>
 	{/if}
 	{#if withdrawable.length > 0}
-		<WithdrawData withdraw={() => change(withdraw)} />
+		<WithdrawData isPractice withdraw={() => change(withdraw)} />
 	{/if}
 </div>

@@ -12,6 +12,7 @@ import {
 	takeStartedPractice,
 } from "../../features/practice/practice-start.svelte.ts";
 import { streamPractice } from "../../features/practice/stream-practice.ts";
+import { deviceType, sensorName } from "../../features/sensing/device-name.ts";
 import { ownSensorId } from "../../features/sensing/remembered.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { randomUuid } from "../../stores/random-uuid.ts";
@@ -42,7 +43,10 @@ function start({ feelingBefore, name, plan }: PreparedPractice): PracticeRecorde
 		id: uuidV7(session.serverNow(), randomUuid),
 		personId: me.id,
 		name,
-		device: { id: ownSensorId(), name: meeting.sensor?.name ?? me.display_name },
+		device: {
+			id: ownSensorId(),
+			name: meeting.sensor?.name ?? sensorName(me.display_name, deviceType(navigator)),
+		},
 		phases: plan,
 		feeling: { before: feelingBefore },
 	});

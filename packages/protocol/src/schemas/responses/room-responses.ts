@@ -101,8 +101,11 @@ export const roomSchema = z.object({
 	practice_paused: z
 		.literal(true)
 		.optional()
-		.describe("Set if the hosts get no new practice, because that sharing or your phone is paused."),
-	practice_private: z.literal(true).optional().describe("Set if that is because your phone is private."),
+		.describe("Set if that sharing is paused. The hosts keep your earlier practice."),
+	stopped_phones: z
+		.array(z.object({ sensor_id: z.string(), is_private: z.boolean() }))
+		.optional()
+		.describe("The sensors of your phones whose new practice no host gets."),
 	led_elsewhere: z
 		.enum(["read", "write"])
 		.nullable()

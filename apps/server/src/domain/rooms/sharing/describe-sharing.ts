@@ -31,7 +31,10 @@ export function describeSharing(
 ): SensorSharing {
 	const { isHidden, isPaused, owner } = sharing;
 	const grants = sharing.grants.filter(({ audience, isUpload }) => !isUpload || audience !== "none");
-	const agreed = { ...sharing.terms, history: grants.at(-1)?.audience ?? "none" };
+	const isPracticePaused = settings?.practiceOf !== undefined && hasOpenStop(stopsOf(sharing), "pause");
+	// A phone shares its next practice without an open grant.
+	const next = sharing.stops === undefined || isPracticePaused ? "none" : sharing.terms.history;
+	const agreed = { ...sharing.terms, history: grants.at(-1)?.audience ?? next };
 	const terms = settings === undefined ? agreed : termsInForce(settings, agreed);
 	const shown = (audience: Audience): Audience => (isHidden || settings === undefined ? "none" : audience);
 	const asksForMore = settings !== undefined && needsConsent(settings, sharing.terms, owner);
@@ -42,8 +45,7 @@ export function describeSharing(
 		room_id: id,
 		room_name: name,
 		...(settings?.practiceOf !== undefined && { is_practice: true }),
-		...(hasOpenStop(stopsOf(sharing), "pause") &&
-			settings?.practiceOf !== undefined && { practice_paused: true }),
+		...(isPracticePaused && { practice_paused: true }),
 		live,
 		history: shown(terms.history),
 		history_from: toIso(grants[0]?.from ?? null),
