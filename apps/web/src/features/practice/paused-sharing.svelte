@@ -20,21 +20,20 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
 </script>
 
 {#each rooms as room (room.id)}
-	{@const { id, name } = room}
 	{@const stop = practiceStopOf(room)}
 	<div class="vstack gap-2 {className}" data-testid="practice-paused">
 		<p class="text-soft wrap-anywhere" role="status">
 			<b class="font-semibold text-warn">Paused:</b>
 			{stop === "room"
-				? `The hosts of ${name} get no new practice.`
-				: `The hosts of ${name} get no new practice from this device.`}
+				? `The hosts of ${room.name} get no new practice.`
+				: `The hosts of ${room.name} get no new practice from this device.`}
 		</p>
 		<!-- A sign-in with a host's link cannot change the sharing. -->
 		<div class="cluster gap-x-2" hidden={person.me?.restricted_to !== undefined}>
 			{#if stop === "private"}
 				<a class="btn h-auto" href="/my-data">Change “Only me” in My data</a>
 			{:else}
-				<button type="button" class="btn" onclick={() => change(() => practiceApi.resumeSharing(id))}>
+				<button type="button" class="btn" onclick={() => change(() => practiceApi.resumeSharing(room.id))}>
 					Resume
 				</button>
 			{/if}
@@ -42,7 +41,7 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
 				<button
 					type="button"
 					class="btn btn-ghost px-2 text-link"
-					onclick={() => change(() => practiceApi.share(id, true))}
+					onclick={() => change(() => practiceApi.share(room.id, true))}
 				>
 					Share all my practice
 				</button>
