@@ -174,9 +174,19 @@ describe("for any meter with faults and outages", () => {
 				const shared = [samples.slice(index, index + 10), samples.slice(60, 90)];
 				const readable = shared.map((part) => ({ from: part[0]![0], to: part.at(-1)![0] }));
 				expect(await compute(samples, [5, 15], { ...options, readable })).toEqual(
-					await compute(shared.flat(), [5, 15], options),
+					await compute(shared.flat(), [5, 15], { ...options, readable }),
 				);
 			}),
 			RUNS,
 		));
+});
+
+it("does not count a pause in sharing as measured time", async () => {
+	const readable = [
+		{ from: START, to: START + HOUR_MS },
+		{ from: START + 3 * HOUR_MS, to: START + DAY_MS },
+	];
+	expect(await compute(hourly(0, 5, 10), [0, 0], { readable })).toMatchObject([
+		{ count: 4, integral: 10 + 13 },
+	]);
 });

@@ -36,11 +36,13 @@ export async function computePeriods(
 	const edges = boundaries.map(({ ms }) => ms);
 	const totals = new PeriodTotals(edges, maxGapMs);
 	const meter = kind && new Meter(edges, { digits, kind, maxGapMs });
-	for (const range of clipRanges(readable, await rangeToRead(source, options)))
+	for (const range of clipRanges(readable, await rangeToRead(source, options))) {
+		totals.interrupt();
 		await source.read(range, (minute) => {
 			totals.add(minute);
 			meter?.add(minute);
 		});
+	}
 	const steps = await meter?.finish();
 	const periods: StatisticsPeriod[] = [];
 	for (const [index, each] of totals.periods.entries()) {

@@ -43,6 +43,11 @@ export class PeriodTotals {
 		if (isInside && minute.count > 0) addSamples(this.periods[this.#passed - 1]!, minute);
 	}
 
+	/** Keeps the last value from lasting through a time that the caller may not read. */
+	interrupt(): void {
+		this.#previous = undefined;
+	}
+
 	#hold(value: number, from: number, to: number): void {
 		if (Number.isNaN(value) || to - from > this.#maxGapMs) return;
 		const edges = this.#edges;

@@ -98,7 +98,8 @@ export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesC
 }
 
 function checkDates(from: string, to: string): void {
-	if (from > to) throw new SensoctoError("invalid_range", { from, to });
+	if (from > to)
+		throw new SensoctoError("validation_failed", { received: phrase`the first day is after the last` });
 	const days = (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
 	if (days <= MAX_DAYS) return;
 	throw new SensoctoError("validation_failed", {
