@@ -65,7 +65,14 @@ it("accepts 60 % of a target in the gate, unless the target is exact", () => {
 	expect(fileOf("history-read", { ratio: 5 })).toMatchObject({ outcome: "met", acceptable: true });
 	expect(fileOf("history-read", { ratio: 3.1 })).toMatchObject({ outcome: "missed", acceptable: true });
 	expect(fileOf("history-read", { ratio: 2.9 }).acceptable).toBe(false);
-	expect(fileOf("alarms", { "false alarms": 6, "noticed after": 1 }).acceptable).toBe(false);
+	expect(
+		fileOf("alarms", {
+			"false alarms": 6,
+			"noticed after": 1,
+			"most emails": 3,
+			"most emails about the end": 1,
+		}).acceptable,
+	).toBe(false);
 });
 
 it("passes the gate without the previous release or a peer, but not without another metric", () => {

@@ -38,7 +38,12 @@ const AS_FAST_AS_RELEASES = forEach(Object.keys(RELEASES), (release) => [`ratio 
 /** The targets of each benchmark. */
 export const TARGETS: Readonly<Record<string, Targets>> = {
 	"adaptive-cost": { "modules, by profile": NO_SLOWER, "load monitor*": NO_SLOWER },
-	alarms: exact({ "false alarms": atMost(5), "noticed after": atMost(8) }),
+	alarms: exact({
+		"false alarms": atMost(5),
+		"noticed after": atMost(8),
+		"most emails": atMost(3),
+		"most emails about the end": atMost(1),
+	}),
 	analysis: {
 		"ratio to NeuroKit2": atLeast(5),
 		time: NO_SLOWER,
