@@ -44,7 +44,7 @@ it.each(["from=1970-01-01&to=1971-02-04", "from=9998-12-31&to=9998-12-31"])("acc
 });
 
 it.each([
-	["from=2025-02-02&to=2025-02-01", "total", "2025-02-02 to 2025-02-01"],
+	["from=2025-02-02&to=2025-02-01", "total", "first day is after the last"],
 	["from=2025-01-01&to=2026-02-05", "total", "at most 400 days"],
 	["from=2025-02-30&to=2025-03-01", "total", "expected a date"],
 	[`${DAY}&zone=Mars`, "total", "Mars"],
