@@ -1,5 +1,5 @@
 import { createServer } from "node:http";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller, mailsTo, push } from "../harness/access-fixture.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { TestServer } from "../launch-server.ts";
@@ -11,6 +11,9 @@ let server: TestServer;
 let ann: Caller;
 beforeAll(async () => {
 	server = await TestServer.launch(SETTINGS);
+});
+// One person's alarms would join the outages of earlier tests.
+beforeEach(async () => {
 	ann = await Caller.user(server);
 });
 afterAll(() => server?.stop());
@@ -202,6 +205,10 @@ it("resolves an ID to the caller's own sensor first, unless the caller uses list
 });
 
 it("reports a device that does not come back after a restart, and not one that had gone before", async () => {
+	const gone = await connect("gone");
+	await set("gone", "heartrate", { below: 40 });
+	gone.ws.terminate();
+	await expect.poll(subjects, WITHIN).toContain("gone is offline");
 	await connect("lost");
 	const id = await set("lost", "heartrate", { below: 40 });
 	await expect
@@ -209,7 +216,7 @@ it("reports a device that does not come back after a restart, and not one that h
 		.toEqual([{ is_armed: true }]);
 	await expect
 		.poll(
-			() => queryDatabase(server.dataDir, "select from thresholds where is_armed and sensor_id = 'belt'"),
+			() => queryDatabase(server.dataDir, "select from thresholds where is_armed and sensor_id = 'gone'"),
 			WITHIN,
 		)
 		.toEqual([]);
@@ -233,6 +240,6 @@ it("reports a device that does not come back after a restart, and not one that h
 		.toBeGreaterThan(pauseEnd);
 	expect((await bobs()).deliveries.mail).toMatchObject({ status: "delivered" });
 	await expect.poll(subjects, WITHIN).toContain("lost is offline");
-	expect(await subjects()).not.toContain("belt is offline");
+	expect(await subjects()).not.toContain("gone is offline");
 	expect(await read(slow)).toMatchObject({ status: { state: "ok" }, alarm: null });
 });
