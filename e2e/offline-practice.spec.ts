@@ -165,8 +165,8 @@ test("a connected phone with a wrong clock streams to its sensor of the practice
 	await expect.poll(status).toBe("disconnected");
 
 	await phone.goto("/my-data");
-	await expect(button(phone, "Withdraw my data")).toHaveCount(2);
-	await button(phone, "Withdraw my data").first().click();
+	await expect(button(phone, "Withdraw my data")).toHaveCount(1);
+	await button(phone, "Withdraw my data").click();
 	await button(phone, "Withdraw").click();
 	await expect(button(phone, "Withdraw my data")).toHaveCount(0);
 });
@@ -327,7 +327,10 @@ test("a practice records a paired phone, and the practice room follows its pause
 	await laptop.getByTestId("leave-meeting").click();
 	await expect(laptop).toHaveURL(/\/reports\//);
 	expect(await sessionsOf(laptop)).toMatchObject([
-		{ to: expect.any(String), participants: [{ sensors: [expect.stringMatching(/^paired-/)] }] },
+		{
+			to: expect.any(String),
+			participants: [{ sensors: [expect.stringMatching(/^paired-/), expect.stringContaining("-practice")] }],
+		},
 	]);
 });
 

@@ -109,7 +109,7 @@ it("gives an announced session its true times, and keeps the sensors that it has
 
 it.each([
 	["replaces", [BEATS], [/^phone-practice/]],
-	["without samples keeps", [], [/^phone-practice/, /^phone-[0-9a-f]{12}/]],
+	["without samples keeps", [], [/^phone-[0-9a-f]{12}/, /^phone-practice/]],
 ])("%s the sensor as which the device has streamed", async (_, signals, listed) => {
 	const person = await Caller.user(server);
 	const id = uuidV7(Date.now());

@@ -121,7 +121,7 @@ export class PracticeInbox {
 			});
 			await sensors.store({ sensor, signals, from, to }, async (client) => {
 				await add(client);
-				await receipts.addSensor(client, id, sensor.id);
+				await receipts.addSensor(client, id, sensor.id, signals.length === 0);
 			});
 		}
 		if (recordings.running.some((row) => row.id === id)) await recordings.load();

@@ -75,10 +75,16 @@ export class PracticeReceipts {
 			.execute();
 	}
 
-	/** Adds the sensor whose samples the transaction stores to a practice. Their times are server times. */
-	async addSensor(client: pg.ClientBase, id: string, sensorId: string): Promise<void> {
+	/**
+	 * Adds the sensor whose samples the transaction stores to a practice. Their times are server times.
+	 *
+	 * @param isEmpty A sensor without samples is listed last, because programs read the first one.
+	 */
+	async addSensor(client: pg.ClientBase, id: string, sensorId: string, isEmpty = false): Promise<void> {
+		const parts = ["jsonb_build_array($2::text)", "(sensors - $2::text)"];
+		const sensors = (isEmpty ? parts.toReversed() : parts).join(" || ");
 		await client.query(
-			`update recordings set sensors = jsonb_build_array($2::text) || (sensors - $2::text),
+			`update recordings set sensors = ${sensors},
 				clock_offsets = jsonb_build_object($2::text, 0) || clock_offsets
 			where id = $1`,
 			[id, sensorId],
