@@ -204,21 +204,23 @@ it("stores each practice once, with its samples and times, for the right person 
 				edges.some(({ from, to }) => from <= ms && ms <= to)
 					? undefined
 					: edges.filter(({ to }) => to < ms).length % 2 === 0;
-			const guesses = sessions.filter(({ id }) => phone.received.get(id)!.earliest_from !== undefined);
-			const isInGuess = (ms: number) =>
-				guesses.some(({ from, to }) => Date.parse(from) <= ms && ms < Date.parse(to!));
 			for (const [id, { fromMs, samples }] of own) {
 				const { earliest_from } = phone.received.get(id)!;
 				const { from, to } = sessions.find((session) => session.id === id)!;
 				expect(to).not.toBeNull();
 				if (earliest_from !== undefined) expect(Date.parse(earliest_from)).toBeLessThanOrEqual(fromMs + 2);
 				else expect(Math.abs(Date.parse(from) - fromMs)).toBeLessThanOrEqual(phone.slowestMs + 20);
+				const [start, end] = [Date.parse(from), Date.parse(to!)];
+				const isOnAnother = sessions.some((each) => each.id !== id && each.from < to! && from < each.to!);
+				const hasChange = edges.some((edge) => start < edge.from && edge.to < end);
+				const hasClearEnds = isSharedAt(start) !== undefined && isSharedAt(end) !== undefined;
+				const isCertain = earliest_from === undefined && !isOnAnother && hasClearEnds;
 				for (const [value, measuredMs] of samples) {
 					const timeMs = storedAt.get(value)!;
 					expect(timeMs).toBeGreaterThanOrEqual(Date.parse(from));
 					expect(timeMs).toBeLessThan(Date.parse(to!));
-					// A guess may keep a sample from the host, but never reveals one.
-					if (!isInGuess(timeMs)) expect(shared.has(value)).toBe(isSharedAt(timeMs) ?? shared.has(value));
+					// The host gets a practice whole or not at all. A guess or an overlap may withhold it, but reveals nothing.
+					if (isCertain) expect(shared.has(value)).toBe(isSharedAt(start) && !hasChange);
 					else if (shared.has(value)) expect(isSharedAt(earliest_from ? measuredMs : timeMs)).not.toBe(false);
 				}
 			}
