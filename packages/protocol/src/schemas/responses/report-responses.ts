@@ -24,7 +24,7 @@ export type ReportProblem = z.infer<typeof problemSchema>;
 
 const measurementSchema = z.object({
 	value: z.number().nullable(),
-	problem: problemSchema.nullable().describe("Why the value is null. See [the manual](/help/sessions)."),
+	problem: problemSchema.nullable().describe("Why the value is null. See [the manual](/help/api-rooms)."),
 });
 
 /** A value, or the reason why there is none. */
@@ -133,7 +133,7 @@ const personSchema = z.object({
 	phases: z
 		.array(
 			measuresSchema.extend({
-				coherence: measurementSchema.describe("Mean, in percent. See [the manual](/help/sessions)."),
+				coherence: measurementSchema.describe("Mean, in percent. See [the manual](/help/session-results)."),
 				heart_swing: measurementSchema.describe("Height of the heart rate's main wave, in beats per minute."),
 				estimated_breathing_rate: measurementSchema
 					.exactOptional()
@@ -160,7 +160,7 @@ const personSchema = z.object({
 		.optional()
 		.describe("From 1 (very bad) to 5 (very good), before and after a practice."),
 	paced: pacedSchema.optional().describe("The means of the paced phases, weighted by their lengths."),
-	pacing: pacingSchema.optional().describe("Present with `paced`. See [the manual](/help/sessions)."),
+	pacing: pacingSchema.optional().describe("Present with `paced`. See [the manual](/help/session-results)."),
 	course: courseSchema.optional().describe("Present with `paced`."),
 	resting: z
 		.object({ results: pacedSchema, pacing: pacingSchema })
@@ -271,7 +271,7 @@ export const progressSchema = z.object({
 		.array(trendsSchema)
 		.optional()
 		.describe(
-			"One entry per kind of session, over all pages. The first is the main kind. See [the manual](/help/sessions#progress).",
+			"One entry per kind of session, over all pages. The first is the main kind. See [the manual](/help/session-results#trends).",
 		),
 });
 
@@ -292,7 +292,7 @@ export const progressSummarySchema = z.object({
 		.describe("How many of the latest practices with a `feeling` ended with a bad one, in a row."),
 	concerns: z
 		.array(z.enum(["not_following", "lower_coherence", "feeling_bad"]))
-		.describe("See [the manual](/help/sessions#who-needs-attention)."),
+		.describe("See [the manual](/help/practice#who-needs-attention)."),
 });
 
 export type ProgressSummary = z.infer<typeof progressSummarySchema>;
@@ -323,7 +323,7 @@ export const hostedPersonSchema = z.object({
 				.describe("The plan's days per week. Null unless you could see a whole week of practice under it."),
 		})
 		.nullable()
-		.describe("Null unless the person takes part in a [running course](/help/sessions#who-needs-attention)."),
+		.describe("Null unless the person takes part in a [running course](/help/practice#who-needs-attention)."),
 	last_session: attendedSchema.nullable().describe("In one of your rooms, or shared practice."),
 	recent_sessions: z.array(attendedSchema).describe("Those of the last 7 days, newest first."),
 });
