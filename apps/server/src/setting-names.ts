@@ -59,20 +59,22 @@ function intendedName(name: string, known: readonly string[]): string | undefine
 function isNearMiss(name: string, setting: string): boolean {
 	// Names such as HOST and PORT differ from ordinary words by one letter, so only swapped letters count as a typo.
 	if (!setting.includes("_"))
-		return editDistance(name, setting) <= 1 && [...name].sort().join() === [...setting].sort().join();
+		return isWithinEdits(name, setting, 1) && [...name].sort().join() === [...setting].sort().join();
 	const expected = stem(setting);
-	return (
-		Math.min(editDistance(name, setting), editDistance(stem(name), expected)) <=
-		(expected.length < 12 ? 1 : 2)
-	);
+	const maxEdits = expected.length < 12 ? 1 : 2;
+	return isWithinEdits(name, setting, maxEdits) || isWithinEdits(stem(name), expected, maxEdits);
+}
+
+/** Every command compares each variable with each setting, so two cheap tests reject most pairs first. */
+function isWithinEdits(a: string, b: string, maxEdits: number): boolean {
+	if (Math.abs(a.length - b.length) > maxEdits) return false;
+	const missing = [...a].filter((letter) => !b.includes(letter));
+	return missing.length <= maxEdits && editDistance(a, b) <= maxEdits;
 }
 
 /** Removes separators and plural endings: `TRUSTED_PROXIES` becomes `TRUSTEDPROXY`. */
 function stem(name: string): string {
-	return name
-		.split(/[_.-]/)
-		.map((word) => word.replace(/IES$/, "Y").replace(/S$/, ""))
-		.join("");
+	return name.replace(/IES(?=[_.-]|$)/g, "Y").replace(/S?(?:[_.-]|$)/g, "");
 }
 
 /** Counts the insertions, deletions, substitutions and swaps of adjacent characters that turn `a` into `b`. */
