@@ -17,8 +17,6 @@ export const NO_FALLBACK: AuthenticatorContext["recent"] = {
 const ANN: SignedIn = {
 	who: { kind: "user", id: "1", name: "Ann", role: "user", sessionId: "s" },
 	expiresAtMs: Number.POSITIVE_INFINITY,
-	email: "ann@example.org",
-	image: null,
 };
 
 /**
@@ -31,16 +29,12 @@ export function testAuthenticator(
 	guests = new Guests(new FakeClock(), { total: 10, perNetwork: 10 }),
 	isShared = false,
 ): Authenticator {
-	const signedIn = async (headers: Headers) =>
-		headers.get("cookie") === SESSION.cookie || headers.get("authorization") === `Bearer ${SIGNED}`
-			? ANN
-			: null;
 	return new Authenticator({
 		identifyPhone: async () => null,
 		openTo: openTo({ authMode: mode, settings: { AUTH_MODE: mode, SHARE_ENABLED: isShared } }),
 		tokens: { verify },
 		ownToken: "own",
-		auth: { signedIn },
+		auth: { verifySession: async (token) => (token === SIGNED ? ANN : null) },
 		recent: NO_FALLBACK,
 		guests,
 		roles: { restrict: (who) => who },

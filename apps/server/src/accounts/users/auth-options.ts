@@ -1,4 +1,3 @@
-import { DAY_S } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { BetterAuthOptions } from "better-auth";
 import { createAuthMiddleware, createEmailVerificationToken } from "better-auth/api";
@@ -14,7 +13,7 @@ import { type OpenIdProvider, PROVIDER_ID } from "./openid-provider.ts";
 import { openIdSignIn } from "./openid-sign-in.ts";
 import type { PasswordHashing } from "./password-hashing.ts";
 import { FIRST_FACTOR_PATHS, secondFactor } from "./second-factor.ts";
-import { IP_HEADER, SESSION_S } from "./session.ts";
+import { IP_HEADER, RENEW_AFTER_S, SESSION_S } from "./session.ts";
 import { REQUESTS_PER_ADDRESS } from "./sign-in-limits.ts";
 
 /** Dependencies and settings for better-auth. */
@@ -163,7 +162,7 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 			modelName: "sessions",
 			fields: snake("expiresAt", "ipAddress", "userAgent", "userId", ...STAMPS),
 			expiresIn: SESSION_S,
-			updateAge: DAY_S,
+			updateAge: RENEW_AFTER_S,
 			// Disables the library's freshness check, which would keep users from listing their sessions once their sign-in
 			// is more than a day old.
 			freshAge: 0,

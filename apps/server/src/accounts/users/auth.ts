@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import { unescape as decode } from "node:querystring";
 import { SensoctoError } from "@sensocto/protocol";
 import type { Auth as BetterAuth } from "better-auth";
 import type { FastifyRequest } from "fastify";
@@ -6,9 +7,11 @@ import type { Kysely } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { pinOwnImports } from "../../infrastructure/own-code.ts";
+import { isSameSecret } from "../../infrastructure/same-secret.ts";
 import type { User } from "../../policy/identity.ts";
 import type { AuthContext } from "./auth-options.ts";
 import type { Endpoints } from "./openid-provider.ts";
+import { RENEW_AFTER_S, SESSION_S } from "./session.ts";
 
 /** Imports the authentication library. The first call blocks the event loop for about half a second. */
 export function importAuthLibrary() {
@@ -16,12 +19,18 @@ export function importAuthLibrary() {
 	return Promise.all([import("better-auth"), import("./auth-options.ts")]);
 }
 
-/** A signed-in user, with the fields that the web UI shows. */
+/** The user of a valid session. */
 export interface SignedIn {
 	readonly who: User;
 	readonly expiresAtMs: number;
-	readonly email: string;
-	readonly image: string | null;
+}
+
+interface SessionUser {
+	readonly id: string;
+	readonly name: string;
+	readonly role?: string;
+	readonly banned?: boolean;
+	readonly epoch?: number;
 }
 
 interface Loaded {
@@ -56,25 +65,30 @@ export class Auth {
 			// The library throws a generic error. Rethrow its cause, which reports a database outage.
 			throw error.cause instanceof SensoctoError ? error.cause : error;
 		});
-		if (found === null) return null;
-		const { session } = found;
-		const user: typeof found.user & { role?: string; banned?: boolean; epoch?: number } = found.user;
-		// The library checks for a ban only when it creates a session.
-		if (user.banned === true) return null;
-		const role = user.role === "admin" ? "admin" : "user";
-		return {
-			who: {
-				kind: "user",
-				id: user.id,
-				name: user.name,
-				role,
-				sessionId: session.id,
-				epoch: user.epoch ?? 0,
-			},
-			expiresAtMs: session.expiresAt.getTime(),
-			email: user.email,
-			image: user.image ?? null,
-		};
+		return found && toSignedIn(found.user, found.session.id, found.session.expiresAt);
+	}
+
+	/**
+	 * Returns the user of a valid session token.
+	 *
+	 * This runs for every request, so it reads the session with one query, for a fraction of the library's CPU time.
+	 * The library still handles a session that must be renewed, or deleted because it has expired.
+	 */
+	async verifySession(signedToken: string): Promise<SignedIn | null> {
+		const decoded = decode(signedToken);
+		const token = decoded.split(".")[0]!;
+		if (!isSameSecret(decoded, this.#sign(token))) return null;
+		const row = await this.#database
+			.get()
+			.kysely.selectFrom("sessions")
+			.innerJoin("users", "users.id", "sessions.user_id")
+			.select(["users.id", "name", "role", "banned", "epoch", "sessions.id as session_id", "expires_at"])
+			.where("token", "=", token)
+			.executeTakeFirst();
+		if (row === undefined) return null;
+		const renewsAtMs = row.expires_at.getTime() - (SESSION_S - RENEW_AFTER_S) * 1_000;
+		if (this.#context.clock.now() < renewsAtMs) return toSignedIn(row, row.session_id, row.expires_at);
+		return this.signedIn(new Headers({ authorization: `Bearer ${signedToken}` }));
 	}
 
 	/** Creates a session for a user who was authenticated in another way. Returns its bearer token. */
@@ -89,8 +103,7 @@ export class Auth {
 		});
 		const user = await internalAdapter.findUserById(userId);
 		if (user !== null) this.#context.onSignIn(user, "one-time link");
-		const signature = createHmac("sha256", this.#context.secret).update(token).digest("base64");
-		return `${token}.${signature}`;
+		return this.#sign(token);
 	}
 
 	/** Whether the account with this session has a password. */
@@ -102,6 +115,12 @@ export class Auth {
 	/** Sets the first password of the account with this session. */
 	async setPassword(headers: Headers, newPassword: string): Promise<void> {
 		await (await this.#load()).accounts.api.setPassword({ headers, body: { newPassword } });
+	}
+
+	/** Appends the signature to a session's token, as the library does. */
+	#sign(token: string): string {
+		const signature = createHmac("sha256", this.#context.secret).update(token).digest("base64");
+		return `${token}.${signature}`;
 	}
 
 	/**
@@ -124,4 +143,14 @@ export class Auth {
 		});
 		return loading;
 	}
+}
+
+function toSignedIn(user: SessionUser, sessionId: string, expiresAt: Date): SignedIn | null {
+	// The library checks for a ban only when it creates a session.
+	if (user.banned === true) return null;
+	const role = user.role === "admin" ? "admin" : "user";
+	return {
+		who: { kind: "user", id: user.id, name: user.name, role, sessionId, epoch: user.epoch ?? 0 },
+		expiresAtMs: expiresAt.getTime(),
+	};
 }

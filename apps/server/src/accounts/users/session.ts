@@ -8,6 +8,9 @@ export const SESSION_COOKIE = "sensocto.session_token";
 /** A session expires after this long without use, in s. */
 export const SESSION_S = 14 * 86_400;
 
+/** A session that is used this long after its last renewal is renewed, in s. */
+export const RENEW_AFTER_S = 86_400;
+
 /** Header with the client's IP address. The server sets it on every request that it forwards to better-auth. */
 export const IP_HEADER = "x-sensocto-ip";
 

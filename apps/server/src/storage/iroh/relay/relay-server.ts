@@ -1,9 +1,10 @@
-import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Clock } from "@sensocto/supervision";
 import { type WebSocket, WebSocketServer } from "ws";
+import { isSameSecret } from "../../../infrastructure/same-secret.ts";
 import { RelayClient } from "./relay-client.ts";
 import { KEY_BYTES, RELAY_FRAME, RELAY_VERSIONS } from "./relay-frames.ts";
 
@@ -74,7 +75,7 @@ export class RelayServer {
 	#refusal({ headers, url = "" }: IncomingMessage): string | undefined {
 		const { maxClients, token } = this.#options;
 		if (url.split("?")[0] !== "/relay") return "404 Not Found";
-		if (token !== undefined && !isEqual(headers.authorization ?? "", `Bearer ${token}`))
+		if (token !== undefined && !isSameSecret(headers.authorization ?? "", `Bearer ${token}`))
 			return "401 Unauthorized";
 		return this.#open.size >= maxClients ? "503 Service Unavailable" : undefined;
 	}
@@ -119,10 +120,4 @@ function handleHttp({ headers, url = "" }: IncomingMessage, response: ServerResp
 	else if (url === "/ping") response.writeHead(200, { "access-control-allow-origin": "*" }).end();
 	else
 		response.writeHead(url === "/" ? 200 : 404, { "content-type": "text/plain" }).end("A relay for Iroh.\n");
-}
-
-/** Compares two strings in constant time. */
-function isEqual(given: string, wanted: string): boolean {
-	const hash = (text: string) => createHash("sha256").update(text).digest();
-	return timingSafeEqual(hash(given), hash(wanted));
 }
