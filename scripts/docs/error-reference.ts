@@ -41,6 +41,22 @@ const ROUTINE_ADVICE = [
 	/^Delete a \w+ that you no longer need, then try again\.$/,
 ];
 
+/** Codes whose advice follows directly from their meaning, such as "Stop it first" for a running scenario. */
+const SELF_EXPLANATORY = `
+	account_needed batch_too_large call_full calls_disabled closed data_too_large edit_not_found forbidden
+	guests_disabled header_too_long history_not_shared import_cancelled invalid_action invalid_attribute_id
+	invalid_batch invalid_connector_name invalid_device_link invalid_invitation invalid_range
+	invalid_session invalid_sign_in_code invalid_ticket invalid_timestamp invalid_token invalid_url
+	invalid_zone led_elsewhere link_over lobby_is_open looking_only not_in_room not_joined not_room_member
+	nothing_to_export nothing_to_replay participant_not_found phase_ended recording_running room_code_needed
+	room_full room_not_found scenario_not_running scenario_running sensor_not_imported sensor_unavailable
+	server_full session_not_found session_running signal_already_mapped signup_disabled ticket_over timeout
+	too_many_attempts too_many_channels too_many_guesses too_many_replays too_many_uploads totp_code_used
+	unknown_code unknown_topic unmatched_topic unsupported_version upload_stalled
+`
+	.trim()
+	.split(/\s+/);
+
 /** Codes that no release has raised. They stay in the catalogue, because it is exported. */
 const UNUSED = ["method_not_allowed", "not_acceptable", "slow_consumer"];
 
@@ -59,7 +75,8 @@ function row([code, entry]: [string, ErrorEntry]): string {
 	const name = wireReason === code ? `\`${code}\`` : `\`${code}\` (reason \`${wireReason}\`)`;
 	const statuses = closeCode === undefined ? `${status}` : `${status}, close code ${closeCode}`;
 	const sentences = [cell(expected)];
-	if (!ROUTINE_ADVICE.some((pattern) => pattern.test(advice))) sentences.push(cell(advice));
+	const isRoutine = ROUTINE_ADVICE.some((pattern) => pattern.test(advice));
+	if (!isRoutine && !SELF_EXPLANATORY.includes(code)) sentences.push(cell(advice));
 	const details = detailsOf(entry);
 	if (details.length > 0) sentences.push(`(${details.join(", ")})`);
 	return `| ${name} | ${statuses} | ${sentences.join(" ")} |`;
