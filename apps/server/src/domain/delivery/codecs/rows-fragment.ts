@@ -2,6 +2,7 @@ import { type JsonValue, present } from "@sensocto/protocol";
 import { storageKind } from "../../samples/attribute.ts";
 import type { StreamSource } from "../topics/stream-source.ts";
 import type { LateSample } from "../topics/topic-lane.ts";
+import { plainRows } from "./plain-rows.ts";
 import { shortFloat } from "./wire-number.ts";
 
 /**
@@ -26,6 +27,8 @@ export function rowsFragment(
 		return `{${ids},${fields},"timestamp":${Math.floor(timestamp)}}`;
 	};
 	if (!every) return to > 0 ? row(attribute.ring.timeAt(to - 1), payloadAt(attribute, to - 1)) : "null";
+	const plain = late === null ? plainRows(ids, attribute, from, to) : undefined;
+	if (plain !== undefined) return plain;
 	const rows: string[] = [];
 	for (const sample of late ?? []) rows.push(row(sample.time, presentParts(attribute, sample.values)));
 	for (let position = from; position < to; position++) {

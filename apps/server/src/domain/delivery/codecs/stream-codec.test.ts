@@ -1,4 +1,5 @@
-import { attributeType, decodeStreamFrame, STREAM_FORMAT } from "@sensocto/protocol";
+import { attributeType, CATALOGUE, decodeStreamFrame, STREAM_FORMAT } from "@sensocto/protocol";
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute, type AttributeMeta, type Sample } from "../../samples/attribute.ts";
 import type { LateSample } from "../topics/topic-lane.ts";
@@ -36,6 +37,33 @@ function written(
 const ids = { sensor_id: "s", attribute_id: "a" };
 
 describe("rows", () => {
+	it("have the same text whether they are written as bytes or as strings (property)", () => {
+		const types = CATALOGUE.filter(({ delivery, shape }) => delivery !== "latest" && shape !== "structured");
+		const decimal = fc
+			.tuple(fc.integer(), fc.integer({ min: -12, max: 8 }))
+			.map(([a, b]) => Number(`${a}e${b}`));
+		const values = fc.array(fc.oneof(fc.double(), decimal), { maxLength: 4 });
+		const { rows } = createCodecs(0);
+		fc.assert(
+			fc.property(fc.constantFrom(...types), values, fc.nat(), ({ fields, shape, type }, numbers, ms) => {
+				const samples = numbers.map((x) =>
+					shape === "scalar" ? x : Float64Array.from(fields, (_, k) => x + k),
+				);
+				const { attribute, topic } = filled(type, ...samples);
+				attribute.moveTimes(999 * ms);
+				// Rows with a list of late samples are built as strings.
+				expect(rows.encode(topic, attribute, 0, samples.length, null)).toBe(
+					rows.encode(topic, attribute, 0, samples.length, []),
+				);
+			}),
+			{ numRuns: Number(process.env.PROPERTY_RUNS ?? 1_000) },
+		);
+	});
+
+	it("are complete if they exceed the buffer for bytes", () => {
+		expect(written("rows", "ecg", Array(5_000).fill(0.125))).toHaveLength(5_000);
+	});
+
 	it.each<[type: string, samples: Sample[], payloads: object[]]>([
 		["ecg", [0.125, -36.6, Number.NaN], [{ payload: 0.125 }, { payload: -36.6 }, { payload: null }]],
 		[
