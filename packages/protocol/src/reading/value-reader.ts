@@ -48,6 +48,11 @@ export class ValueReader implements Components {
 		return this.#value!.number(value);
 	}
 
+	/** Like {@link number}, for a vector's component that has no states. Hot path. */
+	component(index: number, value: number): number {
+		return this.#components[index]!.number(value);
+	}
+
 	/**
 	 * Reads one value in any form. Returns undefined if it is not valid for this attribute.
 	 *

@@ -184,7 +184,9 @@ export class Connection implements ConnListener, ConnectionInfo {
 	#text(bytes: Buffer): void {
 		const admitted = this.#bucket.take(this.lastActivity);
 		if (admitted && this.serializer === 2 && this.#channels.feed(bytes, this.#arrived)) return;
-		this.#decode(bytes, admitted);
+		const batch = admitted && bytes.length <= SLICED_BYTES ? this.#channels.scanBatch(bytes) : undefined;
+		if (batch === undefined) this.#decode(bytes, admitted);
+		else this.guarded(() => this.#dispatch(batch, bytes.length, admitted));
 	}
 
 	#decode(bytes: Buffer, admitted: boolean): void {

@@ -28,6 +28,13 @@ export class SampleRun {
 		this.time = time;
 	}
 
+	/** Records the last sample's value. It copies a vector, because the fast path reuses the array. Hot path. */
+	setSample(sample: Sample): void {
+		if (typeof sample === "number" || !(sample instanceof Float64Array)) this.sample = sample;
+		else if (this.sample instanceof Float64Array) this.sample.set(sample);
+		else this.sample = sample.slice();
+	}
+
 	/**
 	 * Returns the time of a sample with a later timestamp. Hot path.
 	 *

@@ -54,7 +54,7 @@ export class SignalRuns {
 				? run.next(rounded, head, beatMs)
 				: run.same(sent.stepMs || beatMs || this.#stepMs(run, frame), head - 1);
 		run.timestamp = sent.time;
-		run.sample = sent.sample;
+		run.setSample(sent.sample);
 		run.frame = frame.clock.frame;
 		if (time === rounded || sent.stepMs || frame.clock === SERVER_CLOCK) return time;
 		// The spacing of heartbeats would reveal their values, which not every reader of the amount may see.

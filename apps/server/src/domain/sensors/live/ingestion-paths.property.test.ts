@@ -1,11 +1,15 @@
-import { readAttributes } from "@sensocto/protocol";
+import { CATALOGUE, readAttributes } from "@sensocto/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
+import { COMPONENTS, ScannedBatch, ScannedRow } from "./scanned-batch.ts";
 import { asScanned } from "./scanned-columns.ts";
 import type { Sensor } from "./sensor.ts";
 
 const RUNS = Number(process.env.PROPERTY_RUNS ?? 300);
+
+const batchOf = (row: Partial<ScannedRow>): ScannedBatch =>
+	new ScannedBatch([Object.assign(new ScannedRow(), { attributeId: "x", gapMs: Infinity }, row)], () => []);
 
 /** The ingestion paths for a value of a known attribute, fast paths first. */
 const WAYS: Readonly<Record<string, (sensor: Sensor, value: number, time: number) => void>> = {
@@ -22,6 +26,8 @@ const WAYS: Readonly<Record<string, (sensor: Sensor, value: number, time: number
 			},
 			time,
 		),
+	"a batch read by its bytes": (sensor, sample, time) =>
+		void sensor.ingestScanned(batchOf({ sample, time }), time),
 	"decoded columns": (sensor, value, time) =>
 		void sensor.ingestScanned(asScanned({ t0: time, columns: { x: { dt: 0, v: [value] } } }), time),
 	"a measurement": (sensor, value, time) => void sensor.ingest([at("x", value, time)], time),
@@ -65,6 +71,32 @@ describe("all ingestion paths store the same value", () => {
 					expect(found).toEqual(Object.fromEntries(Object.keys(WAYS).map((way) => [way, first])));
 				},
 			),
+			{ numRuns: RUNS },
+		);
+	});
+
+	it("for every type of plain vector (property)", async () => {
+		const types = CATALOGUE.filter(
+			({ fields, shape }) => shape === "vector" && fields.every(({ name }) => COMPONENTS.includes(name)),
+		);
+		const numbers = fc.array(value, { minLength: COMPONENTS.length, maxLength: COMPONENTS.length });
+		const units = fc.constantFrom(undefined, "g", "°/s", "rad");
+		await fc.assert(
+			fc.asyncProperty(fc.constantFrom(...types), units, numbers, async ({ fields, type }, unit, values) => {
+				const { join, stored } = await liveSensors();
+				const { sensor } = await join(
+					"s",
+					new TestDevice(),
+					readAttributes({ x: { attribute_type: type, unit } }),
+				);
+				const indexes = fields.map(({ name }) => COMPONENTS.indexOf(name));
+				const mask = indexes.reduce((bits, k) => bits | (1 << k), 0);
+				const list = indexes.map((k) => values[k]);
+				const object = Object.fromEntries(fields.map(({ name }, k) => [name, list[k]]));
+				sensor!.ingestScanned(batchOf({ mask, components: Float64Array.from(values), time: 1 }), 1);
+				sensor!.ingest([at("x", object, 2), at("x", mask === 0b111 ? list : object, 3)], 3);
+				expect(stored.map(([, , sample]) => sample)).toEqual(Array(3).fill(stored[0]![2]));
+			}),
 			{ numRuns: RUNS },
 		);
 	});

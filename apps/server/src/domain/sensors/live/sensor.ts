@@ -6,6 +6,7 @@ import { type Frame, type SampleClock, SERVER_CLOCK } from "../../samples/times/
 import { ConfigPusher, type Pace } from "../pacing/config-pusher.ts";
 import type { ReadSample } from "./frame-reader.ts";
 import { type FrameOptions, PendingFrame, type SampleRefusal } from "./pending-frame.ts";
+import { ScannedBatch } from "./scanned-batch.ts";
 import type { ScannedColumns } from "./scanned-columns.ts";
 import { SensorDevices, type SensorDevicesContext } from "./sensor-devices.ts";
 import type { DeviceLink, SensorRecord } from "./sensor-record.ts";
@@ -53,6 +54,8 @@ export class Sensor implements Worker {
 	readonly #record: SensorRecord;
 	readonly #context: SensorContext;
 	signals!: SensorSignals;
+	/** Whether {@link ingestScanned} has crashed the sensor, so that its frame may be incomplete. */
+	hasFailed = false;
 	#scope!: Scope;
 	#store!: AttributeStore;
 	#pusher!: ConfigPusher;
@@ -139,35 +142,53 @@ export class Sensor implements Worker {
 	}
 
 	/**
-	 * Ingests columns of known scalar attributes. Hot path.
+	 * Ingests columns or a batch of known attributes. The clock must already have observed columns. Hot path.
 	 *
 	 * @param rounds Whether the timestamps are rounded to whole ms instead of truncated.
-	 * @returns False, with nothing stored, if an attribute is unknown or not scalar. Use {@link ingest} then.
+	 * @returns False, with nothing stored, if an attribute is unknown or has another shape. Use {@link ingest} then.
 	 */
 	ingestScanned(
-		columns: ScannedColumns,
+		scanned: ScannedColumns | ScannedBatch,
 		arrived: number,
 		clock: SampleClock = SERVER_CLOCK,
 		rounds = false,
 	): boolean {
-		const { count, ends, ids, offsets, t0, values } = columns;
-		const { signals } = this;
-		for (let k = 0; k < count; k++) if (this.#store.get(ids[k]!)?.type.shape !== "scalar") return false;
 		const frame = reusedFrame(clock, arrived, rounds);
 		try {
-			for (let k = 0, at = 0; k < count; k++) {
-				const attribute = this.#store.get(ids[k]!)!;
-				for (const end = ends[k]!; at < end; at++) {
-					SENT.time = t0 + offsets[at]!;
-					SENT.sample = attribute.reader.number(values[at]!);
-					SENT.gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
-					signals.append(attribute, SENT, frame);
-				}
-			}
+			const fits =
+				scanned instanceof ScannedBatch
+					? this.#appendRows(scanned, frame)
+					: this.#appendColumns(scanned, frame);
+			if (!fits) return false;
 		} catch (error) {
+			this.hasFailed = true;
 			this.#scope.fail(error);
 		}
 		this.#recordActivity(arrived);
+		return true;
+	}
+
+	#appendRows({ rows }: ScannedBatch, frame: Frame): boolean {
+		for (const row of rows) if (!row.fits(this.#store.get(row.attributeId))) return false;
+		frame.clock.resolve(rows, frame.arrived);
+		for (const row of rows) {
+			const attribute = this.#store.get(row.attributeId)!;
+			this.signals.append(attribute, row.read(attribute), frame);
+		}
+		return true;
+	}
+
+	#appendColumns({ count, ends, ids, offsets, t0, values }: ScannedColumns, frame: Frame): boolean {
+		for (let k = 0; k < count; k++) if (this.#store.get(ids[k]!)?.type.shape !== "scalar") return false;
+		for (let k = 0, at = 0; k < count; k++) {
+			const attribute = this.#store.get(ids[k]!)!;
+			for (const end = ends[k]!; at < end; at++) {
+				SENT.time = t0 + offsets[at]!;
+				SENT.sample = attribute.reader.number(values[at]!);
+				SENT.gapMs = at + 1 < end ? offsets[at + 1]! - offsets[at]! : Number.POSITIVE_INFINITY;
+				this.signals.append(attribute, SENT, frame);
+			}
+		}
 		return true;
 	}
 

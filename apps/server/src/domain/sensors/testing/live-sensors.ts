@@ -95,7 +95,7 @@ export async function liveSensors(
 			follow: (record: SensorRecord, attribute: object) => owners.set(attribute, record),
 			append: (attribute: { id: string }, time: number, sample: Sample) => {
 				if (poison) throw new Error("poisoned");
-				stored.push([attribute.id, time, sample]);
+				stored.push([attribute.id, time, sample instanceof Float64Array ? sample.slice() : sample]);
 				owners.get(attribute)!.isStored = true;
 			},
 			stage: () => ({ collect: (append: () => void) => append(), commit: () => {} }),

@@ -1,4 +1,5 @@
 import {
+	isRecord,
 	joinRefusal,
 	LIMITS,
 	type MeasurementColumns,
@@ -8,8 +9,10 @@ import {
 	type Topic,
 	wireReason,
 } from "@sensocto/protocol";
+import { STEP_SAMPLES } from "../../../domain/sensors/live/frame-reader.ts";
 import { ILL_FORMED, isWellFormed } from "../../../infrastructure/database/storable-json.ts";
 import type { Connection, ConnectionContext } from "../connection.ts";
+import { BatchScanner } from "../fast-path/batch-scanner.ts";
 import { ColumnsScanner } from "../fast-path/columns-scanner.ts";
 import { FrameScanner } from "../fast-path/frame-scanner.ts";
 import { type ChannelReply, type Joined, type JoinHandler, ok, refuse } from "./channel.ts";
@@ -25,6 +28,7 @@ const SCANNED_TOPICS = 64;
 /** All connections share one scanner of each kind, because each frame is fully processed before the next. */
 const scanner = new FrameScanner();
 const columnsScanner = new ColumnsScanner();
+const batchScanner = new BatchScanner();
 
 /**
  * The channels of one connection, by topic.
@@ -102,6 +106,15 @@ export class ConnectionChannels {
 		return false;
 	}
 
+	/** Returns the message of a batch that needs no decoding, or undefined. Route it before the next frame is scanned. */
+	scanBatch(bytes: Buffer): Message | undefined {
+		const link = this.#fed?.find(({ keys }) => batchScanner.scan(bytes, keys));
+		// While a second join is pending, the message would be queued.
+		if (link === undefined || this.#links.get(link.wireTopic) !== link) return undefined;
+		const { payload, ref } = batchScanner;
+		return { joinRef: link.joinRef, ref, topic: link.wireTopic, event: "measurements_batch", payload };
+	}
+
 	/** Closes all channels after the connection has closed. */
 	endAll(): void {
 		this.#closed = true;
@@ -155,7 +168,7 @@ export class ConnectionChannels {
 	/** Records the attributes of accepted measurements, so that the fast path recognises the next ones. */
 	#learn(link: ChannelLink, { event, payload }: Message): void {
 		if (link.channel?.feed === undefined || this.#connection.serializer === 1) return;
-		const plain = event === "measurement" ? plainAttributes(payload) : columnAttributes(event, payload);
+		const plain = scannableAttributes(event, payload);
 		if (plain.length === 0) return;
 		for (const id of plain) link.keys.learn(id);
 		this.#fed ??= [];
@@ -319,13 +332,12 @@ function refuseUnknown(topic: string): ChannelReply {
 	return { status, response: { ...response, code: "unknown_topic", reason: wireReason(joinRefusal(topic)) } };
 }
 
-/** Returns the attribute of an accepted measurement if its value is a number. */
-function plainAttributes(payload: unknown): string[] {
-	const { attribute_id, payload: value } = (payload ?? {}) as { attribute_id?: unknown; payload?: unknown };
-	return typeof attribute_id === "string" && typeof value === "number" ? [attribute_id] : [];
-}
-
-/** Returns the attributes of an accepted `measurements_columns` message. */
-function columnAttributes(event: string, payload: unknown): string[] {
-	return event === "measurements_columns" ? Object.keys((payload as MeasurementColumns).columns) : [];
+/** Returns the attributes of a decoded message whose next values a scanner may be able to read. */
+function scannableAttributes(event: string, payload: unknown): unknown[] {
+	if (event === "measurements_columns") return Object.keys((payload as MeasurementColumns).columns);
+	if (event === "measurement")
+		return isRecord(payload) && typeof payload.payload === "number" ? [payload.attribute_id] : [];
+	const batch = isRecord(payload) ? payload.measurements : payload;
+	if (event !== "measurements_batch" || !Array.isArray(batch) || batch.length > STEP_SAMPLES) return [];
+	return batch.map((each) => each?.attribute_id);
 }

@@ -1,17 +1,16 @@
+import type { JsonRef } from "@sensocto/protocol";
+import { longDecimal, POWERS } from "./long-decimal.ts";
 import { type ScanKeys, startsWith } from "./scan-keys.ts";
 
 const QUOTE = 0x22;
+const PLUS = 0x2b;
 const COMMA = 0x2c;
 const MINUS = 0x2d;
 const DOT = 0x2e;
 const ZERO = 0x30;
 const NINE = 0x39;
 const BACKSLASH = 0x5c;
-
-/** Integers with up to this many digits are exact in a double, so dividing by a power of ten parses decimals correctly. */
-const EXACT_DIGITS = 15;
-
-const POWERS = Array.from({ length: EXACT_DIGITS + 1 }, (_, k) => 10 ** k);
+const LOWER_E = 0x65;
 
 const NO_JOIN_REF = Buffer.from("[null");
 const NULL = Buffer.from("null");
@@ -21,10 +20,11 @@ export function isDigit(byte: number | undefined): boolean {
 	return byte !== undefined && byte >= ZERO && byte <= NINE;
 }
 
-/** Scans the parts common to all frames of a joined topic without decoding them. Hot path; does not allocate. */
+/** Scans the parts common to all frames of a joined topic without decoding them. Hot path. */
 export abstract class ByteScanner {
 	/** The number that {@link ByteScanner.numberAt} read last. */
 	protected number = 0;
+	#refFrom = 0;
 
 	/** Returns the offset after `[join_ref,ref,topic` and the event, or -1. A null join_ref is also accepted. */
 	protected head(bytes: Buffer, keys: ScanKeys, event: Buffer): number {
@@ -34,8 +34,15 @@ export abstract class ByteScanner {
 		return startsWith(bytes, end, event) ? end + event.length : -1;
 	}
 
+	/** Returns the ref of the last head, which ends at offset `to`. */
+	protected decodeRef(bytes: Buffer, to: number): JsonRef {
+		return startsWith(bytes, this.#refFrom, NULL)
+			? null
+			: JSON.parse(bytes.toString("utf8", this.#refFrom, to));
+	}
+
 	/** Parses a number into `number`. Returns the offset after it, or -1 if it needs the full decoder. */
-	protected numberAt(bytes: Uint8Array, from: number, fraction: boolean): number {
+	protected numberAt(bytes: Buffer, from: number, fraction: boolean): number {
 		let at = from;
 		const negative = bytes[at] === MINUS;
 		if (negative) at++;
@@ -46,8 +53,8 @@ export abstract class ByteScanner {
 			mantissa = mantissa * 10 + (byte - ZERO);
 			byte = bytes[++at]!;
 		}
-		let digits = at - first;
-		if (digits === 0 || digits > EXACT_DIGITS || (digits > 1 && bytes[first] === ZERO)) return -1;
+		if (at === first || (at > first + 1 && bytes[first] === ZERO)) return -1;
+		let decimals = 0;
 		if (byte === DOT) {
 			if (!fraction) return -1;
 			const point = at;
@@ -56,13 +63,23 @@ export abstract class ByteScanner {
 				mantissa = mantissa * 10 + (byte - ZERO);
 				byte = bytes[++at]!;
 			}
-			const decimals = at - point - 1;
-			digits += decimals;
-			if (decimals === 0 || digits > EXACT_DIGITS) return -1;
-			mantissa /= POWERS[decimals]!;
+			decimals = at - point - 1;
+			if (decimals === 0) return -1;
 		}
-		this.number = negative ? -mantissa : mantissa;
-		return at;
+		if (byte === LOWER_E && fraction) return this.#exponent(bytes, from, at + 1);
+		// The quotient of two exact numbers is rounded correctly.
+		const isExact = mantissa <= Number.MAX_SAFE_INTEGER && decimals < POWERS.length;
+		const size = isExact ? mantissa / POWERS[decimals]! : longDecimal(bytes, first, at, decimals);
+		this.number = negative ? -size : size;
+		return Number.isFinite(size) ? at : -1;
+	}
+
+	/** Parses a number with an exponent, through a string. Python and Swift print values below 0.0001 that way. */
+	#exponent(bytes: Buffer, from: number, exponent: number): number {
+		let at = bytes[exponent] === MINUS || bytes[exponent] === PLUS ? exponent + 1 : exponent;
+		while (isDigit(bytes[at])) at++;
+		this.number = Number(bytes.toString("latin1", from, at));
+		return Number.isFinite(this.number) ? at : -1;
 	}
 
 	/** Returns the offset after `[join_ref,ref`, or -1. */
@@ -72,6 +89,7 @@ export abstract class ByteScanner {
 		else if (startsWith(bytes, 0, NO_JOIN_REF)) at = NO_JOIN_REF.length;
 		else return -1;
 		if (bytes[at++] !== COMMA) return -1;
+		this.#refFrom = at;
 		if (bytes[at] === QUOTE) return endOfPlainString(bytes, at + 1);
 		if (startsWith(bytes, at, NULL)) return at + NULL.length;
 		return this.numberAt(bytes, at, false);

@@ -83,8 +83,8 @@ describe("ColumnsScanner", () => {
 			'"hr":{"dt":-1,"v":[1]}',
 			'"hr":{"dt":[-1],"v":[1]}',
 			'"hr":{"dt":1,"from":-1,"v":[1]}',
-			'"hr":{"dt":1e3,"v":[1]}',
-			'"hr":{"dt":1,"v":[1e3]}',
+			'"hr":{"dt":1e30,"v":[1]}',
+			'"hr":{"dt":1,"v":[1e999]}',
 			'"hr":{"dt":1,"v":["1"]}',
 			'"hr":{"dt":1,"v":[null]}',
 			'"hr":{"dt":1,"v":[1,]}',
@@ -97,7 +97,7 @@ describe("ColumnsScanner", () => {
 			`${column},`,
 		];
 		for (const columns of odd) expect(agree(frame(columns)), columns).toBe(false);
-		for (const t0 of ["-1", "1e3", '"1"', "999999999999999", ""])
+		for (const t0 of ["-1", "1e30", '"1"', "999999999999999", ""])
 			expect(agree(frame(column, t0))).toBe(false);
 		expect(agree(frame('"hr":{"dt":1,"v":[1,2]}', String(LIMITS.timestampMs)))).toBe(false);
 		expect(agree(frame(column).replace("]}}}]", "]}},1}]"))).toBe(false);

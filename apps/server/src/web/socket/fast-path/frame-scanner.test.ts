@@ -44,7 +44,17 @@ const frame = (payload: string, timestamp = "1700000000123", ref = '"5"', id = "
 
 describe("FrameScanner", () => {
 	it("reads the common frame", () => {
-		for (const payload of ["0", "-0", "71", "0.12", "-1.005", "123456789012345", "0.00000000000001"]) {
+		for (const payload of [
+			"0",
+			"-0",
+			"71",
+			"0.12",
+			"-1.005",
+			"123456789012345",
+			"0.00000000000001",
+			"1.5e-05",
+			"9.806650161743164",
+		]) {
 			expect(agree(frame(payload))).toBe(true);
 		}
 		for (const ref of ["null", "7", '"x y"', '""']) expect(agree(frame("1", "0", ref))).toBe(true);
@@ -57,11 +67,10 @@ describe("FrameScanner", () => {
 			"1.",
 			".5",
 			"+1",
-			"1e3",
+			"1e",
 			"1E-3",
-			"1.5e2",
+			"1e999",
 			"0x1",
-			"1234567890123456",
 			"null",
 			'"1"',
 			"[1]",

@@ -1,3 +1,5 @@
+import { isAttributeId } from "@sensocto/protocol";
+
 /** Maximum number of attribute ids cached per topic, which keeps the byte comparison short. */
 export const MAX_CACHED_ATTRIBUTES = 32;
 
@@ -37,11 +39,11 @@ export class ScanKeys {
 		return viewed.getInt32(from + last, true) === words[end];
 	}
 
-	/** Caches an attribute id that was seen in a fully decoded frame. */
-	learn(id: string): void {
+	/** Caches an attribute id that was seen in a fully decoded frame. A valid id needs no escapes. */
+	learn(id: unknown): void {
 		if (this.#attributes.length >= MAX_CACHED_ATTRIBUTES || this.#attributes.some((known) => known.id === id))
 			return;
-		this.#attributes.push({ bytes: Buffer.from(id), id });
+		if (isAttributeId(id)) this.#attributes.push({ bytes: Buffer.from(id), id });
 	}
 
 	/**
