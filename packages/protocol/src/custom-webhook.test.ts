@@ -25,11 +25,20 @@ it("accepts a body and headers at their limits", () => {
 		expect(problem({ webhook_body, webhook_headers: headers(10, "x".repeat(1_000)) })).toBeUndefined();
 });
 
+it("accepts the braces of JSON inside a string", () => {
+	const content = '{"a": {"b": {{value}}}, "c": {"d": {{value}}}}';
+	expect(problem({ webhook_body: JSON.stringify({ content }) })).toBeUndefined();
+});
+
 it.each([
 	["not valid JSON", '{"a": {{value}}}'],
 	["not valid JSON", ""],
 	["{{constructor}} does not exist", '["{{constructor}}"]'],
 	["A key", '{"{{signal}}": 1}'],
+	["A key", '{"{{signal}": 1}'],
+	["two braces", '["{{value} {{unit}}"]'],
+	["two braces", '["{{title}}: {{value"]'],
+	["two braces", '["{value}}"]'],
 	["too large", "[12345678901234567890]"],
 	["16 levels", nested(17)],
 	["4000 characters", `"${"x".repeat(3_999)}"`],

@@ -18,6 +18,8 @@ export type WebhookValues = Readonly<Record<(typeof WEBHOOK_PLACEHOLDERS)[number
 
 const MAX = { bodyLength: 4_000, levels: 16, placeholders: 20, headers: 10, headerLength: 1_000 };
 const PLACEHOLDER = /\{\{([^{}]*)\}\}/g;
+/** Closing braces count only after a placeholder's name, because a string can contain nested JSON. */
+const HALF_PLACEHOLDER = new RegExp(String.raw`\{\{|\b(${WEBHOOK_PLACEHOLDERS.join("|")})\s*\}\}`);
 const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]{1,100}$/;
 const TRANSPORT_HEADER =
 	/^(host|content-.*|connection|transfer-encoding|expect|keep-alive|te|trailer|upgrade)$/i;
@@ -37,14 +39,17 @@ export function webhookBodyProblem(body: string): Phrase | null {
 		const containers = level.filter((node) => typeof node === "object" && node !== null);
 		if (depth === MAX.levels && containers.length > 0)
 			return phrase`The body can have at most ${MAX.levels} levels.`;
-		if (containers.flatMap(Object.keys).some((key) => key.match(PLACEHOLDER)))
+		if (containers.flatMap(Object.keys).some((key) => HALF_PLACEHOLDER.test(key)))
 			return phrase`A key cannot contain a placeholder.`;
 		nodes.push(...level);
 		level = containers.flatMap(Object.values);
 	}
 	if (nodes.some((node) => typeof node === "number" && Math.abs(node) > Number.MAX_SAFE_INTEGER))
 		return phrase`A number is too large to be sent exactly. Put it inside quotation marks.`;
-	const found = nodes.flatMap((node) => (typeof node === "string" ? (node.match(PLACEHOLDER) ?? []) : []));
+	const texts = nodes.filter((node) => typeof node === "string");
+	if (texts.some((text) => HALF_PLACEHOLDER.test(text.replace(PLACEHOLDER, "_"))))
+		return phrase`A placeholder needs two braces on each side.`;
+	const found = texts.flatMap((text) => text.match(PLACEHOLDER) ?? []);
 	const unknown = found.find((placeholder) => !WEBHOOK_PLACEHOLDERS.includes(nameOf(placeholder)));
 	if (unknown !== undefined) return phrase`The placeholder ${unknown.slice(0, 50)} does not exist.`;
 	return found.length > MAX.placeholders
