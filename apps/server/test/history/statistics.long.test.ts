@@ -34,8 +34,8 @@ it("uses the profile's time zone, or else UTC", async () => {
 it("writes CSV", async () => {
 	const { body } = await read(`${DAY}&zone=Europe/Berlin&meter=lifetime&format=csv`);
 	expect(body.trim().split("\r\n")).toEqual([
-		"from,to,count,min,max,mean,sum,integral,coverage,increase,resets,uncertain",
-		"2025-10-26T00:00:00+02:00,2025-10-27T00:00:00+01:00,25,0,24,12,300,300,1,25,0,false",
+		"from,to,count,min,max,mean,sum,integral,coverage,increase,resets,uncertain,unit",
+		"2025-10-26T00:00:00+02:00,2025-10-27T00:00:00+01:00,25,0,24,12,300,300,1,25,0,false,",
 	]);
 });
 
