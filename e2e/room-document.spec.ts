@@ -217,6 +217,43 @@ test("an annotation counts as saved on this device only after the browser has co
 	await expect(status).toHaveText("Saved");
 });
 
+test("a document reopens its closed database, unless the database was deleted", async ({
+	browser,
+	platform,
+}) => {
+	const page = await enter(browser, platform, await makeRoom(platform, "Porch"));
+	const status = page.getByTestId("marks-saved");
+	const closeAtNextWrite = (isDeleted: boolean) =>
+		page.evaluate((deletes) => {
+			const { transaction } = IDBDatabase.prototype;
+			IDBDatabase.prototype.transaction = function (...args) {
+				if (this.name === "sensocto-documents") {
+					IDBDatabase.prototype.transaction = transaction;
+					this.close();
+					if (deletes) indexedDB.deleteDatabase(this.name);
+				}
+				return transaction.apply(this, args);
+			};
+		}, isDeleted);
+	await mark(page, "online");
+	await expect(status).toHaveText("Saved");
+	await untilCached(page);
+	await platform.halt("SIGKILL");
+	await expect(page.getByTestId("connection-banner")).toBeVisible();
+
+	await closeAtNextWrite(false);
+	await mark(page, "closed");
+	await expect(status).toHaveText(ON_DEVICE);
+	await page.reload();
+	await expect(page.getByTestId("marked")).toHaveCount(2);
+
+	await closeAtNextWrite(true);
+	await mark(page, "deleted");
+	await expect(status).toContainText("Not saved yet");
+	await platform.launch();
+	await expect(status).toHaveText("Saved");
+});
+
 test("an annotation about a sensor is shown live, and keeps its text while the server is down", async ({
 	browser,
 	platform,

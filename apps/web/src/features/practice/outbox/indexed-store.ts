@@ -1,3 +1,4 @@
+import { committed, settled } from "../../../ui/indexed-db.ts";
 import type { PracticeChange, PracticeStore } from "./practice-store.ts";
 import type { SampleChunk, StoredPractice } from "./stored-practice.ts";
 
@@ -68,11 +69,13 @@ export class IndexedStore implements PracticeStore {
 
 	/** Returns the result of `work` once its transaction has been committed. */
 	async #transact<T>(mode: IDBTransactionMode, work: Work<T>): Promise<T> {
-		const database = await this.#connect();
+		const connecting = this.#connect();
+		const database = await connecting;
 		// Safari closes the connection of a page that was in the background. A transaction that failed has changed nothing.
 		return commit(database, mode, work).catch(async () => {
 			database.close();
-			this.#database = undefined;
+			// Another transaction may have reconnected already.
+			if (this.#database === connecting) this.#database = undefined;
 			return commit(await this.#connect(), mode, work);
 		});
 	}
@@ -89,10 +92,7 @@ export class IndexedStore implements PracticeStore {
 async function commit<T>(database: IDBDatabase, mode: IDBTransactionMode, work: Work<T>): Promise<T> {
 	const transaction = database.transaction([PRACTICES, SAMPLES], mode);
 	const result = work(transaction.objectStore(PRACTICES), transaction.objectStore(SAMPLES));
-	await new Promise((resolve, reject) => {
-		transaction.oncomplete = resolve;
-		transaction.onabort = () => reject(transaction.error);
-	});
+	await committed(transaction);
 	return result;
 }
 
@@ -104,8 +104,7 @@ function open(): Promise<IDBDatabase> {
 		request.onupgradeneeded = () => {
 			for (const name of [PRACTICES, SAMPLES]) request.result.createObjectStore(name);
 		};
-		request.onsuccess = () => resolve(request.result);
-		request.onerror = () => reject(request.error);
+		settled(request).then(resolve, reject);
 		setTimeout(() => reject(new Error("timeout")), OPEN_TIMEOUT_MS);
 	});
 }

@@ -1,4 +1,5 @@
 import type { DocChange, DocOptions, LeaderRecord, RoomDoc, Signer } from "@sensocto/room-doc";
+import { committed, settled } from "../../../ui/indexed-db.ts";
 
 interface StoredDocument {
 	readonly name: string;
@@ -26,20 +27,14 @@ const DATABASE = "sensocto-documents";
 /** Maximum number of stored documents. The least recently opened one is evicted first. */
 const MAX_DOCUMENTS = 50;
 
-function settled<T>(request: IDBRequest<T>): Promise<T> {
-	return new Promise((resolve, reject) => {
-		request.addEventListener("success", () => resolve(request.result));
-		request.addEventListener("error", () => reject(request.error));
+function connect(): Promise<IDBDatabase> {
+	const request = indexedDB.open(DATABASE, 1);
+	request.addEventListener("upgradeneeded", () => {
+		const documents = request.result.createObjectStore("documents", { keyPath: "name" });
+		documents.createIndex("openedAt", "openedAt");
+		request.result.createObjectStore("changes", { keyPath: ["name", "hash"] });
 	});
-}
-
-/** Commits without waiting for the requests' results, which a page that is being closed never receives. */
-function commit(transaction: IDBTransaction): Promise<void> {
-	return new Promise((resolve, reject) => {
-		transaction.addEventListener("complete", () => resolve());
-		transaction.addEventListener("abort", () => reject(transaction.error));
-		transaction.commit();
-	});
+	return settled(request);
 }
 
 /** Whether the browser has committed all changes of a document. */
@@ -55,7 +50,8 @@ const changesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name
  * Several tabs can have it open. They only append changes, and a snapshot includes all stored changes.
  */
 export class DocumentStore {
-	readonly #database: IDBDatabase;
+	#database: IDBDatabase;
+	#reconnecting: Promise<void> | undefined;
 	readonly #name: string;
 	/** The changes whose transaction has not committed. */
 	readonly #unstored = new Set<DocChange>();
@@ -75,13 +71,7 @@ export class DocumentStore {
 
 	/** @throws DOMException if browser storage is unavailable */
 	static async open(name: string): Promise<DocumentStore> {
-		const request = indexedDB.open(DATABASE, 1);
-		request.addEventListener("upgradeneeded", () => {
-			const documents = request.result.createObjectStore("documents", { keyPath: "name" });
-			documents.createIndex("openedAt", "openedAt");
-			request.result.createObjectStore("changes", { keyPath: ["name", "hash"] });
-		});
-		return new DocumentStore(await settled(request), name);
+		return new DocumentStore(await connect(), name);
 	}
 
 	get state(): StorageState {
@@ -116,20 +106,19 @@ export class DocumentStore {
 	/** Stores the key, so that annotations can be signed after a reload without the server. */
 	storeSigner(signer: Signer): void {
 		this.signer = signer;
-		if (!this.#isOpen) return;
-		const documents = this.#database.transaction("documents", "readwrite").objectStore("documents");
-		const request = documents.get(this.#name);
-		request.addEventListener(
-			"success",
-			() => request.result && documents.put({ ...request.result, signer } satisfies StoredDocument),
-		);
+		this.#updateDocuments((documents) => {
+			const request = documents.get(this.#name);
+			request.addEventListener(
+				"success",
+				() => request.result && documents.put({ ...request.result, signer } satisfies StoredDocument),
+			);
+		});
 	}
 
 	/** Stores which changes the server has confirmed. The room's members and sensors stay out of the browser's storage. */
 	storeLeaderRecord({ confirmed, hasOwnEdits }: LeaderRecord): void {
-		if (!this.#isOpen) return;
-		const documents = this.#database.transaction("documents", "readwrite").objectStore("documents");
-		documents.put({ name: recordOf(this.#name), record: { confirmed, hasOwnEdits } } satisfies StoredRecord);
+		const stored: StoredRecord = { name: recordOf(this.#name), record: { confirmed, hasOwnEdits } };
+		this.#updateDocuments((documents) => documents.put(stored));
 	}
 
 	/** Makes the next {@link add} replace all stored data with this snapshot. */
@@ -150,11 +139,13 @@ export class DocumentStore {
 		const replacement = this.#replacement;
 		try {
 			const names = replacement === undefined ? ["changes"] : ["documents", "changes"];
-			const transaction = this.#database.transaction(names, "readwrite");
-			if (replacement !== undefined) this.#putSnapshot(transaction, replacement);
-			const stored = transaction.objectStore("changes");
-			for (const change of batch) stored.put({ name: this.#name, ...change } satisfies StoredChange);
-			await commit(transaction);
+			await this.#write(names, (transaction) => {
+				if (replacement !== undefined) this.#putSnapshot(transaction, replacement);
+				const stored = transaction.objectStore("changes");
+				for (const change of batch) stored.put({ name: this.#name, ...change } satisfies StoredChange);
+				// A page that is being closed never receives the requests' results, which an automatic commit waits for.
+				transaction.commit();
+			});
 			for (const change of batch) this.#unstored.delete(change);
 			if (replacement === this.#replacement) this.#replacement = undefined;
 			this.#hasFailed = false;
@@ -167,6 +158,40 @@ export class DocumentStore {
 	close(): void {
 		this.#isOpen = false;
 		this.#database.close();
+	}
+
+	#updateDocuments(update: (documents: IDBObjectStore) => void): void {
+		// Only a failed write of changes affects the state.
+		this.#write(["documents"], (transaction) => update(transaction.objectStore("documents"))).catch(() => {});
+	}
+
+	async #write(names: string[], work: (transaction: IDBTransaction) => void): Promise<void> {
+		let transaction: IDBTransaction;
+		try {
+			transaction = this.#database.transaction(names, "readwrite");
+		} catch (error) {
+			if (!this.#isOpen) throw error;
+			// Safari closes the connection of a page that was in the background.
+			this.#reconnecting ??= this.#reconnect().finally(() => {
+				this.#reconnecting = undefined;
+			});
+			await this.#reconnecting;
+			transaction = this.#database.transaction(names, "readwrite");
+		}
+		work(transaction);
+		await committed(transaction);
+	}
+
+	async #reconnect(): Promise<void> {
+		const database = await connect();
+		database.addEventListener("versionchange", () => {
+			database.close();
+			this.close();
+		});
+		const count = await settled(database.transaction("documents").objectStore("documents").count(this.#name));
+		this.#database = database;
+		// A sign-out may have deleted the document in the meantime, and its data must not return.
+		if (count === 0 || !this.#isOpen) this.close();
 	}
 
 	#putSnapshot(transaction: IDBTransaction, snapshot: Uint8Array): void {
