@@ -5,7 +5,6 @@ import {
 	LIMITS,
 	ListenerSet,
 	LOBBY_ROOM_ID,
-	phrase,
 	SensoctoError,
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
@@ -15,12 +14,11 @@ import { isStorable } from "../../../infrastructure/database/storable-json.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may, readsBetween } from "../../../policy/may.ts";
-import { MAX_ANNOTATIONS } from "../../../storage/documents/document-guard.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import { ANONYMOUS_GUEST, type RoomPerson } from "../live/presence.ts";
-import type { Room } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
+import { AnnotationLimit } from "./annotation-limit.ts";
 import type { AnnotationPermissions } from "./annotation-permissions.ts";
 import type { RoomAnnotationsTable } from "./tables.ts";
 
@@ -72,12 +70,7 @@ export class Annotations {
 	readonly #rooms: Rooms;
 	readonly #ownership: Pick<Ownership, "resource">;
 	readonly #permissions: AnnotationPermissions;
-	/** Upper bound of the number of annotations, for as long as a room exists. Avoids a count query for each new one. */
-	readonly #counts = new WeakMap<Room, number>();
-	/** Number of annotations that have been added to any room. */
-	#added = 0;
-	/** Number of annotations that are being added, by room id. They count towards the limit. */
-	readonly #adding = new Map<string, number>();
+	readonly #limit: AnnotationLimit;
 	/** Passes this node's events on to the other nodes. */
 	relay: Listener | undefined;
 	readonly #listeners = new ListenerSet<Parameters<Listener>>();
@@ -97,6 +90,7 @@ export class Annotations {
 		this.#rooms = rooms;
 		this.#ownership = ownership;
 		this.#permissions = permissions;
+		this.#limit = new AnnotationLimit(database, rooms);
 	}
 
 	get #kysely() {
@@ -110,7 +104,7 @@ export class Annotations {
 
 	/** Reports an event from another node to the listeners. */
 	receive(roomId: string, event: AnnotationEvent): void {
-		if (event.kind === "added") this.#countOneMore(roomId);
+		if (event.kind === "added") this.#limit.countOneMore(roomId);
 		this.#listeners.emit(roomId, event);
 	}
 
@@ -194,18 +188,7 @@ export class Annotations {
 		fields: NewAnnotation,
 		id = uuidV7(this.#clock.now()),
 	): Promise<Annotation> {
-		// The document is written before the row, so no transaction can enforce this limit.
-		const ahead = this.#adding.get(roomId) ?? 0;
-		this.#adding.set(roomId, ahead + 1);
-		try {
-			if (await this.#isFull(roomId, MAX_ANNOTATIONS - ahead))
-				throw new SensoctoError("room_full", { limit: MAX_ANNOTATIONS, of: phrase`annotations` });
-			return await this.#create(roomId, author, fields, id);
-		} finally {
-			const left = this.#adding.get(roomId)! - 1;
-			if (left === 0) this.#adding.delete(roomId);
-			else this.#adding.set(roomId, left);
-		}
+		return this.#limit.reserve(roomId, () => this.#create(roomId, author, fields, id));
 	}
 
 	async #create(
@@ -230,28 +213,6 @@ export class Annotations {
 			await this.#document(roomId, { kind: "put annotations", annotations: [annotation] });
 		await this.#write(roomId, annotation);
 		return annotation;
-	}
-
-	async #isFull(roomId: string, max: number): Promise<boolean> {
-		const room = this.#rooms.find(roomId);
-		if (((room && this.#counts.get(room)) ?? max) < max) return false;
-		const addedBefore = this.#added;
-		const { count } = await this.#kysely
-			.selectFrom("room_annotations")
-			.select(({ fn }) => fn.countAll<string>().as("count"))
-			.where("room_id", "=", roomId)
-			.executeTakeFirstOrThrow();
-		// The result can lack the annotations that were added while the query ran.
-		if (room !== undefined) this.#counts.set(room, Number(count) + this.#added - addedBefore);
-		return Number(count) >= max;
-	}
-
-	#countOneMore(roomId: string): void {
-		this.#added++;
-		const room = this.#rooms.find(roomId);
-		if (room === undefined) return;
-		const count = this.#counts.get(room);
-		if (count !== undefined) this.#counts.set(room, count + 1);
 	}
 
 	/**
@@ -352,7 +313,7 @@ export class Annotations {
 			return true;
 		}
 		// The document's own limit does not count the annotations that have been moved out of it.
-		if (annotation.sensor_id !== null && (await this.#isFull(roomId, MAX_ANNOTATIONS))) return false;
+		if (annotation.sensor_id !== null && (await this.#limit.isFull(roomId))) return false;
 		// Copy only the known fields. An annotation in a document can have others, such as its signature (`proof`).
 		const {
 			at,
@@ -404,7 +365,7 @@ export class Annotations {
 			.returning("id")
 			.executeTakeFirst();
 		if (written === undefined) return false;
-		this.#countOneMore(roomId);
+		this.#limit.countOneMore(roomId);
 		this.#emit(roomId, { kind: "added", annotation });
 		return true;
 	}
