@@ -1,19 +1,11 @@
 import { availableParallelism } from "node:os";
 import { defaultExclude, defineConfig } from "vitest/config";
 import { SlowestFirst } from "./scripts/slowest-first.ts";
+import { SUITES } from "./scripts/test-suites.mjs";
 
 const NEXT_TO_CODE = ["packages/*/src", "apps/*/src", "bench"];
 const SERVER_TESTS = ["apps/server/test"];
 const DATABASE_TEMPLATE = "packages/testkit/src/database-template.ts";
-
-/**
- * A file named `NAME.SUITE.test.ts` belongs to the project `SUITE`. `npm test` runs the files that name no suite.
- *
- * - `long`: kill loops, outages, fuzzing, load and other slow files, for `npm run test:long`
- * - `alone`: long tests that need the machine to themselves
- * - `extended`: the slowest tests, for `npm run test:extended`
- */
-const SUITES = ["long", "alone", "extended"];
 
 /**
  * The source of the server and the packages, which Node loads itself, as in production. Vite would turn each use of an

@@ -1,25 +1,12 @@
 import { defineConfig } from "@playwright/test";
+import { ALONE, EXTENDED, PICTURES, SCREENSHOTS, SMOKE } from "../scripts/test-suites.mjs";
 import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 import { FRAMES_PER_SECOND } from "./fixtures/limit-frame-rate.ts";
 import type { Options } from "./fixtures/test.ts";
 
-// A file's name selects its project. `npm run test:long` runs the files that name no suite.
-
-/** The main paths through the product, which `npm test` runs. */
-const SMOKE = /\.smoke\.spec\.ts$/;
-
-/** Timing-sensitive tests, which need a core to themselves. They run only beside each other. */
-const ALONE = /\.alone\.spec\.ts$/;
-
-/** The slowest tests, which `npm run test:extended` runs. */
-const EXTENDED = /\.extended\.spec\.ts$/;
-
 /** Tests of calls, which `scripts/network-lab.mjs` runs in a network of their own. */
 const CALLS = /e2e[\\/]calls[\\/].*\.spec/;
 const CALL_TIMEOUTS = { timeout: 900_000, expect: { timeout: 90_000 } };
-
-const PICTURES = /pictures\.spec/;
-const SCREENSHOTS = /screenshots\.spec/;
 
 /** The tests that run alone keep the browser's frame rate. */
 const FEW_FRAMES = { framesPerSecond: FRAMES_PER_SECOND };

@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
+import { EXTENDED, PICTURES, SCREENSHOTS, SMOKE, SUITES } from "./test-suites.mjs";
 
 const DIRECTORIES = ["apps", "bench", "e2e", "packages"];
 
@@ -19,14 +20,17 @@ const LONG_CORE = [
 /** @type {(file: string) => boolean} */
 export const isBrowserTest = (file) => /^e2e\/.*\.spec\.ts$/.test(file);
 
+/** @type {(file: string) => string | undefined} */
+const suiteOf = (file) => SUITES.find((suite) => file.endsWith(`.${suite}.test.ts`));
+
 /**
  * Returns whether `npm test` runs the file.
  *
  * @param {string} file
  */
 export function isQuick(file) {
-	if (isBrowserTest(file)) return file.endsWith(".smoke.spec.ts");
-	return /(?<!\.(long|alone|extended))\.test\.ts$/.test(file);
+	if (isBrowserTest(file)) return SMOKE.test(file);
+	return file.endsWith(".test.ts") && suiteOf(file) === undefined;
 }
 
 /**
@@ -35,8 +39,10 @@ export function isQuick(file) {
  * @param {string} file
  */
 export function isLong(file) {
-	if (isBrowserTest(file)) return !/\.(smoke|extended)\.|\/(pictures|screenshots)\./.test(file);
-	return /\.(long|alone)\.test\.ts$/.test(file);
+	if (isBrowserTest(file))
+		return ![SMOKE, EXTENDED, PICTURES, SCREENSHOTS].some((pattern) => pattern.test(file));
+	const suite = suiteOf(file);
+	return suite !== undefined && suite !== "extended";
 }
 
 /**
