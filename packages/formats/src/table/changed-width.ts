@@ -12,9 +12,9 @@ const MIN_UNDATED_ROWS = 4;
 
 const isDated = (cell: string): boolean => isValue(cell) && DATED.test(cell);
 
-const isWritten = (row: Row): boolean => trimmed(row).length > 0 && !isComment(row[0]!);
+const hasContent = (row: Row): boolean => trimmed(row).length > 0 && !isComment(row[0]!);
 
-/** Returns whether two rows have dates, numbers and words in the same columns, as far as both reach. */
+/** Returns whether two rows have dates, numbers and words in the same columns, ignoring extra columns. */
 function resembles(row: Row, model: Row): boolean {
 	const shared = row.slice(0, model.length);
 	const isGap = (cell: string): boolean => cell.trim() === "" || isMissing(cell.trim());
@@ -27,8 +27,8 @@ function resembles(row: Row, model: Row): boolean {
 /**
  * Finds the rows that a log wrote before it gained or lost columns.
  *
- * @param typical the index of the first row of the usual width
- * @returns the index of the first one, and the header that names the added columns, if there is one
+ * @param typical the index of the first row with the most common width
+ * @returns the index of the first such row, and the header that names the added columns, if there is one
  */
 export function earlierRows(
 	rows: readonly string[][],
@@ -38,22 +38,22 @@ export function earlierRows(
 	const models = rows.slice(typical, typical + 3);
 	const above = rows.slice(0, typical);
 	const isData = (row: Row): boolean =>
-		isWritten(row) && !isNumbering(row) && models.some((model) => resembles(row, model));
+		hasContent(row) && !isNumbering(row) && models.some((model) => resembles(row, model));
 	const first = above.findIndex(isData);
 	if (first === -1) return undefined;
-	const written = above.slice(first).filter(isWritten);
-	const count = written.filter(isData).length;
-	if (count < written.length / 2) return undefined;
+	const contentRows = above.slice(first).filter(hasContent);
+	const count = contentRows.filter(isData).length;
+	if (count < contentRows.length / 2) return undefined;
 	if (count < MIN_UNDATED_ROWS && !rows[first]!.some(isDated)) return undefined;
-	const headers = written.filter((row) => trimmed(row).length > 1 && !isValue(row[0]!) && !isData(row));
+	const headers = contentRows.filter((row) => trimmed(row).length > 1 && !isValue(row[0]!) && !isData(row));
 	const header = headers.at(-1);
 	if (header === undefined) return { first, header };
-	const original = above.slice(0, first).findLast(isWritten);
+	const original = above.slice(0, first).findLast(hasContent);
 	const isExtended = (row: Row): boolean => trimmed(row).every((title, at) => title === header[at]?.trim());
 	return original && [original, ...headers].every(isExtended) ? { first, header } : undefined;
 }
 
-/** Returns the indices of the rows above the first one that look like samples. */
+/** Returns the indices of the rows above the first data row that look like samples. */
 export function skippedRows(rows: readonly Row[], first: number, facts: ReadonlySet<number>): number[] {
 	const mayBeData = (row: Row, index: number): boolean =>
 		resembles(row, rows[first]!) ||
@@ -61,7 +61,7 @@ export function skippedRows(rows: readonly Row[], first: number, facts: Readonly
 		(!facts.has(index) && (isValue(row[0]!) || row.slice(0, -1).some(isDated)));
 	return rows
 		.slice(0, first)
-		.flatMap((row, index) => (isWritten(row) && !isNumbering(row) && mayBeData(row, index) ? [index] : []));
+		.flatMap((row, index) => (hasContent(row) && !isNumbering(row) && mayBeData(row, index) ? [index] : []));
 }
 
 /** Reports the first row that is wider than the header or, without one, differs in width from the first row. */
