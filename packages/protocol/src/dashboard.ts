@@ -9,9 +9,6 @@ export type DashboardOverview = z.infer<typeof overviewSchema>;
 /** A module of the biomimetic layer, the adaptive algorithms that are modelled on biological systems. */
 export type DashboardModule = DashboardOverview["modules"][number];
 
-/** A decision of a module of the biomimetic layer. */
-export type DashboardDecision = DashboardModule["decisions"][number];
-
 /** Whether a module is active, only logs its decisions (shadow mode), or is off. */
 export type DashboardMode = DashboardModule["mode"];
 
@@ -20,9 +17,6 @@ export type DashboardAttention = DashboardOverview["attention"][number];
 
 /** A circuit breaker that guards an external dependency. */
 export type DashboardBreaker = DashboardOverview["breakers"][number];
-
-/** An internal event topic between modules of the adaptive layer. */
-export type DashboardWire = DashboardOverview["wires"][number];
 
 /** The metrics of one feature. */
 export type DashboardMetrics = DashboardOverview["features"][number];

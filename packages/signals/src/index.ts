@@ -33,6 +33,7 @@ export {
 	WaveformIntervals as EcgIntervals,
 } from "./hrv/waveform-intervals.ts";
 export { m4Decimate } from "./m4-decimate.ts";
+export { mean } from "./mean.ts";
 export { median } from "./median.ts";
 export { minMaxDecimate } from "./min-max-decimate.ts";
 // Names of earlier releases.

@@ -9,7 +9,7 @@ import {
 } from "@sensocto/formats/results";
 import { MIN_TESTED_RATES, MINUTE_MS } from "@sensocto/protocol";
 import type { Measurement, Report } from "@sensocto/protocol/schemas";
-import { COHERENCE, fitWave, median, normalIntervals } from "@sensocto/signals";
+import { COHERENCE, fitWave, mean, median, normalIntervals } from "@sensocto/signals";
 import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import type { Subject } from "./subjects.ts";
 
@@ -152,6 +152,3 @@ function blockSwings({ beats = [], rate }: Trial): number[] {
 		.filter((block) => lengthOf(block) >= BLOCK.minShare * blockMs)
 		.map((block) => 2 * fitWave(block, rate / 60).amplitude);
 }
-
-const mean = (values: readonly number[]): number =>
-	values.reduce((sum, value) => sum + value, 0) / values.length;

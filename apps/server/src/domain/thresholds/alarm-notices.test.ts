@@ -9,28 +9,17 @@ import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender } from "./alarm-sender.ts";
 import { type Alarm, ending, raising } from "./alarm-state.ts";
+import { THRESHOLD_ROW } from "./testing/threshold-row.ts";
 import { Thresholds } from "./thresholds.ts";
 
 const ID = "threshold";
 const ROW = {
+	...THRESHOLD_ROW,
 	id: ID,
-	owner_id: "ann",
 	sensor_id: "oven",
 	attribute_id: "temp",
-	above: 100,
-	below: null,
-	by_mail: true,
-	webhook: "https://example.org/",
 	webhook_format: "auto",
 	pause_s: 60,
-	quiet: null,
-	created_at: new Date(0),
-	muted_until: null,
-	raised_at: null,
-	pending: null,
-	state_version: 0,
-	failure: null,
-	deliveries: {},
 };
 const ANN: Recipient = { email: "ann@example.org", is_local: false, language: "en", time_zone: null };
 const log = pino({ level: "silent" });

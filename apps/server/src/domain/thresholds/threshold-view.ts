@@ -1,10 +1,9 @@
 import { stoppedArriving } from "@sensocto/protocol";
 import type { Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
+import { toIso } from "../../infrastructure/iso-time.ts";
 import { activeAlarm, limitOf } from "./alarm-state.ts";
 import { convertedLimits } from "./rescaled-limits.ts";
 import type { Threshold } from "./thresholds.ts";
-
-const time = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
 
 /** Returns the API representation of a threshold, without the webhook's body and headers. Webhook receivers get it too. */
 export function thresholdView(threshold: Threshold, sensorName: string): ThresholdAnswer {
@@ -33,7 +32,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 		webhook,
 		webhook_format: threshold.webhookFormat,
 		quiet,
-		muted_until: time(mutedUntil),
+		muted_until: toIso(mutedUntil),
 		alarm: alarm && {
 			at: new Date(alarm.at).toISOString(),
 			cause: alarm.cause,
@@ -43,7 +42,7 @@ export function thresholdView(threshold: Threshold, sensorName: string): Thresho
 			state: alarm.state ?? null,
 			late: alarm.isLate === true,
 			...(alarm.silentSince !== undefined && { last_alive_at: new Date(alarm.silentSince).toISOString() }),
-			ended_at: time(alarm.endedAt),
+			ended_at: toIso(alarm.endedAt),
 			acknowledged: alarm.isAcknowledged,
 			silent: alarm.isSilent,
 		},

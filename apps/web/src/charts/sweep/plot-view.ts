@@ -3,8 +3,6 @@ export interface PlotStyle {
 	background: string;
 	/** Line colours, one per drawn field. */
 	lines: readonly string[];
-	/** Dash pattern in CSS pixels. Empty for a solid line. */
-	dash: readonly number[];
 	lineWidth: number;
 	gap: string;
 	/** Colours of the minor and major grid lines of ECG paper. */

@@ -48,7 +48,7 @@ function setup(options: { intervalMs?: number; live?: boolean } = {}) {
 		buffer.append({ seq, t0: from, dt, v: dt.map((_, i) => i % 2) }, false);
 		seq += count;
 	};
-	plot.setStyle({ background: "#000", lines: ["#fff"], dash: [], lineWidth: 1, gap: "#888" });
+	plot.setStyle({ background: "#000", lines: ["#fff"], lineWidth: 1, gap: "#888" });
 	plot.resize(100, 50, 1, 0);
 	return { ...drawn, plot, feed, now, buffer };
 }

@@ -263,7 +263,6 @@ export class SweepPlot implements Animated {
 		context.lineWidth = style.lineWidth * this.#ratio;
 		context.lineJoin = "round";
 		context.lineCap = "round";
-		context.setLineDash(style.dash.map((length) => length * this.#ratio));
 		let gaps: readonly TraceGap[] = [];
 		for (const [index, field] of fields.entries()) {
 			context.strokeStyle = style.lines[index % style.lines.length]!;
@@ -272,7 +271,6 @@ export class SweepPlot implements Animated {
 			context.stroke();
 			if (index === 0) gaps = drawn.gaps;
 		}
-		context.setLineDash([]);
 		const newest = ring.indexAfter(edgeTime) - 1;
 		this.#drawnUntil = newest < 0 ? Number.NaN : ring.time(newest);
 		this.#hasSampleBeyondEdge = newest + 1 < ring.length;

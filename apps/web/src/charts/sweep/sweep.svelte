@@ -19,7 +19,6 @@ interface Props {
 	fields: readonly number[];
 	/** Colour tokens, one per field. */
 	tokens: readonly string[];
-	dash?: readonly number[];
 	/** Expected sample interval. */
 	intervalMs: number;
 	/** How long samples may be in transit before their absence counts as a gap. */
@@ -51,7 +50,6 @@ const {
 	buffer,
 	fields,
 	tokens,
-	dash = [],
 	intervalMs,
 	transitMs,
 	silence,
@@ -95,7 +93,6 @@ function style(): PlotStyle {
 	return {
 		background: color(ground),
 		lines: tokens.map(color),
-		dash,
 		lineWidth: strong ? 1.6 : 1.35,
 		gap: color("--stale"),
 		paper: { minor: color("--mm"), major: color("--mm-major") },

@@ -36,10 +36,6 @@ export const restingMeasures = (source: Pacing["source"]): ProgressMeasure[] =>
 export const valuesOf = (entries: readonly ProgressEntry[], key: keyof PacedResults): number[] =>
 	entries.flatMap(({ results }) => results[key].value ?? []);
 
-/** Returns the measures of which at least one session has a value. */
-export const measuredIn = (entries: readonly ProgressEntry[]): ProgressMeasure[] =>
-	progressMeasures().filter(({ key }) => valuesOf(entries, key).length > 0);
-
 /** Names a level of coherence in the user's language. */
 export const levelText = (level: CoherenceLevel): string =>
 	({ low: "Low", medium: "Medium", high: "High" })[level];

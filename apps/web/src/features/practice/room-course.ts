@@ -11,7 +11,7 @@ export interface RoomCourse {
 }
 
 /** Reads a room's plan and its last meeting. */
-export async function readCourse(roomId: string, userId: string | undefined): Promise<RoomCourse> {
+export async function readRoomCourse(roomId: string, userId: string | undefined): Promise<RoomCourse> {
 	const [plans, sessions] = await Promise.all([planApi.ofRoom(roomId), sessionApi.inRoom(roomId)]);
 	const planOf = (id: string | null | undefined) => plans.find(({ person_id }) => person_id === id);
 	return { plan: planOf(userId) ?? planOf(null), lastMeeting: sessions.find(({ to }) => to !== null) };

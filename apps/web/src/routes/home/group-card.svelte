@@ -2,7 +2,7 @@
 import type { RoomView } from "@sensocto/protocol";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import { daysText } from "../../features/practice/plan-text.ts";
-import { readCourse } from "../../features/practice/room-course.ts";
+import { readRoomCourse } from "../../features/practice/room-course.ts";
 import { roomHref } from "../../features/rooms/room-api.ts";
 import { reportHref, screenHref } from "../../features/sessions/session-api.ts";
 import { counted } from "../../text/counted.ts";
@@ -13,7 +13,7 @@ import Invite from "../room/invite.svelte";
 const { room }: { room: RoomView } = $props();
 
 const roomId = $derived(room.id);
-const load = () => new Loaded(readCourse(roomId, undefined));
+const load = () => new Loaded(readRoomCourse(roomId, undefined));
 let course = $derived(load());
 const plan = $derived(course.value?.plan);
 const lastMeeting = $derived(course.value?.lastMeeting);

@@ -3,8 +3,8 @@ import { accountApi, type MyData } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
+import { dateTimeText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
-import { reader } from "../../text/reader.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
@@ -24,8 +24,6 @@ $effect(() => {
 const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(read));
 
 const names = $derived(new Map(data?.sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name])));
-const timeText = (at: string | Date): string =>
-	new Date(at).toLocaleString(reader().locale, { dateStyle: "medium", timeStyle: "short" });
 
 function readText({ action, reader: name, sensor_id }: MyData["reads"][number]): string {
 	const sensor = names.get(sensor_id) ?? sensor_id;
@@ -49,7 +47,7 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 	<Problem message={attempt.problem} />
 	{#if data}
 		{#each byDevice(data.sensors) as [id, sensors] (id)}
-			<OwnDevice {sensors} {change} {timeText} />
+			<OwnDevice {sensors} {change} />
 		{:else}
 			<SettingsCard title="Sensors"><p>You have no sensors on this server.</p></SettingsCard>
 		{/each}
@@ -59,7 +57,7 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 					<li>
 						<span>
 							{readText(entry)}
-							<small>{timeText(entry.at)}</small>
+							<small>{dateTimeText(entry.at)}</small>
 							{#if entry.as_admin}
 								<small>With admin access, which includes paused and withdrawn data</small>
 							{/if}
@@ -81,7 +79,7 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 						<li>
 							<span>
 								{changeText(entry)}
-								<small>{timeText(entry.at)}</small>
+								<small>{dateTimeText(entry.at)}</small>
 							</span>
 						</li>
 					{/each}

@@ -12,10 +12,9 @@ interface Props {
 	sensors: readonly OwnSensor[];
 	/** Runs a change and reloads the page's data. */
 	change: (work: () => Promise<unknown>) => void;
-	timeText: (at: string) => string;
 }
 
-const { sensors, change, timeText }: Props = $props();
+const { sensors, change }: Props = $props();
 
 const WIDEST_FIRST: readonly Visibility[] = ["public", "room", "private"];
 
@@ -60,7 +59,7 @@ async function setVisibility(chosen: Visibility): Promise<void> {
 		{#if sensor === practice}
 			<SensorPractice sensors={practising} {change} />
 		{/if}
-		<SensorRooms {sensor} {change} {timeText} isDevicePrivate={visibility === "private"} />
+		<SensorRooms {sensor} {change} isDevicePrivate={visibility === "private"} />
 		{#if sensor === practice || !isPracticeSensor(sensor)}
 			<p><a href={sensorHref(sensor.sensor_id)}>View, export or delete its data</a></p>
 		{/if}

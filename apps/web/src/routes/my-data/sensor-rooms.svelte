@@ -5,6 +5,7 @@ import { sensorApi } from "../../api/sensor-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { acceptAudience } from "../../features/privacy/shown-audience.ts";
 import WithdrawData from "../../features/privacy/withdraw-data.svelte";
+import { dateTimeText } from "../../text/date-text.ts";
 
 interface Props {
 	sensor: MyData["sensors"][number];
@@ -12,10 +13,9 @@ interface Props {
 	isDevicePrivate: boolean;
 	/** Runs a change and reloads the page's data. */
 	change: (work: () => Promise<unknown>) => void;
-	timeText: (at: string) => string;
 }
 
-const { sensor, isDevicePrivate, change, timeText }: Props = $props();
+const { sensor, isDevicePrivate, change }: Props = $props();
 
 /** Number of shared periods to list per room. */
 const SHOWN_PERIODS = 3;
@@ -33,9 +33,9 @@ function audienceText({ is_deleted, live, paused }: SensorSharing): string {
 
 function periodText({ from, until }: SensorSharing["periods"][number]): string {
 	if (from === null)
-		return until === null ? "All history is shared" : `History is shared until ${timeText(until)}`;
-	if (until === null) return `History is shared from ${timeText(from)}`;
-	return `History is shared from ${timeText(from)} to ${timeText(until)}`;
+		return until === null ? "All history is shared" : `History is shared until ${dateTimeText(until)}`;
+	if (until === null) return `History is shared from ${dateTimeText(from)}`;
+	return `History is shared from ${dateTimeText(from)} to ${dateTimeText(until)}`;
 }
 
 const update = ({ room_id }: SensorSharing, body: Parameters<typeof sensorApi.changeSharing>[2]): void =>

@@ -1,10 +1,6 @@
 import type { GuidedSession, ProgressEntry } from "@sensocto/protocol/schemas";
 import { overlaps, type Pause } from "../../features/practice/course-weeks.ts";
 
-/** Returns the mean of at least one value. */
-export const mean = (values: readonly number[]): number =>
-	values.reduce((sum, value) => sum + value, 0) / values.length;
-
 /** Counts the sessions with both answers, and those after which the person felt better or worse. */
 export function feelingChanges(
 	entries: readonly Pick<ProgressEntry, "feeling">[],

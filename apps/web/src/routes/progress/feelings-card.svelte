@@ -1,9 +1,10 @@
 <script lang="ts">
 import type { Feeling, ProgressEntry } from "@sensocto/protocol/schemas";
+import { mean } from "@sensocto/signals";
 import { type Period, within } from "../../features/practice/course-weeks.ts";
 import { feelingText } from "../../features/practice/feeling-text.ts";
 import { dayText } from "../../text/date-text.ts";
-import { feelingChanges, mean } from "./course-summary.ts";
+import { feelingChanges } from "./course-summary.ts";
 
 /** Each week's mean feeling before and after a practice. It renders nothing without an answer. */
 const { entries, weeks }: { entries: readonly ProgressEntry[]; weeks: readonly Period[] } = $props();

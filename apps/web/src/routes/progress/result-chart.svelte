@@ -1,10 +1,10 @@
 <script lang="ts">
 import type { ProgressEntry } from "@sensocto/protocol/schemas";
+import { mean } from "@sensocto/signals";
 import { valueTicks } from "../../charts/chart-scale.ts";
 import { type Period, within } from "../../features/practice/course-weeks.ts";
 import { type ProgressMeasure, valuesOf } from "../../features/practice/progress-measures.ts";
 import { numberText, roundedText } from "../../text/number-text.ts";
-import { mean } from "./course-summary.ts";
 import WeekAxis from "./week-axis.svelte";
 
 interface Props {

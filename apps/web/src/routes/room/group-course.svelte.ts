@@ -1,4 +1,4 @@
-import { type RoomCourse, readCourse } from "../../features/practice/room-course.ts";
+import { type RoomCourse, readRoomCourse } from "../../features/practice/room-course.ts";
 
 /** A room waits this long for its course, in ms. Its live signals need no database, and must open without one. */
 const WAIT_MS = 3_000;
@@ -10,7 +10,7 @@ export class GroupCourse {
 	#isLoading = $state(true);
 
 	constructor(roomId: string, userId: string | undefined) {
-		this.#read = () => readCourse(roomId, userId);
+		this.#read = () => readRoomCourse(roomId, userId);
 		void this.#open();
 	}
 

@@ -34,6 +34,24 @@ function show(choice: string): void {
 }
 </script>
 
+{#snippet day(
+	name: string,
+	label: string,
+)}
+	<label>
+		<span class="text-caption">{label}</span>
+		<input
+			class="input w-full touch-target"
+			type="date"
+			{name}
+			min="1970-01-01"
+			required
+			value={query.get(name)}
+			onchange={chooseDate}
+		>
+	</label>
+{/snippet}
+
 <div class="grid grid-cols-4 phone:grid-cols-2 gap-2">
 	<label class="col-span-2">
 		<span class="text-caption">Value</span>
@@ -76,30 +94,8 @@ function show(choice: string): void {
 			</select>
 		</label>
 	{/if}
-	<label>
-		<span class="text-caption">First day</span>
-		<input
-			class="input w-full touch-target"
-			type="date"
-			name="from"
-			min="1970-01-01"
-			required
-			value={query.get("from")}
-			onchange={chooseDate}
-		>
-	</label>
-	<label>
-		<span class="text-caption">Last day</span>
-		<input
-			class="input w-full touch-target"
-			type="date"
-			name="to"
-			min="1970-01-01"
-			required
-			value={query.get("to")}
-			onchange={chooseDate}
-		>
-	</label>
+	{@render day("from", "First day")}
+	{@render day("to", "Last day")}
 	<label>
 		<span class="text-caption">Time zone</span>
 		<select class="select w-full touch-target" value={query.get("zone")} onchange={choose("zone")}>

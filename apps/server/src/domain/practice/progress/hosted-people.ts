@@ -3,6 +3,7 @@ import { DAY_MS, type SensorSummary } from "@sensocto/protocol";
 import type { HostedPerson, StoredPlan } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
+import { toIso } from "../../../infrastructure/iso-time.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { hostsRoom, readsAllResults } from "../../../policy/may.ts";
 import type { PracticeGrant } from "../../../policy/rooms.ts";
@@ -165,8 +166,6 @@ export class HostedPeople {
 		return [...room.sensors.keys()].filter(isPerson).map((id) => SENSOR_PREFIX + id);
 	}
 }
-
-const toIso = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
 
 const isSensor = (personId: string): boolean => personId.startsWith(SENSOR_PREFIX);
 

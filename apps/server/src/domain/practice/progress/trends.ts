@@ -1,6 +1,6 @@
 import { byWeek, kindsOf, likeSessions, MIN_TREND_WEEKS, roundTo, WEEK_MS } from "@sensocto/protocol";
 import type { PacedResults, ProgressEntry, Trend, Trends } from "@sensocto/protocol/schemas";
-import { SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
+import { mean, SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
 
 /** After a longer time without a result, a person starts again, in ms. */
 const BREAK_MS = 8 * WEEK_MS;
@@ -123,6 +123,3 @@ function directionOf(means: readonly WeeklyMean[]): number {
 	const standardError = Math.sqrt(residual / spread / degrees);
 	return Math.abs(slope) > SLOPE_MARGIN * studentQuantile(degrees) * standardError ? Math.sign(slope) : 0;
 }
-
-const mean = (values: readonly number[]): number =>
-	values.reduce((sum, value) => sum + value, 0) / values.length;

@@ -1,4 +1,5 @@
 import type { Audience, SensorSharing } from "@sensocto/protocol/schemas";
+import { toIso } from "../../../infrastructure/iso-time.ts";
 import { isActive, type Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
 import type { Visibility } from "../../../policy/resources.ts";
@@ -13,8 +14,6 @@ interface DescribedRoom {
 	/** Undefined if the room is deleted. */
 	readonly settings: RoomResource | undefined;
 }
-
-const toIso = (ms: number | null): string | null => (ms === null ? null : new Date(ms).toISOString());
 
 /** Nobody else sees practice live, and hosts read it only if the person shares it. */
 function termsInForce(room: RoomResource, agreed: Terms): Terms {

@@ -8,27 +8,16 @@ import { AlarmSender } from "../alarm-sender.ts";
 import { ending, raising } from "../alarm-state.ts";
 import { stateColumns } from "../threshold-rows.ts";
 import { Thresholds } from "../thresholds.ts";
+import { THRESHOLD_ROW } from "./threshold-row.ts";
 
 const log = pino({ level: "silent" });
 
 const ROW = {
-	owner_id: "ann",
+	...THRESHOLD_ROW,
 	attribute_id: "level",
-	above: 100,
-	below: null,
-	by_mail: true,
 	mail_on_end: true,
-	webhook: "https://example.org/",
 	webhook_body: '"{{event}} {{sensor}}"',
 	pause_s: 1,
-	quiet: null,
-	created_at: new Date(0),
-	muted_until: null,
-	raised_at: null,
-	pending: null,
-	state_version: 0,
-	failure: null,
-	deliveries: {},
 };
 
 interface HouseholdNode {
