@@ -2,7 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { devices, type Locator, type Page } from "@playwright/test";
 import { readPlots } from "./fixtures/chart-probe.ts";
+import { Course, practisedEightWeeks } from "./fixtures/course.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
+import { feel } from "./fixtures/offline-practice.ts";
 import { joinAsGuest } from "./fixtures/room.ts";
 import { DEMO } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
@@ -48,6 +50,7 @@ test("sensor page", async ({ page }) => {
 	await page.setViewportSize({ width: 1360, height: 950 });
 	await openSettled(page, "/sensors/demo-person-4?window=30000");
 	await expect(page.getByTestId("attribute-respiration")).toContainText(/live.*n\s*7\d\d\s*gaps\s*none/s);
+	await expect(page.getByText(/viewed in the background|server busy/)).toHaveCount(0);
 	await save("sensor", page);
 });
 
@@ -141,6 +144,51 @@ test("a guest's phone", async ({ browser, platform }) => {
 
 	await guest.goto(`${address}/my-data`);
 	await expect(guest.getByTestId("shared-room")).toBeVisible();
+	const dismiss = guest.getByRole("button", { name: "Not now" });
+	while (await dismiss.isVisible()) await dismiss.click();
 	await save("my-data", guest);
 	await phone.close();
+});
+
+test("a client's Home, end of practice and Progress", async ({ browser, page, platform }) => {
+	test.slow();
+	const course = await Course.create(platform);
+	const plan = { minutes: 3, days_per_week: 5, rhythm: null };
+	await platform.api(`/api/rooms/${course.room.id}/practice-plan`, "PUT", plan);
+	const client = await course.join(browser, "Guest", { viewport: { width: 390, height: 844 } });
+	await practisedEightWeeks(client);
+	const phone = client.page;
+	const capture = async (): Promise<string> => {
+		await phone.mouse.move(0, 0);
+		const image = await phone.screenshot({ animations: "disabled" });
+		return `<img src="data:image/png;base64,${image.toString("base64")}">`;
+	};
+
+	await phone.goto("/");
+	await phone.getByRole("button", { name: "Pulse (strap)" }).click();
+	await phone.evaluate(() => {
+		const rateAt = (ms: number) => 66 + 6 * Math.sin((2 * Math.PI * ms) / 10_000) + 2 * Math.sin(ms / 700);
+		setInterval(() => window.emulated.beat(rateAt(Date.now())), 150);
+	});
+	await phone.getByTestId("start-practice").click();
+	await phone.waitForURL(/\/reports\//, { timeout: 240_000 });
+	await expect(phone.getByTestId("practice-done")).toContainText(/Day 4 of 5 done.*%/s);
+	await Promise.all([phone.waitForResponse(/api\/practice\//), feel(phone, "Good")]);
+	const done = await capture();
+
+	await phone.goto("/");
+	await expect(phone.getByTestId("my-week")).toHaveText("4 of 5 days");
+	await expect(phone.getByText("Share my practice")).toBeVisible();
+	const home = await capture();
+
+	await phone.goto("/progress");
+	await expect(phone.getByRole("main")).toContainText("Higher than");
+	const progress = await capture();
+
+	await page.setContent(`<style>
+		main { display: inline-flex; gap: 32px; padding: 24px; background: #e8ebef }
+		img { border: 1px solid #c5cad3; border-radius: 20px }
+	</style><main>${home}${done}${progress}</main>`);
+	await save("course", page.getByRole("main"), 2 * MAX_BYTES);
+	await phone.context().close();
 });
