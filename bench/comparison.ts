@@ -27,7 +27,7 @@ export interface Comparison {
 /** Time that each server runs under load before measuring, so that it is as warm as a long-running server. */
 const WARM_UP_MS = 3_000;
 
-const OURS = "Sensocto";
+export const OURS = "Sensocto";
 
 interface Sample extends LoadReport {
 	/** CPU time of the server's process tree per delivery, in µs. */
@@ -81,12 +81,17 @@ async function measure(
 	};
 }
 
-/** Starts Sensocto and all available peers. Appends each unavailable peer to `missing`, with the reason. */
-async function startAll(root: string, comparison: Comparison, missing: string[]): Promise<Subject[]> {
+/** Starts Sensocto and the selected peers that are available. Appends each other peer to `missing`, with the reason. */
+export async function startAll(
+	{ peers: chosen, root }: BenchContext,
+	comparison: Pick<Comparison, "peers" | "settings">,
+	missing: string[],
+): Promise<Subject[]> {
 	const subjects = [await startSensocto(OURS, root, comparison.settings)];
 	for (const { name, start } of comparison.peers) {
 		try {
-			subjects.push(await start(root));
+			if (chosen?.includes(name) ?? true) subjects.push(await start(root));
+			else missing.push(`${name} (not selected)`);
 		} catch (error) {
 			if (!(error instanceof Unavailable)) throw error;
 			missing.push(`${name} (${error.message})`);
@@ -96,19 +101,13 @@ async function startAll(root: string, comparison: Comparison, missing: string[])
 }
 
 /** Runs a workload against Sensocto and its peers in alternation, and compares their CPU time per delivery. */
-export async function compare(
-	{ log, peers: chosen, repeats, root }: BenchContext,
-	fullComparison: Comparison,
-): Promise<Result> {
-	const peers = fullComparison.peers.filter(({ name }) => chosen?.includes(name) ?? true);
-	const comparison = { ...fullComparison, peers };
-	const missingPeers = fullComparison.peers
-		.filter((peer) => !peers.includes(peer))
-		.map(({ name }) => `${name} (not selected)`);
+export async function compare(context: BenchContext, comparison: Comparison): Promise<Result> {
+	const { log, repeats, root } = context;
+	const missingPeers: string[] = [];
 	const subjects: Subject[] = [];
 	const generator = LoadGenerator.build(root);
 	try {
-		subjects.push(...(await startAll(root, comparison, missingPeers)));
+		subjects.push(...(await startAll(context, comparison, missingPeers)));
 		const warmUp = { ...comparison.pace, warmMs: 0, measureMs: WARM_UP_MS };
 		for (const subject of subjects) await measure(generator, subject, { ...comparison, pace: warmUp });
 		const runs = subjects.map((subject) => [

@@ -1,5 +1,5 @@
 import { LIMIT } from "./growth/comparison.ts";
-import { RELEASES } from "./peers/releases.ts";
+import { PREVIOUS, RELEASES } from "./peers/releases.ts";
 
 /** A limit for one metric, in the metric's unit. */
 export interface Target {
@@ -149,6 +149,11 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	"phone-sources": { "main thread": NO_SLOWER },
 	"pipe-1-1": { "ratio to Mosquitto": atLeast(9) },
 	predictor: { "MSE ours": atMost(0.06), ...exact({ "MSE persistence": atLeast("MSE ours") }) },
+	"real-frames": {
+		[`*: ratio to ${PREVIOUS}`]: atLeast(1),
+		// This equals 0.65 of the CPU time.
+		"*motion: ratio to Sensocto 1.4": atLeast(1.54),
+	},
 	reload: { "pause in a reload": NO_SLOWER },
 	report: { "time with the synchrony": NO_SLOWER, "longest block": NO_SLOWER },
 	"room-100x20": {
