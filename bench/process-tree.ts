@@ -52,6 +52,11 @@ export function processUsage(pid: number): ProcessUsage {
 	};
 }
 
+/** Returns the CPU time of a process's main thread, in ms. @throws Error if the process has exited */
+export function mainThreadMs(pid: number): number {
+	return Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "latin1"), 10) / 1e6;
+}
+
 /** Returns how often the threads of a process have gone to sleep. Each of these sleeps ends with a wake-up. */
 export function sleepCount(pid: number): number {
 	const ofThread = (thread: string): number =>

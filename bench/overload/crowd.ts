@@ -15,6 +15,11 @@ export interface CrowdSize {
 	readonly rateHz: number;
 }
 
+/** The ages of the shown values, and the fraction of their samples that arrived. */
+export interface CrowdReport extends AgeReport {
+	readonly completeness: Readonly<Record<ShownLevel, number>>;
+}
+
 /** Fraction of the sensors that viewers choose from. */
 const WATCHED_SHARE = 2 / 3;
 
@@ -60,6 +65,8 @@ export class Crowd {
 	readonly #devices: Device[] = [];
 	readonly #screens: Screen[] = [];
 	readonly #timers: NodeJS.Timeout[] = [];
+	#received: Record<ShownLevel, number> = { high: 0, medium: 0 };
+	#sent = 0;
 	#failure: string | undefined;
 
 	private constructor(port: number, size: CrowdSize) {
@@ -84,7 +91,8 @@ export class Crowd {
 	}
 
 	/** @throws Error if a connection has ended, because the load would no longer be the stated one */
-	async measure(durationMs: number): Promise<AgeReport> {
+	async measure(durationMs: number): Promise<CrowdReport> {
+		this.#received = { high: 0, medium: 0 };
 		const ages = new ShownAges();
 		const end = Date.now() + durationMs;
 		while (Date.now() < end) {
@@ -94,7 +102,16 @@ export class Crowd {
 			await sleep(OBSERVE_MS);
 		}
 		if (this.#failure !== undefined) throw new Error(`a connection ended: ${this.#failure}`);
-		return ages.report();
+		const perStream = (MEASURING_VIEWERS * this.#size.rateHz * durationMs) / 1_000;
+		const high = this.#received.high / perStream;
+		const medium = this.#received.medium / perStream / (this.#size.shown - 1);
+		return { ...ages.report(), completeness: { high, medium } };
+	}
+
+	/** Sends the buffered samples and stops the devices. Returns the number of all their samples. */
+	finish(): number {
+		for (const device of this.#devices.splice(0)) this.#send(device, Date.now());
+		return this.#sent;
 	}
 
 	close(): void {
@@ -126,7 +143,7 @@ export class Crowd {
 		const subscriptions = ids.map((sensor_id) => ({ sensor_id }));
 		const params = { encoding: isMeasuring ? "columns" : "rows", subscriptions };
 		const socket = await this.#join("viewer:v", params, (text) => {
-			if (isMeasuring) recordNewest(screen, text);
+			if (isMeasuring) this.#record(screen, text);
 		});
 		const attention = { epoch: 1, add: [{ sensor_id: focused, kind: "focus" }] };
 		socket.send(JSON.stringify(["1", "2", "viewer:v", "attention", attention]));
@@ -157,12 +174,27 @@ export class Crowd {
 
 	#sendDue(): void {
 		const now = Date.now();
-		const stepMs = 1_000 / this.#size.rateHz;
 		for (const device of this.#devices) {
 			const { paused, recommended_batch_window: windowMs } = device.pace;
 			if (paused || now - device.sentAt < windowMs - SEND_MS / 2) continue;
-			device.sentAt = now;
-			while (device.sampledAt + stepMs <= now) sendBatch(device, stepMs, now);
+			this.#send(device, now);
+		}
+	}
+
+	#send(device: Device, now: number): void {
+		const stepMs = 1_000 / this.#size.rateHz;
+		device.sentAt = now;
+		while (device.sampledAt + stepMs <= now) this.#sent += sendBatch(device, stepMs, now);
+	}
+
+	#record({ newest, shown }: Screen, text: string): void {
+		const [, , , event, payload] = JSON.parse(text);
+		if (event !== "sensor_batch") return;
+		const columns: Record<string, { accelerometer: { t0: number; dt: number[] } }> = payload.columns;
+		for (const [id, { accelerometer }] of Object.entries(columns)) {
+			const last = accelerometer.dt.at(-1);
+			if (last !== undefined) newest.set(id, accelerometer.t0 + last);
+			this.#received[shown.get(id)!] += accelerometer.dt.length;
 		}
 	}
 
@@ -171,7 +203,8 @@ export class Crowd {
 	}
 }
 
-function sendBatch(device: Device, stepMs: number, now: number): void {
+/** Returns the number of samples that it sent. */
+function sendBatch(device: Device, stepMs: number, now: number): number {
 	const samples: string[] = [];
 	while (device.sampledAt + stepMs <= now && samples.length < MAX_BATCH) {
 		device.sampledAt += stepMs;
@@ -179,14 +212,5 @@ function sendBatch(device: Device, stepMs: number, now: number): void {
 		samples.push(`{"attribute_id":"accelerometer","payload":${payload},"timestamp":${device.sampledAt}}`);
 	}
 	device.socket.send(`["1",null,"sensor:${device.id}","measurements_batch",[${samples.join()}]]`);
-}
-
-function recordNewest({ newest }: Screen, text: string): void {
-	const [, , , event, payload] = JSON.parse(text);
-	if (event !== "sensor_batch") return;
-	const columns: Record<string, { accelerometer: { t0: number; dt: number[] } }> = payload.columns;
-	for (const [id, { accelerometer }] of Object.entries(columns)) {
-		const last = accelerometer.dt.at(-1);
-		if (last !== undefined) newest.set(id, accelerometer.t0 + last);
-	}
+	return samples.length;
 }

@@ -2,97 +2,108 @@ import { get } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BIO_MODULES } from "../../apps/server/src/bio/decision-log.ts";
 import type { BenchContext, Metric, Result } from "../benchmark.ts";
-import type { AgeReport } from "../load/attention/shown-ages.ts";
+import { mainThreadMs } from "../process-tree.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
-import { interleave, ratioOf, spreadOf } from "../statistics.ts";
-import { Crowd, type CrowdSize } from "./crowd.ts";
+import { interleave, median, ratioOf, spreadOf } from "../statistics.ts";
+import { Crowd, type CrowdReport, type CrowdSize } from "./crowd.ts";
 import { overrideLoad, switchOff } from "./switches.ts";
 import { whileThrottled } from "./throttle.ts";
 
-/** The load. At full rates, it needs about a quarter of an AMD EPYC core, and about half of that for the samples alone. */
 export const CROWD: CrowdSize = { sensors: 240, viewers: 120, shown: 12, rateHz: 50 };
 
-/** Shares of a core, in percent. */
-const SHARES = [25, 18, 12];
+/** The server's CPU time, in percent of what the load needs at full rates on this machine. */
+export const SHARES: readonly number[] = [120, 80, 60];
 
 const ARMS = ["all on", "monitor alone", "neither"] as const;
 type Arm = (typeof ARMS)[number];
 
-const WARM_UP_MS = 8_000;
-const SETTLE_MS = 3_000;
+const WARM_UP_MS = 6_000;
+const CALIBRATION_MS = 10_000;
 
-/**
- * A turn covers the longest batch window, 25 s, so that no arm can postpone samples past its end. Without any control,
- * the backlog only grows, so a short turn is enough.
- */
-const MEASURE_MS: Readonly<Record<Arm, number>> = {
-	"all on": 25_000,
-	"monitor alone": 25_000,
-	neither: 5_000,
-};
-
-/** Between turns, the server runs freely until focused values are this fresh, in ms. */
-const RECOVERED_MS = 600;
-const RECOVERY_CHECK_MS = 1_200;
-const MAX_RECOVERY_CHECKS = 50;
+/** Together, these cover the longest batch window, so that no arm can postpone samples past the end of its turn. */
+const SETTLE_MS = 5_000;
+const MEASURE_MS = 20_000;
 
 const REQUEST_INTERVAL_MS = 500;
+const STORAGE_CHECK_MS = 200;
+const MAX_STORAGE_MS = 30_000;
 
-interface Sample extends AgeReport {
+interface Sample extends CrowdReport {
 	/** Mean time to connect and get an HTTP response, in ms. */
 	readonly responseMs: number;
+	/** Number of samples that the devices took and the history did not get. */
+	readonly unstored: number;
 }
 
-const labelOf = (share: number, arm: Arm): string => `${share} % of a core, ${arm}`;
+const labelOf = (share: number, arm: Arm): string => `${share} % of the CPU need, ${arm}`;
 
 /** Measures a server with too little CPU time: with all modules, with the load monitor alone, and with neither. */
 export async function saturatedCpu({ log, repeats, root }: BenchContext): Promise<Result> {
-	const server = await SensoctoServer.start(root, { HOST_SENSOR: "false" });
-	try {
-		const crowd = await Crowd.open(server.port, CROWD);
-		try {
-			await sleep(WARM_UP_MS);
-			const turns: Record<string, () => Promise<Sample>> = {};
-			for (const share of SHARES) {
-				for (const arm of ARMS) {
-					turns[labelOf(share, arm)] = async () => {
-						const sample = await measure(server, crowd, share, arm);
-						log(`${labelOf(share, arm)}: ${describe(sample)}`);
-						return sample;
-					};
-				}
-			}
-			return judge(await interleave(turns, repeats));
-		} finally {
-			crowd.close();
+	const needs: number[] = [];
+	while (needs.length < repeats) needs.push(await withNewServer(root, "all on", measureNeed));
+	const need = median(needs);
+	log(`the load needs ${Math.round(need)} % of a core`);
+	const turns: Record<string, () => Promise<Sample>> = {};
+	for (const share of SHARES) {
+		const cores = (need / 100) * (share / 100);
+		for (const arm of ARMS) {
+			turns[labelOf(share, arm)] = async () => {
+				const sample = await withNewServer(root, arm, (server, crowd) => measure(server, crowd, cores));
+				log(`${labelOf(share, arm)}: ${describe(sample)}`);
+				return sample;
+			};
 		}
+	}
+	return judge(needs, await interleave(turns, repeats));
+}
+
+/** Each turn has its own server and crowd, so that it inherits no backlog, load level or learned capacity. */
+async function withNewServer<T>(
+	root: string,
+	arm: Arm,
+	task: (server: SensoctoServer, crowd: Crowd) => Promise<T>,
+): Promise<T> {
+	const server = await SensoctoServer.start(root, { HOST_SENSOR: "false" });
+	let crowd: Crowd | undefined;
+	try {
+		await switchOff(server.port, arm === "all on" ? [] : BIO_MODULES);
+		await overrideLoad(server.port, arm === "neither" ? "normal" : null);
+		crowd = await Crowd.open(server.port, CROWD);
+		await sleep(WARM_UP_MS);
+		return await task(server, crowd);
 	} finally {
+		crowd?.close();
 		await server.stop();
 	}
 }
 
-async function measure(
-	{ pid, port }: SensoctoServer,
-	crowd: Crowd,
-	share: number,
-	arm: Arm,
-): Promise<Sample> {
-	await switchOff(port, arm === "all on" ? [] : BIO_MODULES);
-	await overrideLoad(port, arm === "neither" ? "normal" : null);
-	await recover(crowd);
-	const [ages, responseMs] = await whileThrottled(pid, share / 100, async () => {
-		await sleep(SETTLE_MS);
-		return Promise.all([crowd.measure(MEASURE_MS[arm]), meanResponseMs(port, MEASURE_MS[arm])]);
-	});
-	return { ...ages, responseMs };
+/** Returns the CPU usage of the main thread without a limit, in percent of a core. */
+async function measureNeed({ pid }: SensoctoServer): Promise<number> {
+	await sleep(SETTLE_MS);
+	const beforeMs = mainThreadMs(pid);
+	await sleep(CALIBRATION_MS);
+	return (100 * (mainThreadMs(pid) - beforeMs)) / CALIBRATION_MS;
 }
 
-async function recover(crowd: Crowd): Promise<void> {
-	for (let check = 0; check < MAX_RECOVERY_CHECKS; check++) {
-		const { high } = await crowd.measure(RECOVERY_CHECK_MS);
-		if (high.meanMs < RECOVERED_MS) return;
+async function measure({ pid, port }: SensoctoServer, crowd: Crowd, cores: number): Promise<Sample> {
+	const [report, responseMs] = await whileThrottled(pid, cores, async () => {
+		await sleep(SETTLE_MS);
+		return Promise.all([crowd.measure(MEASURE_MS), meanResponseMs(port, MEASURE_MS)]);
+	});
+	return { ...report, responseMs, unstored: await countUnstored(port, crowd.finish()) };
+}
+
+async function countUnstored(port: number, sent: number): Promise<number> {
+	const end = performance.now() + MAX_STORAGE_MS;
+	let stored = 0;
+	while (stored < sent && performance.now() < end) {
+		await sleep(STORAGE_CHECK_MS);
+		const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+		stored = Number(/^sensocto_history_samples_total (\d+)$/m.exec(metrics)?.[1]);
 	}
-	throw new Error("the server did not catch up after the throttle had ended");
+	if (!(stored <= sent))
+		throw new Error(`the server reports ${stored} stored samples, but ${sent} were sent`);
+	return sent - stored;
 }
 
 /** Sends requests one at a time, each on a new connection. One that is unanswered at the end counts until then. */
@@ -117,26 +128,34 @@ function describe({ high, medium, responseMs }: Sample): string {
 	return `focused ${focused} ms, background ${background} ms, HTTP ${response} ms`;
 }
 
-function judge(samples: Readonly<Record<string, readonly Sample[]>>): Result {
-	const metrics: Record<string, Metric> = {};
+function judge(needs: readonly number[], samples: Readonly<Record<string, readonly Sample[]>>): Result {
+	const turns = Object.values(samples).flat();
+	const unstored = turns.reduce((sum, turn) => sum + turn.unstored, 0);
+	const metrics: Record<string, Metric> = {
+		"CPU need": spreadOf(needs, "%"),
+		"samples not stored": { value: unstored, unit: "" },
+	};
 	for (const share of SHARES) {
 		const turnsOf = (arm: Arm): readonly Sample[] => samples[labelOf(share, arm)] ?? [];
 		const ratio = ratioOf(turnsOf("all on"), turnsOf("monitor alone"), ({ high }) => high.meanMs);
-		metrics[`${share} % of a core: focused age, all on / monitor alone`] = ratio;
+		metrics[`${share} % of the CPU need: focused age, all on / monitor alone`] = ratio;
 		for (const arm of ARMS) {
 			const label = labelOf(share, arm);
-			const of = (read: (sample: Sample) => number): Metric => spreadOf(turnsOf(arm).map(read), "ms");
+			const of = (read: (sample: Sample) => number, unit = "ms"): Metric =>
+				spreadOf(turnsOf(arm).map(read), unit);
 			metrics[`${label}: focused age`] = of(({ high }) => high.meanMs);
 			metrics[`${label}: focused age p95`] = of(({ high }) => high.p95Ms);
 			metrics[`${label}: background age`] = of(({ medium }) => medium.meanMs);
+			metrics[`${label}: focused samples`] = of(({ completeness }) => 100 * completeness.high, "%");
+			metrics[`${label}: background samples`] = of(({ completeness }) => 100 * completeness.medium, "%");
 			metrics[`${label}: HTTP response`] = of(({ responseMs }) => responseMs);
 		}
 	}
 	return {
 		metrics,
 		notes: [
-			"The CPU limit applies to the server's main thread, and not to the database. The load level and the controller's state carry over from turn to turn.",
-			"With neither the modules nor the monitor, a turn lasts 8 s instead of 28 s. Where the server cannot keep up, its ages grow with the duration.",
+			"The CPU limit applies to the server's main thread, and not to the database.",
+			"Each turn limits a new server for 25 s, and measures the last 20 s. Where the server cannot keep up, its ages grow with the duration.",
 		],
 	};
 }

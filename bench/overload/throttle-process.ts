@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { mainThreadMs } from "../process-tree.ts";
 
 /** Interval between checks, in ms. */
 const CHECK_MS = 2;
@@ -6,23 +6,17 @@ const CHECK_MS = 2;
 /** Unused CPU time is saved for this long, in ms. */
 const PERIOD_MS = 40;
 
-const NS_PER_MS = 1e6;
-
 const [pid, share, durationMs] = process.argv.slice(2).map(Number) as [number, number, number];
-
-/** Returns the CPU time of the process's main thread, in ms. */
-const usedMs = (): number =>
-	Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "latin1"), 10) / NS_PER_MS;
 
 process.on("exit", () => process.kill(pid, "SIGCONT"));
 for (const event of ["disconnect", "SIGINT", "SIGTERM", "SIGHUP"]) process.on(event, () => process.exit());
 setTimeout(() => process.exit(), durationMs);
 
-let before = { at: performance.now(), usedMs: usedMs() };
+let before = { at: performance.now(), usedMs: mainThreadMs(pid) };
 let creditMs = 0;
 let isStopped = false;
 setInterval(() => {
-	const now = { at: performance.now(), usedMs: usedMs() };
+	const now = { at: performance.now(), usedMs: mainThreadMs(pid) };
 	creditMs += share * (now.at - before.at) - (now.usedMs - before.usedMs);
 	creditMs = Math.min(creditMs, share * PERIOD_MS);
 	before = now;
