@@ -37,3 +37,6 @@ export function readText(value: unknown, maxLength: number): string | undefined 
 
 /** Returns the ID of the sensor as which a browser streams in one room. */
 export const roomSensorId = (deviceId: string, roomId: string): string => `${deviceId}-${roomId.slice(-12)}`;
+
+/** Follows a browser's device ID in the ID of the sensor that holds its uploaded practice. */
+export const UPLOADS_SUFFIX = "-practice";

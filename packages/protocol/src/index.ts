@@ -45,7 +45,7 @@ export * from "./directory.ts";
 export * from "./errors.ts";
 export * from "./frames.ts";
 export * from "./history-gap.ts";
-export { isAttributeId, isEntityId, readText, roomSensorId } from "./ids.ts";
+export { isAttributeId, isEntityId, readText, roomSensorId, UPLOADS_SUFFIX } from "./ids.ts";
 export * from "./json.ts";
 export * from "./json-path.ts";
 export { hashLease } from "./lease-hash.ts";

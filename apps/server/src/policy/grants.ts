@@ -27,7 +27,7 @@ export interface Grant {
 	readonly shifted?: { readonly times: readonly ReadableRange[]; readonly covered: readonly ReadableRange[] };
 	/** The signals that a closed grant has shared. Absent in the grants of version 1.1, which name all signals. */
 	readonly signals?: readonly string[];
-	/** Set for a practice whose start is a guess. The server times then span all times at which it may have taken place. */
+	/** Set if the server times only enclose the true ones: for a practice with a guessed start, or for several that overlap. */
 	readonly isGuess?: true;
 	/** Set for the grant of one uploaded practice. Version 1.4 has joined such grants, and marked only the guesses. */
 	readonly isUpload?: true;

@@ -196,6 +196,19 @@ it("gives a host no part of a practice during which sharing was paused", async (
 	expect(await (await connectedPractice(guest, pause)).countsFor(host)).toEqual([0, 0]);
 });
 
+it.each([
+	["its uploads", 0, undefined, 2],
+	["its stream with a history", 1, { history: "since_added" }, 2],
+	["its stream, as a browser does", 1, undefined, 0],
+])("resumes a paused phone only on a deliberate request: adding %s", async (_, index, body, count) => {
+	const { guest } = await sharingGuest();
+	const { path, sensors } = await connectedPractice(guest);
+	await guest.ok("POST", `/api/sensors/${sensors[index]}/pause`);
+	await connectedPractice(guest);
+	await guest.ok("POST", path.replace(/sessions.*/, `sensors/${sensors[index]}`), body);
+	expect(await (await connectedPractice(guest)).countsFor(host)).toEqual([2 + count, 2 + count]);
+});
+
 it("keeps a withdrawal of version 1.4 in force until the person resumes", async () => {
 	const { guest, room } = await sharingGuest();
 	const { participants, room_id } = await sessionOf(guest, await send(guest, practiceOf(guest, 3)));

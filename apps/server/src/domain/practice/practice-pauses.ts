@@ -2,12 +2,13 @@ import type { RoomView } from "@sensocto/protocol";
 import { mergeRanges, type ReadableRange, type Stop, subtractRanges } from "../../policy/grants.ts";
 import type { PracticeGrant } from "../../policy/rooms.ts";
 import type { Room } from "../rooms/room.ts";
+import { hasOpenStop } from "./phones/stops.ts";
 
 /** Returns the sensors of a person's phones that share no new practice. */
 export function stoppedPhones(practiceRooms: readonly Room[]): NonNullable<RoomView["stopped_phones"]> {
 	return practiceRooms
 		.flatMap((room) => [...room.sharing])
-		.filter(([, { stops = [] }]) => stops.some(({ until }) => until === null))
+		.filter(([, { stops = [] }]) => hasOpenStop(stops))
 		.map(([sensor_id, { isHidden }]) => ({ sensor_id, is_private: isHidden }));
 }
 

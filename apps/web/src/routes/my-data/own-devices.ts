@@ -1,10 +1,8 @@
-import { roomSensorId } from "@sensocto/protocol";
+import { roomSensorId, UPLOADS_SUFFIX } from "@sensocto/protocol";
 import type { MyData } from "../../api/account-api.ts";
 
 /** One of the user's sensors, with its rooms. */
 export type OwnSensor = MyData["sensors"][number];
-
-const UPLOADS_SUFFIX = "-practice";
 
 /** The server appends a suffix to an ID that another person uses too. */
 const plainIdOf = ({ sensor_id }: OwnSensor): string => sensor_id.replace(/~[0-9a-f]{10}$/, "");

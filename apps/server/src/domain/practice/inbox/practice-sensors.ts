@@ -1,4 +1,4 @@
-import { attributeType, roomSensorId, SensoctoError } from "@sensocto/protocol";
+import { attributeType, roomSensorId, SensoctoError, UPLOADS_SUFFIX } from "@sensocto/protocol";
 import type { FinishedPractice, PracticeSignal } from "@sensocto/protocol/schemas";
 import type pg from "pg";
 import type { Logger } from "pino";
@@ -12,14 +12,14 @@ import { storageKind } from "../../samples/attribute.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../../sensor-index/sensor-id-resolver.ts";
 import type { SensorRemovals } from "../../sensors/removal/sensor-removals.ts";
-import { UPLOADS } from "../phones/phones.ts";
+import { UPLOADS_CONNECTOR_ID } from "../phones/phones.ts";
 
 /** Number of samples that are appended without a pause. */
 const STEP_SAMPLES = 1_024;
 
 const SENSOR_TYPE = "phone";
 const CONNECTOR = {
-	connectorId: UPLOADS.connectorId,
+	connectorId: UPLOADS_CONNECTOR_ID,
 	connectorName: "Practice",
 	connectorType: "browser",
 } as const;
@@ -118,7 +118,7 @@ export class PracticeSensors {
 	}
 
 	#idOf(who: Identity, device: FinishedPractice["device"]): string {
-		return this.#context.idResolver.resolveForFeeding(who, device.id + UPLOADS.suffix);
+		return this.#context.idResolver.resolveForFeeding(who, device.id + UPLOADS_SUFFIX);
 	}
 
 	async #checkFeeding(who: Identity, sensorId: string, signals: readonly PracticeSignal[]): Promise<void> {

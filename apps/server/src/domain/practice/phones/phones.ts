@@ -1,4 +1,4 @@
-import { roomSensorId } from "@sensocto/protocol";
+import { roomSensorId, UPLOADS_SUFFIX } from "@sensocto/protocol";
 import { type Grant, isStoppedDuring, rangeOf, type Sharing, type Stop } from "../../../policy/grants.ts";
 import type { Visibility } from "../../../policy/resources.ts";
 import { termsOf } from "../../../policy/sharing.ts";
@@ -12,11 +12,11 @@ import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import { plainId } from "../../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
-import { afterPhoneEvent, type PhoneEvent, stopsOf } from "./stops.ts";
+import { afterPhoneEvent, hasOpenStop, type PhoneEvent, stopsOf } from "./stops.ts";
 import { withoutTimes, withUpload } from "./upload-grants.ts";
 
-/** The end of the ID of a sensor that holds uploads, and the ID of its connector. */
-export const UPLOADS = { suffix: "-practice", connectorId: "practice" } as const;
+/** The connector of a sensor that holds uploads. */
+export const UPLOADS_CONNECTOR_ID = "practice";
 
 /** A phone's stream can start this much earlier, and end this much later, than its practice, in ms. */
 const STREAM_MARGIN_MS = 30_000;
@@ -69,9 +69,9 @@ export class Phones {
 
 	/** Whether a sensor holds uploads. Another device may use the same suffix. */
 	holdsUploads(sensorId: string): boolean {
-		if (!plainId(sensorId).endsWith(UPLOADS.suffix)) return false;
+		if (!plainId(sensorId).endsWith(UPLOADS_SUFFIX)) return false;
 		const record = this.#context.registry.lookup(sensorId);
-		if (record === undefined || record.identity.connectorId === UPLOADS.connectorId) return true;
+		if (record === undefined || record.identity.connectorId === UPLOADS_CONNECTOR_ID) return true;
 		// The sensor gets its connector only with its first upload.
 		return record.status === "offline" && !record.lastSummary?.attributes.length;
 	}
@@ -93,7 +93,7 @@ export class Phones {
 	async resumeAll(personId: string): Promise<void> {
 		for (const room of this.#context.store.practiceRoomsOf(personId))
 			for (const [sensorId, sharing] of [...room.sharing])
-				if (stopsOf(sharing).some(({ until }) => until === null)) await this.resume(sensorId);
+				if (hasOpenStop(stopsOf(sharing))) await this.resume(sensorId);
 	}
 
 	/** Sets the visibility of any sensor. A phone's other sensors follow, but never become public. */
@@ -116,7 +116,7 @@ export class Phones {
 	async keepStop(room: Room, sensorId: string): Promise<boolean> {
 		if (room.practiceOf === undefined) return false;
 		const entries = this.#entries(sensorId, room);
-		if (!stopsOfAll(entries).some(({ until }) => until === null)) return false;
+		if (!hasOpenStop(stopsOfAll(entries))) return false;
 		await this.#change(room, sensorId, entries, (before) => ({ ...before, isPaused: true }));
 		if (this.#isAnyPrivate(idsOf(entries))) await this.setVisibility(sensorId, "private");
 		return true;
@@ -219,7 +219,7 @@ export class Phones {
 		const rooms = store.practiceRoomsOf(practiceRoom.practiceOf!);
 		const deviceOf = (id: string): string | undefined => {
 			const suffixes = this.holdsUploads(id)
-				? [UPLOADS.suffix]
+				? [UPLOADS_SUFFIX]
 				: rooms.map((room) => roomSensorId("", room.id));
 			const suffix = suffixes.find((each) => plainId(id).endsWith(each));
 			return suffix && plainId(id).slice(0, -suffix.length);

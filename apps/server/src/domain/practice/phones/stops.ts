@@ -8,9 +8,9 @@ const MAX_STOPS = 200;
 /** What a person can do to the sharing of a phone's practice. Nothing else starts or ends a stop. */
 export type PhoneEvent = "pause" | "resume" | "withdraw" | "hide" | "show";
 
-/** Whether a stop with this cause is in force. */
-export const hasOpenStop = (stops: readonly Stop[], cause: Stop["cause"]): boolean =>
-	stops.some((stop) => stop.cause === cause && stop.until === null);
+/** Whether a stop is in force, optionally one with a given cause. */
+export const hasOpenStop = (stops: readonly Stop[], cause?: Stop["cause"]): boolean =>
+	stops.some((stop) => stop.until === null && (cause === undefined || stop.cause === cause));
 
 /** Returns a sensor's stops. Earlier versions store no times, so a stop of theirs covers all times. */
 export function stopsOf({ isHidden, isWithdrawn, stops = [] }: Sharing): readonly Stop[] {

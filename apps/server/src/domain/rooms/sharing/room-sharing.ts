@@ -66,7 +66,7 @@ export class RoomSharing {
 
 	/** Adds a sensor permanently, or resumes sharing it. @throws SensoctoError `forbidden`, `room_full`, `lobby_is_open` */
 	async add(who: Identity, room: Room, sensorId: string, { audience, history }: Consent = {}): Promise<void> {
-		const { grants, ownership, registry } = this.#context;
+		const { grants, ownership, phones, registry } = this.#context;
 		this.#checkChangeable(room);
 		const sensor = ownership.resource(sensorId);
 		if (!mayConsent(who, sensor, history === "all"))
@@ -75,6 +75,10 @@ export class RoomSharing {
 				if (sensor.visibility !== "public" || before?.isPaused) throw new SensoctoError("forbidden");
 				return before?.leftAt === null ? before : newSharing(sensor.owner, NO_CONSENT, true);
 			});
+		// A browser adds only its streaming sensor by itself, and never with a history.
+		const isDeliberate = phones.holdsUploads(sensorId) || history !== undefined;
+		if (isDeliberate && this.#isPhone(room.id, sensorId) && may(who, "change", sensor))
+			return this.update(who, room.id, sensorId, { agree: true, audience, history });
 		if (await this.#keepStop(room, sensorId)) return;
 		const isPrivate = sensor.visibility === "private";
 		// A host may be the one who uses a restricted sign-in, so it cannot widen an audience or reveal earlier samples.
@@ -131,13 +135,16 @@ export class RoomSharing {
 		if (widens && !mayConsent(who, ownership.resource(sensorId), history === "all"))
 			throw new SensoctoError("forbidden");
 		const isResuming = paused === undefined ? agree : !paused;
+		const room = store.find(roomId);
+		const withConsent = (sharing: Sharing): Sharing =>
+			limitedTo(agree && room ? withTerms(sharing, termsOf(room)) : sharing, audience);
 		if (this.#isPhone(roomId, sensorId)) {
+			await grants.change(roomId, sensorId, (before) => before && withConsent(before));
 			if (agree) await this.#context.phones.setVisibility(sensorId, "room");
 			if (paused) await this.#stopPhone("pause", sensorId);
 			if (isResuming) await this.#context.phones.resume(sensorId);
 			if (history === undefined) return;
 		}
-		const room = store.find(roomId);
 		// Resuming also reopens a room that lost the sensor when it was private. A sensor that is still private stays hidden.
 		const unhides = agree || (paused === false && may(who, "change", ownership.resource(sensorId)));
 		const change = (before: Sharing | undefined): Sharing => {
@@ -147,8 +154,7 @@ export class RoomSharing {
 			const after = { ...before, ...stops };
 			const resumes = (before.isPaused && !after.isPaused) || (before.isHidden && !after.isHidden);
 			if (resumes && (room === undefined || !may(who, "share", room))) throw new SensoctoError("forbidden");
-			const agreed = agree && room ? withTerms(after, termsOf(room)) : after;
-			return withHistory(limitedTo(agreed, audience), history, resumes);
+			return withHistory(withConsent(after), history, resumes);
 		};
 		if (agree) {
 			// A request that is rejected must leave a private sensor private.
