@@ -6,7 +6,7 @@ import {
 } from "@sensocto/protocol";
 import { windowMs } from "../../apps/server/src/bio/budget/allocate-stream.ts";
 import { BudgetController } from "../../apps/server/src/bio/budget/budget-controller.ts";
-import { loopLoadOf } from "../../apps/server/src/bio/budget/loop-load.ts";
+import { saturationOf } from "../../apps/server/src/bio/budget/rate-ceilings.ts";
 import { SET_POINT, targetPressure } from "../../apps/server/src/bio/budget/set-point.ts";
 import { INTEREST_WEIGHTS } from "../../apps/server/src/bio/wires.ts";
 import { onScale } from "../../apps/server/src/domain/load/signals/scale.ts";
@@ -88,7 +88,7 @@ export class BudgetPolicy implements Policy {
 		this.#readAt = now;
 		const moved = this.controller.observe({
 			pressure,
-			loop: loopLoadOf(reading),
+			saturation: saturationOf(reading),
 			emergency,
 			label,
 			memoryProtection,

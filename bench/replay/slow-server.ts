@@ -3,7 +3,7 @@ import type { DemandClass } from "../../apps/server/src/bio/budget/allocate.ts";
 import { windowMs } from "../../apps/server/src/bio/budget/allocate-stream.ts";
 import { BudgetController } from "../../apps/server/src/bio/budget/budget-controller.ts";
 import { messageCost } from "../../apps/server/src/bio/budget/budget-cost.ts";
-import { loopLoadOf } from "../../apps/server/src/bio/budget/loop-load.ts";
+import { saturationOf } from "../../apps/server/src/bio/budget/rate-ceilings.ts";
 import { SET_POINT, targetPressure } from "../../apps/server/src/bio/budget/set-point.ts";
 import { type Allocation, INTEREST_WEIGHTS } from "../../apps/server/src/bio/wires.ts";
 import { LevelWindows } from "../../apps/server/src/domain/delivery/level-windows.ts";
@@ -171,7 +171,7 @@ export class SlowServer {
 		this.#busyMs = 0;
 		if (this.#controller !== undefined) {
 			const setPoint = targetPressure(SET_POINT.initial, reading.label);
-			if (this.#controller.observe({ ...reading, loop: loopLoadOf(reading), setPoint, dtMs }))
+			if (this.#controller.observe({ ...reading, saturation: saturationOf(reading), setPoint, dtMs }))
 				this.#isShareDue = true;
 			if (this.#isShareDue && at >= this.#lastAt.share + SHARE_MS) this.#allocate(this.#controller);
 		}

@@ -3,7 +3,7 @@ import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-co
 import type { DemandClass, Shares } from "./budget/allocate.ts";
 import { sameShares, uncontended } from "./budget/allocate-shares.ts";
 import { BudgetController } from "./budget/budget-controller.ts";
-import { loopLoadOf } from "./budget/loop-load.ts";
+import { saturationOf } from "./budget/rate-ceilings.ts";
 import { clampSetPoint, SET_POINT, targetPressure } from "./budget/set-point.ts";
 import { LearnedStates } from "./learned-states.ts";
 import type { Watched } from "./wire.ts";
@@ -120,9 +120,9 @@ export class ResourceArbiter implements Worker {
 		if (mode === "off") return;
 		const { at, emergency, label, memoryProtection, pressure } = reading;
 		const dtMs = before === undefined ? 0 : at - before.at;
-		const loop = loopLoadOf(reading);
+		const saturation = saturationOf(reading);
 		const due = this.#controller.observe(
-			{ pressure, loop, emergency, label, memoryProtection, setPoint: this.#setPoint(reading), dtMs },
+			{ pressure, saturation, emergency, label, memoryProtection, setPoint: this.#setPoint(reading), dtMs },
 			mode === "on",
 		);
 		const { capacity, unitsPerSecond } = this.#controller.budget;

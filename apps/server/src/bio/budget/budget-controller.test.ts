@@ -6,7 +6,7 @@ const COST = 1_000_000;
 const viewed = { weight: 10, cost: COST, level: "medium", count: 100 } as const;
 const reading = {
 	pressure: 0.75,
-	loop: { utilisation: 0.7, saturation: 0 },
+	saturation: 0,
 	setPoint: 0.75,
 	emergency: false,
 	label: "critical",

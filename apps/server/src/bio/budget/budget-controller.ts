@@ -3,7 +3,6 @@ import type { Allocation, RateCeilings } from "../wires.ts";
 import { allocate, type DemandClass, type Shares, withCeilings } from "./allocate.ts";
 import { nearCeilings, resumed, sameShares, uncontended } from "./allocate-shares.ts";
 import { type BudgetState, INITIAL_BUDGET, stepBudget } from "./budget.ts";
-import type { LoopLoad } from "./loop-load.ts";
 import { contractHz } from "./rate-bounds.ts";
 import { stepCeilings } from "./rate-ceilings.ts";
 
@@ -11,7 +10,8 @@ import { stepCeilings } from "./rate-ceilings.ts";
 export interface PressureReading {
 	/** Smoothed pressure, 0..1. */
 	readonly pressure: number;
-	readonly loop: LoopLoad;
+	/** How far the event loop is from keeping up, 0..1. */
+	readonly saturation: number;
 	/** Target pressure, 0..1. */
 	readonly setPoint: number;
 	/** Whether incoming frames wait longer than 200 ms before they are read. */
@@ -75,7 +75,7 @@ export class BudgetController {
 			limited: acting && contended,
 			held: this.#minimumSpend(reading),
 		});
-		this.#ceilings = stepCeilings(this.#ceilings, reading.loop, demanded, reading.dtMs);
+		this.#ceilings = stepCeilings(this.#ceilings, reading.saturation, demanded, reading.dtMs);
 		if (!nearCeilings(this.#ceilings, this.#shares.ceilings, RECOMPUTE_FACTOR - 1)) return true;
 		const { unitsPerSecond } = this.#budget;
 		const moved = unitsPerSecond / this.#allocatedBudget;

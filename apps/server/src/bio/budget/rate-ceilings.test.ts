@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { LoadReading } from "../wires.ts";
 import { shareRate } from "./allocate.ts";
 import { BudgetController } from "./budget-controller.ts";
-import { loopLoadOf } from "./loop-load.ts";
+import { saturationOf } from "./rate-ceilings.ts";
 
 const LEVELS = [
 	{ weight: 100, level: "high" },
@@ -39,7 +39,9 @@ class Node {
 			...change,
 		} as LoadReading;
 		for (let n = 0; n < 2 * seconds; n++) {
-			if (this.controller.observe({ ...reading, loop: loopLoadOf(reading), setPoint: 0.75, dtMs: 500 }))
+			if (
+				this.controller.observe({ ...reading, saturation: saturationOf(reading), setPoint: 0.75, dtMs: 500 })
+			)
 				this.controller.share(this.#classes);
 		}
 		return this.#classes.map((stream) => shareRate(this.controller.shares, stream));
@@ -47,20 +49,34 @@ class Node {
 }
 
 describe("a saturated event loop", () => {
-	it("slows watched streams to the rates of critical load within 4 s, and no stream without viewers", () => {
-		const [focusedHz, ...others] = new Node(4_000).run(4, 1, 1);
+	it("slows visible streams fully and focused ones by half at once, also while it recovers", () => {
+		const node = new Node(4_000);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([5, 0.4, 0.5, 0.2]);
+		expect(node.run(6, 0.3, 0)[1]).toBeGreaterThan(1);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([5, 0.4, 0.5, 0.2]);
+	});
+
+	it("does not make focused streams follow alternating bursts", () => {
+		const node = new Node(4_000);
+		const rates = Array.from({ length: 40 }, (_, n) => node.run(0.5, n % 2 === 0 ? 1 : 0.2, 1)[0]);
+		// Devices are not notified of changes below 25 %.
+		expect(Math.max(...rates) / Math.min(...rates)).toBeLessThan(1.25);
+	});
+
+	it("slows watched streams to the rates of critical load within 5 s, and no stream without viewers", () => {
+		const [focusedHz, ...others] = new Node(4_000).run(5, 1, 1);
 		// Shares are recomputed only after a change of 5 %.
 		expect(focusedHz).toBeLessThanOrEqual(2 * 1.05);
 		expect(others).toEqual([0.4, 0.5, 0.2]);
 	});
 
-	it("is followed by the full rate for focused streams within 3 s, and for all within 20 s", () => {
+	it("is followed by the full rate for focused streams within 5 s, and for all within 15 s", () => {
 		const node = new Node();
 		node.run(60, 1, 1);
-		const [focusedHz, visibleHz] = node.run(3, 0.3, 0);
+		const [focusedHz, visibleHz] = node.run(5, 0.3, 0);
 		expect(focusedHz).toBeGreaterThan(9.5);
 		expect(visibleHz).toBeLessThan(1);
-		expect(node.run(17, 0.3, 0)).toEqual(FULL_HZ);
+		expect(node.run(10, 0.3, 0)).toEqual(FULL_HZ);
 		expect(node.controller.shares.contended).toBe(false);
 	});
 
@@ -86,6 +102,6 @@ it.each([
 it("the ceilings never raise a rate above what the budget allows", () => {
 	const node = new Node(30_000);
 	node.run(600, 1, 1);
-	expect(node.run(3, 0.4, 1)[0]).toBe(2);
+	expect(node.run(5, 0, 1)[0]).toBe(2);
 	expect(node.controller.shares.ceilings?.high).toBeGreaterThan(9);
 });

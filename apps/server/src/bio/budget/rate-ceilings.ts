@@ -1,6 +1,5 @@
-import type { RateCeilings } from "../wires.ts";
+import type { LoadReading, RateCeilings } from "../wires.ts";
 import { MAX_STEP_MS } from "./budget.ts";
-import type { LoopLoad } from "./loop-load.ts";
 import { contractHz, RATE_BOUNDS } from "./rate-bounds.ts";
 
 /** Ceilings that slow no stream. */
@@ -12,11 +11,14 @@ const LOWEST = {
 	medium: contractHz("medium", "critical", false),
 };
 
-/** Saturation above which visible streams are slowed, and the gains per second. A backlog grows until they are. */
-const VISIBLE = { saturation: 0.75, gainDown: 4, gainUp: 0.2 } as const;
+/** Saturation above which the loop no longer keeps up. */
+const SATURATED = 0.75;
 
-/** Utilisation of the event loop up to which focused streams are spared, and the gain per second. */
-const FOCUSED = { utilisation: 0.7, gain: 2 } as const;
+/** The saturation that the ceilings aim for. */
+const TARGET = 0.6;
+
+/** Gain per second. With a higher one, the ceilings follow single bursts, and each change costs a frame per device. */
+const GAIN = 0.6;
 
 /**
  * Demand in cost units per second that no ceiling reduces. It takes about 1 % of a core, so reducing it would only slow
@@ -25,28 +27,44 @@ const FOCUSED = { utilisation: 0.7, gain: 2 } as const;
 const NEGLIGIBLE_DEMAND = 100_000;
 
 /**
+ * Returns how far the event loop is from keeping up with its work, 0..1.
+ *
+ * A saturated loop is both busy and late. An import keeps the loop busy but yields to frames, and a single long task
+ * makes it late but leaves it idle otherwise. In both cases, slower streams would not arrive sooner. The saturation is
+ * at most the smoothed pressure, so that one reading is not enough, and 0 while the load level is overridden.
+ */
+export function saturationOf({ injected, pressure, signals }: LoadReading): number {
+	if (injected) return 0;
+	return Math.min(signals["event loop"] ?? pressure, signals["event-loop delay"] ?? 0, pressure);
+}
+
+/**
  * Adjusts the ceilings to the event loop. Returns undefined if none is needed.
  *
  * The budget has a floor and falls slowly, because pressure has many causes that slower streams do not remove. The
- * ceilings relieve a saturated loop regardless of the budget. Focused streams get their rate back first.
+ * ceilings relieve a saturated loop regardless of the budget. One controller moves their product, and visible streams
+ * exceed their lowest rate only while focused ones have their full rate.
  *
  * @param demanded cost units per second of all streams at their full rates.
  */
 export function stepCeilings(
 	ceilings: RateCeilings | undefined,
-	{ saturation, utilisation }: LoopLoad,
+	saturation: number,
 	demanded: number,
 	dtMs: number,
 ): RateCeilings | undefined {
+	const isSaturated = saturation > SATURATED;
+	if (ceilings === undefined && !isSaturated) return undefined;
 	const before = ceilings ?? FULL;
+	const minMedium = Math.max((FULL.medium * NEGLIGIBLE_DEMAND) / demanded, LOWEST.medium);
+	const minHigh = (minMedium / LOWEST.medium) * LOWEST.high;
 	const seconds = Math.min(Math.max(dtMs, 0), MAX_STEP_MS) / 1_000;
-	const error = VISIBLE.saturation - saturation;
-	const gain = error < 0 ? VISIBLE.gainDown : VISIBLE.gainUp;
-	const negligibleHz = (FULL.medium * NEGLIGIBLE_DEMAND) / demanded;
-	const medium = Math.max(before.medium * Math.exp(gain * error * seconds), negligibleHz, LOWEST.medium);
+	// A device is slowed at most once in 2 s, so a small first step would let a backlog grow.
+	const isFirstStep = isSaturated && before.high === FULL.high;
+	const product = isFirstStep
+		? (FULL.high / 2) * minMedium
+		: before.high * before.medium * Math.exp(GAIN * (TARGET - saturation) * seconds);
+	const medium = Math.max(product / FULL.high, minMedium);
 	if (medium >= FULL.medium) return undefined;
-	const sparedHz = before.high * Math.exp(FOCUSED.gain * (FOCUSED.utilisation - utilisation) * seconds);
-	// On a busy loop, both ceilings reach their lowest values together.
-	const proportionalHz = (medium / LOWEST.medium) * LOWEST.high;
-	return { high: Math.min(Math.max(sparedHz, proportionalHz), FULL.high), medium };
+	return { high: Math.min(Math.max(product / minMedium, minHigh), FULL.high), medium };
 }
