@@ -20,6 +20,7 @@ const SECRET_SIGNALS = ["fetal_movement", "tremor"];
 const GENERATED = [
 	/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|replay-\w+|paired-[\w~.-]+|eyJ[\w.-]+|guest_[\w-]+|user\d+@|(127\.0\.0\.1|localhost):\d+/g,
 	/"(ip_address|join_code|expires_at|\w+ed_at)":"[^"]*"/g,
+	/"id":"\d+"(?=,"user_agent")/g,
 ];
 
 /** Routes whose responses are random or never end. */
