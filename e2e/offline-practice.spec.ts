@@ -305,6 +305,28 @@ test("neither a new nor a continued practice can be shared with the tab's meetin
 	await expect.poll(isStreaming).toBe(false);
 });
 
+test("declining to rejoin after a reload also declines to resume sharing", async ({ browser, platform }) => {
+	const { room } = await platform.api<{ room: RoomView }>("/api/rooms", "POST", {
+		name: "Group",
+		calls_enabled: false,
+	});
+	const phone = await newPhone(browser, platform);
+	const storedShare = () => phone.evaluate(() => sessionStorage.getItem("sensocto:sharing"));
+	await signInAsGuest(phone, "Noa");
+	await phone.goto(`/R/${room.join_code}`);
+	await phone.getByTestId("measure-pulse").check();
+	await phone.getByTestId("send").click();
+	await expect.poll(storedShare).toContain(room.id);
+	await phone.goto("/?view=next");
+	await expect(button(phone, "Rejoin")).toBeVisible();
+	expect(await storedShare()).toContain(room.id);
+
+	await button(phone, "Not now").click();
+	await expect(phone.getByRole("button", { name: /Resume sharing|Rejoin/ })).toHaveCount(0);
+	// The second banner loads on demand, so it could still appear if the share were stored.
+	expect(await storedShare()).toBeNull();
+});
+
 test("a practice records a paired phone, and the practice room follows its pause", async ({
 	browser,
 	platform,

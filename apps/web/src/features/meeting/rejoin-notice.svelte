@@ -1,6 +1,7 @@
 <script lang="ts">
 import { callNow, type MeetingRoom } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
+import { sharingNow } from "../../stores/sharing-now.svelte.ts";
 import { roomHref } from "../rooms/room-api.ts";
 import { deviceSensor } from "../sensing/device-sensor.svelte.ts";
 import { meeting } from "./meeting.svelte.ts";
@@ -18,12 +19,18 @@ function rejoin(): void {
 	meeting.open(target);
 	router.navigate(roomHref(target.id));
 }
+
+function decline(): void {
+	callNow.setRoom(undefined);
+	// Otherwise "Resume sharing" would replace this button, and a double tap would start sharing.
+	if (sharingNow.interrupted) sharingNow.setRoom(undefined);
+}
 </script>
 
 <div class="cluster gap-x-3 gap-y-1.5 border-b border-accent bg-surface-2 px-3.5 py-1.5" role="status">
 	<span class="flex-[1_1_260px] wrap-anywhere">You left {room.name} when the page reloaded.</span>
 	<div class="hstack gap-3">
 		<button type="button" class="btn btn-primary" onclick={rejoin}>Rejoin</button>
-		<button type="button" class="btn" onclick={() => callNow.setRoom(undefined)}>Not now</button>
+		<button type="button" class="btn" onclick={decline}>Not now</button>
 	</div>
 </div>
