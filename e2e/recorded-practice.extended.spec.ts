@@ -44,6 +44,8 @@ test("a real fingertip's coherence on a phone without the server agrees with the
 	await page.getByTestId("leave-meeting").click();
 	await expect(page.getByTestId("unsent-result")).toBeVisible();
 	await page.reload();
+	await button("Details").click();
+	await expect(page.getByTestId("unsent-coherence")).toBeVisible();
 	const shown = Number(await page.getByTestId("unsent-coherence").locator("b").textContent());
 	const id = page.url().split("/").at(-1);
 
