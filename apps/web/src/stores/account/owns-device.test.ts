@@ -11,6 +11,7 @@ it.each([
 	["a board without an owner, for anyone else", {}, false, false],
 	["the user's browser", { owner_id: "ann", sensor_id: "phone-a1" }, false, false],
 	["a paired phone", { owner_id: "ann", sensor_id: "paired-a1" }, false, false],
+	["an app's practice", { owner_id: "ann", sensor_id: "app-practice", sensor_type: "phone" }, false, false],
 	["the server's machine", { sensor_type: "host" }, true, false],
 	["a simulated sensor", { provenance: "simulated" }, true, false],
 	["a room's synchrony", { sensor_id: "sync:1" }, true, false],
