@@ -41,6 +41,18 @@ it("changes the name in a call, a control bar and a waiting room", async () => {
 	await Promise.all([own.close(), socket.close()]);
 });
 
+it("changes the name of a visitor who has no role in a public room", async () => {
+	const lea = await Caller.guest(server, "Lea Lang");
+	const { room } = await host.ok("POST", "/api/rooms", { name: "Open", is_public: true });
+	const [own, socket] = [await lea.socket(), await host.socket()];
+	await push(own, `room:${room.id}`, "phx_join", { live: true });
+	await lea.ok("PUT", "/api/me/name", { name: "L." });
+	await push(socket, `room:${room.id}`, "phx_join", { live: true });
+	const { payload } = await socket.received.find(({ event }) => event === "people", "the people");
+	expect(payload.people).toContainEqual(expect.objectContaining({ id: lea.id, name: "L.", role: null }));
+	await Promise.all([own.close(), socket.close()]);
+});
+
 it("keeps a guest anonymous in the lobby", async () => {
 	const lea = await Caller.guest(server, "Lea Lang");
 	await host.room(lea);

@@ -24,6 +24,7 @@ import { FileExchange } from "./files/file-exchange.ts";
 import { RoomFiles } from "./files/room-files.ts";
 import { LiveRooms } from "./live/live-rooms.ts";
 import type { RoomPerson } from "./live/presence.ts";
+import type { RoomServerContext } from "./live/room-server.ts";
 import { SavedStates } from "./live/saved-states.ts";
 import { Memberships } from "./memberships.ts";
 import type { RoomEvent } from "./room.ts";
@@ -54,7 +55,10 @@ interface Dependencies
 		| "sensors"
 	> {
 	readonly accounts: {
-		readonly renamed: { find(personId: string): RoomPerson | undefined };
+		readonly renamed: {
+			readonly listeners: RoomServerContext["renames"];
+			find(personId: string): RoomPerson | undefined;
+		};
 		readonly secret: string;
 		readonly roles: { identityOf(personId: string): Identity };
 	};
@@ -212,7 +216,6 @@ export function roomsPart(
 	);
 	/** Shows a person's new name in their rooms. A room that they have left does not learn it. */
 	async function renamePerson(person: RoomPerson, renameDevice: (name: string) => string): Promise<void> {
-		live.peek()?.rename(person);
 		await waiting.rename(person);
 		const own = [...store.of(person.id), ...store.practiceRoomsOf(person.id)];
 		const roomIds = [LOBBY_ROOM_ID, ...own.map(({ id }) => id)];
@@ -231,7 +234,8 @@ export function roomsPart(
 	const savedStates = new SavedStates(database.ref, log);
 	const supervisor = new Ref<Supervisor>("the rooms' supervisor");
 	const isShared = (roomId: string): boolean => documents.rights.isShared(roomId);
-	const shared = { bus, owners, clock, documents: documents.registry, files, isShared, savedStates };
+	const renames = accounts.renamed.listeners;
+	const shared = { bus, owners, clock, documents: documents.registry, files, isShared, renames, savedStates };
 	const live = new Ref<LiveRooms>("the live rooms");
 	return parts.make(
 		{

@@ -1,4 +1,4 @@
-import { roomTopic } from "@sensocto/protocol";
+import { ListenerSet, roomTopic } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { afterEach, describe, expect, it } from "vitest";
@@ -53,6 +53,7 @@ async function start(surfaces = {}, flush = async () => true, isShared = false) 
 	const listeners = new Set<RoomListener>();
 	const [bus, owners] = [new LocalBus(), new LocalOwners()];
 	const live = new LiveRooms({
+		renames: new ListenerSet(),
 		bus,
 		clock,
 		owners,

@@ -1,16 +1,15 @@
-import { LOBBY_ROOM_ID, type PacerRequest, SensoctoError, type SharedPacer } from "@sensocto/protocol";
+import { type PacerRequest, SensoctoError, type SharedPacer } from "@sensocto/protocol";
 import type { Ref, Scope, Supervisor, Worker } from "@sensocto/supervision";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Room } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
-import type { RoomPerson } from "./presence.ts";
 import { RoomHandle } from "./room-handle.ts";
 import type { RoomCall } from "./room-messages.ts";
 import { RoomServer, type RoomServerContext } from "./room-server.ts";
 
 /** Dependencies of {@link LiveRooms}. */
 export interface LiveRoomsContext extends RoomServerContext {
-	readonly store: Pick<RoomStore, "get" | "of" | "onChange" | "practiceRoomsOf">;
+	readonly store: Pick<RoomStore, "get" | "onChange">;
 	/** Runs one server per live room. */
 	readonly supervisor: Ref<Supervisor>;
 }
@@ -56,17 +55,6 @@ export class LiveRooms implements Worker {
 	/** Returns the state of a room's pacer. @throws SensoctoError `unavailable` */
 	async pacer(room: Room): Promise<SharedPacer> {
 		return (await this.#call(room, { kind: "pacer" })) as SharedPacer;
-	}
-
-	/** Changes a person's name in the lobby and in their rooms. */
-	rename(person: RoomPerson): void {
-		const { store } = this.#context;
-		for (const room of [
-			store.get(LOBBY_ROOM_ID),
-			...store.of(person.id),
-			...store.practiceRoomsOf(person.id),
-		])
-			this.#notify(room, { kind: "renamed", person });
 	}
 
 	async #call(room: Room, call: RoomCall): Promise<unknown> {

@@ -19,7 +19,6 @@ export type RoomCall =
 	/** Returns the id of each surface's controller (null if control is free), by surface name. */
 	| { readonly kind: "controllers" }
 	| { readonly kind: "role changed"; readonly personId: string }
-	| { readonly kind: "renamed"; readonly person: RoomPerson }
 	| { readonly kind: "close" };
 
 /** A message that a live room's server publishes. */

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { type ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Owners } from "../../../infrastructure/cluster/owners.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
@@ -27,6 +27,8 @@ export interface RoomServerContext extends RoomDocumentContext {
 	readonly savedStates: SavedStates;
 	readonly files: Pick<RoomFiles, "drop">;
 	readonly owners: Owners;
+	/** Reports each new name, on every node. */
+	readonly renames: Pick<ListenerSet<[person: RoomPerson]>, "add">;
 	/** Whether this server has issued tickets for a room. */
 	readonly isShared: (roomId: string) => boolean;
 }
@@ -108,6 +110,7 @@ export class RoomServer implements Worker {
 			(people) => this.#presence.follow(people) && this.#schedulePresence(),
 			scope,
 		);
+		scope.defer(this.#context.renames.add(scope.bind((person) => this.#rename(person))));
 		scope.defer(() => this.#end());
 		this.#startIdleTimer();
 		const claim = await owners.claim(
@@ -163,16 +166,18 @@ export class RoomServer implements Worker {
 				if (!this.#mayControl(call.personId))
 					for (const { control } of this.#surfaces.values()) control.withdraw(call.personId);
 				return this.#schedulePresence();
-			case "renamed":
-				this.#presence.rename(call.person);
-				// The lobby's control bars may show a guest anonymously.
-				if (!this.#room.isLobby || !isGuestId(call.person.id))
-					for (const { control } of this.#surfaces.values()) control.rename(call.person);
-				return this.#schedulePresence();
 			case "close":
 				this.#scope.done();
 				return undefined;
 		}
+	}
+
+	#rename(person: RoomPerson): void {
+		this.#presence.rename(person);
+		// The lobby's control bars may show a guest anonymously.
+		if (!this.#room.isLobby || !isGuestId(person.id))
+			for (const { control } of this.#surfaces.values()) control.rename(person);
+		this.#schedulePresence();
 	}
 
 	/** Whether a person may still control the shared surfaces. */
