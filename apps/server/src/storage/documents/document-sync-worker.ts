@@ -311,10 +311,11 @@ export class DocumentSyncWorker implements Worker {
 				return this.#isWithheld;
 			case "compare":
 				return this.#repairTables();
-			case "show people":
-				if (this.#ticket !== undefined || this.#context.isShared(this.#roomId))
-					this.#presence.show(call.people);
-				return;
+			case "show people": {
+				// When sharing ends, the published people must go too, or their entries would become outdated.
+				const isShared = this.#ticket !== undefined || this.#context.isShared(this.#roomId);
+				return this.#presence.show(isShared ? call.people : []);
+			}
 			case "connect":
 				// A new reader must not get a sensor that was withdrawn a moment ago.
 				this.#projector.project();

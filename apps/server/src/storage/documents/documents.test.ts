@@ -63,7 +63,7 @@ beforeEach(async () => {
 afterAll(() => temporary.stop());
 
 /** Starts a server's documents. `stop` closes them as a clean shutdown does. */
-async function start(clock: Clock = systemClock) {
+async function start(clock: Clock = systemClock, isShared = () => false) {
 	const owners = new LocalOwners();
 	const storedIds: string[] = [];
 	const supervisor = new Ref<Supervisor>("documents");
@@ -120,7 +120,7 @@ async function start(clock: Clock = systemClock) {
 		},
 		held: new HeldTickets(),
 		node: { identity: { id: "", secretKey: "" }, state: { kind: "off" }, connect: async () => {} },
-		isShared: () => false,
+		isShared,
 		serverName: "test",
 		clock,
 		log,
@@ -196,6 +196,19 @@ it("restores a document from individual changes and from a snapshot", async () =
 		await server.stop();
 		expect(await rows()).toBe(0);
 	}
+});
+
+it("withdraws the published people when the room is no longer shared", async () => {
+	let isShared = true;
+	const server = await start(systemClock, () => isShared);
+	const doc = await server.join();
+	const people = [{ id: "ada", name: "Ada", role: null, sessions: 1, panel: null, cursor: null }];
+	await server.call({ kind: "show people", people });
+	await expect.poll(() => Object.keys(doc.state.participants)).toEqual(["ada"]);
+	isShared = false;
+	await server.call({ kind: "show people", people });
+	await expect.poll(() => Object.keys(doc.state.participants)).toEqual([]);
+	await server.stop();
 });
 
 it("buffers changes on disk while the database is down, and stores them once", async () => {
