@@ -1,4 +1,4 @@
-import { RELEASES } from "./peers/releases.ts";
+import { PREVIOUS, RELEASES } from "./peers/releases.ts";
 
 /** A key result of a benchmark. */
 export interface Headline {
@@ -48,6 +48,14 @@ export const HEADLINES: readonly Headline[] = [
 			what,
 			peer,
 			metric: `ratio to ${peer}`,
+		})),
+	),
+	...["motion", "numbered motion", "ECG", "numbered ECG"].flatMap((workload) =>
+		["batching ws", PREVIOUS].map((peer) => ({
+			of: "real-frames",
+			what: `${workload} batches: samples per CPU second`,
+			metric: `${workload}: ratio to ${peer}`,
+			peer,
 		})),
 	),
 	{ of: "hold-5000", what: "memory per idle connection", metric: "ratio", peer: "Socket.IO" },
@@ -124,10 +132,10 @@ export const HEADLINES: readonly Headline[] = [
 		metric: "focused age, on / off",
 		peer: "all modules off",
 	},
-	...[25, 18, 12].map((share) => ({
+	...[120, 80, 60].map((share) => ({
 		of: "overload",
-		what: `age of focused values with ${share} % of a core`,
-		metric: `${share} % of a core: focused age, all on / monitor alone`,
+		what: `age of focused values with ${share} % of the needed CPU time`,
+		metric: `${share} % of the CPU need: focused age, all on / monitor alone`,
 		peer: "the load monitor alone",
 	})),
 	{

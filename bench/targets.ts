@@ -142,7 +142,8 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	overload: {
 		"focused age, on / off": atMost(0.25),
 		...exact({ "all on: traffic": atMost(1.05) }),
-		"* of a core: focused age, all on / monitor alone": atMost(0.5),
+		"* of the CPU need: focused age, all on / monitor alone": atMost(0.5),
+		...exact({ "samples not stored": atMost(0) }),
 	},
 	pacer: { sound: atMost(50), animation: atMost(50) },
 	people: { screen: NO_SLOWER, "all rows / list": atMost(8) },

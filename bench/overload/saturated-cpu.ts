@@ -12,7 +12,7 @@ import { whileThrottled } from "./throttle.ts";
 export const CROWD: CrowdSize = { sensors: 240, viewers: 120, shown: 12, rateHz: 50 };
 
 /** The server's CPU time, in percent of what the load needs at full rates on this machine. */
-export const SHARES: readonly number[] = [120, 80, 60];
+const SHARES = [120, 80, 60];
 
 const ARMS = ["all on", "monitor alone", "neither"] as const;
 type Arm = (typeof ARMS)[number];
