@@ -209,6 +209,24 @@ it.each([
 	expect(await (await connectedPractice(guest)).countsFor(host)).toEqual([2 + count, 2 + count]);
 });
 
+it("limits the consent for a phone to the audience that was shown", async () => {
+	const { guest } = await sharingGuest();
+	const { path, sensors } = await connectedPractice(guest);
+	const audience = {
+		is_public: false,
+		live_audience: "hosts",
+		history_audience: "hosts",
+		guest_retention: "recordings",
+	};
+	const needsConsentAfter = async (body: object) => {
+		await guest.ok("PATCH", `/api/sensors/${sensors[1]}/rooms/${path.split("/")[3]}`, body);
+		const own = (await guest.ok("GET", "/api/me/data")).sensors;
+		return own.find(({ sensor_id }) => sensor_id === sensors[1]).rooms[0].needs_consent;
+	};
+	expect(await needsConsentAfter({ paused: false, audience })).toBe(true);
+	expect(await needsConsentAfter({ agree: true })).toBe(false);
+});
+
 it("keeps a withdrawal of version 1.4 in force until the person resumes", async () => {
 	const { guest, room } = await sharingGuest();
 	const { participants, room_id } = await sessionOf(guest, await send(guest, practiceOf(guest, 3)));

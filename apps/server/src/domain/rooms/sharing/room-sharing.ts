@@ -139,7 +139,7 @@ export class RoomSharing {
 		const withConsent = (sharing: Sharing): Sharing =>
 			limitedTo(agree && room ? withTerms(sharing, termsOf(room)) : sharing, audience);
 		if (this.#isPhone(roomId, sensorId)) {
-			await grants.change(roomId, sensorId, (before) => before && withConsent(before));
+			if (agree || audience) await grants.change(roomId, sensorId, (before) => before && withConsent(before));
 			if (agree) await this.#context.phones.setVisibility(sensorId, "room");
 			if (paused) await this.#stopPhone("pause", sensorId);
 			if (isResuming) await this.#context.phones.resume(sensorId);
