@@ -16,7 +16,7 @@ const SETTLE_MS = 20_000;
 const BINARY = 2;
 const MARKER = '"timestamp":';
 
-/** What the devices of a fleet send. */
+/** The signal and the kind of batches that all devices of a fleet send. */
 export interface Workload {
 	readonly name: string;
 	readonly signal: Signal;
