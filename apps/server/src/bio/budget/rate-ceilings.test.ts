@@ -49,11 +49,11 @@ class Node {
 }
 
 describe("a saturated event loop", () => {
-	it("slows visible streams fully and focused ones by half at once, also while it recovers", () => {
+	it("slows watched streams to their lowest rates at once, also while it recovers", () => {
 		const node = new Node(4_000);
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([5, 0.4, 0.5, 0.2]);
-		expect(node.run(6, 0.3, 0)[1]).toBeGreaterThan(1);
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([5, 0.4, 0.5, 0.2]);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([2, 0.4, 0.5, 0.2]);
+		expect(node.run(9, 0.3, 0)[1]).toBeGreaterThan(1);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([2, 0.4, 0.5, 0.2]);
 	});
 
 	it("does not make focused streams follow alternating bursts", () => {
@@ -63,8 +63,11 @@ describe("a saturated event loop", () => {
 		expect(Math.max(...rates) / Math.min(...rates)).toBeLessThan(1.25);
 	});
 
-	it("slows watched streams to the rates of critical load within 5 s, and no stream without viewers", () => {
-		const [focusedHz, ...others] = new Node(4_000).run(5, 1, 1);
+	it("slows streams that have partly recovered again within 5 s", () => {
+		const node = new Node(4_000);
+		node.run(0.5, 0.8, 0.8);
+		expect(node.run(2, 0.3, 0)[0]).toBeGreaterThan(3);
+		const [focusedHz, ...others] = node.run(5, 1, 1);
 		// Shares are recomputed only after a change of 5 %.
 		expect(focusedHz).toBeLessThanOrEqual(2 * 1.05);
 		expect(others).toEqual([0.4, 0.5, 0.2]);

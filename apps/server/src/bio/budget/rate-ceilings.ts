@@ -59,10 +59,10 @@ export function stepCeilings(
 	const minMedium = Math.max((FULL.medium * NEGLIGIBLE_DEMAND) / demanded, LOWEST.medium);
 	const minHigh = (minMedium / LOWEST.medium) * LOWEST.high;
 	const seconds = Math.min(Math.max(dtMs, 0), MAX_STEP_MS) / 1_000;
-	// A device is slowed at most once in 2 s, so a small first step would let a backlog grow.
-	const isFirstStep = isSaturated && before.high === FULL.high;
-	const product = isFirstStep
-		? (FULL.high / 2) * minMedium
+	// A device is slowed at most once in 2 s, so small steps from high rates would let a backlog grow.
+	const dropsToLowest = isSaturated && before.medium > 2 * minMedium;
+	const product = dropsToLowest
+		? LOWEST.high * minMedium
 		: before.high * before.medium * Math.exp(GAIN * (TARGET - saturation) * seconds);
 	const medium = Math.max(product / FULL.high, minMedium);
 	if (medium >= FULL.medium) return undefined;
