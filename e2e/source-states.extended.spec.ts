@@ -164,7 +164,7 @@ test("practice starts its clock only when there is a signal", async ({ browser, 
 	const phone = await newPhone(browser, platform);
 	let starts = 0;
 	phone.on("request", (request) => request.url().endsWith("/api/practice") && starts++);
-	await phone.goto("/?view=next");
+	await phone.goto("/?view=next#practise");
 	await phone.getByRole("button", { name: "Pulse (strap)", exact: true }).click();
 	await phone.getByTestId("start-practice").click();
 	await expect(phone.getByTestId("signal-wait")).toContainText("Pulse (strap): No signal");
