@@ -33,8 +33,6 @@ const CLOCK_DIFFERENCES = new Set(["clock_offset_ms", "clock_set_ms", "clock_shi
 
 const RANDOM_TEXTS: readonly (readonly [RegExp, string])[] = [
 	[/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g, "<id>"],
-	// A report's table names the server's version.
-	[/^\d+\.\d+\.\d+$/g, "<version>"],
 	[/sns_[\w-]+/g, "<token>"],
 	[/(127\.0\.0\.1|localhost):\d+/g, "$1:<port>"],
 	// The time of an alarm in a chat message, and in its link.

@@ -71,7 +71,12 @@ export async function guidedSession(server: ComparedServer): Promise<void> {
 
 /** Splits a table without quoted commas, so that an appended column is a new field, and a moved one is a difference. */
 function cellsByPosition(csv: string): object[] {
-	return csv.split("\r\n").map((line) => ({ ...line.split(",") }));
+	const rows = csv.split("\r\n").map((line) => line.split(","));
+	// Each release writes its own version.
+	const versionColumn = rows[0]!.indexOf("version");
+	const masked = (cell: string, column: number): string =>
+		column === versionColumn ? cell.replace(/^\d+\.\d+\.\d+$/, "<version>") : cell;
+	return rows.map((cells) => ({ ...cells.map(masked) }));
 }
 
 async function holdSession(room: Room): Promise<string> {
