@@ -19,6 +19,7 @@ const STEPS = {
 	upload: (_, scenarios) => forEach(scenarios, (scenario) => scenario.upload()),
 	edit: (_, scenarios) => forEach(scenarios, (scenario) => scenario.edit()),
 	pack: (rig) => rig.pack(),
+	"reopen the hours": (rig) => rig.reopenHours(),
 	archive: (rig) => rig.archive(),
 	"back up and restore": (rig) => rig.backUpAndRestore(),
 	"kill the server": (rig, scenarios) => killDuringUploads(rig, scenarios, false),
@@ -27,7 +28,7 @@ const STEPS = {
 
 /** All seeds advance in lockstep. The order is fixed, so that a seed takes the same steps when it runs alone. */
 const SCHEDULE: (keyof typeof STEPS)[][] = [
-	["upload", "upload", "edit", "upload", "pack", "edit"],
+	["upload", "upload", "edit", "upload", "pack", "edit", "reopen the hours"],
 	["kill the server", "edit", "upload", "archive", "edit", "edit"],
 	["back up and restore", "upload", "edit"],
 	["kill the database too", "edit", "pack"],

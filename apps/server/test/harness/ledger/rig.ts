@@ -90,6 +90,14 @@ export class LedgerRig {
 		);
 	}
 
+	/**
+	 * Marks the unfinished hours as dirty again, which uploads need after `pack` unless the server has restarted. The writer
+	 * marks such an hour only once, because the server's own maintenance waits for its end.
+	 */
+	async reopenHours(): Promise<void> {
+		await this.pool.query("update history_hours set dirty = true where hour > now() - interval '1 hour'");
+	}
+
 	/** Moves the days before yesterday into files. */
 	async archive(): Promise<void> {
 		await this.pack();
