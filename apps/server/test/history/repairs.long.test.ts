@@ -108,3 +108,16 @@ it("keeps the newest value as the last one, and not that of an earlier connectio
 	const { sensor } = await owner.ok("POST", `${path}/restore`);
 	expect(sensor.attributes[0].last_value.payload).toBe(3);
 });
+
+it("lists the restored signals of a deleted sensor that has sent again", async () => {
+	const path = "/api/sensors/barrel";
+	await owner.feed("barrel", { level: 1, flow: 7 });
+	await owner.ok("DELETE", path);
+	await store("barrel", 2);
+	const { sensor } = await owner.ok("POST", `${path}/restore`);
+	expect(sensor.attributes).toMatchObject([
+		{ attribute_id: "level", last_value: { payload: 2 } },
+		{ attribute_id: "flow", last_value: { payload: 7 } },
+	]);
+	await owner.ok("DELETE", `${path}/samples?attribute=flow`);
+});

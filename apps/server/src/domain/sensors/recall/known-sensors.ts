@@ -1,6 +1,7 @@
 import {
 	type AttributeSummary,
 	type JsonValue,
+	LIMITS,
 	present,
 	type SensorSummary,
 	typeOfAttribute,
@@ -52,6 +53,14 @@ export function toSummary(sensor: StoredSensor): LastSummary {
 	const attributes = sensor.attributes.map(toAttribute);
 	const { clockOffsetMs = null, clockSetMs = null } = sensor;
 	return { attributes, window_ms: 0, clock_offset_ms: clockOffsetMs, clock_set_ms: clockSetMs };
+}
+
+/** Adds the stored attributes that a record's last summary lacks. */
+export function withStoredAttributes(last: LastSummary | null, stored: LastSummary): LastSummary {
+	const known = last ?? { ...stored, attributes: [] };
+	const ids = new Set(known.attributes.map(({ attribute_id }) => attribute_id));
+	const past = stored.attributes.filter(({ attribute_id }) => !ids.has(attribute_id));
+	return { ...known, attributes: [...known.attributes, ...past].slice(0, LIMITS.attributesPerSensor) };
 }
 
 /** Returns the identity that a stored sensor's device last reported. */

@@ -1,10 +1,9 @@
-import { LIMITS } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
-import { toSummary } from "./known-sensors.ts";
+import { toSummary, withStoredAttributes } from "./known-sensors.ts";
 
 /** Maximum number of queued sensors. The stored state of further sensors is not loaded. */
 export const RECALLS_WAITING = 10_000;
@@ -87,12 +86,7 @@ export class SensorRecall {
 		const { recalled, registry } = this.#context;
 		const record = this.#waiting.get(sensor.sensorId);
 		if (record === undefined || registry.lookup(sensor.sensorId) !== record) return;
-		const stored = toSummary(sensor);
-		const known = record.lastSummary ?? { ...stored, attributes: [] };
-		const ids = new Set(known.attributes.map(({ attribute_id }) => attribute_id));
-		const past = stored.attributes.filter(({ attribute_id }) => !ids.has(attribute_id));
-		const attributes = [...known.attributes, ...past].slice(0, LIMITS.attributesPerSensor);
-		record.lastSummary = { ...known, attributes };
+		record.lastSummary = withStoredAttributes(record.lastSummary, toSummary(sensor));
 		record.lastSeenAt ??= sensor.lastSeenMs;
 		record.isStored = true;
 		recalled(record);

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { type AttributeSummary, SensoctoError } from "@sensocto/protocol";
 import type { Ref } from "@sensocto/supervision";
 import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import {
@@ -17,7 +17,7 @@ import { summariseAsStored } from "../listing/summarise.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
 import type { SensorRecord } from "../live/sensor-record.ts";
 import type { Sensors } from "../live/sensors.ts";
-import { identityOf, registerStored, toSummary } from "../recall/known-sensors.ts";
+import { identityOf, registerStored, toSummary, withStoredAttributes } from "../recall/known-sensors.ts";
 
 /** The range that covers all of a sensor's data. */
 const ALL = { attributeId: null, fromMs: 0, toMs: FOR_EVER } as const;
@@ -105,18 +105,25 @@ export class SensorRemovals {
 		const { directory, registry } = this.#context;
 		const [sensor] = await this.stored([changed.sensorId]);
 		const record = registry.lookup(changed.sensorId);
-		if (sensor === undefined || !record?.lastSummary) return;
-		const stored = new Map(toSummary(sensor).attributes.map((each) => [each.attribute_id, each.last_value]));
-		const ids = [...stored.keys()];
-		const attributes = record.lastSummary.attributes.map((each) => {
-			const newest = stored.get(each.attribute_id) ?? null;
-			if (each.last_value === null) return { ...each, last_value: newest };
+		if (sensor === undefined || record === undefined) return;
+		const stored = toSummary(sensor);
+		const lastValues = new Map(stored.attributes.map((each) => [each.attribute_id, each.last_value]));
+		const ids = [...lastValues.keys()];
+		const isEdited = (signal: AttributeSummary): boolean =>
+			signal.last_value !== null &&
+			isWithin(signal.last_value.timestamp, affectedRange(changed, signal, ids));
+		// A deleted sensor that has sent again has a new record, which lacks the restored signals.
+		const edited = { ...stored, attributes: stored.attributes.filter(isEdited) };
+		const known = withStoredAttributes(record.lastSummary, edited);
+		const attributes = known.attributes.map((each) => {
+			const newest = lastValues.get(each.attribute_id) ?? null;
+			const recalled = { ...each, last_value: newest };
+			if (each.last_value === null) return recalled;
 			if (newest === null || newest.timestamp < each.last_value.timestamp) return each;
 			// After a clock was set back, an untouched sample with a later time is no newer.
-			const isEdited = isWithin(newest.timestamp, affectedRange(changed, each, ids));
-			return isEdited ? { ...each, last_value: newest } : each;
+			return isEdited(recalled) ? recalled : each;
 		});
-		record.lastSummary = { ...record.lastSummary, attributes };
+		record.lastSummary = { ...known, attributes };
 		directory.get().changed(record, "state");
 	}
 
