@@ -117,7 +117,7 @@ export async function checkReport(
 
 /**
  * Each signal's last value is a visible sample, and no visible one has both arrived later and a later time. It may be
- * missing after a deletion.
+ * missing after a deletion, and a repeated sample can then take its place.
  */
 export async function checkLastValues({ ledger, rig, sensorId }: Device): Promise<void> {
 	const { sensor } = (await rig.owner.send("GET", `/api/sensors/${sensorId}`)).body;
@@ -130,6 +130,8 @@ export async function checkLastValues({ ledger, rig, sensorId }: Device): Promis
 			({ time, value }) => Math.abs(time - last.timestamp) <= 1 && Math.abs(value / last.payload - 1) < 1e-4,
 		);
 		if (index === -1) throw new Error(`the last value of ${signal} is no sample: ${JSON.stringify(last)}`);
+		const later = ledger.within({ from: last.timestamp, to: Number.MAX_SAFE_INTEGER }, signal);
+		if (samples[index]!.copies > 1 && later.some(({ isHidden }) => isHidden)) continue;
 		const newer = samples.slice(index).filter(({ time }) => time > last.timestamp + 2);
 		if (newer.length > 0) throw new Error(`the last value is older than other samples: ${describe(newer)}`);
 	}

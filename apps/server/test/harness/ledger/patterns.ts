@@ -157,9 +157,9 @@ export const FIXED_PATTERNS = {
 	},
 } satisfies Record<string, (device: Device) => Upload>;
 
-/** The large batch shows a rate of 3 Hz, at which the server would spread 60 samples over 20 s. */
+/** After a first packet, the server measures the signal's rate. At 3 Hz, it would spread 60 samples over 20 s. */
 function packetSize({ ledger }: Device): number {
-	return ledger.samples.some(({ signal }) => signal === "emg") ? 3 : 60;
+	return ledger.samples.some(({ reading }) => reading.slackMs === SPACING_MS) ? 3 : 60;
 }
 
 /** More samples than the server stores in one step. The clock counts seconds, and `level` is read three times in each. */
@@ -201,7 +201,13 @@ function readingsAt(device: Device, times: readonly number[], slackMs?: number):
 	const taken = device.ledger.within({ from: times[0]! - margin, to: times.at(-1)! + margin }, "level");
 	const isFree = (time: number): boolean =>
 		taken.every((sample) => sample.time < time - 1 || sample.time > time + margin);
-	return times.filter(isFree).map((time) => ({ ...level(device, time), ...(slackMs && { slackMs }) }));
+	// The server may keep a sample 1 ms from one that was sent with its timestamp, even if a shift has moved that one.
+	const levels = device.ledger.samples.filter(({ signal }) => signal === "level");
+	const sent = new Set(levels.map(({ reading }) => reading.time));
+	return times.filter(isFree).map((time) => {
+		const slack = slackMs ?? (sent.has(time) ? 2 : undefined);
+		return { ...level(device, time), ...(slack && { slackMs: slack }) };
+	});
 }
 
 function level(device: Device, time: number): Reading {

@@ -154,7 +154,7 @@ export class Scenario implements Device {
 	/** Sends a random edit that the ledger has samples or entries for. */
 	edit(): Promise<void> {
 		return this.#attempt(async () => {
-			await this.#gateway?.step();
+			await this.rig.inTurn(async () => this.#gateway?.step());
 			for (const route of this.rng.shuffle(this.#editRoutes)) {
 				const outcome = await tryEdit(this, route);
 				if (outcome !== undefined) return void this.edits.push({ route, outcome });
