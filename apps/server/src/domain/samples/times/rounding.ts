@@ -26,7 +26,9 @@ export class Rounding {
 		const isNewer = backlog === null || timestamp >= (backlog.timestamp + newest.rounded) / 2;
 		const before = isNewer ? newest : backlog;
 		if (timestamp === before.timestamp) return before.rounded;
-		const hasNeighbour = isClose(gapMs) || isClose(timestamp - before.timestamp);
+		// A sample on the newer side of the midpoint can still share its millisecond with the backlog.
+		const isNearBacklog = backlog !== null && isClose(timestamp - backlog.timestamp);
+		const hasNeighbour = isClose(gapMs) || isClose(timestamp - before.timestamp) || isNearBacklog;
 		if (whole !== timestamp) this.fractions = hasNeighbour || this.fractions === "kept" ? "kept" : "removed";
 		const exact = quantiseTime(timestamp);
 		// A sample can be sent again without its neighbours.

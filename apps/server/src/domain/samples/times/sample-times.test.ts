@@ -271,6 +271,12 @@ describe("samples with fractional timestamps", () => {
 		);
 	});
 
+	it("keep their fraction next to a late sample, even if the newest one is only a millisecond later", () => {
+		const motor = new Fed("numeric");
+		const times = [2.75, 1.25, 1.75, 1.5].flatMap((time) => motor.frame(10, [[time, time]]));
+		expect(times).toEqual([2, 1, 1.75, 1.5]);
+	});
+
 	it("stay in order behind a sample that was rounded up", () => {
 		const motor = new Fed("numeric");
 		motor.rounds = true;
