@@ -53,13 +53,14 @@ export function walkBuckets(
 		throw new RangeError(`expected at least one bucket, got ${count}`);
 	if (t.length !== v.length)
 		throw new RangeError(`expected as many times as values, got ${t.length} and ${v.length}`);
-	const scale = range.to > range.from ? count / (range.to - range.from) : 0;
+	const span = range.to - range.from;
 	const bucket: Bucket = { first: -1, last: -1, min: -1, max: -1, hole: -1 };
 	let current = -1;
 	for (let i = 0; i < t.length; i++) {
 		const at = t[i]!;
 		if (!(at >= range.from && at <= range.to)) continue;
-		const index = Math.min(count - 1, Math.floor((at - range.from) * scale));
+		// Dividing first could round a sample at the start of a bucket into the previous one.
+		const index = span <= 0 ? 0 : Math.min(count - 1, Math.floor(((at - range.from) * count) / span));
 		if (index !== current) {
 			if (current >= 0) visit(bucket);
 			clear(bucket);

@@ -19,7 +19,7 @@ function axes(list: readonly { gap: number; value: number }[]): { t: number[]; v
 
 function bucketOf(t: readonly number[], at: number, count: number): number {
 	const [from, to] = [t[0]!, t[t.length - 1]!];
-	return to > from ? Math.min(count - 1, Math.floor((at - from) * (count / (to - from)))) : 0;
+	return to > from ? Math.min(count - 1, Math.floor(((at - from) * count) / (to - from))) : 0;
 }
 
 /** Returns the finite values of each bucket, computed naively. */

@@ -47,6 +47,18 @@ describe("MinMaxCollector", () => {
 		);
 	});
 
+	it.each([
+		[2, 98],
+		[22, 10],
+	])("puts a sample on an edge into the later of %i buckets of %i ms", (buckets, widthMs) => {
+		const range = { from: 0, to: buckets * widthMs, maxPoints: 2 * buckets };
+		const edges = Array.from({ length: buckets }, (_, k) => k * widthMs);
+		const collector = new MinMaxCollector(range, true);
+		for (const t of edges) collector.add(t, [0], 0);
+		expect(collector.points().t).toEqual(edges);
+		expect([...minMaxDecimate(edges, Array(buckets).fill(0), buckets, range).t]).toEqual(edges);
+	});
+
 	it("keeps one NaN for a bucket that contains only NaN", () => {
 		const collector = new MinMaxCollector({ from: 0, to: 8, maxPoints: 4 });
 		for (let t = 0; t < 4; t += 1) collector.add(t, [t], 0);

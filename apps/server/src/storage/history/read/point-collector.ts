@@ -23,10 +23,10 @@ export function bucketsOf({ maxPoints }: PointRange): number {
 	return Math.max(1, Math.floor(maxPoints / 2));
 }
 
-/** Returns the index of the bucket that contains a time. */
+/** Returns the index of the bucket that contains a time. Multiplying first keeps the edges exact. */
 function bucketOf(t: number, { from, to }: PointRange, buckets: number): number {
 	const span = to - from;
-	return span <= 0 ? 0 : Math.min(buckets - 1, Math.floor(((t - from) / span) * buckets));
+	return span <= 0 ? 0 : Math.min(buckets - 1, Math.floor(((t - from) * buckets) / span));
 }
 
 /**
