@@ -614,3 +614,6 @@ it.each([
 	},
 	SEEDS * 5_000 * BUSY,
 );
+
+it("quotes the newest value when a sensor returns to a node after the server's clock was set back", () =>
+	withSeed(simulate, 536717859));

@@ -238,12 +238,16 @@ export class SignalWatch implements SensorWatcher {
 	}
 
 	/** A value that changes no state is not stored with it, so the signal's newest sample may be a later one. */
-	#refresh({ isSeen, record, threshold }: Observation): void {
+	#refresh({ isSeen, now, record, threshold }: Observation): void {
 		const latest = latestFor(threshold, record);
 		if (latest === null || !isSeen(latest.time) || whyUnusable(latest.level) !== null) return;
 		// The history or a mirror may lag behind the state.
 		const last = this.#last;
-		if (last !== null && latest.arrivedAt < last.at && latest.time !== last.sampleTime) return;
+		if (last !== null && latest.time !== last.sampleTime) {
+			if (latest.arrivedAt < last.at) return;
+			// Such a sample arrived before the server's clock was set back, and the stored one after that.
+			if (isInFuture(latest.arrivedAt, 0, now) && last.at <= now) return;
+		}
 		const limit = this.#runs.present.start?.limit;
 		const isSameSide = crossedSide(threshold, levelValue(latest.level), limit) === (limit?.side ?? null);
 		if (isSameSide) this.#last = { ...readingOf(latest.level, latest.time), at: latest.arrivedAt };
