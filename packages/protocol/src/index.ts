@@ -41,6 +41,7 @@ export * from "./custom-webhook.ts";
 export type * from "./dashboard.ts";
 export * from "./delivery.ts";
 export * from "./delta.ts";
+export { isDescription } from "./description.ts";
 export * from "./directory.ts";
 export * from "./errors.ts";
 export * from "./frames.ts";

@@ -1,4 +1,4 @@
-import type { AttributeSummary, SensorSummary } from "@sensocto/protocol";
+import { type AttributeSummary, isDescription, type SensorSummary } from "@sensocto/protocol";
 import { catalogued, heartRates, primaryAttribute } from "../charts/readout/primary-attribute.ts";
 import type { LensEntry } from "../tiles/lens-entry.ts";
 import { peopleOf } from "./people/people-of.ts";
@@ -19,7 +19,7 @@ export function entriesByLens(sensors: readonly SensorSummary[], lenses: readonl
 			all.push({ sensorId: sensor.sensor_id, attributeId: principal.attribute_id });
 		for (const attribute of sensor.attributes) {
 			const also = hearts.get(attribute);
-			if (also === null) continue;
+			if (also === null || isDescription(attribute, sensor.attributes)) continue;
 			const type = catalogued(attribute);
 			const origin = sensor.attributes.find((other) => other.attribute_id === attribute.derived_from);
 			for (const lens of lenses) {

@@ -1,6 +1,7 @@
 import {
 	type AttributeSummary,
 	type AttributeType,
+	isDescription,
 	type SensorSummary,
 	typeOfAttribute,
 } from "@sensocto/protocol";
@@ -40,7 +41,7 @@ export function primaryAttribute(sensor: SensorSummary): AttributeSummary | unde
 	let bestRank = Number.POSITIVE_INFINITY;
 	for (const attribute of sensor.attributes) {
 		const rank = rankOf(attribute);
-		if (rank < bestRank) {
+		if (rank < bestRank && !isDescription(attribute, sensor.attributes)) {
 			best = attribute;
 			bestRank = rank;
 		}
