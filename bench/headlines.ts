@@ -1,4 +1,4 @@
-import { PREVIOUS, RELEASES } from "./peers/releases.ts";
+import { RELEASES } from "./peers/releases.ts";
 
 /** A key result of a benchmark. */
 export interface Headline {
@@ -51,7 +51,7 @@ export const HEADLINES: readonly Headline[] = [
 		})),
 	),
 	...["motion", "numbered motion", "ECG", "numbered ECG"].flatMap((workload) =>
-		["batching ws", PREVIOUS].map((peer) => ({
+		["batching ws", ...Object.keys(RELEASES)].map((peer) => ({
 			of: "real-frames",
 			what: `${workload} batches: samples per CPU second`,
 			metric: `${workload}: ratio to ${peer}`,

@@ -3,17 +3,13 @@ import { NORMAL_LOAD, OURS, RELEASE_PEERS, startAll } from "./comparison.ts";
 import { BatchFleet, DEVICES, VIEWERS, WINDOW_MS, type Workload } from "./load/batch-fleet.ts";
 import { SIGNALS } from "./load/client-batches.ts";
 import { type Subject, startBatchingWs } from "./peers/peer.ts";
-import { PREVIOUS } from "./peers/releases.ts";
 import { cpuUsedUs, isDatabase, treeUsage } from "./process-tree.ts";
 import { ratioOf, spreadOf } from "./statistics.ts";
 
 export const name = "real-frames";
 export const description = `${DEVICES} devices send a batch every ${WINDOW_MS} ms, a third each in the format of the web UI, the Python client and the Swift client, and ${VIEWERS} viewers watch all of them. The batches have acceleration and rotation at 60 Hz or an ECG at 250 Hz, with or without batch numbers. Measures CPU time per sample, including the database, compared with the previous release and a batching \`ws\` server. Fails unless every sample is delivered and stored`;
 
-const PEERS = [
-	{ name: "batching ws", start: startBatchingWs },
-	...RELEASE_PEERS.filter((peer) => peer.name === PREVIOUS),
-];
+const PEERS = [{ name: "batching ws", start: startBatchingWs }, ...RELEASE_PEERS];
 
 const WORKLOADS: readonly Workload[] = Object.entries(SIGNALS).flatMap(([kind, signal]) => [
 	{ name: kind, signal, isNumbered: false },

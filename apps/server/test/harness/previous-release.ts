@@ -13,7 +13,7 @@ const CACHE = `/tmp/sensocto-releases-${userInfo().uid}`;
 const run = promisify(execFile);
 
 /** The commit of the latest release. */
-export const PREVIOUS_RELEASE = "bd038824";
+export const PREVIOUS_RELEASE = "9ada8f91";
 
 /** A release's source with its own production dependencies. */
 export interface InstalledRelease {

@@ -139,13 +139,9 @@ describe.skipIf(!canRun)(`an upgrade from ${PREVIOUS_RELEASE}`, { timeout: 400_0
 		const first = await replace(0);
 		await expectWorking(120);
 		expect(await gateOf(first)).toBe(0);
-		const custom = { sensor_id: "strap-1", offline: true, webhook_body: "{}" };
-		const saveCustom = () => new Caller(first, caller.token).send("POST", "/api/me/thresholds", custom);
-		expect((await saveCustom()).body.error).toBe("upgrade_pending");
 		const second = await replace(1);
 		await expectWorking(130);
 		await expect.poll(() => Promise.all([first, second].map(gateOf)), WITHIN).toEqual([1, 1]);
-		expect((await saveCustom()).status).toBe(200);
 
 		load.abort();
 		await sending;

@@ -23,8 +23,6 @@ export interface AlarmNoticesContext {
 	readonly sender: AlarmSender;
 	readonly store: MessageStore;
 	readonly peers: Pick<Peers, "call" | "id" | "linked" | "on">;
-	/** The upgrade gate. Version 1.4 cannot read a queued outage. */
-	readonly gate: { readonly isOpen: boolean };
 }
 
 /** Queues and retries alarm emails and webhooks, so that each is delivered at least once or shown as failed. */
@@ -145,9 +143,9 @@ export class AlarmNotices implements Worker {
 
 	/** Returns whether the summary of an outage takes the place of a notification. */
 	async #leaveToOutage(notice: Notice): Promise<boolean> {
-		const { gate, thresholds } = this.#context;
+		const { thresholds } = this.#context;
 		const isDeleted = thresholds.find(notice.threshold.id) === undefined;
-		return notice.by === "mail" && gate.isOpen && !isDeleted && this.#outages!.hold(notice);
+		return notice.by === "mail" && !isDeleted && this.#outages!.hold(notice);
 	}
 
 	#recordFailure(id: string, by: Channel, error: Error, willRetry: boolean): void {

@@ -97,10 +97,3 @@ it("forgets the outage of a deleted account", async () => {
 	expect(await subjectsAfter(10)).toHaveLength(1);
 	expect(home.nodes[0]!.disk.size).toBe(0);
 });
-
-it("sends each alarm by itself until the upgrade gate opens", async () => {
-	const { home, raise } = await silentHome();
-	home.gate.isOpen = false;
-	await raise(SENSORS, 10);
-	expect(home.mails).toHaveLength(5);
-});

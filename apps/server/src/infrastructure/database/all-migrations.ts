@@ -110,6 +110,7 @@ import { sessionSensorsIndexMigration } from "./migrations/0530-session-sensors-
 import { customWebhooksMigration } from "./migrations/0540-custom-webhooks.ts";
 import { runEndsMigration } from "./migrations/0550-run-ends.ts";
 import { acceptedOffersMigration } from "./migrations/0551-accepted-offers.ts";
+import { upgradeGateOf16Migration } from "./migrations/0560-upgrade-gate.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -228,11 +229,12 @@ export const MIGRATIONS: Migrations = {
 	"0360-practice-plans": { ...practicePlansMigration, isCompatible: true },
 	"0370-demo-course": { ...demoCourseMigration, isCompatible: true },
 	"0400-rules-of-1-1": { ...rulesOf11Migration, isCompatible: true },
-	"0500-upgrade-gate": { ...upgradeGateOf15Migration, isCompatible: true },
+	"0500-upgrade-gate": upgradeGateOf15Migration,
 	"0510-practice-stops": { ...practiceStopsMigration, isCompatible: true },
 	"0520-guest-devices": { ...guestDevicesMigration, isCompatible: true },
 	"0530-session-sensors-index": { ...sessionSensorsIndexMigration, isCompatible: true },
 	"0540-custom-webhooks": { ...customWebhooksMigration, isCompatible: true },
 	"0550-run-ends": { ...runEndsMigration, isCompatible: true },
 	"0551-accepted-offers": { ...acceptedOffersMigration, isCompatible: true },
+	"0560-upgrade-gate": { ...upgradeGateOf16Migration, isCompatible: true },
 };

@@ -4,13 +4,11 @@ import { z } from "zod";
 import { setCookie } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import { GUEST_COOKIE, type Guests } from "../../accounts/guests/guests.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 interface GuestDeviceRoutesContext {
 	/** Immediately closes the connections whose credential is no longer valid. */
 	readonly endRevoked: () => Promise<void>;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly guests: Pick<Guests, "devicesOf">;
 	readonly guestStore: Pick<GuestUserStore, "removeDevice">;
 }
@@ -19,7 +17,7 @@ const tags = ["accounts"];
 
 /** Registers the routes with which a guest lists their devices and signs one out. Accounts have sessions instead. */
 export function guestDeviceRoutes(app: TypedApp, context: GuestDeviceRoutesContext): void {
-	const { endRevoked, gate, guests, guestStore } = context;
+	const { endRevoked, guests, guestStore } = context;
 
 	app.get(
 		"/api/me/devices",
@@ -59,8 +57,6 @@ export function guestDeviceRoutes(app: TypedApp, context: GuestDeviceRoutesConte
 			if (identity.kind !== "guest") throw new SensoctoError("forbidden");
 			const device = guests.devicesOf(identity.id).find(({ id }) => String(id) === params.id);
 			if (device === undefined) throw new SensoctoError("not_found", { path: request.url });
-			// A node of version 1.4 would keep the device's sockets and codes valid.
-			gate.require("Signing out one device");
 			if (!(await guestStore.removeDevice(identity.id, device.key)))
 				throw new SensoctoError("conflict", { received: phrase`this is your only device` });
 			await endRevoked();

@@ -89,7 +89,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				guestStore,
 				announceName: accounts.announceName,
 			});
-			guestDeviceRoutes(app, { endRevoked, guests, guestStore, gate: database.gate });
+			guestDeviceRoutes(app, { endRevoked, guests, guestStore });
 			await tokenRoutes(app, { me, store: tokens });
 			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none" });
 			invitationRoutes(app, inviting);

@@ -38,7 +38,6 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await connectorRoutes(app, { audit: audit.log, connectors: connectors.connectors, ownership });
 			await mappingRoutes(app, { clock, mappings, scales, unrecognised });
 			await recipeRoutes(app, {
-				gate: server.database.gate,
 				given,
 				idResolver,
 				ownership,

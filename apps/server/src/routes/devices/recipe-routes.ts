@@ -13,7 +13,6 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -32,7 +31,6 @@ import { ownersFor } from "./mapping-routes.ts";
 interface RecipeRoutesContext
 	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
 	readonly directory: Ref<SensorsStateAgent>;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -51,7 +49,7 @@ const body = z
 
 /** Registers the routes with which an owner sees and changes how a sensor's messages are read. */
 export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext): Promise<void> {
-	const { directory, gate, given, ownership, reader, recent, recipes, registry, scales } = context;
+	const { directory, given, ownership, reader, recent, recipes, registry, scales } = context;
 
 	function recordOf(sensorId: string) {
 		const record = registry.lookup(sensorId);
@@ -139,7 +137,6 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		},
 		async ({ body, identity, params }) => {
 			const { labels, recipe, record } = change(params.id, body.recipe);
-			if (recipe.time?.exact !== undefined) gate.require("Exact timestamps");
 			const offers = await scales.changeSensor({ sensorId: record.id, recipe, labels }, async () => {
 				for (const [attributeId, changed] of labels) await given.update(record.id, attributeId, changed);
 				await recipes.replace(record.id, recipe);

@@ -70,7 +70,6 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 			await linkRoutes(app, { sensorIndex, linked: sensorLinks.linked });
 			await thresholdRoutes(app, {
 				...thresholds,
-				gate: database.gate,
 				idResolver,
 				tests,
 				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),

@@ -15,14 +15,12 @@ import { checkReachable } from "../../domain/thresholds/signal-level.ts";
 import type { ThresholdWatch } from "../../domain/thresholds/threshold-watch.ts";
 import type { Threshold, ThresholdSettings, Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { AttemptCounter } from "../../infrastructure/attempt-counter.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 
 interface ThresholdRoutesContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly thresholds: Thresholds;
 	readonly notices: AlarmNotices;
 	/** The rate limit for test notifications, by account id. */
@@ -57,7 +55,6 @@ export async function thresholdRoutes(
 		account,
 		attributeOf,
 		clock,
-		gate,
 		notices,
 		ownership,
 		idResolver,
@@ -73,10 +70,6 @@ export async function thresholdRoutes(
 		webhook_body: threshold.webhookBody,
 		webhook_headers: threshold.webhookHeaders,
 	});
-	// Version 1.4 would send its own payload, without the headers.
-	const checkGate = ({ webhook_body, webhook_headers }: Choice): void => {
-		if (webhook_body || webhook_headers) gate.require("A webhook with a custom body or headers");
-	};
 	const find = async (who: Identity, id: string): Promise<Threshold> => {
 		const owner = await account(who);
 		const threshold = thresholds.find(id);
@@ -112,7 +105,6 @@ export async function thresholdRoutes(
 		},
 		async ({ body: { attribute_id, sensor_id, ...choice }, identity }) => {
 			const owner = await account(identity);
-			checkGate(choice);
 			const sensorId = idResolver.resolveVisible(identity, sensor_id);
 			const attributeId = readAttributeName(attribute_id)?.id ?? attribute_id;
 			checkReachable({ above: null, below: null, ...choice }, attributeOf(sensorId, attributeId));
@@ -138,7 +130,6 @@ export async function thresholdRoutes(
 		},
 		async ({ body: { acknowledged, muted_for_min, ...choice }, identity, params: { id } }) => {
 			const threshold = await find(identity, id);
-			checkGate(choice);
 			const change = {
 				...choiceOf(choice, threshold.noDataS),
 				...(acknowledged && { isAcknowledged: acknowledged }),

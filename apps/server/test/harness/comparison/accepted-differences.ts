@@ -9,12 +9,4 @@ interface AcceptedDifference {
 }
 
 /** Every way in which this version responds differently to the script, other than with a new field. */
-export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
-	{
-		kind: "corrected result",
-		reason: "An import reports the values above its header, which it skipped silently.",
-		lines: [
-			"*: daily import, serial-number-above-the-header: *.problems[meter.csv: the values above line 3 were skipped*]: added",
-		],
-	},
-];
+export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [];
