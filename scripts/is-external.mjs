@@ -9,5 +9,5 @@ import path from "node:path";
  * @returns {boolean}
  */
 export function isExternal(id) {
-	return !id.startsWith(".") && !id.startsWith("@sensocto/") && !path.win32.isAbsolute(id);
+	return !/^(\.|#|@sensocto\/)/.test(id) && !path.win32.isAbsolute(id);
 }

@@ -1,10 +1,10 @@
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { SensoctoSocket } from "@sensocto/client";
+import { readPeerList } from "@sensocto/peer";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { CLI_PROGRAM, type LaunchedProcess, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readPeerList } from "../../src/storage/documents/peers/peer-list.ts";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
 import { Caller } from "../harness/access-fixture.ts";
 import { RoomCopy } from "../harness/shared-room.ts";

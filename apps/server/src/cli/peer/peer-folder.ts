@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import path from "node:path";
+import { isExpired, leaderOf, type RoomTicket } from "@sensocto/peer";
 import { DAY_MS } from "@sensocto/protocol";
 import { type FileLock, lockFile } from "../../infrastructure/file-lock.ts";
 import { unlessMissing } from "../../infrastructure/unless-missing.ts";
-import { isExpired, leaderOf, type RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 
 /** The name of a ticket's folder: its expiry and a hash of its signature. */
 const TICKET_FOLDER = /^(\d+)-[\da-f]{16}$/;

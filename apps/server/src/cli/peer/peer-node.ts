@@ -1,5 +1,14 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import {
+	DocumentPeers,
+	encodeTicket,
+	HeldTickets,
+	leaderOf,
+	PROTOCOLS,
+	type RoomTicket,
+	TopicMesh,
+} from "@sensocto/peer";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import { type Scope, Supervisor, systemClock } from "@sensocto/supervision";
 import { type DownloadTarget, FileDownloader, sourcesOf } from "../../domain/rooms/files/file-downloader.ts";
@@ -7,14 +16,9 @@ import { FileExchange } from "../../domain/rooms/files/file-exchange.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { Blob } from "../../storage/blobs/blob-files.ts";
 import { LISTS } from "../../storage/documents/list-changes.ts";
-import { DocumentPeers } from "../../storage/documents/peers/document-peers.ts";
-import { HeldTickets } from "../../storage/documents/tickets/held-tickets.ts";
-import { encodeTicket, leaderOf, type RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 import { bindAddresses } from "../../storage/iroh/bind-addresses.ts";
 import { IrohConnectionManager } from "../../storage/iroh/iroh-connection-manager.ts";
-import { TopicMesh } from "../../storage/iroh/mesh/topic-mesh.ts";
-import { PROTOCOLS } from "../../storage/iroh/protocols.ts";
 import { PeerDocument } from "./peer-document.ts";
 import { PeerFileCopies } from "./peer-file-copies.ts";
 import { listedFiles } from "./peer-files.ts";

@@ -1,3 +1,4 @@
+import { readTicket } from "@sensocto/peer";
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import { type Kysely, type Selectable, sql } from "kysely";
 import { jsonArrayFrom } from "kysely/helpers/postgres";
@@ -6,7 +7,6 @@ import type { Outbox } from "../../infrastructure/database/outbox.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { isGuestId } from "../../policy/identity.ts";
-import { readTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { type Departure, Room, type RoomEvent, revokesTickets, type WithEvent } from "./room.ts";
 import { RoomGuestRows } from "./room-guest-rows.ts";
 import { type RoomDetails, roomDetails } from "./room-resources.ts";

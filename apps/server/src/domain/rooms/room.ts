@@ -1,10 +1,10 @@
+import type { RoomTicket } from "@sensocto/peer";
 import { LOBBY_ROOM_ID, type RoomAudience, roomTopic, SensoctoError } from "@sensocto/protocol";
 import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import type { QueryCreator } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { isActive, type Sharing } from "../../policy/grants.ts";
 import type { PracticeGrant, RoomResource, SharedPractice } from "../../policy/rooms.ts";
-import type { RoomTicket } from "../../storage/documents/tickets/room-ticket.ts";
 import { MISSING_FEATURES, type RoomFeature, type RoomKind } from "./room-kinds.ts";
 import { RoomMembers } from "./room-members.ts";
 import type { RoomDetails } from "./room-resources.ts";

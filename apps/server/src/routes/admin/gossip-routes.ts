@@ -1,8 +1,8 @@
+import type { TopicMesh } from "@sensocto/peer";
 import type { GossipView } from "@sensocto/protocol";
 import { gossipSchema } from "@sensocto/protocol/schemas";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { IrohConnectionManager } from "../../storage/iroh/iroh-connection-manager.ts";
-import type { TopicMesh } from "../../storage/iroh/mesh/topic-mesh.ts";
 
 /** Data sources for the mesh status view. */
 export interface GossipContext {

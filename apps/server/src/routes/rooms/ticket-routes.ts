@@ -1,3 +1,4 @@
+import { encodeTicket, isExpired, MAX_TICKET_LENGTH, type RoomTicket, readTicket } from "@sensocto/peer";
 import { DAY_S, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
@@ -19,13 +20,6 @@ import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
 import { CODE_TICKET_S } from "../../policy/tickets.ts";
 import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
-import {
-	encodeTicket,
-	isExpired,
-	MAX_TICKET_LENGTH,
-	type RoomTicket,
-	readTicket,
-} from "../../storage/documents/tickets/room-ticket.ts";
 import type { TicketIssuer } from "../../storage/documents/tickets/ticket-issuers.ts";
 import type { RoomRoutesContext } from "./room-routes.ts";
 import { codeText, roomParams } from "./room-routes.ts";

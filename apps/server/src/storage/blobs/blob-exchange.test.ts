@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { PROTOCOLS } from "@sensocto/peer";
+import { MemoryNetwork, type MemoryNode } from "@sensocto/peer/testing";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { PROTOCOLS } from "../iroh/protocols.ts";
-import { MemoryNetwork, type MemoryNode } from "../iroh/testing/memory-network.ts";
 import { BlobExchange } from "./blob-exchange.ts";
 import { BlobFiles } from "./blob-files.ts";
 

@@ -1,7 +1,6 @@
+import { type Link, type LinkListener, PROTOCOLS } from "@sensocto/peer";
 import type { Scope } from "@sensocto/supervision";
 import { SingleFlight } from "../../infrastructure/single-flight.ts";
-import type { Link, LinkListener } from "../iroh/link.ts";
-import { PROTOCOLS } from "../iroh/protocols.ts";
 import type { Blob, BlobFiles } from "./blob-files.ts";
 import { FileLinks, type FileLinksOptions, fileContent, requestFile } from "./file-links.ts";
 

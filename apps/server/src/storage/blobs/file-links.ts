@@ -1,9 +1,8 @@
 import { once } from "node:events";
 import { open } from "node:fs/promises";
 import { PassThrough } from "node:stream";
+import type { Link, PeerAddress, PeerNetwork } from "@sensocto/peer";
 import type { Clock } from "@sensocto/supervision";
-import type { Link, PeerNetwork } from "../iroh/link.ts";
-import type { PeerAddress } from "../iroh/peer-address.ts";
 import type { BlobFiles } from "./blob-files.ts";
 
 const SIZE_BYTES = 8;

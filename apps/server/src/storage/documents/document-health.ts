@@ -1,7 +1,7 @@
+import type { SyncState } from "@sensocto/peer";
 import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
-import type { SyncState } from "./peers/home-status.ts";
 
 /** The bus topic of all {@link HealthReport} messages. */
 export const HEALTH_TOPIC = "room health";

@@ -1,9 +1,9 @@
+import { LinkRateLimit } from "@sensocto/peer";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DocumentWriter } from "./document-guard.ts";
 import type { DocumentCall, DocumentMessage } from "./document-messages.ts";
-import { LinkRateLimit } from "./link-rate-limit.ts";
 import { PeerRing } from "./peer-ring.ts";
 
 /** Dependencies of {@link DocumentLinks}. */

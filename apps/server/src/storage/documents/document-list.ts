@@ -1,11 +1,10 @@
+import { leaderOf, readTicket, type TopicMesh } from "@sensocto/peer";
 import type { GossipView } from "@sensocto/protocol";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import type { TopicMesh } from "../iroh/mesh/topic-mesh.ts";
 import type { DocumentActivity } from "./document-activity.ts";
 import type { DocumentHealth } from "./document-health.ts";
 import type { DocumentRights } from "./tickets/document-rights.ts";
-import { leaderOf, readTicket } from "./tickets/room-ticket.ts";
 
 /** Maximum number of listed documents. */
 const MAX_LISTED = 100;

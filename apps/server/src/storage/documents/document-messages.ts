@@ -1,3 +1,4 @@
+import type { RoomTicket } from "@sensocto/peer";
 import type {
 	Annotation,
 	MediaItem,
@@ -9,7 +10,6 @@ import type {
 import type { Access } from "@sensocto/room-doc";
 import type { DocumentWriter } from "./document-guard.ts";
 import type { OwnRecordings } from "./recording-changes.ts";
-import type { RoomTicket } from "./tickets/room-ticket.ts";
 
 /** Shortest interval between two writes of a rapidly changing value to a document, in ms. */
 export const DEBOUNCE_MS = 100;

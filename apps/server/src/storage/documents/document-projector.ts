@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
+import { rootDigest } from "@sensocto/peer";
 import type { RoomDoc } from "@sensocto/room-doc";
 import type { Scope } from "@sensocto/supervision";
 import { DEBOUNCE_MS, type DocumentMessage } from "./document-messages.ts";
-import { rootDigest } from "./peers/peer-list.ts";
 import type { RoomTables } from "./room-tables.ts";
 
 /** Dependencies of {@link DocumentProjector}. */

@@ -1,3 +1,4 @@
+import { type RoomTicket, readTicket } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import { type DocChange, type LeaderRecord, loadAutomerge, type SavedDoc } from "@sensocto/room-doc";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
@@ -12,7 +13,6 @@ import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import type { ChangeJournal, RoomChange } from "./change-journal.ts";
 import { DocumentActivity } from "./document-activity.ts";
-import { type RoomTicket, readTicket } from "./tickets/room-ticket.ts";
 
 /** Database timeout after which changes go to the journal, in ms. */
 const DATABASE_TIMEOUT_MS = 2_000;

@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { DocumentPeers, isExpired, type PeerServices, type RoomTicket } from "@sensocto/peer";
 import { documentTopic, SensoctoError } from "@sensocto/protocol";
 import { type Link, type Path, RoomDoc, splitFrame } from "@sensocto/room-doc";
 import type { Scope, Worker } from "@sensocto/supervision";
@@ -17,7 +18,6 @@ import { DocumentSaver } from "./document-saver.ts";
 import type { DocumentStore, StoredDocument } from "./document-store.ts";
 import { HealthReporter } from "./health-reporter.ts";
 import { changeList, LISTS, readList, removeSources, storedList } from "./list-changes.ts";
-import { DocumentPeers, type PeerServices } from "./peers/document-peers.ts";
 import { Quarantine } from "./quarantine.ts";
 import {
 	type ListedRecordings,
@@ -28,7 +28,6 @@ import {
 import type { RoomTables } from "./room-tables.ts";
 import { SharedPresence } from "./shared-presence.ts";
 import { TableMirror } from "./table-mirror.ts";
-import { isExpired, type RoomTicket } from "./tickets/room-ticket.ts";
 
 /**
  * Interval for sending peers the document's heads (the hashes of its latest changes), in ms. This lets peers recover

@@ -2,6 +2,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { HeldTickets, type RoomTicket } from "@sensocto/peer";
 import { type Annotation, documentTopic } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { type Clock, Ref, Supervisor, systemClock } from "@sensocto/supervision";
@@ -20,8 +21,6 @@ import { ChangeJournal } from "./change-journal.ts";
 import type { DocumentCall, DocumentContent, ListState } from "./document-messages.ts";
 import { DocumentRegistry } from "./document-registry.ts";
 import { DocumentStore } from "./document-store.ts";
-import { HeldTickets } from "./tickets/held-tickets.ts";
-import type { RoomTicket } from "./tickets/room-ticket.ts";
 
 let roomId: string;
 let otherId: string;

@@ -1,8 +1,7 @@
+import type { DocumentPeers, SyncState } from "@sensocto/peer";
 import type { Clock } from "@sensocto/supervision";
 import type { Bus } from "../../infrastructure/cluster/bus.ts";
 import { HEALTH_REPEAT_MS, HEALTH_TOPIC, type HealthReport } from "./document-health.ts";
-import type { DocumentPeers } from "./peers/document-peers.ts";
-import type { SyncState } from "./peers/home-status.ts";
 
 /** Duration after which a refusal is not just a home server that starts or stops, in ms. */
 const REFUSED_MS = 30_000;

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { HeldTickets } from "@sensocto/peer";
 import { roomTopic } from "@sensocto/protocol";
 import { Ref, Supervisor, type SupervisorOptions } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
@@ -12,7 +13,6 @@ import { DocumentRegistry } from "./document-registry.ts";
 import { DocumentStore } from "./document-store.ts";
 import type { RoomTables } from "./room-tables.ts";
 import { DocumentRights } from "./tickets/document-rights.ts";
-import { HeldTickets } from "./tickets/held-tickets.ts";
 import { TicketIssuers, type TicketIssuersContext } from "./tickets/ticket-issuers.ts";
 import { TicketRows } from "./tickets/ticket-rows.ts";
 

@@ -2,14 +2,13 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { PROTOCOLS, readPeerAddress } from "@sensocto/peer";
 import type { Annotation } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { CLI_PROGRAM, FakeClock, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { shareDocument } from "../documents/testing/share-document.ts";
 import { IrohConnectionManager, type IrohOptions } from "./iroh-connection-manager.ts";
-import { readPeerAddress } from "./peer-address.ts";
-import { PROTOCOLS } from "./protocols.ts";
 import { LoopbackNetwork, networkProblem } from "./testing/loopback-network.ts";
 
 const PROTOCOL = "sensocto/test/1";

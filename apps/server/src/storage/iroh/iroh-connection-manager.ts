@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { NodeIdentity, OpenLink, PeerAddress, PeerNetwork } from "@sensocto/peer";
 import { backoffMs, ListenerSet } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type FileLock, lockFile } from "../../infrastructure/file-lock.ts";
@@ -9,9 +10,7 @@ import {
 	type LaunchProgram,
 	launchProgram,
 } from "./endpoint/endpoint-process.ts";
-import type { OpenLink, PeerNetwork } from "./link.ts";
-import { loadOrCreateIdentity, type NodeIdentity } from "./node-identity.ts";
-import type { PeerAddress } from "./peer-address.ts";
+import { loadOrCreateIdentity } from "./node-identity.ts";
 import { loadSocketAddress, saveSocketAddress } from "./saved-socket-address.ts";
 
 const HEALTH_MS = 30_000;

@@ -1,6 +1,6 @@
+import { readPeerAddress } from "@sensocto/peer";
 import { z } from "zod";
 import { integer, list } from "../../setting-kinds.ts";
-import { readPeerAddress } from "./peer-address.ts";
 
 /** Settings for direct peer-to-peer connections from other servers and API clients, which bypass the web server. */
 export const irohSettings = {

@@ -1,6 +1,6 @@
+import type { TopicMesh } from "@sensocto/peer";
 import type { DashboardMetric } from "@sensocto/protocol";
 import type { IrohConnectionManager, IrohState } from "./iroh-connection-manager.ts";
-import type { TopicMesh } from "./mesh/topic-mesh.ts";
 
 /** Returns the dashboard statistics for the node and its peers. */
 export function irohStats(

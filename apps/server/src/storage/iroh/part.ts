@@ -1,13 +1,11 @@
 import path from "node:path";
+import { type MeshOptions, PROTOCOLS, readPeerAddress, TopicMesh } from "@sensocto/peer";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { Telemetry } from "../../infrastructure/telemetry/telemetry.ts";
 import { type Base, worker } from "../../part.ts";
 import { bindAddresses } from "./bind-addresses.ts";
 import { IrohConnectionManager } from "./iroh-connection-manager.ts";
 import { irohStats } from "./iroh-stats.ts";
-import { type MeshOptions, TopicMesh } from "./mesh/topic-mesh.ts";
-import { readPeerAddress } from "./peer-address.ts";
-import { PROTOCOLS } from "./protocols.ts";
 
 /** Dependencies that become available only after the room documents do. */
 export interface IrohDependencies {

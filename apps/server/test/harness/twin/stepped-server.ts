@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { MemoryNetwork, type MemoryNode } from "@sensocto/peer/testing";
 import { FakeClock, type LaunchedProcess } from "@sensocto/testkit";
 import pg from "pg";
 import { pino } from "pino";
@@ -10,7 +11,6 @@ import {
 	type TemporaryDatabase,
 } from "../../../src/infrastructure/database/temporary-database.ts";
 import { IrohConnectionManager } from "../../../src/storage/iroh/iroh-connection-manager.ts";
-import { MemoryNetwork, type MemoryNode } from "../../../src/storage/iroh/testing/memory-network.ts";
 import { DeferredSocket } from "../../../src/web/socket/fast-path/deferred-reads.ts";
 import { serverSettings, TestServer } from "../../launch-server.ts";
 import { DEFAULT_MODE } from "../access-fixture.ts";

@@ -1,15 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { LeaderLink, type RoomTicket, readTicket, TopicMesh } from "@sensocto/peer";
+import type { MemoryNode } from "@sensocto/peer/testing";
 import { RoomDoc } from "@sensocto/room-doc";
 import { type Clock, Supervisor } from "@sensocto/supervision";
 import { expect } from "vitest";
 import { listedFiles } from "../../../src/cli/peer/peer-files.ts";
 import { FileDownloader, sourcesOf } from "../../../src/domain/rooms/files/file-downloader.ts";
-import { LeaderLink } from "../../../src/storage/documents/tickets/leader-link.ts";
-import { type RoomTicket, readTicket } from "../../../src/storage/documents/tickets/room-ticket.ts";
-import { TopicMesh } from "../../../src/storage/iroh/mesh/topic-mesh.ts";
-import type { MemoryNode } from "../../../src/storage/iroh/testing/memory-network.ts";
 import { NETWORK, type SteppedServer } from "./stepped-server.ts";
 
 /** Server time within which a peer must have the document, in ms. */

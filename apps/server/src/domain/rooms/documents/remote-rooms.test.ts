@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { encodeTicket, signTicket } from "@sensocto/peer";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
@@ -9,7 +10,6 @@ import {
 	HEALTH_TOPIC,
 	type HealthReport,
 } from "../../../storage/documents/document-health.ts";
-import { encodeTicket, signTicket } from "../../../storage/documents/tickets/room-ticket.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
 import { loadOrCreateIdentity } from "../../../storage/iroh/node-identity.ts";
 import type { RoomStore } from "../room-store.ts";

@@ -1,17 +1,11 @@
+import { isExpired, leaderOf, type RoomTicket, readPeerList, readTicket } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import type { ResponseBody, roomHomeServerSchema } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import type { DocumentHealth } from "../../../storage/documents/document-health.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
-import { readPeerList } from "../../../storage/documents/peers/peer-list.ts";
 import type { DocumentRights } from "../../../storage/documents/tickets/document-rights.ts";
-import {
-	isExpired,
-	leaderOf,
-	type RoomTicket,
-	readTicket,
-} from "../../../storage/documents/tickets/room-ticket.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
 import type { Room } from "../room.ts";
 import { DEFAULT_DETAILS } from "../room-resources.ts";

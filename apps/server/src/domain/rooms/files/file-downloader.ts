@@ -1,3 +1,12 @@
+import {
+	encodeTicket,
+	type HeldTicket,
+	leaderAddress,
+	type PeerAddress,
+	PROTOCOLS,
+	type RoomTicket,
+	requestFrame,
+} from "@sensocto/peer";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import {
 	type FileLinksOptions,
@@ -6,15 +15,6 @@ import {
 	takeHead,
 } from "../../../storage/blobs/file-links.ts";
 import { DOWNLOAD_BYTES, fetchDownload, readDownload } from "../../../storage/blobs/one-time-downloads.ts";
-import type { HeldTicket } from "../../../storage/documents/tickets/held-tickets.ts";
-import {
-	encodeTicket,
-	leaderAddress,
-	type RoomTicket,
-} from "../../../storage/documents/tickets/room-ticket.ts";
-import { requestFrame } from "../../../storage/iroh/one-request.ts";
-import type { PeerAddress } from "../../../storage/iroh/peer-address.ts";
-import { PROTOCOLS } from "../../../storage/iroh/protocols.ts";
 
 const HASH_BYTES = 32;
 /**

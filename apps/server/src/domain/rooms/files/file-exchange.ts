@@ -1,15 +1,11 @@
+import { type HeldTickets, type Link, leaderOf, listenOnce, PROTOCOLS, readTicket } from "@sensocto/peer";
 import { isRecord } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import { FileLinks, type FileLinksOptions } from "../../../storage/blobs/file-links.ts";
 import { encodeDownload, type OneTimeDownloads } from "../../../storage/blobs/one-time-downloads.ts";
 import type { DocumentRights } from "../../../storage/documents/tickets/document-rights.ts";
-import type { HeldTickets } from "../../../storage/documents/tickets/held-tickets.ts";
-import { leaderOf, readTicket } from "../../../storage/documents/tickets/room-ticket.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
-import type { Link } from "../../../storage/iroh/link.ts";
-import { listenOnce } from "../../../storage/iroh/one-request.ts";
-import { PROTOCOLS } from "../../../storage/iroh/protocols.ts";
 import {
 	DOWNLOAD_MARKER,
 	type DownloadTarget,

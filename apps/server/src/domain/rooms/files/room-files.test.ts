@@ -3,6 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { Readable } from "node:stream";
+import { encodeTicket, leaderOf, type NodeIdentity, type RoomTicket, signTicket } from "@sensocto/peer";
+import { MemoryNetwork } from "@sensocto/peer/testing";
 import { SensoctoError } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock, waitUntil } from "@sensocto/testkit";
@@ -15,14 +17,7 @@ import {
 import { Retries } from "../../../infrastructure/retries.ts";
 import { BlobFiles } from "../../../storage/blobs/blob-files.ts";
 import { BlobStore } from "../../../storage/blobs/blob-store.ts";
-import {
-	encodeTicket,
-	leaderOf,
-	type RoomTicket,
-	signTicket,
-} from "../../../storage/documents/tickets/room-ticket.ts";
-import { loadOrCreateIdentity, type NodeIdentity } from "../../../storage/iroh/node-identity.ts";
-import { MemoryNetwork } from "../../../storage/iroh/testing/memory-network.ts";
+import { loadOrCreateIdentity } from "../../../storage/iroh/node-identity.ts";
 import { FileCopies } from "./file-copies.ts";
 import { FileExchange } from "./file-exchange.ts";
 import { RoomFiles } from "./room-files.ts";

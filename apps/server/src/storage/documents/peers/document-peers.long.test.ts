@@ -1,13 +1,18 @@
 import { randomBytes } from "node:crypto";
+import {
+	LeaderLink,
+	MAX_LISTED_PEERS,
+	PEER_MESSAGE,
+	peerMessage,
+	readPeerList,
+	signPeerList,
+} from "@sensocto/peer";
 import { HOUR_MS } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { chosenSeed, SeededRng, withSeed } from "@sensocto/testkit";
 import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { inflate, MeshModel } from "../testing/mesh-model.ts";
 import { newIdentity, ROOM_ID, SimulatedRoom, type SimulatedServer } from "../testing/simulated-room.ts";
-import { LeaderLink } from "../tickets/leader-link.ts";
-import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
-import { MAX_LISTED_PEERS, readPeerList, signPeerList } from "./peer-list.ts";
 
 /** Time within which the copies must be equal after a partition has healed, in ms. */
 const MERGE_MS = 12_000;

@@ -1,9 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
+import {
+	type DialledPeers,
+	isExpired,
+	type ListedPeer,
+	MAX_LISTED_PEERS,
+	PEER_LIST_S,
+	type PeerList,
+	type RoomTicket,
+} from "@sensocto/peer";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { isExpired, type RoomTicket } from "../tickets/room-ticket.ts";
-import type { DialledPeers } from "./dialled-peers.ts";
-import { type ListedPeer, MAX_LISTED_PEERS, PEER_LIST_S, type PeerList } from "./peer-list.ts";
 
 /** Age at which a list is replaced although its content is unchanged, in ms. */
 const RENEW_MS = HOUR_MS;

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { readPeerList } from "@sensocto/peer";
 import type { SeededRng } from "@sensocto/testkit";
 import { expect } from "vitest";
-import { readPeerList } from "../peers/peer-list.ts";
 import type { Rows, SimulatedRoom, SimulatedServer } from "./simulated-room.ts";
 
 const ACTIONS = [

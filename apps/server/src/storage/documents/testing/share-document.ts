@@ -1,16 +1,13 @@
 import { randomBytes, randomUUID } from "node:crypto";
+import { LeaderLink, readTicket, signPeerList, signTicket, TopicMesh } from "@sensocto/peer";
 import { documentTopic } from "@sensocto/protocol";
 import { type Link, loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { Supervisor, systemClock } from "@sensocto/supervision";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
-import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import type { DocumentCall } from "../document-messages.ts";
-import { signPeerList } from "../peers/peer-list.ts";
 import type { StoredRoster } from "../peers/peer-roster.ts";
 import { DocumentEndpoint } from "../tickets/document-endpoint.ts";
-import { LeaderLink } from "../tickets/leader-link.ts";
-import { readTicket, signTicket } from "../tickets/room-ticket.ts";
 
 /** A document that two nodes share. */
 export interface SharedDocument {

@@ -1,5 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { HeldTickets, type NodeIdentity, nodeIdOf, type RoomTicket, TopicMesh } from "@sensocto/peer";
+import { MemoryNetwork, type MemoryNode } from "@sensocto/peer/testing";
 import { type Annotation, ListenerSet } from "@sensocto/protocol";
 import type { DocChange, LeaderRecord, RoomDoc, RoomProjection } from "@sensocto/room-doc";
 import { Ref, Supervisor } from "@sensocto/supervision";
@@ -8,9 +10,6 @@ import { pino } from "pino";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { LocalOwners } from "../../../infrastructure/cluster/local-owners.ts";
 import { Retries } from "../../../infrastructure/retries.ts";
-import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { type NodeIdentity, nodeIdOf } from "../../iroh/node-identity.ts";
-import { MemoryNetwork, type MemoryNode } from "../../iroh/testing/memory-network.ts";
 import { DocumentActivity } from "../document-activity.ts";
 import { DocumentHealth } from "../document-health.ts";
 import type { DocumentCall, DocumentContent } from "../document-messages.ts";
@@ -19,8 +18,6 @@ import type { DocumentSnapshot, DocumentStore } from "../document-store.ts";
 import type { StoredRoster } from "../peers/peer-roster.ts";
 import type { RoomTables } from "../room-tables.ts";
 import { DocumentRights } from "../tickets/document-rights.ts";
-import { HeldTickets } from "../tickets/held-tickets.ts";
-import type { RoomTicket } from "../tickets/room-ticket.ts";
 
 /** The id of the simulated room on every server. */
 export const ROOM_ID = "0193f1a0-0000-7000-8000-000000000001";

@@ -1,13 +1,18 @@
+import {
+	DialledPeers,
+	PEER_MESSAGE,
+	type PeerList,
+	peerMessage,
+	type RoomTicket,
+	readAddresses,
+	type Topic,
+	type TopicListener,
+	type TopicMesh,
+} from "@sensocto/peer";
 import { documentTopic } from "@sensocto/protocol";
 import type { Bus } from "../../../infrastructure/cluster/bus.ts";
-import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
-import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
 import type { DocumentCall, DocumentMessage } from "../document-messages.ts";
-import { DialledPeers } from "../peers/dialled-peers.ts";
-import { type PeerList, readAddresses } from "../peers/peer-list.ts";
 import { PeerRoster, type PeerRosterContext } from "../peers/peer-roster.ts";
-import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
-import type { RoomTicket } from "./room-ticket.ts";
 import type { SharedDocument } from "./ticket-rows.ts";
 
 /** Dependencies of {@link DocumentEndpoint}. */

@@ -2,6 +2,16 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import {
+	encodeTicket,
+	type NodeIdentity,
+	PEER_MESSAGE,
+	peerMessage,
+	type RoomTicket,
+	signTicket,
+	TopicMesh,
+} from "@sensocto/peer";
+import { MemoryNetwork } from "@sensocto/peer/testing";
 import { documentTopic } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
@@ -9,13 +19,9 @@ import fc from "fast-check";
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { Retries } from "../../../infrastructure/retries.ts";
-import { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { loadOrCreateIdentity, type NodeIdentity } from "../../iroh/node-identity.ts";
-import { MemoryNetwork } from "../../iroh/testing/memory-network.ts";
+import { loadOrCreateIdentity } from "../../iroh/node-identity.ts";
 import type { DocumentCall } from "../document-messages.ts";
 import { DocumentRights } from "./document-rights.ts";
-import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
-import { encodeTicket, type RoomTicket, signTicket } from "./room-ticket.ts";
 
 const [ROOM, OTHER] = ["0193f1a0-0000-7000-8000-000000000001", "0193f1a0-0000-7000-8000-000000000002"];
 const log = { debug: () => {}, info: () => {}, error: () => {} };

@@ -1,4 +1,19 @@
 import { createHash } from "node:crypto";
+import {
+	frame,
+	isExpired,
+	type Link,
+	leaderOf,
+	listenOnce,
+	MAX_SHOWN_TICKETS,
+	type PeerList,
+	PROTOCOLS,
+	type RoomTicket,
+	readAddresses,
+	readTicket,
+	signPeerList,
+	signTicket,
+} from "@sensocto/peer";
 import { isRecord } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
@@ -6,20 +21,11 @@ import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
 import { reachesSamples } from "../../../policy/tickets.ts";
-import { frame } from "../../iroh/frames.ts";
 import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
-import type { Link } from "../../iroh/link.ts";
-import { listenOnce } from "../../iroh/one-request.ts";
-import { PROTOCOLS } from "../../iroh/protocols.ts";
-import { type PeerList, readAddresses, signPeerList } from "../peers/peer-list.ts";
 import type { StoredRoster, TicketFields } from "../peers/peer-roster.ts";
 import { DocumentEndpoint, type DocumentEndpointContext } from "./document-endpoint.ts";
-import { isExpired, leaderOf, type RoomTicket, readTicket, signTicket } from "./room-ticket.ts";
 import type { TicketIssuer, TicketIssuers } from "./ticket-issuers.ts";
 import type { SharedDocument, TicketRows } from "./ticket-rows.ts";
-
-/** Maximum number of tickets that a node presents, or that are checked, per connection. */
-export const MAX_SHOWN_TICKETS = 64;
 
 /** Interval for removing revoked and expired peers from the peer lists, in ms. */
 const BEAT_MS = 1_000;

@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { encodeTicket, type RoomTicket, readTicket, signTicket } from "@sensocto/peer";
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { loadOrCreateIdentity } from "../../iroh/node-identity.ts";
-import { encodeTicket, type RoomTicket, readTicket, signTicket } from "./room-ticket.ts";
 
 const folder = mkdtempSync(path.join(tmpdir(), "sensocto-tickets-"));
 afterAll(() => rmSync(folder, { recursive: true }));

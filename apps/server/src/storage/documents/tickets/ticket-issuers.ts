@@ -1,3 +1,4 @@
+import type { RoomTicket } from "@sensocto/peer";
 import { BoundedMap, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
@@ -6,7 +7,6 @@ import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
 import type { RoomTicketsTable } from "../tables.ts";
-import type { RoomTicket } from "./room-ticket.ts";
 
 /** Interval for checking that issuers still have access, in ms. */
 const CHECK_MS = 1_000;

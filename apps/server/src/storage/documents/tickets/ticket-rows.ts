@@ -1,11 +1,11 @@
 import { randomBytes } from "node:crypto";
+import { encodeTicket, type RoomTicket } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { StoredRoster } from "../peers/peer-roster.ts";
-import { encodeTicket, type RoomTicket } from "./room-ticket.ts";
 
 /** A document for which tickets have been issued. */
 export interface SharedDocument {

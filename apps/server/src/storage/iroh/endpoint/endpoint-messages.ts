@@ -1,4 +1,4 @@
-import type { PeerAddress } from "../peer-address.ts";
+import { FrameReader, type PeerAddress } from "@sensocto/peer";
 
 /**
  * Frame types between the server and the endpoint process.
@@ -34,7 +34,7 @@ export const CHUNK_BYTES = 16_384;
 export const WINDOW_BYTES = 131_072;
 
 /** Maximum size of a frame between the two processes, in bytes. */
-export const MAX_MESSAGE_BYTES = 1_048_576;
+const MAX_MESSAGE_BYTES = 1_048_576;
 
 /** Exit code of the endpoint process if Iroh is not available on this machine. */
 export const NO_IROH = 69;
@@ -101,3 +101,9 @@ export function u32(value: number): Buffer {
 }
 
 export const toJson = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
+
+/** Returns a reader for the messages of the other process. */
+export const messageReader = (receive: (type: number, body: Buffer) => void): FrameReader =>
+	new FrameReader(MAX_MESSAGE_BYTES, (type, body) =>
+		receive(type, Buffer.from(body.buffer, body.byteOffset, body.length)),
+	);

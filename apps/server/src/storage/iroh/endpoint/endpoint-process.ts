@@ -1,10 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import path from "node:path";
 import type { Duplex } from "node:stream";
+import { frame, type OpenLink } from "@sensocto/peer";
 import type { Scope } from "@sensocto/supervision";
 import { ownCodeOptions } from "../../../infrastructure/own-code.ts";
-import { FrameReader, frame } from "../frames.ts";
-import type { OpenLink } from "../link.ts";
 import {
 	type EndpointHealth,
 	type EndpointReady,
@@ -12,8 +11,8 @@ import {
 	type LinkOrigin,
 	type LinkTarget,
 	linkMessageBody,
-	MAX_MESSAGE_BYTES,
 	MESSAGE,
+	messageReader,
 	toJson,
 } from "./endpoint-messages.ts";
 import { ProcessLink } from "./process-link.ts";
@@ -79,7 +78,7 @@ export class EndpointProcess {
 			this.#onReady = resolve;
 		});
 		this.ended = this.#watch(child);
-		const reader = new FrameReader(MAX_MESSAGE_BYTES, (type, body) => this.#receive(type, body));
+		const reader = messageReader((type, body) => this.#receive(type, body));
 		scope.listen(this.#pipe, "data", (piece: Buffer) => reader.push(piece));
 		this.#pipe.on("error", () => {}); // The process has exited, which `ended` reports.
 		this.#send(MESSAGE.start, toJson(options));

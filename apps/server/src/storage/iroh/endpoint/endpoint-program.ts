@@ -1,7 +1,6 @@
 import { Socket } from "node:net";
 import type { Endpoint, EndpointAddr, Incoming } from "@number0/iroh";
-import { FrameReader, frame } from "../frames.ts";
-import type { PeerAddress } from "../peer-address.ts";
+import { frame, type PeerAddress } from "@sensocto/peer";
 import { EndpointLink } from "./endpoint-link.ts";
 import {
 	type EndpointHealth,
@@ -9,8 +8,8 @@ import {
 	type EndpointStart,
 	type LinkTarget,
 	linkMessageBody,
-	MAX_MESSAGE_BYTES,
 	MESSAGE,
+	messageReader,
 	NO_IROH,
 	toJson,
 } from "./endpoint-messages.ts";
@@ -162,7 +161,7 @@ async function health(): Promise<EndpointHealth> {
 	return { relay: await Promise.race([online, late]), paths };
 }
 
-const reader = new FrameReader(MAX_MESSAGE_BYTES, (type, body) => {
+const reader = messageReader((type, body) => {
 	switch (type) {
 		case MESSAGE.start:
 			start(JSON.parse(body.toString())).catch((error: Error) => {

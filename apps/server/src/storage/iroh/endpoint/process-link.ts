@@ -1,4 +1,4 @@
-import type { Link, LinkListener } from "../link.ts";
+import type { Link, LinkListener } from "@sensocto/peer";
 import { CHUNK_BYTES, type LinkOrigin, linkMessageBody, MESSAGE, u32 } from "./endpoint-messages.ts";
 
 /** Maximum number of chunks in flight. One is written to the network while the next is being transferred. */

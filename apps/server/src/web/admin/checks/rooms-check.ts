@@ -1,5 +1,5 @@
+import type { SyncState } from "@sensocto/peer";
 import { phrase } from "@sensocto/protocol";
-import type { SyncState } from "../../../storage/documents/peers/home-status.ts";
 import { type Finding, notice, type Observations, ok, warning } from "./finding.ts";
 
 /** Duration after which a state is not just a home server that starts or stops, in ms. */

@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import type { SyncState } from "@sensocto/peer";
 import { DAY_MS } from "@sensocto/protocol";
 import { afterAll, describe, expect, it } from "vitest";
 import { readConfig } from "../../../config.ts";
-import type { SyncState } from "../../../storage/documents/peers/home-status.ts";
 import { createAuthority } from "../../share/certificates/authority.ts";
 import type { Observations } from "./finding.ts";
 import { runChecks } from "./run-checks.ts";

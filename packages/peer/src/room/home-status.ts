@@ -1,8 +1,8 @@
 import { ListenerSet } from "@sensocto/protocol";
 import type { RoomDoc } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
-import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { isExpired, leaderOf, type RoomTicket } from "../tickets/room-ticket.ts";
+import type { TopicMesh } from "../mesh/topic-mesh.ts";
+import { isExpired, leaderOf, type RoomTicket } from "./room-ticket.ts";
 
 /** Time for which a confirmation counts, in ms. The home server sends one every 10 s. */
 const CONFIRMED_MS = 25_000;

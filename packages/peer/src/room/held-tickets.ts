@@ -1,6 +1,9 @@
-import { type PeerList, readPeerList } from "../peers/peer-list.ts";
-import { MAX_SHOWN_TICKETS } from "./document-rights.ts";
+import { decodeText, encodeText } from "../bytes.ts";
+import { type PeerList, readPeerList } from "./peer-list.ts";
 import { encodeTicket, leaderOf, type RoomTicket } from "./room-ticket.ts";
+
+/** Maximum number of tickets that a node presents, or that are checked, per connection. */
+export const MAX_SHOWN_TICKETS = 64;
 
 /** A ticket that is in use, with the peers of its room. */
 export interface HeldTicket {
@@ -41,13 +44,13 @@ export class HeldTickets {
 		const held = [...this.#held];
 		const lists = held.flatMap((each) => each.proofFor(peer) ?? []);
 		const tickets = held.flatMap(({ ticket }) => (leaderOf(ticket) === peer ? encodeTicket(ticket) : []));
-		return Buffer.from([...lists, ...tickets].slice(-MAX_SHOWN_TICKETS).join(" "));
+		return encodeText([...lists, ...tickets].slice(-MAX_SHOWN_TICKETS).join(" "));
 	}
 
 	/** Whether a node that presents these space-separated peer lists may connect. */
 	admits(peer: string, proof: Uint8Array): boolean {
 		if (this.#held.size === 0) return false;
-		const texts = Buffer.from(proof).toString().split(" ", MAX_SHOWN_TICKETS);
+		const texts = decodeText(proof).split(" ", MAX_SHOWN_TICKETS);
 		return texts.some((text) => {
 			const list = readPeerList(text);
 			return list !== undefined && [...this.#held].some((held) => held.admits(peer, list));

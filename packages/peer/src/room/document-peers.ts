@@ -1,18 +1,17 @@
-import { isDeepStrictEqual } from "node:util";
+import { hexToBytes } from "@noble/hashes/utils.js";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
-import type { IrohConnectionManager } from "../../iroh/iroh-connection-manager.ts";
-import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
-import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { askOnce } from "../../iroh/one-request.ts";
-import { PROTOCOLS } from "../../iroh/protocols.ts";
-import { LinkRateLimit } from "../link-rate-limit.ts";
-import type { HeldTicket, HeldTickets } from "../tickets/held-tickets.ts";
-import { LeaderLink, type LeaderLinkOptions } from "../tickets/leader-link.ts";
-import { PEER_MESSAGE, peerMessage } from "../tickets/peer-message.ts";
-import { encodeTicket, isExpired, leaderAddress, leaderOf, type RoomTicket } from "../tickets/room-ticket.ts";
+import { decodeText, encodeText } from "../bytes.ts";
+import type { Topic, TopicListener } from "../mesh/topic.ts";
+import type { TopicMesh } from "../mesh/topic-mesh.ts";
+import type { PeerNetwork } from "../network/link.ts";
+import { askOnce } from "../network/one-request.ts";
+import { PROTOCOLS } from "../network/protocols.ts";
 import { DialledPeers } from "./dialled-peers.ts";
+import type { HeldTicket, HeldTickets } from "./held-tickets.ts";
 import { HomeStatus } from "./home-status.ts";
+import { LeaderLink, type LeaderLinkOptions } from "./leader-link.ts";
+import { LinkRateLimit } from "./link-rate-limit.ts";
 import {
 	type ListedPeer,
 	MAX_PEER_LIST_LENGTH,
@@ -20,13 +19,23 @@ import {
 	readPeerList,
 	rootDigest,
 } from "./peer-list.ts";
+import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
+import { encodeTicket, isExpired, leaderAddress, leaderOf, type RoomTicket } from "./room-ticket.ts";
+
+/** This node. Its id is known even while it is not running. */
+interface OwnNode extends Pick<PeerNetwork, "connect"> {
+	readonly identity: { readonly id: string };
+	readonly state:
+		| { readonly kind: "up"; readonly addresses: readonly string[] }
+		| { readonly kind: "off" | "missing" | "starting" | "down" };
+}
 
 /** The services with which a node reaches the other nodes of a room. */
 export interface PeerServices {
 	readonly clock: Clock;
 	readonly held: Pick<HeldTickets, "hold">;
 	readonly mesh: Pick<TopicMesh, "dial" | "forget" | "isIn" | "isRefused" | "join">;
-	readonly node: Pick<IrohConnectionManager, "connect" | "identity" | "state">;
+	readonly node: OwnNode;
 }
 
 /** The owner of the document that {@link DocumentPeers} synchronises. */
@@ -95,7 +104,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 			onFrame: host.onFrame,
 			addresses: () => (node.state.kind === "up" ? node.state.addresses : []),
 		});
-		this.#topic = mesh.join(Buffer.from(ticket.gossip_topic, "hex"), this);
+		this.#topic = mesh.join(hexToBytes(ticket.gossip_topic), this);
 		this.#take(readPeerList(host.storedList ?? ""));
 	}
 
@@ -155,7 +164,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 	received(payload: Uint8Array, peer: string, isDirect: boolean): void {
 		// Peers also relay what others publish in the topic.
 		if (!isDirect) return;
-		if (payload[0] === PEER_MESSAGE.list) this.#takeText(Buffer.from(payload.subarray(1)).toString(), peer);
+		if (payload[0] === PEER_MESSAGE.list) this.#takeText(decodeText(payload.subarray(1)), peer);
 		if (payload[0] === PEER_MESSAGE.frame) this.#receive(peer, payload.subarray(1));
 	}
 
@@ -199,7 +208,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		// The home server's response shows whether it has revoked the ticket, or only has a full list.
 		if (wasListed.has(this.#ownId) && !this.isListed) this.#leader.present();
 		// The peers send again what only this list authorises.
-		if (!isDeepStrictEqual(list.roots, before?.roots)) this.#host.doc.beat();
+		if (list.roots.join() !== before?.roots.join()) this.#host.doc.beat();
 	}
 
 	/** Makes the connections, the links and the stored list match the newest list. */
@@ -254,13 +263,13 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		const question = { ticket: encodeTicket(this.ticket) };
 		const target = { peer: leaderAddress(this.ticket), protocol: PROTOCOLS.revocation };
 		askOnce(this.#services, target, question, MAX_PEER_LIST_LENGTH).then(
-			(answer) => this.#isClosed || this.#takeText(answer.toString()),
+			(answer) => this.#isClosed || this.#takeText(decodeText(answer)),
 			() => {}, // The room's tickets are not revoked, or the next heartbeat asks again.
 		);
 	}
 
 	#sendList(peer: string): void {
-		this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.list, Buffer.from(this.#list!.text)));
+		this.#topic.sendTo(peer, peerMessage(PEER_MESSAGE.list, encodeText(this.#list!.text)));
 	}
 
 	/** A list contains addresses, so only the peers that it names may know it, unless it is empty. */

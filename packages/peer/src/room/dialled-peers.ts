@@ -1,4 +1,4 @@
-import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
+import type { TopicMesh } from "../mesh/topic-mesh.ts";
 
 /** A node and the addresses at which it may be found. */
 export interface NodeAddresses {

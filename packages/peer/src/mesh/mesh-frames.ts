@@ -1,3 +1,6 @@
+import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
+import { viewOf } from "../bytes.ts";
+
 /** Version of the mesh protocol. Peers with a different version are rejected. */
 export const MESH_VERSION = 1;
 
@@ -33,35 +36,41 @@ export interface Message {
 	readonly key: string;
 	/** Number of further nodes that may forward the message. */
 	readonly ttl: number;
-	readonly payload: Buffer;
+	readonly payload: Uint8Array;
 }
 
 /** @returns undefined if the body is too short */
-export function readMessage(body: Buffer): Message | undefined {
+export function readMessage(body: Uint8Array): Message | undefined {
 	if (body.length < HEAD_BYTES) return undefined;
 	return {
-		topic: body.toString("hex", 0, ID_BYTES),
-		origin: body.toString("hex", ID_BYTES, 2 * ID_BYTES),
-		key: body.toString("latin1", ID_BYTES, HEAD_BYTES - 1),
+		topic: bytesToHex(body.subarray(0, ID_BYTES)),
+		origin: bytesToHex(body.subarray(ID_BYTES, 2 * ID_BYTES)),
+		key: String.fromCharCode(...body.subarray(ID_BYTES, HEAD_BYTES - 1)),
 		ttl: body[HEAD_BYTES - 1] as number,
 		payload: body.subarray(HEAD_BYTES),
 	};
 }
 
 /** Encodes the header of a message. */
-export function messageHead(topic: string, origin: string, boot: number, seq: number, ttl: number): Buffer {
-	const head = Buffer.allocUnsafe(HEAD_BYTES);
-	head.write(topic, 0, "hex");
-	head.write(origin, ID_BYTES, "hex");
-	head.writeUInt32BE(boot, 2 * ID_BYTES);
-	head.writeUInt32BE(seq, 2 * ID_BYTES + 4);
+export function messageHead(
+	topic: string,
+	origin: string,
+	boot: number,
+	seq: number,
+	ttl: number,
+): Uint8Array {
+	const head = new Uint8Array(HEAD_BYTES);
+	head.set(hexToBytes(topic));
+	head.set(hexToBytes(origin), ID_BYTES);
+	viewOf(head).setUint32(2 * ID_BYTES, boot);
+	viewOf(head).setUint32(2 * ID_BYTES + 4, seq);
 	head[HEAD_BYTES - 1] = ttl;
 	return head;
 }
 
 /** Returns a copy of a message with its TTL decremented, for forwarding. */
-export function decrementTtl(body: Buffer): Buffer {
-	const next = Buffer.from(body);
+export function decrementTtl(body: Uint8Array): Uint8Array {
+	const next = new Uint8Array(body);
 	next[HEAD_BYTES - 1] = (body[HEAD_BYTES - 1] as number) - 1;
 	return next;
 }

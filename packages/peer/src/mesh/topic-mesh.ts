@@ -1,8 +1,9 @@
+import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import { frame } from "../frames.ts";
-import type { PeerNetwork } from "../link.ts";
-import { readPeerAddress } from "../peer-address.ts";
-import { PROTOCOLS } from "../protocols.ts";
+import { frame } from "../network/frames.ts";
+import type { PeerNetwork } from "../network/link.ts";
+import { readPeerAddress } from "../network/peer-address.ts";
+import { PROTOCOLS } from "../network/protocols.ts";
 import { Dialler } from "./dialler.ts";
 import { decrementTtl, FRAME, ID_BYTES, messageHead, readMessage } from "./mesh-frames.ts";
 import { MAX_FRAME_BYTES, MeshPeer, type MeshPeerListener } from "./mesh-peer.ts";
@@ -164,7 +165,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 	join(topicId: Uint8Array, listener: TopicListener): Topic {
 		if (topicId.length !== ID_BYTES)
 			throw new RangeError(`expected ${ID_BYTES} bytes, got ${topicId.length}`);
-		const topic = Buffer.from(topicId).toString("hex");
+		const topic = bytesToHex(topicId);
 		const member: Member = { listener, peers: new Set() };
 		const members = this.#members.get(topic) ?? new Set();
 		this.#members.set(topic, members.add(member));
@@ -193,7 +194,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 		};
 	}
 
-	hello(neighbour: MeshPeer, proof: Buffer): string | undefined {
+	hello(neighbour: MeshPeer, proof: Uint8Array): string | undefined {
 		const { admits, log, network } = this.#options;
 		const { id, link } = neighbour;
 		if (id === network.id || !(this.#dialler.has(id) || admits(id, proof))) {
@@ -209,7 +210,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 		this.#neighbours.set(id, neighbour);
 		this.#refusing.delete(id);
 		if (!link.isOutgoing) neighbour.greet(this.#boot, this.#proof(id));
-		for (const topic of this.#members.keys()) neighbour.send(FRAME.subscribe, Buffer.from(topic, "hex"));
+		for (const topic of this.#members.keys()) neighbour.send(FRAME.subscribe, hexToBytes(topic));
 		log.info({ peer: id }, "a node has joined the mesh");
 		return undefined;
 	}
@@ -224,7 +225,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 		for (const member of this.#members.get(topic) ?? []) this.#exit(member, neighbour.id);
 	}
 
-	message(neighbour: MeshPeer, body: Buffer): void {
+	message(neighbour: MeshPeer, body: Uint8Array): void {
 		const message = readMessage(body);
 		if (message === undefined || !neighbour.topics.has(message.topic)) return;
 		const { key, origin, payload, topic, ttl } = message;
@@ -240,7 +241,7 @@ export class TopicMesh implements Worker, MeshPeerListener {
 		this.#deliver(topic, payload, neighbour.id, false);
 	}
 
-	direct(neighbour: MeshPeer, topic: string, payload: Buffer): void {
+	direct(neighbour: MeshPeer, topic: string, payload: Uint8Array): void {
 		if (neighbour.topics.has(topic)) this.#deliver(topic, payload, neighbour.id, true);
 	}
 

@@ -18,7 +18,7 @@ export interface Link {
 /** Receives the events of a link. */
 export interface LinkListener {
 	/** Handles incoming bytes. Return a promise to apply backpressure until it settles. */
-	received(bytes: Buffer): void | Promise<void>;
+	received(bytes: Uint8Array): void | Promise<void>;
 	/** Called once, whichever side closed the link. */
 	closed(reason: string): void;
 }

@@ -1,8 +1,11 @@
-import { createHash } from "node:crypto";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import { DAY_S } from "@sensocto/protocol";
 import { roomTicketSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import { isSignedBy, type NodeIdentity, signAs } from "../../iroh/node-identity.ts";
+import { isSignedBy, signAs } from "#ed25519";
+import { decodeJson, encodeJson } from "../bytes.ts";
+import type { NodeIdentity } from "../network/node-identity.ts";
 
 /** Lifetime of a list, in seconds. It bounds how long a revoked peer can synchronise with peers that miss newer lists. */
 export const PEER_LIST_S = DAY_S;
@@ -54,7 +57,7 @@ export function signPeerList(
 	const expiry = Math.floor(content.issued_at / 1_000) + PEER_LIST_S;
 	// Parsing removes the fields that only the home server may know.
 	const fields = fieldsSchema.parse({ ...content, home: home.id, expires_at: expiry });
-	const encoded = Buffer.from(JSON.stringify(fields)).toString("base64url");
+	const encoded = encodeJson(fields);
 	return { ...fields, text: `${encoded}.${signAs(home, SIGNED_PREFIX + encoded)}` };
 }
 
@@ -63,7 +66,7 @@ export function readPeerList(text: string): PeerList | undefined {
 	if (text.length > MAX_PEER_LIST_LENGTH) return undefined;
 	const [, encoded, signature] = /^([\w-]+)\.([\da-f]{128})$/.exec(text) ?? [];
 	if (encoded === undefined || signature === undefined) return undefined;
-	const { data: fields } = fieldsSchema.safeParse(parseJson(Buffer.from(encoded, "base64url").toString()));
+	const { data: fields } = fieldsSchema.safeParse(decodeJson(encoded));
 	if (fields === undefined || !isSignedBy(fields.home, SIGNED_PREFIX + encoded, signature)) return undefined;
 	return { ...fields, text };
 }
@@ -79,16 +82,7 @@ const digests = new WeakMap<Uint8Array, string>();
 
 /** Returns the SHA-256 hash by which a list authorises the first change of an epoch, or a projection. */
 export function rootDigest(root: Uint8Array): string {
-	const digest = digests.get(root) ?? createHash("sha256").update(root).digest("hex");
+	const digest = digests.get(root) ?? bytesToHex(sha256(root));
 	digests.set(root, digest);
 	return digest;
-}
-
-function parseJson(text: string): unknown {
-	try {
-		return JSON.parse(text);
-	} catch {
-		// The schema rejects the result.
-		return undefined;
-	}
 }

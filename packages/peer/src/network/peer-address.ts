@@ -1,3 +1,5 @@
+import { bytesToHex } from "@noble/hashes/utils.js";
+
 /** The address of another node. */
 export interface PeerAddress {
 	/** The node id: its public key as 64 hexadecimal digits. */
@@ -21,13 +23,13 @@ export function readPeerAddress(text: string): PeerAddress | undefined {
 	// A ticket is base32-encoded: the version byte 0, the id, then the addresses.
 	if (encoded !== undefined) {
 		const bytes = decodeBase32(encoded.slice(0, 53));
-		return bytes[0] === 0 ? { id: bytes.toString("hex", 1, 33), ticket: text } : undefined;
+		return bytes[0] === 0 ? { id: bytesToHex(bytes.subarray(1, 33)), ticket: text } : undefined;
 	}
 	const [, id, addresses = ""] = NODE.exec(text) ?? [];
 	return id === undefined ? undefined : { id, direct: addresses.split("@").slice(1) };
 }
 
-function decodeBase32(text: string): Buffer {
+function decodeBase32(text: string): Uint8Array {
 	const bytes: number[] = [];
 	let bits = 0;
 	let value = 0;
@@ -39,5 +41,5 @@ function decodeBase32(text: string): Buffer {
 			bytes.push((value >> bits) & 0xff);
 		}
 	}
-	return Buffer.from(bytes);
+	return Uint8Array.from(bytes);
 }

@@ -1,17 +1,13 @@
+import { concat, viewOf } from "../bytes.ts";
+
 /** Size of the frame header: length and type. */
 const HEAD = 5;
 
 /** Encodes a frame: u32 length of the remainder, u8 type, body. */
-export function frame(type: number, ...body: readonly Uint8Array[]): Buffer {
-	const length = body.reduce((sum, part) => sum + part.length, 0);
-	const bytes = Buffer.allocUnsafe(HEAD + length);
-	bytes.writeUInt32BE(1 + length);
+export function frame(type: number, ...body: readonly Uint8Array[]): Uint8Array {
+	const bytes = concat([new Uint8Array(HEAD), ...body]);
+	viewOf(bytes).setUint32(0, bytes.length - 4);
 	bytes[4] = type;
-	let at = HEAD;
-	for (const part of body) {
-		bytes.set(part, at);
-		at += part.length;
-	}
 	return bytes;
 }
 
@@ -23,8 +19,8 @@ export class FrameError extends Error {
 /** Parses frames from a byte stream that arrives in arbitrary chunks. */
 export class FrameReader {
 	readonly #maxBytes: number;
-	readonly #onFrame: (type: number, body: Buffer) => void;
-	#chunks: Buffer[] = [];
+	readonly #onFrame: (type: number, body: Uint8Array) => void;
+	#chunks: Uint8Array[] = [];
 	#buffered = 0;
 	/** Number of bytes that must be buffered before parsing can continue. */
 	#wanted = HEAD;
@@ -33,21 +29,21 @@ export class FrameReader {
 	 * @param maxBytes maximum size of a body
 	 * @param onFrame receives the body as a view into the input. Copy it to retain it after the call.
 	 */
-	constructor(maxBytes: number, onFrame: (type: number, body: Buffer) => void) {
+	constructor(maxBytes: number, onFrame: (type: number, body: Uint8Array) => void) {
 		this.#maxBytes = maxBytes;
 		this.#onFrame = onFrame;
 	}
 
 	/** @throws FrameError if a frame is empty or too long */
-	push(chunk: Buffer): void {
+	push(chunk: Uint8Array): void {
 		this.#chunks.push(chunk);
 		this.#buffered += chunk.length;
 		if (this.#buffered < this.#wanted) return;
-		const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
+		const bytes = this.#chunks.length === 1 ? chunk : concat(this.#chunks);
 		let at = 0;
 		this.#wanted = HEAD;
 		while (bytes.length - at >= HEAD) {
-			const length = bytes.readUInt32BE(at);
+			const length = viewOf(bytes).getUint32(at);
 			if (length < 1 || length - 1 > this.#maxBytes)
 				throw new FrameError(`expected a frame of 1 to ${this.#maxBytes + 1} bytes, got one of ${length}`);
 			const end = at + 4 + length;

@@ -1,4 +1,5 @@
 import type { Clock } from "@sensocto/supervision";
+import { decodeText, encodeText } from "../bytes.ts";
 import { FrameReader, frame } from "./frames.ts";
 import type { Link, LinkListener, PeerNetwork } from "./link.ts";
 import type { PeerAddress } from "./peer-address.ts";
@@ -10,7 +11,7 @@ const MAX_REQUEST_BYTES = 16_384;
 const RESPONSE_MS = 5_000;
 
 /** Encodes the request that {@link listenOnce} reads: one frame of JSON. */
-export const requestFrame = (question: object): Buffer => frame(0, Buffer.from(JSON.stringify(question)));
+export const requestFrame = (question: object): Uint8Array => frame(0, encodeText(JSON.stringify(question)));
 
 /** Reads one request from a link and responds to it. Closes the link on failure. */
 export function listenOnce(
@@ -19,7 +20,7 @@ export function listenOnce(
 ): LinkListener {
 	return readOneFrame(link, MAX_REQUEST_BYTES, (body) => {
 		// Parse immediately: the network layer owns the buffer.
-		const question: unknown = JSON.parse(body.toString());
+		const question: unknown = JSON.parse(decodeText(body));
 		answer(question, link).catch((error: Error) => link.close(error.message));
 	});
 }
@@ -33,13 +34,13 @@ export async function askOnce(
 	{ peer, protocol }: { readonly peer: PeerAddress; readonly protocol: string },
 	question: object,
 	maxBytes: number,
-): Promise<Buffer> {
+): Promise<Uint8Array> {
 	return await new Promise((resolve, reject) => {
 		const open = (link: Link): LinkListener => {
 			const timer = clock.setTimeout(() => link.close("timed out waiting for the peer"), RESPONSE_MS);
 			link.write(requestFrame(question));
 			const { received } = readOneFrame(link, maxBytes, (body) => {
-				resolve(Buffer.from(body));
+				resolve(new Uint8Array(body));
 				link.close("done");
 			});
 			const closed = (reason: string): void => {
@@ -53,7 +54,7 @@ export async function askOnce(
 }
 
 /** Passes the first frame of a link to `take`. Closes the link if the frame is invalid or `take` throws. */
-function readOneFrame(link: Link, maxBytes: number, take: (body: Buffer) => void): LinkListener {
+function readOneFrame(link: Link, maxBytes: number, take: (body: Uint8Array) => void): LinkListener {
 	let isRead = false;
 	const reader = new FrameReader(maxBytes, (_type, body) => {
 		if (isRead) return;

@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from "node:util";
-import type { PeerAddress } from "../peer-address.ts";
+import type { PeerAddress } from "../network/peer-address.ts";
 
 /**
  * Maximum number of heartbeats between connection attempts, before ±50% jitter. After a network outage, users may wait
@@ -50,7 +49,9 @@ export class Dialler {
 
 	remove(address: PeerAddress): void {
 		const addresses = this.#targets.get(address.id)?.addresses ?? [];
-		const index = addresses.findIndex((each) => isDeepStrictEqual(each, address));
+		const index = addresses.findIndex(
+			(each) => each.ticket === address.ticket && String(each.direct) === String(address.direct),
+		);
 		addresses.splice(Math.max(0, index), 1);
 		if (addresses.length === 0) this.#targets.delete(address.id);
 	}

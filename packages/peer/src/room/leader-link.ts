@@ -1,8 +1,10 @@
+import { hexToBytes } from "@noble/hashes/utils.js";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
-import type { Topic, TopicListener } from "../../iroh/mesh/topic.ts";
-import type { TopicMesh } from "../../iroh/mesh/topic-mesh.ts";
-import { DialledPeers } from "../peers/dialled-peers.ts";
-import type { HomeStatus } from "../peers/home-status.ts";
+import { decodeText, encodeText } from "../bytes.ts";
+import type { Topic, TopicListener } from "../mesh/topic.ts";
+import type { TopicMesh } from "../mesh/topic-mesh.ts";
+import { DialledPeers } from "./dialled-peers.ts";
+import type { HomeStatus } from "./home-status.ts";
 import { PEER_MESSAGE, peerMessage } from "./peer-message.ts";
 import { encodeTicket, leaderOf, type RoomTicket } from "./room-ticket.ts";
 
@@ -42,7 +44,7 @@ export class LeaderLink implements TopicListener {
 		this.#doc = doc;
 		this.#ticket = ticket;
 		this.#dialled = new DialledPeers(mesh);
-		this.#topic = mesh.join(Buffer.from(ticket.gossip_topic, "hex"), this);
+		this.#topic = mesh.join(hexToBytes(ticket.gossip_topic), this);
 		this.dial([]);
 	}
 
@@ -80,7 +82,7 @@ export class LeaderLink implements TopicListener {
 	received(payload: Uint8Array, peer: string, isDirect: boolean): void {
 		// The leader also relays what others publish in the topic.
 		if (!isDirect || peer !== leaderOf(this.#ticket)) return;
-		if (payload[0] === PEER_MESSAGE.name) this.#options.named?.(Buffer.from(payload.subarray(1)).toString());
+		if (payload[0] === PEER_MESSAGE.name) this.#options.named?.(decodeText(payload.subarray(1)));
 		else if (payload[0] === PEER_MESSAGE.frame) this.#receive(payload.subarray(1));
 		else return;
 		this.#options.status?.answered();
@@ -101,9 +103,9 @@ export class LeaderLink implements TopicListener {
 	#enter(): void {
 		this.#leave();
 		this.#options.status?.presented();
-		this.#send(PEER_MESSAGE.ticket, Buffer.from(encodeTicket(this.#ticket)));
+		this.#send(PEER_MESSAGE.ticket, encodeText(encodeTicket(this.#ticket)));
 		const addresses = this.#options.addresses?.();
-		if (addresses !== undefined) this.#send(PEER_MESSAGE.addresses, Buffer.from(addresses.join(" ")));
+		if (addresses !== undefined) this.#send(PEER_MESSAGE.addresses, encodeText(addresses.join(" ")));
 		this.#link = this.#doc.connect((frame) => {
 			this.#options.onFrame?.("send", leaderOf(this.#ticket), frame.length);
 			this.#send(PEER_MESSAGE.frame, frame);

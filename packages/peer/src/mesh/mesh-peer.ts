@@ -1,5 +1,7 @@
-import { FrameError, FrameReader, frame } from "../frames.ts";
-import type { Link, LinkListener } from "../link.ts";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { viewOf } from "../bytes.ts";
+import { FrameError, FrameReader, frame } from "../network/frames.ts";
+import type { Link, LinkListener } from "../network/link.ts";
 import { FRAME, ID_BYTES, MESH_VERSION } from "./mesh-frames.ts";
 
 /** Maximum size of a frame, in bytes. The first synchronisation of a document can be large. */
@@ -14,11 +16,11 @@ const MAX_SILENT_BEATS = 3;
 /** Receives the events of a {@link MeshPeer}. */
 export interface MeshPeerListener {
 	/** Handles the peer's hello. @returns the reason if the peer is rejected */
-	hello(neighbour: MeshPeer, proof: Buffer): string | undefined;
+	hello(neighbour: MeshPeer, proof: Uint8Array): string | undefined;
 	subscribed(neighbour: MeshPeer, topic: string): void;
 	unsubscribed(neighbour: MeshPeer, topic: string): void;
-	message(neighbour: MeshPeer, body: Buffer): void;
-	direct(neighbour: MeshPeer, topic: string, payload: Buffer): void;
+	message(neighbour: MeshPeer, body: Uint8Array): void;
+	direct(neighbour: MeshPeer, topic: string, payload: Uint8Array): void;
 	closed(neighbour: MeshPeer, reason: string): void;
 }
 
@@ -54,8 +56,8 @@ export class MeshPeer implements LinkListener {
 	}
 
 	greet(boot: number, proof: Uint8Array): void {
-		const head = Buffer.alloc(5, MESH_VERSION);
-		head.writeUInt32BE(boot, 1);
+		const head = new Uint8Array(5).fill(MESH_VERSION);
+		viewOf(head).setUint32(1, boot);
 		this.send(FRAME.hello, head, proof);
 	}
 
@@ -77,7 +79,7 @@ export class MeshPeer implements LinkListener {
 		else if (this.#isAccepted) this.send(FRAME.ping);
 	}
 
-	received(bytes: Buffer): void {
+	received(bytes: Uint8Array): void {
 		this.#silentBeats = 0;
 		try {
 			this.#reader.push(bytes);
@@ -91,11 +93,11 @@ export class MeshPeer implements LinkListener {
 		this.#listener.closed(this, reason);
 	}
 
-	#read(type: number, body: Buffer): void {
+	#read(type: number, body: Uint8Array): void {
 		if (!this.#isAccepted) {
 			if (type !== FRAME.hello || body.length < 5 || body[0] !== MESH_VERSION)
 				throw new FrameError(`expected a hello of version ${MESH_VERSION}`);
-			this.#boot = body.readUInt32BE(1);
+			this.#boot = viewOf(body).getUint32(1);
 			const refusal = this.#listener.hello(this, body.subarray(5));
 			if (refusal !== undefined) throw new FrameError(refusal);
 			this.#isAccepted = true;
@@ -117,8 +119,8 @@ export class MeshPeer implements LinkListener {
 	}
 }
 
-function readTopic(body: Buffer): string {
+function readTopic(body: Uint8Array): string {
 	if (body.length < ID_BYTES)
 		throw new FrameError(`expected a topic of ${ID_BYTES} bytes, got ${body.length}`);
-	return body.toString("hex", 0, ID_BYTES);
+	return bytesToHex(body.subarray(0, ID_BYTES));
 }

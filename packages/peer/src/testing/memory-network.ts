@@ -1,5 +1,5 @@
-import type { Link, LinkListener, OpenLink, PeerNetwork } from "../link.ts";
-import type { PeerAddress } from "../peer-address.ts";
+import type { Link, LinkListener, OpenLink, PeerNetwork } from "../network/link.ts";
+import type { PeerAddress } from "../network/peer-address.ts";
 
 /** An in-process network without sockets. Data is delivered in the next microtask. */
 export class MemoryNetwork {

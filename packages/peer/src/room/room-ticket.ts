@@ -1,7 +1,9 @@
 import { roomTicketSchema } from "@sensocto/protocol/schemas";
 import type { z } from "zod";
-import { isSignedBy, type NodeIdentity, signAs } from "../../iroh/node-identity.ts";
-import type { PeerAddress } from "../../iroh/peer-address.ts";
+import { isSignedBy, signAs } from "#ed25519";
+import { decodeJson, encodeJson } from "../bytes.ts";
+import type { NodeIdentity } from "../network/node-identity.ts";
+import type { PeerAddress } from "../network/peer-address.ts";
 
 /** A bearer credential for a room's document, signed by the node that leads it. */
 export type RoomTicket = Readonly<z.infer<typeof roomTicketSchema>>;
@@ -16,8 +18,7 @@ export const signTicket = (fields: Omit<RoomTicket, "signature">, node: NodeIden
 });
 
 /** Encodes a ticket for sharing, as JSON in base64url. */
-export const encodeTicket = (ticket: RoomTicket): string =>
-	Buffer.from(JSON.stringify(ticket)).toString("base64url");
+export const encodeTicket = (ticket: RoomTicket): string => encodeJson(ticket);
 
 /**
  * Parses a ticket, or a link that contains one, and verifies its signature.
@@ -28,7 +29,7 @@ export const encodeTicket = (ticket: RoomTicket): string =>
 export function readTicket(text: string): RoomTicket | undefined {
 	if (text.length > MAX_TICKET_LENGTH) return undefined;
 	const encoded = /[?&]ticket=([\w-]+)/.exec(text)?.[1] ?? text.trim();
-	const { data: ticket } = roomTicketSchema.safeParse(parse(Buffer.from(encoded, "base64url").toString()));
+	const { data: ticket } = roomTicketSchema.safeParse(decodeJson(encoded));
 	if (ticket === undefined || (ticket.rights === "write") !== (ticket.docs_secret !== undefined))
 		return undefined;
 	return isSignedBy(leaderOf(ticket), signedText(ticket), ticket.signature) ? ticket : undefined;
@@ -63,11 +64,3 @@ const signedText = (ticket: Omit<RoomTicket, "signature">): string =>
 		ticket.expires_at,
 		ticket.rights,
 	]);
-
-function parse(text: string): unknown {
-	try {
-		return JSON.parse(text);
-	} catch {
-		return undefined;
-	}
-}

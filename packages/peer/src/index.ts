@@ -1,0 +1,36 @@
+export { nodeIdOf } from "#ed25519";
+export type { Topic, TopicListener } from "./mesh/topic.ts";
+export { type MeshOptions, TopicMesh } from "./mesh/topic-mesh.ts";
+export { FrameReader, frame } from "./network/frames.ts";
+export type { Link, LinkListener, OpenLink, PeerNetwork } from "./network/link.ts";
+export type { NodeIdentity } from "./network/node-identity.ts";
+export { listenOnce, requestFrame } from "./network/one-request.ts";
+export { type PeerAddress, readPeerAddress } from "./network/peer-address.ts";
+export { PROTOCOLS } from "./network/protocols.ts";
+export { DialledPeers } from "./room/dialled-peers.ts";
+export { DocumentPeers, type PeerServices } from "./room/document-peers.ts";
+export { type HeldTicket, HeldTickets, MAX_SHOWN_TICKETS } from "./room/held-tickets.ts";
+export type { SyncState } from "./room/home-status.ts";
+export { LeaderLink } from "./room/leader-link.ts";
+export { LinkRateLimit } from "./room/link-rate-limit.ts";
+export {
+	type ListedPeer,
+	MAX_LISTED_PEERS,
+	PEER_LIST_S,
+	type PeerList,
+	readAddresses,
+	readPeerList,
+	rootDigest,
+	signPeerList,
+} from "./room/peer-list.ts";
+export { PEER_MESSAGE, peerMessage } from "./room/peer-message.ts";
+export {
+	encodeTicket,
+	isExpired,
+	leaderAddress,
+	leaderOf,
+	MAX_TICKET_LENGTH,
+	type RoomTicket,
+	readTicket,
+	signTicket,
+} from "./room/room-ticket.ts";
