@@ -50,6 +50,7 @@ const sensors: Story = async ({ host, member: { belt, caller } }) => {
 		"/links",
 		"/edits",
 		"/removals",
+		"/extent",
 		"/attributes/rr/corrections",
 	])
 		await caller.get(`/api/sensors/${belt}${part}`);

@@ -87,6 +87,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/sensors/:id/access": true,
 	"GET /api/sensors/:id/analysis/hrv": true,
 	"GET /api/sensors/:id/annotations": true,
+	"GET /api/sensors/:id/extent": true,
 	"GET /api/sensors/:id/attributes/:attribute/history": true,
 	"GET /api/sensors/:id/attributes/:attribute/statistics": true,
 	"GET /api/sensors/:id/links": true,

@@ -78,6 +78,28 @@ it("keeps the earlier times and reports during a pause, and never covers the pau
 	expect(JSON.stringify(await ann.ok("GET", "/api/recordings"))).not.toContain(id);
 });
 
+it("limits the extent and the neighbours of a range to the shared times", async () => {
+	const { id, send, update } = await shareWithAnn();
+	for (const [index, paused] of [true, false, true].entries()) {
+		await update({ paused });
+		await send(62 + index);
+	}
+	expect(await readable(ann, id)).toEqual([61, 63]);
+	const history = `/api/sensors/${id}/attributes/heartrate/history`;
+	const { dt, t0 } = await zoe.ok("GET", history);
+	const times = dt.map((ms: number) => t0 + ms);
+	const extent = async (caller: Caller) => (await caller.ok("GET", `/api/sensors/${id}/extent`)).extent;
+	expect(await extent(zoe)).toEqual({ from: times[0], to: times[4] });
+	expect(await extent(ann)).toEqual({ from: times[1], to: times[3] });
+	expect(await bob.status(`/api/sensors/${id}/extent`)).toBe(404);
+
+	const around = (caller: Caller, ms: number) =>
+		caller.ok("GET", `${history}?from=${ms}&to=${ms}&neighbours=true&outages=true`);
+	expect(await around(zoe, times[1])).toMatchObject({ v: [60, 61, 62], samples: 1 });
+	expect(await around(ann, times[1])).toMatchObject({ v: [61], outages: [] });
+	expect(await around(ann, times[2])).toMatchObject({ v: [], outages: [{ reason: "not shared" }] });
+});
+
 it("does not show a sample from a pause as the latest value, in a seed or in an alarm", async () => {
 	const { id, room, send, update } = await shareWithAnn();
 	await update({ paused: true });

@@ -55,6 +55,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
 				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
+				history: history.reader,
 				historyReader: new HistoryRecall(history.reader, registry),
 			});
 			await statisticsRoutes(app, {

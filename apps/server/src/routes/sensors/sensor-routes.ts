@@ -1,5 +1,10 @@
-import { HISTORY_GAP_REASONS, LIMITS, SensoctoError } from "@sensocto/protocol";
-import { historySchema, sensorResponseSchema, sensorSummarySchema } from "@sensocto/protocol/schemas";
+import { HISTORY_GAP_REASONS, LIMITS, SensoctoError, type SensorSummary } from "@sensocto/protocol";
+import {
+	extentSchema,
+	historySchema,
+	sensorResponseSchema,
+	sensorSummarySchema,
+} from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
@@ -9,9 +14,11 @@ import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
 import { findStoredSensor } from "../../domain/sensors/recall/known-sensors.ts";
 import type { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
 import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
+import { readExtent, withSurroundings } from "../../domain/sensors/recall/read-surroundings.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { may, readableRanges } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
@@ -24,6 +31,8 @@ interface SensorRoutesContext extends HistoryAccessContext {
 	readonly sensorStore: Pick<SensorStore, "find">;
 	readonly older: OlderSensors;
 	readonly historyReader: Pick<HistoryReader, "read">;
+	/** The stored history, without the fallback to memory. */
+	readonly history: HistoryReader;
 	readonly now: () => number;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly ownership: Pick<Ownership, "ids" | "resource">;
@@ -54,6 +63,8 @@ export const historyParams = sensorParams.extend({
 		.describe("Attribute id, or the name its device gave it."),
 });
 
+const flag = z.stringbool({ truthy: ["true"], falsy: ["false"], case: "sensitive" }).optional();
+
 const historyQuery = z.object({
 	from: instant
 		.optional()
@@ -68,6 +79,9 @@ const historyQuery = z.object({
 		.max(LIMITS.historyPoints)
 		.default(DEFAULT_POINTS)
 		.describe("A range with more samples is downsampled to the minimum and maximum of equal intervals."),
+	extremes: flag.describe("With `true`, a downsampled vector keeps the minimum and maximum of each field."),
+	neighbours: flag.describe("With `true`, the points include the nearest sample before and after the range."),
+	outages: flag.describe("With `true`, the response has `outages`."),
 	shared_only: sharedOnly,
 });
 
@@ -93,6 +107,9 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			if (lists.get(key) === list && !list.isAwaited) lists.delete(key);
 		}
 	};
+
+	const findSensor = async (id: string): Promise<SensorSummary | undefined> =>
+		context.directory.get().get(id) ?? (await findStoredSensor(context.sensorStore, id));
 
 	// The list is serialised once for all waiting callers.
 	app.get<{ Reply: Buffer }>(
@@ -172,11 +189,35 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 		},
 		async (request) => {
 			const { id } = request.params;
-			const sensor = context.directory.get().get(id) ?? (await findStoredSensor(context.sensorStore, id));
+			const sensor = await findSensor(id);
 			if (sensor === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
 			const resource = context.ownership.resource(id);
 			context.audit.recordAdminAccess(request.identity, resource);
 			return { sensor: shownTo(request.identity, sensor, resource) };
+		},
+	);
+
+	app.get(
+		"/api/sensors/:id/extent",
+		{
+			config: { permission: "sensor:see past", audit: { inHandler: "read history" } },
+			schema: {
+				summary: "Get the times of a sensor's first and last sample",
+				description: "Uses only the stored samples that the caller may read.",
+				tags: ["sensors"],
+				params: sensorParams,
+				querystring: z.object({ shared_only: sharedOnly }),
+				response: { 200: extentSchema },
+			},
+		},
+		async ({ identity, params: { id } }) => {
+			const summary = await findSensor(id);
+			if (summary === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
+			const sensor = context.ownership.resource(id);
+			const readable = readableRanges(identity, sensor, context.clockOffset(id));
+			const extent = await readExtent(context.history, id, readable);
+			if (readable.length > 0) context.audit.recordRead(identity, sensor);
+			return { extent, clock_offset_ms: may(identity, "see", sensor) ? summary.clock_offset_ms : null };
 		},
 	);
 
@@ -195,7 +236,13 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 		},
 		async (request) => {
 			const { id, attribute } = request.params;
-			const { max_points, ...range } = request.query;
+			const {
+				extremes,
+				max_points: maxPoints,
+				neighbours = false,
+				outages = false,
+				...range
+			} = request.query;
 			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
 			checkRange(from, to);
 			const { attributeId, isKnown, readable, sensor } = historyAccess(
@@ -204,16 +251,18 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 				request.params,
 			);
 			const ranges = clipRanges(readable, { from, to });
-			const answer = await readRanges(
+			const inRange = await readRanges(
 				context.historyReader,
-				{ sensorId: id, attributeId, maxPoints: max_points },
+				{ sensorId: id, attributeId, maxPoints, keepsExtremes: extremes },
 				ranges,
 			);
-			if (answer === undefined || answer === null || (answer.samples === 0 && !isKnown()))
+			const wanted = { maxPoints, neighbours, outages, readable };
+			const answer = inRange && (await withSurroundings(context.history, { ...inRange, from, to }, wanted));
+			if (!answer || (answer.samples + answer.dt.length === 0 && !isKnown()))
 				throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
 			if (ranges.length > 0) context.audit.recordRead(request.identity, sensor);
 			const start = readable[0]?.from ?? null;
-			return { ...answer, from, to, ...((start === null || start > from) && { shared_from: start }) };
+			return { ...answer, ...((start === null || start > from) && { shared_from: start }) };
 		},
 	);
 }

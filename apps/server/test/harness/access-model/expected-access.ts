@@ -40,6 +40,11 @@ export async function checkSensors(world: World, name: string): Promise<void> {
 		expect(history.body.v ?? history.status, `history of ${sensor}`).toEqual(
 			model.knows(name, sensor) ? values : 404,
 		);
+		const { body, status } = await caller.send("GET", `${path}/extent?${limit}`);
+		expect(status, `extent of ${sensor}`).toBe(history.status);
+		if (!model.readsAny(name, sensor)) expect(body.extent ?? null, `extent of ${sensor}`).toBeNull();
+		if (values.length > 0)
+			expect(body.extent.from, `start of ${sensor}`).toBeLessThanOrEqual(history.body.t0);
 		const file = await caller.send("GET", `/api/export?sensors=${id}&attributes=${SIGNAL}&${limit}`);
 		const exported = markers
 			.find(String(file.body))

@@ -31,6 +31,7 @@ const SECONDARY_INTERVAL = 5;
 /** The routes on which an admin has full access. */
 const FULL_ACCESS = /^\/api\/(admin|sensors|older-sensors|export)\b/;
 
+const HISTORY = "/api/sensors/:id/attributes/:attribute/history";
 const STATISTICS = "/api/sensors/:id/attributes/:attribute/statistics";
 
 const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
@@ -47,6 +48,8 @@ export interface Subjects {
 	readonly searches: readonly string[];
 	readonly from: number;
 	readonly to: number;
+	/** Times whose neighbouring samples are requested. */
+	readonly instants: readonly number[];
 }
 
 /** Returns the sensors in an order that changes with the step, so that each of them is paired with every other in turn. */
@@ -69,6 +72,7 @@ const subjectsOf = (world: World): Subjects => ({
 	searches: [WORD_PREFIX],
 	from: world.stepTimes[0]!,
 	to: Date.now(),
+	instants: world.stepTimes.slice(-2, -1),
 });
 
 /**
@@ -80,6 +84,8 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 	const rooms = [...subjects.rooms.map(({ id }) => id), LOBBY_ROOM_ID];
 	const sessions = subjects.sessions.length === 0 ? [UNKNOWN_ID] : subjects.sessions;
 	const all = (keys: string, values: readonly unknown[]) => keys.split(" ").map((key) => [key, values]);
+	const forPlots = { extremes: true, neighbours: true, outages: true };
+	const instants = subjects.instants.map((ms) => ({ ...forPlots, from: ms, to: ms }));
 	return Object.fromEntries([
 		...all("sensors/:id sensor other sensor_id row", sensors),
 		...all("sensors", [
@@ -100,6 +106,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("q", subjects.searches),
 		...all("from", [subjects.from]),
 		...all("to at", [subjects.to]),
+		...all(HISTORY, [{}, { ...forPlots, max_points: 4 }, ...instants]),
 		// A meter reads the most samples and has every value, so one query is enough.
 		...all(STATISTICS, [
 			{ from: dateOf(subjects.from), to: dateOf(subjects.to), zone: "UTC", meter: "lifetime" },

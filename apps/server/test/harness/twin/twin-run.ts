@@ -223,6 +223,7 @@ export class TwinRun {
 			searches: SECRET_SIGNALS,
 			from: this.#startMs,
 			to: this.now + 600_000,
+			instants: [Math.round((this.#startMs + this.now) / 2), this.now],
 		};
 		const attributes = [...new Set([...own, ...SECRET_SIGNALS])].sort();
 		const ofSignals = this.#routes.filter(({ url }) => url.includes(":attribute"));
@@ -237,7 +238,7 @@ export class TwinRun {
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
 		const isWanted = ({ isSecondary, path }: Probe): boolean =>
-			!isSecondary || path.includes("only=concerns");
+			!isSecondary || /only=concerns|neighbours=true/.test(path);
 		for (const probe of probes.filter((each) => isWanted(each) && !isAboutBob(each.path))) {
 			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, this.#limited(probe)));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);

@@ -141,6 +141,16 @@ export const historySchema = z.object({
 		.number()
 		.nullable()
 		.describe("Server time minus device time when the newest of the samples were stored."),
+	outages: z
+		.array(
+			z.object({
+				from: z.number(),
+				to: z.number(),
+				reason: z.enum(["server not running", "sensor offline", "not shared"]),
+			}),
+		)
+		.optional()
+		.describe("On request: the times in which a change of the value may have been missed."),
 	shared_from: z
 		.number()
 		.nullable()
@@ -158,6 +168,15 @@ export const historySchema = z.object({
 		.literal(true)
 		.optional()
 		.describe("Set if the range has more samples than one request can read, so the result is partial."),
+});
+
+/** The time range of a sensor's stored samples. */
+export const extentSchema = z.object({
+	extent: z
+		.object({ from: instant, to: instant })
+		.nullable()
+		.describe("In device time; null if there is no readable sample."),
+	clock_offset_ms: sensorSummarySchema.shape.clock_offset_ms,
 });
 
 /** Response to a device that sends data over HTTP. */

@@ -4,12 +4,15 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
+import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
 import { type Blob, BlobFiles } from "../../blobs/blob-files.ts";
 import { BlobStore } from "../../blobs/blob-store.ts";
 import { HistoryMaintenance } from "../hours/maintenance.ts";
+import { edgeSample, edgeTime } from "../read/edge-sample.ts";
 import { HistoryReader } from "../read/history-reader.ts";
+import { findSignals } from "../read/stored-signals.ts";
 import { Removals, UNDO_MS } from "../removal/removals.ts";
 import { rescaleSamples, undoRescale } from "../removal/rescale-samples.ts";
 import { reclaimSpace } from "../testing/reclaim-space.ts";
@@ -306,4 +309,71 @@ it("rescales packed waveforms and vectors in files, with their summaries, and un
 		await archive();
 		expect(await values(sensor, attributeId)).toEqual(before);
 	}
+});
+
+it("finds the edges of a range and a vector's spikes in chunks, summaries and files", async () => {
+	const sensor = history.newSensor();
+	const { sensorId } = sensor.descriptor;
+	const described = {
+		attributeType: "accelerometer",
+		unit: null,
+		samplingRateHz: 10,
+		displayName: null,
+		provenance: "real",
+		precision: 32,
+		stride: 3,
+		delivery: "every",
+	} as const;
+	const dense = Array.from({ length: 9_000 }, (_, index) => OLD + 50 * MINUTE + index * 100 + 0.5);
+	const sparse = [OLD - 400 * DAY_MS, OLD + 49 * MINUTE, OLD + 66 * MINUTE, OLD + 70 * MINUTE];
+	for (const [attributeId, times] of Object.entries({ dense, sparse })) {
+		const series = sensor.series({ ...described, attributeId });
+		for (const [index, time] of [...times, TODAY].entries())
+			series.append(time, Float64Array.of(index, index === 4_321 ? 9 : 0, index === 4_322 ? -9 : 0));
+	}
+	await history.pool.drain();
+	const reader = new HistoryReader(history.temporary, obtain);
+	const signals = await findSignals(reader, sensorId, undefined);
+	const all = [...dense, ...sparse].sort((a, b) => a - b);
+	const minutes = fc.noBias(fc.integer({ min: 45 * MINUTE, max: 75 * MINUTE }));
+	const checkEdges = (from: number, to: number) =>
+		reader.runQueued(sensorId, async (client) => {
+			const inside = (times: number[]) => times.filter((time) => time >= from && time < to + 1);
+			for (const [edge, at] of [
+				["first", 0],
+				["last", -1],
+			] as const) {
+				expect(await edgeTime({ client, obtain }, signals, [{ from, to }], edge)).toBe(inside(all).at(at));
+				const sample = await edgeSample(
+					{ client, obtain },
+					signals.find((each) => each.attribute_id === "dense")!,
+					{ from, to },
+					edge,
+				);
+				expect(sample && dense[sample.values[0] as number]).toBe(inside(dense).at(at));
+			}
+		});
+	const checkSpikes = async () => {
+		const query = { sensorId, attributeId: "dense", fromMs: OLD, toMs: OLD + 2 * HOUR_MS, maxPoints: 40 };
+		const { dt, v } = (await reader.read({ ...query, keepsExtremes: true }))!;
+		expect(dt.length).toBeLessThanOrEqual(40);
+		expect(v.filter((value, index) => index % 3 > 0 && value !== 0).sort()).toEqual([-9, 9]);
+		expect((await reader.read(query))!.v).not.toContain(-9);
+	};
+	for (const step of [async () => {}, maintenance, move]) {
+		await step();
+		await checkSpikes();
+		await checkEdges(0, TODAY - 1);
+		await checkEdges(OLD + 55 * MINUTE + 10, OLD + 55 * MINUTE + 300);
+		await fc.assert(
+			fc.asyncProperty(minutes, minutes, (a, b) => checkEdges(OLD + Math.min(a, b), OLD + Math.max(a, b))),
+			{ numRuns: 15 },
+		);
+	}
+	await maintenance(1, 1);
+	await checkSpikes();
+	const summarised = await reader.runQueued(sensorId, (client) =>
+		edgeTime({ client, obtain }, signals, [{ from: OLD, to: TODAY }], "first"),
+	);
+	expect(summarised).toBeLessThan(OLD + HOUR_MS);
 });

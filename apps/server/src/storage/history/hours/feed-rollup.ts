@@ -4,13 +4,14 @@ import type { StoredRollup } from "./rollup-store.ts";
 
 /**
  * Passes the rollup windows of a range part to the sink: the minimum and maximum sample of each window for scalars,
- * the last sample for vectors.
+ * the last sample for vectors, or with `keepsExtremes` the extremes of their components.
  */
 export function feedRollup(
 	{ from, to }: RangePart,
 	rollup: StoredRollup,
 	stride: number,
 	sink: RangeSink<ArrayLike<number>>,
+	keepsExtremes = false,
 ): void {
 	const { t0, at, n, firstMs, lastMs } = rollup;
 	let gap = 0;
@@ -24,6 +25,7 @@ export function feedRollup(
 		sink.gaps.move(last);
 		sink.samples += n[window]!;
 		if (stride === 1) feedExtremes(rollup, window, sink);
+		else if (keepsExtremes && last > first) feedEnvelope(rollup, window, stride, sink);
 		else sink.point(last, restrideLast(rollup, window, stride), 0);
 	}
 }
@@ -46,6 +48,23 @@ function feedExtremes(
 	const hiAt = t0 + hiMs[window]! + (sharesTime ? 0.5 : 0);
 	sink.point(Math.min(loAt, hiAt), loAt <= hiAt ? lo : hi, window);
 	sink.point(Math.max(loAt, hiAt), loAt <= hiAt ? hi : lo, window);
+}
+
+function feedEnvelope(
+	{ t0, firstMs, lastMs, loMs, hiMs, lo, hi, stride }: StoredRollup,
+	window: number,
+	wanted: number,
+	sink: RangeSink<ArrayLike<number>>,
+): void {
+	const pair = new Array<number>(2 * wanted).fill(Number.NaN);
+	for (let field = 0; field < Math.min(stride, wanted); field += 1) {
+		const index = window * stride + field;
+		const rises = loMs[index]! <= hiMs[index]!;
+		pair[field] = (rises ? lo : hi)[index]!;
+		pair[wanted + field] = (rises ? hi : lo)[index]!;
+	}
+	sink.point(t0 + firstMs[window]!, pair, 0);
+	sink.point(t0 + lastMs[window]!, pair, wanted);
 }
 
 function restrideLast({ last, stride }: StoredRollup, window: number, wanted: number): Float64Array {

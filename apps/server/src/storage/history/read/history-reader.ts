@@ -23,7 +23,7 @@ import { SharedReads } from "./shared-reads.ts";
 import { StoredHours } from "./stored-hours.ts";
 import { FLOAT4_DIGITS, SERIES_COLUMNS, type StoredSeries } from "./stored-series.ts";
 
-export interface HistoryQuery {
+export interface HistoryQuery extends Pick<PointRange, "keepsExtremes"> {
 	sensorId: string;
 	attributeId: string;
 	/** In ms, inclusive. */
@@ -98,7 +98,7 @@ export class HistoryReader {
 
 	async #readNow(query: HistoryQuery): Promise<HistoryResponse | undefined> {
 		const maxPoints = Math.min(Math.max(Math.floor(query.maxPoints), 2), HISTORY.points);
-		const range = { from: query.fromMs, to: query.toMs, maxPoints };
+		const range = { from: query.fromMs, to: query.toMs, maxPoints, keepsExtremes: query.keepsExtremes };
 		return this.#inSnapshot(query.sensorId, async (client) => {
 			const series = await findSeries(client, query);
 			return series && readSeries(client, series, query, range, this.#obtain);
@@ -147,7 +147,7 @@ async function readSeries(
 }
 
 /** Adds reasons to gaps. If the device's clock offset is unknown, the clock is assumed to be correct. */
-async function withReasons(
+export async function withReasons(
 	client: pg.ClientBase,
 	{ series_id }: StoredSeries,
 	gaps: HistoryGap[],
@@ -180,14 +180,17 @@ function toResponse(
 		decimated,
 		t0,
 		dt: t.map((time) => toMicroseconds(time - t0)),
-		v:
-			series.value_kind === "jsonb"
-				? (v as JsonValue[])
-				: v.map((value) => readable(value as number, series.value_kind)),
+		v: responseValues(series, v),
 		gaps,
 		clock_offset_ms: clockOffsetMs,
 		...(isPartial && { partial: true }),
 	};
+}
+
+/** Converts stored values to those of a response. */
+export function responseValues({ value_kind }: StoredSeries, values: unknown[]): JsonValue[] {
+	if (value_kind === "jsonb") return values as JsonValue[];
+	return values.map((value) => readable(value as number, value_kind));
 }
 
 /** Returns the names of the numbers in a sample. A structured series has none. */

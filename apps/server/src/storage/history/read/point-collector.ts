@@ -6,6 +6,8 @@ export interface PointRange {
 	from: number;
 	to: number;
 	maxPoints: number;
+	/** Whether decimated vectors keep the extremes of each component, instead of the last sample. */
+	keepsExtremes?: boolean | undefined;
 }
 
 /** Collects the points of a response from samples in time order. Memory use is independent of the sample count. */
@@ -24,7 +26,7 @@ export function bucketsOf({ maxPoints }: PointRange): number {
 }
 
 /** Returns the index of the bucket that contains a time. Multiplying first keeps the edges exact. */
-function bucketOf(t: number, { from, to }: PointRange, buckets: number): number {
+export function bucketOf(t: number, { from, to }: PointRange, buckets: number): number {
 	const span = to - from;
 	return span <= 0 ? 0 : Math.min(buckets - 1, Math.floor(((t - from) * buckets) / span));
 }

@@ -22,7 +22,7 @@ export class SharedReads {
 	}
 
 	async read(query: HistoryQuery): Promise<HistoryResponse | undefined> {
-		const key = JSON.stringify([query.sensorId, query.attributeId, query.maxPoints]);
+		const key = JSON.stringify([query.sensorId, query.attributeId, query.maxPoints, query.keepsExtremes]);
 		const readings = this.#inFlight.get(key) ?? [];
 		const same = readings.find((reading) => isSame(reading.query, query));
 		if (same) return same.answer;

@@ -137,6 +137,6 @@ function decodeFile([hash, size, starts, chunks]: readonly (Buffer | null)[]): H
 	};
 }
 
-function hourOf(ms: number): number {
+export function hourOf(ms: number): number {
 	return Math.floor(ms / HOUR_MS) * HOUR_MS;
 }

@@ -1,0 +1,157 @@
+import { toMicroseconds } from "@sensocto/protocol";
+import type pg from "pg";
+import { clipRanges, intersectRanges, subtractRanges } from "../../../policy/grants.ts";
+import type { FetchFile } from "../../../storage/history/files/restore-day.ts";
+import type { Interval } from "../../../storage/history/gap-reasons.ts";
+import { edgeSample, edgeTime } from "../../../storage/history/read/edge-sample.ts";
+import {
+	findSeries,
+	type HistoryReader,
+	type HistoryResponse,
+	responseValues,
+	withReasons,
+} from "../../../storage/history/read/history-reader.ts";
+import { readGapCauses } from "../../../storage/history/read/read-gap-causes.ts";
+import type { TimeRange } from "../../../storage/history/read/stored-hours.ts";
+import { gapMs, type StoredSeries } from "../../../storage/history/read/stored-series.ts";
+import { ALL_TIME, findSignals } from "../../../storage/history/read/stored-signals.ts";
+
+type Outage = NonNullable<HistoryResponse["outages"]>[number];
+
+interface SurroundingsQuery {
+	/** The times that the caller may read, in device time and in order. */
+	readonly readable: readonly TimeRange[];
+	readonly maxPoints: number;
+	readonly neighbours: boolean;
+	readonly outages: boolean;
+}
+
+/** The readable times that adjoin a response's range, if a neighbour is needed there. */
+type Sides = Readonly<Record<"before" | "after", TimeRange | undefined>>;
+
+/** Returns the range from a sensor's first to its last readable sample, in whole ms of device time. */
+export async function readExtent(
+	reader: HistoryReader,
+	sensorId: string,
+	readable: readonly TimeRange[],
+): Promise<TimeRange | null> {
+	const signals = await findSignals(reader, sensorId, undefined);
+	const ranges = clipRanges(readable, ALL_TIME);
+	return reader.runQueued(sensorId, async (client, obtain) => {
+		const first = await edgeTime({ client, obtain }, signals, ranges, "first");
+		if (first === undefined) return null;
+		const last = await edgeTime({ client, obtain }, signals, ranges, "last");
+		return { from: Math.floor(first), to: Math.ceil(last ?? first) };
+	});
+}
+
+/** Adds the neighbouring samples and the outages to a response, as requested. No search crosses an unreadable time. */
+export async function withSurroundings(
+	reader: HistoryReader,
+	response: HistoryResponse,
+	query: SurroundingsQuery,
+): Promise<HistoryResponse> {
+	const sides = sidesOf(response, query);
+	const isNeeded = sides.before !== undefined || sides.after !== undefined || query.outages;
+	if (!isNeeded || response.from_memory) return response;
+	const { attribute_id: attributeId, sensor_id: sensorId } = response;
+	return reader.runQueued(sensorId, async (client, obtain) => {
+		const series = await findSeries(client, { attributeId, sensorId });
+		const extended = series ? await withNeighbours({ client, obtain }, series, response, query) : response;
+		if (!query.outages) return extended;
+		return { ...extended, outages: await readOutages(client, series, extended, query.readable) };
+	});
+}
+
+/** Returns how far a point may be from the samples that it represents, in ms. */
+function toleranceOf({ decimated, from, to }: HistoryResponse, { maxPoints }: SurroundingsQuery): number {
+	return decimated ? (4 * (to - from)) / maxPoints : 0;
+}
+
+function sidesOf(response: HistoryResponse, query: SurroundingsQuery): Sides {
+	const { dt, from, t0, to } = response;
+	const readable = query.neighbours ? query.readable : [];
+	const toleranceMs = toleranceOf(response, query);
+	const rangeAround = (edge: number, nearest: number | undefined): TimeRange | undefined => {
+		if (nearest !== undefined && Math.abs(t0 + nearest - edge) < toleranceMs) return undefined;
+		return clipRanges(readable, ALL_TIME).find((range) => range.from <= edge && edge <= range.to);
+	};
+	const first = rangeAround(from, dt[0]);
+	const last = rangeAround(to, dt.at(-1));
+	return {
+		before: first && { from: first.from, to: from - 1 },
+		after: last && { from: to + 1, to: last.to },
+	};
+}
+
+async function withNeighbours(
+	snapshot: { client: pg.ClientBase; obtain: FetchFile },
+	series: StoredSeries,
+	response: HistoryResponse,
+	query: SurroundingsQuery,
+): Promise<HistoryResponse> {
+	const sides = sidesOf(response, query);
+	const before = sides.before && (await edgeSample(snapshot, series, sides.before, "last"));
+	const after = sides.after && (await edgeSample(snapshot, series, sides.after, "first"));
+	if (before === undefined && after === undefined) return response;
+	const times = response.dt.map((ms) => response.t0 + ms);
+	const steps: TimeRange[] = [];
+	if (before !== undefined) {
+		steps.push({ from: before.t, to: times[0] ?? before.t });
+		times.unshift(before.t);
+	}
+	if (after !== undefined) {
+		steps.push({ from: times.at(-1) ?? after.t, to: after.t });
+		times.push(after.t);
+	}
+	const long = steps.filter(({ from, to }) => to - from > gapMs(series) + toleranceOf(response, query));
+	// A step between two readable ranges gets no reason, which would describe the time between them.
+	const isReadable = (step: TimeRange): boolean => subtractRanges([step], query.readable).length === 0;
+	const explained = await withReasons(
+		snapshot.client,
+		series,
+		long.filter(isReadable),
+		response.clock_offset_ms,
+	);
+	const gaps = [...response.gaps, ...explained, ...long.filter((step) => !isReadable(step))];
+	const t0 = Math.floor(times[0]!);
+	return {
+		...response,
+		t0,
+		dt: times.map((time) => toMicroseconds(time - t0)),
+		v: [
+			...responseValues(series, before?.values ?? []),
+			...response.v,
+			...responseValues(series, after?.values ?? []),
+		],
+		gaps: gaps.sort((a, b) => a.from - b.from),
+	};
+}
+
+async function readOutages(
+	client: pg.ClientBase,
+	series: StoredSeries | undefined,
+	{ clock_offset_ms, dt, from, t0, to }: HistoryResponse,
+	readable: readonly TimeRange[],
+): Promise<Outage[]> {
+	const outages = subtractRanges([{ from, to }], readable).map(
+		(range): Outage => ({ ...range, reason: "not shared" }),
+	);
+	if (series === undefined || dt.length === 0) return outages;
+	const offset = clock_offset_ms ?? 0;
+	const span = { from: t0, to: Math.max(to, t0 + dt.at(-1)!) };
+	const { down, offline } = await readGapCauses(
+		client,
+		series.series_id,
+		span.from + offset,
+		span.to + offset,
+	);
+	const add = (intervals: readonly Interval[], reason: Outage["reason"]): void => {
+		const inDeviceTime = intervals.map((each) => ({ from: each.from - offset, to: each.to - offset }));
+		for (const range of intersectRanges(clipRanges(readable, span), inDeviceTime))
+			outages.push({ ...range, reason });
+	};
+	add(down, "server not running");
+	add(offline, "sensor offline");
+	return outages.sort((a, b) => a.from - b.from);
+}
