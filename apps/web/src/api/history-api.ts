@@ -1,4 +1,4 @@
-import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
+import type { extentSchema, historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { limitAdminAccess } from "./admin-access.ts";
 import { type RestClient, rest } from "./rest-client.ts";
 
@@ -17,6 +17,12 @@ export interface HistoryQuery {
 	readonly fromMs: number;
 	readonly toMs: number;
 	readonly maxPoints: number;
+	/** Whether a decimated vector keeps the extremes of each component. */
+	readonly extremes?: boolean;
+	/** Whether to add the nearest sample on each side of the range. */
+	readonly neighbours?: boolean;
+	/** Whether to list the times in which a change may have been missed. */
+	readonly outages?: boolean;
 	readonly signal?: AbortSignal;
 }
 
@@ -26,14 +32,32 @@ export const MAX_FULL_READ_REQUESTS = 256;
 /** Reads stored samples, decimated by the server (minimum and maximum per bucket) to at most `maxPoints`. */
 export async function readHistory(query: HistoryQuery, client: RestClient = rest): Promise<HistoryResponse> {
 	const search = new URLSearchParams({
-		from: String(Math.floor(query.fromMs)),
-		to: String(Math.ceil(query.toMs)),
+		from: instantText(Math.floor(query.fromMs)),
+		to: instantText(Math.ceil(query.toMs)),
 		max_points: String(query.maxPoints),
 	});
+	for (const flag of ["extremes", "neighbours", "outages"] as const)
+		if (query[flag]) search.set(flag, "true");
 	const sensor = encodeURIComponent(query.sensorId);
 	const attribute = encodeURIComponent(query.attributeId);
 	const path = `/api/sensors/${sensor}/attributes/${attribute}/history?${limitAdminAccess(search)}`;
 	return client.request<HistoryResponse>(path, { signal: query.signal });
+}
+
+/** Formats a time for a query. The server would read the milliseconds of the early 1970s as seconds. */
+function instantText(ms: number): string {
+	return ms >= 1e9 && ms < 1e11 ? new Date(ms).toISOString() : String(ms);
+}
+
+/** Returns the server times of the first and last stored sample of a sensor that the caller may read. */
+export async function readExtent(
+	sensorId: string,
+	signal?: AbortSignal,
+): Promise<{ fromMs: number; toMs: number } | null> {
+	const path = `/api/sensors/${encodeURIComponent(sensorId)}/extent?${limitAdminAccess()}`;
+	const { clock_offset_ms, extent } = await rest.request<ResponseBody<typeof extentSchema>>(path, { signal });
+	const offsetMs = clock_offset_ms ?? 0;
+	return extent && { fromMs: extent.from + offsetMs, toMs: extent.to + offsetMs };
 }
 
 /** Chunks of an undecimated read, oldest first. `complete` is false if the request limit was reached. */

@@ -8,7 +8,7 @@ const SLOW_MS = 8_000;
 const VERY_SLOW_MS = 50_000;
 
 /** The connector names of devices that send single messages and do not name themselves. */
-const MESSAGE_CONNECTORS = ["HTTP", "MQTT"];
+export const MESSAGE_CONNECTORS = ["HTTP", "MQTT"];
 
 /** Whether a signal's values are the states of a switch or a door, such as `true`, `"ON"` or `"closed"`. */
 export function isSwitch(attribute: AttributeSummary): boolean {

@@ -26,8 +26,8 @@ describe("nearestSample", () => {
 
 	it("returns the nearest sample across segments", () => {
 		const segments = [segment([0, 10]), segment([20, 30])];
-		expect(nearestSample(segments, 14)).toEqual({ timeMs: 10, values: [20] });
-		expect(nearestSample(segments, 16)).toEqual({ timeMs: 20, values: [40] });
+		expect(nearestSample(segments, 14)).toEqual({ timeMs: 10, values: [20], isExact: true });
+		expect(nearestSample(segments, 16)).toEqual({ timeMs: 20, values: [40], isExact: true });
 	});
 });
 

@@ -2,62 +2,87 @@ import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/p
 import type { ApiError } from "../../../api/api-error.ts";
 import { type HistoryResponse, readHistory } from "../../../api/history-api.ts";
 import { HistoryLoader, RETRY_MS } from "../../../stores/past/history-loader.ts";
+import { pulse } from "../../../stores/pulse.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { delivery } from "../../../stores/streams/delivery.svelte.ts";
-import { streams } from "../../../stores/streams/live-streams.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
-import type { StreamHandle } from "../../../stores/streams/streams.ts";
-import { catalogued } from "../../readout/primary-attribute.ts";
 import { lineIntervalMs } from "../../readout/tile-facts.ts";
-import { type LoadedHistory, planHistory } from "./history-plan.ts";
-import { joinSegments } from "./join-segments.ts";
+import { nearestSample, type PointedSample } from "../nearest-sample.ts";
+import { heldUntil, outagesOf } from "./held-value.ts";
+import { MAX_HISTORY_POINTS } from "./history-plan.ts";
+import { isRecording } from "./is-recording.ts";
+import { joinSegments, type LoadedSegment } from "./join-segments.ts";
 import { liveSegment, shifted } from "./live-segment.ts";
+import { NearbySamples } from "./nearby-samples.svelte.ts";
+import {
+	declaredPattern,
+	mayBeIrregular,
+	observedPattern,
+	type SamplingPattern,
+} from "./sampling-pattern.ts";
 import { gapSegment, silentTail } from "./silent-tail.ts";
-import { historySegment, type TrendSegment } from "./trend-segment.ts";
+import { TrackSource } from "./track-source.ts";
+import { mergeGaps } from "./trend-data.ts";
+import { historySegment, type TrendGap, type TrendSegment } from "./trend-segment.ts";
+import { type HistoryPiece, WindowHistory } from "./window-history.ts";
 
 /** Maximum backlog requested from the server's memory. Older samples are read from history. */
 const SEED_MS = 300_000;
 
+/** The sampling pattern is inferred from this many intervals before the last sample, whatever the window. */
+const PATTERN_INTERVALS = 5_000;
+
 /**
- * The samples of one attribute on the sensor page: stored history joined with the live stream.
+ * The samples of one numeric attribute in a window: stored history joined with the live stream.
  *
  * 1. All segments are in server time.
  * 2. History ends where the live buffer starts, so no sample appears twice.
- * 3. At most one history request is in flight. If the window moves meanwhile, the next request covers it.
  */
 export class AttributeTrack {
-	readonly #handle: StreamHandle;
-	readonly #loader = new HistoryLoader({ read: readHistory, now: () => session.serverNow() });
-	#sensor: SensorSummary;
-	#attribute: AttributeSummary;
-	#response: HistoryResponse | undefined;
-	#loadedRange: LoadedHistory | undefined;
-	#viewToMs = Number.POSITIVE_INFINITY;
-	#loads = $state(0);
-	#loading = $state(false);
+	readonly #source: TrackSource;
+	readonly #history: WindowHistory;
+	readonly #nearby: NearbySamples;
+	readonly #patternLoader = new HistoryLoader({ read: readHistory, now: () => session.serverNow() });
+	#pattern = $state.raw<SamplingPattern | undefined>(undefined);
+	/** Number of samples from which the pattern was inferred. */
+	#patternSamples = 0;
+	#needsPattern: boolean;
+	/** The responses that are drawn, the preferred one first. */
+	#pieces = $state.raw<readonly HistoryPiece[]>([]);
+	#changes = $state(0);
+	#isSharp = $state(false);
 	#error = $state.raw<ApiError | undefined>(undefined);
 
 	constructor(sensor: SensorSummary, attribute: AttributeSummary, windowMs: number) {
-		this.#sensor = sensor;
-		this.#attribute = attribute;
-		this.#handle = streams.acquire(sensor.sensor_id, attribute.attribute_id, {
-			seedMs: Math.min(SEED_MS, Math.max(10_000, windowMs)),
+		this.#source = new TrackSource(sensor, attribute, Math.min(SEED_MS, Math.max(10_000, windowMs)));
+		this.#nearby = new NearbySamples(this.#source, { followsMotion: false });
+		this.#pattern = declaredPattern(attribute);
+		this.#needsPattern = this.#infersPattern;
+		this.#history = new WindowHistory({
+			read: readHistory,
+			now: () => session.serverNow(),
+			query: (plan) => ({
+				...this.#source.query(plan),
+				extremes: !this.#isPosition,
+				outages: this.isStepped || this.#infersPattern,
+			}),
+			changed: () => this.#publish(),
 		});
 	}
 
 	/** The live samples, in device time. */
 	get buffer(): StreamBuffer {
-		return this.#handle.buffer;
+		return this.#source.buffer;
 	}
 
 	/** Catalogue entry of the attribute. */
 	get type(): AttributeType {
-		return catalogued(this.#attribute);
+		return this.#source.type;
 	}
 
 	/** Whether the first history request is still in flight. */
 	get loading(): boolean {
-		return this.#loading && this.#loads === 0;
+		return !this.#isSharp && this.#pieces.length === 0;
 	}
 
 	/** The error of the last history request. Live samples are shown regardless. */
@@ -65,94 +90,187 @@ export class AttributeTrack {
 		return this.#error;
 	}
 
-	/** Whether the window contains more stored data than one request can read. */
+	/** Whether the last window is loaded at a sufficient resolution, or its request has failed. */
+	get isSharp(): boolean {
+		return this.#isSharp;
+	}
+
+	/** Whether each value holds until the next sample. */
+	get isStepped(): boolean {
+		return this.#pattern?.isStepped === true;
+	}
+
+	/** Whether peaks may be missing from the window. */
 	get isPartial(): boolean {
-		return this.#loads > 0 && this.#response?.partial === true;
+		const response = this.#pieces[0]?.response;
+		return response?.partial === true || (this.#isPosition && response?.decimated === true);
 	}
 
 	/** Returns a number that changes whenever the samples change. */
-	version = (): number => this.buffer.version * 4096 + this.#loads;
+	version = (): number => this.buffer.version * 4096 + this.#changes;
 
 	/** Applies the current sensor and attribute summaries from the directory. */
 	update(sensor: SensorSummary, attribute: AttributeSummary): void {
-		this.#sensor = sensor;
-		this.#attribute = attribute;
+		const { lastMs } = this.#source;
+		this.#source.update(sensor, attribute);
+		if (isRecording(sensor) && lastMs !== this.#source.lastMs) this.#history.expire(session.serverNow());
 	}
 
 	/** Returns history and live samples in server time, oldest first. */
 	segments = (): TrendSegment[] => {
-		const interval = lineIntervalMs({ sensor: this.#sensor, attribute: this.#attribute, type: this.type });
-		const live = liveSegment(this.buffer, interval, session.serverNow());
-		const known = joinSegments(this.#stored(interval), this.#loadedRange?.toMs ?? 0, live, this.#viewToMs);
-		const reportedMs = (this.#attribute.last_value?.timestamp ?? Number.NaN) + this.buffer.offsetMs;
-		const lastMs = live.length > 0 ? Math.max(live.time(live.length - 1), reportedMs || 0) : reportedMs;
-		const tail = silentTail({
-			lastMs,
-			nowMs: session.serverNow(),
-			intervalMs: interval,
-			windowMs: Math.max(this.#sensor.window_ms, delivery.notice.interval_ms),
-			online: this.#sensor.status === "online",
-			connected: session.state === "open",
-		});
-		const silent = tail && this.type.delivery !== "event" ? [gapSegment(tail, live.stride)] : [];
-		return [...known, ...silent];
+		const live = this.#live();
+		const loaded = this.#pieces.flatMap((piece) => this.#loaded(piece) ?? []);
+		if (live.length > 0)
+			loaded.unshift({ segment: live, fromMs: live.time(0), toMs: Number.POSITIVE_INFINITY });
+		const known = loaded.length > 0 ? joinSegments(loaded) : [live];
+		const tail = this.#tail();
+		return tail === undefined ? known : [...known, gapSegment(tail, live.stride)];
 	};
+
+	/**
+	 * Returns the sample nearest to a time, the held value of a stepped signal, or undefined in a gap. If only decimated
+	 * points are loaded, it returns one of those until the raw sample has arrived. Reactive.
+	 */
+	sampleAt(timeMs: number): PointedSample | undefined {
+		// The live buffer is not reactive.
+		if (!isRecording(this.#source.sensor)) pulse.tick;
+		const drawn = nearestSample(this.segments(), timeMs);
+		if (drawn === undefined || drawn.isExact) return drawn;
+		const response = this.#nearby.at(timeMs);
+		if (response === undefined) return drawn;
+		const raw = nearestSample([this.#stored(response, timeMs)], timeMs);
+		// After the retention period, only summaries are left.
+		return response.samples === 0 && !this.isStepped ? (raw ?? drawn) : raw;
+	}
 
 	/** Requests history if it is needed to cover the window (in server time). */
 	ensure(fromMs: number, toMs: number, widthPx: number): void {
-		const now = session.serverNow();
-		this.#viewToMs = toMs;
-		if (!this.#loader.isReady || this.type.shape === "structured") return;
-		const interval = Math.max(1, this.#attribute.interval_ms);
-		const live = liveSegment(this.buffer, interval, now);
-		const liveFromMs = live.length > 0 ? live.time(0) : undefined;
-		const plan = planHistory(
-			{ fromMs, toMs, nowMs: now, liveFromMs, widthPx, intervalMs: interval, stride: live.stride },
-			this.#loadedRange,
-		);
-		if (plan) void this.#read(plan.fromMs, plan.toMs, plan.maxPoints);
+		if (this.type.shape === "structured") {
+			this.#isSharp = true;
+			return;
+		}
+		const nowMs = session.serverNow();
+		const isLive = !isRecording(this.#source.sensor);
+		// Devices deliver their backlog shortly after a restart of the server.
+		if (isLive && session.state !== "open") this.#history.expire(nowMs + RETRY_MS);
+		const live = this.#live();
+		this.#history.ensure({
+			fromMs,
+			toMs,
+			nowMs,
+			widthPx,
+			isLive,
+			liveFromMs: live.length > 0 && live.time(0) <= nowMs ? live.time(0) : undefined,
+			intervalMs: this.#intervalMs,
+			stride: this.#isPosition ? 1 : live.stride,
+		});
+		if (this.#needsPattern && this.#patternLoader.isReady) this.#loadPattern(this.#source.lastMs ?? toMs);
+		this.#inferPattern(live);
+		this.#publish();
 	}
 
 	/** Releases the stream and aborts any pending request. */
 	close(): void {
-		this.#loader.abort();
-		this.#handle.release();
+		this.#history.close();
+		this.#nearby.close();
+		this.#patternLoader.abort();
+		this.#source.close();
 	}
 
-	#stored(interval: number): TrendSegment | undefined {
-		if (!this.#response) return undefined;
-		const own = historySegment(this.#response, this.#attribute.interval_ms || interval);
-		return shifted(own, this.buffer.offsetMs);
+	/** Positions keep whole samples, because the extremes of latitude and longitude would combine to points off the route. */
+	get #isPosition(): boolean {
+		return this.type.tile === "map";
 	}
 
-	async #read(fromMs: number, toMs: number, maxPoints: number): Promise<void> {
-		this.#loading = true;
-		const { offsetMs } = this.buffer;
-		const query = {
-			sensorId: this.#sensor.sensor_id,
-			attributeId: this.#attribute.attribute_id,
-			fromMs: fromMs - offsetMs,
-			toMs: toMs - offsetMs,
-			maxPoints,
+	get #intervalMs(): number {
+		return this.#source.attribute.interval_ms || this.type.intervalMs;
+	}
+
+	get #infersPattern(): boolean {
+		const { attribute } = this.#source;
+		return mayBeIrregular(attribute) && declaredPattern(attribute) === undefined;
+	}
+
+	/** Copies the state of the history into the reactive fields. */
+	#publish(): void {
+		const { error, isSharp, newest, sharp, widest } = this.#history;
+		this.#isSharp = isSharp && !this.#needsPattern;
+		this.#error = error;
+		const pieces = [...new Set([sharp ?? newest, widest])].filter((piece) => piece !== undefined);
+		if (pieces[0] === this.#pieces[0] && pieces[1] === this.#pieces[1]) return;
+		this.#pieces = pieces;
+		this.#changes += 1;
+		if (newest?.response) this.#inferPattern(historySegment(newest.response, this.#intervalMs));
+	}
+
+	#loadPattern(toMs: number): void {
+		const fromMs = Math.min(toMs, Math.max(0, toMs - PATTERN_INTERVALS * this.#intervalMs));
+		const finish = (): void => {
+			this.#needsPattern = false;
+			this.#publish();
 		};
-		await this.#loader.load(query, {
-			loaded: (response, pointMs) => {
-				this.#response = response;
-				this.#loadedRange = { fromMs, toMs, pointMs };
-				this.#error = undefined;
-				this.#loads += 1;
-				// Delay the next request. Without live samples, the window always moves past the loaded range, but an immediate
-				// request would return nothing new.
-				this.#loader.pause(this.buffer.length === 0 ? Math.max(RETRY_MS, (toMs - fromMs) / 200) : 500);
+		void this.#patternLoader.load(this.#source.query({ fromMs, toMs, maxPoints: MAX_HISTORY_POINTS }), {
+			loaded: (response) => {
+				this.#inferPattern(historySegment(response, this.#intervalMs));
+				finish();
 			},
-			missing: () => {
-				this.#error = undefined;
-				this.#loader.pause(RETRY_MS);
-			},
-			failed: (error) => {
-				this.#error = error;
-			},
+			missing: finish,
+			failed: finish,
 		});
-		this.#loading = false;
+	}
+
+	/** Infers the pattern again if these are clearly more samples than before. */
+	#inferPattern(samples: TrendSegment): void {
+		if (samples.decimated || samples.length <= 1.1 * this.#patternSamples || !this.#infersPattern) return;
+		this.#patternSamples = samples.length;
+		this.#pattern = observedPattern(this.#source.attribute, samples);
+		this.#changes += 1;
+	}
+
+	#live(): TrendSegment {
+		const nowMs = session.serverNow();
+		return this.#withPattern(liveSegment(this.buffer, lineIntervalMs(this.#source), nowMs), nowMs);
+	}
+
+	#loaded({ fromMs, reachesPresent, response, toMs }: HistoryPiece): LoadedSegment | undefined {
+		const isOpen = reachesPresent && response?.outages?.at(-1)?.to !== response?.to;
+		return response && { fromMs, toMs, segment: this.#stored(response, isOpen ? session.serverNow() : toMs) };
+	}
+
+	#stored(response: HistoryResponse, knownUntilMs: number): TrendSegment {
+		const segment = historySegment(response, this.#intervalMs);
+		const pattern = this.#pattern;
+		if (pattern === undefined) return shifted(segment, this.buffer.offsetMs);
+		const silences = response.gaps.filter(({ from, to }) => to - from > pattern.breakMs);
+		const gaps = mergeGaps([...silences, ...outagesOf(response, this.#source.sensor)]);
+		return this.#withPattern(shifted({ ...segment, gaps }, this.buffer.offsetMs), knownUntilMs);
+	}
+
+	#withPattern(segment: TrendSegment, knownUntilMs: number): TrendSegment {
+		if (this.#pattern === undefined) return segment;
+		const breakMs = Math.max(segment.breakMs, this.#pattern.breakMs);
+		if (!this.isStepped) return { ...segment, breakMs };
+		return { ...segment, breakMs, heldUntilMs: Math.min(knownUntilMs, heldUntil(this.#source.sensor)) };
+	}
+
+	/** Returns the gap since the last sample, if one is overdue. */
+	#tail(): TrendGap | undefined {
+		const { lastMs, sensor } = this.#source;
+		if (lastMs === undefined || isRecording(sensor) || this.type.delivery === "event") return undefined;
+		const nowMs = session.serverNow();
+		const breakMs = this.#pattern?.breakMs ?? 0;
+		if (this.isStepped && nowMs - lastMs <= breakMs) {
+			const from = Math.max(lastMs, heldUntil(sensor));
+			return from < nowMs ? { from, to: nowMs, reason: "sensor offline" } : undefined;
+		}
+		if (nowMs - lastMs <= breakMs) return undefined;
+		return silentTail({
+			lastMs,
+			nowMs,
+			intervalMs: lineIntervalMs(this.#source),
+			windowMs: Math.max(sensor.window_ms, delivery.notice.interval_ms),
+			online: sensor.status === "online",
+			connected: session.state === "open",
+		});
 	}
 }

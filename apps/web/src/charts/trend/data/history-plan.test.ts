@@ -7,7 +7,7 @@ const need = {
 	nowMs: 160_000,
 	liveFromMs: undefined,
 	widthPx: 600,
-	intervalMs: 1000,
+	intervalMs: 1,
 	stride: 1,
 };
 
@@ -22,8 +22,8 @@ describe("planHistory", () => {
 	});
 
 	it("reads every sample if they fit into one response", () => {
-		expect(planHistory({ ...need, intervalMs: 40 }, undefined)?.maxPoints).toBe(2251);
-		expect(planHistory({ ...need, intervalMs: 1 }, undefined)?.maxPoints).toBe(1800);
+		expect(planHistory({ ...need, intervalMs: 40 }, undefined)?.maxPoints).toBe(MAX_HISTORY_POINTS);
+		expect(planHistory({ ...need, intervalMs: 0.1 }, undefined)?.maxPoints).toBe(1800);
 		expect(planHistory({ ...need, intervalMs: 20, stride: 9 }, undefined)?.maxPoints).toBe(1800);
 	});
 
@@ -34,7 +34,7 @@ describe("planHistory", () => {
 
 	it("shrinks the prefetch margin before it falls back to decimated samples", () => {
 		const plan = planHistory({ ...need, intervalMs: 4 }, undefined);
-		expect(plan).toEqual({ fromMs: 80_008, toMs: 160_000, maxPoints: 19_999 });
+		expect(plan).toEqual({ fromMs: 81_600, toMs: 160_000, maxPoints: MAX_HISTORY_POINTS });
 	});
 
 	it("reuses the loaded range until the window leaves it", () => {

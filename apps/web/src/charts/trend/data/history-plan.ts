@@ -20,6 +20,8 @@ export interface HistoryNeed {
 	readonly toMs: number;
 	/** Current server time. No later samples are stored. */
 	readonly nowMs: number;
+	/** Whether further samples may arrive. */
+	readonly isLive: boolean;
 	/** Time of the first sample in the live buffer, or `undefined` if it is empty. */
 	readonly liveFromMs: number | undefined;
 	/** Expected sample interval. */
@@ -53,18 +55,19 @@ export function planHistory(need: HistoryNeed, held: LoadedHistory | undefined):
 		if (covers && fine) return undefined;
 	}
 	// Prefer raw samples to a wide prefetch margin: shrink the margin until the raw samples fit into one response.
+	// The expected interval is an estimate, so a little room stays free.
 	const exact = Math.floor(MAX_HISTORY_POINTS / need.stride);
-	const room = (exact - 2) * need.intervalMs - windowMs;
+	const room = 0.98 * exact * need.intervalMs - windowMs;
 	const after = Math.max(
 		0,
 		Math.min(windowMs / 2, need.nowMs - need.toMs, room > 0 ? room / 2 : windowMs / 2),
 	);
 	const reserve = room > 0 ? Math.min(windowMs / 2, room - after) : windowMs / 2;
-	const fromMs = Math.ceil(need.fromMs - reserve);
+	const fromMs = Math.floor(need.fromMs - reserve);
 	const toMs = Math.ceil(need.toMs + after);
 	const drawn = Math.ceil(((toMs - fromMs) / pixelMs) * 2);
 	// If all values fit into one response, request every sample, so that statistics and readouts are exact.
-	const all = Math.ceil((toMs - fromMs) / Math.max(1, need.intervalMs)) + 1;
-	const points = all <= exact ? Math.max(all, drawn) : drawn;
+	const all = Math.ceil((toMs - fromMs) / need.intervalMs) + 1;
+	const points = all <= exact ? Math.max(exact, drawn) : drawn;
 	return { fromMs, toMs, maxPoints: Math.min(MAX_HISTORY_POINTS, Math.max(200, points)) };
 }

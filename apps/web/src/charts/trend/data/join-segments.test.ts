@@ -16,32 +16,32 @@ function segment(times: number[]): TrendSegment {
 	};
 }
 
-const stored = segment([0, 10, 20, 30]);
-const live = segment([100, 110, 120]);
-const gaps = (heldToMs: number, toMs: number): unknown =>
-	trendData(joinSegments(stored, heldToMs, live, toMs), { fromMs: 0, toMs, pixelMs: 1, stride: 1 }).gaps;
+const loaded = (times: number[], fromMs: number, toMs: number) => ({ segment: segment(times), fromMs, toMs });
+const live = loaded([100, 110, 120], 100, Number.POSITIVE_INFINITY);
+const draw = (...all: ReturnType<typeof loaded>[]) =>
+	trendData(joinSegments(all), { fromMs: 0, toMs: 120, pixelMs: 1, stride: 1 });
 
 describe("joinSegments", () => {
-	it("labels an unloaded range as loading, not as a sensor gap", () => {
-		expect(gaps(35, 120)).toEqual([{ from: 30, to: 100, reason: "loading history" }]);
-	});
-
-	it("omits the live samples if the window ends before them", () => {
-		expect(gaps(35, 60)).toEqual([]);
+	it("draws an unloaded range neither as a line nor as a gap", () => {
+		expect(draw(live, loaded([20, 30], 0, 35))).toMatchObject({
+			ys: [[20, 30, null, 100, 110, 120]],
+			gaps: [],
+		});
 	});
 
 	it("shows a real gap once history is loaded up to the live samples", () => {
-		expect(gaps(100, 120)).toEqual([{ from: 30, to: 100 }]);
+		expect(draw(live, loaded([20, 30], 0, 100)).gaps).toEqual([{ from: 30, to: 100 }]);
 	});
 
 	it("draws no sample twice where history and live samples overlap", () => {
-		const overlapping = joinSegments(segment([80, 90, 100, 110]), 130, live, 120);
-		const data = trendData(overlapping, { fromMs: 0, toMs: 120, pixelMs: 1, stride: 1 });
-		expect(data.x).toEqual([80, 90, 100, 110, 120]);
+		expect(draw(live, loaded([80, 90, 99.9995, 110], 0, 130)).x).toEqual([80, 90, 100, 110, 120]);
 	});
 
-	it("works with only history or only live samples", () => {
-		expect(joinSegments(undefined, 0, live, 120)).toEqual([live]);
-		expect(joinSegments(stored, 35, segment([]), 120)).toEqual([stored]);
+	it("draws coarse points on both sides of fine ones", () => {
+		const coarse = loaded([0, 25, 50, 75, 100], 0, 120);
+		expect(draw(loaded([39, 45, 55, 61], 40, 60), coarse)).toMatchObject({
+			x: [0, 25, 45, 55, 75, 100],
+			gaps: [],
+		});
 	});
 });

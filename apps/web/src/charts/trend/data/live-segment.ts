@@ -1,5 +1,5 @@
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
-import { GAP_INTERVALS, type TrendSegment } from "./trend-segment.ts";
+import { GAP_INTERVALS, type TrendGap, type TrendSegment } from "./trend-segment.ts";
 
 /** A gap in the received samples is filled from history once it is this old. By then, the samples are stored. */
 const SETTLED_MS = 5_000;
@@ -36,14 +36,12 @@ export function liveSegment(buffer: StreamBuffer, intervalMs: number, serverNowM
 /** Shifts a segment by `byMs`, to convert device time to server time. */
 export function shifted(segment: TrendSegment, byMs: number): TrendSegment {
 	if (byMs === 0) return segment;
+	const move = (gap: TrendGap): TrendGap => ({ ...gap, from: gap.from + byMs, to: gap.to + byMs });
 	return {
-		length: segment.length,
-		stride: segment.stride,
-		breakMs: segment.breakMs,
-		decimated: segment.decimated,
-		samples: segment.samples,
-		gaps: segment.gaps.map((gap) => ({ ...gap, from: gap.from + byMs, to: gap.to + byMs })),
+		...segment,
+		...(segment.heldUntilMs !== undefined && { heldUntilMs: segment.heldUntilMs + byMs }),
+		...(segment.reasons && { reasons: segment.reasons.map(move) }),
+		gaps: segment.gaps.map(move),
 		time: (index) => segment.time(index) + byMs,
-		value: (index, component) => segment.value(index, component),
 	};
 }

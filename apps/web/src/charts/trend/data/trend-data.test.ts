@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryResponse } from "../../../api/history-api.ts";
 import { shifted } from "./live-segment.ts";
 import { mergeGaps, trendData } from "./trend-data.ts";
-import { before, historySegment, type TrendSegment } from "./trend-segment.ts";
+import { between, historySegment, type TrendSegment } from "./trend-segment.ts";
 
 function segment(
 	times: number[],
@@ -31,7 +31,7 @@ function answer(part: Partial<HistoryResponse>): HistoryResponse {
 		unit: null,
 		fields: ["value"],
 		from: 0,
-		to: 0,
+		to: 10_000,
 		samples: part.dt?.length ?? 0,
 		decimated: false,
 		t0: 0,
@@ -60,7 +60,7 @@ describe("trendData", () => {
 	it("joins history and live samples without a gap or duplicates", () => {
 		const stored = historySegment(answer({ t0: 0, dt: [0, 100, 200, 300], v: [0, 1, 2, 3] }), 100);
 		const live = segment([200, 300, 400], [2, 3, 4], 300);
-		const data = trendData([before(stored, 200), live], view);
+		const data = trendData([between(stored, 0, 200), live], view);
 		expect(data.x).toEqual([0, 100, 200, 300, 400]);
 		expect(data.ys[0]).toEqual([0, 1, 2, 3, 4]);
 		expect(data.gaps).toEqual([]);
@@ -110,7 +110,7 @@ describe("trendData", () => {
 			1,
 		);
 		const data = trendData([stored], { ...view, toMs: 3000 });
-		expect(data.ys[0]).not.toContain(null);
+		expect(data.x.filter((_, index) => data.ys[0]![index] === null)).toEqual([1495]);
 		expect(data.gaps).toEqual([{ from: 1000, to: 1990 }]);
 	});
 

@@ -23,23 +23,31 @@ export interface TrendView {
  * 3. One sample beyond each edge is included, so that lines reach the edges.
  * 4. Above four samples per pixel, each pixel is reduced to the minimum and maximum of every component. The buckets
  *    are aligned to absolute time, so that a scrolling window does not shimmer.
+ * 5. A held value gets a corner point before the next sample, and continues after a known outage.
  */
 export function trendData(segments: readonly TrendSegment[], view: TrendView): TrendData {
-	const data: TrendData = { x: [], ys: Array.from({ length: view.stride }, () => []), gaps: [] };
-	const writer = new PointWriter(data);
-	for (const segment of segments) {
+	const isVisible = (gap: TrendGap): boolean => gap.to > view.fromMs && gap.from < view.toMs;
+	const known = mergeGaps(segments.flatMap((segment) => segment.gaps.filter(isVisible)));
+	const data: TrendData = { x: [], ys: Array.from({ length: view.stride }, () => []), gaps: [...known] };
+	const writer = new PointWriter(
+		data,
+		view,
+		known.filter(({ from, to }) => to - from > view.pixelMs),
+	);
+	const first = segments.findLastIndex((segment) => segment.length > 0 && segment.time(0) < view.fromMs);
+	for (const segment of segments.slice(Math.max(0, first))) {
+		if (writer.lastMs >= view.toMs) break;
 		const start = Math.max(0, firstAtOrAfter(segment, view.fromMs) - 1);
 		const end = Math.min(segment.length, firstAtOrAfter(segment, view.toMs) + 1);
-		if (end <= start) continue;
-		const span = segment.time(end - 1) - segment.time(start);
-		const dense = end - start > 64 && (end - start) * view.pixelMs > 4 * span;
 		writer.begin(segment);
-		if (dense) writeBuckets(segment, start, end, view, writer);
-		else for (let index = start; index < end; index++) writer.sample(segment, index);
+		// The samples beyond the edges may be far away.
+		const dense =
+			end - start > 64 &&
+			(end - start) * view.pixelMs > 4 * (segment.time(end - 2) - segment.time(start + 1));
+		if (dense) writeBuckets(segment, start, end, view.pixelMs, writer);
+		else for (let index = start; index < end; index++) writer.bucket(segment, index, index);
 	}
-	for (const segment of segments) {
-		for (const gap of segment.gaps) if (gap.to > view.fromMs && gap.from < view.toMs) data.gaps.push(gap);
-	}
+	writer.endLine();
 	const reasons = segments.flatMap((segment) => segment.reasons ?? []);
 	return { ...data, gaps: mergeGaps(data.gaps).map((gap) => explained(gap, reasons)) };
 }
@@ -53,120 +61,147 @@ function explained(gap: TrendGap, reasons: readonly TrendGap[]): TrendGap {
 }
 
 class PointWriter {
+	/** Time of the last sample of the current line. */
+	lastMs = Number.NEGATIVE_INFINITY;
 	readonly #data: TrendData;
-	#last = Number.NEGATIVE_INFINITY;
-	#breakMs = 0;
-	#next = 0;
+	readonly #view: TrendView;
+	/** The known gaps that the line has not passed yet, the earliest last. */
+	readonly #gaps: TrendGap[];
+	/** The segment and index of the last sample of the current line. */
+	#segment: TrendSegment | undefined;
+	#index = 0;
+	#heldUntilMs: number | undefined;
 
-	constructor(data: TrendData) {
+	constructor(data: TrendData, view: TrendView, gaps: readonly TrendGap[]) {
 		this.#data = data;
+		this.#view = view;
+		this.#gaps = gaps.toReversed();
 	}
 
 	begin(segment: TrendSegment): void {
-		// Between segments, the larger threshold applies: the last point of decimated history may represent a full bucket.
-		this.#breakMs = Math.max(this.#next, segment.breakMs);
-		this.#next = segment.breakMs;
-	}
-
-	/** Inserts a gap if the step to `timeMs` is too long. Must be called before the point at that time is written. */
-	step(timeMs: number): void {
-		if (timeMs - this.#last > this.#breakMs && this.#last > Number.NEGATIVE_INFINITY) {
-			this.#data.gaps.push({ from: this.#last, to: timeMs });
-			this.#data.x.push((this.#last + timeMs) / 2);
-			for (const row of this.#data.ys) row.push(null);
+		if (segment.isDetached && this.#segment !== undefined) {
+			this.endLine(segment.length > 0 ? segment.time(0) : this.lastMs);
+			this.#break(this.#data.x.at(-1)!);
 		}
-		if (this.#last > Number.NEGATIVE_INFINITY) this.#breakMs = this.#next;
-		this.#last = timeMs;
+		this.#heldUntilMs = segment.heldUntilMs ?? this.#heldUntilMs;
 	}
 
-	point(timeMs: number, read: (component: number) => number): void {
+	/** Writes the minimum and maximum of each component from sample `first` to `last`, in the order of occurrence. */
+	bucket(segment: TrendSegment, first: number, last: number): void {
+		const { x, ys } = this.#data;
+		const timeMs = segment.time(first);
+		// Between segments, the larger threshold applies: a point of decimated history may represent a full bucket.
+		if (this.#segment !== undefined) this.#advance(timeMs, Math.max(segment.breakMs, this.#segment.breakMs));
+		this.#segment = segment;
+		this.#index = last;
+		this.lastMs = last === first ? timeMs : segment.time(last);
+		x.push(timeMs);
+		if (last > first) x.push(this.lastMs);
+		for (let component = 0; component < ys.length; component++) {
+			let low = Number.POSITIVE_INFINITY;
+			let high = Number.NEGATIVE_INFINITY;
+			let rises = true;
+			for (let index = first; index <= last && component < segment.stride; index++) {
+				const value = segment.value(index, component);
+				if (value < low) {
+					low = value;
+					rises = false;
+				}
+				if (value > high) {
+					high = value;
+					rises = true;
+				}
+			}
+			ys[component]!.push(drawable(rises ? low : high));
+			if (last > first) ys[component]!.push(drawable(rises ? high : low));
+		}
+	}
+
+	/** Continues a held value for as long as it is known, but not beyond `limitMs`. */
+	endLine(limitMs = this.#view.toMs): void {
+		if (this.#segment !== undefined && this.#heldUntilMs !== undefined) {
+			const untilMs = Math.min(this.#heldUntilMs, limitMs, this.lastMs + this.#segment.breakMs);
+			if (untilMs > this.lastMs) this.#hold(untilMs);
+		}
+		this.#segment = undefined;
+	}
+
+	/** Writes the breaks and corners between the last sample and the next one. */
+	#advance(timeMs: number, breakMs: number): void {
+		if (timeMs - this.lastMs > breakMs) {
+			this.#data.gaps.push({ from: this.lastMs, to: timeMs });
+			this.#break((this.lastMs + timeMs) / 2);
+		} else if (this.#heldUntilMs !== undefined) this.#hold(timeMs);
+		else
+			while (this.#gaps.length > 0 && middleOf(this.#gaps.at(-1)!) < timeMs) {
+				const middleMs = middleOf(this.#gaps.pop()!);
+				if (middleMs > this.lastMs) this.#break(middleMs);
+			}
+	}
+
+	#hold(untilMs: number): void {
+		// The server rounds the ends of a gap down to whole milliseconds.
+		while (this.#gaps.length > 0 && this.#gaps.at(-1)!.from + 1 < untilMs) {
+			const gap = this.#gaps.pop()!;
+			if (gap.to <= this.lastMs) continue;
+			const fromMs = Math.max(gap.from, this.lastMs);
+			this.#corner(fromMs);
+			this.#break(fromMs);
+			if (gap.to + 1 > untilMs) return;
+			this.#corner(gap.to);
+		}
+		this.#corner(untilMs);
+	}
+
+	/** Repeats the last sample's values at a later time. */
+	#corner(timeMs: number): void {
+		const segment = this.#segment!;
 		this.#data.x.push(timeMs);
-		this.#data.ys.forEach((row, component) => {
-			const value = read(component);
-			row.push(Number.isFinite(value) ? value : null);
-		});
+		for (const [component, row] of this.#data.ys.entries())
+			row.push(component < segment.stride ? drawable(segment.value(this.#index, component)) : null);
 	}
 
-	sample(segment: TrendSegment, index: number): void {
-		const time = segment.time(index);
-		this.step(time);
-		this.point(time, (component) =>
-			component < segment.stride ? segment.value(index, component) : Number.NaN,
-		);
+	#break(timeMs: number): void {
+		this.#data.x.push(timeMs);
+		for (const row of this.#data.ys) row.push(null);
 	}
+}
+
+function drawable(value: number): number | null {
+	return Number.isFinite(value) ? value : null;
+}
+
+function middleOf({ from, to }: TrendGap): number {
+	return (from + to) / 2;
 }
 
 function writeBuckets(
 	segment: TrendSegment,
 	start: number,
 	end: number,
-	view: TrendView,
+	pixelMs: number,
 	writer: PointWriter,
 ): void {
-	const stride = Math.min(view.stride, segment.stride);
-	const bucket = new MinMaxBucket(stride);
-	let key = Number.NaN;
-	for (let index = start; index < end; index++) {
-		const time = segment.time(index);
-		const own = Math.floor(time / view.pixelMs);
-		const jump = index > start && time - segment.time(index - 1) > segment.breakMs;
-		if (own !== key || jump) {
-			bucket.flush(writer);
+	const write = (first: number, last: number): void => {
+		// The value that holds after a bucket is its last, which need not be an extreme.
+		const isHeld = segment.heldUntilMs !== undefined && last > first;
+		writer.bucket(segment, first, isHeld ? last - 1 : last);
+		if (isHeld) writer.bucket(segment, last, last);
+	};
+	let first = start;
+	let previousMs = segment.time(start);
+	let key = Math.floor(previousMs / pixelMs);
+	for (let index = start + 1; index < end; index++) {
+		const timeMs = segment.time(index);
+		const own = Math.floor(timeMs / pixelMs);
+		if (own !== key || timeMs - previousMs > segment.breakMs) {
+			write(first, index - 1);
+			first = index;
 			key = own;
-			writer.step(time);
 		}
-		bucket.add(segment, index, time);
-		writer.step(time);
+		previousMs = timeMs;
 	}
-	bucket.flush(writer);
-}
-
-/** Minimum and maximum of each component over the samples of one pixel, written in order of occurrence. */
-class MinMaxBucket {
-	readonly #low: Float64Array;
-	readonly #high: Float64Array;
-	readonly #lowFirst: boolean[];
-	#first = 0;
-	#last = 0;
-	#count = 0;
-
-	constructor(stride: number) {
-		this.#low = new Float64Array(stride);
-		this.#high = new Float64Array(stride);
-		this.#lowFirst = new Array<boolean>(stride).fill(true);
-	}
-
-	add(segment: TrendSegment, index: number, time: number): void {
-		if (this.#count === 0) {
-			this.#low.fill(Number.POSITIVE_INFINITY);
-			this.#high.fill(Number.NEGATIVE_INFINITY);
-			this.#first = time;
-		}
-		this.#count += 1;
-		this.#last = time;
-		for (let component = 0; component < this.#low.length; component++) {
-			const value = segment.value(index, component);
-			if (value < (this.#low[component] as number)) {
-				this.#low[component] = value;
-				this.#lowFirst[component] = false;
-			}
-			if (value > (this.#high[component] as number)) {
-				this.#high[component] = value;
-				this.#lowFirst[component] = true;
-			}
-		}
-	}
-
-	flush(writer: PointWriter): void {
-		if (this.#count === 0) return;
-		const early = (component: number): number =>
-			(this.#lowFirst[component] ? this.#low[component] : this.#high[component]) ?? Number.NaN;
-		const late = (component: number): number =>
-			(this.#lowFirst[component] ? this.#high[component] : this.#low[component]) ?? Number.NaN;
-		writer.point(this.#first, early);
-		if (this.#count > 1) writer.point(this.#last, late);
-		this.#count = 0;
-	}
+	write(first, end - 1);
 }
 
 /** Sorts gaps and merges overlapping ones. A merged gap has the first known reason. */

@@ -28,13 +28,20 @@ export interface TrendSegment {
 	readonly decimated: boolean;
 	/** Number of raw samples that the points represent. */
 	readonly samples: number;
+	/** Set if each value holds until the next sample. The last one holds until this time. */
+	readonly heldUntilMs?: number;
+	/** Set if the time before the segment is not loaded. It is drawn neither as a line nor as a gap. */
+	readonly isDetached?: true;
 }
+
+/** Times that differ by less are those of one sample, in ms. The history rounds times to about a microsecond. */
+export const SAME_TIME_MS = 0.002;
 
 /** A gap is a step of more than this many expected intervals. */
 export const GAP_INTERVALS = 3;
 
 /** Returns the index of the first sample at or after `timeMs`, or the segment's length if there is none. */
-export function firstAtOrAfter(segment: TrendSegment, timeMs: number): number {
+export function firstAtOrAfter(segment: Pick<TrendSegment, "length" | "time">, timeMs: number): number {
 	let low = 0;
 	let high = segment.length;
 	while (low < high) {
@@ -55,7 +62,9 @@ export function historySegment(answer: HistoryResponse, intervalMs: number): Tre
 	const stride = Math.max(1, answer.fields.length);
 	const values = answer.v as readonly (number | null)[];
 	const length = answer.dt.length;
-	const meanStep = length > 1 ? ((answer.dt[length - 1] ?? 0) - (answer.dt[0] ?? 0)) / (length - 1) : 0;
+	// The first and the last point may be distant neighbours of the range.
+	const spanMs = Math.min(answer.to - answer.from, (answer.dt[length - 1] ?? 0) - (answer.dt[0] ?? 0));
+	const meanStep = length > 1 ? spanMs / (length - 1) : 0;
 	const breakMs = GAP_INTERVALS * (answer.decimated ? Math.max(intervalMs, 2 * meanStep) : intervalMs);
 	return {
 		length,
@@ -63,7 +72,7 @@ export function historySegment(answer: HistoryResponse, intervalMs: number): Tre
 		breakMs,
 		gaps: answer.gaps,
 		decimated: answer.decimated,
-		samples: answer.samples,
+		samples: answer.decimated ? answer.samples : length,
 		time: (index) => answer.t0 + (answer.dt[index] ?? 0),
 		value(index, component) {
 			const value = values[index * stride + component];
@@ -72,22 +81,21 @@ export function historySegment(answer: HistoryResponse, intervalMs: number): Tre
 	};
 }
 
-/**
- * Returns the part of a segment before `endMs` (exclusive). Used to end history where the live buffer starts, so that
- * no sample is drawn twice.
- */
-export function before(segment: TrendSegment, endMs: number): TrendSegment {
-	const length = firstAtOrAfter(segment, endMs);
-	if (length === segment.length) return segment;
-	const share = segment.length === 0 ? 0 : length / segment.length;
+/** Returns the part of a segment from `fromMs` to just before `toMs`. */
+export function between(segment: TrendSegment, fromMs: number, toMs: number): TrendSegment {
+	const start = firstAtOrAfter(segment, fromMs);
+	const length = firstAtOrAfter(segment, toMs) - start;
+	const gaps = segment.gaps
+		.filter((gap) => gap.to > fromMs && gap.from < toMs)
+		.map((gap) => ({ ...gap, from: Math.max(gap.from, fromMs), to: Math.min(gap.to, toMs) }));
 	return {
+		...segment,
 		length,
-		stride: segment.stride,
-		breakMs: segment.breakMs,
-		decimated: segment.decimated,
-		gaps: segment.gaps.filter((gap) => gap.to <= endMs),
-		samples: segment.decimated ? Math.round(segment.samples * share) : length,
-		time: (index) => segment.time(index),
-		value: (index, component) => segment.value(index, component),
+		gaps,
+		samples: length === 0 ? 0 : Math.round((segment.samples * length) / segment.length),
+		...(start > 0 && {
+			time: (index) => segment.time(start + index),
+			value: (index, component) => segment.value(start + index, component),
+		}),
 	};
 }

@@ -1,0 +1,263 @@
+import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
+import { ApiError } from "../../../api/api-error.ts";
+import { RETRY_MS } from "../../../stores/past/history-loader.ts";
+import { session } from "../../../stores/session.svelte.ts";
+import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
+import type { TimeRange } from "../trend-axis.svelte.ts";
+import { heldUntil } from "./held-value.ts";
+import { MAX_HISTORY_POINTS } from "./history-plan.ts";
+import { isRecording } from "./is-recording.ts";
+import { NearbySamples } from "./nearby-samples.svelte.ts";
+import { MAX_EVENTS, readValues, type StoredValues, valuesOf } from "./read-values.ts";
+import {
+	isRepeated,
+	type LabelKind,
+	labelKind,
+	type SignalEvent,
+	type TimedValue,
+	toEvents,
+	toPeriods,
+} from "./signal-event.ts";
+import { TrackSource } from "./track-source.ts";
+import { mergeGaps } from "./trend-data.ts";
+import { SAME_TIME_MS } from "./trend-segment.ts";
+
+/** A live value is stored within this time, in ms. */
+const STORED_MS = 3_000;
+
+/** Minimum interval between requests, in ms. */
+const PAUSE_MS = 200;
+
+/** Structures are loaded this far ahead, so that a replay does not stall. In ms. */
+const AHEAD_MS = 1_000;
+
+/** Stored values with their range of server time. It ends at Infinity if the live stream continues it. */
+type Loaded = StoredValues & TimeRange;
+
+/**
+ * The states, events or structured values of one attribute: stored history joined with the live stream.
+ *
+ * 1. The whole signal is loaded if it has at most MAX_EVENTS values, and otherwise the range around the window.
+ * 2. The live stream may skip values, so the stored ones replace it shortly afterwards.
+ */
+export class EventTrack {
+	readonly #source: TrackSource;
+	readonly #nearby: NearbySamples;
+	#loaded = $state.raw<Loaded | undefined>(undefined);
+	#kind = $state<LabelKind>("events");
+	#events = $state.raw<readonly SignalEvent[]>([]);
+	#isComplete = $state(false);
+	#loading = $state(true);
+	#error = $state.raw<ApiError | undefined>(undefined);
+	#liveVersion = $state(0);
+	/** The inputs from which the events were computed. */
+	#inputs: readonly unknown[] = [];
+	#view: { window: TimeRange; whole: TimeRange | undefined } | undefined;
+	#request: { range: TimeRange; abort: AbortController } | undefined;
+	#fitsWhole = true;
+	#readAtMs = 0;
+	#changedAtMs = 0;
+	#pausedUntilMs = 0;
+
+	constructor(sensor: SensorSummary, attribute: AttributeSummary) {
+		this.#source = new TrackSource(sensor, attribute, 10_000);
+		this.#nearby = new NearbySamples(this.#source, { followsMotion: true });
+		this.#kind = labelKind(attribute, []);
+	}
+
+	/** The live values, in device time. */
+	get buffer(): StreamBuffer {
+		return this.#source.buffer;
+	}
+
+	get type(): AttributeType {
+		return this.#source.type;
+	}
+
+	get kind(): LabelKind {
+		return this.#kind;
+	}
+
+	/** The events or periods in time order. The array is replaced when they change. */
+	get events(): readonly SignalEvent[] {
+		return this.#events;
+	}
+
+	/** Whether `events` covers the whole signal. */
+	get isComplete(): boolean {
+		return this.#isComplete;
+	}
+
+	/** Whether even the window has too many events, so that some are left out. */
+	get isPartial(): boolean {
+		return this.#loaded?.isThinned === true;
+	}
+
+	/** Whether the events of the last window have yet to arrive. */
+	get loading(): boolean {
+		return this.#loading;
+	}
+
+	get error(): ApiError | undefined {
+		return this.#error;
+	}
+
+	/** Applies the current sensor and attribute summaries from the directory. */
+	update(sensor: SensorSummary, attribute: AttributeSummary): void {
+		const hasReturned = sensor.status === "online" && this.#source.sensor.status !== "online";
+		if (hasReturned) this.#changedAtMs = session.serverNow();
+		this.#source.update(sensor, attribute);
+	}
+
+	/** Loads the events that are missing, and takes over new live values. */
+	ensure(window: TimeRange, whole: TimeRange | undefined): void {
+		const nowMs = session.serverNow();
+		this.#view = { window, whole };
+		if (this.#liveVersion !== this.buffer.version || session.state !== "open") this.#changedAtMs = nowMs;
+		this.#liveVersion = this.buffer.version;
+		this.#publish();
+		if (this.#kind === "structure" || nowMs < this.#pausedUntilMs) return;
+		const needsWhole = whole !== undefined && this.#fitsWhole && !covers(this.#loaded, whole);
+		if (needsWhole || !this.#hasWindow(window)) this.#loadAround(window, this.#fitsWhole ? whole : undefined);
+		else this.#loadNewest(nowMs);
+	}
+
+	/** Returns the last structured value at or before a time, both in server time. Reactive. */
+	valueAt(timeMs: number): TimedValue | undefined {
+		this.#liveVersion;
+		const { offsetMs, structured } = this.buffer;
+		const isPast = ({ t }: TimedValue): boolean => t + offsetMs <= timeMs;
+		const found = structured.findLast(isPast) ?? this.#storedAround(timeMs).findLast(isPast);
+		return found && { t: found.t + offsetMs, value: found.value };
+	}
+
+	/** Releases the stream and aborts any pending request. */
+	close(): void {
+		this.#request?.abort.abort();
+		this.#nearby.close();
+		this.#source.close();
+	}
+
+	#storedAround(timeMs: number): TimedValue[] {
+		const lastMs = this.#source.lastMs ?? timeMs;
+		const around = this.#nearby.at(Math.min(timeMs, lastMs));
+		if (around !== undefined) this.#nearby.at(Math.min(timeMs + AHEAD_MS, lastMs));
+		const response = around ?? this.#nearby.newest;
+		return response === undefined ? [] : valuesOf(response);
+	}
+
+	#hasWindow(window: TimeRange): boolean {
+		const loaded = this.#loaded;
+		if (loaded === undefined) return false;
+		if (this.#isComplete && isRecording(this.#source.sensor)) return true;
+		if (!covers(loaded, window)) return false;
+		const loadedMs = Math.min(loaded.toMs, this.#readAtMs) - loaded.fromMs;
+		return !loaded.isThinned || loadedMs <= 3 * (window.toMs - window.fromMs);
+	}
+
+	#loadAround(window: TimeRange, whole: TimeRange | undefined): void {
+		const pending = this.#request?.range;
+		const isUseful = pending !== undefined && pending.fromMs <= window.toMs && pending.toMs >= window.fromMs;
+		if (isUseful) return;
+		const marginMs = (window.toMs - window.fromMs) / 2;
+		const fromMs = Math.min(window.fromMs - marginMs, (whole ?? window).fromMs);
+		const toMs = Math.max(window.toMs + marginMs, (whole ?? window).toMs);
+		const reachesPresent = whole !== undefined || toMs >= session.serverNow();
+		const isOpen = reachesPresent && !isRecording(this.#source.sensor);
+		const range = { fromMs, toMs: isOpen ? Number.POSITIVE_INFINITY : toMs };
+		void this.#read(range, (stored) => {
+			if (stored.isThinned) this.#fitsWhole = false;
+			return { ...stored, ...range };
+		});
+	}
+
+	/** Appends the values that were stored since the last request. */
+	#loadNewest(nowMs: number): void {
+		const loaded = this.#loaded;
+		if (loaded?.toMs !== Number.POSITIVE_INFINITY || this.#request !== undefined) return;
+		if (this.#readAtMs > this.#changedAtMs + STORED_MS || nowMs < this.#readAtMs + STORED_MS) return;
+		const { offsetMs } = this.buffer;
+		const last = loaded.values.at(-1);
+		void this.#read({ fromMs: last ? last.t + offsetMs : loaded.fromMs, toMs: loaded.toMs }, (stored) => {
+			const all = loaded.values.concat(after(stored.values, last));
+			const values = all.slice(-MAX_EVENTS);
+			return {
+				values,
+				fromMs: values.length < all.length ? values[0]!.t + offsetMs : loaded.fromMs,
+				toMs: loaded.toMs,
+				outages: mergeGaps([...loaded.outages, ...stored.outages]),
+				silences: mergeGaps([...loaded.silences, ...stored.silences]),
+				isThinned: loaded.isThinned || stored.isThinned,
+			};
+		});
+	}
+
+	async #read(range: TimeRange, toLoaded: (stored: StoredValues) => Loaded): Promise<void> {
+		this.#request?.abort.abort();
+		this.#request = { range, abort: new AbortController() };
+		const { signal } = this.#request.abort;
+		const nowMs = session.serverNow();
+		this.#pausedUntilMs = nowMs + PAUSE_MS;
+		const toMs = Number.isFinite(range.toMs) ? range.toMs : Math.max(range.fromMs, nowMs);
+		const query = this.#source.query({ fromMs: range.fromMs, toMs, maxPoints: MAX_HISTORY_POINTS });
+		try {
+			const stored = await readValues({ ...query, outages: true, signal }, this.#source.sensor);
+			if (signal.aborted) return;
+			this.#loaded = toLoaded(stored);
+			this.#readAtMs = nowMs;
+			this.#error = undefined;
+		} catch (error) {
+			if (signal.aborted) return;
+			this.#error = ApiError.from(error);
+			this.#pausedUntilMs = session.serverNow() + RETRY_MS;
+		}
+		this.#request = undefined;
+		this.#publish();
+	}
+
+	/** Updates the reactive fields. */
+	#publish(): void {
+		if (this.#view === undefined) return;
+		const { whole, window } = this.#view;
+		const { sensor } = this.#source;
+		const lastMs = isRecording(sensor) && whole !== undefined ? whole.toMs : heldUntil(sensor);
+		const endMs = Math.min(lastMs, this.#loaded?.toMs ?? lastMs);
+		const inputs = [this.#loaded, this.#liveVersion, endMs];
+		if (inputs.some((input, index) => input !== this.#inputs[index])) this.#compute(endMs);
+		this.#inputs = inputs;
+		this.#isComplete = whole !== undefined && covers(this.#loaded, whole) && !this.isPartial;
+		this.#loading = this.#kind !== "structure" && this.#error === undefined && !this.#hasWindow(window);
+	}
+
+	#compute(endMs: number): void {
+		const { outages = [], silences = [], toMs, values: stored = [] } = this.#loaded ?? {};
+		const values = Number.isFinite(toMs)
+			? stored
+			: stored.concat(after(liveValues(this.buffer), stored.at(-1)));
+		const { offsetMs } = this.buffer;
+		this.#kind = labelKind(this.#source.attribute, values);
+		if (this.#kind === "events") this.#events = toEvents(this.type, values, offsetMs);
+		else if (this.#kind === "states") {
+			// A live device may repeat its state at any time, for example with each of its other values.
+			const isPeriodic = isRecording(this.#source.sensor) && isRepeated(values);
+			const unknown = mergeGaps(isPeriodic ? [...outages, ...silences] : outages);
+			this.#events = toPeriods(this.type, values, { endMs, offsetMs, outages: unknown });
+		} else if (this.#events.length > 0) this.#events = [];
+	}
+}
+
+function covers(outer: TimeRange | undefined, inner: TimeRange): boolean {
+	return outer !== undefined && outer.fromMs <= inner.fromMs && outer.toMs >= inner.toMs;
+}
+
+function after(values: readonly TimedValue[], last: TimedValue | undefined): readonly TimedValue[] {
+	return last === undefined ? values : values.filter(({ t }) => t > last.t + SAME_TIME_MS);
+}
+
+function liveValues({ ring, structured, type }: StreamBuffer): readonly TimedValue[] {
+	if (type.shape === "structured") return structured;
+	return Array.from({ length: ring.length }, (_, index) => ({
+		t: ring.time(index),
+		value: type.fields.map((_field, field) => ring.value(index, field)),
+	}));
+}

@@ -1,0 +1,76 @@
+import type { SensorSummary } from "@sensocto/protocol";
+import { ApiError } from "../../../api/api-error.ts";
+import {
+	type HistoryQuery,
+	type HistoryResponse,
+	readFullHistory,
+	readHistory,
+} from "../../../api/history-api.ts";
+import { type RestClient, rest } from "../../../api/rest-client.ts";
+import { outagesOf } from "./held-value.ts";
+import type { TimedValue } from "./signal-event.ts";
+import type { TrendGap } from "./trend-segment.ts";
+
+/** Maximum number of a signal's events that a tab loads. A day has about 100 000 heartbeats. */
+export const MAX_EVENTS = 250_000;
+
+/** The values of a range, in device time. */
+export interface StoredValues {
+	readonly values: readonly TimedValue[];
+	readonly outages: readonly TrendGap[];
+	/** Silences of several intervals. They are gaps only if the signal is periodic. */
+	readonly silences: readonly TrendGap[];
+	/** Whether the range has too many values, so that these are a selection. */
+	readonly isThinned: boolean;
+}
+
+/** Returns the samples of a response, in device time. */
+export function valuesOf({ dt, fields: { length }, t0, v }: HistoryResponse): TimedValue[] {
+	return dt.map((ms, index) => ({
+		t: t0 + ms,
+		value: length === 0 ? v[index]! : v.slice(index * length, (index + 1) * length),
+	}));
+}
+
+/** Reads all values of a range, if there are at most MAX_EVENTS. */
+export async function readValues(
+	query: HistoryQuery,
+	sensor: SensorSummary,
+	client: RestClient = rest,
+): Promise<StoredValues> {
+	const pieces = await readPieces(query, client).catch((error: unknown) => {
+		// A new signal may not have reached the database yet.
+		if (ApiError.from(error).status === 404) return [];
+		throw error;
+	});
+	const values: TimedValue[] = [];
+	// The neighbours of one piece are samples of the next.
+	for (const value of pieces.flatMap(valuesOf))
+		if (values.length === 0 || value.t > values.at(-1)!.t) values.push(value);
+	return {
+		values,
+		outages: pieces.flatMap((piece) => outagesOf(piece, sensor)),
+		silences: pieces.flatMap(({ gaps }) => gaps),
+		isThinned: pieces.some(({ decimated }) => decimated),
+	};
+}
+
+async function readPieces(query: HistoryQuery, client: RestClient): Promise<HistoryResponse[]> {
+	const overview = await readHistory(query, client);
+	if (!overview.decimated || overview.partial || overview.samples > MAX_EVENTS) return [overview];
+	// The overview shows where the values are. The spare capacity of each part allows for an uneven density.
+	const count = Math.ceil((1.3 * overview.samples) / query.maxPoints);
+	const { dt, t0 } = overview;
+	const cuts = Array.from({ length: count }, (_, part) =>
+		Math.floor(t0 + dt[Math.floor((part * dt.length) / count)]!),
+	);
+	const inside = cuts.slice(1).filter((ms) => ms > overview.from && ms <= overview.to);
+	const starts = [overview.from, ...new Set(inside)];
+	const parts = await Promise.all(
+		starts.map((fromMs, part) => {
+			const nextMs = starts[part + 1] ?? overview.to + 1;
+			return readFullHistory({ ...query, fromMs, toMs: nextMs - 1 }, client);
+		}),
+	);
+	return parts.every(({ complete }) => complete) ? parts.flatMap(({ pieces }) => pieces) : [overview];
+}
