@@ -55,6 +55,9 @@ const sensors: Story = async ({ host, member: { belt, caller } }) => {
 	])
 		await caller.get(`/api/sensors/${belt}${part}`);
 	await caller.get(`/api/sensors/${belt}/annotations?${range}`);
+	await caller.get(`/api/sensors/${belt}/notes`);
+	await caller.get(`/api/sensors/${belt}/attributes/rr/summary?${range}`);
+	await caller.get(`/api/sensors/${belt}/attributes/rr/spectrum?${range}`);
 	await host.caller.get(`/api/sensors/${belt}/attributes/rr/history?${range}`);
 	await host.caller.get(`/api/export?sensors=${belt}&${range}`);
 	await caller.get(`/api/stream?sensors=${belt}&duration_s=0.01`);

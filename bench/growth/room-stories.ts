@@ -92,6 +92,12 @@ const starting: Story = async ({ host, member, roomId }) => {
 		data: { text: "Here" },
 	});
 	await host.caller.delete(`${at}/annotations/${annotation.id}`);
+	const note = await member.caller.unmeasured.post(`${at}/annotations`, {
+		at: Date.now(),
+		sensor_id: member.belt,
+	});
+	await member.caller.patch(`${at}/annotations/${note.annotation.id}`, { text: "There" });
+	await member.caller.unmeasured.delete(`${at}/annotations/${note.annotation.id}`);
 	await host.caller.patch(guided, { ended: true });
 	await host.caller.delete(guided);
 	const { session: practice } = await member.caller.post("/api/practice", { name: "Practice", plan: PLAN });

@@ -113,6 +113,7 @@ export {
 } from "./session-timeline.ts";
 export type * from "./shared-player.ts";
 export * from "./shorthand.ts";
+export { SPECTRUM_LIMITS } from "./spectrum-limits.ts";
 export { ByteWriter } from "./stream/byte-writer.ts";
 export { decodeStreamFrame } from "./stream/decode-stream-frame.ts";
 export {

@@ -10,6 +10,7 @@ export * from "./schemas/responses/finished-practice.ts";
 export * from "./schemas/responses/import-responses.ts";
 export * from "./schemas/responses/maintenance-responses.ts";
 export * from "./schemas/responses/message-responses.ts";
+export * from "./schemas/responses/note-responses.ts";
 export * from "./schemas/responses/operations-responses.ts";
 export * from "./schemas/responses/plan-responses.ts";
 export * from "./schemas/responses/privacy-responses.ts";

@@ -91,7 +91,10 @@ export const isAnnotation = isObject<Omit<Annotation, "audience">>({
 	id: isText,
 	type: isOneOf("marker", "note", "highlight"),
 	at: isNumber,
-	data: isObject({ text: isOptional(isText), until: isOptional(isNumber) }),
+	data: isObject<Pick<Annotation["data"], "text" | "until">>({
+		text: isOptional(isText),
+		until: isOptional(isNumber),
+	}),
 	sensor_id: isNullOr(isText),
 	author: isObject({ id: isText, name: isText }),
 	created_at: isText,

@@ -21,7 +21,7 @@ import {
 	type SensorResource,
 	type SessionResource,
 } from "./resources.ts";
-import { restrictionAllows } from "./restricted.ts";
+import { isRestricted, restrictionAllows } from "./restricted.ts";
 import {
 	coversPeriod,
 	isHostRole,
@@ -134,6 +134,17 @@ export function mayConsent(who: Identity, sensor: SensorResource, includesPast: 
 	if (!may(who, "share", sensor)) return false;
 	if (!isAdmin(who) || sensor.owner === actorOf(who)?.id || !wasStopped(sensor)) return true;
 	return !includesPast && isLiveForAdmins(sensor);
+}
+
+/**
+ * Whether a caller may edit a note about a sensor. The note bears its author's name, so no one else may, not even an
+ * admin, or a host who has signed in with a guest's link.
+ *
+ * @param personId The caller's id. In open mode, it is the local user's.
+ */
+export function mayEditNote(who: Identity, personId: string, note: NoteResource): boolean {
+	if (note.sensor === undefined || note.authorId !== personId || isRestricted(who)) return false;
+	return may(who, "see", note) && may(who, "change", note);
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */

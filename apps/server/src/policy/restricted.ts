@@ -89,8 +89,11 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/sensors/:id/annotations": true,
 	"GET /api/sensors/:id/extent": true,
 	"GET /api/sensors/:id/attributes/:attribute/history": true,
+	"GET /api/sensors/:id/attributes/:attribute/spectrum": true,
 	"GET /api/sensors/:id/attributes/:attribute/statistics": true,
+	"GET /api/sensors/:id/attributes/:attribute/summary": true,
 	"GET /api/sensors/:id/links": true,
+	"GET /api/sensors/:id/notes": true,
 	"POST /api/sensors/:id/pause": true,
 	"PATCH /api/sensors/:id/rooms/:room": ({ body, params }, roomId) =>
 		params.room === roomId && onlyPauses(body),

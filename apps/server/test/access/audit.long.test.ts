@@ -64,6 +64,7 @@ describe("the audit log", () => {
 				"exempt" in audit,
 		);
 		expect(unaudited.map(({ method, url }) => `${method} ${url}`).sort()).toEqual([
+			"PATCH /api/rooms/:id/annotations/:annotation",
 			"POST /api/rooms/:id/annotations",
 			// It uses POST for its body, and changes nothing.
 			"POST /api/sensors/:id/recipe/preview",

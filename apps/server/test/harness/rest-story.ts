@@ -121,6 +121,8 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 		"GET",
 		"/api/sensors/strap/attributes/rr/statistics?from=2026-01-01&to=2026-01-02&meter=lifetime",
 	);
+	for (const route of ["summary", "spectrum"])
+		await ask("GET", `/api/sensors/strap/attributes/rr/${route}?from=0&to=${Date.now()}`);
 	await ask("DELETE", `${corrections}/${correction.id}`);
 	for (const part of ["", "/csv"]) await ask("GET", `/api/reports/conditions${part}?sensors=strap`);
 	await ask("GET", "/api/analysis/synchrony?sensors=strap,gift&from=0&to=60000");
@@ -211,6 +213,9 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	const { annotation } = await ask("POST", `${at}/annotations`, {
 		body: { at: 1_000, data: { text: "Here" } },
 	});
+	const note = await ask("POST", `${at}/annotations`, { body: { at: 1_000, sensor_id: "there" } });
+	await ask("PATCH", `${at}/annotations/${note.annotation.id}`, { body: { text: "There" } });
+	await ask("GET", "/api/sensors/there/notes");
 	await ask("GET", `${at}/annotations`);
 	await ask("GET", `${at}/annotated-sensors?at=${annotation.at}`);
 	await ask("GET", "/api/sensors/there/annotations");

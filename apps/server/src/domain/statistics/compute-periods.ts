@@ -93,6 +93,7 @@ function toPeriod(totals: Totals, start: Boundary, end: Boundary, digits: number
 	};
 }
 
-function rounded(value: number | null | undefined, digits: number): number | null {
+/** Rounds to significant digits. Returns null for a missing value. */
+export function rounded(value: number | null | undefined, digits: number): number | null {
 	return Number.isFinite(value) ? Number(value!.toPrecision(digits)) : null;
 }

@@ -1,4 +1,4 @@
-import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { LIMITS, phrase, SensoctoError } from "@sensocto/protocol";
 import { annotationAudienceSchema, annotationSchema, doneSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
@@ -21,14 +21,17 @@ const tags = ["rooms"];
 
 const moment = z.union([z.number().min(0).max(LIMITS.timestampMs), instant]);
 
+const text = z.string().trim().max(2_000).optional();
+
 const body = z.object({
 	type: z.enum(["marker", "note", "highlight"]).default("marker"),
 	at: moment.describe("Time of the annotation: ms since 1970, or ISO 8601."),
 	sensor_id: z.string().min(1).max(LIMITS.idBytes).nullable().default(null).describe("Null for all signals."),
 	data: z
 		.object({
-			text: z.string().trim().max(2_000).optional(),
+			text,
 			until: moment.optional().describe("End of the time range."),
+			follows_samples: annotationSchema.shape.data.shape.follows_samples,
 		})
 		.default({}),
 	audience: annotationAudienceSchema.default("room").describe("Who can read it besides the author."),
@@ -114,6 +117,8 @@ export async function annotationRoutes(
 			const { audience, ...note } = body;
 			if (note.sensor_id !== null && !views.sees(identity, note.sensor_id))
 				throw new SensoctoError("sensor_not_found", { sensor_id: body.sensor_id });
+			if (note.sensor_id === null && note.data.follows_samples !== undefined)
+				throw new SensoctoError("validation_failed", { received: phrase`follows_samples needs a sensor_id` });
 			const { display_name: name, id } = await me.view(identity);
 			reply.code(201);
 			return {
@@ -121,6 +126,26 @@ export async function annotationRoutes(
 					...note,
 					...(audience !== "room" && { audience }),
 				}),
+			};
+		},
+	);
+
+	app.patch(
+		"/api/rooms/:id/annotations/:annotation",
+		{
+			config: { permission: "room:take part", audit: { exempt: "stored with its author" } },
+			schema: {
+				summary: "Edit my annotation about a sensor",
+				tags,
+				params: roomParams.extend({ annotation: z.uuid() }),
+				body: z.strictObject({ text, audience: annotationAudienceSchema.optional() }),
+				response: { 200: z.object({ annotation: annotationSchema }) },
+			},
+		},
+		async ({ body, identity, params }) => {
+			const { id } = await me.view(identity);
+			return {
+				annotation: await annotations.edit(identity, id, store.get(params.id).id, params.annotation, body),
 			};
 		},
 	);

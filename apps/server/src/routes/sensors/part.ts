@@ -9,6 +9,8 @@ import type { ServerParts } from "../server-parts.ts";
 import { alertRoutes } from "./alert-routes.ts";
 import { displayRoutes } from "./display-routes.ts";
 import { linkRoutes } from "./link-routes.ts";
+import { measureRoutes } from "./measure-routes.ts";
+import { noteRoutes } from "./note-routes.ts";
 import { offerRoutes } from "./offer-routes.ts";
 import { removalRoutes } from "./removal-routes.ts";
 import { repairRoutes } from "./repair-routes.ts";
@@ -27,7 +29,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const { me, publicUrl, whileValid } = accounts;
 	const { audience, given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
 	const { directory, removals: sensorRemovals } = server.sensors;
-	const { phones } = server.rooms;
+	const { annotations, phones, store } = server.rooms;
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
@@ -58,7 +60,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				history: history.reader,
 				historyReader: new HistoryRecall(history.reader, registry),
 			});
-			await statisticsRoutes(app, {
+			const statisticsContext = {
 				clockOffset,
 				directory,
 				me,
@@ -66,7 +68,10 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				audit: audit.log,
 				history: history.reader,
 				load: load.load,
-			});
+			};
+			await statisticsRoutes(app, statisticsContext);
+			measureRoutes(app, statisticsContext);
+			noteRoutes(app, { annotations, me, ownership, store, sessions: server.sessions.sessions });
 			await alertRoutes(app, { logRead, ownership, alerts: alerts.alerts });
 			await linkRoutes(app, { sensorIndex, linked: sensorLinks.linked });
 			await thresholdRoutes(app, {

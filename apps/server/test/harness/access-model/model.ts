@@ -92,7 +92,8 @@ export interface Share {
 
 export interface ModelNote {
 	readonly author: string;
-	readonly room: ModelRoom;
+	/** Everyone sees the lobby, and it has no host. */
+	readonly room: ModelRoom | "lobby";
 	readonly audience: "room" | "hosts" | "author";
 	readonly sensor: string | undefined;
 	readonly step: number;
@@ -369,10 +370,10 @@ export class AccessModel {
 	}
 
 	readsNote(name: string, { audience, author, room, sensor }: ModelNote): boolean {
-		if (!this.seesRoom(name, room)) return false;
+		if (room !== "lobby" && !this.seesRoom(name, room)) return false;
 		if (sensor !== undefined && !this.knows(name, sensor)) return false;
 		if (audience === "room" || author === name || this.isAdmin(name)) return true;
-		return audience === "hosts" && room.isHost(name);
+		return audience === "hosts" && room !== "lobby" && room.isHost(name);
 	}
 
 	/** Gives a person a new name, which replaces the former ones in that person's rooms. */

@@ -32,6 +32,8 @@ export const SET_UP: readonly ScriptedStep[] = [
 	["hold a session", { name: "bob" }],
 	["write a note", { name: "gil" }],
 	["write a note for hosts", { name: "host" }],
+	["share a note in the viewer", { name: "ann", sensor: "ann" }],
+	["hide a note in the viewer", { name: "ann", sensor: "ann" }],
 	["write a private note", { name: "ann" }],
 	["write a note about the sensor", { name: "host", sensor: "ann" }],
 	["write a note about the sensor", { name: "host", sensor: "host" }],

@@ -1,3 +1,4 @@
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
@@ -123,6 +124,29 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			isUnlogged: true,
 			needsResponse: true,
 			apply: () => {},
+		};
+	};
+	/** Edits a new note, so that the marker gets its text and its audience from the edit. */
+	const noteInViewer = (before: ModelNote["audience"], audience: ModelNote["audience"]): Plan | false => {
+		if (!model.sees(name, sensor)) return false;
+		const path = `/api/rooms/${LOBBY_ROOM_ID}/annotations`;
+		const text = markers.word({
+			kind: "note",
+			author: name,
+			room: "lobby",
+			audience,
+			sensor,
+			step: model.step,
+		});
+		return {
+			request: [by, "POST", path, { at: Date.now(), audience: before, sensor_id: id }],
+			isUnlogged: true,
+			needsResponse: true,
+			apply: async ({ annotation }) => {
+				const edit = (caller: Caller) => caller.send("PATCH", `${path}/${annotation.id}`, { audience, text });
+				if (name !== "host") expect((await edit(host)).status).toBeOneOf([403, 404]);
+				expect((await edit(by)).status).toBe(200);
+			},
 		};
 	};
 	const setPlan = (path: string, keep: (minutes: number) => unknown): Plan | false =>
@@ -404,6 +428,8 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		"write a note for hosts": () => annotate("hosts"),
 		"write a private note": () => annotate("author"),
 		"write a note about the sensor": () => annotate("room", sensor),
+		"share a note in the viewer": () => noteInViewer("author", "room"),
+		"hide a note in the viewer": () => noteInViewer("room", "author"),
 		record: () =>
 			name !== GUEST && {
 				request: [by, "POST", "/api/recordings", { name: "Recording", sensors: [id] }],

@@ -33,6 +33,7 @@ const FULL_ACCESS = /^\/api\/(admin|sensors|older-sensors|export)\b/;
 
 const HISTORY = "/api/sensors/:id/attributes/:attribute/history";
 const STATISTICS = "/api/sensors/:id/attributes/:attribute/statistics";
+const SUMMARY = "/api/sensors/:id/attributes/:attribute/summary";
 
 const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
@@ -274,7 +275,7 @@ export async function probeRoutes(world: World, name: string, caller = world.as(
 		const ownNotes = notes.filter(([, { author }]) => author === name).map(([found]) => found);
 		const repeated = [...inRequest, ...ownNotes];
 		// The mean of two readable markers can equal a hidden one. The twin test covers means.
-		const searched = route.url === STATISTICS ? text.replace(/"mean":[\d.]+/g, "") : text;
+		const searched = [STATISTICS, SUMMARY].includes(route.url) ? text.replace(/"mean":[\d.]+/g, "") : text;
 		return markers.leaks(
 			source,
 			searched,

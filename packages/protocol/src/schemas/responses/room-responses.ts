@@ -193,6 +193,10 @@ export const annotationSchema = z.object({
 	data: z.object({
 		text: z.string().optional(),
 		until: z.number().optional().describe("End of the time range in ms since 1970."),
+		follows_samples: z
+			.boolean()
+			.optional()
+			.describe("Whether it moves with a shift of its sensor's samples."),
 	}),
 	sensor_id: z.string().nullable().describe("The annotated sensor; null for all sensors in the room."),
 	author: z.object({ id: z.string(), name: z.string() }),

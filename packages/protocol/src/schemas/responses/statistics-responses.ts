@@ -36,3 +36,38 @@ export type StatisticsPeriod = z.infer<typeof statisticsPeriodSchema>;
 
 /** See {@link signalStatisticsSchema}. */
 export type SignalStatistics = z.infer<typeof signalStatisticsSchema>;
+
+/** The samples of a time range, summarised. A value is null if it is unknown. */
+export const rangeSummarySchema = z.object({
+	count: statisticsPeriodSchema.shape.count,
+	first: value,
+	last: value,
+	min: value,
+	max: value,
+	mean: value.describe("Each sample has the same weight."),
+	exact: z.boolean().describe("False if samples have expired. Only their whole minutes are then included."),
+});
+
+/** See {@link rangeSummarySchema}. */
+export type RangeSummary = z.infer<typeof rangeSummarySchema>;
+
+/** The power spectrum of a time range by Welch's method, or the reason why it has none. */
+export const rangeSpectrumSchema = z.object({
+	count: statisticsPeriodSchema.shape.count,
+	problem: z
+		.enum(["too_few_samples", "too_many_samples", "gaps", "irregular", "constant", "expired"])
+		.nullable(),
+	spectrum: z
+		.object({
+			rate_hz: z.number(),
+			segment: z.int().describe("Samples per segment."),
+			step_hz: z.number(),
+			peak_hz: z.number().describe("The frequency above 0 Hz with the highest density."),
+			density: z.array(z.number()).describe("From 0 Hz, in the signal's unit squared per Hz."),
+		})
+		.nullable()
+		.describe("Equals `scipy.signal.welch(x, fs=rate_hz, nperseg=segment)`. Null if there is a problem."),
+});
+
+/** See {@link rangeSpectrumSchema}. */
+export type RangeSpectrum = z.infer<typeof rangeSpectrumSchema>;

@@ -1,7 +1,8 @@
 import { createHmac } from "node:crypto";
 import type { Annotation } from "@sensocto/protocol";
 import { type Identity, UNRESTRICTED } from "../../../policy/identity.ts";
-import { may } from "../../../policy/may.ts";
+import { may, mayEditNote } from "../../../policy/may.ts";
+import type { NoteResource } from "../../../policy/resources.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -31,20 +32,24 @@ export class AnnotationPermissions {
 	}
 
 	/** Whether a caller may read (`see`) or delete (`change`) an annotation. */
-	allows(
-		who: Identity,
-		action: "see" | "change",
-		roomId: string,
-		{ audience, author, sensor_id }: NoteAccess,
-	): boolean {
+	allows(who: Identity, action: "see" | "change", roomId: string, note: NoteAccess): boolean {
+		return may(who, action, this.#resource(roomId, note));
+	}
+
+	/** See {@link mayEditNote}. */
+	allowsEdit(who: Identity, personId: string, roomId: string, note: NoteAccess): boolean {
+		return mayEditNote(who, personId, this.#resource(roomId, note));
+	}
+
+	#resource(roomId: string, { audience, author, sensor_id }: NoteAccess): NoteResource {
 		const { ownership, store } = this.#context;
-		return may(who, action, {
+		return {
 			kind: "note",
 			authorId: author.id,
 			audience: audience ?? "room",
 			room: store.resource(roomId),
 			...(sensor_id !== null && { sensor: ownership.resource(sensor_id) }),
-		});
+		};
 	}
 
 	/** Returns the key with which a person signs annotations in a room's document. */

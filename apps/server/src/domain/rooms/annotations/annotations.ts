@@ -7,6 +7,7 @@ import {
 	LOBBY_ROOM_ID,
 	SensoctoError,
 } from "@sensocto/protocol";
+import type { AnnotationAudience, SensorNoteList } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
@@ -24,6 +25,11 @@ import type { RoomAnnotationsTable } from "./tables.ts";
 
 /** The fields of an {@link Annotation} that the client supplies. */
 export type NewAnnotation = Pick<Annotation, "type" | "at" | "sensor_id" | "data" | "audience">;
+
+interface AnnotationChange {
+	readonly text?: string | undefined;
+	readonly audience?: AnnotationAudience | undefined;
+}
 
 /** A time range in ms since 1970. */
 export interface TimeRange {
@@ -132,7 +138,27 @@ export class Annotations {
 	 *
 	 * They come from rooms that the caller can see and that contain the sensor, or contained it when they were added.
 	 */
-	async ofSensor(who: Identity, sensorId: string, { from, to }: TimeRange): Promise<Annotation[]> {
+	async ofSensor(who: Identity, sensorId: string, range: TimeRange): Promise<Annotation[]> {
+		return this.#visible(who, await this.#rowsOfSensor(who, sensorId, range));
+	}
+
+	/** Like {@link ofSensor}, for all times, and with what the caller needs to edit them. */
+	async notesOf(who: Identity, personId: string, sensorId: string): Promise<SensorNoteList["annotations"]> {
+		const rows = await this.#rowsOfSensor(who, sensorId, { from: 0, to: LIMITS.timestampMs });
+		return rows.flatMap((row) =>
+			this.#visible(who, [row]).map((note) => ({
+				...note,
+				room_id: row.room_id,
+				may_edit: this.#permissions.allowsEdit(who, personId, row.room_id, note),
+			})),
+		);
+	}
+
+	async #rowsOfSensor(
+		who: Identity,
+		sensorId: string,
+		{ from, to }: TimeRange,
+	): Promise<Selectable<RoomAnnotationsTable>[]> {
 		// A sensor that is computed for a room is not in any room's sensor list, but is shared with that room.
 		const present = [
 			...this.#rooms.with(sensorId),
@@ -148,7 +174,7 @@ export class Annotations {
 			const room = this.#rooms.find(roomId);
 			return room !== undefined && may(who, "see", room);
 		};
-		const rows = await kysely
+		return kysely
 			.selectFrom("room_annotations")
 			.selectAll()
 			.where((is) =>
@@ -168,7 +194,6 @@ export class Annotations {
 			)
 			.orderBy("at")
 			.execute();
-		return this.#visible(who, rows);
 	}
 
 	#visible(who: Identity, rows: readonly Selectable<RoomAnnotationsTable>[]): Annotation[] {
@@ -220,6 +245,45 @@ export class Annotations {
 	 * @throws SensoctoError `not_in_room`, `forbidden`
 	 */
 	async remove(who: Identity, roomId: string, id: string): Promise<void> {
+		const isAllowed = (note: Annotation): boolean => this.#permissions.allows(who, "change", roomId, note);
+		await this.removeRow(await this.#rowToChange(who, roomId, id, isAllowed));
+	}
+
+	/**
+	 * Changes the text or the audience of the caller's own annotation about a sensor. No document contains it.
+	 * @throws SensoctoError `not_in_room`, `forbidden`
+	 */
+	async edit(
+		who: Identity,
+		personId: string,
+		roomId: string,
+		id: string,
+		{ audience, text }: AnnotationChange,
+	): Promise<Annotation> {
+		const isAllowed = (note: Annotation): boolean =>
+			this.#permissions.allowsEdit(who, personId, roomId, note);
+		const before = await this.#rowToChange(who, roomId, id, isAllowed);
+		if ((audience ?? before.audience) === "room") this.#rooms.find(roomId)?.require("editing");
+		const after = await this.#kysely
+			.updateTable("room_annotations")
+			.set({ data: sql`data || ${JSON.stringify({ text })}::jsonb`, ...(audience && { audience }) })
+			.where("room_id", "=", roomId)
+			.where("id", "=", id)
+			.returningAll()
+			.executeTakeFirst();
+		if (after === undefined) throw new SensoctoError("not_in_room", { id });
+		if (after.audience !== before.audience)
+			this.#emit(roomId, { kind: "removed", annotation: viewOf(before) });
+		this.#emit(roomId, { kind: "added", annotation: viewOf(after) });
+		return viewOf(after);
+	}
+
+	async #rowToChange(
+		who: Identity,
+		roomId: string,
+		id: string,
+		isAllowed: (note: Annotation) => boolean,
+	): Promise<Selectable<RoomAnnotationsTable>> {
 		const found = await this.#kysely
 			.selectFrom("room_annotations")
 			.selectAll()
@@ -228,11 +292,11 @@ export class Annotations {
 			.executeTakeFirst();
 		if (found === undefined) throw new SensoctoError("not_in_room", { id });
 		const note = viewOf(found);
-		if (!this.#permissions.allows(who, "change", roomId, note))
+		if (!isAllowed(note))
 			throw this.#permissions.allows(who, "see", roomId, note)
 				? new SensoctoError("forbidden")
 				: new SensoctoError("not_in_room", { id });
-		await this.removeRow(found);
+		return found;
 	}
 
 	/** Deletes an annotation without a permission check. One that is not private is also removed from the room's document. */

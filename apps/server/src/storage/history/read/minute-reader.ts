@@ -39,9 +39,8 @@ export class MinuteReader {
 	async read(range: TimeRange, visit: MinuteVisitor): Promise<void> {
 		const client = this.#client;
 		const seriesId = this.#series.series_id;
-		const hours = await StoredHours.read(client, seriesId, range.from, range.to);
-		const chunks = new SeriesChunks({ client, seriesId, hours, obtain: this.#obtain });
-		const parts = partsOf(range, hours);
+		const chunks = await this.#chunksOf(range);
+		const parts = partsOf(range, chunks.hours);
 		const unsummarised = parts.filter(({ isSummarised }) => !isSummarised);
 		const tooLong = await findTooLong(chunks, unsummarised);
 		if (tooLong.size > 0) throw new SensoctoError("storage_busy", { retry_after: BACKLOG_RETRY_S });
@@ -49,6 +48,35 @@ export class MinuteReader {
 			if (part.isSummarised) await eachStoredMinute(client, seriesId, this.#field, part, visit);
 			else await this.#summarise(chunks, part, visit);
 		}
+	}
+
+	/** Visits each sample of a range in time order. A missing value is NaN. */
+	async readSamples(range: TimeRange, visit: (time: number, value: number) => void): Promise<void> {
+		const { stride } = this.#series;
+		const field = this.#field;
+		await readEvery(
+			this.#series,
+			await this.#chunksOf(range),
+			range,
+			(time, values, at) => visit(time, values[at + field] as number),
+			({ dt, t0, values }) => {
+				for (let index = 0; index < dt.length; index++)
+					visit(t0 + dt[index]!, values[index * stride + field]!);
+			},
+		);
+	}
+
+	/** Returns whether only summaries remain of a part of the range. */
+	async hasExpired(range: TimeRange): Promise<boolean> {
+		const { hours } = await this.#chunksOf(range);
+		return hours.within(range).some(({ isExpired }) => isExpired);
+	}
+
+	async #chunksOf({ from, to }: TimeRange): Promise<SeriesChunks> {
+		const client = this.#client;
+		const seriesId = this.#series.series_id;
+		const hours = await StoredHours.read(client, seriesId, from, to);
+		return new SeriesChunks({ client, seriesId, hours, obtain: this.#obtain });
 	}
 
 	/** Returns a time in the first or last minute that has a known value. The ranges must be in order. */

@@ -1,0 +1,106 @@
+import { SensoctoError, SPECTRUM_LIMITS } from "@sensocto/protocol";
+import { type RangeSummary, rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
+import { spectrumOfRange } from "../../domain/statistics/range-spectrum.ts";
+import { type Selection, summariseRange } from "../../domain/statistics/range-summary.ts";
+import { readField, type StoredField } from "../../domain/statistics/read-field.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { clipRanges } from "../../policy/grants.ts";
+import type { Identity } from "../../policy/identity.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
+import { preciseInstant } from "../history/instant.ts";
+import { checkRange, sharedOnly } from "../history/requested-range.ts";
+import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
+import { historyParams } from "./sensor-routes.ts";
+
+interface MeasureRoutesContext extends HistoryAccessContext {
+	readonly history: Pick<HistoryReader, "runQueued">;
+	readonly audit: Pick<AuditLog, "recordRead">;
+}
+
+const querystring = z.object({
+	from: preciseInstant.describe(
+		"Start in device time: ISO 8601, or ms since 1970 with an optional fraction.",
+	),
+	to: preciseInstant.describe("End of the range. Both ends are included."),
+	field: z.string().max(64).optional().describe("A field of a vector. Default: the first."),
+	shared_only: sharedOnly,
+});
+
+const SEGMENTS: readonly number[] = SPECTRUM_LIMITS.segments;
+
+const segment = z.coerce
+	.number()
+	.refine((length) => SEGMENTS.includes(length), "expected a power of two from 16 to 65536")
+	.optional()
+	.describe("Samples per segment, a power of two. Default: at most half of the samples, and at most 8192.");
+
+interface MeasureRequest {
+	readonly identity: Identity;
+	readonly params: z.infer<typeof historyParams>;
+	readonly query: z.infer<typeof querystring>;
+}
+
+/** Registers the routes that measure a time range of a signal. */
+export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
+	const config = { permission: "sensor:see past", audit: { inHandler: "read history" } } as const;
+	const common = {
+		description: "Uses only the samples that the caller may read. See [the manual](/help/statistics).",
+		tags: ["sensors"],
+		params: historyParams,
+	};
+
+	app.get(
+		"/api/sensors/:id/attributes/:attribute/summary",
+		{
+			config,
+			schema: {
+				...common,
+				summary: "Get the count, extremes and mean of a time range",
+				querystring,
+				response: { 200: rangeSummarySchema },
+			},
+		},
+		(request) => measure(context, request, async (summary) => summary),
+	);
+
+	app.get(
+		"/api/sensors/:id/attributes/:attribute/spectrum",
+		{
+			config,
+			schema: {
+				...common,
+				summary: "Get the power spectrum of a time range",
+				querystring: querystring.extend({ segment }),
+				response: { 200: rangeSpectrumSchema },
+			},
+		},
+		(request) =>
+			measure(context, request, (summary, field, selection) =>
+				spectrumOfRange(field, selection, summary, request.query.segment),
+			),
+	);
+}
+
+/** Summarises the readable part of the requested range, and derives a result from it. */
+async function measure<Result>(
+	context: MeasureRoutesContext,
+	{ identity, params, query }: MeasureRequest,
+	derive: (summary: RangeSummary, field: StoredField, selection: Selection) => Promise<Result>,
+): Promise<Result> {
+	const { from, to } = query;
+	checkRange(from, to);
+	const { attributeId, isKnown, readable, sensor } = historyAccess(context, identity, params);
+	const selection = { from, to, parts: clipRanges(readable, { from: Math.floor(from), to: Math.floor(to) }) };
+	const signal = { attributeId, sensorId: params.id, field: query.field, knowsSignal: isKnown() };
+	const result = await readField(context.history, signal, async (field) => {
+		const summary = await summariseRange(field.reader, selection, field.digits);
+		if (summary.count === 0 && !signal.knowsSignal) return undefined;
+		return derive(summary, field, selection);
+	});
+	if (result === undefined)
+		throw new SensoctoError("attribute_not_found", { attribute_id: params.attribute });
+	if (selection.parts.length > 0) context.audit.recordRead(identity, sensor);
+	return result;
+}

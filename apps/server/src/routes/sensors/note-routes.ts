@@ -1,0 +1,57 @@
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { type SensorNoteList, sensorNoteListSchema } from "@sensocto/protocol/schemas";
+import type { Me } from "../../accounts/me.ts";
+import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
+import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
+import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { may } from "../../policy/may.ts";
+import { sensorParams } from "./sensor-routes.ts";
+
+interface NoteRoutesContext {
+	readonly annotations: Pick<Annotations, "notesOf">;
+	readonly me: Pick<Me, "view">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly sessions: Pick<Sessions, "attendedBy">;
+	readonly store: Pick<RoomStore, "resource">;
+}
+
+/** Number of a sensor's newest sessions whose phases are listed. */
+const MAX_SESSIONS = 100;
+
+/** Registers the route that lists what people have marked on a sensor's time axis. */
+export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
+	const { annotations, me, ownership, sessions, store } = context;
+
+	async function phasesOf(who: Identity, sensorId: string): Promise<SensorNoteList["phases"]> {
+		const bySession: SensorNoteList["phases"][] = [];
+		for await (const { phases } of sessions.attendedBy(who, { sensorId }, { expected: MAX_SESSIONS })) {
+			bySession.unshift(phases);
+			if (bySession.length === MAX_SESSIONS) break;
+		}
+		return bySession.flat();
+	}
+
+	app.get(
+		"/api/sensors/:id/notes",
+		{
+			config: { permission: "sensor:see past", audit: { exempt: "no past samples" } },
+			schema: {
+				summary: "List a sensor's annotations with my permissions, and the phases of its sessions",
+				description: `The phases are those of the newest ${MAX_SESSIONS} sessions that the caller may see.`,
+				tags: ["sensors"],
+				params: sensorParams,
+				response: { 200: sensorNoteListSchema },
+			},
+		},
+		async ({ identity, params: { id } }) => ({
+			annotations: await annotations.notesOf(identity, (await me.view(identity)).id, id),
+			phases: await phasesOf(identity, id),
+			may_add:
+				may(identity, "take part", store.resource(LOBBY_ROOM_ID)) &&
+				may(identity, "see", ownership.resource(id)),
+		}),
+	);
+}

@@ -1,0 +1,13 @@
+import { z } from "zod";
+import { annotationSchema } from "./room-responses.ts";
+import { sessionPhaseSchema } from "./session-responses.ts";
+
+/** The annotations and phases on a sensor's time axis, each in time order. */
+export const sensorNoteListSchema = z.object({
+	annotations: z.array(annotationSchema.extend({ room_id: z.string(), may_edit: z.boolean() })),
+	phases: z.array(sessionPhaseSchema.pick({ name: true, from: true, to: true })),
+	may_add: z.boolean().describe("Whether the caller may annotate the sensor in the lobby."),
+});
+
+/** See {@link sensorNoteListSchema}. */
+export type SensorNoteList = z.infer<typeof sensorNoteListSchema>;
