@@ -2,13 +2,15 @@ import { firstAtOrAfter, type TrendGap, type TrendSegment } from "./data/trend-s
 
 /** Statistics of one component over a time range. They are `undefined` if the range has no values. */
 export interface TrendStats {
+	/** The last sample minus the first. Undefined if either is missing or unknown. */
+	readonly change: number | undefined;
 	readonly min: number | undefined;
 	/** Undefined if `approximate`, because the mean cannot be derived from bucket extremes. */
 	readonly mean: number | undefined;
 	readonly max: number | undefined;
 	/** Number of samples in the range. An estimate if `approximate`. */
 	readonly n: number;
-	/** Whether the range includes decimated history. Minimum and maximum are still exact, but the count is not. */
+	/** Whether the range includes decimated history, whose buckets can reach beyond the range. */
 	readonly approximate: boolean;
 }
 
@@ -24,14 +26,19 @@ export function trendStats(
 	let sum = 0;
 	let numbers = 0;
 	let samples = 0;
+	let first: number | undefined;
+	let last = Number.NaN;
 	let approximate = false;
 	for (const segment of segments) {
 		if (component >= segment.stride || segment.length === 0) continue;
 		const each = segment.decimated ? segment.samples / segment.length : 1;
 		const start = firstAtOrAfter(segment, fromMs);
+		const overlaps = start < segment.length && segment.time(0) <= toMs;
+		approximate ||= segment.decimated && overlaps;
 		for (let index = start; index < segment.length && segment.time(index) <= toMs; index++) {
 			const value = segment.value(index, component);
-			approximate ||= segment.decimated;
+			first ??= value;
+			last = value;
 			if (!Number.isFinite(value)) continue;
 			samples += each;
 			numbers += 1;
@@ -41,7 +48,9 @@ export function trendStats(
 		}
 	}
 	const known = numbers > 0;
+	const change = last - (first ?? Number.NaN);
 	return {
+		change: approximate || Number.isNaN(change) ? undefined : change,
 		min: known ? min : undefined,
 		mean: known && !approximate ? sum / numbers : undefined,
 		max: known ? max : undefined,

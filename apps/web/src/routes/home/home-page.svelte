@@ -3,6 +3,7 @@ import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import SavedViewList from "../../features/viewer/saved/saved-view-list.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { usage } from "../../stores/account/usage.svelte.ts";
@@ -73,6 +74,7 @@ $effect(() => {
 	<div class="page vstack gap-3.5">
 		<ConcernList />
 		<FirstStart />
+		<SavedViewList />
 	</div>
 {:else}
 	<div class="page vstack gap-3.5" class:max-w-200={view === "next"}>
@@ -85,6 +87,7 @@ $effect(() => {
 		{/if}
 		<RunningSessions />
 		{#if view === "live"}
+			<SavedViewList />
 			<SensorConsole />
 		{:else}
 			<!-- The demo's lines arrive seconds after the first start, and must not move its main button. -->
@@ -99,6 +102,7 @@ $effect(() => {
 				{@render demoCard()}
 			{/if}
 			<UpNext {groups} />
+			<SavedViewList />
 		{/if}
 	</div>
 {/if}

@@ -3,6 +3,7 @@ import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { word } from "../../text/word.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { ownItems } from "./palette-items.ts";
 import { type Found, foundItem, matching, type PaletteItem } from "./palette-match.ts";
@@ -18,10 +19,21 @@ let at = $state(0);
 const own = $derived(
 	ownItems().map((item) => ({ ...item, title: word(item.title), detail: word(item.detail) })),
 );
-const items = $derived([...found, ...matching(own, text)]);
+// Every page contains the palette, so the saved views load on demand.
+const saved = new Loaded(import("../../features/viewer/saved/saved-views.svelte.ts"));
+const views = $derived(
+	(saved.value?.savedViews.all ?? []).map(({ href, name }) => ({
+		id: `view:${name}`,
+		title: name,
+		detail: word("saved view"),
+		href,
+	})),
+);
+const items = $derived([...matching(views, text), ...found, ...matching(own, text)]);
 const active = $derived(items[Math.min(at, items.length - 1)]);
 
 $effect(() => dialog?.showModal());
+$effect(() => void saved.value?.savedViews.refresh());
 
 // Each keystroke starts a new search and discards the previous one.
 $effect(() => {

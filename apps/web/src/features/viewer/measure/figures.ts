@@ -1,0 +1,22 @@
+import { roundTo } from "@sensocto/protocol";
+import type { RangeSummary } from "@sensocto/protocol/schemas";
+import type { TrendStats } from "../../../charts/trend/trend-stats.ts";
+
+/** Returns a selection's figures from the server's summary, unless the tab has samples that the server has not stored. */
+export function selectionFigures(loaded: TrendStats, stored: RangeSummary): TrendStats {
+	if (!loaded.approximate && loaded.n > stored.count) return { ...loaded, approximate: true };
+	const { count, exact, first, last, max, mean, min } = stored;
+	return {
+		change: first === null || last === null ? undefined : last - first,
+		min: min ?? undefined,
+		mean: mean ?? undefined,
+		max: max ?? undefined,
+		n: count,
+		approximate: !exact,
+	};
+}
+
+/** Returns the decimals of a mean: one more than its samples have, unless that digit is zero. */
+export function meanDigits(mean: number, digits: number): number {
+	return roundTo(mean, digits) === roundTo(mean, digits + 1) ? digits : digits + 1;
+}

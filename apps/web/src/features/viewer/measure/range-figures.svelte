@@ -1,0 +1,187 @@
+<script lang="ts">
+import type { RangeSummary } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
+import { ApiError } from "../../../api/api-error.ts";
+import type { AttributeTrack } from "../../../charts/trend/data/attribute-track.svelte.ts";
+import { trendData } from "../../../charts/trend/data/trend-data.ts";
+import type { PanelGroup } from "../../../charts/trend/panel-groups.ts";
+import { gapStats, type TrendStats, trendStats } from "../../../charts/trend/trend-stats.ts";
+import { pulse } from "../../../stores/pulse.svelte.ts";
+import { session } from "../../../stores/session.svelte.ts";
+import { duration } from "../../../text/duration.ts";
+import { numberText } from "../../../text/number-text.ts";
+import { toShown } from "../../../text/shown-unit.ts";
+import { word } from "../../../text/word.ts";
+import { meanDigits, selectionFigures } from "./figures.ts";
+import { type Measured, readSummary } from "./measure-api.ts";
+
+interface Props extends Measured {
+	track: AttributeTrack;
+	group: PanelGroup;
+	digits: number;
+	/** A selection gets exact figures from the server. The visible window only uses the loaded samples. */
+	isSelection: boolean;
+}
+
+const { sensor, attribute, track, group, digits, range, isSelection }: Props = $props();
+
+/** A selection is requested after it has rested this long, in ms, so that a drag sends no requests. */
+const REST_MS = 150;
+/** Samples of this age have been stored, in ms. */
+const STORED_MS = 2_500;
+
+let stored = $state.raw<readonly RangeSummary[]>([]);
+let problem = $state("");
+
+// The props are new objects after each update of the directory, which must not cause any work.
+const fromMs = $derived(range.fromMs);
+const toMs = $derived(range.toMs);
+const subject = $derived(
+	[sensor.sensor_id, attribute.attribute_id, group.components[0]?.index, isSelection].join(),
+);
+const second = $derived(Math.floor(pulse.tick / 4));
+const version = $derived.by(() => {
+	second;
+	return track.version();
+});
+const segments = $derived.by(() => {
+	// The live segment refers to positions in a ring buffer, so it cannot be kept for the next range.
+	[version, fromMs, toMs, group, track];
+	return untrack(() => track.segments());
+});
+const loaded = $derived(group.components.map(({ index }) => trendStats(segments, index, fromMs, toMs)));
+const isCovered = $derived(
+	segments.some((each) => each.length > 0 && each.time(0) <= fromMs && each.time(each.length - 1) >= toMs),
+);
+const columns = $derived(
+	loaded.map((stats, column): TrendStats => {
+		if (!isSelection) return stats;
+		if (stored[column]) return selectionFigures(stats, stored[column]);
+		return isCovered ? stats : { ...stats, approximate: true };
+	}),
+);
+const isPending = $derived(isSelection && stored.length === 0 && problem === "");
+const isApproximate = $derived(columns.some(({ approximate }) => approximate));
+const gapText = $derived.by(() => {
+	const { gaps } = trendData(segments, { fromMs, toMs, pixelMs: (toMs - fromMs) / 400, stride: 1 });
+	const { count, ms, reason } = gapStats(gaps, fromMs, toMs);
+	if (count === 0) return word("none");
+	return `${count} (${duration(ms)})${reason === undefined ? "" : `: ${word(reason)}`}`;
+});
+
+$effect.pre(() => {
+	// A failed request is repeated after a reconnection.
+	[subject, fromMs, toMs, session.state];
+	stored = [];
+	problem = "";
+	return untrack(() => {
+		if (!isSelection) return;
+		const controller = new AbortController();
+		const ageMs = Math.abs(session.serverNow() - toMs);
+		const timer = setTimeout(() => void request(controller.signal), Math.max(REST_MS, STORED_MS - ageMs));
+		return () => {
+			clearTimeout(timer);
+			controller.abort();
+		};
+	});
+});
+
+async function request(signal: AbortSignal): Promise<void> {
+	try {
+		const measured = { sensor, attribute, range };
+		const summaries = await Promise.all(
+			group.components.map(({ index }) => readSummary(measured, index, signal)),
+		);
+		if (!signal.aborted) stored = summaries;
+	} catch (error) {
+		if (!signal.aborted) problem = ApiError.from(error).message;
+	}
+}
+
+type Figure = Exclude<keyof TrendStats, "approximate">;
+
+function valueText(figure: Figure, value: number): string {
+	if (figure === "n") return numberText(value, 0);
+	// A difference of 1 °C is 1.8 °F, without the offset.
+	if (figure === "change") return numberText(value * group.shown.scale, digits);
+	const shown = toShown(group.shown, value);
+	return numberText(shown, figure === "mean" ? meanDigits(shown, digits) : digits);
+}
+
+function cellText(figure: Figure, stats: TrendStats): string {
+	const value = stats[figure];
+	if (stats.n === 0 && track.loading) return "…";
+	if (value === undefined) return isPending ? "…" : "—";
+	return `${stats.approximate ? "≈ " : ""}${valueText(figure, value)}`;
+}
+</script>
+
+{#snippet row(
+	label: string,
+	figure: Figure,
+)}
+	<tr>
+		<th scope="row">{label}</th>
+		{#each columns as stats, column (column)}
+			<td>{cellText(figure, stats)}</td>
+		{/each}
+	</tr>
+{/snippet}
+
+<div class="text-note" data-testid="range-figures" aria-busy={isPending}>
+	<table class="w-full" class:several={columns.length > 1} aria-label="Statistics for the time range">
+		{#if columns.length > 1}
+			<thead>
+				<tr>
+					<td></td>
+					{#each group.components as { index, label } (index)}
+						<th scope="col">{label}</th>
+					{/each}
+				</tr>
+			</thead>
+		{/if}
+		<tbody>
+			{#if isSelection}
+				{@render row(word("change"), "change")}
+			{/if}
+			{@render row(word("min"), "min")}
+			{@render row(word("mean"), "mean")}
+			{@render row(word("max"), "max")}
+			{@render row("n", "n")}
+			<tr>
+				<th scope="row">gaps</th>
+				<td colspan={columns.length}>{gapText}</td>
+			</tr>
+		</tbody>
+	</table>
+	{#if isApproximate && !isSelection}
+		<p class="text-muted">Select a range for exact figures.</p>
+	{:else if isApproximate && !isPending}
+		<p class="text-muted" role="status">
+			<span>These figures are not exact.</span>
+			<span>{problem || word("Some samples have expired or are not stored.")}</span>
+		</p>
+	{/if}
+</div>
+
+<style>
+th {
+	color: var(--text-2);
+	font-weight: 400;
+	text-align: left;
+	vertical-align: baseline;
+}
+
+td,
+thead th {
+	padding: 1px 0 1px 6px;
+	font-variant-numeric: tabular-nums;
+	text-align: right;
+	vertical-align: baseline;
+	overflow-wrap: anywhere;
+}
+
+.several {
+	font-size: 11.5px;
+}
+</style>

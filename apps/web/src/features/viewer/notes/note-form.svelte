@@ -1,0 +1,91 @@
+<script lang="ts">
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
+import type { AnnotationAudience } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
+import { Attempt } from "../../../api/attempt.svelte.ts";
+import type { TimeRange } from "../../../charts/trend/trend-axis.svelte.ts";
+import { person } from "../../../stores/account/me.svelte.ts";
+import Problem from "../../../ui/problem.svelte";
+import type { SensorNotes, ViewerNote } from "./sensor-notes.svelte.ts";
+
+interface Props {
+	notes: SensorNotes;
+	sensorId: string;
+	/** The time of a new note. With equal ends, it is a point in time. */
+	range: TimeRange;
+	/** The note to edit. */
+	note?: ViewerNote | undefined;
+	close: () => void;
+}
+
+const props: Props = $props();
+
+// A live view moves on while the user types.
+const { notes, sensorId, range, note, close } = untrack(() => ({ ...props }));
+const stored = note && notes.annotationOf(note);
+const isInRoom = stored !== undefined && stored.room_id !== LOBBY_ROOM_ID;
+const attempt = new Attempt();
+
+let text = $state(stored?.data.text ?? "");
+let audience = $state(initialAudience());
+let isBusy = $state(false);
+
+function initialAudience(): AnnotationAudience {
+	if (stored !== undefined) return stored.audience ?? "room";
+	// Without sign-in, several people may share one identity, so a note cannot be private.
+	return person.hasSignedIn ? "author" : "room";
+}
+
+async function run(change: () => Promise<void>): Promise<void> {
+	isBusy = true;
+	await attempt.run(() => change().then(close));
+	isBusy = false;
+}
+
+function save(event: SubmitEvent): Promise<void> {
+	event.preventDefault();
+	const content = { audience, text };
+	return run(() => (note ? notes.edit(note, content) : notes.add(sensorId, range, content)));
+}
+</script>
+
+<form onsubmit={save}>
+	<h2>{note ? "Edit note" : "Add note"}</h2>
+	<label class="field">
+		<span>Text</span>
+		<input class="input" maxlength="2000" required bind:value={text} data-testid="note-text">
+	</label>
+	<label class="field">
+		<span>Visible to</span>
+		<select class="select" bind:value={audience}>
+			<option value="author">Me and the server's admins</option>
+			{#if isInRoom || stored?.audience === "hosts"}
+				<option value="hosts">Me and the hosts</option>
+			{/if}
+			<option value="room">{isInRoom ? "Everyone in the room" : "Everyone who sees the sensor"}</option>
+		</select>
+	</label>
+	{#if audience === "room"}
+		<p>
+			The note is exported with the recording. People who may read any part of the sensor's history can see
+			it.
+		</p>
+	{:else}
+		<p>The note is included in your exports, except in BIDS datasets.</p>
+	{/if}
+	<Problem message={attempt.problem} />
+	<div class="modal-action mt-0 flex-wrap">
+		{#if note}
+			<button
+				type="button"
+				class="btn mr-auto"
+				disabled={isBusy}
+				onclick={() => run(() => notes.remove(note))}
+			>
+				Delete
+			</button>
+		{/if}
+		<button type="button" class="btn" onclick={close}>Cancel</button>
+		<button type="submit" class="btn btn-primary" disabled={isBusy || text.trim() === ""}>Save</button>
+	</div>
+</form>

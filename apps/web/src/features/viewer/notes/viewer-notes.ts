@@ -1,0 +1,36 @@
+import type { SensorNoteList } from "@sensocto/protocol/schemas";
+
+/** An annotation or a session's phase. Times are server times in ms. */
+export interface ViewerNote {
+	readonly id: string;
+	readonly sensorId: string;
+	readonly atMs: number;
+	readonly untilMs: number | null;
+	readonly text: string;
+	readonly mayEdit: boolean;
+}
+
+const phaseId = (atMs: number, name: string): string => `${atMs}:${name}`;
+
+/** Joins the lists of sensors in time order. A note that several of them share belongs to the first. */
+export function viewerNotes(lists: Iterable<readonly [string, SensorNoteList]>): ViewerNote[] {
+	const notes = new Map<string, ViewerNote>();
+	const add = (note: ViewerNote): void => {
+		if (!notes.has(note.id)) notes.set(note.id, note);
+	};
+	const entries = [...lists];
+	for (const [sensorId, { phases }] of entries)
+		for (const { from, name, to } of phases) {
+			const atMs = Date.parse(from);
+			const untilMs = to === null ? null : Date.parse(to);
+			add({ id: phaseId(atMs, name), sensorId, atMs, untilMs, text: name, mayEdit: false });
+		}
+	for (const [sensorId, { annotations }] of entries)
+		for (const { at, author, data, id, may_edit, sensor_id } of annotations) {
+			const text = data.text || author.name;
+			// A session also marks the start of each phase in its room.
+			if (sensor_id === null && notes.has(phaseId(at, text))) continue;
+			add({ id, sensorId, text, atMs: at, untilMs: data.until ?? null, mayEdit: may_edit });
+		}
+	return [...notes.values()].sort((a, b) => a.atMs - b.atMs);
+}
