@@ -12,7 +12,7 @@ export interface SamplingPattern {
 const SET_POINT = /set[ _-]?point|target[ _-]?temp|soll(wert|temp)/i;
 
 /** Quantities that change continuously, however they are sampled. */
-const CONTINUOUS_TYPES = ["altitude", "distance", "speed"];
+const CONTINUOUS_TYPES = ["altitude", "breathing_rate", "distance", "heartrate", "speed", "spo2"];
 
 /** Faster signals are taken to have a fixed rate. In ms. */
 const MIN_INTERVAL_MS = 500;
@@ -51,17 +51,19 @@ export function observedPattern(
 	}));
 	const intervals = steps.map(({ ms }) => ms);
 	const typicalMs = quantile(intervals, 0.5);
-	const { medical, shape, type } = typeOfAttribute(attribute);
-	const isStepped = shape === "scalar" && !medical && !CONTINUOUS_TYPES.includes(type);
+	const { shape, tile, type } = typeOfAttribute(attribute);
+	const isStepped = shape === "scalar" && !CONTINUOUS_TYPES.includes(type);
 
 	// A device that switches between rates has long runs of equal intervals.
 	const uneven = intervals.filter(
 		(ms, index) => differ(ms, typicalMs) && differ(ms, intervals[index - 1] ?? typicalMs),
 	);
 	const hasNoPeriod = uneven.length >= Math.max(3, 0.25 * intervals.length);
-	if (hasNoPeriod) return { isStepped, breakMs: 10 * quantile(intervals, 0.9) };
-
 	const silences = steps.filter(({ ms }) => ms > GAP_INTERVALS * typicalMs).sort((a, b) => b.ms - a.ms);
+	// A GPS logger skips positions while it stands still or moves in a straight line.
+	const skipsPositions = tile === "map" && silences.length >= RECURRING;
+	if (hasNoPeriod || skipsPositions) return { isStepped, breakMs: 10 * quantile(intervals, 0.9) };
+
 	if (typicalMs < MIN_OMITTING_MS || silences.length < Math.max(RECURRING, 0.01 * steps.length))
 		return undefined;
 	// The value drifts during an outage, whereas the first change ends a deliberate silence.
